@@ -1,4 +1,4 @@
-import { compare } from "./comparison";
+import { labChanges } from "./changes/test-changes";
 import { applyAdjustments } from "./students/adjustments/adjustments-file";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeOf, labWith, testWith } from "./grade.fixture";
@@ -34,10 +34,10 @@ test("added points settle nothing, even in place of a shard's total", () => {
     expect(outcomeOf(after(file, "add", 5))).toEqual(["open", "no grade"]);
 });
 
-test("a total that was set for earlier files settles nothing", () => {
+test("a total counts even if version 0.9 marked it as made for earlier files", () => {
   const adjustments = [{ kind: "total", points: 70, reason: "", madeFor: "earlier files" } as const];
   const grades = OPEN.grades.map((grade) => ({ ...grade, adjustments }));
-  expect(outcomeOf(withHandGrades({ ...OPEN, grades }))).toEqual(["open", "no grade"]);
+  expect(outcomeOf(withHandGrades({ ...OPEN, grades }))).toEqual(["graded", 70]);
 });
 
 test("a hand grade is known by its field, and one of version 0.6 by its sentence", () => {
@@ -68,5 +68,5 @@ test("a settled grade is reported as graded, in a few words", () => {
   const { grades } = after(open, "total", 70);
   expect(gradesCsv(grades)).toContain("\nada,graded,70,");
   expect(gradesCsv(grades)).not.toContain("rejected");
-  expect(compare(open.grades, grades)[0].because).toContain("Lab 2A is now graded by hand.");
+  expect(labChanges(open.grades[0], grades[0], Infinity)).toEqual(["Lab 2A is now graded by hand."]);
 });

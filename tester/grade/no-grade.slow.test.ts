@@ -1,6 +1,7 @@
+import { changeList } from "./changes/change-list";
+import { changeLines } from "./changes/change-text";
 import { autolab } from "./formats/autolab";
 import { githubSummary } from "./formats/github";
-import { fillGradebook } from "./formats/gradebook.fixture";
 import { FAULT_LAB, gradeOf } from "./grade.fixture";
 import { studentPage } from "./pages/student-page";
 import { classDataOf } from "./pages/test-column";
@@ -9,7 +10,10 @@ import type { Grade } from "./result";
 test.each<[string, (grade: Grade) => string]>([
   ["Autolab", autolab],
   ["GitHub", githubSummary],
-  ["the gradebook", (grade) => fillGradebook("login,grade\nada,\n", [grade]).notes.join()],
+  [
+    "the list of changes",
+    (grade) => changeLines(changeList(undefined, { format: "raftlab/grades/1", grades: [grade] })).join(),
+  ],
   ["the student's page", (grade) => studentPage(grade, { style: "", showHidden: false, timelineOf: () => undefined })],
   ["the heat map", (grade) => JSON.stringify(classDataOf([grade], [], []))],
 ])('%s says "yet" only if grading again can help', (_, render) => {

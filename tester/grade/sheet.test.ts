@@ -1,6 +1,6 @@
 /** A test earns its points through its own runs. A safety violation, or a failed audit or walk, caps the lab part. */
 import fc from "fast-check";
-import { compare } from "./comparison";
+import { labChanges } from "./changes/test-changes";
 import { planMismatch } from "./execute/journal";
 import { formatGrade, type FormatContext } from "./formats/formats";
 import { gradesCsv } from "./formats/grades-csv";
@@ -87,7 +87,7 @@ test("every output that shows the points also mentions the cap", () => {
   const formats = (["gradescope", "classroom50", "prairielearn", "autolab", "junit", "github-summary"] as const).map(
     (name) => formatGrade(name, grade, CONTEXT),
   );
-  const [{ because }] = compare([gradeWith([gradeOf({ 0: ["slow"] })])], [grade]);
+  const because = labChanges(gradeWith([gradeOf({ 0: ["slow"] })]), grade, Infinity);
   for (const text of [...formats, gradesCsv([grade]), studentPage(grade, PAGE), because.join()])
     expect(text).toContain("earned 96 points, but the score is capped at 80 because a run broke a safety law in");
 });

@@ -135,7 +135,11 @@ test("a graded folder from version 0.3 keeps its options, outputs, late days and
   expect(lateness).toEqual([{ days: 1, percent: 10 }, undefined]);
   expect(before!.grades.map((grade) => grade.lateness)).toEqual(lateness);
   expect([
-    ...adjustmentsFrom(adjustmentsFileIn(out, {}, noListener), classListOf(gradesFileIn(out)), noListener).keys(),
+    ...adjustmentsFrom(
+      adjustmentsFileIn(out, {}, noListener),
+      classListOf(gradesFileIn(out)),
+      noListener,
+    ).adjustments.keys(),
   ]).toEqual(["bob"]);
   expect(new GradeJournal(join(out, "journal.jsonl")).all()).toHaveLength(2);
 });
@@ -186,7 +190,11 @@ describe("version 0.4", () => {
     expect(before!.grades.map((grade) => sheetOf(grade).earned)).toEqual([1.8, 2]);
     expect(new GradeJournal(join(out, "journal.jsonl")).all()).toMatchObject(units);
     expect([
-      ...adjustmentsFrom(adjustmentsFileIn(out, {}, noListener), classListOf(gradesFileIn(out)), noListener).keys(),
+      ...adjustmentsFrom(
+        adjustmentsFileIn(out, {}, noListener),
+        classListOf(gradesFileIn(out)),
+        noListener,
+      ).adjustments.keys(),
     ]).toEqual(["bob"]);
   });
 

@@ -43,12 +43,15 @@ test.each(FOLDERS)("in %s, a row changes one grade, and removing it restores the
   const [{ submission }, ...others] = stored.grades;
   const table = filesIn(out)["adjustments.csv"] ?? "student,add,reason\n";
   put(out, { "adjustments.csv": `${table}${submission},1,Complaint\n` });
-  expect(adjust(out).match(/\w+(?=: .* → )/g)).toEqual([submission]);
+  const listed = adjust(out).match(/^ {2}.* → .*/gm);
+  expect(listed).toEqual([expect.stringMatching(new RegExp(`${submission}.* adjustment: \\+1, "Complaint"$`))]);
   expect(gradesFileIn(out).grades.slice(1)).toEqual(others);
   expect(filesIn(out)[`students/${submission}/index.html`]).toContain("Complaint");
   put(out, { "adjustments.csv": table });
-  expect(adjust(out)).toContain("The adjustment was removed.");
+  expect(adjust(out)).toContain('adjustment removed: +1, "Complaint"');
   const restored = gradesFileIn(out);
+  // A command rewrites what is published, without the copy of the submission's hash that version 0.9 kept there.
+  for (const row of stored.students ?? []) delete row.published?.hash;
   expect({ ...restored, students: stored.students && restored.students }).toEqual(stored);
   expect(pointsIn(out).slice(0, published.length)).toEqual(published);
 });
@@ -57,9 +60,11 @@ test("a total settles an open submission until it is removed, and other pages an
   const out = copyOf("0.7/graded");
   const sent = { "students/ada/index.html": "sent", "students/ada/timelines/2a-initial-election-1.html": "drawn" };
   put(out, { ...sent, "adjustments.csv": "student,total,reason\nCyd Orr,4,By hand" });
-  expect(adjust(out)).toContain("cyd: no grade → 4");
+  expect(adjust(out)).toContain('Cyd Orr (cyd)  none → 4  adjustment: total 4, "By hand"; no longer open');
   put(out, { "adjustments.csv": "" });
-  expect(adjust(out)).toContain("cyd: 4 → no grade");
+  expect(adjust(out)).toContain(
+    'Cyd Orr (cyd)  4 → none  adjustment removed: total 4, "By hand"; the submission is open',
+  );
   expect(filesIn(out)).toMatchObject(sent);
 });
 
@@ -118,15 +123,15 @@ describe("a class whose download and roster are gone", () => {
     const out = await grade(CLASS);
     const published = filesIn(out);
     put(out, rows("ek@x.edu,2,Oral exam"));
-    expect(adjust(out)).toMatch(/Bo Ek.*no grade → 2/);
+    expect(adjust(out)).toContain('Bo Ek (bo)  none → 2  adjustment: +2, "Oral exam"');
     expect(filesIn(out)["gradebook.csv"]).toContain("bo,2\n");
     expect(filesIn(out)["students/no-submission-bo/index.html"]).toContain("Oral exam");
-    expect(adjust(out)).toContain("No adjustment has changed");
+    expect(adjust(out)).toContain("No grade changes.");
     const merged = folderWith();
     mergeFolders([await grade(CLASS, out)], { out: merged }, noListener);
     expect(pointsIn(merged)).toEqual(["0", "2"]);
     put(out, rows(""));
-    expect(adjust(out)).toContain("2 → no grade. The adjustment was removed.");
+    expect(adjust(out)).toContain('Bo Ek (bo)  2 → none  no submission; adjustment removed: +2, "Oral exam"');
     expect(filesIn(out)["grades.csv"]).toBe(published["grades.csv"]);
     expect(filesIn(out)["gradebook.csv"]).toBe(`${published["gradebook.csv"]}Bo Ek,bo,\n`);
   });
@@ -136,18 +141,18 @@ describe("a class whose download and roster are gone", () => {
     expect(adjust(out)).toContain("No export was read");
     const gradebook = join(folderWith({ "book.csv": BOOK.replace("ada,", "ada,EX") }), "book.csv");
     const said = adjust(out, { gradebook });
-    expect(said).toContain("Ada Lee is excused");
+    expect(said).toContain("Ada Lee (ada)  0 → 0  note: gradebook: left out: excused");
     expect(filesIn(out)["gradebook.csv"]).not.toContain("ada");
     expect(said).not.toContain("No export was read");
   });
 
-  test("a regrade names the changed cells and pages", async () => {
+  test("a regrade lists the change, and says where the new pages are", async () => {
     const out = await grade(CLASS);
     put(out, rows("ada,1,Complaint"));
     const hear = jest.fn();
     await grade(CLASS, out, { ...noListener, note: hear, result: hear });
-    expect(hear).toHaveBeenCalledWith("  The cell of Ada Lee (ada) was 0, and is now 1.");
-    expect(hear).toHaveBeenCalledWith(`  ${join(out, "students/ada/index.html")}, to Ada Lee (ada)`);
+    expect(hear).toHaveBeenCalledWith('  Ada Lee (ada)  0 → 1  adjustment: +1, "Complaint"');
+    expect(hear).toHaveBeenCalledWith(`Send the listed students their pages again: ${join(out, "students")}`);
   });
 
   test("a match can't be corrected, since it also decides lateness and the cells that are filled in", async () => {

@@ -155,21 +155,25 @@ describe("a time that doesn't count is reported, also in the class report", () =
   }
 
   test.each([
-    ["Monday, 14 December 2026, 8:00 PM", "ada: on time by the roster, 7 days late by the gradebook.", true],
+    [
+      "Monday, 14 December 2026, 8:00 PM",
+      "ada  100  note: counts as on time, but is 7 days late by the gradebook",
+      true,
+    ],
     ["Monday, 7 December 2026, 8:00 PM", "1 of 1 row filled in", false],
-    ["soon", "The gradebook's times can't be compared with the roster's", false],
+    ["soon", "The gradebook's times are ignored: cell D2", false],
   ])("the gradebook says %s", async (time, words, isDisputed) => {
     const roster = rosterWith("login,submitted\nada,2026-12-06 12:00\n");
     const { said, report } = await heard(CLASS, { roster, gradebook: worksheet(time) });
     expect(said).toContain(words);
-    expect(report.includes("Withheld: 1")).toBe(isDisputed);
+    expect(report.includes("7 days late by the gradebook")).toBe(isDisputed);
   });
 
   test("only a file's name has a date", async () => {
     const folder = folderWith({ "Lab 2_ada_attempt_2026-12-14-20-00-00_raft.ts": raftWith("") });
     const { said, report } = await heard(folder, { roster: rosterWith("login,submitted\nada,\n") });
-    expect(said).toContain("no time on the roster, 7 days late by the download.");
+    expect(said).toContain("ada  100  note: counts as on time, but is 7 days late by the download");
     expect(said).not.toContain("so no late days are counted");
-    expect(report).toContain("Withheld: 1");
+    expect(report).toContain("7 days late by the download");
   });
 });

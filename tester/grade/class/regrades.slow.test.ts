@@ -1,6 +1,6 @@
 /**
  * Plays generated sequences of uploads and adjustments, grades into one folder after each step, and checks the
- * gradebook and the warnings against the known truth. A program's text says what it earns, so no child process starts.
+ * gradebook and the notes against the known truth. A program's text says what it earns, so no child process starts.
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -74,7 +74,7 @@ class Course {
   private day = DUE_DAY - 1;
   private rosterDay = this.day;
   private earned = 0;
-  private adjustment: { kind: "add" | "total"; day: number; out: string } | undefined;
+  private adjustment: "add" | "total" | undefined;
   private hasLatecomer = false;
   private steps = 0;
   private forget: NonNullable<GradeOptions["forget"]> = [];
@@ -86,10 +86,11 @@ class Course {
 
   async play(step: Term["steps"][number]): Promise<void> {
     const old = this.out;
+    const wasDisputed = this.isDisputed;
     this.steps++;
     if (step === "complaint") return this.answerComplaint();
     if (typeof step === "object") this.upload(step.earned, step.isRecorded);
-    if (step === "add" || step === "total") this.adjustment = { kind: step, day: this.day, out: this.out };
+    if (step === "add" || step === "total") this.adjustment = step;
     if (step === "add" || step === "total" || step === "remove") this.writeAdjustments(step);
     if (step === "latecomer") put(this.root, { "class/late/ivo/raft.ts": "// 5" });
     this.hasLatecomer ||= step === "latecomer";
@@ -98,22 +99,25 @@ class Course {
     if (step === "merge") mergeFolders([old], { out: this.out }, this.listener);
     else await this.grade(step === "compare" ? old : undefined);
     this.checkGradebook();
-    const hasEffect = this.adjustment?.kind === "total" || !this.isWithheld;
-    expect(this.said.includes("made for earlier files")).toBe(
-      hasEffect && (this.adjustment?.day ?? this.day) < this.day,
-    );
+    const isUpload = typeof step === "object";
+    expect(this.said.includes("made for other files")).toBe(isUpload && this.adjustment === "total");
+    expect(this.said.includes("the same time as before")).toBe(isUpload && !step.isRecorded);
     expect(this.said.includes("late holds ivo")).toBe(this.hasLatecomer);
-    if (step !== "merge") this.checkTime(typeof step === "object" && !step.isRecorded);
+    const isListed = /^ {2}Noor Haddad \(noor\) /m.test(this.said);
+    if ((isUpload && this.steps > 1) || (this.isDisputed && !wasDisputed)) expect(isListed).toBe(true);
+    if (isListed) expect(this.said.includes("by the download") || this.said.includes("flags it")).toBe(this.isDisputed);
+    this.checkSkip(isListed);
   }
 
   private answerComplaint(): void {
-    this.adjustment = { kind: "add", day: this.day, out: this.out };
+    this.adjustment = "add";
     this.writeAdjustments("add");
     put(this.root, { "book.csv": "the next lab's" });
     this.said = "";
     adjustClass({ out: this.out, env: {}, forget: this.forget }, this.listener);
     this.forget = [];
     this.checkGradebook();
+    this.checkSkip(true);
     // A merge reads the export again.
     put(this.root, { "book.csv": GRADEBOOKS[this.term.gradebook] });
   }
@@ -128,7 +132,6 @@ class Course {
     });
   }
 
-  /** Each new row has a new reason, so it also confirms an old one. */
   private writeAdjustments(step: "add" | "total" | "remove"): void {
     if (step === "remove") this.adjustment = undefined;
     put(this.out, { "adjustments.csv": step === "remove" ? "" : `student,${step},reason\nnoor,0.1,${this.steps}` });
@@ -148,29 +151,30 @@ class Course {
     this.forget = [];
   }
 
-  private get isWithheld(): boolean {
-    const { adjustment, day } = this;
-    return adjustment?.kind === "total" ? adjustment.day < day : this.rosterDay < day && this.earned > 0;
+  /** Whether the download contradicts the roster's time. Canvas only says that an upload is late. */
+  private get isDisputed(): boolean {
+    const { platform } = this.term;
+    const isShown = platform === "canvas" ? this.rosterDay === DUE_DAY : platform !== "folders";
+    return isShown && this.rosterDay < this.day;
+  }
+
+  private get total(): number {
+    const tested = (this.earned / POINTS) * WORTH * (1 - (this.rosterDay - DUE_DAY) / 10);
+    return { none: tested, add: tested + 0.1, total: 0.1 }[this.adjustment ?? "none"];
   }
 
   private checkGradebook(): void {
-    const tested = (this.earned / POINTS) * WORTH * (1 - (this.rosterDay - DUE_DAY) / 10);
-    const total = { none: tested, add: tested + 0.1, total: 0.1 }[this.adjustment?.kind ?? "none"];
     const rows = parse(readFileSync(join(this.out, "gradebook.csv")), { bom: true }).filter((row) =>
       /noor/.test(row.join()),
     );
-    const { isWithheld } = this;
-    expect(rows.length === 0).toBe(isWithheld);
-    for (const row of rows) expect(Math.abs(parseFloat(row.at(-1)!) - (50 * total) / WORTH)).toBeLessThan(0.006);
-    const isSkipped = !isWithheld && this.term.gradebook === "moodle" && (total === 0 || total > WORTH + 1e-9);
-    expect(/Moodle \w+ skip Noor/.test(this.said)).toBe(isSkipped);
+    expect(rows).not.toEqual([]);
+    for (const row of rows) expect(Math.abs(parseFloat(row.at(-1)!) - (50 * this.total) / WORTH)).toBeLessThan(0.006);
   }
 
-  private checkTime(hasOldTime: boolean): void {
-    const { platform } = this.term;
-    const isShown = platform === "canvas" ? this.rosterDay === DUE_DAY : platform !== "folders";
-    expect(this.said.includes("by the download")).toBe(isShown && this.rosterDay < this.day);
-    expect(this.said.includes('their old "submitted" time')).toBe(hasOldTime);
+  /** A row that Moodle skips is a note on the student's line. */
+  private checkSkip(isListed: boolean): void {
+    const isSkipped = this.term.gradebook === "moodle" && (this.total === 0 || this.total > WORTH + 1e-9);
+    expect(/note: gradebook: Moodle (may skip|skips)/.test(this.said)).toBe(isListed && isSkipped);
   }
 }
 
@@ -202,7 +206,7 @@ const EXAMPLES: [Term][] = [
   [{ platform: "brightspace", gradebook: "brightspace", steps: [{ earned: 3, isRecorded: true }, FIXED, "complaint"] }],
 ];
 
-test("after each step, the gradebook is right, and the instructor hears of exactly what is in doubt", async () => {
+test("after each step, the gradebook is right, and each likely slip gets its note", async () => {
   const numRuns = EXAMPLES.length + shareOf(60, 60);
   await fc.assert(fc.asyncProperty(anyTerm, checkTerm), { seed: 1, numRuns, examples: EXAMPLES, endOnFailure: true });
 }, 600_000);
@@ -236,7 +240,7 @@ class LateClass {
     if (kind === "extension") this.rows.get(who)!.extension = "1";
     if (kind === "penalty") this.latePenalty += 10;
     const said: string[] = [];
-    const listener = { ...noListener, note: (sentence: string) => said.push(sentence) };
+    const listener = { ...noListener, result: (sentence: string) => said.push(sentence) };
     const { out, latePenalty } = this;
     const roster = this.writeRoster();
     const match = kind === "match" ? { match: [`${who}=${other}`] } : {};
@@ -244,7 +248,9 @@ class LateClass {
     put(out, { "adjustments.csv": isAdjusted ? `student,add,reason\n${who},1,Complaint` : "" });
     if (kind === "complaint") adjustClass({ out, env: {} }, listener);
     else await this.grade({ ...OPTIONS, ...match, out, roster, latePenalty }, listener);
-    return said.flatMap((sentence) => /^[^:]+(?=: .* → .*\. \w)/.exec(sentence) ?? []).join("\n");
+    const isShared = said.some((sentence) => sentence.startsWith("  For everyone with a grade: "));
+    const lines = said.map((sentence) => /^ {2}(\S+) +\S+ → \S+(.*)/.exec(sentence) ?? []);
+    return lines.flatMap(([, login = "", causes = ""]) => (isShared || causes !== "" ? login : [])).join("\n");
   }
 
   /** If the command stops because a student loses her submission, adds the matches that it suggests. */

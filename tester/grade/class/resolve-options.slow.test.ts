@@ -4,7 +4,7 @@ import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { applyAdjustments } from "../students/adjustments/adjustments-file";
 import { ClassList } from "../students/adjustments/class-list";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
-import { adjustmentsIn, tellOddAdjustments, adjustmentsOfShards } from "../students/adjustments/folder-adjustments";
+import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards } from "../students/adjustments/folder-adjustments";
 import { pastOf } from "../folder/graded-folder";
 import { memoryText } from "../folder/memory-file";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
@@ -29,7 +29,7 @@ function grade(out: string, labs: string, options: Partial<GradeOptions> = {}, s
   const { adjustments, memory } = adjustmentsIn({ out, memory: grading.memory }, LIST, grading.check, listener);
   const parts = grading.tests.labs.map(({ lab }) => labWith([testWith()], { lab }));
   const grades = applyAdjustments([gradeOf(submission, parts)], adjustments);
-  tellOddAdjustments(adjustments, grades, listener);
+  tellUnusedAdjustments(adjustments, grades, listener);
   put(out, {
     "grading.json": memoryText(memory, out),
     "grades.json": JSON.stringify({ format: "raftlab/grades/1", grades }),

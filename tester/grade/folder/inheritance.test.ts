@@ -11,7 +11,7 @@ import { inheritedFrom } from "./inheritance";
 import type { MemoryAsked } from "./saved-options";
 
 const adjustments = [{ kind: "add" as const, points: 5, reason: "Bonus" }];
-const CARRIED = new Map([["ada", [{ ...adjustments[0], madeFor: "c0ffee", madeForParts: [] }]]]);
+const CARRIED = new Map([["ada", adjustments]]);
 const LATE = { due: "07/12/2026", latePenalty: 10, timeZone: "Asia/Tokyo", dateOrder: "day-first" } as const;
 
 /** Returns a folder with grades for Lab 2A. */
@@ -77,7 +77,7 @@ describe("with files", () => {
     const hear = jest.fn();
     const past = { ...pastWith({}), memory: { choices: {}, fromSettings: [], carried } };
     const saved = inheritedFrom(folder, past, { out: "new" }, { ...noListener, note: hear, result: hear });
-    expect(saved?.memory?.carried?.get("ada")).toEqual(points && [{ ...CARRIED.get("ada")![0], points }]);
+    expect(saved?.memory?.carried?.get("ada")).toEqual(points && [{ ...adjustments[0], points }]);
     expect(hear.mock.calls).toEqual(Array(notes).fill([expect.stringContaining("keeps the adjustments")]));
   });
 

@@ -12,15 +12,12 @@ const BEFORE: GradesFile = {
 test("there is no reason to regrade an unchanged class with unchanged options", () =>
   expect(reasonsToRegrade(BEFORE, PROVENANCE, {})).toEqual([]));
 
-test("lists the submissions that changed and those that were requested", () => {
+test("names the requested submissions, and leaves the changed ones to the list of changes", () => {
   const submissions = [
     { name: "ada", hash: "new" },
     { name: "cyd", hash: "c0ffee" },
   ];
   expect(reasonsToRegrade(BEFORE, { ...PROVENANCE, submissions }, { only: ["ada"] })).toEqual([
-    "Changed files: ada.",
-    "New in the class: cyd.",
-    "Removed from the class: bob.",
     "Named by --only: ada.",
   ]);
 });

@@ -21,8 +21,8 @@ function fillLastRow(
   grade = GRADE,
   options: GradebookOptions = {},
 ): { row: string[]; notes: string[] } {
-  const { whole, notes } = fillGradebook(stringify(rows), [grade], { isScaled: true, ...options });
-  return { row: parse(whole).at(-1)!, notes };
+  const { whole, notes, cellNotes } = fillGradebook(stringify(rows), [grade], { isScaled: true, ...options });
+  return { row: parse(whole).at(-1)!, notes: [...notes, ...cellNotes] };
 }
 
 test.each([
@@ -86,17 +86,17 @@ describe("Canvas", () => {
   );
 
   test.each([
-    ["40.00", "31.32", "had 40.00, which is lowered to 31.32."],
-    ["0.00", "31.32", "had 0.00, which is replaced by 31.32."],
-    ["70%", "31.32", "had 70%, which is lowered to 31.32."],
-    ["B+", "31.32", "had B+, which is replaced by 31.32."],
+    ["40.00", "31.32", "31.32 replaces the platform's 40.00"],
+    ["0.00", "31.32", "31.32 replaces the platform's 0.00"],
+    ["70%", "31.32", "31.32 replaces the platform's 70%"],
+    ["B+", "31.32", "31.32 replaces the platform's B+"],
     ["31.320", "31.32", ""],
-    ["ex", "ex", "is excused"],
-    ["N/A", "N/A", "isn't assigned"],
+    ["ex", "ex", "left out: excused"],
+    ["N/A", "N/A", "left out: not assigned, or still anonymous (N/A)"],
   ])("a cell with %s gets %s", (before, after, note) => {
     const { row, notes } = fillLastRow(book("50.00", before));
     expect(row.at(-1)).toBe(after);
-    expect(notes.slice(1)).toEqual(note === "" ? [] : [expect.stringContaining(`Rita Holm ${note}`)]);
+    expect(notes.slice(1)).toEqual(note === "" ? [] : [`Rita Holm (rita): gradebook: ${note}`]);
   });
 });
 
@@ -158,7 +158,7 @@ describe("a maximum in the header", () => {
       ["Username", "Grade"],
       ["7001", cell],
     ]);
-    expect([row[1], notes.at(-1)]).toEqual([cell, "7001 is excused, and is left out of the file to import."]);
+    expect([row[1], notes.at(-1)]).toEqual([cell, "7001: gradebook: left out: excused"]);
   });
 });
 
@@ -211,8 +211,8 @@ describe.each(Object.entries(HEADERS))("Moodle in %s", (_language, words) => {
   });
 
   test.each([
-    ["", ["Enter it by hand."]],
-    ["40.00", ["or the grade stays 40.00."]],
+    ["", ["Moodle may skip a 0, so enter it by hand"]],
+    ["40.00", ["or the grade stays 40.00"]],
     ["0.00", []],
   ])("a grade of 0 is listed if the cell had %j", (cell, notes) => {
     expect(fill({ grade: totalOf(0), cell })).toMatchObject({
@@ -222,7 +222,7 @@ describe.each(Object.entries(HEADERS))("Moodle in %s", (_language, words) => {
   });
 
   test("a grade above the maximum is listed", () => {
-    const notes = [expect.stringContaining("will skip Participant 7001, because 55 is above the maximum of 50")];
+    const notes = [expect.stringContaining("Moodle skips 55, which is above the maximum of 50")];
     expect(fill({ grade: totalOf(110) })).toEqual({ cell: "55", comment: "", notes });
   });
 

@@ -6,6 +6,7 @@ import { Confirmed } from "../students/match/confirmed";
 import type { TableSource } from "../roster/table/table";
 import { withTable } from "../students/join/convert";
 import { withFirstMatch } from "../students/join/first-match";
+import { labelOfRow } from "../students/table";
 import {
   fillGradebook as fill,
   summaryOf,
@@ -19,15 +20,20 @@ export function fillGradebook(
   exported: TableSource,
   grades: readonly Grade[],
   asked: GradebookOptions = {},
-): FilledGradebook & { summary: string[]; guesses: string[] } {
+): FilledGradebook & { summary: string[]; guesses: string[]; cellNotes: string[] } {
   const options = { parts: labsIn(grades.at(0)?.labs ?? []), ...asked };
   const book = openGradebook(exported, options);
   const summary = summaryOf(book, options);
   const file = withTable({ format: "raftlab/grades/1", grades: [...grades] });
   const { graded, cautions } = withFirstMatch(file, book.entries, new Confirmed(options.match));
+  const students = graded.students!;
+  const filled = fill(book, { grades: graded.grades, students }, options);
   return {
-    ...fill(book, { grades: graded.grades, students: graded.students! }, options),
+    ...filled,
     summary,
-    guesses: cautions.flat(),
+    guesses: [...cautions.flat(), ...students.flatMap(({ guessedBecause }) => guessedBecause ?? [])],
+    cellNotes: students.flatMap((row) =>
+      (filled.remarks.get(row.key) ?? []).map(({ text }) => `${labelOfRow(row)}: ${text}`),
+    ),
   };
 }

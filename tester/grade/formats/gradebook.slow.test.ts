@@ -28,14 +28,15 @@ const BOOK = [
 ].join("\r\n");
 
 test("canvas.csv: one column is filled, and the other assignments are dropped", () => {
-  const { csv, notes, filled } = fillGradebook(BOOK, [HALF, ALL, UNJUDGED_GRADE, STRAY], { gradebookColumn: "Raft" });
+  const { csv, notes, cellNotes, filled } = fillGradebook(BOOK, [HALF, ALL, UNJUDGED_GRADE, STRAY], {
+    gradebookColumn: "Raft",
+  });
   expect(csv).toBe(golden("canvas.csv", csv));
   expect(filled).toBe(2);
-  expect(notes).toEqual([
-    'Hopper, "Amazing" Grace had 3, which is replaced by 100.',
-    "תלמיד has no grade yet, and is left out of the file to import. The cell still has 7 points.",
-    "Late Comer has no submission, and is left out of the file to import.",
-    "The submission nobody matches no student in the gradebook.",
+  expect(notes).toEqual(['These submissions match no student in the gradebook: "nobody".']);
+  expect(cellNotes.sort()).toEqual([
+    `Hopper, "Amazing" Grace (grace): gradebook: 100 replaces the platform's 3`,
+    "תלמיד (alan): gradebook: the cell keeps its 7 points",
   ]);
 });
 
@@ -53,11 +54,15 @@ const worth = (submission: string, earned: number, students?: Student[]): Grade 
 
 /** Checks a filled gradebook. In `book`, `_` precedes each grade that should be filled in. @returns the notes */
 function expectFilled(book: string, grades: Grade[], options?: GradebookOptions): string[] {
-  const { csv, whole, notes } = fillGradebook(book.replace(/(?<=[,;])_("[\d,]+"|[\d.]+)/g, ""), grades, options);
+  const { csv, whole, notes, cellNotes } = fillGradebook(
+    book.replace(/(?<=[,;])_("[\d,]+"|[\d.]+)/g, ""),
+    grades,
+    options,
+  );
   const withoutMarks = (text: string): string => text.replace(/(?<=[,;])_/g, "");
   const decided = book.split(/(?<=\n)/).filter((row, i) => i === 0 || withoutMarks(row) !== row);
   expect([csv, whole]).toEqual([decided.join(""), book].map(withoutMarks));
-  return notes.filter((note) => !note.includes("has no maximum"));
+  return [...notes.filter((note) => !note.includes("has no maximum")), ...cellNotes];
 }
 
 test("Canvas's gradebook may split the names", () => {
@@ -92,8 +97,17 @@ Teilnehmer/in33,"Kim Lee",Abgegeben,,"100,00",-
 });
 
 test("a worksheet in any language is filled if its columns are named", () => {
-  const book = "Azonosító,Teljes név,Pont,Maximális pont\nRésztvevő 31,Ada Lovelace,_70,100\n";
+  const book = `Azonosító,Teljes név,Pont,Maximális pont,Utolsó módosítás (leadás),Utolsó módosítás (pont)
+Résztvevő 31,Ada Lovelace,_70,100,-,-
+`;
   expectFilled(book, [worth("Ada Lovelace_31", 70)], { gradebookStudent: "azonosító", gradebookColumn: "pont" });
+});
+
+test("a cell that looks like Moodle's identifier doesn't make a table a worksheet", () => {
+  const options = { gradebookStudent: "azonosító", gradebookColumn: "pont" };
+  const { filled, notes } = fillGradebook("Azonosító,Pont\nRésztvevő 31,\n", [worth("Ada Lovelace_31", 70)], options);
+  expect(filled).toBe(0);
+  expect(notes).toContain('These submissions match no student in the gradebook: "Ada Lovelace_31".');
 });
 
 test("each team member gets the team's grade, but a participant whose id equals the team's doesn't", () => {
@@ -105,7 +119,7 @@ test("each team member gets the team's grade, but a participant whose id equals 
 `;
   const grades = [worth("Kites_8", 70), worth("Swifts_9", 20), worth("Larks_10", 5)];
   expectFilled(book, grades, { gradebookStudent: "Identifier" });
-  expect(expectFilled(book, grades).at(-1)).toBe("The submission Larks_10 matches no student in the gradebook.");
+  expect(expectFilled(book, grades).at(-1)).toBe('These submissions match no student in the gradebook: "Larks_10".');
 });
 
 const CANVAS = 'Student,ID,SIS Login ID,Raft (17)\n"Lovelace, Ada",5012,al1,@\n"Turing, Alan",5013,at3,@\n';
@@ -115,17 +129,18 @@ const ALAN = { name: "", id: "", login: "at3", section: "" };
 test("Canvas identifies one team member and the roster supplies the rest, whatever ids they use", () => {
   expectFilled(CANVAS.replaceAll("@", "_70"), [worth("team_4_5012", 70, [ADA, ALAN])]);
   expect(expectFilled(CANVAS.replace("@", "_70").replace("@", ""), [worth("team_4_5012", 70)]).at(-1)).toMatch(
-    /^Only Lovelace, Ada gets the grade for team_4_5012\./,
+    /^Lovelace, Ada \(al1\): the files may be a team's, whose other members need a "team" column/,
   );
 });
 
 test("the cell of a student with two submissions stays empty, and so does that of an excused one", () => {
   const book = CANVAS.replace("@", "").replace("@", "EX");
   expect(expectFilled(book, [worth("al1", 70), worth("Ada Lovelace", 20), worth("at3", 5)])).toEqual([
-    'Lovelace, Ada has two submissions, "al1", "Ada Lovelace", and is left out of the file to import.',
-    "Turing, Alan is excused, and is left out of the file to import.",
+    "Turing, Alan (at3): gradebook: left out: excused",
   ]);
-  expect(expectFilled(book, [worth("al1", 0), worth("al1-1", 70)])[0]).toMatch(/may have made a submission/);
+  expectFilled(book, [worth("al1", 0), worth("al1-1", 70)]);
+  const { guesses } = fillGradebook(book, [worth("al1", 0), worth("al1-1", 70)]);
+  expect(guesses).toContain("If it belongs to Lovelace, Ada, add --match al1-1=al1");
 });
 
 describe("matching a roster student to the gradebook", () => {
@@ -140,12 +155,12 @@ describe("matching a roster student to the gradebook", () => {
     ["Lee Kim,7,999,klee2", -1, "Lee Kim has the same name but a different id and login."],
     ["Lee Kim,7,999,", -1, "Lee Kim has the same name but a different id."],
     ["Lee Kim,7,,klee2", -1, "Lee Kim has the same name but a different login."],
-    ["Lee Kim,7,,", 1, "the name is the same."],
+    ["Lee Kim,7,,", 1, "the name is the same"],
     ["Lee Kim,7,,;Lee Kim,8,,", -1, "2 students match it equally well."],
     ["Lee Kim,7,999,;Lee Kim,8,201,", 2, undefined],
-    ["Lee Kim,7,999,;Park Kim,8,201,", 2, "the id is the same, although the name differs."],
+    ["Lee Kim,7,999,;Park Kim,8,201,", 2, "the id is the same, although the name differs"],
     ["Bo Wu,201,999,", -1, undefined],
-    ["Lee Kim,7,,kim@example.org", 1, "the login is the start of the email address."],
+    ["Lee Kim,7,,kim@example.org", 1, "the login is the start of the email address"],
     ["Lee Kim,7,999,KIM", 1, undefined],
   ])("%s", (rows, row, because) => expect(fill(rows)).toEqual([row, because]));
 
@@ -302,26 +317,28 @@ test.each<[Partial<Grade>, string]>([
   expect(cellsUnder(["Lab 2A", "Lab 2B"], twoParts(changes))).toBe(cells);
 });
 
-test.each([{ lab: "2b", points: -50 }, { points: -100 }])(
-  "the columns can't add up to another total with %j",
-  (each) => {
-    const grades = twoParts({ adjustments: [{ kind: "add", reason: "x", ...each }] });
-    expect(() => cellsUnder(["Lab 2A", "Lab 2B"], grades)).toThrow("wouldn't add up to the total");
-  },
-);
+// Of the two parts' 200 points, Ada has 100 and 40.
+test.each([
+  [{ lab: "2b", points: -50 }, "9 0"],
+  [{ points: -100 }, "4 0"],
+  [{ points: -150 }, "0 0"],
+])("if %j would take a part below 0, the other bears the rest: %s", (each, cells) => {
+  const grades = twoParts({ adjustments: [{ kind: "add", reason: "x", ...each }] });
+  expect(cellsUnder(["Lab 2A", "Lab 2B"], grades)).toBe(cells);
+});
 
 test("a replaced grade names its column, and tells namesakes apart", () => {
   const book = "Student,SIS Login ID,Lab 2A (1),Lab 2B (2)\nWei Li,ada,100,5\nWei Li,wl2,,\n";
-  expect(fillGradebook(book, twoParts()).notes).toContain(
-    'Wei Li (ada) had 5 in "Lab 2B (2)", which is replaced by 40.',
-  );
+  expect(fillGradebook(book, twoParts()).cellNotes).toEqual([
+    `Wei Li (ada): gradebook, "Lab 2B (2)": 40 replaces the platform's 5`,
+  ]);
 });
 
 test("Brightspace gets no names, and its cap is reported", () => {
   const column = "Raft Points Grade <Numeric MaxPoints:100>";
   const book = `OrgDefinedId,Username,Last Name,First Name,Email,${column},End-of-Line Indicator\n#7,#ada,Lee,Ada,a@x.edu,,#\n`;
   const grade = { ...worth("ada", 100), adjustments: [{ kind: "add" as const, points: 5, reason: "x" }] };
-  const { csv, notes } = fillGradebook(book, [grade], { gradebookColumn: column });
+  const { csv, cellNotes } = fillGradebook(book, [grade], { gradebookColumn: column });
   expect(csv).toBe(`OrgDefinedId,Username,${column},End-of-Line Indicator\n#7,#ada,105,#\n`);
-  expect(notes).toEqual([expect.stringContaining("Can Exceed")]);
+  expect(cellNotes).toEqual([expect.stringContaining("Can Exceed")]);
 });

@@ -164,7 +164,8 @@ test("the command doesn't say that the students in a packed download submitted n
   };
   const result = jest.fn();
   await gradeClass(folder, options, { ...noListener, result });
-  expect(result).toHaveBeenCalledWith("1 student submitted nothing: Bo Ek.");
+  expect(result).toHaveBeenCalledWith("  Kim Lee (5014)  none  a submission that may be this student's is open");
+  expect(result).toHaveBeenCalledWith("  Bo Ek (5016)    none  no submission");
 });
 
 test("an empty folder for late work is no submission, unless a student has its name", () => {

@@ -3,8 +3,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { attribute, type Attributed } from "../students/attribution";
 import { latenessOf } from "../time/deadline";
-import { lateRuleFrom } from "../rules";
-import { readTable, rosterFrom, tellDeadline, tellRoster } from "./roster-options";
+import { deadlineInWords, lateRuleFrom } from "../rules";
+import { tellMatches } from "../students/tell-matches";
+import { readTable, rosterFrom } from "./roster-options";
 import { zoneNamed } from "../time/zone";
 import { gradeOf } from "../grade.fixture";
 import { noListener } from "../listener";
@@ -67,7 +68,7 @@ test("the command says what it read, who has two submissions, and whose time is 
   writeFileSync(file, Buffer.from("Systems 2026\nname;login;room\nZo\xeb Lee;zl1;4\n", "latin1"));
   const late = lateRuleFrom(ASKED);
   const held = ["zl1", "Zoë Lee"].map((name) => ({ name, path: name, isLate: false }));
-  tellRoster(attribute([], held, { late, roster: rosterFrom(file, late, listener) }), listener);
+  tellMatches(attribute([], held, { late, roster: rosterFrom(file, late, listener) }), listener);
   expect(said).toEqual([
     expect.stringMatching(/^Roster .+class\.csv: 1 student\.$/),
     '  Columns used: "name", "login".',
@@ -75,8 +76,6 @@ test("the command says what it read, who has two submissions, and whose time is 
     '  Rows skipped: "Systems 2026".',
     "In the roster:",
     expect.stringContaining("was read as Windows-1252"),
-    '"Zoë Lee" goes to Zoë Lee, because the name is the same.',
-    '  To confirm it, add --match "Zoë Lee=zl1"',
     "Zoë Lee has two submissions, so there is no grade: zl1; Zoë Lee.",
     `Add --match "NAME=" for each submission that doesn't count, and run the command again.`,
     'These submissions have no "submitted" time, so no late days are counted: zl1; Zoë Lee.',
@@ -101,18 +100,19 @@ const [ADA, BOB] = ["Ada", "Bob"].map((name) => ({ name, id: "", login: "", sect
 
 test.each<[Partial<Attributed>, string[]]>([
   [{}, []],
-  [{ absent: [ADA, BOB], undecided: new Map([["x", [BOB]]]) }, ["1 student submitted nothing: Ada.", "below: Bob."]],
+  [
+    { undecided: new Map([["x", ["Whose?", "Bob's?"]]]), strangers: ["x"] },
+    ["match no student: x.", "Whose?", "  Bob's?"],
+  ],
   [{ strangers: ["x"] }, ["match no student: x.", "add --match"]],
-  [{ shared: ["x"] }, ["because of their team:", "  x"]],
-  [{ disputes: ["x: late."] }, ["the first one named counts", "x: late."]],
-  [{ remote: ["x"] }, ["many months from the deadline: x."]],
-  [{ unused: ["B2"] }, ["have no effect:", "  B2"]],
+  [{ sharingTeams: ["x"] }, [`one member's submission counts for all: "x".`]],
+  [{ offRoster: [ADA, BOB] }, ["aren't on the roster: Ada; Bob."]],
   [
     { doubles: [ADA, BOB].map((student) => ({ student, submissions: ["x", "y", "z"], isByTeam: student === BOB })) },
     ["Ada has 3 submissions", "Bob has 3 submissions", "Add --match", "A team shares one submission"],
   ],
 ])("finding %# about the roster is reported by itself", (found, lines) => {
-  tellRoster({ ...attribute([], [], { late: lateRuleFrom({}) }), ...found }, listener);
+  tellMatches({ ...attribute([], [], { late: lateRuleFrom({}) }), ...found }, listener);
   expect(said).toEqual(lines.map((words): unknown => expect.stringContaining(words)));
 });
 
@@ -125,18 +125,18 @@ test("a table in UTF-8 gets no warning, and isn't blamed for an error in the kit
   expect(() => readTable(file, "roster", broken)).toThrow(/^a bug$/);
 });
 
-test("the command states the deadline with its zone, the penalty, and how many are late", () => {
-  const grades = [gradeOf("ada"), { ...gradeOf("bob"), lateness: { days: 1, percent: 10 } }];
-  tellDeadline({ ...ASKED, timeZone: "Asia/Tokyo" }, grades, listener);
-  expect(said).toEqual([
-    "The work is due 7 December 2026, 23:59:59 +09:00 (Asia/Tokyo), with a penalty of 10% a day. Late: 1 of 2 submissions.",
-  ]);
+test("the command states the deadline with its zone, and the penalty", () => {
+  expect(deadlineInWords({ ...ASKED, timeZone: "Asia/Tokyo" })).toBe(
+    "The work is due 7 December 2026, 23:59:59 +09:00 (Asia/Tokyo), with a penalty of 10% a day.",
+  );
 });
 
 test("a late time is reported if Canvas didn't mark the upload as late", () => {
   writeFileSync(file, "login,submitted\nada,2026-12-08 10:00\n");
   const late = lateRuleFrom(ASKED);
   const held = [{ name: "ada", path: "ada", isLate: false, platform: "Canvas" as const }];
-  const { disputes } = attribute([], held, { late, roster: rosterFrom(file, late, listener) });
-  expect(disputes).toEqual(["ada: 1 day late by the roster, on time by the download."]);
+  const { grades } = attribute([gradeOf("ada")], held, { late, roster: rosterFrom(file, late, listener) });
+  expect(grades).toMatchObject([
+    { lateness: { days: 1 }, timeDispute: "counts as 1 day late, but is on time by the download" },
+  ]);
 });

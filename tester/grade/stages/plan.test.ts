@@ -11,21 +11,17 @@ const TESTS = planFrom({ labs: ["2a"], seeds: 1 }, noListener);
 const submissions = ["ada", "bob", "cy"].map((name) => ({ name, path: name, isLate: false }));
 
 /** Plans the shard that has Ada's and Cy's submissions. */
-function planShard(again: RegradeOptions, roster?: Roster, listener = noListener): RegradeOptions {
+function planShard(again: RegradeOptions, roster?: Roster): RegradeOptions {
   const ledger = { submissions, rows: [], waiting: new Map(), table: roster && tableOf(roster) };
-  return planOf(ledger, { tests: TESTS, options: { ...again, shard: { number: 1, of: 2 } } }, listener).again;
+  return planOf(ledger, { tests: TESTS, options: { ...again, shard: { number: 1, of: 2 } } }).again;
 }
 
 test.each([{ force: true }, { failed: true }, { only: ["cy"] }])("the plan keeps %j", (again) => {
-  const note = jest.fn();
-  expect(planShard(again, undefined, { ...noListener, note })).toEqual(again);
-  expect(note).not.toHaveBeenCalled();
+  expect(planShard(again)).toEqual(again);
 });
 
-test("--only finds a submission by its author's teammate, and says so", () => {
-  const note = jest.fn();
-  expect(planShard({ only: ["dee"] }, ROSTER, { ...noListener, note }).only).toEqual(["ada"]);
-  expect(note).toHaveBeenCalledWith(expect.stringContaining("a whole team"));
+test("--only finds a submission by its author's teammate", () => {
+  expect(planShard({ only: ["dee"] }, ROSTER).only).toEqual(["ada"]);
 });
 
 test.each([

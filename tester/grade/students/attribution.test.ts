@@ -4,6 +4,7 @@ import { gradeOf, labWith, testWith } from "../grade.fixture";
 import { gradesCsv } from "../formats/grades-csv";
 import { momentFrom } from "../time/parse-date";
 import { Roster } from "../roster/roster";
+import { isWithheld } from "../result";
 import { sheetOf } from "../sheet";
 
 const RULE = { dueMs: momentFrom("2026-12-07 23:59")!, percentADay: 10 };
@@ -54,7 +55,7 @@ test("each grade lists its students, and a group gets the latest deadline of its
 test("without a roster, the platform's submission time is used and nothing else changes", () => {
   const grades = CLASS.map(({ name }) => gradeOf(name));
   const found = attribute(grades, CLASS, { late: RULE });
-  expect(found).toMatchObject({ absent: undefined, strangers: [], guesses: [], unused: [], untimed: ["mallory"] });
+  expect(found).toMatchObject({ absent: undefined, strangers: [], untimed: ["mallory"] });
   expect(found.grades[2]).toStrictEqual(grades[2]);
   expect(found.grades[1].lateness).toEqual({ days: 2, percent: 20 });
 });
@@ -105,14 +106,9 @@ test.each(["Grace Hopper_202 + Alan Turing_203", "Alan Turing_203 + Grace Hopper
   },
 );
 
-test("a time more than 300 days from the deadline is reported, and without a deadline no time is", () => {
-  const dated = [-301, -300, 0, 300, 301].map((days) => ({
-    ...makeSubmission(`${days}`),
-    submittedAtMs: RULE.dueMs + days * 86_400_000,
-  }));
-  const all = [...dated, makeSubmission("undated")];
-  expect(attribute([], all, { late: RULE }).remote).toEqual(["-301", "301"]);
-  expect(attribute([], all, { late: { percentADay: 0 } })).toMatchObject({ remote: [], untimed: [] });
+test("work without a time is reported only if there is a deadline", () => {
+  const undated = [makeSubmission("undated")];
+  expect([RULE, { percentADay: 0 }].map((late) => attribute([], undated, { late }).untimed)).toEqual([["undated"], []]);
 });
 
 test("a name that two students share goes to neither, and the instructor is asked", () => {
@@ -121,26 +117,27 @@ test("a name that two students share goes to neither, and the instructor is aske
     late: RULE,
     roster,
   });
-  expect([...found.undecided]).toMatchObject([["Kim Lee", [{ id: "5" }, { id: "6" }]]]);
-  expect(found.guesses.join()).toContain('--match "Kim Lee=');
+  expect(Object.fromEntries(found.undecided)).toEqual({
+    "Kim Lee": [
+      '"Kim Lee" goes to nobody, because 2 students match it equally well.',
+      'If it belongs to Kim Lee, add --match "Kim Lee=kl5"',
+      'If it belongs to Kim Lee, add --match "Kim Lee=kl6"',
+    ],
+  });
   expect(found.doubles).toEqual([]);
 });
 
-test("the instructor is warned of a match that overrules a login, but not of one that settles a guess", () => {
-  const guessesFor = (name: string) =>
-    attribute([], [{ ...makeSubmission(name), confirmed: "gh2" }], { late: RULE, roster: ROSTER }).guesses;
-  expect(guessesFor("al1")).toEqual([expect.stringContaining("is named after Ada Lovelace")]);
-  expect(guessesFor("mallory")).toEqual([]);
-});
-
-test("a --match that overrules the platform's own id is reported", () => {
-  const work = {
-    ...makeSubmission("work"),
-    confirmed: "gh2",
-    submitters: [{ name: "Ada Lovelace", id: "201", login: "" }],
-  };
-  const { guesses } = attribute([], [work], { late: RULE, roster: ROSTER });
-  expect(guesses).toEqual([expect.stringMatching(/Grace Hopper.*Ada Lovelace|Ada Lovelace.*Grace Hopper/)]);
+test.each([
+  ["a login", makeSubmission("al1")],
+  ["an unknown name", makeSubmission("mallory")],
+  [
+    "the platform's own id",
+    { ...makeSubmission("work"), submitters: [{ name: "Ada Lovelace", id: "201", login: "" }] },
+  ],
+])("a --match overrules %s", (_what, work) => {
+  const found = attribute([gradeOf(work.name)], [{ ...work, confirmed: "gh2" }], { late: RULE, roster: ROSTER });
+  expect(found.grades[0].students).toMatchObject([{ login: "gh2" }]);
+  expect([...found.attempts.values()]).toMatchObject([[{ name: work.name, matchedBy: "match" }]]);
 });
 
 test("a pair keeps its known member while the other one is in doubt", () => {
@@ -166,22 +163,33 @@ test("a grade records the submission's time and the student's own deadline, in t
 });
 
 test.each([
-  ["2026-12-07 12:00", ["al1: on time by the roster, late by the download."]],
-  ["2026-12-09 12:00", []],
-])("Canvas's LATE flag is compared with the class's deadline, not with an extension (%s)", (time, disputes) => {
+  ["2026-12-07 12:00", "counts as on time, but the platform flags it as late"],
+  ["2026-12-09 12:00", undefined],
+])("Canvas's LATE flag is compared with the class's deadline, not with an extension (%s)", (time, dispute) => {
   const roster = new Roster(`login,extension,submitted\nal1,5,${time}\n`, RULE);
-  expect(attribute([], [{ ...makeSubmission("al1"), isLate: true }], { late: RULE, roster }).disputes).toEqual(
-    disputes,
-  );
+  const { grades } = attribute([gradeOf("al1")], [{ ...makeSubmission("al1"), isLate: true }], { late: RULE, roster });
+  expect([sheetOf(grades[0]).earned, grades[0].timeDispute]).toEqual([20, dispute]);
 });
 
-test("a dispute names the download if its time counts", () => {
-  const roster = new Roster("login,submitted\nal1,\n", RULE);
-  const work = { ...makeSubmission("al1", "2026-12-01 12:00"), gradebookMs: RULE.dueMs + 3_600_000 };
-  expect(attribute([], [work], { late: RULE, roster }).disputes).toEqual([
-    "al1: on time by the download, 1 day late by the gradebook.",
+test("the download's time outranks the gradebook's, which only gets a note", () => {
+  const listed = new Roster("login,submitted\nal1,\n", RULE);
+  Object.assign(listed.students[0], { exportedAtMs: RULE.dueMs + 3_600_000 });
+  const work = makeSubmission("al1", "2026-12-01 12:00");
+  const [grade] = attribute([gradeOf("al1")], [work], { late: RULE, roster: listed }).grades;
+  expect([sheetOf(grade).earned, grade.timeDispute]).toEqual([
+    20,
+    "counts as on time, but is 1 day late by the gradebook",
   ]);
-  expect(attribute([], [{ ...work, isLate: true }], { late: RULE, roster }).disputes).toEqual([
-    "al1: on time by the download, late by its LATE flag.",
-  ]);
+});
+
+test.each([
+  [10, true],
+  [0, false],
+])("with a penalty of %d%%, flagged work without a time is withheld: %s", (percentADay, expected) => {
+  const late = { ...RULE, percentADay };
+  const { grades } = attribute([gradeOf("al1")], [{ ...makeSubmission("al1"), isLate: true }], {
+    late,
+    roster: ROSTER,
+  });
+  expect(isWithheld(grades[0])).toBe(expected);
 });

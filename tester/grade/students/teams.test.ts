@@ -1,6 +1,7 @@
 import { fillGradebook } from "../formats/gradebook.fixture";
 import { gradeOf } from "../grade.fixture";
 import { attribute, type Attributed } from "./attribution";
+import { Teams } from "./teams";
 import type { LateRule } from "../time/deadline";
 import { momentFrom } from "../time/parse-date";
 import { Roster } from "../roster/roster";
@@ -32,24 +33,21 @@ test("a team shares a member's submission and another member's extension, in the
   expect(ownersIn(found)).toEqual(["ba", "c"]);
   expect(found).toMatchObject({
     absent: [],
-    shared: ['The team "Owls" gives the grade of b to a.'],
-    disputes: [],
-    unused: [],
+    sharingTeams: ["Owls"],
     untimed: ["c"],
   });
   expect(fillGradebook("login,grade\na,\nb,\n", found.grades).csv).toBe("login,grade\na,20\nb,20\n");
-});
-
-test("a team with two different submissions isn't said to give a grade, or to have no effect", () => {
-  const found = gradeTeams("login,team\na,owls\nb,owls", ["a", "b"]);
-  expect(found.doubles).toHaveLength(2);
-  expect(found).toMatchObject({ shared: [], unused: [] });
 });
 
 test.each([
   ["a team may be typed in several ways", "login,team\na,Team C\nb,teamＣ.\nc,Team C#", ["a"], ["ab"]],
   ["a lab part has its own teams", "login,Team (2B),Team (2A)\na,x,p\nb,x,q\nc,y,p", ["a"], ["ac"]],
   ["a lab part's team overrides the usual one", "login,Team,Lab 2A team\na,x,\nb,x,-\nc,y,x", ["a"], ["ac"]],
+  ["a team's name may start like a placeholder", "login,team\na,Member of Raft\nb,Member of Raft", ["a"], ["ab"]],
+  ["a team may span sections", "login,section,team\na,Mon,1\nb,Tue,1", ["a"], ["ab"]],
+  ["a team may be larger than the others", "login,team\na,1\nb,1\nc,1\nd,1\ne,x\nf,x", ["a"], ["abcd"]],
+  ["a team may have seven members", `login,team\n${"abcdefg".replace(/./g, "$&,x\n")}`, ["a"], ["abcdefg"]],
+  ["a submission may be named after its team", "login,team\na,owls\nb,owls", ["owls"], ["ab"]],
   ["a placeholder is no team", "login,team\na,n/a\nb,n/a", ["a"], ["a"]],
   ["Moodle's default group is no team", "login,group\na,Default group\nb,Default group", ["a"], ["a"]],
   ["a group that submits once is a team", "login,group\na,x\nb,x", ["a"], ["ab"]],
@@ -75,17 +73,6 @@ test.each([
   ["authors from two teams share with no one", "login,team\na,x\nb,x\nc,y\nd,y", ["a + c"], ["ac"]],
   ["an author without a team doesn't split one", "login,team\na,x\nb,x\nc,", ["c + a"], ["cab"]],
 ])("%s", (_what, table, names, owners) => expect(ownersIn(gradeTeams(table, names))).toEqual(owners));
-
-test.each([
-  ["login,section,team\na,Mon,1\nb,Tue,1", "a", "its members are in different sections"],
-  ["login,section,team\na,Mon,owls\nb,Tue,owls", "owls", "the submission owls to a and b. But its members"],
-  ["login,team\na,1\nb,1\nc,1\nd,1\ne,x\nf,x", "a", "it has 4 members, while a typical team has 2"],
-  [`login,team\n${"abcdefg".replace(/./g, "$&,x\n")}`, "a", "it has 7 members"],
-  ["login,section,team\na,Mon,1\nb,Tue,1", "a + b", undefined],
-  ["login,team\na,x\nb,x\nc,x\ne,y\nf,y", "a", undefined],
-])("in %j, the team of %s gets the objection %j", (table, name, words) => {
-  expect(gradeTeams(table, [name]).doubtfulTeams).toEqual(words ? [expect.stringContaining(words)] : []);
-});
 
 const TRIO = "login,team\na,x\nb,x\nc,x";
 
@@ -113,24 +100,24 @@ test("a teammate's open submission withholds the grade, even if its files look t
 test("a doubtful submission may belong to the teammates of its candidates", () => {
   const table = "name,login,team\nKim Lee,a,x\nKim Lee,b,y\nAda Quill,c,x\nBo Marsh,d,y";
   const waiting = (name: string) =>
-    gradeTeams(table, [name])
-      .undecided.get(name)!
-      .map(({ login }) => login)
+    new Teams(new Roster(table), [{ name }])
+      .ownershipOf({ name })
+      .candidates.map(({ login }) => login)
       .join("");
   expect([waiting("Kim Lee"), waiting("c + Kim Lee")]).toEqual(["acbd", "bd"]);
 });
 
 test.each([
-  [on(7), "", 9, undefined, ["a"]],
-  [on(7), on(9), 9, undefined, ["a"]],
-  [on(9), on(8), 7, 2, ["a"]],
-  [on(9), "", 9, 2, []],
-  ["", "", 9, 2, []],
+  [on(7), "", 9, undefined, "counts as on time, but is 2 days late by the download"],
+  [on(7), on(9), 9, undefined, "counts as on time, but is 2 days late by the download"],
+  [on(9), on(8), 7, 2, "counts as 2 days late, but is on time by the download"],
+  [on(9), "", 9, 2, undefined],
+  ["", "", 9, 2, undefined],
 ])(
   "the roster's times %j and %j, with the platform's on day %d, give %s late days",
-  (a, b, platformDay, days, disputed) => {
+  (a, b, platformDay, days, dispute) => {
     const found = gradeTeams(`login,team,submitted\na,x,${a}\nb,x,${b}`, ["a"], { platformDay });
-    expect([found.grades[0].lateness?.days, found.disputes.map((each) => each[0])]).toEqual([days, disputed]);
+    expect([found.grades[0].lateness?.days, found.grades[0].timeDispute]).toEqual([days, dispute]);
   },
 );
 
@@ -139,32 +126,23 @@ test("a punctual time on the roster counts as known", () => {
 });
 
 test.each([
-  ["login,extension\na,3", ["a"], '"extension", because the submission time is unknown: a.'],
-  ["login,extension\na,0\nb,3", ["a"], '"extension", because no submission is matched to the student: b.'],
-  [`login,id,submitted\na,1,${on(9)}`, ["a", "1"], '"submitted", because the student has several submissions: a.'],
-  [`login,team,extension,submitted\na,x,1,${on(9)}\nb,x,3,`, ["a"], `"extension", because a teammate's is longer: a.`],
-  [`login,team,submitted\na,x,${on(7)}\nb,x,${on(9)}`, ["a"], `"submitted", because a teammate's time counts: a.`],
-  ["login,team,dialect\na,x,p\nb,x,q", ["b"], `"dialect", because a teammate's dialect counts: a.`],
-  ["login,group\na,x\nb,x", ["a", "b"], '"team", because the students submit separately: a; b.'],
-  [
-    "login,extension (2A),extension (2B)\na,,3",
-    ["a"],
-    '"extension (2B)", because the column is for another lab part: a.',
-  ],
-])("the unused cells of %j are reported", (table, names, sentence) => {
-  expect(gradeTeams(table, names).unused).toEqual([sentence]);
+  ["an extension without a time", "login,extension\na,3", undefined],
+  ["the longest extension", `login,team,extension,submitted\na,x,1,${on(9)}\nb,x,3,`, undefined],
+  ["the latest time", `login,team,submitted\na,x,${on(7)}\nb,x,${on(9)}`, 2],
+  ["a classmate's extension", `login,extension,submitted\na,0,${on(9)}\nb,3,`, 2],
+  ["another part's extension", `login,extension (2A),extension (2B),submitted\na,,3,${on(9)}`, 2],
+])("with %s in %j, the late days are %s", (_what, table, days) => {
+  expect(gradeTeams(table, ["a"]).grades[0].lateness?.days).toBe(days);
 });
 
 test("times without a deadline are reported", () => {
-  expect(
-    gradeTeams(`login,extension,submitted\na,3,${on(9)}\nb,-,-`, ["a"], { late: { percentADay: 0 } }).unused,
-  ).toEqual([
-    '"extension", because there is no deadline (--due): a.',
-    '"submitted", because there is no deadline (--due): a.',
+  const labs = { graded: ["2a"], all: ["2a"] };
+  expect(new Roster(`login,extension,submitted\na,3,${on(9)}\nb,-,-`, { labs }).cautions).toEqual([
+    'These columns look like times or extensions, but have no effect without --due: "extension", "submitted".',
   ]);
 });
 
-test("overridden cells, cells without a student and other sheets are reported", () => {
+test("cells without a student and other sheets are reported", () => {
   const layout = { mark: "", separator: ",", lineEnd: "\n", closing: "" };
   const cellsOf = (row: string) => row.split(",").map((text) => ({ text, quoted: false }));
   const sheet = (name: string, ...rows: string[]) => ({
@@ -172,14 +150,12 @@ test("overridden cells, cells without a student and other sheets are reported", 
     layout,
     rows: rows.map((row, i) => ({ number: i + 1, cells: cellsOf(row) })),
   });
-  const students = sheet("Class", "login,extension,due,team", `a,3,${on(9)},`, `b,,${on(6)},`, ",,,owls");
+  const students = sheet("Class", "login,team", "a,", ",owls");
   const { summary, cautions } = new Roster([students, sheet("Late", "a,3 days"), sheet("Empty")], RULE);
   expect([...summary, ...cautions]).toEqual(
     expect.arrayContaining([
       'Sheets ignored, because they have no column "name", "id" or "login": "Late".',
       'Cells ignored, because their rows have no student: "owls".',
-      '"due" has no effect where an extension overrides it: row 2 (a).',
-      `"due" has no effect where it is earlier than the class's deadline: row 3 (b).`,
     ]),
   );
 });
@@ -198,7 +174,7 @@ test("a group of six can be a team, but a group of seven can't", () => {
 
 test.each([
   ["Team (2A),Team (2B)", "grade these lab parts separately"],
-  ["Team (2A),Team (3A)", "none for Lab 2B"],
+  ["Team (2A),Team (3A)", '"Team (2A)" and another lab part differ'],
   ["Team (votes),Team (log)", "name the lab part in each"],
 ])("the columns %s don't give the teams for Labs 2A and 2B", (header, advice) => {
   expect(() => new Roster(`login,${header}\na,x,y`, { labs: { graded: ["2a", "2b"], all: [] } })).toThrow(advice);
@@ -231,16 +207,16 @@ test.each([
   [7, 8],
 ])("a third member gets the punctual one of two copies from days %d and %d", (a, b) => {
   const table = `login,team,submitted\na,x,${on(a)}\nb,x,${on(b)}\nc,x,`;
-  const { grades, copies } = gradeTeams(table, ["a", "b"], { hashes: { a: "same", b: "same" } });
+  const { grades, attempts } = gradeTeams(table, ["a", "b"], { hashes: { a: "same", b: "same" } });
   expect(grades.filter(({ students }) => students!.length === 2)).toEqual([
     expect.not.objectContaining({ lateness: expect.anything() }),
   ]);
-  expect(copies).toEqual(["a", "b"]);
+  const [punctual, other] = a < b ? "ab" : "ba";
+  expect(attempts.get("c")).toMatchObject([{ name: punctual, matchedBy: "teammate", copies: [other] }]);
 });
 
 test("a third member's time makes neither of two copies late", () => {
   const table = `login,team,submitted\na,x,${on(7)}\nb,x,${on(7)}\nc,x,${on(9)}`;
-  const { grades, unused } = gradeTeams(table, ["a", "b"], { hashes: { a: "same", b: "same" } });
+  const { grades } = gradeTeams(table, ["a", "b"], { hashes: { a: "same", b: "same" } });
   expect(grades.map(({ lateness }) => lateness)).toEqual([undefined, undefined]);
-  expect(unused).toEqual([`"submitted", because a teammate's time counts: c.`]);
 });

@@ -30,6 +30,15 @@ function gradeAgain(salt: string | undefined, ...more: string[]): Promise<Printe
   return gradeFrom(kitRoot(), { RAFTLAB_SALT: salt, TZ: "America/Los_Angeles" }, ...more);
 }
 
+/** Leaves out the report's list of changes, and the report's hash. */
+function withoutChanges(files: Record<string, string>): Record<string, string> {
+  return {
+    ...files,
+    "report.html": files["report.html"].replace(/<section id="changes">.*?<\/section>/s, ""),
+    "outputs.json": files["outputs.json"].replace(/"report\.html": "\w+"/, ""),
+  };
+}
+
 let first: Record<string, string>;
 
 beforeAll(async () => {
@@ -55,16 +64,22 @@ test("with the salt, a regrade retests one student, and keeps the roster, penalt
   const { code, stderr } = await gradeAgain(SALT, "--only", "Cyd Fenn");
   expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringContaining("--due 2026-12-07T23:59:59+01:00") });
   expect(stderr.match(/(?<=^\d\/3 )\w+/gm)).toEqual(["cyd"]);
-  expect(filesIn(out)).toEqual({ ...first, "journal.jsonl": expect.any(String) });
+  const again = filesIn(out);
+  expect(again["report.html"]).toContain("<h2>No grade changes</h2>");
+  expect(withoutChanges(again)).toEqual({ ...withoutChanges(first), "journal.jsonl": expect.any(String) });
 });
 
 test("the outputs reflect an adjustment and a dropped student, and the old grades are kept", async () => {
   put(out, { "adjustments.csv": "student,add,reason\nBob Marsh,0.5,was ill\n", "students/cyd/mail.txt": "mine" });
   rmSync(join(course, "class", "cyd"), { recursive: true });
-  const { code, stdout, stderr } = await gradeAgain(SALT, "--compare", out, "--forget", "anonymous", "--match", "cyd=");
-  expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining("2 of 3 grades changed.") });
-  expect(stderr).toContain("Removed from the class: cyd.");
-  expect(stderr).toContain("bob: 2.4 → 2.9. The instructor added 0.5 points: was ill.");
+  const { code, stdout } = await gradeAgain(SALT, "--compare", out, "--forget", "anonymous", "--match", "cyd=");
+  expect(code).toBe(0);
+  expect(stdout.split("\n").slice(0, 4)).toEqual([
+    "2 of 3 grades change:",
+    '  Bob Marsh (bob)  2.4 → 2.9  adjustment: +0.5, "was ill"',
+    "  Cyd Fenn (cyd)   0 → none   no submission",
+    expect.stringContaining("2 submissions graded"),
+  ]);
   for (const path of ["grades.csv", "gradebook.csv", "autolab/bob.txt", "students/bob/index.html"])
     expect(read(path)).toContain("2.9");
   expect(read("report.html")).toContain("Cyd Fenn");

@@ -120,15 +120,14 @@ extraTest("merging two shards gives the same grades as one machine", async () =>
   expect(pages).toEqual(timelinesIn("calm"));
 });
 
-test("only a changed submission is regraded, and an unchanged total isn't reported as a change", async () => {
+test("only a changed submission is regraded, and its new files are listed although its total stays", async () => {
   const later = join(folder, "later");
   cpSync(join(folder, "calm"), later, { recursive: true });
   cpSync(join(badSubmission("throw-in-timer"), "raft.ts"), join(submissions, "missing-file", "raft.ts"));
   const { stdout, stderr } = await raftlab(argsFor("later", "--timelines", "none", "--compare", join(folder, "calm")));
   expect(stderr.match(/^\d+\/\d+ .*$/gm)?.every((line) => line.includes("missing-file"))).toBe(true);
   expect(stderr).toMatch(/^\d+ of 10 lab parts were already graded\. Continuing from there\.$/m);
-  expect(stderr).toContain("  Changed files: missing-file.\n");
-  expect(stdout).toContain("0 of 5 grades changed.");
+  expect(stdout).toMatch(/^No grade changes:\n {2}missing-file {2}0 → 0 {2}new files\n\d+ submissions graded/);
   rmSync(join(submissions, "missing-file", "raft.ts"));
 });
 

@@ -1,4 +1,4 @@
-/** Tests matching submissions to students. The command lists its guesses, and prints the options that confirm them. */
+/** Tests matching submissions to students. The command lists its guesses, and says how to settle its doubts. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { folderWith } from "../../../grade/folder/files.fixture";
@@ -50,7 +50,7 @@ test("partial and ambiguous name matches get no gradebook score, and the command
   const { stdout } = await grade("--labs", "2a/lone-server", "--seeds", "1", ...late, ...tables);
   expect(stdout).toContain("jo-lee has no grade yet. jo-lee may belong to Jo-Lee Hart or Lee Park.");
   expect(stdout).toContain("If it belongs to Jo-Lee Hart, add --match jo-lee=jhart\n");
-  expect(stdout).toContain("To confirm it, add --match bergeva_61=eva\n");
+  expect(stdout).toContain('note: gets "bergeva_61" by a guess, because the name is the same\n');
   expect(stdout).toContain("because Berg, Eva has the same name but a different id and login.");
   expect(stdout).toContain('no row: "Eva Berg (eva)". If a row is theirs, add --match');
   expect(shares()).toEqual([undefined, undefined, undefined]);

@@ -75,9 +75,23 @@ test.each([
   ["extension", ["9.12"], "is neither"],
   ["extension (minutes)", ["90"], "is in a unit that isn't supported"],
   ["extension;Extra days", ["1;2"], '"2" differs from "1" in cell B2'],
-  ["Extension granted", ["2"], 'its column "Extension granted" may contain extensions'],
-  ["Uploaded", ["2026-12-09 10:00"], 'its column "Uploaded" may contain submission times'],
 ])("the column %j with %j is rejected", (header, rows, clause) => expect(() => daysLate(header, rows)).toThrow(clause));
+
+const unusedLine = (header: string): string =>
+  `These columns look like times or extensions, but have no effect unless you name one "submitted" or "extension": "${header}".`;
+
+test.each([
+  ["Extension granted", "2"],
+  ["Uploaded", "2026-12-09 10:00"],
+  ["Extension (2B)", "5"],
+  ["Extension (HW3)", "5"],
+  ["Slip days 2A", "5"],
+])("the column %j with %j has no effect on Lab 2A, and gets one line", (header, cell) => {
+  const labs = { graded: ["2a"], all: ["2a", "2b"] };
+  const { students, cautions } = new Roster(`login,${header}\na,${cell}`, { ...RULE, labs });
+  expect(students).toMatchObject([{ extension: "", submittedAtMs: undefined }]);
+  expect(cautions).toEqual([unusedLine(header)]);
+});
 
 describe("columns for single lab parts", () => {
   const rosterFor = (graded: string[], header: string, row: string): Roster =>
@@ -95,6 +109,8 @@ describe("columns for single lab parts", () => {
     [["vr-1"], "Extension (2A/2B);Extension (VR-1)", "1;5", "5 days"],
     [["2a"], "Due date (2A);Due date (2B)", ";2026-12-20", ""],
     [["2a"], "Extension (UTC+1)", "3", "3 days"],
+    [["2a"], "Extension (votes);Extension (log)", ";5", "5 days"],
+    [["2a"], "Extension;Slip days 2A", ";5", ""],
   ])("%j with %j", (graded, header, row, extension) => {
     expect(rosterFor(graded, header, row).students[0].extension).toBe(extension);
   });
@@ -107,10 +123,7 @@ describe("columns for single lab parts", () => {
 
   test.each([
     [["2a", "2b"], "Extension (2A);Extension (2B)", ";5", 'row 2: "Extension (2A)" and "Extension (2B)" differ'],
-    [["2a"], "Extension (2B)", "5", 'it has a column "Extension (2B)", but none for Lab 2A'],
-    [["2a"], "Extension (HW3)", "5", 'it has a column "Extension (HW3)", but none for Lab 2A'],
-    [["2a"], "Extension (votes);Extension (log)", ";5", '"Extension (votes)" and "Extension (log)" may be for'],
-    [["2a"], "Extension;Slip days 2A", ";5", 'its column "Slip days 2A" may contain extensions'],
+    [["2a"], "Extension (votes);Extension (log)", "1;5", '"5" differs from "1" in cell B2'],
   ])("%j with %j is rejected", (graded, header, row, clause) =>
     expect(() => rosterFor(graded, header, row)).toThrow(clause),
   );
@@ -121,23 +134,14 @@ test("an extension lasts until the end of its stated minute", () => {
   expect(daysLate("submitted;extension", rows)).toEqual([0, 1]);
 });
 
-test("all rows with a wrong year are reported together", () => {
-  const rows = ["2025-12-12;2026-12-10 10:00", ";2027-12-07 10:00", ";1796810400000", ";2026-01-05 10:00"];
-  expect(() => daysLate("extension;submitted", rows)).toThrow(
-    /^cell [A-Z]2 .*"2025-12-12" is 360 days before.*\ncell [A-Z]3 .* is 364 days after.*\ncell [A-Z]5 .* before the deadline: check/,
-  );
+test("a date counts as written, however far it is from the deadline", () => {
+  const rows = ["2025-12-12;2026-12-10 10:00", ";2027-12-07 10:00", ";2026-01-05 10:00", "90;2027-03-01 10:00"];
+  expect(daysLate("extension;submitted", rows)).toEqual([3, 365, 0, 0]);
 });
 
-test("an unusual but plausible date is accepted and reported", () => {
-  const rows = ["a,2026-12-01,", "b,,2026-07-12 10:00", "c,,2026-12-30 10:00", "d,90,", "e,3,2026-12-09 10:00"];
-  const text = ["login,extension,submitted", ...rows].join("\n");
-  const { cautions } = new Roster(text, { ...RULE, nowMs: new Date(2026, 11, 20).getTime() });
-  expect(cautions.filter((sentence) => sentence.startsWith("Check"))).toEqual([
-    'Check cell B2 ("extension"): "2026-12-01" is before the deadline, so it has no effect.',
-    'Check cell C3 ("submitted"): "2026-07-12 10:00" is 149 days before the deadline.',
-    'Check cell C4 ("submitted"): "2026-12-30 10:00" is in the future.',
-    'Check cell B5 ("extension"): "90" is 90 days after the deadline.',
-  ]);
+test("an extension that ends before the deadline is reported", () => {
+  const { cautions } = new Roster("login,extension\na,2026-12-01\nb,90", RULE);
+  expect(cautions).toEqual(["These extensions end before the deadline, and have no effect: row 2 (a)."]);
 });
 
 test("without a deadline, submission times are ignored, with a notice", () => {
@@ -145,8 +149,8 @@ test("without a deadline, submission times are ignored, with a notice", () => {
 });
 
 describe("an extension in the status of Moodle's worksheet", () => {
-  const late = (status: string, id = "Participant 7"): number =>
-    daysLate("Identifier;Status;submitted", [`${id};"${status}";2026-12-11 10:00`])[0];
+  const late = (status: string, idHeader = "Identifier"): number =>
+    daysLate(`${idHeader};Status;submitted`, [`Participant 7;"${status}";2026-12-11 10:00`])[0];
 
   test.each([
     ["Submitted for grading - Extension granted until: Thursday, 10 December 2026, 11:59 PM", 1],
@@ -163,16 +167,14 @@ describe("an extension in the status of Moodle's worksheet", () => {
   });
 
   test("a date in another table's status column isn't an extension", () =>
-    expect(late("enrolled 2026-12-10", "7")).toBe(4));
+    expect(late("enrolled 2026-12-10", "Student ID")).toBe(4));
 });
 
 test.each([
-  ["Due date", "2026-12-07 23:59", false],
-  ["Due date", "2026-12-10 23:59", true],
-  ["Lateness (H:M:S)", "34:01:00", false],
-  ["Lateness (H:M:S)", "10:01:00", true],
-  ["Lateness (H:M:S)", "00:00:00", true],
-])("the platform's %s of %s is reported as another deadline: %s", (header, cell, isReported) => {
-  const { cautions } = new Roster(`login,submitted,${header}\nada,2026-12-09 10:00,${cell}`, RULE);
-  expect(/deadline.*: row 2/.test(cautions.join())).toBe(isReported);
+  ["Due date", "2026-12-07 23:59", 2],
+  ["Due date", "2026-12-10 23:59", 0],
+  ["Lateness (H:M:S)", "10:01:00", 2],
+  ["Lateness (H:M:S)", "00:00:00", 2],
+])("with the platform's %s of %s, the late days are %d", (header, cell, days) => {
+  expect(daysLate(`submitted;${header}`, [`2026-12-09 10:00;${cell}`])).toEqual([days]);
 });

@@ -87,11 +87,10 @@ test("an adjustment may have two decimals, and keeps the grade's other notes", (
   ).toEqual(["It was late.", "The instructor added 0.25 points: good report."]);
 });
 
-test("a submission that is named after one member adjusts the whole team, with a warning", () => {
+test("a submission that is named after one member adjusts the whole team", () => {
   const list = new ClassList([{ submission: "2", students: [student("Bob", "2"), student("Cyd", "3")] }]);
-  expect(new AdjustmentsTable("student,add,reason\n2,1,x", list).cautions).toContain(
-    '"2" selects the submission of a whole team: Bob (2) and Cyd (3).',
-  );
+  const { adjustments } = new AdjustmentsTable("student,add,reason\n2,1,x", list);
+  expect([...adjustments]).toEqual([["2", [{ kind: "add", points: 1, reason: "x" }]]]);
 });
 
 test("a missing column is named", () => {

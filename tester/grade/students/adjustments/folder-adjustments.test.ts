@@ -5,7 +5,7 @@ import { noListener } from "../../listener";
 import { applyAdjustments, type Adjustments } from "./adjustments-file";
 import { ClassList } from "./class-list";
 import { folderWith } from "../../folder/files.fixture";
-import { adjustmentsIn, tellOddAdjustments, adjustmentsOfShards, type Shard } from "./folder-adjustments";
+import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "./folder-adjustments";
 import { AssignmentCheck } from "../../folder/one-assignment";
 import type { Adjustment } from "../../../score/corrections";
 
@@ -49,7 +49,14 @@ describe("a folder", () => {
   test("stops carrying the adjustments that its table replaces", () => {
     expect(combineAdjustments({ table: { ada: 9, bob: 2 }, carried: { ada: 1, bob: 2, cy: 3 } })).toEqual({
       adjustments: adding({ ada: 9, bob: 2, cy: 3 }),
-      memory: { ...MEMORY, carried: adding({ cy: 3 }) },
+      memory: {
+        ...MEMORY,
+        carried: adding({ cy: 3 }),
+        fitted: new Map([
+          ["ada", []],
+          ["bob", []],
+        ]),
+      },
     });
     expect(said.slice(-2)).toEqual([
       'Adjustments are carried over from another folder for "cy".',
@@ -102,7 +109,7 @@ describe("shards", () => {
 
   test("don't take an error in the kit for a bad table", () => {
     const broken = new ClassList([]);
-    broken.meantBy = () => {
+    broken.forAdjustments = () => {
       throw new TypeError("a bug");
     };
     expect(() => adjustmentsOfShards([shardOf({}, { ada: 1 })], broken, listener)).toThrow("a bug");
@@ -124,7 +131,7 @@ test("an adjustment is reported if it reaches no student's total", () => {
     { ...gradeOf("cy"), students: [unsettled] },
     { ...gradeOf("team"), students: [settled, unsettled] },
   ];
-  tellOddAdjustments(adding({ ada: 1, bob: 1, cy: 1, team: 1, gone: 1 }), grades, listener);
+  tellUnusedAdjustments(adding({ ada: 1, bob: 1, cy: 1, team: 1, gone: 1 }), grades, listener);
   expect(said).toEqual([
     expect.stringMatching(/no grade yet: "bob", "cy", "team"\.$/),
     expect.stringContaining('no longer in the class: "gone".'),

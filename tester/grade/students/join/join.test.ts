@@ -46,7 +46,7 @@ test.each([
 
 test.each([
   [CANVAS, "Ann A,51,,ann", "Jo Smith,51,,smith"],
-  ["Identifier,Full name", "Participant 7,Ann A", "Teilnehmer/in7,Ann Smith"],
+  ["Identifier,Full name", "Participant 7,Ann A", "Teilnehmer/in7,Ann A"],
   ["name,id,login", "Ann A,,ann", "Ann Smith,51,ann"],
   ["name,id,login", "Ann A,7051,ann", "Ann Smith,7051,smith"],
   ["name,login", "Ann A,ann", "Jo Smith,ann"],
@@ -64,6 +64,14 @@ test.each([
 ])("the students of %j have different keys", (book) => {
   expect(new Set(join(undefined, book).map(({ key }) => key)).size).toBe(2);
 });
+
+test.each(["name,id", "Full name,Identifier"])(
+  "under %s, two ids that end in one number are two students",
+  (header) => {
+    const stored = join(undefined, `${header};Jo Smith,jsmith1`);
+    expect(join(undefined, `${header};Al Smith,asmith1`, stored)).toHaveLength(2);
+  },
+);
 
 test("a roster with an old login still finds the row that it had", () => {
   const stored = join("login;ann", `${CANVAS};Ann A,1,,ann`);

@@ -70,23 +70,29 @@ test("a prefix shared by most submission names is treated as the assignment name
 const words = (submission: string): string[] => matchInWords(submission, matchOf(directory, submission), directory);
 
 test("each inexact match is listed with the option that resolves it", () => {
-  expect(["ann", "mary-ann", "Ann Reed", "Ann $(Reed)"].flatMap(words)).toEqual([
+  expect(["mary-ann", "Ann Reed", "Ann $(Reed)"].flatMap(words)).toEqual([
     '"mary-ann" goes to nobody, because only part of it matches a name, id or login.',
-    "  If it belongs to Mary-Ann Stone, add --match mary-ann=mstone",
-    "  If it belongs to Ann Reed, add --match mary-ann=ann",
+    "If it belongs to Mary-Ann Stone, add --match mary-ann=mstone",
+    "If it belongs to Ann Reed, add --match mary-ann=ann",
     '"Ann Reed" goes to Ann Reed, because the name is the same.',
-    '  To confirm it, add --match "Ann Reed=ann"',
+    'To confirm it, add --match "Ann Reed=ann"',
     '"Ann $(Reed)" goes to Ann Reed, because the name is the same.',
-    "  To confirm it, add --match 'Ann $(Reed)=ann'",
+    "To confirm it, add --match 'Ann $(Reed)=ann'",
   ]);
 });
 
 test("a later --match overrides an earlier one, and accepts a name as printed", () => {
   const confirmed = new Confirmed(["a=b=ann", "a=b=jw4", "Zoë\\u200b=", "c=Kim Lee"]);
   expect(["a=b", "Zoe\u0308\u200b", "d"].map((name) => confirmed.of(name))).toEqual(["jw4", "", undefined]);
-  expect(() => confirmed.checkStudents(["c"], directory)).toThrow('2 students match "Kim Lee"');
+  expect(() => confirmed.checkStudents(["c"], directory, () => false)).toThrow('2 students match "Kim Lee"');
   expect(() => confirmed.checkSubmissions(["a=c"])).toThrow('there is no submission "a=b". Did you mean a=c?');
   expect(() => new Confirmed(["ann"]).checkSubmissions(["ann"])).toThrow("takes a submission and a student");
+});
+
+test("only a new match must fit somebody, because an older one may name a student who has left", () => {
+  const check = (isNew: boolean) => () => new Confirmed(["a=gone"]).checkStudents(["a"], directory, () => isNew);
+  expect(check(true)).toThrow('no student matches "gone"');
+  expect(check(false)).not.toThrow();
 });
 
 test.each(["Last name/First name", "First name / Last name", "Nachname, Vorname"])(
