@@ -154,7 +154,9 @@ test("without a roster, a submission stands for its author", () => {
   expect(linesOf(fileOf("ada"), classOf([{ login: "ada" }]))).toEqual(["No grade changes."]);
 });
 
-test("a student whom another shard now grades has lost nothing", () => {
+test("a student whom another shard now grades is listed", () => {
   const whole = classOf([{ login: "ada" }, { login: "bob" }]);
-  expect(linesOf(whole, { ...whole, grades: whole.grades.slice(1) })).toEqual(["No grade changes."]);
+  expect(linesOf(whole, { ...whole, grades: whole.grades.slice(1) }).slice(1)).toEqual([
+    "ada | 20 → none | now in another shard",
+  ]);
 });

@@ -49,7 +49,7 @@ export function changeList(before: GradesFile | undefined, after: GradesFile, op
   const guesses = commonGuessesIn(pairs);
   const all = pairs.flatMap((pair) => {
     const own = guessesOf(pair).filter(({ kind }) => !guesses.has(kind));
-    const change = before === undefined ? firstChange(pair.is!, options) : laterChange(pair, options);
+    const change = before === undefined ? firstChange(pair.is!, options) : laterChange(pair, after, options);
     const notes = [...own.map(({ text }) => text), ...change.notes];
     return change.isNews || own.length > 0 ? { ...identityOf(pair), inputs: change.inputs, notes } : [];
   });
@@ -59,7 +59,7 @@ export function changeList(before: GradesFile | undefined, after: GradesFile, op
   const isFirst = before === undefined;
   return {
     isFirst,
-    heading: isFirst ? "First grading" : headingOf(pairs),
+    heading: isFirst ? "First grading" : headingOf(pairs, changes),
     shared: [...guesses.values(), ...common.map((clause) => `For everyone with a grade: ${clause}.`)],
     changes: isFirst ? changes.filter(({ inputs, notes }) => inputs.length + notes.length > 0) : changes,
   };
@@ -70,11 +70,11 @@ function isOfInterest(standing: Standing | undefined): boolean {
   return standing !== undefined && (standing.isEnrolled || !!standing.grade || !!standing.row?.published);
 }
 
-function headingOf(pairs: readonly Pair[]): string {
+function headingOf(pairs: readonly Pair[], changes: readonly Change[]): string {
   const count = pairs.filter(hasNewTotal).length;
   const all = pairs.filter(({ was, is }) => (was?.points ?? is?.points) !== undefined).length;
   return count === 0
-    ? "No grade changes"
+    ? `No ${changes.length === 0 ? "grade" : "total"} changes`
     : `${count} of ${counted(all, "grade")} ${count === 1 ? "changes" : "change"}`;
 }
 
@@ -105,10 +105,17 @@ function firstChange(is: Standing, options: ListOptions): Clauses {
 /** How many tests of a lab part explain a changed total by default. */
 const TESTS_SHOWN = 3;
 
-function laterChange(pair: Pair, options: ListOptions): Clauses {
+function whyGone({ grade }: Standing, { provenance }: GradesFile): string {
+  return provenance?.submissions.some(({ name }) => name === grade?.submission)
+    ? "now in another shard"
+    : "no longer in the class";
+}
+
+function laterChange(pair: Pair, after: GradesFile, options: ListOptions): Clauses {
   const { was, is } = pair;
-  if (is === undefined) return { inputs: ["no longer in the class"], notes: [], isNews: hasNewTotal(pair) };
-  const [old, now] = [was?.grade, is.grade];
+  if (is === undefined) return { inputs: [whyGone(was!, after)], notes: [], isNews: hasNewTotal(pair) };
+  const old = was?.grade;
+  const now = is.grade;
   const cells = hasNewTotal(pair) ? [] : cellChanges(was, is);
   const remarks = remarksOf(is, options);
   const hasNewCells = !isDeepStrictEqual(cellFactsOf(was), cellFactsOf(is));

@@ -13,7 +13,8 @@ export interface Guess {
 }
 
 export function guessesOf({ was, is }: Pair): Guess[] {
-  const [old, row] = [was?.row, is?.row];
+  const old = was?.row;
+  const row = is?.row;
   if (row === undefined) return [];
   const isKnown = (name: string): boolean => old?.submissions.some((each) => each.name === name) === true;
   const guesses = row.submissions.flatMap(({ name, guessedBecause: reason }) =>

@@ -22,8 +22,7 @@ export function factsOf(standing: Standing): string[] {
 }
 
 /** A platform may give everyone the class's deadline as her own, which is no extension. */
-function extensionOf({ row, late }: Standing): string | undefined {
-  const extension = row?.extension ?? "";
+function extensionOf({ extension, late }: Standing): string | undefined {
   if (late?.dueMs === undefined) return undefined;
   const endMs = extendedTo(extension, late.dueMs);
   if (endMs < late.dueMs || isSameDeadline(endMs, late.dueMs)) return undefined;
@@ -52,7 +51,8 @@ export function hasNewFiles(was: Grade | undefined, is: Grade | undefined): bool
 
 /** @param testsMax how many tests to name in each lab part, if the files are the same */
 export function changedInputs(was: Standing | undefined, is: Standing, testsMax: number): string[] {
-  const [old, now] = [was?.grade, is.grade];
+  const old = was?.grade;
+  const now = is.grade;
   if (now === undefined) return [whyNoTotal(is), ...(old?.isAbsent ? adjustmentChanges(old.adjustments, []) : [])];
   const status = is.points === undefined ? [whyNoTotal(is)] : [];
   if (old === undefined)
@@ -74,25 +74,32 @@ function releaseOf(old: Grade): string[] {
 
 function fileChanges(old: Grade, now: Grade): string[] {
   const name = inQuotes(now.submission);
-  if (now.isAbsent) return old.isAbsent ? [] : ["no submission"];
+  if (now.isAbsent) return old.isAbsent ? [] : ["no submission, but an adjustment"];
   if (old.submission === now.submission) return hasNewFiles(old, now) ? ["new files"] : [];
   return [hasNewFiles(old, now) ? `new files in ${name}` : `submission: now ${name}`];
 }
 
 function lateChanges(was: Standing, is: Standing): string[] {
-  const [old, now] = [was.grade!, is.grade!];
-  const [oldDays, days] = [old, now].map(({ lateness }) => lateness?.days);
-  if (oldDays === days)
-    return (old.lateness?.percent ?? 0) === (now.lateness?.percent ?? 0)
-      ? []
-      : [`penalty: now ${now.lateness?.percent}%`];
-  const [oldMs, ms] = [old, now].map(({ times }) => times && Date.parse(times.submitted));
-  const isSameRule = was.late?.dueMs === is.late?.dueMs && was.late?.graceMinutes === is.late?.graceMinutes;
+  const [old, now] = [was, is].map(({ grade }) => ({ percent: 0, ...grade!.lateness }));
+  if (old.days === now.days) return old.percent === now.percent ? [] : [`penalty: now ${now.percent}%`];
+  const inputs = lateInputs(was, is);
+  const isUnknown = inputs.includes("time") && is.grade!.times === undefined;
+  return [`${inputs.join(" and ")}: now ${isUnknown ? "unknown" : daysInWords(now.days)}`];
+}
+
+/** Returns the inputs that can have changed the late days. */
+function lateInputs(was: Standing, is: Standing): string[] {
+  const [old, now] = [was, is].map(({ grade, late }) => ({
+    ...late,
+    timeMs: Date.parse(grade!.times?.submitted ?? ""),
+  }));
   // A time is stored only if there is a deadline.
-  const hasNewTime = oldMs !== ms && was.late?.dueMs !== undefined && is.late?.dueMs !== undefined;
-  const hasNewExtension = was.row?.extension !== is.row?.extension || (isSameRule && oldMs === ms);
-  const inputs = [hasNewTime && "time", hasNewExtension && "extension", !isSameRule && "deadline"].filter(Boolean);
-  return [`${inputs.join(" and ")}: now ${hasNewTime && ms === undefined ? "unknown" : daysInWords(days)}`];
+  const hasNewTime = !Object.is(old.timeMs, now.timeMs) && old.dueMs !== undefined && now.dueMs !== undefined;
+  const hasNewDeadline = old.dueMs !== now.dueMs || old.graceMinutes !== now.graceMinutes;
+  const hasNewExtension = was.extension !== is.extension || (!hasNewTime && !hasNewDeadline);
+  return [hasNewTime && "time", hasNewExtension && "extension", hasNewDeadline && "deadline"].filter(
+    (each) => each !== false,
+  );
 }
 
 function adjustmentChanges(old: readonly Adjustment[] = [], now: readonly Adjustment[] = []): string[] {

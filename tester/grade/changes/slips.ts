@@ -3,7 +3,7 @@ import { areSame } from "../students/adjustments/adjustments-file";
 import { hasSetTotal } from "../hand-graded";
 import type { Grade } from "../result";
 import { hasNewFiles } from "./inputs";
-import type { Pair } from "./standing";
+import type { Pair, Standing } from "./standing";
 
 /** A spreadsheet drops the seconds of a time that it saves again. */
 function minuteOf({ times }: Grade): number {
@@ -11,20 +11,25 @@ function minuteOf({ times }: Grade): number {
 }
 
 export function slipsIn({ was, is }: Pair): string[] {
-  const [old, now] = [was?.grade, is?.grade];
-  if (now === undefined) return [];
-  const isNew = old === undefined || hasNewFiles(old, now);
-  // The platform may not know that the class has got a later deadline.
-  const isDueLater = (is!.late?.dueMs ?? 0) > (was?.late?.dueMs ?? Infinity);
-  const hasNewDispute =
-    isNew || (!isDueLater && (old.timeDispute === undefined || !Object.is(minuteOf(old), minuteOf(now))));
-  return [
-    ...(old !== undefined && isNew ? slipsInFiles(old, now) : []),
-    ...(now.isAbsent && is!.row?.isMissing && (isNew || !was?.row?.isMissing)
-      ? ["the platform has a submission that the download lacks"]
-      : []),
-    ...(hasNewDispute && now.timeDispute !== undefined ? [now.timeDispute] : []),
-  ];
+  if (is?.grade === undefined) return [];
+  const { grade, row } = is;
+  const missing = grade.isAbsent && row?.isMissing ? ["the platform has a submission that the download lacks"] : [];
+  const dispute = grade.timeDispute === undefined ? [] : [grade.timeDispute];
+  if (was?.grade === undefined) return [...missing, ...dispute];
+  const parts = hasTotalForOtherParts(was.grade, grade) ? ["the total was set for other lab parts"] : [];
+  if (hasNewFiles(was.grade, grade)) return [...slipsInFiles(was.grade, grade), ...parts, ...dispute];
+  return [...parts, ...(was.row?.isMissing ? [] : missing), ...(hasNewDispute(was, is) ? dispute : [])];
+}
+
+function hasTotalForOtherParts(was: Grade, is: Grade): boolean {
+  const [old, now] = [was, is].map(({ labs }) => labs.map(({ lab }) => lab).join());
+  return old !== now && hasSetTotal(is) && areSame(was.adjustments, is.adjustments);
+}
+
+/** The platform may not know that the class has got a later deadline, so that raises no new dispute. */
+function hasNewDispute(was: Standing, is: Standing): boolean {
+  if ((is.late?.dueMs ?? 0) > (was.late?.dueMs ?? Infinity)) return false;
+  return was.grade!.timeDispute === undefined || !Object.is(minuteOf(was.grade!), minuteOf(is.grade!));
 }
 
 function slipsInFiles(was: Grade, is: Grade): string[] {

@@ -7,6 +7,7 @@ import { pairRows } from "../students/join/join";
 import { gradeFinder, isInOtherShard } from "../students/published";
 import type { StudentRow } from "../students/row";
 import { enrollmentIn, labelOfRow, rowsBySubmission } from "../students/table";
+import { longestExtension } from "../students/timing";
 import type { LateRule } from "../time/deadline";
 
 /** A student, or a submission that belongs to no student. */
@@ -19,6 +20,8 @@ export interface Standing {
   /** Undefined if she has no total. */
   points: number | undefined;
   late: LateRule | undefined;
+  /** The longest of her team, or "". */
+  extension: string;
 }
 
 /** At least one of the two is set. */
@@ -32,15 +35,27 @@ function standingsIn(file: GradesFile): Standing[] {
   const gradeOf = gradeFinder(grades);
   const isEnrolled = enrollmentIn(students);
   const owners = rowsBySubmission(students);
-  const resultOf = (grade: Grade | undefined): Pick<Standing, "grade" | "points" | "late"> => ({
-    grade,
-    points: grade && hasTotal(grade) ? sheetOf(grade).earned : undefined,
-    late: provenance?.late,
-  });
+  const late = provenance?.late;
+  const resultOf = (
+    grade: Grade | undefined,
+    rows: readonly StudentRow[] = [],
+  ): Omit<Standing, "label" | "isEnrolled"> => {
+    const team = (grade && owners.get(grade.submission)) ?? rows;
+    const extension = longestExtension(
+      team.map((each) => ({ extension: each.extension ?? "" })),
+      late ?? {},
+    );
+    return { grade, points: grade && hasTotal(grade) ? sheetOf(grade).earned : undefined, late, extension };
+  };
   const own = students.filter((row) => !isInOtherShard(row, gradeOf(row)));
   const strays = grades.filter((each) => !each.isAbsent && !each.isForNobody && !owners.has(each.submission));
   return [
-    ...own.map((row) => ({ label: labelOfRow(row), row, isEnrolled: isEnrolled(row), ...resultOf(gradeOf(row)) })),
+    ...own.map((row) => ({
+      label: labelOfRow(row),
+      row,
+      isEnrolled: isEnrolled(row),
+      ...resultOf(gradeOf(row), [row]),
+    })),
     ...strays.map((grade) => ({ label: grade.submission, isEnrolled: false, ...resultOf(grade) })),
   ];
 }
@@ -72,10 +87,8 @@ export function pairsOf(earlier: GradesFile | undefined, file: GradesFile): Pair
     return { is, was: own ?? (is.row && hadTable ? undefined : is.grade && strays.get(is.grade.submission)) };
   });
   const paired = new Set(pairs.map(({ was }) => was));
-  const names = new Set((file.provenance?.submissions ?? []).map(({ name }) => name));
-  const isStillThere = ({ row, grade }: Standing): boolean => {
-    const isElsewhere = row !== undefined && !file.grades.some((each) => each.submission === grade?.submission);
-    return grade !== undefined && names.has(grade.submission) && (row === undefined || isElsewhere);
-  };
-  return [...pairs, ...before.filter((was) => !paired.has(was) && !isStillThere(was)).map((was) => ({ was }))];
+  const names = new Set(file.grades.map(({ submission }) => submission));
+  // Such a submission has found its students, or counts for nobody.
+  const isClaimed = ({ row, label }: Standing): boolean => row === undefined && names.has(label);
+  return [...pairs, ...before.filter((was) => !paired.has(was) && !isClaimed(was)).map((was) => ({ was }))];
 }

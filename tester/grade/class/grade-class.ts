@@ -49,7 +49,7 @@ export async function gradeClass(
   const ledger = ledgerOf(download, grading, aboutClass);
   checkAssignment(ledger.submissions, { ...options, book: grading.book, parts: labsIn(tests.labs) }, aboutClass);
   const plan = planOf(ledger, grading);
-  const current = withCurrentMatches(grading.memory, grading.typedMatches, ledger.submissions);
+  const current = withCurrentMatches(grading.memory, grading.newMatches, ledger.submissions);
   const own = { out, memory: current, students, before: past.before };
   const { adjustments, memory } = adjustmentsIn(own, plan.list, grading.check, aboutCommand);
   // The folder also remembers the adjustments that it carries over, which depend on the class.

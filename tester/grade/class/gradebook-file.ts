@@ -1,16 +1,14 @@
 /** Reads the gradebook that `--gradebook` names, or the copy that a graded folder keeps. */
 import { summaryOf, type GradebookOptions } from "../formats/gradebook";
-import { tellSummary, warning, warnOfAll, type Listener } from "../listener";
+import { tellSummary, warnOfAll, type Listener } from "../listener";
 import { asRoster, openGradebook, type Gradebook, type GradebookRowOptions } from "../roster/gradebook-rows";
-import type { Roster, RosterOptions } from "../roster/roster";
+import type { RosterOptions } from "../roster/roster";
 import { explainingErrors, readTable } from "../roster/roster-options";
 import { TableError } from "../roster/table/sheet";
 import type { Column } from "../roster/table/table";
-import { RosterTimes, type Times } from "../roster/table/times";
-import type { Listing } from "../students/enrollment";
+import { RosterTimes } from "../roster/table/times";
+import type { ExportedTimes, Listing } from "../students/enrollment";
 import { signatureOf } from "../students/join/join";
-import { UsageError } from "../../base/usage-error";
-import { statusExtensions } from "../roster/table/status-column";
 
 export type BookOptions = GradebookOptions & GradebookRowOptions;
 
@@ -32,12 +30,8 @@ export function gradebookFrom(
 
 /** An error in these columns is reported later, when their times are read. */
 function timeColumnsIn({ table }: Gradebook, reading: RosterOptions): Column[] {
-  try {
-    return reading.dueMs === undefined ? [] : new RosterTimes(table, reading).columns;
-  } catch (error) {
-    if (!(error instanceof TableError)) throw error;
-    return [];
-  }
+  const times = orError(() => new RosterTimes(table, reading));
+  return times instanceof TableError ? [] : times.columns;
 }
 
 /** Reads a gradebook as the list of the class, for a command without a roster. @throws UsageError */
@@ -49,32 +43,32 @@ export function listingOf(file: string, book: Gradebook, options: RosterOptions,
 }
 
 /**
- * Returns a gradebook's times and extensions by the signature of their rows. They count where the roster has none.
- *
- * @throws UsageError if they are unreadable, and a penalty depends on them
+ * Returns a gradebook's times and extensions by the signature of their rows. They count where the roster has none, so
+ * an unreadable row keeps its error until a grade needs it.
  */
 export function timesIn(
-  book: Gradebook,
-  roster: Roster,
+  { table, entries }: Gradebook,
+  file: string,
   options: RosterOptions,
-  listener: Listener,
-): Map<string, Times> {
+): Map<string, ExportedTimes> {
   if (options.dueMs === undefined) return new Map();
-  try {
-    const { students } = asRoster(book, { ...options, isBesideRoster: true });
-    return new Map(students.map((student) => [signatureOf(student), student]));
-  } catch (error) {
-    if (!(error instanceof TableError)) throw error;
-    const hasTimes = roster.students.some(({ submittedAtMs }) => submittedAtMs !== undefined);
-    if (options.percentADay && (!hasTimes || hasExtensions(book)))
-      throw new UsageError(`The late days depend on the gradebook, so correct its times: ${error.message}.`);
-    warning(listener).note(`The gradebook's times are ignored: ${error.message}.`);
-    return new Map();
-  }
+  const times = orError(() => new RosterTimes(table, { ...options, isBesideRoster: true }));
+  return new Map(
+    entries.map(({ person, rows: [row] }) => {
+      const own = times instanceof TableError ? times : orError(() => times.of(row));
+      return [
+        signatureOf(person),
+        own instanceof TableError ? { extension: "", error: `${file}, ${own.message}.` } : own,
+      ];
+    }),
+  );
 }
 
-function hasExtensions({ table }: Gradebook): boolean {
-  const isFilled = table.columnsOf("extension").some((column) => table.hasCell(column, /[1-9]/));
-  const differs = (column: Column): boolean => new Set(table.rows.map((row) => table.peek(row, column))).size > 1;
-  return isFilled || table.columnsOf("deadline").some(differs) || statusExtensions(table, table.rows).some(Boolean);
+function orError<T>(read: () => T): T | TableError {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof TableError) return error;
+    throw error;
+  }
 }

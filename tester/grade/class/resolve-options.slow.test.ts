@@ -109,13 +109,6 @@ describe("another assignment", () => {
   });
 });
 
-test("a total that was set for one part doesn't swallow the points of an added part", () => {
-  const out = gradedFolder({}, { "adjustments.csv": "student,total,reason\nada,15,Oral exam" });
-  expect(() => grade(out, "2a,2b")).toThrow("adjusted total for ada");
-  put(out, { "adjustments.csv": "student,total,reason\nada,35,Oral exam" });
-  expect(grade(out, "2a,2b").added).toBe(35);
-});
-
 describe("--compare", () => {
   const oldFolder = (): string =>
     gradedFolder({ ...LATE, roster: rosterOf("login\nada") }, { "adjustments.csv": TABLE });

@@ -93,7 +93,7 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
   return {
     options,
     typedMatches: typed.match,
-    newMatches: typed.match?.filter((each) => !earlier.memory?.choices.match?.includes(each)),
+    newMatches: unsavedMatches(typed, earlier),
     past,
     compared,
     check,
@@ -111,6 +111,10 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
     memory,
     context: contextFrom(tests, options, typed.env),
   };
+}
+
+function unsavedMatches({ match }: GradeOptions, { memory }: EarlierGrading): string[] | undefined {
+  return match?.filter((each) => !memory?.choices.match?.includes(each));
 }
 
 /** A folder that has no options of its own starts with those of the folder that it is compared with. */

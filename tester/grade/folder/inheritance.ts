@@ -46,6 +46,7 @@ export function inheritedFrom(
       writtenDue: memory.writtenDue,
       salt: memory.salt,
       unnamed,
+      fitted: memory.fitted,
       carried: current,
       carriedFrom: relative(typed.out, folder),
     },

@@ -5,14 +5,13 @@ import type { Choices } from "../options";
 import { AssignmentCheck, partsIn, partsInWords, partsOf } from "./one-assignment";
 import type { Adjustment } from "../../score/corrections";
 
-const TOTAL: Adjustment = { kind: "total", points: 15, reason: "Oral exam" };
-const BONUS: Adjustment = { ...TOTAL, kind: "add" };
+const BONUS: Adjustment = { kind: "add", points: 15, reason: "Oral exam" };
 
 const labsOf = (parts: string) => parts.split(",").map((lab) => labWith([], { lab }));
 
 /** Returns the check for a folder that began with the parts `first`, and has grades for the parts `old`. */
-function checkOf(first: string, old: string, now: string, adjustments?: Adjustment[]): AssignmentCheck {
-  const grades = [gradeOf("bob", labsOf(old)), gradeWith(labsOf(old), { adjustments })];
+function checkOf(first: string, old: string, now: string): AssignmentCheck {
+  const grades = [gradeOf("bob", labsOf(old)), gradeWith(labsOf(old))];
   const before: GradesFile | undefined = old ? { format: "raftlab/grades/1", grades } : undefined;
   const memory = first ? { choices: {}, fromSettings: [], firstParts: first.split(",") } : undefined;
   return new AssignmentCheck("out", { before, memory }, now.split(","));
@@ -72,15 +71,4 @@ test("another assignment gets the course's options, and a roster unless its time
   expect(() => check.checkOptions({ ...reused, due: "2026-12-07" }, { hasGeneralTimes: true })).toThrow(
     "out is the folder of Lab 2A, so its --roster, --due may not be meant for Lab 2B: grade into a new folder, pass those options again, or add --forget roster,due.",
   );
-});
-
-test("an adjusted total must change when the parts do", () => {
-  const regrading = (parts: string, old: Adjustment[], now?: Adjustment[]) => () =>
-    checkOf("", "2a", parts, old).checkAdjustments(new Map(now && [["ada", now]]), "");
-  expect(regrading("2a,2b", [TOTAL], [TOTAL])).toThrow(/adjusted total for ada.*enter a new total/);
-  expect(regrading("2a", [TOTAL], [TOTAL])).not.toThrow();
-  expect(regrading("2a,2b", [TOTAL], [{ ...TOTAL, points: 35 }])).not.toThrow();
-  expect(regrading("2a,2b", [TOTAL])).not.toThrow();
-  expect(regrading("2a,2b", [BONUS], [BONUS])).not.toThrow();
-  expect(regrading("2a,2b", [])).not.toThrow();
 });

@@ -1,7 +1,7 @@
 /** A graded folder is one assignment. These checks keep its options and adjustments from passing to another one. */
 import { UsageError } from "../../base/usage-error";
 import type { GradesFile } from "../result";
-import { areSame, type Adjustments } from "../students/adjustments/adjustments-file";
+import { type Adjustments } from "../students/adjustments/adjustments-file";
 import { optionOf, type ChoiceName, type Choices, OPTIONS, CHOICES } from "../options";
 import type { EarlierGrading } from "./graded-folder";
 
@@ -35,7 +35,7 @@ export class AssignmentCheck {
 
   constructor(
     private readonly out: string,
-    private readonly past: Pick<EarlierGrading, "before" | "memory">,
+    past: Pick<EarlierGrading, "before" | "memory">,
     readonly parts: readonly string[],
   ) {
     const old = past.before === undefined ? (past.memory?.firstParts ?? parts) : partsIn(past.before);
@@ -65,19 +65,10 @@ export class AssignmentCheck {
 
   /**
    * @param remedy how to get rid of these adjustments
-   * @throws UsageError if they may be for another assignment, or if one sets a total that was meant for other parts
+   * @throws UsageError if they may be for another assignment
    */
   checkAdjustments(adjustments: Adjustments, remedy: string): void {
     if (!this.isSame && adjustments.size > 0) throw this.refusal("adjustments", `or ${remedy}`);
-    if (this.old.join() === this.parts.join()) return;
-    const fixed = this.past.before?.grades.find(
-      ({ submission, adjustments: old }) => old?.at(0)?.kind === "total" && areSame(old, adjustments.get(submission)),
-    );
-    if (fixed !== undefined)
-      throw this.refusal(
-        `adjusted total for ${fixed.submission}`,
-        "or enter a new total or reason in the table of adjustments",
-      );
   }
 
   private refusal(what: string, advice: string): UsageError {

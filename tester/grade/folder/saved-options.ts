@@ -144,7 +144,7 @@ export class SavedOptions<T extends MemoryAsked> {
       salt,
       carried: kept?.carried,
       carriedFrom: kept?.carriedFrom,
-      fitted: this.past.memory?.fitted,
+      fitted: this.saved.memory?.fitted,
     };
   }
 

@@ -134,8 +134,8 @@ export class Cells {
         note: `Moodle may skip a 0, so enter it by hand${isEmpty ? "" : `, or the grade stays ${text}`}`,
         isUrgent: !isEmpty,
       };
-    if (isEmpty || earlier === 0 || published?.points.some((each) => each.value === earlier)) return {};
-    return { note: `${this.points.formatPoints(value)} replaces the platform's ${text}`, isUrgent: true };
+    if (isEmpty || published?.points.some((each) => each.value === earlier)) return {};
+    return { note: `the import replaces the platform's ${text}`, isUrgent: true };
   }
 
   /** Returns why the platform takes no grade for a student, as a clause. */

@@ -86,10 +86,10 @@ describe("Canvas", () => {
   );
 
   test.each([
-    ["40.00", "31.32", "31.32 replaces the platform's 40.00"],
-    ["0.00", "31.32", "31.32 replaces the platform's 0.00"],
-    ["70%", "31.32", "31.32 replaces the platform's 70%"],
-    ["B+", "31.32", "31.32 replaces the platform's B+"],
+    ["40.00", "31.32", "the import replaces the platform's 40.00"],
+    ["0.00", "31.32", "the import replaces the platform's 0.00"],
+    ["70%", "31.32", "the import replaces the platform's 70%"],
+    ["B+", "31.32", "the import replaces the platform's B+"],
     ["31.320", "31.32", ""],
     ["ex", "ex", "left out: excused"],
     ["N/A", "N/A", "left out: not assigned, or still anonymous (N/A)"],

@@ -35,7 +35,7 @@ test("canvas.csv: one column is filled, and the other assignments are dropped", 
   expect(filled).toBe(2);
   expect(notes).toEqual(['These submissions match no student in the gradebook: "nobody".']);
   expect(cellNotes.sort()).toEqual([
-    `Hopper, "Amazing" Grace (grace): gradebook: 100 replaces the platform's 3`,
+    `Hopper, "Amazing" Grace (grace): gradebook: the import replaces the platform's 3`,
     "תלמיד (alan): gradebook: the cell keeps its 7 points",
   ]);
 });
@@ -330,7 +330,7 @@ test.each([
 test("a replaced grade names its column, and tells namesakes apart", () => {
   const book = "Student,SIS Login ID,Lab 2A (1),Lab 2B (2)\nWei Li,ada,100,5\nWei Li,wl2,,\n";
   expect(fillGradebook(book, twoParts()).cellNotes).toEqual([
-    `Wei Li (ada): gradebook, "Lab 2B (2)": 40 replaces the platform's 5`,
+    `Wei Li (ada): gradebook, "Lab 2B (2)": the import replaces the platform's 5`,
   ]);
 });
 

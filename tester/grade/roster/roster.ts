@@ -26,6 +26,8 @@ export interface Enrolled extends Person, Times {
   formerTeam?: string | undefined;
   /** Her submission time in the gradebook beside a roster. */
   exportedAtMs?: number | undefined;
+  /** A sentence, if her times in that gradebook are unreadable. */
+  exportError?: string | undefined;
 }
 
 /** What a table says about a class. */

@@ -64,7 +64,7 @@ export function ledgerOf(download: Download, asked: LedgerOptions, listener: Lis
 
 function listingIn({ roster, book, options, reading = {} }: LedgerOptions, listener: Listener): Listing {
   if (roster !== undefined)
-    return { ...roster, table: "roster", exportedTimes: book && timesIn(book, roster, reading, listener) };
+    return { ...roster, table: "roster", exportedTimes: book && timesIn(book, options.gradebook!, reading) };
   return book === undefined ? NO_LISTING : listingOf(options.gradebook!, book, reading, listener);
 }
 

@@ -33,7 +33,13 @@ export function planOf(ledger: Ledger, { tests, options }: PlanStageOptions): Cl
 
 function classListOf({ submissions, table, rows }: Ledger): ClassList {
   const teams = new Teams(table, submissions);
-  const entries = submissions.map((each) => ({ submission: each.name, students: teams.ownershipOf(each).owners }));
+  const owned = submissions.map((each) => ({ name: each.name, ...teams.ownershipOf(each) }));
+  const allAuthors = new Set(owned.flatMap(({ authors }) => authors));
+  // If teammates hand in copies, each has only her own.
+  const entries = owned.map(({ name, owners, authors }) => ({
+    submission: name,
+    students: owners.filter((owner) => authors.includes(owner) || !allAuthors.has(owner)),
+  }));
   const owners = new Set(entries.flatMap(({ students }) => students));
   const without = table?.students.filter((student) => !owners.has(student)) ?? [];
   return new ClassList(

@@ -30,7 +30,7 @@ export interface Attributed {
   absent: Student[] | undefined;
   /** Submissions that match no student on the roster. */
   strangers: string[];
-  /** Students with a submission whom only the gradebook or an earlier grading knows. */
+  /** Students with a submission whom only the gradebook lists. */
   offRoster: Student[];
   /** Each student's submissions, by her key. */
   attempts: Map<string, Attempt[]>;
@@ -90,7 +90,7 @@ export function attribute(
   const attempts = new Map([...byStudent.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
   const namesOf = (isWanted: (each: (typeof all)[number]) => boolean): string[] =>
     all.filter(isWanted).map(({ name }) => name);
-  const teammates = all.flatMap(({ owners, authors }) => owners.filter((owner) => !authors.includes(owner)));
+  const teammates = all.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
   return {
     grades: grades.map((grade) => {
       const each = byName.get(grade.submission)!;
@@ -99,11 +99,13 @@ export function attribute(
       return withStudents({ ...withRecords(grade, each, late, worth), ...doubts }, each.students.map(studentOf));
     }),
     absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
-    offRoster: [...byStudent.keys()].filter(({ isOffRoster }) => isOffRoster).map(studentOf),
+    offRoster: [...byStudent.keys()]
+      .filter((each) => each.isOffRoster && each.exportedTeam !== undefined)
+      .map(studentOf),
     attempts,
     sharingTeams: [...new Set(teammates.map(({ team }) => team))].sort(),
     strangers: roster === undefined ? [] : namesOf(({ owners, confirmed }) => owners.length === 0 && confirmed !== ""),
-    undecided: roster === undefined ? new Map() : undecidedIn(all, roster),
+    undecided: roster === undefined ? new Map<string, Caution>() : undecidedIn(all, roster),
     doubles: doublesIn(byStudent, studentOf),
     untimed: late.dueMs === undefined ? [] : namesOf(isUntimed),
   };

@@ -17,11 +17,14 @@ export interface ClassTable extends Enrollment {
   directory: Directory<Member>;
 }
 
+/** `error` is a sentence, if the row is unreadable. */
+export type ExportedTimes = Times & { error?: string };
+
 /** The table that lists the class: the roster, or else the gradebook. */
 export interface Listing extends RosterFacts {
   table: "roster" | "gradebook";
   /** Beside a roster, the gradebook's times by the signature of their rows. */
-  exportedTimes?: ReadonlyMap<string, Times> | undefined;
+  exportedTimes?: ReadonlyMap<string, ExportedTimes> | undefined;
 }
 
 export const NO_LISTING: Listing = { table: "roster", students: [], grouping: "none" };
@@ -36,6 +39,19 @@ function lastFactsOf({ published, submissions, extension = "" }: StudentRow): Fa
   return { ...none, extension, submittedAtMs: time ? Date.parse(time) : undefined, formerTeam: published.team };
 }
 
+function timesOf(
+  own: Times,
+  exported: ExportedTimes = { extension: "" },
+): Times & Pick<Enrolled, "exportedAtMs" | "exportError"> {
+  return {
+    extension: own.extension || exported.extension,
+    submittedAtMs: own.submittedAtMs,
+    status: exported.status ?? own.status,
+    exportedAtMs: exported.submittedAtMs,
+    exportError: exported.error,
+  };
+}
+
 export function classTableOf(rows: readonly StudentRow[], listing: Listing): ClassTable {
   const bySignature = new Map(listing.students.map((student) => [signatureOf(student), student]));
   const listedAs = (row: StudentRow): Enrolled | undefined =>
@@ -47,16 +63,14 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
     const listed = listedAs(row);
     const book = row.listedBy.includes("gradebook") ? row.gradebook : undefined;
     const exported = book && listing.exportedTimes?.get(signatureOf(book));
-    const { extension, submittedAtMs, dialect, status, team, formerTeam }: Facts = listed ?? lastFactsOf(row);
+    const own = listed ?? lastFactsOf(row);
+    const team = own.team || (hasTeams ? "" : (book?.team ?? ""));
     const facts = {
-      extension: extension || (exported?.extension ?? ""),
-      submittedAtMs,
-      exportedAtMs: exported?.submittedAtMs,
-      status: exported?.status ?? status,
-      dialect,
-      team: team || (hasTeams ? "" : (book?.team ?? "")),
+      ...timesOf(own, exported),
+      dialect: own.dialect,
+      team,
       exportedTeam: book?.team,
-      formerTeam,
+      formerTeam: own.formerTeam,
     };
     return { ...personOf(row), ...pastOfRow(row), ...facts, key: row.key, row, isOffRoster: listed === undefined };
   });

@@ -56,7 +56,7 @@ describe("a submission", () => {
       [{ "class/raft-ann/raft.ts": RAFT, "book.csv": `${CLASSROOM}ann,raft-ann-1,0,3` }],
       [
         "exit 0: ann 1.5",
-        'ann  1.5  note: gets "raft-ann" by a guess, because a login, an id or a team follows the assignment\'s name',
+        `ann  1.5  note: gets "raft-ann" by a guess, because a login, an id or a team follows the assignment's name; note: gradebook: the import replaces the platform's 0`,
       ],
     ],
     [

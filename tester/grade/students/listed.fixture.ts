@@ -7,7 +7,7 @@ import { studentKey } from "../student";
 import { gradeFinder, isInOtherShard } from "./published";
 import { labelOfRow } from "./table";
 
-const HEADING = /^(First grading|No grade changes|\d+ of \d+ grades? changes?):$/;
+const HEADING = /^(First grading|No (grade|total) changes|\d+ of \d+ grades? changes?):$/;
 
 function totalsIn({ grades }: GradesFile): Map<string, number> {
   const owned = grades

@@ -259,7 +259,11 @@ test.each([
 
 test("a bad cell doesn't cost a classmate her extension", async () => {
   const book = "Username,Grade,extension\nann,,3\nbob,,soon\n";
-  await expect(courseWith({ ...BOTH, "roster.csv": TIMES, "book.csv": book }).grade(LATE)).rejects.toThrow("soon");
+  const { grade, write, imported } = courseWith({ ...BOTH, "roster.csv": TIMES, "book.csv": book });
+  await grade(LATE);
+  expect(imported()).toContain("ann,1.5");
+  write({ "book.csv": book.replace("3", "soon") });
+  await expect(grade(LATE)).rejects.toThrow("soon");
 });
 
 test.each([

@@ -4,6 +4,8 @@ import type { HandedIn } from "../intake/handed-in";
 import type { Grade } from "../result";
 import { instantOf, inZone } from "../time/parse-date";
 import { deadlineWith, extendedTo, latenessOf, type LateRule } from "../time/deadline";
+import { UsageError } from "../../base/usage-error";
+import type { Enrolled } from "../roster/roster";
 import type { Ownership } from "./teams";
 import type { Times } from "../roster/table/times";
 import type { Lateness } from "../../score/corrections";
@@ -34,7 +36,7 @@ export function timesOf(timing: Timing, { dueMs, zone }: LateRule): Pick<Grade, 
   return { times: { submitted: instantOf(submittedAtMs, zone), due } };
 }
 
-function longestExtension(team: readonly Times[], { dueMs = 0, zone }: LateRule): string {
+export function longestExtension(team: readonly Times[], { dueMs = 0, zone }: Partial<LateRule>): string {
   const endMs = ({ extension }: Times): number => extendedTo(extension, dueMs, zone);
   return [...team].sort((a, b) => endMs(b) - endMs(a)).at(0)?.extension ?? "";
 }
@@ -43,20 +45,24 @@ function longestExtension(team: readonly Times[], { dueMs = 0, zone }: LateRule)
  * The latest time on the roster counts, or else the download's, or else the gradebook's. A roster may be the platform's
  * own export, so a time that agrees with the download's doesn't undo the correction in a teammate's row.
  *
- * @param timed the students whose times on the roster count
+ * @param timed the students whose times count
+ * @throws UsageError if the penalty depends on an unreadable row of the gradebook
  */
-export function timingOf(submission: Dated & Ownership, timed: readonly Times[], rule: LateRule): Timing {
+export function timingOf(submission: Dated & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
   const { isLate, submittedAtMs: platformMs, authors, owners } = submission;
   const extension = longestExtension(owners, rule);
   const daysAt = (submittedAtMs: number): number | undefined => daysLate({ submittedAtMs, extension }, rule);
   const written = timed
     .flatMap(({ submittedAtMs }) => submittedAtMs ?? [])
     .filter((ms) => platformMs === undefined || daysAt(ms) !== daysAt(platformMs));
-  const exportedMs = latestOf(authors.flatMap(({ exportedAtMs }) => exportedAtMs ?? []));
+  const exportedMs = latestOf(timed.flatMap(({ exportedAtMs }) => exportedAtMs ?? []));
   const times = { submittedAtMs: latestOf(written) ?? platformMs ?? exportedMs, extension };
   const isFlagged = isLate || authors.some(({ status }) => status?.isLate);
   const dispute = disputeOf({ ...submission, isFlagged, exportedMs }, times, rule);
-  return { ...times, isFlagged, dispute, lateness: latenessOf({ isLate, ...times }, rule) };
+  const lateness = latenessOf({ isLate, ...times }, rule);
+  const error = owners.find((each) => each.exportError && !each.isOffRoster)?.exportError;
+  if (error && rule.percentADay > 0 && (times.submittedAtMs === undefined || lateness)) throw new UsageError(error);
+  return { ...times, isFlagged, dispute, lateness };
 }
 
 function latestOf(timesMs: readonly number[]): number | undefined {

@@ -127,7 +127,7 @@ test("only a changed submission is regraded, and its new files are listed althou
   const { stdout, stderr } = await raftlab(argsFor("later", "--timelines", "none", "--compare", join(folder, "calm")));
   expect(stderr.match(/^\d+\/\d+ .*$/gm)?.every((line) => line.includes("missing-file"))).toBe(true);
   expect(stderr).toMatch(/^\d+ of 10 lab parts were already graded\. Continuing from there\.$/m);
-  expect(stdout).toMatch(/^No grade changes:\n {2}missing-file {2}0 → 0 {2}new files\n\d+ submissions graded/);
+  expect(stdout).toMatch(/^No total changes:\n {2}missing-file {2}0 → 0 {2}new files\n\d+ submissions graded/);
   rmSync(join(submissions, "missing-file", "raft.ts"));
 });
 

@@ -55,7 +55,7 @@ export interface Column {
 
 export const IDENTITY: readonly Meaning[] = ["name", "first", "last", "id", "login"];
 
-export const TIMES: readonly Meaning[] = ["submitted", "extension", "deadline"];
+const TIMES: readonly Meaning[] = ["submitted", "extension", "deadline"];
 
 export function isForTimes(meaning: Meaning | undefined): boolean {
   return meaning !== undefined && TIMES.includes(meaning);

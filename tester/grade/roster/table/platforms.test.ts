@@ -7,6 +7,8 @@ test.each([
   ["Identifiant,Nom\njsmith1,John Smith", "plain", {}],
   ["identifier,github_username,name\njsmith1,john,John Smith", "plain", {}],
   ["id,name,Extension (votes),Extension (log)\njsmith1,John Smith,,", "plain", {}],
+  ["Seat,name,login,Phone (home),Phone (work)\n1,John Smith,jsmith1,,", "plain", {}],
+  ["ID,Vollständiger Name\nTeilnehmer/in7,John Smith", "Moodle", { participant: "Teilnehmer/in7" }],
   ["Identifier,Full name,Status,Grade\nParticipant 7,John Smith,,", "Moodle", { participant: "Participant 7" }],
   [
     "ID,Vollständiger Name,Bewertung,Bestwertung\nTeilnehmer/in7,John Smith,,3",

@@ -57,6 +57,8 @@ function canvasReader(fits: PlatformReader["fits"], numbers: string): PlatformRe
 
 /** Moodle's names for a worksheet's first column. In some languages it is just `ID`. */
 const IDENTIFIER = /^(identi\S+|codice identificativo|идентификатор)$/i;
+/** Matches the first two headers of a worksheet whose other columns an instructor may have deleted. */
+const WORKSHEET_START = /^(identifier,(full)?name|id,vollstandigername)\b/;
 const WORKSHEET_ONLY = /^(gradecanbechanged|lastmodified(submission|grade)|feedbackcomments)$/;
 
 /** In every language, a worksheet has two columns like `Last modified (submission)` and `Last modified (grade)`. */
@@ -79,9 +81,11 @@ const MOODLE: PlatformReader = {
   name: "Moodle",
   fits(table) {
     const { name, meaning } = participantsIn(table);
-    if (meaning === undefined) return hasWorksheetTimes(table);
     const has = (...meanings: Meaning[]): boolean => meanings.some((each) => table.columnsOf(each).length > 0);
-    if (IDENTIFIER.test(name) && (has("status", "grade") || columnCalled(table, "fullname"))) return true;
+    if (meaning === undefined) return hasWorksheetTimes(table) && (has("grade", "status") || !has("name", "login"));
+    if (table.columns.some((each) => keyOf(each.name).includes("github"))) return false;
+    if (WORKSHEET_START.test(table.columns.map((each) => keyOf(each.name)).join())) return true;
+    if (IDENTIFIER.test(name) && has("status", "grade")) return true;
     const isWorksheet = table.columns.some((each) => WORKSHEET_ONLY.test(keyOf(each.name))) || hasWorksheetTimes(table);
     return (IDENTIFIER.test(name) || keyOf(name) === "id") && (isWorksheet || has("most"));
   },

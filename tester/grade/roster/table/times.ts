@@ -67,7 +67,8 @@ export class RosterTimes {
   ) {
     const isDue = options.dueMs !== undefined;
     this.labNames = new LabNames(options.labs ?? { graded: [""], all: [] });
-    const general = table.columnsOf("extension").filter((column) => !this.labNames.isSpecial(column));
+    // A grading without a deadline needs no extensions, but `raftlab dialects` copies them.
+    const general = table.columnsOf("extension").filter((column) => !options.labs && !this.labNames.isSpecial(column));
     this.extensions = isDue ? this.columnsOf("extension") : this.openColumns([{ lab: "", columns: general }]);
     this.deadlines = isDue ? this.deadlineColumns() : [];
     this.submissions = isDue ? this.columnsOf("submitted") : [];

@@ -100,14 +100,18 @@ export class ClassList {
         objection: `matches ${headcountOf(called)}: ${this.adviceFor(called, named)}`,
         among: [...own, ...named],
       };
-    if (called.length === 0) return this.meantByEntry(text);
-    if (named.length === 1 && own.includes(named[0])) return { entries: named, isByStudent: false };
-    const isOutside = own.length === 0 && this.others.includes(called[0]);
-    if (named.length === 1 && isOutside) return { entries: named, isByStudent: false };
+    return called.length === 0 ? this.meantByEntry(text) : this.meantByStudent(called[0], named, kind);
+  }
+
+  /** @param named the submissions that have the same name as the student */
+  private meantByStudent(student: KnownStudent, named: readonly ClassEntry[], kind: NameKind): NameLookup {
+    const own = this.entriesOf(student);
+    const isOutside = own.length === 0 && this.others.includes(student);
+    if (named.length === 1 && (own.includes(named[0]) || isOutside)) return { entries: named, isByStudent: false };
     if (named.length === 1 && kind === "either") {
       const owners = fullLabelsOf(named[0].students) || "nobody";
-      const objection = `is ${fullLabelsOf(called)}, but the submission of that name belongs to ${owners}`;
-      return { objection: `${objection}: ${this.adviceFor(called, named)}`, among: [...own, ...named] };
+      const objection = `is ${fullLabelsOf([student])}, but the submission of that name belongs to ${owners}`;
+      return { objection: `${objection}: ${this.adviceFor([student], named)}`, among: [...own, ...named] };
     }
     if (own.length > 0) return { entries: own, isByStudent: true };
     return isOutside
@@ -121,7 +125,10 @@ export class ClassList {
     const members = isNoTeam(text) ? [] : this.directory.team(text);
     const keys = members.length > 0 ? members.map(studentKey) : this.recall(text);
     const named = this.entries.filter((each) => each.submission === submission);
-    const entries = named.length > 0 ? named : this.entriesWith(keys ?? []);
+    // If they have joined others since, an adjustment must not pass to those.
+    const isTheirs = ({ students }: ClassEntry): boolean =>
+      members.length > 0 || students.every((student) => keys!.includes(studentKey(student)));
+    const entries = named.length > 0 ? named : this.entriesWith(keys ?? []).filter(isTheirs);
     if (entries.length > 0) return { entries, isByStudent: false };
     if (keys !== undefined) return { objection: "is no longer in the class", isOutside: true };
     return { objection: "matches no submission and no student on the roster", isUnknown: true };

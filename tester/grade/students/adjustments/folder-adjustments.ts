@@ -38,7 +38,7 @@ const OUTPUTS = ["grades.csv", LEDGER_FILE, GRADEBOOK_FILE, CANVAS_FILE];
  * Returns the path of the folder's table of adjustments, if it has one, and reports the tables that nothing reads.
  *
  * @param choices the options, which may name tables in the folder
- * @throws UsageError if another table seems to hold adjustments
+ * @throws UsageError if it is unclear which table has the adjustments
  */
 export function adjustmentsFileIn(folder: string, choices: Choices, listener: Listener): string | undefined {
   const names = tablesIn(folder, choices);
@@ -48,13 +48,12 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
       `Both ${join(folder, name)} and ${join(folder, twin)} exist. Put all rows into one, and remove the other.`,
     );
   const others = names.filter((each) => each !== name);
-  const suspect = others.find((each) => /adjustment/i.test(each) || hasAdjustments(join(folder, each)));
-  if (suspect !== undefined) {
-    const advice = name === undefined ? `save it as ${ADJUSTMENTS_FILES.join(" or ")}` : `copy its rows into ${name}`;
+  const isSuspect = (each: string): boolean => /adjustment/i.test(each) || hasAdjustments(join(folder, each));
+  const suspect = name === undefined ? others.find(isSuspect) : undefined;
+  if (suspect !== undefined)
     throw new UsageError(
-      `${join(folder, suspect)} seems to hold adjustments: ${advice} if they count, and move the original out of the folder.`,
+      `${join(folder, suspect)} seems to hold adjustments: save it as ${ADJUSTMENTS_FILES.join(" or ")} if they count, and move the original out of the folder.`,
     );
-  }
   tellList(
     warning(listener).note,
     `These tables in ${folder} change no grade, because they are not adjustments.csv, the --roster or the --gradebook`,
@@ -164,7 +163,7 @@ export function adjustmentsIn(
   return { adjustments: new Map([...carried, ...own]), memory: { ...memory, carried, fitted } };
 }
 
-/** Returns carried adjustments under the names that their submissions have now, because a new attempt may rename one. */
+/** Returns carried adjustments under the names that their submissions have now. A new attempt may rename one. */
 export function followingStudents(
   carried: Adjustments,
   students: readonly StudentRow[],

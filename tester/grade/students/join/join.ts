@@ -195,7 +195,7 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
   return withKeys([...rows, ...unlisted.map((row) => ({ ...row, listedBy: [] }))]);
 }
 
-/** Returns the rows that a new grading keeps. A student who has left stays if she had a grade, or may have submitted. */
+/** Drops the students who have left, unless they had a grade or may have submitted. */
 export function stillKnown(rows: readonly StudentRow[]): StudentRow[] {
   return rows.filter(({ listedBy, published, isWaiting }) => listedBy.length > 0 || published || isWaiting);
 }

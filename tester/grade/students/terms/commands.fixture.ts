@@ -1,4 +1,4 @@
-/** For tests: runs the commands of a generated term. A program's text says what it earns, so no child process starts. */
+/** For tests: runs the commands of a generated term. A program's text says what it earns, so nothing is run. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isUsageError } from "../../../base/usage-error";
@@ -65,7 +65,9 @@ export async function grade(
       folder === undefined
         ? adjustClass({ env: {}, ...options }, listener)
         : (await gradeClass(folder, { ...OPTIONS, ...options }, listener)).exitCode;
-    const rest = said.slice(said.findIndex((line) => /^(First grading|No grade|\d+ of \d+ grades?) ?/.test(line)) + 1);
+    const rest = said.slice(
+      said.findIndex((line) => /^(First grading|No (grade|total) c|\d+ of \d+ grades?) ?/.test(line)) + 1,
+    );
     const listed = rest.slice(
       0,
       rest.findIndex((line) => !line.startsWith("  ")),

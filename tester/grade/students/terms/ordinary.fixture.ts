@@ -97,16 +97,23 @@ export class OrdinaryClass {
   apply({ kind, who, days }: TermEvent): void {
     const pupil = this.pupils[who % this.pupils.length];
     const team = this.teams.find(({ members }) => members.includes(pupil))!;
-    if (kind === "resubmission") this.upload(team, pupil, Math.max(days, team.upload?.days ?? 0));
-    if (kind === "accepted fix" && team.upload) this.upload(team, pupil, team.upload.days);
-    if (kind === "accepted fix" || kind === "complaint") this.adjust(team, kind === "complaint" ? 0.5 : -0.25);
-    if (kind === "extension") pupil.extension += days;
-    if (kind === "later deadline") this.deadlineDays++;
-    if (kind.startsWith("drop") && team !== this.teams[0]) this.drop(team, pupil, kind !== "drop");
-    if (kind === "late enrolment") this.enroll("", days === 3 ? null : days);
-    if (kind === "new name") pupil.name = `${pupil.name.split(" ")[0]} Abara`;
-    if (kind === "style points") for (const each of this.teams) if (each.upload) this.adjust(each, -0.5);
-    if (kind === "adjustment removed") team.adjustments.pop();
+    const events: Record<TermEvent["kind"], () => unknown> = {
+      resubmission: () => this.upload(team, pupil, Math.max(days, team.upload?.days ?? 0)),
+      "accepted fix": () => {
+        if (team.upload) this.upload(team, pupil, team.upload.days);
+        this.adjust(team, -0.25);
+      },
+      extension: () => (pupil.extension += days),
+      "later deadline": () => this.deadlineDays++,
+      drop: () => this.drop(team, pupil, { keepsUpload: false }),
+      "drop, and the upload stays": () => this.drop(team, pupil, { keepsUpload: true }),
+      "late enrolment": () => this.enroll("", days === 3 ? null : days),
+      "new name": () => (pupil.name = `${pupil.name.split(" ")[0]} Abara`),
+      "style points": () => this.teams.filter(({ upload }) => upload).forEach((each) => this.adjust(each, -0.5)),
+      complaint: () => this.adjust(team, 0.5),
+      "adjustment removed": () => team.adjustments.pop(),
+    };
+    events[kind]();
   }
 
   /** Returns the files of a new download. */
@@ -179,7 +186,8 @@ export class OrdinaryClass {
   private enroll(name: string, days: number | null): void {
     const members = (name === "" ? [0] : [0, 1]).map((): Pupil => {
       const i = this.pupilCount++;
-      const [first, last] = [FIRST_NAMES[i % 12], LAST_NAMES[(i + Math.floor(i / 12)) % 12]];
+      const first = FIRST_NAMES[i % 12];
+      const last = LAST_NAMES[(i + Math.floor(i / 12)) % 12];
       return {
         name: `${first} ${last}`,
         login: `${first[0]}${last}1`.toLowerCase(),
@@ -203,7 +211,9 @@ export class OrdinaryClass {
     if (members.length > 0 && (upload || name === "")) adjustments.push([name || members[0].login, points]);
   }
 
-  private drop(team: Team, pupil: Pupil, keepsUpload: boolean): void {
+  /** The first student stays, so that the class folder is never empty. */
+  private drop(team: Team, pupil: Pupil, { keepsUpload }: { keepsUpload: boolean }): void {
+    if (team === this.teams[0]) return;
     team.members = team.members.filter((each) => each !== pupil);
     if (team.members.length === 0 && !keepsUpload) team.upload = undefined;
   }

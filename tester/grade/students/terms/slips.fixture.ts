@@ -1,4 +1,4 @@
-/** For tests: a small model of a term with slips. It knows who wrote what, and writes the files that its TAs would have. */
+/** For tests: a model of a term with slips. It knows who wrote what, and writes the files that its TAs would have. */
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "csv-stringify/sync";

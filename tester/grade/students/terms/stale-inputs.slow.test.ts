@@ -81,7 +81,8 @@ describe.each(Object.entries(PLATFORMS))("on %s,", (_, { header, row, upload }) 
       expect(complaint).toBeUndefined();
       const cells = cellsIn(readFileSync(join(out, "gradebook.csv"), "utf8"));
       for (const student of CLASS) {
-        const [was, is] = [student.inputs[Math.max(0, step - 1)], student.inputs[step]];
+        const was = student.inputs[Math.max(0, step - 1)];
+        const is = student.inputs[step];
         const line = listed.find((each) => each.includes(`k${student.id}`)) ?? "";
         expect(cells.get(student.id)).toBe(pointsOf(student, is));
         if (was.files !== is.files) expect(line).toContain("new files");
