@@ -25,7 +25,7 @@ test("a gap and a tall warning come before the details", () => {
 test("a server that exited is quoted with its last line, but not one that only says so", () => {
   const exited = runReportOf({ ...FAILED, lastPrint: "1.204 s  S2: giving up" });
   expect(briefFailure(exited, PLAIN, 8).join()).toContain("Last output, at 1.204 s  S2: giving up");
-  expect(screenOf(8, { what: "S2 threw this server exited", servers: [2] })).not.toContain("last printed");
+  expect(screenOf(8, { what: "S2 threw this server exited", servers: [2] })).not.toContain("Last output");
 });
 
 test("a command that doesn't fit leaves the hint", () => {

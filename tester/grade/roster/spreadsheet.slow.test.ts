@@ -100,6 +100,7 @@ test("a workbook's days, times, numbers, errors and formulas keep their meaning"
 test.each([
   [0.8, "0%", "80%"],
   [0.805, "0%", "80.5%"],
+  [10, '0"%"', "10%"],
   [2.46, "0.0", "2.46"],
   [2.5, "0", "2.5"],
   [2.5, '0 "days"', "2.5 days"],
