@@ -83,6 +83,15 @@ test("the kit's test workflow is valid, and runs make test on the Node of .nvmrc
   ]);
 });
 
+test("the kit's test workflow runs every shard of the slow suites", () => {
+  const { strategy, steps } = parse(readFileSync(join(kitRoot(), ".github", "workflows", "test.yml"), "utf8")).jobs
+    .slow;
+  // A second dimension would raise `job-total`, and the shards with the higher numbers would never run.
+  expect(strategy.matrix).toEqual({ shard: [1, 2, 3, 4] });
+  expect(steps.at(-1).run).toMatch(/^npm run jest:kit -- --selectProjects slow /);
+  expect(steps.at(-1).run).toContain("--shard=${{ matrix.shard }}/${{ strategy.job-total }}");
+});
+
 test("the recipes and the dev container use the Node version in .nvmrc", () => {
   const major = readFileSync(join(kitRoot(), ".nvmrc"), "utf8").trim();
   const texts = [

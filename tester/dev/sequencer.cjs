@@ -1,0 +1,30 @@
+/** Orders the kit's own suites, and splits them for `--shard`, by the times in .ci/suite-times.json. */
+const LabSequencer = require("../../.raftlab/sequencer.js").default;
+const { longestFirst, pathInKit, splitEvenly } = require("./suite-times.cjs");
+
+/** @typedef {import("@jest/test-result").Test} Test */
+
+/** @param {Test[]} tests @returns {Map<string, Test>} the suites by their paths in the table */
+function byPath(tests) {
+  return new Map(tests.map((test) => [pathInKit(test.path), test]));
+}
+
+module.exports = class KitSequencer extends LabSequencer {
+  /** @param {Test[]} tests @param {import("@jest/test-sequencer").ShardOptions} options */
+  shard(tests, { shardIndex, shardCount }) {
+    const suites = byPath(tests);
+    return splitEvenly([...suites.keys()], shardCount)[shardIndex - 1].map((path) => suites.get(path));
+  }
+
+  /**
+   * jest starts with the suites that failed or took longest last time. A fresh clone has no last time.
+   *
+   * @param {Test[]} tests
+   */
+  async sort(tests) {
+    const sorted = await super.sort(tests);
+    if (sorted.some(({ duration }) => duration !== undefined)) return sorted;
+    const suites = byPath(tests);
+    return longestFirst([...suites.keys()]).map((path) => suites.get(path));
+  }
+};
