@@ -55,6 +55,9 @@ function valuesOf(node: AnyNode): TopValue[] {
   }
 }
 
+/** The files that were parsed so far, keyed by path and text. A build or a handout asks for each of them repeatedly. */
+const known = new Map<string, LabSource>();
+
 export class LabSource {
   /** Such a file may define anything. It counts as a definition, so that the build loads it and shows the error. */
   readonly hasSyntaxError: boolean;
@@ -88,7 +91,12 @@ export class LabSource {
     const texts = paths.map((path) => readText(root, path));
     const unreadable = paths.find((_, i) => texts[i].includes("\0"));
     if (unreadable !== undefined) throw new UsageError(`${unreadable} can't be read: save it as UTF-8 text.`);
-    return parseSources(root, paths).map((parsed, i) => new LabSource(paths[i], texts[i], parsed));
+    const files = paths.map((path, i) => ({ path, text: texts[i], key: `${path}\0${texts[i]}` }));
+    const unknown = files.filter(({ key }) => !known.has(key));
+    const unknownPaths = unknown.map(({ path }) => path);
+    const parsed = unknown.length === 0 ? [] : parseSources(root, unknownPaths);
+    unknown.forEach(({ path, text, key }, i) => known.set(key, new LabSource(path, text, parsed[i])));
+    return files.map(({ key }) => known.get(key)!);
   }
 
   /** Returns the paths that the file's relative imports may refer to. */
