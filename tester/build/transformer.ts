@@ -1,18 +1,20 @@
 /** The jest transformer for all code outside starter/. It only strips types, so it is faster than ts-jest. */
+import { url as debuggerUrl } from "node:inspector";
 import { dirname, join } from "node:path";
 import type { SyncTransformer, TransformedSource, TransformOptions as JestOptions } from "@jest/transform";
 import { transformSync, version, type TransformOptions } from "esbuild";
 import { sha256 } from "../base/platform/sha256";
 import { readText } from "../base/read-text";
-import { findLabs } from "./course/lab-files";
+import { filesAt, findLabs } from "./course/lab-files";
 import { LAB_LIST, labList } from "./course/lab-list";
+import { CODE } from "./course/lab-source";
 
 const OPTIONS = {
   loader: "ts",
   format: "cjs",
   target: "node20",
-  // jest reads the separate map, and a debugger the inline one.
-  sourcemap: "both",
+  // jest reads the separate map. Only a debugger reads the inline one, which every suite would have to load.
+  sourcemap: debuggerUrl() === undefined ? "external" : "both",
   sourcesContent: false,
   // Keep modules strict after their conversion to CommonJS.
   tsconfigRaw: { compilerOptions: { strict: true, target: "ES2022" } },
@@ -22,6 +24,13 @@ const OPTIONS = {
 function textAt(path: string, source: string): string {
   const kit = dirname(dirname(path));
   return path === join(kit, LAB_LIST) ? labList(findLabs(kit)) : source;
+}
+
+/** Returns the texts that {@link textAt} depends on. Reading the labs' files is much faster than parsing them. */
+function inputsAt(path: string, source: string): string[] {
+  const kit = dirname(dirname(path));
+  if (path !== join(kit, LAB_LIST)) return [source];
+  return filesAt(kit, "labs").flatMap((file) => [file, "\0", CODE.test(file) ? readText(kit, file) : "", "\0"]);
 }
 
 /** Matches the calls that must move above a file's imports, which esbuild can't do. */
@@ -49,7 +58,7 @@ const OWN_HASH = sha256([readText(__filename)]);
 const transformer: SyncTransformer = {
   // jest caches the code after it has added the counters for coverage.
   getCacheKey: (source, path, { instrument }) =>
-    sha256([version, OWN_HASH, String(instrument), path, "\0", textAt(path, source)]),
+    sha256([version, OWN_HASH, OPTIONS.sourcemap, String(instrument), path, "\0", ...inputsAt(path, source)]),
   process: transformSource,
 };
 export default transformer;
