@@ -66,7 +66,8 @@ test("a match may be repeated after its submission is gone", async () => {
   const { at, grade } = courseWith({ ...ANN, "class/junk/raft.ts": RAFT });
   await grade({ match: ["junk="] });
   rmSync(at("class/junk"), { recursive: true });
-  for (const _ of [1, 2]) expect((await grade({ match: ["junk="] })).exitCode).toBe(0);
+  expect((await grade({ match: ["junk="] })).exitCode).toBe(0);
+  expect((await grade({ match: ["junk="] })).exitCode).toBe(0);
 });
 
 test.each<[string, Record<string, string>]>([
