@@ -109,7 +109,8 @@ export class LoadedProgram implements Bootable {
 }
 
 /**
- * One node in a context. Its first event must be `boot`, which gives it its own copy of the submission's modules.
+ * One node in a context. Its first event must be `boot`, which gives it its own copy of the submission's modules,
+ * unless they hold no state.
  *
  * No host object enters the context, and only copies of primitives leave it. The exceptions are the node's state and
  * the reason of a rejected promise, which the host passes straight back without inspecting them.

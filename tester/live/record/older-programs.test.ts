@@ -5,7 +5,7 @@ import { withService } from "./replay";
 test("an older program's clerk runs as a key/value clerk", async () => {
   const client = `export class Clerk { async get(key) { return key; } put() {} append() {} }`;
   const program = await programOf({ "server.ts": "", "client.ts": client }, "kv");
-  const script = program.script.replace(`,${JSON.stringify(KEY_VALUE)}`, "");
+  const script = program.script.replace(`,${JSON.stringify(KEY_VALUE)},false`, "");
   expect(script).toMatch(/=steps;\}\);\}$/);
   const clerk = new LoneServer(withService({ ...program, script, service: undefined }));
   expect(await clerk.boot({ role: "clerk" })).toEqual([]);

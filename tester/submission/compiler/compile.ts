@@ -29,6 +29,7 @@ import type { Compiled, NotCompiled, Problem } from "./problem";
 import type { Program } from "../../engine/realm/program";
 import { withoutComments, type Mapped } from "./comments";
 import { instrument, instrumentForDebugger } from "./instrument";
+import { EXPORTS_NAME } from "./stateless";
 
 export type { Origin } from "../sources";
 export type { Role } from "../../engine/realm/entries";
@@ -54,9 +55,9 @@ function nodeCodeFor(modules: string): string {
 const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{value:()=>"function () { [hidden] }"});`;
 
 /**
- * Wraps the bundled modules in a script that passes three things to the realm's loader: a function that runs the
- * modules and returns their exports, the classes they must export, and a setter for the step count. The script is
- * strict, as modules are.
+ * Wraps the bundled modules in a script that calls the realm's loader. It passes a function that runs the modules and
+ * returns their exports, the classes they must export, a setter for the step count, and whether they are stateless. The
+ * script is strict, as modules are.
  */
 function scriptOf(
   modules: Mapped,
@@ -65,10 +66,14 @@ function scriptOf(
   shown: ReadonlySet<string>,
   isSecret: boolean,
 ): CompiledScript {
-  const { counted, probed, name, branches, probes } = instrument(withoutComments(modules), shown, isSecret);
+  const { counted, probed, name, isStateless, branches, probes } = instrument(
+    withoutComments(modules),
+    shown,
+    isSecret,
+  );
   const notes = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");
-  const before = `"use strict";{let ${name}=0;${isSecret ? HIDE_FUNCTIONS : ""}globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe,${name}Caught) => {${notes}`;
-  const after = `return submission;},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)});}`;
+  const before = `"use strict";{let ${name}=0;${isSecret ? HIDE_FUNCTIONS : ""}globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe,${name}Caught,${name}TopLevel) => {${notes}`;
+  const after = `return ${EXPORTS_NAME};},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)},${isStateless});}`;
   const wrapped = ({ script, map }: Mapped): Mapped => ({ script: before + nodeCodeFor(script) + script + after, map });
   return { ...wrapped(counted), inspected: wrapped(probed), branches, probes };
 }
@@ -80,7 +85,7 @@ function uncountedScriptOf(
   service?: ServiceInterface,
 ): CompiledScript {
   const before = `"use strict";globalThis[Symbol.for("raftlab.load")](() => {`;
-  const after = `return submission;},${JSON.stringify(replica)},Object,${JSON.stringify(service)});`;
+  const after = `return ${EXPORTS_NAME};},${JSON.stringify(replica)},Object,${JSON.stringify(service)});`;
   return { script: before + nodeCodeFor(modules) + modules + after, map };
 }
 
@@ -218,7 +223,7 @@ const SETTINGS = {
   bundle: true,
   write: false,
   format: "iife",
-  globalName: "submission",
+  globalName: EXPORTS_NAME,
   platform: "neutral",
   target: "es2022",
   charset: "utf8",

@@ -11,6 +11,7 @@ import { withInsertions, type Insertion } from "./insertions";
 import { catchNotes } from "./catch-notes";
 import { constructorNotes } from "./constructor-notes";
 import { Probes } from "./probes";
+import { sharingNotes } from "./stateless";
 import { stepCounts } from "./step-count";
 
 interface Instrumented {
@@ -20,6 +21,8 @@ interface Instrumented {
    * The name of the step counter. It is the prefix of all other inserted names, and appears nowhere in the submission.
    */
   name: string;
+  /** Whether the modules hold no state. */
+  isStateless: boolean;
   branches: Branch[];
   probes: Probe[];
 }
@@ -41,17 +44,20 @@ export function instrument({ script, map }: Mapped, shown: ReadonlySet<string>, 
   const positions = new Positions(map);
   const notes = new BranchNotes(tree, name, positions);
   const probing = new Probes(tree, script, name, positions, shown, notes.holders);
+  const sharing = sharingNotes(tree, script, name);
   const counting = [
     ...notes.insertions,
     ...stepCounts(tree, script, name),
     ...catchNotes(tree, name),
     ...constructorNotes(tree),
+    ...sharing,
   ];
   const probed = inserting({ script, map }, [...counting, ...probing.insertions]);
   return {
     counted: inserting({ script, map }, counting),
     probed,
     name,
+    isStateless: sharing.length > 0,
     branches: notes.branches,
     probes: probing.probes,
   };

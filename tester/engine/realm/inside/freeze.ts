@@ -66,6 +66,11 @@ function installOverridable(prototype: object, name: string): void {
   });
 }
 
+/** Freezes everything that the roots lead to. */
+export function installFrozen(roots: unknown[]): void {
+  for (const each of captureReachable(roots)) Object.freeze(each);
+}
+
 let isFrozen = false;
 
 const TypeErrorPrototype = TypeError.prototype;
@@ -126,5 +131,5 @@ export function installFreeze(): void {
   ])
     for (const name of ["name", "message"]) installOverridable(prototype, name);
   installRefusalChecks();
-  for (const each of captureReachable([globalThis, ...captureUnlisted()])) Object.freeze(each);
+  installFrozen([globalThis, ...captureUnlisted()]);
 }

@@ -20,7 +20,18 @@ import { takeProbed } from "./inspection/probes";
 import { serve, settle } from "./rpc";
 import { writeStack, type CallSite } from "./stack";
 import { resetSteps, takeRan } from "./steps";
-import { ask, askState, boot, callMethod, inspectReplica, installLoader, kill, operate, start } from "./submission";
+import {
+  ask,
+  askState,
+  boot,
+  callMethod,
+  inspectReplica,
+  installLoader,
+  installSharedModules,
+  kill,
+  operate,
+  start,
+} from "./submission";
 import { reportError } from "./thrown";
 import { fire } from "./timers";
 
@@ -67,6 +78,11 @@ function collect(): number {
   return takeEffects();
 }
 
+function installSharedContext(): void {
+  installFreeze();
+  installSharedModules();
+}
+
 const entryPoints = {
   deliver,
   collect,
@@ -79,7 +95,7 @@ const entryPoints = {
     return made;
   },
   enter,
-  freeze: installFreeze,
+  freeze: installSharedContext,
   /** JSON versions of `deliver` and `collect`, for an engine whose values the host can't read directly. */
   deliverJson: (text: string): void => void apply(deliver, undefined, parse(text) as WireField[]),
   collectJson: (): string => effectsAsJson(collect()),

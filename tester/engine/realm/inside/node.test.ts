@@ -17,7 +17,9 @@ const SHARED = {
     "submission.ts field",
     "submission.ts service",
     "submission.ts showsAllFields",
+    "submission.ts isStateless",
   ],
+  "frozen, before any node boots": ["submission.ts sharedExports"],
   "a library without state, which a frozen context loads before any node boots": ["console.ts inspect"],
   "reset for each event": [
     "clock.ts nowUs",

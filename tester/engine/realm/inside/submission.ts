@@ -24,14 +24,14 @@ import { markBoot, currentTimeUs } from "./clock";
 import { notePlaces } from "./console";
 import { seedRandom } from "./random";
 import { stepOver } from "./endless";
-import { noteCaught } from "./freeze";
+import { installFrozen, noteCaught } from "./freeze";
 import { inspect, setInspectedFields, watchProxies } from "./inspection/replica";
 import { toJson } from "./json";
 import { dropEffectsAfter, emit, firstSideEffectAfter, markEffects } from "./outbox";
 import { newPersister } from "./persister";
 import { probe } from "./inspection/probes";
 import { connectAmong, openCallsTo, peersOf } from "./rpc";
-import { noteBranch, takeSteps } from "./steps";
+import { noteBranch, resetSteps, takeSteps } from "./steps";
 import { reportViolation, show, reportError } from "./thrown";
 import { node, type ClerkMethods, type Replica } from "./node";
 
@@ -45,6 +45,8 @@ type Load = (
   notesFrom: number,
   probes: typeof probe,
   caught: typeof noteCaught,
+  /** Gets all top-level values of modules that hold no state. */
+  topLevel?: unknown[],
 ) => SubmissionExports;
 
 let load: Load | undefined;
@@ -54,6 +56,10 @@ let field: string;
 /** Undefined if the replica runs without a service. */
 let service: ServiceInterface | undefined;
 let showsAllFields = false;
+/** Whether the compiler has proved that the modules hold no state (compiler/stateless.ts). */
+let isStateless = false;
+/** The frozen exports of such modules, which all boots of a shared context use. */
+let sharedExports: SubmissionExports | undefined;
 
 /** The global key under which the submission's script finds {@link receive}. */
 const LOAD = Symbol.for("raftlab.load");
@@ -65,7 +71,9 @@ export function installLoader(): void {
     demanded: ReplicaClass,
     setSteps: (steps: number) => void,
     served?: ServiceInterface,
+    stateless = false,
   ): void => {
+    isStateless = stateless;
     service = served;
     load = loaded;
     takeSteps(setSteps);
@@ -155,10 +163,32 @@ function noteNow(branch: number): void {
   noteBranch(branch, currentTimeUs());
 }
 
+const NOTES_NO_BRANCH = 1;
+
 /** A branch reports whenever its counter is 0 or NaN (compiler/branch-notes.ts): always, once or never. */
 function firstBranchCount(): number {
   if (node.isInspected) return NaN;
-  return node.notesBranches ? 0 : 1;
+  return node.notesBranches ? 0 : NOTES_NO_BRANCH;
+}
+
+/** Runs the modules of a frozen context once, if they hold no state. That runs none of the submission's own code. */
+export function installSharedModules(): void {
+  if (!isStateless) return;
+  const topLevel: unknown[] = [];
+  try {
+    const exports = load!(stepOver, noteNow, NOTES_NO_BRANCH, probe, noteCaught, topLevel);
+    installFrozen([topLevel, exports]);
+    sharedExports = exports;
+  } catch {
+    // A class can extend something that doesn't exist. Each boot then runs the modules, and reports the error.
+  }
+}
+
+/** A boot that notes branches runs the modules itself, because the branches' counters are variables in them. */
+function modulesOfBoot(): SubmissionExports {
+  const firstCount = firstBranchCount();
+  if (sharedExports !== undefined && firstCount === NOTES_NO_BRANCH) return sharedExports;
+  return load!(stepOver, noteNow, firstCount, probe, noteCaught);
 }
 
 /** Loads the submission's modules, and constructs this realm's replica, server or clerk. */
@@ -172,7 +202,9 @@ export function boot(setup: Boot): void {
   }
   const mark = markEffects();
   try {
-    const exports = load!(stepOver, noteNow, firstBranchCount(), probe, noteCaught);
+    const exports = modulesOfBoot();
+    // The constructor gets the same number of steps whether or not this boot has run the modules.
+    resetSteps();
     if (setup.role === "raft") newReplica(exports, setup);
     else if (setup.role === "clerk") newClerk(exports, setup);
     else newServer(exports, setup);

@@ -1,0 +1,74 @@
+/**
+ * Recognizes modules that hold no state. A shared context runs them once and freezes their values, so that all boots
+ * use the same classes, and V8 optimizes those only once. Any other modules run again in each boot.
+ */
+import type { AnyNode, MemberExpression, Program } from "acorn";
+import { NODE_BUNDLE } from "../../engine/realm/node-modules/names";
+import { childrenOf, type Insertion } from "./insertions";
+import { topLevelOf, type TopLevel } from "./top-level";
+
+/** The variable that holds the bundle's exports. The submission's code is in its scope. */
+export const EXPORTS_NAME = "submission";
+
+function nameOf(node: AnyNode): string | undefined {
+  return node.type === "Identifier" ? node.name : undefined;
+}
+
+function isWrittenAt(node: AnyNode, field: string): boolean {
+  if (node.type === "UnaryExpression") return node.operator === "delete";
+  if (node.type === "UpdateExpression") return true;
+  return field === "left" && /^(AssignmentExpression|ForInStatement|ForOfStatement)$/.test(node.type);
+}
+
+/** How the code uses names. It ignores scopes and types, so it may see a change where there is none. */
+class Uses {
+  /** The variables that are assigned, or whose properties are. */
+  readonly written = new Set<string>();
+  /** The variables that are used for more than reading a property. */
+  readonly passed = new Set<string>();
+  readonly writtenProperties = new Set<string | undefined>();
+  /** The methods and static fields of classes. */
+  readonly members = new Set<string>();
+
+  visit(node: AnyNode, isWritten = false, isCalled = false): void {
+    if (node.type === "MemberExpression") return this.visitMember(node, isWritten, isCalled);
+    if (node.type === "Identifier") (isWritten ? this.written : this.passed).add(node.name);
+    if (node.type === "MethodDefinition" || (node.type === "PropertyDefinition" && node.static))
+      this.members.add(nameOf(node.key) ?? "");
+    for (const [field, child] of childrenOf(node))
+      this.visit(child as AnyNode, isWritten || isWrittenAt(node, field), field === "callee");
+  }
+
+  private visitMember(node: MemberExpression, isWritten: boolean, isCalled: boolean): void {
+    if (node.computed) this.visit(node.property);
+    else if (isWritten) this.writtenProperties.add(nameOf(node.property));
+    if (isWritten || isCalled || node.object.type !== "Identifier") this.visit(node.object, isWritten);
+  }
+}
+
+/**
+ * Whether a function or a class may change a top-level variable or its value. Only the variables matter for isolation.
+ * A write to a frozen value fails, but the program then needs fresh realms, which are slow.
+ */
+function mayChange(code: AnyNode, { declared }: TopLevel): boolean {
+  const uses = new Uses();
+  uses.visit(code);
+  return (
+    [...uses.written].some((name) => name === EXPORTS_NAME || declared.has(name)) ||
+    [...uses.passed].some((name) => declared.get(name)?.kind === "table") ||
+    // A frozen prototype refuses `this.tick = this.tick.bind(this)`.
+    [...uses.members].some((name) => uses.writtenProperties.has(name))
+  );
+}
+
+/** If the modules hold no state, returns the insertion that adds their top-level values to `${name}TopLevel`. */
+export function sharingNotes(tree: Program, script: string, name: string): Insertion[] {
+  // Node's modules have state of their own.
+  const topLevel = script.includes(NODE_BUNDLE) ? undefined : topLevelOf(tree, script);
+  if (topLevel === undefined) return [];
+  const { declared, endsAt } = topLevel;
+  if ([...declared.values()].some(({ kind, node }) => kind === "code" && mayChange(node, topLevel))) return [];
+  return [
+    { from: endsAt, to: endsAt, text: `${name}TopLevel?.push([${[...declared.keys()].join()}]);`, opensAt: endsAt },
+  ];
+}
