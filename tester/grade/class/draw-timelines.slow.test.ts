@@ -51,3 +51,13 @@ test("only equal files share a program and its children, and each of their runs 
   expect(adaAgain).toBe(ada);
   expect(bob).not.toBe(ada);
 });
+
+test("lab parts share a program only if they have the same role", async () => {
+  const { drawTimelines } = jest.requireActual<typeof import("./draw-timelines")>("./draw-timelines");
+  const [first] = wantedTimelines(GRADES, KIT, { choice: "first", showHidden: false });
+  const wanted = ["2a", "3a", "2b"].map((lab) => ({ ...first, lab, file: `${lab}.html` }));
+  const context = { atOnce: 1, confinement: UNCONFINED, signal: new AbortController().signal };
+  await drawTimelines(wanted, { ...context, out: folderWith(), listener: noListener });
+  expect(mockRun).toHaveBeenCalledTimes(3);
+  expect(mockCompile).toHaveBeenCalledTimes(2);
+});

@@ -36,10 +36,8 @@ export async function drawTimelines(wanted: readonly WantedTimeline[], context: 
   const limit = pLimit(context.atOnce);
   let count = 0;
   const advance = (): void => progress.update(++count, missing.length);
-  const parts = [
-    ...groupBy(missing, ({ lab, hash, token }) => `${lab} ${hash} ${parseToken(token)!.protocol}`).values(),
-  ];
-  const missed = (await Promise.all(parts.map((part) => limit(drawLabPart, part, context, advance)))).flat();
+  const groups = [...groupBy(missing, (each) => `${labPart(each.lab).role} ${protocolOf(each)} ${each.hash}`).values()];
+  const missed = (await Promise.all(groups.map((group) => limit(drawProgram, group, context, advance)))).flat();
   progress.clear();
   const made = wanted.length - missingTimelines(wanted, out).length;
   const drawn = wanted.filter(({ file }) => existsSync(join(out, file))).length;
@@ -60,6 +58,10 @@ export async function drawTimelines(wanted: readonly WantedTimeline[], context: 
   return faults.size > 0 ? EXIT.testerError : isWhole ? EXIT.pass : EXIT.unknown;
 }
 
+function protocolOf({ token, lab }: WantedTimeline): string {
+  return parseToken(token)!.protocol ?? protocolOfLab(lab);
+}
+
 function summary(drawn: number, wanted: readonly WantedTimeline[], out: string): string {
   const sizeOf = (file: string): number => statSync(join(out, file), { throwIfNoEntry: false })?.size ?? 0;
   const bytes = sumBy(wanted, ({ file }) => sizeOf(file));
@@ -76,11 +78,11 @@ interface TimelineContext {
   listener: Listener;
 }
 
-/** In a lab part, the timelines of all submissions with the same files share a program and a child process. */
-interface PartContext extends TimelineContext {
+/** The timelines with the same files, role and protocol share a program and a child process. */
+interface ProgramContext extends TimelineContext {
   compiled?: Compiled;
   warm: WarmProcesses;
-  /** The results of {@link pageOf}, by reader and key. */
+  /** The results of {@link pageOf}, by lab part, reader and key. */
   pages: Map<string, string | undefined>;
 }
 
@@ -89,30 +91,30 @@ interface MissedTimeline {
   fault?: string;
 }
 
-async function drawLabPart(
+async function drawProgram(
   timelines: readonly WantedTimeline[],
   context: TimelineContext,
   advance: () => void,
 ): Promise<MissedTimeline[]> {
-  const part: PartContext = { ...context, warm: new WarmProcesses(context.confinement), pages: new Map() };
+  const shared: ProgramContext = { ...context, warm: new WarmProcesses(context.confinement), pages: new Map() };
   const missed: MissedTimeline[] = [];
   try {
     for (const wanted of timelines) {
       if (context.signal.aborted) break;
-      const made = await makeTimeline(wanted, part);
+      const made = await makeTimeline(wanted, shared);
       advance();
       if (made !== "made" && !context.signal.aborted) missed.push({ wanted, ...made });
     }
     return missed;
   } finally {
-    part.warm.close();
+    shared.warm.close();
   }
 }
 
 /** Returns the machine's error, if that is why the timeline is missing. Otherwise the failure didn't reproduce. */
-async function makeTimeline(wanted: WantedTimeline, context: PartContext): Promise<"made" | { fault?: string }> {
+async function makeTimeline(wanted: WantedTimeline, context: ProgramContext): Promise<"made" | { fault?: string }> {
   try {
-    const key = `${wanted.reader} ${wanted.key}`;
+    const key = `${wanted.lab} ${wanted.reader} ${wanted.key}`;
     if (!context.pages.has(key)) context.pages.set(key, await pageOf(wanted, context));
     const page = context.pages.get(key);
     if (page === undefined) return {};
@@ -127,14 +129,14 @@ async function makeTimeline(wanted: WantedTimeline, context: PartContext): Promi
 }
 
 /** Returns "" if the trace is too large, and undefined if the run doesn't fail in the same way. */
-async function pageOf(wanted: WantedTimeline, context: PartContext): Promise<string | undefined> {
+async function pageOf(wanted: WantedTimeline, context: ProgramContext): Promise<string | undefined> {
   const { out, confinement, signal } = context;
   const run = parseToken(wanted.token)!;
   const { title, points, failure } = wanted.test;
   const planned: PlannedScenario = { lab: wanted.lab, name: run.scenario, title, points };
   const impl = join(out, "submissions", folderName(wanted.submission));
   context.compiled ??= await compileIn(confinement.sandbox, impl, labPart(wanted.lab).role, {
-    protocol: run.protocol ?? protocolOfLab(wanted.lab),
+    protocol: protocolOf(wanted),
     checksum: wanted.hash,
     signal,
   });
