@@ -1,17 +1,28 @@
-/** Executes runs in a fresh process. */
+/** Executes runs in a process that has none of the history of those that ran the tests. */
 import type { Program } from "../engine/realm/program";
 import type { RunRequest } from "./child/child-messages";
 import type { RunOutcome } from "./outcome";
+import type { SpareChildren } from "./child/spare-children";
 import { withPool } from "./child/with-pool";
 import type { Confinement } from "./sandbox/sandbox";
 
-/** Executes the runs in order, in fresh realms and in a process that has executed none before. */
+/** Executes the runs in order, in fresh realms and in one process. */
 export type FreshRuns = (requests: readonly RunRequest[]) => Promise<RunOutcome[]>;
 
-/** Returns a `FreshRuns` for this program, whose child processes have the usual confinement. */
-export function freshRuns(program: Program, confinement: Confinement, signal: AbortSignal): FreshRuns {
+/**
+ * Returns a `FreshRuns` for this program, whose child processes have the usual confinement.
+ *
+ * @param repeater provides the process for the first call, and keeps it. Each further call gets a new process.
+ */
+export function freshRuns(
+  program: Program,
+  confinement: Confinement,
+  signal: AbortSignal,
+  repeater?: SpareChildren,
+): FreshRuns {
+  let calls = 0;
   return async (requests) => {
-    const options = { jobs: 1, signal, confinement, isFresh: true };
+    const options = { jobs: 1, signal, confinement, isFresh: true, spare: calls++ === 0 ? repeater : undefined };
     const replies = await withPool(program, options, (run) => Promise.all(requests.map((request) => run(request))));
     return replies.map(({ outcome }) => outcome);
   };

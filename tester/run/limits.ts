@@ -60,5 +60,13 @@ export function limitsOf(memoryMb: number): Limits {
   return { memoryMb, heapMb: half, retireMb: half };
 }
 
+/**
+ * Whether a grader may keep idle processes besides those that execute its runs. A lower memory limit than the default
+ * means a small machine, such as Gradescope's.
+ */
+export function hasSpareMemory({ memoryMb }: Limits): boolean {
+  return memoryMb >= MEMORY_LIMIT_MB;
+}
+
 /** The default budget of a search for a counterexample, in CPU seconds of a typical machine. */
 export const SHRINK_BUDGET_S = 20;

@@ -1,5 +1,6 @@
 /**
- * Repeats a few runs of a lab part in a fresh process, and compares the traces.
+ * Repeats a few runs of a lab part, and compares the traces. The process for that has executed nothing but the
+ * submission's earlier repeated runs.
  *
  * A run should depend only on its seed, but a program can detect what its process ran before. For example, the maximum
  * recursion depth depends on which functions V8 has optimized. Repeating runs ensures that such a program gains

@@ -20,9 +20,10 @@ const TEST = { lab: "2a", name: "initial-election", title: "initial election", p
 const PLAN: LabPlan = { lab: "2a", credit: "all", tests: [TEST] };
 const RUN = outcomeWith({ seed: 7, cpuMs: 10, logsLines: true });
 let isMixed: boolean;
+const dismiss = jest.fn();
 const CHILDREN = {
-  use: (_hash: string, _program: Program, work: (pool: object) => unknown) =>
-    work({ isShared: true, isMixed: isMixed && runSuite.mock.calls.length === 0 }),
+  use: (_hash: string, _program: Program, work: (pool: object, repeater: object) => unknown) =>
+    work({ isShared: true, isMixed: isMixed && runSuite.mock.calls.length === 0 }, { dismiss }),
 } as unknown as WaitingChildren;
 const confinement = {} as Unit.UnitConditions["confinement"];
 
@@ -33,6 +34,7 @@ function grade(plan = PLAN, changes: Partial<Unit.UnitConditions> = {}) {
 
 beforeEach(() => {
   isMixed = false;
+  dismiss.mockClear();
   runSuite.mockReset().mockImplementation(async () => suiteWith([resultWith([RUN])]));
   fresh.mockReset().mockResolvedValue([{ ...RUN, cpuMs: 1 }]);
 });
@@ -97,6 +99,15 @@ test("a run that differs when repeated loses its points, and asks for a control 
   const run = await grade();
   expect(run).toMatchObject({ result: { earned: 0 }, controlReason: "other" });
   expect(run!.result).not.toHaveProperty("thoroughness");
+});
+
+test.each([
+  ["keeps", RUN.traceHash, false],
+  ["loses", "other", true],
+])("a submission %s its repeater if the repeated run's hash is %j", async (_, traceHash, isDismissed) => {
+  fresh.mockResolvedValue([{ ...RUN, traceHash }]);
+  await grade();
+  expect(dismiss.mock.calls.length > 0).toBe(isDismissed);
 });
 
 test.each([

@@ -1,6 +1,7 @@
 import { GivenUp, KitFault } from "../../base/fault";
 import { indexBy } from "../../base/group-by";
 import { sumBy } from "../../base/sum";
+import type { SpareChildren } from "../../run/child/spare-children";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import { freshRuns } from "../../run/fresh-runs";
 import { FURTHER_TRACE_MAX } from "../../run/limits";
@@ -69,20 +70,22 @@ export async function runUnit(
   let isQuick = true;
   for (let attempts = 1; ; attempts++) {
     const needsHash = isQuick ? plannedSample(lab, compiledHash(gated)) : undefined;
-    const { suite, isMixed } = await children.use(hash, gated, async (runner) => {
+    const { suite, isMixed, repetition } = await children.use(hash, gated, async (runner, repeater) => {
       runner.isShared &&= isQuick;
       const endsAfter = (): boolean => runner.isMixed;
       const ran = await runOnce({ impl, gated, runner, needsHash, endsAfter }, lab, conditions);
-      return { suite: await withFirstTraces(ran, lab, runner), isMixed: endsAfter() };
+      const suite = await withFirstTraces(ran, lab, runner);
+      const { isMixed } = runner;
+      const repetition = isMixed ? NOT_REPEATED : await repetitionOf(suite, gated, lab, conditions, repeater);
+      return { suite, isMixed, repetition };
     });
-    const repetition = isMixed ? NOT_REPEATED : await repetitionOf(suite, gated, lab, conditions);
     if (conditions.signal.aborted) return undefined;
     const runs = suite.scenarios.flatMap((scenario) => scenario.runs);
     cpuMs += sumBy(runs, (run) => run.cpuMs) + repetition.cpuMs;
     if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
     // A program that behaves differently in shared realms must not get the better of two results for each run. And if
     // it depends on the machine, each test needs a run with a hash. So nothing counts that the quick pass has found.
-    if (isQuick && (isMixed || repetition.otherwise.size + repetition.unfinished.size > 0)) {
+    if (isQuick && (isMixed || !hasRepeatedAll(repetition))) {
       isQuick = false;
       attempts--;
       continue;
@@ -123,16 +126,25 @@ async function runOnce(
   }
 }
 
-/** Repeats a few runs in fresh processes. Any machine error is recorded in `suite.fault`. */
+function hasRepeatedAll({ otherwise, unfinished }: Repetition): boolean {
+  return otherwise.size + unfinished.size === 0;
+}
+
+/** Repeats a few runs in another process. Any machine error is recorded in `suite.fault`. */
 async function repetitionOf(
   suite: SuiteResult,
   gated: Program,
   lab: LabPlan,
   { confinement, signal }: UnitConditions,
+  repeater: SpareChildren,
 ): Promise<Repetition> {
   if (suite.fault !== undefined || signal.aborted) return NOT_REPEATED;
   try {
-    return await repeatSome(suite.scenarios, lab, compiledHash(gated), freshRuns(gated, confinement, signal));
+    const fresh = freshRuns(gated, confinement, signal, repeater);
+    const repetition = await repeatSome(suite.scenarios, lab, compiledHash(gated), fresh);
+    // A program that depends on its process's history must not get to warm up this one too.
+    if (!hasRepeatedAll(repetition)) repeater.dismiss();
+    return repetition;
   } catch (error) {
     if (error instanceof KitFault) suite.fault = error.message;
     else if (!(error instanceof GivenUp)) throw error;

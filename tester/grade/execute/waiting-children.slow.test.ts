@@ -2,7 +2,9 @@ import type { Program } from "../../engine/realm/program";
 import { ChildRunner } from "../../run/child/child-runner";
 import type { Pool } from "../../run/child/pool";
 import { REQUEST } from "../../run/child/stub.fixture";
+import { freshRuns } from "../../run/fresh-runs";
 import { compile } from "../../run/gate/compile";
+import { limitsOf } from "../../run/limits";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { WaitingChildren } from "./waiting-children";
@@ -78,17 +80,33 @@ test("a lab part whose runs were aborted doesn't affect the next one", async () 
   expect((await children.use("ada", program, childOf)).isFit).toBe(true);
 });
 
-test.each([
-  ["a child as large as one of Lab 3 in Go is kept for the next lab part", 220, true],
-  ["a larger child ends with its lab part, so that the repetition has its memory", 350, false],
-])("%s", async (_, heldMb, isKept) => {
-  const holding = await programThat(`Object.assign(this, { held: new Uint8Array(${heldMb} << 20).fill(1) });`);
-  const large = await children.use("ada", holding, async (pool) => {
-    // The run fails, so it would take its memory twice if it began in shared realms.
-    pool.isShared = false;
-    const child = await childOf(pool);
-    expect(child.isFit).toBe(true);
-    return child;
+/** Calls the submission's `FreshRuns` twice, and returns the children that did the runs. */
+function repeatersOf(submission: string): Promise<ChildRunner[]> {
+  return children.use(submission, program, async (_, repeater) => {
+    const fresh = freshRuns(program, UNCONFINED, new AbortController().signal, repeater);
+    await fresh([REQUEST]);
+    await fresh([REQUEST]);
+    return run.mock.contexts.slice(-2) as ChildRunner[];
   });
-  expect(large.isFit).toBe(isKept);
+}
+
+test("one child repeats the runs of all of a submission's lab parts, and a new one confirms a difference", async () => {
+  const runner = await children.use("ada", program, childOf);
+  const [repeater, confirmer] = await repeatersOf("ada");
+  const [again, nextConfirmer] = await repeatersOf("ada");
+  expect(again).toBe(repeater);
+  expect(new Set([runner, repeater, confirmer, nextConfirmer]).size).toBe(4);
+  expect(await children.use("ada", program, childOf)).toBe(runner);
+});
+
+test("two submissions share no repeater", async () => {
+  const [ada] = await repeatersOf("ada");
+  const [grace] = await repeatersOf("grace");
+  expect([ada.isFit, grace.isFit]).toEqual([false, true]);
+});
+
+test("with Gradescope's memory limit, a repeater ends with its lab part", async () => {
+  children = new WaitingChildren(1, { ...UNCONFINED, limits: limitsOf(512) });
+  const [repeater] = await repeatersOf("ada");
+  expect(repeater.isFit).toBe(false);
 });

@@ -1,14 +1,16 @@
 import type { Program } from "../../engine/realm/program";
 import { Pool } from "../../run/child/pool";
 import { SpareChildren } from "../../run/child/spare-children";
+import { hasSpareMemory } from "../../run/limits";
 import type { Confinement } from "../../run/sandbox/sandbox";
 
-/**
- * A child process that uses more memory than this is stopped between lab parts, to make room for the fresh process that
- * repeats some runs. Most submissions need about 200 MB, one in WebAssembly 350 MB, and Lab 5 up to 500 MB. On
- * Gradescope, the lower memory limit already ends a child at 256 MB (`retireMb`).
- */
-const WAITING_MAX_MB = 384;
+/** One submission's idle children. */
+interface Children {
+  /** Those that run the tests. */
+  runners: SpareChildren;
+  /** The one that only repeats a few runs of each lab part (repetition.ts). */
+  repeater: SpareChildren;
+}
 
 /**
  * Keeps child processes alive for their submission's next lab part, also if that part needs another of its programs.
@@ -16,7 +18,7 @@ const WAITING_MAX_MB = 384;
  */
 export class WaitingChildren {
   /** The idle children, by the hash of their submission's files. */
-  private readonly waiting = new Map<string, SpareChildren>();
+  private readonly waiting = new Map<string, Children>();
   private inUse = 0;
   /**
    * The peak number of pools in use at once. It limits how many submissions keep children; the longest-idle lose them
@@ -30,14 +32,24 @@ export class WaitingChildren {
     private readonly confinement: Confinement,
   ) {}
 
-  /** Gives `work` a pool for one of a submission's programs. Its children have run the code of no other submission. */
-  async use<T>(submissionHash: string, program: Program, work: (pool: Pool) => Promise<T>): Promise<T> {
-    const children = this.waiting.get(submissionHash) ?? new SpareChildren(this.confinement);
+  /**
+   * Gives `work` a pool for one of a submission's programs, and the submission's repeater. Their children have run the
+   * code of no other submission.
+   */
+  async use<T>(
+    submissionHash: string,
+    program: Program,
+    work: (pool: Pool, repeater: SpareChildren) => Promise<T>,
+  ): Promise<T> {
+    const children = this.waiting.get(submissionHash) ?? {
+      runners: new SpareChildren(this.confinement),
+      repeater: new SpareChildren(this.confinement),
+    };
     this.waiting.delete(submissionHash);
     this.most = Math.max(this.most, ++this.inUse);
     this.endSurplus();
     try {
-      return await work(new Pool(program, this.jobs, this.confinement, undefined, children));
+      return await work(new Pool(program, this.jobs, this.confinement, undefined, children.runners), children.repeater);
     } finally {
       this.inUse--;
       this.keep(submissionHash, children);
@@ -48,10 +60,10 @@ export class WaitingChildren {
     for (const submissionHash of [...this.waiting.keys()]) this.end(submissionHash);
   }
 
-  private keep(submissionHash: string, children: SpareChildren): void {
+  private keep(submissionHash: string, children: Children): void {
     // Another lab part may have left idle children for this submission in the meantime. Keep only one set.
     this.end(submissionHash);
-    children.dismissAbove(WAITING_MAX_MB);
+    if (!hasSpareMemory(this.confinement.limits)) children.repeater.dismiss();
     this.waiting.set(submissionHash, children);
   }
 
@@ -60,7 +72,9 @@ export class WaitingChildren {
   }
 
   private end(submissionHash: string): void {
-    this.waiting.get(submissionHash)?.close();
+    const children = this.waiting.get(submissionHash);
+    children?.runners.close();
+    children?.repeater.close();
     this.waiting.delete(submissionHash);
   }
 }

@@ -73,7 +73,7 @@ export interface ChildRunnerOptions {
  */
 export class ChildRunner {
   /** The child's resident memory at its last reply. */
-  keptMb = 0;
+  private keptMb = 0;
   private readonly group: ProcessGroup;
   private readonly timer: NodeJS.Timeout;
   private readonly confinement: Confinement;

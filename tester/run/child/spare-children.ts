@@ -32,13 +32,13 @@ export class SpareChildren {
     else this.idle.push(child);
   }
 
-  /** Kills the idle children that use more than `residentMb` of memory. */
-  dismissAbove(residentMb: number): void {
-    for (const child of this.idle) if (child.keptMb > residentMb) child.stop();
+  /** Kills the children that are idle now. */
+  dismiss(): void {
+    for (const child of this.idle.splice(0)) child.stop();
   }
 
   close(): void {
     this.isClosed = true;
-    for (const child of this.idle.splice(0)) child.stop();
+    this.dismiss();
   }
 }

@@ -3,6 +3,7 @@ import type { Program } from "../../engine/realm/program";
 import type { Runner } from "../runner";
 import type { Confinement } from "../sandbox/sandbox";
 import { Pool } from "./pool";
+import type { SpareChildren } from "./spare-children";
 
 export interface PoolOptions {
   jobs: number;
@@ -11,14 +12,16 @@ export interface PoolOptions {
   confinement?: Confinement;
   /** Rules out shared realms. */
   isFresh?: boolean;
+  /** Provides the children, and keeps them afterward. */
+  spare?: SpareChildren | undefined;
 }
 
 export async function withPool<Result>(
   program: Program,
-  { jobs, signal, confinement, isFresh }: PoolOptions,
+  { jobs, signal, confinement, isFresh, spare }: PoolOptions,
   use: (run: Runner["run"]) => Promise<Result>,
 ): Promise<Result> {
-  const pool = new Pool(program, jobs, confinement);
+  const pool = new Pool(program, jobs, confinement, undefined, spare);
   if (isFresh) pool.isShared = false;
   const close = (): void => pool.close();
   signal.addEventListener("abort", close);
