@@ -6,6 +6,8 @@ import type { Role } from "../../engine/trace/event";
 import { KitGap } from "../../base/fault";
 import { faultText } from "../../run/suite/suite";
 import { gapInLab, gate, type Gated } from "../../run/gate/gate";
+import { WarmChecker } from "../../run/gate/warm-checker";
+import { hasSpareMemory } from "../../run/limits";
 import type { Program } from "../../engine/realm/program";
 import { testsToShrink } from "../counterexamples";
 import { addCounterexample } from "./add-counterexample";
@@ -27,11 +29,15 @@ const GATES_KEPT = 64;
 export class LocalExecutor {
   private readonly gates = new Map<string, Promise<Gated>>();
   private readonly children: WaitingChildren;
+  private readonly checker: WarmChecker | undefined;
   private readonly controlsByLanguage = new Map<Language | undefined, ControlRuns>();
 
   /** Call {@link close} at the end, because child processes stay alive between lab parts. */
   constructor(private readonly conditions: UnitConditions) {
-    this.children = new WaitingChildren(conditions.jobs, conditions.confinement);
+    const { jobs, confinement, signal } = conditions;
+    this.children = new WaitingChildren(jobs, confinement);
+    this.checker = hasSpareMemory(confinement.limits) ? new WarmChecker(confinement.sandbox) : undefined;
+    signal.addEventListener("abort", () => this.checker?.close());
   }
 
   /**
@@ -45,6 +51,7 @@ export class LocalExecutor {
 
   close(): void {
     this.children.close();
+    this.checker?.close();
   }
 
   /**
@@ -139,7 +146,7 @@ export class LocalExecutor {
 
   private async gateWithControl({ impl, hash }: Candidate, role: Role, protocol: string): Promise<Gated> {
     const { confinement, signal } = this.conditions;
-    const gated = await gate(impl, role, confinement, { protocol, checksum: hash, signal });
+    const gated = await gate(impl, role, confinement, { protocol, checksum: hash, signal, checker: this.checker });
     if ("problems" in gated)
       await this.controlsFor(languageIn(impl)).recheck(controlReasonForProblems(gated.problems), dirname(impl));
     return gated;

@@ -4,6 +4,9 @@ import "../../load-course";
 import { kitRoot } from "../../base/kit-root";
 import { folderWith } from "../../build/course/course.fixture";
 import { acceptanceOf } from "../../cli/student/submit-check/acceptance";
+import { checksumOf } from "../../submission/compiler/checksum";
+import { confinementFrom } from "../sandbox/choose-confinement";
+import { ToolExecution } from "./gate-child";
 import { Typecheck, type TypecheckOptions } from "./typecheck";
 import { WarmChecker } from "./warm-checker";
 
@@ -35,4 +38,42 @@ test("if the watch-mode checker exits, another process runs the check", async ()
   const problems = inTest(starterWith('export const n: number = "";'), { checker });
   checker.close();
   expect(await problems).toMatchObject([{ text: expect.stringContaining("not assignable") as unknown }]);
+});
+
+describe("a class's checker", () => {
+  const { sandbox } = confinementFrom("auto", undefined).confinement;
+  const ENDLESS = readFileSync(join(kitRoot(), "solutions-private/programs/hostile/endless-types/raft.ts"), "utf8");
+  let shared: WarmChecker;
+  let freshChecks: jest.SpyInstance;
+  beforeEach(() => {
+    shared = new WarmChecker(sandbox);
+    freshChecks = jest.spyOn(ToolExecution.prototype, "readOutput");
+  });
+  afterEach(() => {
+    shared.close();
+    jest.restoreAllMocks();
+  });
+
+  function inClass(dir: string, options: TypecheckOptions = {}) {
+    const checksum = checksumOf([{ name: "raft.ts", contents: readFileSync(join(dir, "raft.ts")) }]);
+    return new Typecheck(dir, "raft", sandbox, { checker: shared, checksum, ...options }).problems;
+  }
+
+  test("accepts correct code by itself, and leaves errors to a fresh process", async () => {
+    expect(await inClass(starterWith("declare global { interface Array<T> { last(): T } }"))).toEqual([]);
+    expect(freshChecks).not.toHaveBeenCalled();
+    expect(await inClass(starterWith("[1].last();"))).toHaveLength(1);
+    expect(freshChecks).toHaveBeenCalledTimes(1);
+  });
+
+  test("doesn't accept files that have changed", async () => {
+    await expect(inClass(starterWith(""), { checksum: "other files" })).rejects.toThrow("changed during grading");
+  });
+
+  test("gives up on a check that never ends, and still answers the one that waits behind it", async () => {
+    const endless = inClass(folderWith({ "raft.ts": ENDLESS }), { cpuLimitMs: 200 });
+    const next = inClass(starterWith(""), { cpuLimitMs: 0 });
+    expect(await endless).toMatchObject([{ isOutOfTime: true }]);
+    expect(await next).toEqual([]);
+  });
 });

@@ -3,10 +3,10 @@
  * it.
  */
 import { UsageError } from "../../base/usage-error";
-import { checksumToArg } from "../../submission/compiler/checksum";
+import { checksumToArg, filesMatching } from "../../submission/compiler/checksum";
 import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
-import type { TypecheckReply } from "../../submission/type-check/messages";
+import type { TypecheckReply, TypecheckRequest } from "../../submission/type-check/messages";
 import { interfaceOf } from "./compile";
 import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-step";
 import type { Problem } from "../result";
@@ -65,13 +65,30 @@ export class Typecheck {
     // Don't use the cache when grading or in a sandbox: a cached result may date from a time when the machine was
     // broken.
     const isOwn = sandbox.kind === "none" && options.checksum === undefined;
-    const answer = isOwn && options.checker ? await options.checker.check({ role, protocol, folder }) : undefined;
+    const request = { role, protocol, origin: folder };
+    const answer = options.checker && (await (isOwn ? options.checker.check(request) : cleanAnswer(request, options)));
     if (answer !== undefined) return { answer };
     if (this.isStopped) throw new KitFault("The type check was canceled.");
     const commandFor = (task: string) => checkCommand(isOwn ? "kept" : "fresh", task, folder, options);
     this.step = new GateStep("The type check", commandFor, JSON.stringify(role), sandbox, options);
     return this.step.said;
   }
+}
+
+/**
+ * Asks a checker that a whole class shares. Only an answer without errors counts, so nothing that one submission leaves
+ * behind in that process can get another one rejected.
+ */
+async function cleanAnswer(
+  request: TypecheckRequest & { origin: string },
+  { checker, checksum }: TypecheckOptions,
+): Promise<TypecheckReply | undefined> {
+  const files = checksum === undefined ? undefined : filesMatching(request.origin, checksum);
+  if (files === undefined) return undefined;
+  const origin = Object.fromEntries(files.map(({ name, contents }) => [name, contents.toString("base64")]));
+  const answer = await checker?.check({ ...request, origin });
+  if (answer === undefined || "broken" in answer || answer.fault !== undefined) return undefined;
+  return answer.diagnostics.length + answer.contract.length === 0 ? answer : undefined;
 }
 
 /** @param task the role's interface as JSON, or the argument that asks for a self-test */

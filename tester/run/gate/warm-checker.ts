@@ -1,66 +1,83 @@
 /**
- * Keeps the type checker's process alive between saves. It runs the same tool as a fresh check, so the results are the
- * same.
+ * Keeps the type checker's process alive between a student's saves, or between a class's submissions. It runs the same
+ * tool as a fresh check, and executes none of the code that it checks.
  */
 import type { Duplex, Readable } from "node:stream";
+import pLimit from "p-limit";
 import { kitRoot } from "../../base/kit-root";
 import { readLines } from "../../base/lines";
 import type { TypecheckReply, TypecheckRequest } from "../../submission/type-check/messages";
-import { typecheckCommand } from "../sandbox/child-command";
+import { WATCH_INTERVAL_MS } from "../limits";
+import { GATE_MEMORY_MB, typecheckCommand } from "../sandbox/child-command";
+import { HangDetector } from "../sandbox/hang-detector";
 import { launchOf } from "../sandbox/launch";
+import { Meter } from "../sandbox/meter";
 import { ProcessGroup } from "../sandbox/process-group";
+import type { Sandbox } from "../sandbox/sandbox";
+import { GATE_CPU_LIMIT_MS } from "./gate-child";
 
-/** After this timeout, the check falls back to a fresh process with the usual limits. */
-const PATIENCE_MS = 30_000;
+/** A warm process is faster than a fresh one, and must accept no code for which a fresh one would run out of time. */
+const WARM_CPU_LIMIT_MS = GATE_CPU_LIMIT_MS / 4;
 const ANSWER_MAX_BYTES = 4 * 1_048_576;
 
-type CheckCallback = (checked: TypecheckReply | undefined) => void;
+/** One process, which answers one request at a time. */
+class CheckerProcess {
+  private readonly group: ProcessGroup;
+  private answer: ((reply: TypecheckReply | undefined) => void) | undefined;
+  isOver = false;
 
-/** A checker process, and the callbacks of its unanswered requests, oldest first. */
-interface CheckerSession {
-  group: ProcessGroup;
-  waiting: CheckCallback[];
+  constructor(sandbox: Sandbox) {
+    const launch = launchOf(typecheckCommand(kitRoot(), ["serve"], undefined), sandbox);
+    this.group = new ProcessGroup(launch, ["pipe", "pipe", "ignore"]);
+    void this.group.ended.then(this.end);
+    if (!this.group.isStarted) return;
+    this.group.pipe<Duplex>(0).on("error", this.end);
+    const onLine = (text: string): void => this.answer?.(JSON.parse(text) as TypecheckReply);
+    readLines(this.group.pipe<Readable>(1), ANSWER_MAX_BYTES, onLine, this.end);
+  }
+
+  async check(request: TypecheckRequest): Promise<TypecheckReply | undefined> {
+    const meter = new Meter();
+    const hangDetector = new HangDetector();
+    const watchdog = setInterval(() => {
+      const { cpuMs, residentMb = 0 } = meter.look(this.group.worker);
+      if (cpuMs > WARM_CPU_LIMIT_MS || residentMb > GATE_MEMORY_MB || hangDetector.isHung(cpuMs)) this.end();
+    }, WATCH_INTERVAL_MS);
+    if (this.group.isStarted) this.group.pipe<Duplex>(0).write(`${JSON.stringify(request)}\n`);
+    const reply = await new Promise<TypecheckReply | undefined>((resolve) => (this.answer = resolve));
+    clearInterval(watchdog);
+    // A compiler that has crashed may have left its cached declarations half processed.
+    if (reply !== undefined && "broken" in reply) this.end();
+    return reply;
+  }
+
+  readonly end = (): void => {
+    if (!this.isOver) this.group.kill();
+    this.isOver = true;
+    this.answer?.(undefined);
+  };
 }
 
-/** Use this only for the user's own code, since the process isn't sandboxed. */
 export class WarmChecker {
-  private session: CheckerSession | undefined;
+  /** Each check has the process to itself, so that one that exceeds a limit ends no other. */
+  private readonly inTurn = pLimit(1);
+  private process: CheckerProcess | undefined;
+  private isClosed = false;
 
-  /** Resolves to undefined if the process doesn't reply, which says nothing about the code. */
+  /** Without a sandbox, use this only for the user's own code. */
+  constructor(private readonly sandbox: Sandbox = { kind: "none" }) {}
+
+  /** Resolves to undefined if the process exceeds a limit or doesn't reply, which says nothing about the code. */
   check(request: TypecheckRequest): Promise<TypecheckReply | undefined> {
-    const session = (this.session ??= this.start());
-    const timer = setTimeout(() => this.end(session), PATIENCE_MS);
-    if (session.group.isStarted) session.group.pipe<Duplex>(0).write(`${JSON.stringify(request)}\n`);
-    return new Promise<TypecheckReply | undefined>((resolve) => session.waiting.push(resolve)).finally(() =>
-      clearTimeout(timer),
-    );
+    return this.inTurn(() => {
+      if (this.isClosed) return undefined;
+      if (this.process?.isOver !== false) this.process = new CheckerProcess(this.sandbox);
+      return this.process.check(request);
+    });
   }
 
   close(): void {
-    if (this.session !== undefined) this.end(this.session);
-  }
-
-  private start(): CheckerSession {
-    const launch = launchOf(typecheckCommand(kitRoot(), ["serve"], undefined), { kind: "none" });
-    const session: CheckerSession = { group: new ProcessGroup(launch, ["pipe", "pipe", "ignore"]), waiting: [] };
-    const { group, waiting } = session;
-    const end = (): void => this.end(session);
-    void group.ended.then(end);
-    if (!group.isStarted) return session;
-    group.pipe<Duplex>(0).on("error", end);
-    readLines(
-      group.pipe<Readable>(1),
-      ANSWER_MAX_BYTES,
-      (text) => waiting.shift()?.(JSON.parse(text) as TypecheckReply),
-      end,
-    );
-    return session;
-  }
-
-  private end(session: CheckerSession): void {
-    if (this.session !== session) return;
-    this.session = undefined;
-    session.group.kill();
-    for (const answered of session.waiting.splice(0)) answered(undefined);
+    this.isClosed = true;
+    this.process?.end();
   }
 }

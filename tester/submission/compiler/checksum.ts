@@ -15,6 +15,10 @@ export interface HashedFile {
   contents: string | Uint8Array;
 }
 
+interface ReadFile extends HashedFile {
+  contents: Buffer;
+}
+
 /** Returns the SHA-256, in hex, of the files' names and contents in the given order. */
 export function checksumOf(files: Iterable<HashedFile>): string {
   const hash = createHash("sha256");
@@ -46,7 +50,17 @@ export function fileNamesUnder(folder: string): string[] {
     .sort();
 }
 
-function* filesIn(folder: string): Iterable<HashedFile> {
+/** Returns a folder's files, or undefined if they can't be read or don't match the checksum. */
+export function filesMatching(folder: string, checksum: string): ReadFile[] | undefined {
+  try {
+    const files = [...filesIn(folder)];
+    return checksumOf(files) === checksum ? files : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function* filesIn(folder: string): Iterable<ReadFile> {
   for (const name of fileNamesUnder(folder)) {
     const path = join(folder, name);
     const found = lstatSync(path);

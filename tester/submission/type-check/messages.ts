@@ -8,5 +8,6 @@ export type TypecheckReply = TypeErrors | { broken: string };
 export interface TypecheckRequest {
   role: RoleInterface;
   protocol: ProtocolInterface;
-  folder: string;
+  /** The submission's folder, or its files in base64 by name. A checker for a whole class can see no folder. */
+  origin: string | Record<string, string>;
 }

@@ -7,9 +7,11 @@
  */
 import "../../load-languages";
 import { createInterface } from "node:readline";
-import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
+import { entriesOf, type ProtocolInterface, type RoleInterface } from "../../engine/realm/entries";
 import { endIfOrphaned } from "../../engine/realm/orphan";
 import { checksumFromArg, withVerifiedFiles } from "../compiler/checksum";
+import { MemoryTree } from "../memory-tree";
+import { Sources } from "../sources";
 import type { TypecheckReply, TypecheckRequest } from "./messages";
 import { checkUncached, typecheck, type TypeErrors } from "./typecheck";
 
@@ -18,9 +20,16 @@ function isKitError(error: Error): boolean {
   return "code" in error;
 }
 
-function check(store: string, { role, protocol: { replica }, folder }: TypecheckRequest): TypecheckReply {
+function treeOf(files: Record<string, string>): MemoryTree {
+  const decoded = Object.entries(files).map(([name, base64]) => [name, Buffer.from(base64, "base64")] as const);
+  return new MemoryTree(Object.fromEntries(decoded));
+}
+
+function check(store: string, { role, protocol: { replica }, origin }: TypecheckRequest): TypecheckReply {
   try {
-    return store === "kept" ? typecheck(folder, role, replica) : checkUncached(folder, role, replica);
+    if (typeof origin !== "string")
+      return checkUncached(new Sources(treeOf(origin), replica.file, entriesOf(role, replica)), role, replica);
+    return store === "kept" ? typecheck(origin, role, replica) : checkUncached(origin, role, replica);
   } catch (error) {
     if (!(error instanceof Error) || isKitError(error)) throw error;
     return { broken: error.message.split("\n", 1)[0]!.slice(0, 200) };
@@ -42,7 +51,7 @@ function checkOnce([store, role, protocol, checksum, folder]: readonly string[])
   const request = (): TypecheckRequest => ({
     role: JSON.parse(role) as RoleInterface,
     protocol: JSON.parse(protocol) as ProtocolInterface,
-    folder,
+    origin: folder,
   });
   const work = () => (role === "self-test" ? selfTest() : check(store, request()));
   void withVerifiedFiles(folder, checksumFromArg(checksum), work).then(print);
