@@ -55,7 +55,7 @@ export class SuiteOutput extends TerminalReport {
 
   scenario(result: ScenarioResult): void {
     this.hasFailed ||= result.verdict !== "pass";
-    this.result(withRunReport(result));
+    this.result(this.isOnlyCounting ? { ...result, runReport: undefined } : withRunReport(result));
   }
 
   /** Reports all problems and results of a suite that has already finished. */

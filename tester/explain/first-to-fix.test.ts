@@ -1,7 +1,8 @@
 import { FAILED, PASSED_RESULT, resultWith, VIOLATION } from "../run/result.fixture";
+import { LONG_EVENTS } from "../run/limits";
 import { runReportOf } from "./run-report";
 import { withRunReport, type ExplainedResult } from "./explain";
-import { firstToFix } from "./first-to-fix";
+import { firstAmong, firstToFix } from "./first-to-fix";
 
 interface FailureKind {
   certain?: string;
@@ -85,4 +86,11 @@ test("an extra run that reaches a todo waits for the steps", () => {
 test("a step that isn't started comes before a failed extra run", () => {
   const gap = ofTest("stale-votes", failure({}), "not-started");
   expect(firstToFix([ofTest("lone-server", failure({ isAudit: true })), gap])).toBe(gap);
+});
+
+test("a long audit is chosen without a diagnosis, and waits for no other test's audits", async () => {
+  const shown = { ...FAILED, followUps: 1, stats: { ...FAILED.stats, events: LONG_EVENTS + 1 } };
+  const others = (async function* () {})();
+  const chosen = await firstAmong({ failure: resultWith([shown], { verdict: "fail" }), isRepeated: false, others });
+  expect(chosen).toMatchObject({ shown, runReport: undefined });
 });

@@ -63,14 +63,14 @@ function endsStep({ lab, scenario: name }: ScenarioResult, step: number): boolea
 function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]): boolean {
   if (isFailedFollowUp(best.shown!)) return false;
   if (best.verdict === "not-started" || [best, ...later].some((each) => endsStep(each, stepOf(best)))) return true;
-  if (isOwnError(best.shown!) || isStuck(best) || best.shown!.stats.events > LONG_EVENTS) return true;
+  if (isOwnError(best.shown!) || isStuck(best) || isLong(best)) return true;
   if (isInDoubt(best) && later.length < LOOK_AHEAD) return false;
   return sumBy(later, ({ shown }) => shown?.stats.events ?? 0) >= LOOK_AHEAD_EVENTS;
 }
 
 /** Makes the same choice while a suite is still running, and asks for no more runs than it needs. */
 export async function firstAmong({ failure, isRepeated, others }: Candidates): Promise<ExplainedResult | undefined> {
-  const seen = [withRunReport(failure)];
+  const seen = [explainedIfShort(failure)];
   // A test without points is optional. It waits for the results of the others.
   if (failure.points === 0) return isRepeated ? seen[0] : undefined;
   const runs = others[Symbol.asyncIterator]();
@@ -81,7 +81,17 @@ export async function firstAmong({ failure, isRepeated, others }: Candidates): P
   }
   const best = firstToFix(seen)!;
   // Another test's audit may show the cause. If this one failed last time, it was the best of them.
-  return isFailedFollowUp(best.shown!) && !hasKnownCause(best) && !isRepeated ? undefined : best;
+  const waits = isFailedFollowUp(best.shown!) && !hasKnownCause(best) && !isLong(best) && !isRepeated;
+  return waits ? undefined : best;
+}
+
+function isLong({ shown }: ScenarioResult): boolean {
+  return shown!.stats.events > LONG_EVENTS;
+}
+
+/** A long run takes seconds to diagnose, so it gets a diagnosis only once it has been chosen and inspected. */
+function explainedIfShort(result: ScenarioResult): ExplainedResult {
+  return isLong(result) ? { ...result, runReport: undefined } : withRunReport(result);
 }
 
 /** A run that failed last time is played out of order, but her edit may have broken an earlier step. */
@@ -95,7 +105,7 @@ function mayMissEarlierStep(seen: readonly ExplainedResult[]): boolean {
 function explainedIfBetter(result: ScenarioResult, best: ExplainedResult): ExplainedResult {
   const order = bySimplicity(result.shown!, best.shown!);
   const mayBeBetter = order < 0 || (order === 0 && !hasKnownCause(best));
-  return mayBeBetter ? withRunReport(result) : { ...result, runReport: undefined };
+  return mayBeBetter ? explainedIfShort(result) : { ...result, runReport: undefined };
 }
 
 /** Whether a failure has neither a proof nor a fact, so that a later failure may say more. */

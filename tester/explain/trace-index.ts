@@ -5,6 +5,18 @@ import { groupBy } from "../base/group-by";
 
 export type NodeEvent = TraceEvent & { server: NodeId };
 
+/** Returns how many of the events come before event `n`. A binary search, since a flood has thousands of requests. */
+function countBefore(events: readonly TraceEvent[], n: number): number {
+  let low = 0;
+  let high = events.length;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (events[middle].n < n) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
 export class TraceIndex {
   readonly run: EventOf<"run">;
   /** The number of servers, not counting clerks, and their IDs. */
@@ -39,7 +51,8 @@ export class TraceIndex {
 
   /** Returns a node's events after event `from` and before event `to`. */
   between(node: NodeId, from = -1, to = Infinity): NodeEvent[] {
-    return (this.byNode.get(node) ?? []).filter(({ n }) => n > from && n < to);
+    const own = this.byNode.get(node) ?? [];
+    return own.slice(countBefore(own, from + 1), countBefore(own, to));
   }
 
   /** Returns the events of one kind, of one node or else of all servers. */

@@ -36,7 +36,7 @@ export class InspectionLog {
   private dropValues(turn: Inspected): void {
     const { probed = "" } = turn;
     this.lastChars -= probed.length;
-    const waits = probed.replace(/(\d+) [^\n]*\n/g, (report, probe: string) => (this.waits.has(probe) ? report : ""));
-    turn.probed = `?\n${waits}`;
+    const waits = [...probed.matchAll(/^(\d+) [+-]\d[^\n]*\n/gm)].filter(([, probe]) => this.waits.has(probe));
+    turn.probed = `?\n${waits.map(([report]) => report).join("")}`;
   }
 }

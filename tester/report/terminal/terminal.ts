@@ -94,6 +94,11 @@ export class TerminalReport {
     return this.first;
   }
 
+  /** Whether the report has printed the only failure that it shows, and merely counts the remaining results. */
+  protected get isOnlyCounting(): boolean {
+    return this.isBrief && this.first !== undefined;
+  }
+
   progress(done: number, total: number): void {
     if (this.options.guide === undefined || this.first === undefined) this.progressLine.update(done, total);
   }
@@ -144,7 +149,7 @@ export class TerminalReport {
   end(suite: SuiteResult, note?: Shown): void {
     this.endPart();
     const options = { ...this.options, first: this.first };
-    const isAfterFailure = this.isBrief && this.first !== undefined;
+    const isAfterFailure = this.isOnlyCounting;
     const summary = suite.scenarios.length === 0 || isAfterFailure ? [] : [summaryText(suite, options)];
     const warnings = isAfterFailure ? [] : runWarnings(suite, options.impl, this.width).map(options.paint.doubt);
     const untried = this.first === undefined ? untriedLocks(suite) : [];
@@ -170,7 +175,7 @@ export class TerminalReport {
     this.choose(true);
     const { part } = this;
     this.part = [];
-    if (this.isBrief && this.first !== undefined) return;
+    if (this.isOnlyCounting) return;
     const rest = part.filter((each) => each.verdict !== "pass" && !this.hasPrinted(each));
     const isGrouped = rest.length > 0 && !part.every(({ verdict }) => verdict === "not-started");
     const others = isGrouped ? [paragraph(groupedLines(rest, this.options.paint, this.width))] : [];
