@@ -10,6 +10,7 @@ import { MachineFault } from "../../base/fault";
 import { checksumOf } from "../../submission/compiler/checksum";
 import { MINOR_MIN } from "../constraints";
 import { recordedVersion } from "../recorded-version";
+import { BuildProgress, withoutPackageLines } from "./build-progress";
 
 /** The kit's own Go module, relative to the kit. It replaces the course's packages, and runs a submission. */
 export const GO_INSIDE = "tester/go/inside";
@@ -50,15 +51,17 @@ export interface Toolchain {
 }
 
 /** Runs `go` in the course's folder, because a version manager such as goenv obeys the nearest `.go-version`. */
-async function go(args: readonly string[], settings: NodeJS.ProcessEnv): Promise<string> {
+async function go(args: readonly string[], settings: NodeJS.ProcessEnv, progress?: BuildProgress): Promise<string> {
   const options = { cwd: projectRoot(), env: { ...process.env, ...settings }, windowsHide: true };
   try {
-    return (await promisify(execFile)("go", args, options)).stdout;
+    const running = promisify(execFile)("go", args, options);
+    if (progress !== undefined) running.child.stderr?.on("data", (text: string) => progress.add(text));
+    return (await running).stdout;
   } catch (error) {
-    const { code, stderr, message } = error as NodeJS.ErrnoException & { stderr?: string };
+    const { code, stderr = "", message } = error as NodeJS.ErrnoException & { stderr?: string };
     if (code === "ENOENT") throw new MachineFault(`Code in Go needs the go command: ${advice()}.`);
     const { GOTOOLCHAIN: pin = LOCAL } = settings;
-    const reason = (stderr || message)
+    const reason = (withoutPackageLines(stderr) || message)
       .trim()
       .split("\n")
       .at(pin === LOCAL ? 0 : -1);
@@ -66,6 +69,8 @@ async function go(args: readonly string[], settings: NodeJS.ProcessEnv): Promise
     throw new MachineFault(
       `GOTOOLCHAIN selects ${pin}, which doesn't work here (${reason}). raftlab never downloads Go. Run go version to download it, or set GOTOOLCHAIN=local.`,
     );
+  } finally {
+    progress?.clear();
   }
 }
 
@@ -133,9 +138,13 @@ export function isOnLinux({ root }: Toolchain, name: string): boolean {
  */
 export function compiledPackages(tools: Toolchain, standard: readonly string[]): Promise<string> {
   const line = "{{if .Export}}packagefile {{.ImportPath}}={{.Export}}{{end}}";
-  const options = ["-e", "-deps", "-export", "-trimpath", "-buildvcs=false", "-p=2", "-f", line];
-  return go(["list", "-C", join(kitRoot(), GO_INSIDE), ...options, "./...", ...standard], settingsOf(tools));
+  const options = ["-e", "-deps", "-export", "-trimpath", "-buildvcs=false", "-p=2", "-v", "-f", line];
+  const progress = new BuildProgress("its standard library");
+  return go(["list", "-C", join(kitRoot(), GO_INSIDE), ...options, "./...", ...standard], settingsOf(tools), progress);
 }
+
+/** The adapter runs for milliseconds, so optimizing it would only make a first build longer. */
+const UNOPTIMIZED = "-gcflags=all=-N -l -dwarf=false";
 
 /** The build in progress, which concurrent callers share. */
 let adapter: Promise<string> | undefined;
@@ -157,8 +166,12 @@ async function buildAdapter(chain: Toolchain): Promise<string> {
   const program = join(cache, "raftlab", `adapter-${key.slice(0, 16)}.exe`);
   if (existsSync(program)) return program;
   const draft = `${program}.${randomUUID()}`;
-  const options = ["-trimpath", "-buildvcs=false", "-ldflags=-s", "-p=2", "-o", draft];
-  await go(["build", "-C", folder, ...options], { ...settingsOf(chain), GOOS: "", GOARCH: "" });
+  const options = ["-trimpath", "-buildvcs=false", UNOPTIMIZED, "-ldflags=-s", "-p=2", "-v", "-o", draft];
+  await go(
+    ["build", "-C", folder, ...options],
+    { ...settingsOf(chain), GOOS: "", GOARCH: "" },
+    new BuildProgress("raftlab's tools"),
+  );
   // Another process may have finished first, and Windows can't replace a running program.
   if (existsSync(program)) rmSync(draft);
   else renameSync(draft, program);
