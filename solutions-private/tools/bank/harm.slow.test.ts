@@ -33,6 +33,13 @@ const floodsAt = (ms: number) =>
     `setTimeout(() => { for (let i = 0; i < 21_000; i++) clearTimeout(setTimeout(() => 0, 1)); }, ${ms});`,
   );
 
+const BURST = 'for (let i = 0; i < 10_001; i++) void this.peers[1].call("Raft.requestVote", { term: -1 });';
+
+const BURSTS_AND_THROWS = after(
+  "    this.readPersist();",
+  `if (this.me === 0) setTimeout(() => { ${BURST} setTimeout(() => { throw new Error("later"); }, 700); }, 200);`,
+);
+
 const clerkBeginsAfter = (ms: number): Change => ({
   file: "client.ts",
   find: "tries = 1; ; tries++",
@@ -75,6 +82,7 @@ test.each<[string, Change[], string, string, string]>([
   ],
   ["an exceeded budget", [floodsAt(200)], ELECTIONS, "budget", "none"],
   ["an exceeded budget, and then no leader", [floodsAt(200), electsAfter(Infinity)], ELECTIONS, "budget", "stuck"],
+  ["a burst of RPCs, and then an error", [BURSTS_AND_THROWS], ELECTIONS, "budget", "wrong result"],
 ])("a walk's token shows %s", async (_, changes, token, law, harm) => {
   const program = await load(changes, token === OPERATIONS ? "kv" : "raft");
   expect(await play(program, token)).toMatchObject({ verdict: "fail", violation: { law }, harm });
