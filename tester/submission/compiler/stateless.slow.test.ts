@@ -23,7 +23,7 @@ test.each([
   ["a table", `const LIMITS = { min: 1 }; const NAMES = ["a"];`, "LIMITS.min, NAMES[0]"],
   ["an enum", `enum Role { Follower, Leader = "leader" }`, "Role[0]"],
   ["functions", "function one() { return 1; } const two = () => 2;", "one(), two()"],
-  ["classes", "class Log { static MAX = 3; all = []; } class Full extends Log {}", "new Full()"],
+  ["classes", "class Log { all = []; } class Full extends Log {}", "new Full()"],
   ["the kit's channel", `import { ApplyChannel } from "raftlab";`, "typeof ApplyChannel"],
 ])("all boots share modules with %s", async (_, top, used) => {
   expect(await printsOf(top, `([${used}], Object.isFrozen(Raft))`)).toEqual(thrice("true"));
@@ -72,6 +72,11 @@ test.each([
     "E()",
   ],
   ["a static field", "class Ids { static n = 0; static next() { return ++this.n; } }", "Ids.next()"],
+  [
+    "a static field that an async function writes",
+    "class Ids { static n = 0; } async function up(it, key) { it[key]++; }",
+    `(Promise.allSettled([up(Ids, "n")]), Ids.n)`,
+  ],
   ["a static map", "class Ids { static all = new Map(); }", "Ids.all.set(Ids.all.size, 0).size"],
   ["a private static field", "class Ids { static #n = 0; static next() { return ++this.#n; } }", "Ids.next()"],
   [

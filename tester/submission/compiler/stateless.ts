@@ -27,14 +27,12 @@ class Uses {
   /** The variables that are used for more than reading a property. */
   readonly passed = new Set<string>();
   readonly writtenProperties = new Set<string | undefined>();
-  /** The methods and static fields of classes. */
-  readonly members = new Set<string>();
+  readonly methods = new Set<string>();
 
   visit(node: AnyNode, isWritten = false, isCalled = false): void {
     if (node.type === "MemberExpression") return this.visitMember(node, isWritten, isCalled);
     if (node.type === "Identifier") (isWritten ? this.written : this.passed).add(node.name);
-    if (node.type === "MethodDefinition" || (node.type === "PropertyDefinition" && node.static))
-      this.members.add(nameOf(node.key) ?? "");
+    if (node.type === "MethodDefinition") this.methods.add(nameOf(node.key) ?? "");
     for (const [field, child] of childrenOf(node))
       this.visit(child as AnyNode, isWritten || isWrittenAt(node, field), field === "callee");
   }
@@ -57,7 +55,7 @@ function mayChange(code: AnyNode, { declared }: TopLevel): boolean {
     [...uses.written].some((name) => name === EXPORTS_NAME || declared.has(name)) ||
     [...uses.passed].some((name) => declared.get(name)?.kind === "table") ||
     // A frozen prototype refuses `this.tick = this.tick.bind(this)`.
-    [...uses.members].some((name) => uses.writtenProperties.has(name))
+    [...uses.methods].some((name) => uses.writtenProperties.has(name))
   );
 }
 

@@ -144,7 +144,8 @@ class TopLevelReader {
       // Freezing doesn't reach a private method, and a private field can be added to a frozen object.
       if (member.key.type === "PrivateIdentifier") return false;
       if (member.computed && !isOfSymbol(member.key) && !this.isPrimitive(member.key)) return false;
-      return member.type === "MethodDefinition" || !member.static || this.isPrimitive(member.value ?? null);
+      // A static field is meant to be written, and a rejected promise can hide that the write failed.
+      return member.type === "MethodDefinition" || !member.static;
     });
   }
 }
