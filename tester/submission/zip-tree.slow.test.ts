@@ -121,7 +121,6 @@ describe("a folder with a zip in it", () => {
     expect(collectSubmission(folderWith({ "my lab.ZIP": zip, ".DS_Store": "" }))).toEqual({
       files: [{ name: "raft.ts", text: "anna's" }],
       ignored: [],
-      innerNames: ["my lab", "handin"],
       notes: ["The files were read from my lab.ZIP.", "The submitted files are in the folder handin."],
     });
   });
@@ -189,7 +188,7 @@ describe("zip64", () => {
   const zip = asZip64(zipOf({ "raft.ts": text }));
 
   test("is read like any zip", () => {
-    expect(collectZip(zip)).toEqual({ files: [{ name: "raft.ts", text }], ignored: [], innerNames: [], notes: [] });
+    expect(collectZip(zip)).toEqual({ files: [{ name: "raft.ts", text }], ignored: [], notes: [] });
   });
 
   test("gives an error message or the original text if any one byte is corrupted", () => {
@@ -220,7 +219,6 @@ describe("unsafe and unusual entry names", () => {
     expect(collectZip(zipOf({ [name]: "evil", "server.ts": "s" }))).toEqual({
       files: [{ name: "server.ts", text: "s" }],
       ignored: [said],
-      innerNames: [],
       notes: [],
     });
     expect(readdirSync(scratch).length).toBe(before + 1);

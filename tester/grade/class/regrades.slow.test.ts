@@ -105,7 +105,7 @@ class Course {
     expect(this.said.includes("late holds ivo")).toBe(this.hasLatecomer);
     const isListed = /^ {2}Noor Haddad \(noor\) /m.test(this.said);
     if ((isUpload && this.steps > 1) || (this.isDisputed && !wasDisputed)) expect(isListed).toBe(true);
-    if (isListed) expect(this.said.includes("by the download") || this.said.includes("flags it")).toBe(this.isDisputed);
+    expect(/by the download|flags it/.test(this.said)).toBe(this.isDisputed && (isUpload || !wasDisputed));
     this.checkSkip(isListed);
   }
 
