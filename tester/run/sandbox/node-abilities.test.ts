@@ -22,11 +22,6 @@ test("the current Node supports all of the grader's guarantees", () => {
   expect(engineOptions(RUN, abilities())).toEqual(expect.arrayContaining(["--expose-internals", "--no-lazy"]));
 });
 
-test("only a child for runs collects its garbage in one go", () => {
-  expect(engineOptions(RUN, abilities())).toContain("--no-incremental-marking");
-  expect(engineOptions({ heapMb: 512 }, abilities())).not.toContain("--no-incremental-marking");
-});
-
 test("unsupported performance options are silently omitted", () => {
   const has = abilitiesOf(
     nodeWithout(["--invocation-count-for-maglev", "--single-threaded", "--initial-old-space-size"]),

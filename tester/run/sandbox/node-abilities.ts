@@ -9,12 +9,6 @@ import type { ChildCommand } from "./child-command";
 const ONE_THREAD = ["--single-threaded"];
 
 /**
- * Nobody notices a pause in a child, so it collects garbage in one go, which costs less in total. It still compacts its
- * heap, so that gaps don't count against the memory limit.
- */
-const COLLECTING_AT_ONCE = ["--no-incremental-marking", "--no-memory-reducer"];
-
-/**
  * Optimizes only the hottest WebAssembly functions, mostly the scheduler. With V8's default, short labs take longer.
  */
 const FOR_WEBASSEMBLY = ["--wasm-tiering-budget=30000000"];
@@ -61,7 +55,6 @@ const HEAP_AT_FIRST = "--initial-old-space-size";
 
 const TRIED = [
   ...ONE_THREAD,
-  ...COLLECTING_AT_ONCE,
   ...FOR_WEBASSEMBLY,
   ...OPTIMIZING_LATE,
   ...OPTIMIZING_THE_HOST,
@@ -151,7 +144,7 @@ export function engineOptions(
 ): string[] {
   const heap = [`${HEAP_LIMIT}=${heapMb}`, `${HEAP_AT_FIRST}=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`];
   const stackWriter = choosesStackWriters ? [EXPOSE_STACK_WRITER] : [];
-  const forSpeed = [...ONE_THREAD, ...COLLECTING_AT_ONCE, ...OPTIMIZING_THE_HOST, ...FOR_WEBASSEMBLY];
+  const forSpeed = [...ONE_THREAD, ...OPTIMIZING_THE_HOST, ...FOR_WEBASSEMBLY];
   const forRuns = isForRuns ? [...forSpeed, ...COMPILED_AHEAD, NO_CODE_FROM_TEXT, ...stackWriter] : [];
   // If an option appears twice, the later value wins.
   return [...heap, ...OPTIMIZING_LATE, ...forRuns].filter((option) => options.has(nameOf(option)));
