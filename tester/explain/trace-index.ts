@@ -1,21 +1,10 @@
 /** A protocol-independent view of a trace: the servers' turns, and the request and reply of each RPC. */
+import { countBefore } from "../engine/trace/count-before";
 import { isTurn, turnsOf, type Turn } from "../engine/trace/turns";
 import { nameIn, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { groupBy } from "../base/group-by";
 
 export type NodeEvent = TraceEvent & { server: NodeId };
-
-/** Returns how many of the events come before event `n`. A binary search, since a flood has thousands of requests. */
-function countBefore(events: readonly TraceEvent[], n: number): number {
-  let low = 0;
-  let high = events.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (events[middle].n < n) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
 
 export class TraceIndex {
   readonly run: EventOf<"run">;

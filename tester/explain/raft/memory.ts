@@ -2,6 +2,7 @@
  * What the servers' own fields held before and after each turn of an inspected replay. Saves and messages only suggest
  * what is in a server's memory, so the fields overrule them.
  */
+import { countBefore } from "../../engine/trace/count-before";
 import { groupBy } from "../../base/group-by";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -93,14 +94,7 @@ export class Memory {
 
   /** Returns the position of a server's first turn that ends at event `n` or later. */
   private firstFrom(server: NodeId, n: number): number {
-    const ends = this.endsOf(server);
-    let low = 0;
-    for (let high = ends.length; low < high;) {
-      const middle = (low + high) >> 1;
-      if (ends[middle].n < n) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countBefore(this.endsOf(server), n);
   }
 
   /** An empty log is empty in any format. */

@@ -1,4 +1,5 @@
 /** Answers questions about a trace without reading any message's contents, so the answers hold for every design. */
+import { countBefore } from "../../engine/trace/count-before";
 import { groupBy } from "../../base/group-by";
 import type { Mark } from "../../engine/cluster/marks";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
@@ -95,14 +96,7 @@ export class IndexedRun implements RunView {
 
 /** Returns how many of the events have a number of at most `n`. */
 function countUpTo(events: readonly TraceEvent[], n: number): number {
-  let low = 0;
-  let high = events.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (events[middle].n <= n) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countBefore(events, n + 1);
 }
 
 function deliveriesIn(run: RunView): Delivery[] {
