@@ -12,7 +12,7 @@ import { warningsIn } from "../../../tester/run/outcome";
 import { buildProgram } from "../../programs/build";
 import type { WarmChild } from "../bank/warm-child";
 import type { Origin, WalksEvidence, WalksSample } from "./evidence";
-import { casesOf, nameOf, type CorrectPart } from "./samples";
+import { casesOf, type CorrectPart } from "./samples";
 import type { Sample } from "./schedule";
 
 /** So many hexadecimal digits are a safe integer. */
@@ -35,11 +35,12 @@ async function walkSeed(part: CorrectPart, program: Program, run: RunName, child
   const followUpPlan = { audits: "all", walks: "grade" } as const;
   const ending = await endingOf(program, { ...run, followUpPlan, trace: "never" }, child, begun);
   const walks = [...begun].filter(isWalk).length;
-  if (ending.kind === "cpu" || ending.kind === "memory") {
+  if (ending.kind !== "reply") {
     const token = tokenOf({ ...run, protocol: program.protocol, edits: ending.followUp?.edits ?? "" });
-    return { walks, audits: 0, charges: casesOf(part, [{ token }]), warnings: [] };
+    const cases = casesOf(part, [{ token }]);
+    if (ending.kind === "cpu" || ending.kind === "memory") return { walks, audits: 0, charges: cases, warnings: [] };
+    throw new KitFault(`${cases[0]}: ${JSON.stringify(ending)}`);
   }
-  if (ending.kind !== "reply") throw new KitFault(`${nameOf(part)}: ${JSON.stringify(ending)}`);
   const { outcome } = ending.reply;
   return {
     walks,
