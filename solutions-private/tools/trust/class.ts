@@ -1,5 +1,6 @@
 /** Reports the errors of the walks on correct programs, and extrapolates them to a class. */
 import { sumBy } from "../../../tester/base/sum";
+import { counted } from "../../../tester/base/text/counted";
 import { labNames, labsAbout, scenariosOf } from "../../../tester/course/registry";
 import { walkEventsOf } from "../../../tester/run/search/walks";
 import { thousands } from "../bank/markdown";
@@ -20,7 +21,8 @@ function extrapolate(errors: number, trials: number, trialsPerGrade: number, nou
 export function walksText({ programs, labs, walks, audits, charges, warnings }: Walks): string {
   const omitted = labNames().filter((lab) => !labs.includes(lab) && scenariosOf(lab).some(walkEventsOf));
   const except = omitted.length === 0 ? "" : `, except ${omitted.join(", ").toUpperCase()}`;
-  return `${programs} correct programs ran **${thousands(walks)} walks** and ${thousands(audits)} audits with new seeds, in every lab part that has walks${except}. Of those runs, **${charges.length} cost points** and ${warnings.length} gave a warning.`;
+  const errors = `**${counted(charges.length, "false charge")}** and ${counted(warnings.length, "false warning")}`;
+  return `${programs} correct programs ran **${thousands(walks)} walks** and ${thousands(audits)} audits with new seeds, in every lab part that has walks${except}. They gave ${errors}. Only the tests that have walks ran, so most audits are measured only by the first table.`;
 }
 
 export function classText({ labs }: Pick<Evidence, "labs">, { walks, audits, charges, warnings }: Walks): string {
@@ -28,6 +30,6 @@ export function classText({ labs }: Pick<Evidence, "labs">, { walks, audits, cha
   if (parts.some(({ grades }) => grades === 0)) return "Too few correct programs ran to extrapolate to a class.";
   const each = Math.round(sumBy(parts, ({ extraRuns, grades }) => extraRuns / grades));
   const runs = walks + audits;
-  return `A grade of Labs 2 and 3 averages ${thousands(each)} [walks and audits](how-grades-work.md#audits-and-walks). If they all err at that rate, **a class of ${STUDENTS}**
+  return `A grade of Labs 2 and 3 averages ${thousands(each)} [walks and audits](how-grades-work.md#audits-and-walks). If audits err as often as walks, **a class of ${STUDENTS}**
 correct programs can expect ${extrapolate(charges.length, runs, each, "false charges")} and ${extrapolate(warnings.length, runs, each, "false warnings")} from them.`;
 }

@@ -103,7 +103,7 @@ const walksSchema = originSchema.extend({
   walks: count,
   /** The audits of those walks, and of the test runs that they followed. */
   audits: count,
-  /** The program and the token of each run that cost points, and of each that gave a warning. */
+  /** The program and the token of each error. A seed gives at most one charge, and one warning for each law. */
   charges: z.array(z.string()),
   warnings: z.array(z.string()),
 });

@@ -47,7 +47,7 @@ test("a class's figures follow from the rates and the runs of one grade", () => 
 });
 
 test("the walks' figures name the lab parts whose walks didn't run", () => {
-  expect(walksText(WALKED)).toMatch(/9,000 walks.* except 2B, .*4C, 5A, 6A.*0 cost points\*\* and 1 gave a warning/);
+  expect(walksText(WALKED)).toMatch(/9,000 walks.* except 2B, .*4C, 5A, 6A.*0 false charges\*\* and 1 false warning\./);
   expect(walksText({ ...WALKED, labs: [...labNames()] })).not.toContain("except");
 });
 
