@@ -44,7 +44,7 @@ function stepsIn(cursor: RunCursor, method: string): Step[] {
  * Returns a method's last step. That made its result only if its statement builds an object, or is a condition that led
  * to a `return`. If the method ended several times in the turn, the step may belong to another call.
  */
-function endOf(cursor: RunCursor, method: string): AnnotatedStep | undefined {
+function lastStepOf(cursor: RunCursor, method: string): AnnotatedStep | undefined {
   const { run, turn, event } = cursor;
   const probes = cursor.probesOf(ANYTHING);
   const last = stepsIn(cursor, method).findLast(({ probe }) => probes.includes(probe));
@@ -76,15 +76,15 @@ function makerOf(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | undefi
       return [deciderOf(run, callBehind(cursor, "save")), "this saved the state"];
     case "answer":
       return [
-        endOf(cursor, methodName(run.requestOf(effect.call)?.method ?? "")),
+        lastStepOf(cursor, methodName(run.requestOf(effect.call)?.method ?? "")),
         `then it replied to ${run.nameOf(effect.to)}`,
       ];
     case "started":
-      return [endOf(cursor, "start"), `then it returned index ${effect.index}`];
+      return [lastStepOf(cursor, "start"), `then it returned index ${effect.index}`];
     case "apply":
-      return [cursor.final(APPLIES), `this applied index ${effect.index}`];
+      return [cursor.final(APPLIES), `this built the message for index ${effect.index}`];
     case "applySnapshot":
-      return [cursor.final(INSTALLS), "this applied the snapshot"];
+      return [cursor.final(INSTALLS), "this built the message for the snapshot"];
     case "state":
       return [deciderOf(run, stateChange(cursor)), "this changed what getState returns"];
     default:
