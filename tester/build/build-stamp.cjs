@@ -1,4 +1,9 @@
-/** Tells whether a checkout's build is stale. It is plain JavaScript, because it runs before the build. */
+/**
+ * Tells whether a checkout's build is stale. It is plain JavaScript, because it runs before the build.
+ *
+ * It compares the sources' names, sizes and times. make's own rules would be no help on Windows, and hashing the
+ * contents would slow down every command.
+ */
 const { createHash } = require("node:crypto");
 const { existsSync, readdirSync, readFileSync, statSync, writeFileSync } = require("node:fs");
 const { join, posix } = require("node:path");

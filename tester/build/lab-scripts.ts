@@ -1,4 +1,9 @@
-/** Generates the labs' npm scripts, which package.json must list one by one. `npm run lab-scripts` regenerates them. */
+/**
+ * Generates the labs' npm scripts, which package.json must list one by one. `npm run lab-scripts` regenerates them.
+ *
+ * Students know `npm run test-2a`, but npm has no patterns like make's `test-%`. The scripts follow the folders of
+ * `labs/`, and a test fails if they are outdated.
+ */
 import { wholeLabOf } from "../base/whole-lab";
 import { findLabs } from "./course/lab-files";
 

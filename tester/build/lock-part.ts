@@ -1,4 +1,10 @@
-/** Derives the lock file of a handout or a bundle from the kit's, so that they install the tested versions. */
+/**
+ * Derives the lock file of a handout or a bundle from the kit's, so that they install the tested versions.
+ *
+ * Writing it needs no network. A handout's has all of jest's dependencies,
+ * including Babel, which only coverage and inline snapshots load. Leaving those out would save a third of the packages,
+ * but breaks `jest --coverage` and `npm ls`.
+ */
 
 /** npm's lock file, version 3. */
 export interface LockFile {

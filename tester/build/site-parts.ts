@@ -1,6 +1,11 @@
 /**
  * Builds the site's assets that are the same for every course. The package ships them prebuilt, so a course doesn't
  * install the editor, the Markdown renderer or a second esbuild. A checkout rebuilds them when their sources change.
+ *
+ * The files are compressed with gzip, which Node and browsers handle without a package, and TypeScript's bundle is used
+ * as it is. xz would cut the playground's first load by 1.2 MB, but needs native code. Trimming TypeScript would save
+ * 0.5 MB, but takes a dozen patterns that depend on its build. brotli needs a decoder in the page, and its best
+ * compression is too slow for each install from git.
  */
 import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { basename, join, relative } from "node:path";

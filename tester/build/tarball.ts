@@ -1,4 +1,8 @@
-/** Creates a tarball for `npm install`. */
+/**
+ * Creates a tarball for `npm install`.
+ *
+ * It uses nanotar, because `npm pack` needs a file system, and its bytes depend on npm's version.
+ */
 import { gzipSync } from "fflate";
 import { createTar } from "nanotar";
 import { UsageError } from "../base/usage-error";

@@ -1,6 +1,8 @@
 /**
  * The rules for which file may import which. A test enforces them, and docs/internals/architecture.md lists the
  * modules.
+ *
+ * We don't use dependency-cruiser, which takes seven times as long, and adds 43 packages.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";

@@ -1,4 +1,10 @@
-/** Orders the kit's own suites, and splits them for `--shard`, by the times in .ci/suite-times.json. */
+/**
+ * Orders the kit's own suites, and splits them for `--shard`, by the times in .ci/suite-times.json.
+ *
+ * jest's own `--shard` gives each shard the same number of suites, but a few suites take a hundred times as long as
+ * most. The times are in the repository, not in a cache: shards that read different times would split the suites
+ * differently, and some suites would run nowhere. A stale table only makes the shards uneven.
+ */
 const LabSequencer = require("../../.raftlab/sequencer.js").default;
 const { longestFirst, pathInKit, splitEvenly } = require("./suite-times.cjs");
 

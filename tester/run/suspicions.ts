@@ -1,4 +1,9 @@
-/** Decides which failed audits and walks of one seed cost points, and turns the others into warnings. */
+/**
+ * Decides which failed audits and walks of one seed cost points, and turns the others into warnings.
+ *
+ * A student's run needs only one failure, so it plays a flood on last, and only if nothing else has failed and floods
+ * haven't recurred. A grade needs every family of failures, so it plays each flood on at once.
+ */
 import { getOrInsert } from "../base/get-or-insert";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";

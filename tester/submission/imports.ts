@@ -84,7 +84,8 @@ const REFERENCE = /^[ \t\ufeff]*\/\/\/\s*<reference\s+path\s*=\s*(["'])(.{1,200}
 
 /**
  * Returns every string in a source that may be a relative import. It doesn't parse the source, because TypeScript
- * parsers are slow to load. So it also matches paths in comments, which at worst includes an extra file.
+ * parsers are slow to load. So it also matches paths in comments, which at worst includes an extra file. An
+ * unusable file therefore gets only a note, and the compiler decides whether that is an error.
  */
 export function specifiersIn(text: string): string[] {
   const quoted = [...text.matchAll(RELATIVE)].map(([, , path]) => path);

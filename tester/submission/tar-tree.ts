@@ -1,4 +1,9 @@
-/** Reads the files of a tarball, with or without gzip. A tarball has no index, so it is unpacked whole, in memory. */
+/**
+ * Reads the files of a tarball, with or without gzip. A tarball has no index, so it is unpacked whole, in memory.
+ *
+ * It uses the package `tar`, because nanotar ignores checksums and ustar's path prefix, and cuts a pax path at its
+ * first space.
+ */
 import { gunzipSync } from "node:zlib";
 import { Header } from "tar/header";
 import { Pax } from "tar/pax";

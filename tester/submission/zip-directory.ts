@@ -1,6 +1,9 @@
 /**
  * Parses a zip's central directory (PKWARE's APPNOTE, 4.3.12 to 4.3.16, and 4.5.3) without unpacking anything. Only
  * this directory determines the zip's contents, so two readers can't see different files in the same zip.
+ *
+ * We don't use a library. fflate reports neither links nor encryption, and verifies no checksum. yauzl needs Node and
+ * reads one entry at a time, and a zip with `node_modules` has 30,000.
  */
 import { UTF8 } from "../base/platform/utf8";
 import { Refusal, type Bytes } from "./tree";

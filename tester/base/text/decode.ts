@@ -1,4 +1,10 @@
-/** Decodes the bytes of a user's file. It uses no Node APIs, so it also runs in a browser. */
+/**
+ * Decodes the bytes of a user's file. It uses no Node APIs, so it also runs in a browser.
+ *
+ * It replaces no byte. Reading everything as UTF-8 would turn different letters into one replacement character, so a
+ * wrong history could look right. We don't use iconv-lite, because it needs `Buffer`, and is too large for the
+ * playground.
+ */
 // @ts-expect-error The package's last CommonJS release has no types.
 import { decode } from "windows-1252";
 

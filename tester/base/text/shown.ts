@@ -7,6 +7,9 @@
  * error.
  *
  * Invisible characters become JSON escapes (`\u001b`), so escaped JSON still parses to the same value.
+ *
+ * Unicode's properties decide which characters are invisible. strip-ansi and Node's `stripVTControlCharacters` remove
+ * terminal codes, which hides the attempt. jsesc escapes either every non-ASCII letter or no direction mark.
  */
 
 declare const shownBrand: unique symbol;

@@ -1,4 +1,10 @@
-/** Detects when a submission's sources are saved, regardless of how the editor writes them. */
+/**
+ * Detects when a submission's sources are saved, regardless of how the editor writes them.
+ *
+ * Many editors save by renaming a new file, after which `fs.watch` misses saves or repeats them. So chokidar watches
+ * the folder, and this file compares times and sizes to report each save once. `fs.watch` would do if it did that on
+ * every system. `@parcel/watcher` needs a native build, and a handout should install anywhere.
+ */
 import { readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { watch, type FSWatcher } from "chokidar";

@@ -1,6 +1,9 @@
 /**
  * Generates docs/extending/api.md from the exports of raftlab/kit, the types that they reference, and their doc
  * comments.
+ *
+ * It uses the compiler's API. API Extractor needs declaration files that the kit's build doesn't write, and its report
+ * would duplicate the page.
  */
 import { join } from "node:path";
 import ts from "typescript";

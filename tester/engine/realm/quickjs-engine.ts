@@ -4,6 +4,11 @@
  *
  * The package's public API creates an instance per runtime, but we can't create an instance in the middle of an event.
  * So this file calls the instance's private functions directly. No other file may do that.
+ *
+ * The version is pinned, and a test fails if those functions change. We use quickjs-wasi because it reports rejected
+ * promises, which are most of a student's exceptions. It also passes any text unchanged, and compiles a script once for
+ * all servers. quickjs-emscripten doesn't report rejections, and compiling `async` functions differently to find them
+ * would test another program.
  */
 // @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSValueHandle, QuickJS, type QuickJSOptions } from "quickjs-wasi";

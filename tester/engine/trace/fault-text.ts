@@ -1,4 +1,10 @@
-/** Converts faults to text and back. A stored trace has only the text, so its wording is part of the format. */
+/**
+ * Converts faults to text and back. A stored trace has only the text, so its wording is part of the format.
+ *
+ * A fault event has typed fields too. Storing them would change every hash, and older traces would still need this
+ * reader. A trace with an unreadable fault is refused. A new trace format, if one is needed anyway, should store a
+ * fault's fields.
+ */
 import { counted } from "../../base/text/counted";
 import { nameOf, type Fault, type FaultEventData, type FaultVerb, type EventData, type NodeId } from "./event";
 

@@ -1,6 +1,9 @@
 /**
  * The replica's interface as one table. Trace events, mailbox events, realms, the type check, `raftlab live` and the
  * debugger are all derived from it (docs/internals/changing-the-kit.md#add-a-method-to-the-replica).
+ *
+ * An interface can't replace the table, because realms and the trace reader need it at run time. Each method is a kind
+ * of event: one kind for all would be simpler, but would change stored traces and laws' handlers.
  */
 
 /**

@@ -26,6 +26,9 @@ const TRIES_MAX = 100;
 /**
  * An operating system lock on a grades folder. Only one process can hold it, and it is released even if that process
  * crashes. The file's contents only tell users who the holder is.
+ *
+ * We don't use proper-lockfile. It replaces a stale lock in two steps, so two processes can hold it, and a killed
+ * grader blocks the next for seconds.
  */
 export class FolderLock {
   private constructor(

@@ -17,7 +17,12 @@ function scrollsInside(view: EditorView, { head }: { head: number }): boolean {
   return true;
 }
 
-/** The code editor. It shows one file at a time, and each file has its own undo history. */
+/**
+ * The code editor. It shows one file at a time, and each file has its own undo history.
+ *
+ * It uses CodeMirror, which is small. `@typescript/vfs` and `@valtown/codemirror-ts` would save little code, and add a
+ * second in-memory file system.
+ */
 export class Editor {
   private readonly view: EditorView;
   /** The editor state and scroll position of each file that was open earlier. */

@@ -1,4 +1,8 @@
-/** Measures a child process's resource usage during one task, from the parent. */
+/**
+ * Measures a child process's resource usage during one task, from the parent.
+ *
+ * We don't use pidusage, because it picks its method when it loads, so its macOS path couldn't be tested on Linux.
+ */
 import { system } from "../../base/platform/system";
 import { WATCH_INTERVAL_MS } from "../limits";
 import { familyUsage, groupUsage, type Usage } from "./usage";

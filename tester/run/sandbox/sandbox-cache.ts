@@ -1,6 +1,9 @@
 /**
  * Fills the code caches that sandboxed children read. Each lies beside its program, so only someone who can change the
  * program can change the cache. Children outside a sandbox have other caches, which no sandboxed child reads.
+ *
+ * A student's repository may supply the project's `.raftlab/cache`, so the caches can't be there. The build can't write
+ * them, because they depend on the grader's Node and its options.
  */
 import { accessSync, constants, existsSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,4 +1,9 @@
-/** The loop shared by all searches. A strategy chooses the runs, and the loop executes them until a budget is spent. */
+/**
+ * The loop shared by all searches. A strategy chooses the runs, and the loop executes them until a budget is spent.
+ *
+ * A strategy is a generator function, because an object with `next` and `learn` would turn nested loops into a state
+ * machine.
+ */
 import { GivenUp } from "../../base/fault";
 import type { RunReply, RunRequest } from "../child/child-messages";
 import type { SearchBudget } from "./budget";

@@ -3,6 +3,9 @@
  * name appears nowhere in the submission. The first time a branch runs, it notifies inside/steps.ts. If the variable
  * starts as NaN, the branch notifies every time it runs. The inserted code (a "note") contains no assignment, because
  * V8 names an anonymous function after the assignment's target.
+ *
+ * V8's own coverage needs the inspector, counts for a whole process, and doesn't exist in QuickJS. Istanbul's counters
+ * are a global, which a submission could change.
  */
 import type { AnyNode, Function as FunctionNode, Identifier, IfStatement, Node, SwitchCase, TryStatement } from "acorn";
 import type { Branch } from "../../engine/realm/program";

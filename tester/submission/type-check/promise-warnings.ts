@@ -1,6 +1,9 @@
 /**
  * Finds promises that lack an `await`. It flags only uses that can't work, since correct code often sends without
  * waiting.
+ *
+ * The usual lint rule reports every promise that isn't awaited. That is how Raft sends to all peers, so students would
+ * learn to ignore it. This check reuses the program that TypeScript has read, so handouts need no linter.
  */
 import * as ts from "typescript";
 import type { RoleInterface } from "../../engine/realm/entries";

@@ -1,4 +1,9 @@
-/** Reads the sheets of an Excel workbook, `.xlsx`. */
+/**
+ * Reads the sheets of an Excel workbook, `.xlsx`.
+ *
+ * node-xlsx is synchronous and CommonJS, and contains SheetJS 0.20. npm's xlsx is stuck at the vulnerable 0.18, and
+ * exceljs and read-excel-file are asynchronous. node-xlsx is large, so only a workbook loads it.
+ */
 import { zipSync } from "fflate";
 import type { Range, SheetJSWorkSheet } from "node-xlsx";
 import { CELLS_MAX, overLimit, TableError, type Cell, type CsvLayout, type Row, type TableSheet } from "./sheet";

@@ -49,6 +49,7 @@ export type Syntax = "EDN" | "JSON";
 
 /**
  * Reads the values of a text one at a time. It uses an explicit stack, so deep nesting can't overflow the call stack.
+ * We don't use edn-data, which loses digits and confuses `1`, `1.0` and `1M`.
  */
 export class EdnReader {
   at = 0;
