@@ -68,10 +68,12 @@ function commandSection(name: string, help: string, describedBy: Map<string, str
 export function commandsPage(helps: ReadonlyMap<string, string>): string {
   const [overview] = helps.values();
   const exitCodes = overview.slice(overview.indexOf("Exit codes:")).trimEnd();
+  const isListedElsewhere = (summary: string, help: string): boolean =>
+    [...helps.values()].some((other) => other !== help && unwrap(other).includes(unwrap(summary)));
   const withoutOverview = (help: string): string => {
     const own = REPEATED.reduce((text, repeated) => text.replace(repeated, ""), help.replace(exitCodes, ""));
     const [usage, summary, ...rest] = own.split("\n\n");
-    return [usage, ...(overview.includes(summary) ? [] : [summary]), ...rest].join("\n\n");
+    return [usage, ...(isListedElsewhere(summary, help) ? [] : [summary]), ...rest].join("\n\n");
   };
   const describedBy = new Map<string, string>();
   const parts = [
