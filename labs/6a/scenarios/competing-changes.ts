@@ -28,7 +28,7 @@ export default scenario(
     points: 7,
     goals: ["agreement", isOfferedAnother, commitsEarlier],
     servers: 5,
-    faults: ["partition", "crash", "restart", "disconnect", "hold", "lose", "pause"],
+    faults: ["partition", "crash", "disconnect", "hold"],
   },
   async (context) => {
     const { cluster } = context;

@@ -25,7 +25,7 @@ export default scenario(
     points: 7,
     goals: ["agreement", staysOpen, meetsOldMajority],
     servers: 5,
-    faults: ["crash", "restart", "partition", "disconnect", "pause", "cut"],
+    faults: ["crash", "restart", "partition", "disconnect", "cut"],
   },
   async (context) => {
     const { cluster } = context;

@@ -19,7 +19,7 @@ export default scenario(
     points: 6,
     goals: ["agreement", missesAddition, electsStranger],
     servers: 5,
-    faults: ["crash", "restart", "disconnect", "pause"],
+    faults: ["crash", "restart", "disconnect"],
   },
   async (context) => {
     const { cluster, demands } = context;

@@ -14,7 +14,7 @@ export default scenario(
     goals: ["compaction"],
     servers: 5,
     snapshotEvery: SNAPSHOT_EVERY,
-    faults: ["crash", "restart", "disconnect"],
+    faults: ["crash", "restart", "disconnect", "snapshot"],
   },
   async (context) => {
     const { cluster, demands } = context;
