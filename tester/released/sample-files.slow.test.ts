@@ -32,13 +32,17 @@ import { runOnce } from "../run/run";
 
 const FAILURE = "2a/initial-election/1";
 
-/** `totals` are Ada's and Bob's, with the late penalty and the adjustment. `shardTotals` have neither. */
+/**
+ * `totals` are Ada's and Bob's, with the late penalty and the adjustment. `shardTotals` have neither. `walk` is the
+ * version in a walk's token.
+ */
 const VERSIONS = [
   { version: "0.5", totals: [1.8, 2], shardTotals: [2, 0] },
   { version: "0.6", totals: [1.8, 2], shardTotals: [2, 0] },
-  { version: "0.7", totals: [1.8, 2], shardTotals: [2, 0] },
-  { version: "0.8", totals: [1.8, 2], shardTotals: [2, 0] },
-  { version: "0.9", totals: [1.8, 2], shardTotals: [2, 0] },
+  { version: "0.7", totals: [1.8, 2], shardTotals: [2, 0], walk: 7 },
+  { version: "0.8", totals: [1.8, 2], shardTotals: [2, 0], walk: 8 },
+  { version: "0.9", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
+  { version: "0.10", totals: [1.8, 2], shardTotals: [2, 0], walk: 9 },
 ];
 
 function totalsOf({ grades }: GradesFile): number[] {
@@ -50,7 +54,7 @@ function play(program: Program, token: string): ReturnType<typeof runOnce> {
   return runOnce(new LoadedProgram(program), scenario, run.seed, run.edits);
 }
 
-describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) => {
+describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, walk }) => {
   const scratch = mkdtempSync(join(tmpdir(), "released-"));
   // Work on a copy, because some readers repair the files they read.
   cpSync(join(__dirname, "files", version), scratch, { recursive: true });
@@ -130,12 +134,12 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
     expect(Trace.parse(readSample(`trace-${name}.jsonl`)).events).toEqual(linesOf(`trace-${name}.jsonl`));
   });
 
-  if (!["0.5", "0.6"].includes(version))
+  if (walk !== undefined)
     test("a walk's token still names its test and its version, and its trace opens", async () => {
       const [{ lab, scenario, runs }] = jsonOf<Results>("walk.json").scenarios;
       const { edited, trace } = await play(await toyOf("bob"), runs[0].token);
       expect(trace.events[0]).toMatchObject({ lab, scenario });
-      expect(edited.all).toMatchObject([{ kind: "walk", version: Number(version.slice(2)) }]);
+      expect(edited.all).toMatchObject([{ kind: "walk", version: walk }]);
       expect(Trace.parse(readSample("trace-walk.jsonl")).events).toMatchObject(linesOf("trace-walk.jsonl"));
     });
 

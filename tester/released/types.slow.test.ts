@@ -16,6 +16,8 @@ import course8 from "./files/0.8/course.json";
 import exported8 from "./files/0.8/my-tests.json";
 import course9 from "./files/0.9/course.json";
 import exported9 from "./files/0.9/my-tests.json";
+import course10 from "./files/0.10/course.json";
+import exported10 from "./files/0.10/my-tests.json";
 
 const COURSES = {
   "0.3": course3,
@@ -25,6 +27,7 @@ const COURSES = {
   "0.7": course7,
   "0.8": { ...course8, ...exported8 },
   "0.9": { ...course9, ...exported9 },
+  "0.10": { ...course10, ...exported10 },
 };
 const ENTRIES = {
   raftlab: "tester/api.ts",
