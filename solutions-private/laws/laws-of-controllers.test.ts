@@ -98,6 +98,17 @@ test.each([
 });
 
 test.each([
+  [stepsComeInOrder, moving().publish()],
+  [numbersCountUp, moving().publish(null)],
+  [oneConfigPerNumber, rivals().freeze().publish(config(2, 1))],
+])("a wrong publication is the controller's fault, not the store's (%#)", (law, script) => {
+  expect(script.findViolation(law, "handout")).toMatchObject({
+    what: expect.stringMatching(/^C0 published/) as string,
+    servers: [C0],
+  });
+});
+
+test.each([
   ['C0 published a configuration that the tester never gave to a controller. | "null"', moving().publish(null)],
   ["never gave to a controller", moving().publish(config(2, 1))],
   [

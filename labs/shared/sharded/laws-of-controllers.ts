@@ -1,6 +1,14 @@
 /** The laws of controllers. They check which messages a controller sends and when its operations return. */
 import type { LawFinding, NodeId } from "raftlab/kit";
-import { fieldsOf, lawOnMessages, show, type History, type Line, type Operation } from "../versioned/history";
+import {
+  fieldsOf,
+  lawOnMessages,
+  show,
+  type Call,
+  type History,
+  type Line,
+  type Operation,
+} from "../versioned/history";
 import { ALL_SHARDS, canonicalConfig, type Config } from "./config";
 import { differenceOf } from "./laws-of-groups";
 import { isChange, queriesCountUp, queriesShowChanges } from "./laws-of-queries";
@@ -16,6 +24,11 @@ function movedBy(moves: Moves, config: Config): number[] {
 
 function tell(history: History, { verb, shard, num, group, call }: Step): string {
   return `${history.run.nameOf(call.client)} asked ${group} to ${verb} shard ${shard} for configuration ${num}`;
+}
+
+/** A publication shows only in the store's reply, but the controller is at fault. */
+function byClient({ client }: Call, finding: LawFinding): LawFinding {
+  return { ...finding, servers: [client] };
 }
 
 /** Returns evidence lines for the controllers' latest operations and their puts to the store. */
@@ -77,7 +90,11 @@ export const oneConfigPerNumber = lawOnMessages(
       answered(call) {
         const { config } = moves.publications.find((each) => each.call === call) ?? {};
         const other = config && acted.get(config.num!)?.find((step) => !fits(config as Config, step));
-        return other && clash(`${history.run.nameOf(call.client)} published configuration ${config!.num}`, other);
+        if (other === undefined) return undefined;
+        return byClient(
+          call,
+          clash(`${history.run.nameOf(call.client)} published configuration ${config!.num}`, other),
+        );
       },
     };
   },
@@ -127,7 +144,7 @@ export const stepsComeInOrder = lawOnMessages(
         const what =
           `${history.run.nameOf(call.client)} published configuration ${config.num} before ${config.shards[shard]} had ` +
           `installed shard ${shard}.`;
-        return moves.about(shard, { what });
+        return byClient(call, moves.about(shard, { what }));
       },
     };
   },
@@ -159,7 +176,8 @@ export const numbersCountUp = lawOnMessages(
   (history) => ({
     answered(call) {
       const all = call.method === "Store.put" ? movesIn(history).publications : [];
-      return all.at(-1)?.call === call ? onPublication(history, all.at(-1)!, all.at(-2)) : undefined;
+      const finding = all.at(-1)?.call === call ? onPublication(history, all.at(-1)!, all.at(-2)) : undefined;
+      return finding && byClient(call, finding);
     },
     ended({ op, client, began, result }) {
       if (op !== "query") return undefined;

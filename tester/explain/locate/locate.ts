@@ -64,11 +64,15 @@ class Search {
     return { ...stuck, step: this.whereThrown() ?? diagnosed ?? this.whereViolated() };
   }
 
-  /** A law that several servers break together says nothing about the last of them, unless a locator knows better. */
+  /**
+   * A law that several servers break together says nothing about the last of them, unless a locator knows better. Nor
+   * does one node's mistake say anything about the node in whose turn it showed.
+   */
   private whereViolated(): Suspect {
-    const { law, servers: nodes } = this.violation;
+    const { law, servers: nodes, n } = this.violation;
     const own = this.isRaft ? BY_LAW.get(law) : undefined;
-    return asGuess(this.follow(own ?? (nodes.length === 1 ? statementBehind : undefined), { nodes }));
+    const isActing = nodes.length === 1 && this.run.lines.turnAt(n)?.server === nodes[0];
+    return asGuess(this.follow(own ?? (isActing ? statementBehind : undefined), { nodes }));
   }
 
   private follow(
