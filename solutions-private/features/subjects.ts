@@ -54,6 +54,11 @@ export const BUGS: Readonly<Record<Language, Readonly<Record<string, Bug>>>> = {
 
 /** The cells whose feature doesn't apply to the bug of their row. */
 const OTHER_BUGS: Readonly<Record<string, Bug | undefined>> = {
+  "grade in 4b in TypeScript": ["wrong-leader-is-no-doubt", "deposed-with-a-write"],
+  "cause in vr-2 in TypeScript": ["recovers-and-votes", "one-remembers-one-recovers"],
+  "grade in 2c in Go": ["vote-not-saved", "vote-outlives-crash"],
+  "grade in 4c in Go": ["store-restores-itself", "counter"],
+  "frame in 5c in Go": ["maybe-is-a-victory", "two-claims"],
   "counterexample in 2a in Go": ["half-is-a-majority", "four-servers"],
   "frame in 2d in Go": ["longer-log-wins", "conflicting-tail"],
   "counterexample in 5c in Go": ["maybe-is-a-victory", "two-claims"],

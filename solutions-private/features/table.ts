@@ -37,8 +37,6 @@ interface Gap {
   reason: string;
 }
 
-const OF_VERSIONED_STORES = ["1a", "1b", "4a", "4b", "4c", "5a", "5b", "5c"];
-
 const GAPS: readonly Gap[] = [
   {
     features: ["walks"],
@@ -52,14 +50,20 @@ const GAPS: readonly Gap[] = [
   },
   {
     features: ["cause"],
-    labs: ["3a", "3b", ...OF_VERSIONED_STORES],
+    labs: ["1a", "1b", "3a", "3b", "4a", "4b", "4c", "5a", "5b", "5c"],
     reason:
       "Students design a service themselves, so its messages can't prove that it broke a rule. The failure says what the clients saw instead.",
   },
   {
     features: ["frame"],
-    labs: OF_VERSIONED_STORES,
-    reason: "A wrong result in these services doesn't show which server caused it, so there is no line to start from.",
+    labs: ["1a", "1b", "4b", "4c", "5a", "5b"],
+    reason: "A wrong result in these services seldom shows which server caused it, so there is no line to start from.",
+  },
+  {
+    features: ["frame"],
+    labs: ["4a"],
+    language: "TypeScript",
+    reason: "The wrong reply comes from the counter, which students don't write.",
   },
 ];
 
