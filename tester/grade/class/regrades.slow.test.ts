@@ -86,7 +86,8 @@ class Course {
 
   async play(step: Term["steps"][number]): Promise<void> {
     const old = this.out;
-    const wasDisputed = this.isDisputed;
+    // A merge fills a new folder, so its list is that of a first grading.
+    const wasDisputed = this.isDisputed && step !== "merge";
     this.steps++;
     if (step === "complaint") return this.answerComplaint();
     if (typeof step === "object") this.upload(step.earned, step.isRecorded);
@@ -201,7 +202,13 @@ afterEach(() => jest.restoreAllMocks());
 const [FIXED, BROKEN] = [5, 0].map((earned) => ({ earned, isRecorded: false }));
 const EXAMPLES: [Term][] = [
   [{ platform: "folders", gradebook: "canvas", steps: ["total", FIXED, "compare", "merge", "total", "complaint"] }],
-  [{ platform: "blackboard", gradebook: "blackboard", steps: ["add", FIXED, "regrade", "remove", "complaint"] }],
+  [
+    {
+      platform: "blackboard",
+      gradebook: "blackboard",
+      steps: ["add", FIXED, "regrade", "merge", "remove", "complaint"],
+    },
+  ],
   [{ platform: "canvas", gradebook: "moodle", steps: [BROKEN, "latecomer", "complaint"] }],
   [{ platform: "brightspace", gradebook: "brightspace", steps: [{ earned: 3, isRecorded: true }, FIXED, "complaint"] }],
 ];
