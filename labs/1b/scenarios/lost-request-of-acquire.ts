@@ -1,6 +1,6 @@
 import { scenario } from "raftlab/kit";
 import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
-import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/steps";
+import { Contest, keepsOthersOut, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/steps";
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
 /**
@@ -30,5 +30,6 @@ export default scenario(
     await cluster.sleep(POLLED_WITHIN_MS);
     await clients.ask(winner, "release", LOCK);
     await contest.finish();
+    await keepsOthersOut(context, [loser, winner]);
   },
 );

@@ -1,12 +1,12 @@
 /** Tests that each law of Labs 1 and 4 catches a mutant and explains what happened. */
-import { findScenario, labPart } from "../../../tester/course/registry";
+import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { explain } from "../../../tester/explain/explain";
 import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";
 import { runOnce } from "../../../tester/run/run";
 import { buildProgram } from "../build";
-import { versionedBank } from "./bank";
+import { versionedBank, versionedFakes } from "./bank";
 
 test.each([
   ["no-refusal-is-a-doubt", "1a/lost-reply", /returned ErrVersion, but /],
@@ -55,4 +55,15 @@ test.each([
   expect(/Layer: (this law is about|the cause may be in) the service/.test(text)).toBe(
     labPart(lab).service!.interface.tellsLayers === true,
   );
+});
+
+test.each(versionedFakes.filter(({ labs }) => labs.includes("1b")))("$name passes no run of Lab 1B", async (fake) => {
+  const program = new LoadedProgram(await buildProgram(fake, labPart("1b").role));
+  const passed = [];
+  for (const scenario of scenariosOf("1b"))
+    for (let seed = 1; seed <= 10; seed++) {
+      const { outcome } = await runOnce(program, scenario, seed, "");
+      if (outcome.verdict === "pass") passed.push(outcome.token);
+    }
+  expect(passed).toEqual([]);
 });
