@@ -66,7 +66,15 @@ test.each([
     { ...readPoints(), ...origin },
     { ...readWalks(), ...origin },
   );
-  expect(page).toContain(`It used ${words}`);
-  expect(page).toContain(`using ${words}`);
-  expect(page).toContain(`and used ${words}`);
+  expect(page).toContain(`are from ${words}`);
+});
+
+test("the page names each commit if the series measured several", () => {
+  const at = (commit) => ({ checkout: { commit, hasChanges: false } });
+  const page = trustPage(
+    { ...readEvidence(), ...at("a") },
+    { ...readPoints(), ...at("b") },
+    { ...readWalks(), ...at("a") },
+  );
+  expect(page).toContain("are from commit `a` and commit `b`.");
 });

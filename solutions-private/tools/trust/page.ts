@@ -72,19 +72,18 @@ function describeCoverage({ labs }: Evidence): string {
 }
 
 export function trustPage(evidence: Evidence, points: PointsEvidence, walks: WalksEvidence): string {
-  const { day, minutes, bank, correctPrograms } = evidence;
+  const { bank, correctPrograms } = evidence;
+  const origins = new Set([evidence, walks, points].map(describeOrigin));
   const grades = Object.values(evidence.labs).map((each) => each.grades);
   return `# How far you can trust the tests
 
 A tester can pass a buggy program, or fail a correct one. \`make trust\` measures both in ${describeCoverage(evidence)}, and generates this page.
-It omits Go, the sandbox, and settings other than the defaults.
+It omits Go, the sandbox, and settings other than the defaults. These figures are from ${[...origins].join(" and ")}.
 
 It samples [a bank](../internals/bank.md) of ${thousands(bank.wrong)} buggy programs, ${bank.correct} correct ones, and ${bank.fakes} fakes, which only imitate a protocol. It skips ${bank.indistinguishable} bugs
 that no test can detect. All programs are written by a language model, and none by a student.
 
 ## Results
-
-The measurement took ${minutes} ${minutes === 1 ? "minute" : "minutes"} and finished on ${day}. It used ${describeOrigin(evidence)}.
 
 ${table(["Error", "Observed", "Upper bound (95 %)"], rowsOf(evidence))}
 
@@ -92,22 +91,20 @@ ${defectsText(evidence)}
 - **Samples.** Programs are graded in a fixed pseudo-random order until the time runs out, with salts that weren't used to tune the tests. ${correctPrograms} correct programs ran, and each lab part got ${Math.min(...grades)} to ${Math.max(...grades)} of their grades. Programs that are slow by design skip the tests of speed.
 - **Undeserved points** are those for tests that a fake doesn't really satisfy.
 - **Bounds** are one-sided Clopper-Pearson bounds. They assume independent trials, and programs like the bank's.
-- **The diagnosis** never changes a grade. **The oracle** is [an independent check](../internals/bank.md#oracle) of Raft's safety. It skips Labs 1, 5 and 6.
+- **The diagnosis** never changes a grade. **The oracle** is [an independent check](../internals/bank.md#the-tools) of Raft's safety. It skips Labs 1, 5 and 6.
 
 ## False verdicts in a class
 
 Rare errors need a larger sample. ${walksText(walks)}
-They ran on ${walks.day}, and used ${describeOrigin(walks)}. \`${WALKS_FILE}\` has the results.
+\`${WALKS_FILE}\` has the results.
 
 ${classText(evidence, walks)}
 
 ## Points
 
-[The points](how-grades-work.md) were measured on ${points.day}, using ${describeOrigin(points)}.
-
 ${table(["Figure", "Observed", "Share"], pointsRowsOf(points))}
 
-Each program is graded in its bug's lab part, and each program with two bugs gives two fixes. The tests were tuned on the bank, so other programs may score less steadily.
+Each program gets [points](how-grades-work.md) in its bug's lab part, and each program with two bugs gives two fixes. The tests were tuned on the bank, so other programs may score less steadily.
 
 ## Bugs that are new to the tests
 
