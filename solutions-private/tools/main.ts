@@ -23,6 +23,7 @@ import { measureFrames } from "./frames/main";
 import { bundleSuites } from "./judge/bundle";
 import { JUDGE_PARTS, mutateJudge } from "./judge/main";
 import { expandTildes } from "../../tester/base/platform/tilde";
+import { METHODS } from "./methods";
 import { DEFAULTS, type MutateOptions } from "./mutate/options";
 import { LISTS } from "./mutate/report";
 import { askOracle } from "./oracle/main";
@@ -38,7 +39,7 @@ import { runZoo } from "./zoo";
 const TRUST_MINUTES = 100;
 
 const NOTES = `
-Long measurements resume after Ctrl-C. docs/internals/bank.md describes the methods.
+Long measurements resume after Ctrl-C. A tool's --help describes its method.
 Exit codes: 0 nothing found; 1 something found, or bad usage; 2 interrupted;
 3 an error in raftlab or the machine.`;
 
@@ -325,6 +326,8 @@ addFrames(tools);
 addTrials(tools);
 addWriters(tools);
 addOldNames(tools);
+for (const [name, method] of Object.entries(METHODS))
+  tools.commands.find((command) => command.name() === name)!.addHelpText("after", method);
 const words = process.argv.slice(2);
 watchOutput(() => words[0] === "trust");
 tools.parseAsync(words.length > 0 ? expandTildes(words) : ["--help"], { from: "user" }).catch((error: unknown) => {
