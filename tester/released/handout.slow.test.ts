@@ -3,26 +3,36 @@ import { kitRoot } from "../base/kit-root";
 import { folderWith } from "../build/course/course.fixture";
 import { attempt, cloneOf, commandsBelow, commit, read, type } from "../build/handout/desk.fixture";
 import { raftlab } from "../cli/command.fixture";
-import handout from "./files/0.10/handout.json";
+import handout10 from "./files/0.10/handout.json";
+import handout11 from "./files/0.11/handout.json";
 
-test("a student with a handout of 0.10 gets the next lab and its tester, and keeps her work", async () => {
-  const course = commit(folderWith(handout));
-  const desk = cloneOf(course);
-  const manifest = JSON.parse(handout["package.json"]);
-  const work = {
-    "starter/raft.ts": `// mine\n${handout["starter/raft.ts"]}`,
-    "package.json": JSON.stringify({ ...manifest, scripts: { ...manifest.scripts, mine: "echo mine" } }),
-    // npm has rewritten her lock file.
-    "package-lock.json": JSON.stringify(JSON.parse(handout["package-lock.json"])),
-  };
-  commit(folderWith(work, desk));
+const HANDOUTS = [
+  ["0.10", handout10, commandsBelow("Release in steps", read(kitRoot(), "docs/instructors/handouts.md"))],
+  ["0.11", handout11, "make update"],
+] as const;
 
-  const { stdout } = await raftlab(["handout", course, "--labs", "2b", "--force"]);
-  expect(stdout).toContain("Lab parts: 2a, 2b.");
-  commit(course);
+test.each(HANDOUTS)(
+  "a student with a handout of %s gets the next lab and its tester, and keeps her work",
+  async (_, handout, update) => {
+    const course = commit(folderWith(handout));
+    const desk = cloneOf(course);
+    const manifest = JSON.parse(handout["package.json"]);
+    const work = {
+      "starter/raft.ts": `// mine\n${handout["starter/raft.ts"]}`,
+      "package.json": JSON.stringify({ ...manifest, scripts: { ...manifest.scripts, mine: "echo mine" } }),
+      // npm has rewritten her lock file.
+      "package-lock.json": JSON.stringify(JSON.parse(handout["package-lock.json"])),
+    };
+    commit(folderWith(work, desk));
 
-  type(desk, commandsBelow("Release in steps", read(kitRoot(), "docs/instructors/handouts.md")));
-  expect(read(desk, "starter/raft.ts")).toBe(work["starter/raft.ts"]);
-  expect(type(desk, "npm run --silent mine")).toBe("mine\n");
-  expect(attempt(desk, "make test-2b").text).toContain("Not started: you still have to write");
-}, 600_000);
+    const { stdout } = await raftlab(["handout", course, "--labs", "2b", "--force"]);
+    expect(stdout).toContain("Lab parts: 2a, 2b.");
+    commit(course);
+
+    type(desk, update);
+    expect(read(desk, "starter/raft.ts")).toBe(work["starter/raft.ts"]);
+    expect(type(desk, "npm run --silent mine")).toBe("mine\n");
+    expect(attempt(desk, "make test-2b").text).toContain("Not started: you still have to write");
+  },
+  600_000,
+);

@@ -18,6 +18,8 @@ import course9 from "./files/0.9/course.json";
 import exported9 from "./files/0.9/my-tests.json";
 import course10 from "./files/0.10/course.json";
 import exported10 from "./files/0.10/my-tests.json";
+import course11 from "./files/0.11/course.json";
+import exported11 from "./files/0.11/my-tests.json";
 
 const COURSES = {
   "0.3": course3,
@@ -28,6 +30,7 @@ const COURSES = {
   "0.8": { ...course8, ...exported8 },
   "0.9": { ...course9, ...exported9 },
   "0.10": { ...course10, ...exported10 },
+  "0.11": { ...course11, ...exported11 },
 };
 const ENTRIES = {
   raftlab: "tester/api.ts",
