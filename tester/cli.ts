@@ -404,7 +404,31 @@ The service is reachable only from this machine. From another terminal:
   raftlab live kill S1        (also restart, pause and resume)
   raftlab live cut S0 S1      (one way; cut S0 isolates S0; heal reconnects)
   raftlab live loss 10        (percent of all messages)
-  raftlab live network NAME   (any value of --net)`;
+  raftlab live network NAME   (any value of --net)
+
+A network's file is JSON. "S0 S1" is the link from S0 to S1:
+  { "delayMs": [20, 60], "losePercent": 1,
+    "links": { "S0 S1": { "delayMs": [200, 250] } } }
+You can also set duplicatePercent and reorderPercent.`;
+
+const HOST_NOTES = `
+All machines need the same version of the tester. Yours controls the others.
+
+1. Choose a secret of at least eight characters. Put it in the environment
+   variable RAFTLAB_SECRET, in each terminal that you use. Anyone who knows the
+   secret can run code on these machines.
+2. On each of the other machines, run this command.
+3. On your machine, open an SSH tunnel to each, to encrypt the traffic:
+     ssh -N -L 7111:localhost:7110 alice &
+     ssh -N -L 7112:localhost:7110 bob &
+4. Start the cluster with one address for each server. "here" is your machine:
+     raftlab live --hosts here,localhost:7111,localhost:7112
+
+If a machine becomes unreachable, its server counts as killed. Run this command
+there again, and restart the server.
+
+On a network that you trust, you can skip the tunnels. Start each host with
+--listen ADDRESS:7110, and list that address.`;
 
 const DATA: Flag = ["--data <dir>", "folder for the servers' disks and recordings (default: .raftlab/live)"];
 
@@ -484,6 +508,7 @@ function addLiveTools(live: Command): void {
     .description("run servers for a cluster on another machine (live --hosts)")
     .option("--listen <address>", "address and port to listen on", "127.0.0.1:7110")
     .option("--data <dir>", "folder for the servers' disks and recordings (default: .raftlab/host)")
+    .addHelpText("after", HOST_NOTES)
     .action(exitsWith(() => load.liveHost().hostLive));
   live
     .command("load")

@@ -185,11 +185,21 @@ test("the folder determines the lab part, and a student's test is selected only 
   expect(chooseScenarios(["3a", "3a/my-b"]).filter(({ name }) => name.startsWith("my-"))).toEqual([]);
 });
 
+/** Uses `clients.ask` as the manual shows it. */
+const PUT_WHILE_CUT_OFF = `import { myScenario } from "raftlab/kit";
+export default myScenario("a put survives its leader", { servers: 3 }, async ({ cluster, clients, demands }) => {
+  const clerk = await clients.clerk();
+  await clients.ask(clerk, "put", "k", "one", 0);
+  cluster.disconnect(await demands.leader());
+  await clients.ask(clerk, "get", "k");
+});
+`;
+
 test.each([
   ["4b", "my-put-while-cut-off"],
   ["5a", "my-move-all"],
 ])("the manual's example %s/%s passes", async (lab, name) => {
-  const root = projectWith({});
+  const root = projectWith({ "4b/put-while-cut-off.ts": PUT_WHILE_CUT_OFF });
   follow(root, recipeIn(readFileSync(join(kitRoot(), "docs/students/own-tests.md"), "utf8")));
   const compiled = await compile(join(kitRoot(), "solutions-private/versioned/reference"), labPart(lab).role);
   if (!compiled.ok) throw new Error(compiled.problems[0].text);

@@ -46,7 +46,10 @@ interface ProgressRow {
   isRun: boolean;
   /** Set if runs without a result could still change the points. The row then counts the tests. */
   tests: { passed: number; all: number } | undefined;
-  /** Whether any of the lab part's results come from an older version of the code. */
+  /**
+   * Whether any of the lab part's results come from an older version of the code. Editing a comment in TypeScript
+   * usually doesn't make a new version.
+   */
   isOld: boolean;
 }
 

@@ -15,7 +15,7 @@ export interface PlayerStep {
   kind: "event" | "cause" | "suspect" | "violation";
   /** The nodes that the step is about, besides the node of its event. */
   nodes?: readonly NodeId[] | undefined;
-  /** Present if the step involves state that a server hasn't saved. */
+  /** Present if the step involves state that a server hasn't saved. The row "on disk" then shows the saved log. */
   disk?: DiskLog | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Makes whatever a watch mode prints fit the terminal. The key `m` shows the rest, page by page. */
+/** Makes whatever a watch mode prints fit a terminal of 12 rows or more. The key `m` shows the rest, page by page. */
 import { line, type Shown } from "../../../base/text/shown";
 import { endPage, print, say, startPage, widthOfOutput } from "../../say";
 
