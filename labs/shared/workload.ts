@@ -1,7 +1,12 @@
 import { blackouts, LEADER_WITHIN_MS, repartition, type Clerk, type Cluster, type ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "./cluster-steps";
 
-/** The clients' workload. It has a fixed number of operations, so that a run's cost is predictable. */
+/**
+ * The clients' workload. It has a fixed number of operations, so that a run's cost is predictable.
+ *
+ * If clients worked for a span of time instead, the cost would depend on the program's speed, and removing one client's
+ * fault would shift all the others.
+ */
 export interface Workload {
   clerks: number;
   /** The number of operations per clerk. */

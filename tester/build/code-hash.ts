@@ -1,4 +1,12 @@
-/** Hashes code while ignoring comments, formatting, line endings, types and file paths. */
+/**
+ * Hashes code while ignoring comments, formatting, line endings, types and file paths.
+ *
+ * A hash of the built files would regrade a class after every changed hint, comment or path, and would never match
+ * between a handout and a course. Hashing a minified bundle would be simpler than hashing each source, but esbuild
+ * derives some names from paths, and a bundle can't be split by lab part.
+ *
+ * A renamed variable changes the hash, which errs on the safe side.
+ */
 import { tokenizer } from "acorn";
 import { transform, type Loader } from "esbuild";
 import { isBuiltin } from "node:module";

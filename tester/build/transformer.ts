@@ -4,6 +4,8 @@
  * ts-jest compiles the unit tests in starter/ and the code that they import. It reports type errors only in the tests,
  * since a server's globals differ from Node's. Tests in my-tests/ only have their types stripped, because released
  * versions ran them with type errors.
+ *
+ * Without a cache, this transformer is over twice as fast as ts-jest.
  */
 import { url as debuggerUrl } from "node:inspector";
 import { dirname, join } from "node:path";

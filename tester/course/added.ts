@@ -1,6 +1,8 @@
 /**
  * Adds the tests and laws that the build found in a lab part's folders, and divides the part's points among all its
  * tests.
+ *
+ * An added test takes its points from the part's 100, because extra points would change the maximum on every platform.
  */
 import { UsageError } from "../base/usage-error";
 import { keyValueLaw } from "../laws/key-value-law";

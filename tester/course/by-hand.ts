@@ -49,6 +49,8 @@ export function handRulesOf(part: LabPart): HandRules {
 /**
  * Returns the cluster's settings. All servers boot at once, and messages are slow enough to click on. The other
  * settings come from the lab part's tests.
+ *
+ * Messages take 8 to 12 ms, so most moves can fall on whole milliseconds, and two messages rarely arrive together.
  */
 export function handSetupOf(part: LabPart, servers: number): ClusterSetting {
   const first = (field: "snapshotEvery" | "maxRaftState"): number | undefined =>

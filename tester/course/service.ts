@@ -1,4 +1,9 @@
-/** Defines a service: the classes that students build on their replica, and the model that checks their results. */
+/**
+ * Defines a service: the classes that students build on their replica, and the model that checks their results.
+ *
+ * A course's own lab needs its own classes and operations. So a service is plain data, which the compiler, the type
+ * check and the realm all read.
+ */
 import { UsageError } from "../base/usage-error";
 import type { Json } from "../engine/trace/json-value";
 import type {

@@ -3,6 +3,9 @@
  * modules.
  *
  * We don't use dependency-cruiser, which takes seven times as long, and adds 43 packages.
+ *
+ * Laws must be able to judge a saved trace, and the simulator must know nothing of Raft. So the modules have one order,
+ * instead of a list of allowed pairs with exceptions.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";

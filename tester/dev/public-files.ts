@@ -1,4 +1,10 @@
-/** The files of each module that other modules may import. import-rules.ts enforces this list. */
+/**
+ * The files of each module that other modules may import. import-rules.ts enforces this list.
+ *
+ * Modules have no `index.ts`, because importing it would load the whole module. Every command would then start zod and
+ * the compiler, a page would need Node, and a hash would cover code that decides nothing. esbuild's `sideEffects`
+ * doesn't help: one bundle holds all commands, so it keeps every file that any of them uses.
+ */
 import { posix } from "node:path";
 
 /** Paths are relative to the module, and have no extension. `*` stands for a folder's files, without its subfolders. */

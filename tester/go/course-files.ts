@@ -1,4 +1,10 @@
-/** Provides the kit's replacements for the course's files, which are compiled into the submission's packages. */
+/**
+ * Provides the kit's replacements for the course's files, which are compiled into the submission's packages.
+ *
+ * Students change the course's files, so the build adds a name only if the submission doesn't declare it. It uses the
+ * student's own persister, and adds a save to each method that sets the state or the snapshot. Every edition and every
+ * addition thus works without a copy in the kit.
+ */
 import type { SubmittedFile } from "../submission/file-selection";
 
 /** The suffix of every file name that the kit adds. */

@@ -1,4 +1,9 @@
-/** The declarations in the course's own files that the tests rely on, and that a student may have changed. */
+/**
+ * The declarations in the course's own files that the tests rely on, and that a student may have changed.
+ *
+ * The editions differ, so a file's text doesn't show whether a student has changed it. The build compares a constant by
+ * its value, and a function by its operators, values, branches and library calls.
+ */
 import { posix } from "node:path";
 import type { BuildWarning } from "../engine/realm/program";
 import type { SubmittedFile } from "../submission/file-selection";

@@ -1,4 +1,9 @@
-/** Reads the version of Go that a course has recorded. GitHub's action setup-go reads the same file. */
+/**
+ * Reads the version of Go that a course has recorded. GitHub's action setup-go reads the same file.
+ *
+ * The version is in `.go-version` and not in the settings, because workflows and Dockerfiles need it before the kit is
+ * built. If another version is installed, the kit only reports that, because the verdicts are still valid.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../base/kit-root";

@@ -1,4 +1,13 @@
-/** Adapts a lab's table of its service in Go to one submission. */
+/**
+ * Adapts a lab's table of its service in Go to one submission.
+ *
+ * The laws of Labs 1, 4 and 5 read the messages of our starter, but MIT's handouts use other names. So each service has
+ * a table of its Go constructors, methods and fields, in labs/shared/go/. `labrpc` translates the listed names, so
+ * scenarios can hold and repeat messages as they do for TypeScript.
+ *
+ * The clients that drive a test are Go source in that table, so they are bundled and hashed with the lab. Constructors
+ * get their arguments by type, because the editions differ in their order and number.
+ */
 import type { GoService } from "../submission/language-list";
 import type { GoFileSummary } from "./file-summary";
 

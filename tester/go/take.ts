@@ -1,5 +1,9 @@
 /**
  * Selects the files of a Go submission: the Raft package, the service packages, and everything they import or embed.
+ *
+ * Neither this file nor edition.ts can use the adapter. They run before any sandbox exists, and on machines without Go,
+ * such as one that only fills a grading queue. They also decide a submission's hash, which must not depend on the
+ * toolchain.
  */
 import { posix } from "node:path";
 import { byName, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../submission/tree";

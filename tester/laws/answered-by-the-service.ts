@@ -15,6 +15,9 @@ interface PendingOperation {
  * Checks that a clerk's result came from a server. A write may return only after a majority stores it and a server has
  * applied it (Raft §5.3, §8). A read may come from a single server that knows that it is still the leader. Appending an
  * empty string changes nothing, so it counts as a read.
+ *
+ * A clerk that answered from memory would need leases, which the labs don't ask for. Entries must go through the
+ * `ApplyChannel`, or a store with quorum reads and writes but no log would pass.
  */
 export const answeredByTheService: Law = {
   name: "answered-by-the-service",

@@ -1,4 +1,9 @@
-/** The linearizability law: clients must see a single copy of the service that executes one operation at a time. */
+/**
+ * The linearizability law: clients must see a single copy of the service that executes one operation at a time.
+ *
+ * The check is a search, so it doesn't run at every event. At an unmet demand, a bad history is reported first, because
+ * it says more.
+ */
 import { nameOf, secondsOf, type EventOf, type NodeId } from "../engine/trace/event";
 import type { ViolationDetails, Law } from "./law";
 import type { CheckBudget } from "./linearizability/budget";

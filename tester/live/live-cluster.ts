@@ -1,4 +1,12 @@
-/** A cluster of real processes on the wall clock, with methods that start, kill, pause and partition them. */
+/**
+ * A cluster of real processes on the wall clock, with methods that start, kill, pause and partition them.
+ *
+ * The clock, the disk and the network differ in every real run. So each process runs one of the simulator's realms, and
+ * records each event with all its effects before it performs any of them. A replay must produce the same effects, and
+ * the laws and the reports read the record as a trace.
+ *
+ * The simulator's budgets don't apply here, because they count work per virtual second.
+ */
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";

@@ -1,4 +1,13 @@
-/** The network of a live cluster. Every message between processes passes through it, and may be delayed or dropped. */
+/**
+ * The network of a live cluster. Every message between processes passes through it, and may be delayed or dropped.
+ *
+ * It uses the simulated network's code with another clock. So faults need no root access, and mean the same as in the
+ * tests.
+ *
+ * A cluster on several machines also has only one switchboard, on the controlling machine, so the others need nothing
+ * to inject faults. The price is that a message between two other machines takes two trips, and that all servers stop
+ * when the controlling machine does. Their data stays.
+ */
 import { Calls, type Nodes } from "../engine/net/calls";
 import type { Effect, EventIn } from "../engine/realm/mailbox";
 import type { NetworkProfile } from "../engine/net/profile";

@@ -1,4 +1,10 @@
-/** The runner worker, the browser's counterpart of child.ts. Each server runs in its own QuickJS instance. */
+/**
+ * The runner worker, the browser's counterpart of child.ts. Each server runs in its own QuickJS instance.
+ *
+ * A browser can create a fresh realm only as an iframe, which a worker can't have. Running all servers in the worker's
+ * own realm would take about half the CPU time. But they would then share `Math`, `Date` and every prototype, and the
+ * kit replaces parts of those for each server.
+ */
 import { QuickJSProgram } from "../engine/realm/quickjs";
 import { perform } from "../run/perform";
 import type { RunRequest } from "../run/child/child-messages";

@@ -1,6 +1,11 @@
 /**
  * The functions of raftlab/kit that scripts call. The script entry point injects their implementation
  * (cli/library/load-library.ts), so that labs, which also import the kit, stay small and can load in a browser.
+ *
+ * The entry point passes the code down, because no import rule could check an import by a computed path.
+ *
+ * The library has no global inputs. A scenario carries all that its runs need. A grading's time zone is a value too,
+ * because setting `TZ` would let two calls change each other's times.
  */
 import { builtPath } from "../base/outputs";
 import { UsageError } from "../base/usage-error";

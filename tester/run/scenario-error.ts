@@ -1,4 +1,9 @@
-/** Decides whether a scenario threw because of the program's behavior, or because of its own bug. */
+/**
+ * Decides whether a scenario threw because of the program's behavior, or because of its own bug.
+ *
+ * After such an exception the tester makes no closing demand, because other branches of the scenario may still inject
+ * faults.
+ */
 import type { Scenario } from "../course/scenario";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { PreconditionError } from "../engine/cluster/demands";

@@ -1,4 +1,12 @@
-/** The interface for a language other than TypeScript. tester/load-languages.ts registers the implementations. */
+/**
+ * The interface for a language other than TypeScript. tester/load-languages.ts registers the implementations.
+ *
+ * One type lists all that a language must provide, so no code compares a language's name. Its id is stored in programs
+ * and grades. TypeScript has no entry, because its compiler needs esbuild, which a run's child process must not load.
+ *
+ * Another language would also need changes in two places: `raftlab merge` must compare each language's version, and
+ * Gradescope's shell scripts set up Go by name.
+ */
 import type { ProtocolInterface, RoleInterface } from "../engine/realm/entries";
 import type { Bootable } from "../engine/realm/mailbox";
 import type { Program } from "../engine/realm/program";

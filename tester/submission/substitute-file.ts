@@ -1,6 +1,9 @@
 /**
  * A substitute file is one that the grader puts into a submission in place of the student's own. Its source must never
  * be shown. It starts with a marker, so that every process and machine that receives the files can recognize it.
+ *
+ * `--replica` substitutes the course's Raft in this way, so the journal, the queue and the timelines need no special
+ * case.
  */
 import { foldName } from "./file-name";
 import type { SubmittedFile } from "./file-selection";

@@ -11,6 +11,8 @@ const SLACK = 2;
 /**
  * The counter of Lab 4A replaces the store. It never touches the persister, so the state machine layer alone must take
  * and restore the snapshots. Corresponds to MIT's TestSnapshot4C.
+ *
+ * A counter also shows a request that is executed twice, which does no harm to a put.
  */
 export default scenario(
   "the counter restarts from a snapshot",

@@ -1,5 +1,9 @@
 /**
  * The laws of the state machine layer. They read only the provided counter's replies, never the layer's log entries.
+ *
+ * The counter remembers the ids of its requests, so the laws don't depend on how a layer uses its entries. Each attempt
+ * has a new id. A retry after `ErrWrongLeader` may therefore count twice, but a layer that submits one attempt twice
+ * still shows.
  */
 import type { LawFinding } from "raftlab/kit";
 import { lawForFailedCheck } from "../failed-check";

@@ -1,4 +1,8 @@
-/** The operations and laws of a lock. */
+/**
+ * The operations and laws of a lock.
+ *
+ * A provided client calls the lock, so the tester sees both ends of each hold without a second key.
+ */
 import { lawOnHistory, lawOnMessages, show, type Operation } from "../versioned/history";
 
 const NAMED = { takes: { name: "string" }, isWrite: true };

@@ -1,4 +1,9 @@
-/** Steps for the tests of the replicated store. */
+/**
+ * Steps for the tests of the replicated store.
+ *
+ * A fault at a random time rarely falls between a write and its retry. So most tests with partitions or restarts aim
+ * their first fault there.
+ */
 import { blackouts, reliable, repartition, type Clerk, type Cluster, type ScenarioContext } from "raftlab/kit";
 import { disconnectLeader, restartAll } from "../cluster-steps";
 import { wereFast } from "../operation-speed";

@@ -1,4 +1,9 @@
-/** The laws of controllers. They check which messages a controller sends and when its operations return. */
+/**
+ * The laws of controllers. They check which messages a controller sends and when its operations return.
+ *
+ * The labs prescribe the messages of clerks and controllers, and the configuration's key, so a law can name a wrong
+ * step when it is sent. How a controller remembers its change is up to the student.
+ */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import {
   fieldsOf,

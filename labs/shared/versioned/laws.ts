@@ -84,6 +84,9 @@ function isWellFormed({ op, result }: Operation): boolean {
 
 /**
  * Checks linearizability with versions. A put had no effect if it returns ErrVersion, or ErrNoKey without a retry.
+ *
+ * It checks each result as it returns. In a search for a linearization, each ErrMaybe would stay open for the rest of
+ * the run.
  */
 export function versionsAreLinearizable(locateKey = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory(

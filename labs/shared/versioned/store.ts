@@ -27,7 +27,12 @@ export function versionIn(result: GetResult | null): number {
 /** Lab 1A's server class. The sharded store also uses it to hold the configuration. */
 export const STORE = { file: "versioned/store.ts", className: "Store", isPlain: true } as const;
 
-/** The settings that the services of Labs 1A and 1B share: one server and its clerk. */
+/**
+ * The settings that the services of Labs 1A and 1B share: one server and its clerk.
+ *
+ * The network never delivers a put twice. A rule for which copy may reply wouldn't be enough, because a late copy could
+ * still write after a refusal.
+ */
 export const SINGLE_STORE = {
   server: STORE,
   clerk: { file: "versioned/clerk.ts", className: "StoreClerk" },

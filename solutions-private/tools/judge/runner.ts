@@ -1,6 +1,8 @@
 /**
  * A test runner for Stryker. Stryker's own runners start a process or compile the suites again for each mutant that
  * acts while modules load, such as a changed constant. This one only calls the compiled bundle again.
+ *
+ * The suites get jest's `expect`, but they can't use snapshots or `jest.mock`, and each test must pass alone.
  */
 import type { Instruments } from "./instruments";
 import { failureOf, type Test } from "./tests";

@@ -5,6 +5,9 @@
  * default function belongs to the host. If the stack overflows inside it, the submission catches an error object from
  * the host, and can reach the kit's built-ins through it. So while a realm runs, a function from that realm formats the
  * stacks.
+ *
+ * Guarding against such errors wouldn't be enough, because a guard can throw one too. A frozen context's function stays
+ * in place between events, since a submission can't influence it.
  */
 import { createRequire } from "node:module";
 

@@ -1,4 +1,8 @@
-/** Reads a course's source files with esbuild, without running or bundling them. */
+/**
+ * Reads a course's source files with esbuild, without running or bundling them.
+ *
+ * It doesn't use TypeScript's parser, because loading that would cost every command half a second.
+ */
 import { extname, posix, resolve } from "node:path";
 import { parse, type Program } from "acorn";
 import { buildSync, type BuildOptions } from "esbuild";

@@ -1,4 +1,10 @@
-/** Finds files in labs/ that define a test, a law or a lab part, but that the build doesn't load. */
+/**
+ * Finds files in labs/ that define a test, a law or a lab part, but that the build doesn't load.
+ *
+ * A misplaced test stops the build, so that it can't silently drop out of the grades. Drafts, unused helpers and files
+ * outside labs/ only get a note: a course may keep them on purpose, and a student's file must not stop a grading.
+ * Loading such files by a guess could publish a hidden test or change the points.
+ */
 import { distance } from "../../base/usage-error";
 import type { LabSource } from "./lab-source";
 

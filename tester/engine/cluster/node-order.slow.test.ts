@@ -1,5 +1,8 @@
 /**
  * Node is the specification of a realm: the simulator may choose an order of callbacks only where Node's order varies.
+ *
+ * The test checks generated programs against rules of order that mention no clock, and checks those rules against the
+ * real Node. Comparing two orders directly would fail on a busy machine.
  */
 import { execFileSync } from "node:child_process";
 import fc from "fast-check";

@@ -1,6 +1,8 @@
 /**
  * Tracks which servers have the log, for protocols that keep it only in memory. A restarted server counts as recovered
  * only once it applies entries again, or once the README's time limit has passed.
+ *
+ * A fixed wait would fail a slow program for the wrong reason, and a longer one would slow down every run.
  */
 import { reliable } from "../net/profile";
 import type { NodeId } from "../trace/event";

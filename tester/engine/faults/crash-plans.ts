@@ -1,6 +1,9 @@
 /**
- * Plans for crashing a server in the middle of an event. An event's effects are ordered, and only those before the
- * crash take place (docs/internals/design/simulator.md#a-crash-cuts-the-list-of-effects).
+ * Plans for crashing a server in the middle of an event.
+ *
+ * A crash must be able to fall between a save and a send. So the host performs the first few effects of the event, and
+ * drops the rest. Throwing an exception from `save` wouldn't work: a student's `try` would catch it, and the handler
+ * would still reply.
  */
 import type { CrashPlan, Effect } from "../cluster/process";
 import type { ScenarioRng } from "../cluster/verbs";

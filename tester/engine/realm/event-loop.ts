@@ -1,6 +1,11 @@
 /**
  * Decides when a realm's timers and immediates run, in the order of Node's event loop
  * (docs/students/interface.md#time). Every host uses it: the simulator, a live cluster and `raftlab/testing`.
+ *
+ * A correct program may rely on any order that Node guarantees, so the loop has Node's phases. It doesn't copy Node's
+ * rounding of the clock to milliseconds, which fires timers early.
+ *
+ * The loop is in the host and not in the realm, so that each callback is an event that laws and crashes can see.
  */
 import { DueQueue, type Due } from "../sim/queue";
 import type { Clock, Scheduled } from "../sim/simulator";

@@ -16,7 +16,10 @@ import { JSValueHandle, QuickJS, type QuickJSOptions } from "quickjs-wasi";
 /** The memory limit of one server, in bytes. */
 const MEMORY_MAX = 256 * 1_048_576;
 
-/** The stack limit of one server, in bytes. WebAssembly calls use the host's stack, which is about one megabyte. */
+/**
+ * The stack limit of one server, in bytes. It is lower than under V8, because WebAssembly calls use the host's stack,
+ * which is about one megabyte.
+ */
 const STACK_MAX = 192 * 1_024;
 
 /**

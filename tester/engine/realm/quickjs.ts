@@ -3,6 +3,9 @@
  *
  * QuickJS shares no code with V8, so a trace that is identical in both doesn't depend on either. This file doesn't need
  * Node, because the caller supplies the engine's code.
+ *
+ * A run accepts any program that can boot in realms. So QuickJS-ng runs the same scripts as V8, with one runtime for
+ * each realm.
  */
 // @ts-expect-error -- the package is an ES module, which esbuild turns into CommonJS with this file
 import { JSException, type JSValueHandle, type QuickJSOptions } from "quickjs-wasi";

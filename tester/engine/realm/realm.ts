@@ -61,7 +61,8 @@ class Context {
     readonly isFrozen = false,
   ) {
     const { inside, takeEntryPoints } = loadKitScripts();
-    // Before version 22, @types/node declares neither this constant nor the overload that accepts it.
+    // The kit needs Node 20.18 for this constant. In an ordinary context, including jest's, looking up a built-in is
+    // 250 to 400 times slower. Before version 22, @types/node declares neither the constant nor the overload for it.
     const vanilla = (constants as unknown as { DONT_CONTEXTIFY: object }).DONT_CONTEXTIFY;
     const context = createContext(vanilla as never, { codeGeneration: { strings: false, wasm: false } });
     inside.runInContext(context);

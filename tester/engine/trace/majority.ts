@@ -1,4 +1,13 @@
-/** Defines which servers form a majority of one set of voters. voters.ts says which set that is at each event. */
+/**
+ * Defines which servers form a majority of one set of voters. voters.ts says which set that is at each event.
+ *
+ * A protocol defines a majority by votes and a threshold, so a dialect needs no special case in the engine. A predicate
+ * on sets could express more. But scenarios need a number of servers that always suffices, and would have to try every
+ * subset to find it.
+ *
+ * Pictures use the usual count, because a page doesn't carry the protocols. The oracle that checks the laws counts by
+ * itself.
+ */
 import { nameIn, type Naming, type NodeId } from "./event";
 
 /**

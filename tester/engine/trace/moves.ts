@@ -1,4 +1,11 @@
-/** The moves that a user can make on a cluster in the playground, and their syntax in a token: `w300_x2_w50_b2`. */
+/**
+ * The moves that a user can make on a cluster in the playground, and their syntax in a token: `w300_x2_w50_b2`.
+ *
+ * A student can keep a list of moves as a token or a test. That test must stay meaningful after she fixes her bug, and
+ * must never fail a correct program. So a move names nothing that is specific to one program. It identifies a message
+ * by its position, such as the latest from S0 to S1. To fire a timer, it lets a server's clock run ahead until the
+ * server sends something, which also works for a server that polls `Date.now()`.
+ */
 import { bytesToHex, hexToBytes, utf8ToBytes } from "@noble/hashes/utils";
 import type { Json } from "./json-value";
 import type { NodeId } from "./event";

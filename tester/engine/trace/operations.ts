@@ -4,6 +4,8 @@
  * Simple string operations (a read with a string argument and result, or a write with two string arguments and no
  * result) are stored in `key` and `value`. Any other operation is stored as JSON in `args` and `reply`, with an empty
  * `key`.
+ *
+ * String operations keep their own form so that stored trace hashes stay valid.
  */
 import type { Json } from "./json-value";
 import type { EventOf } from "./event";

@@ -28,7 +28,12 @@ function upToDate(event: TraceEvent): TraceEvent {
   return { ...event, format: TRACE_FORMAT, protocol: "raft", ...added };
 }
 
-/** The record of one run. Verdicts, messages, timelines and statistics are all computed from it. */
+/**
+ * The record of one run. Verdicts, messages, timelines and statistics are all computed from it.
+ *
+ * The events stay in memory, because goals and audits read them. Serializing them during the run and keeping only the
+ * text costs about 10 % more time in Lab 2.
+ */
 export class Trace {
   readonly events: TraceEvent[] = [];
   /**

@@ -1,6 +1,9 @@
 /**
  * Runs the adapter, the kit's Go program that reads and rewrites a submission with go/parser and go/types
  * (inside/adapter/).
+ *
+ * With these packages, a rewrite depends on what a name means and not on its spelling. The adapter edits the text,
+ * because printing a syntax tree would move lines.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,8 @@
-/** Finds the installed Go toolchain. The `go` command builds only the standard library and the kit's packages. */
+/**
+ * Finds the installed Go toolchain. The `go` command builds only the standard library and the kit's packages.
+ *
+ * The kit obeys `GOTOOLCHAIN`, but not a go.mod, because a submission must not choose its compiler.
+ */
 import { execFile } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync } from "node:fs";

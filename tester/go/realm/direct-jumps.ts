@@ -6,6 +6,9 @@
  * the end at which to continue. Every jump sets that local and repeats the loop, and a goroutine resumes through the
  * table too (cmd/internal/obj/wasm in Go's sources). Here, a forward jump leaves its block directly, and the table
  * keeps only the entries that are still used.
+ *
+ * This saves a sixth of a run's CPU time. Making the kit's Go code faster instead would change traces, because
+ * allocations decide when the runtime reads the clock.
  */
 import { ByteReader, HEADER_BYTES, SECTION } from "./module-bytes";
 

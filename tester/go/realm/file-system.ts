@@ -1,6 +1,9 @@
 /**
  * An in-memory file system for a Go server, so that the program can write a log file as it would on a laptop. It never
  * touches real files, other servers can't see it, and a crash erases it. Paths must be absolute and normalized.
+ *
+ * Only the persister survives a crash. Text that is written to a file shows as a print, because nobody can open the
+ * file later.
  */
 import { ENVIRONMENT } from "./environment";
 

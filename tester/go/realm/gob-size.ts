@@ -1,6 +1,9 @@
 /**
  * Estimates the size that saved data would have in gob. Size limits assume gob, but the kit's labgob writes longer
  * JSON.
+ *
+ * With the estimate, `maxraftstate` keeps its meaning. A save's `len(data)` and its size in a trace therefore exceed
+ * `RaftStateSize`.
  */
 import { utf8Bytes } from "../../base/platform/utf8";
 

@@ -1,4 +1,9 @@
-/** A pool of instances of one Go module. Resetting a used instance is much faster than creating a new one. */
+/**
+ * A pool of instances of one Go module. Resetting a used instance is much faster than creating a new one.
+ *
+ * An instance is wiped, and then initialized again. A copy of initialized memory would share the runtime's random
+ * state, and any random numbers that `init` has drawn.
+ */
 import { importsFor, type CallingInstance, type BootState } from "./imports";
 import type { GoStep } from "./protocol";
 import { wasm, type WasmModule } from "./web-assembly";

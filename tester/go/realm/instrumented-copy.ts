@@ -3,6 +3,9 @@
  * for its own bookkeeping, and how often depends on the code, so a second build can't repeat a run by itself. The
  * graded instance therefore makes the run, and its instrumented copy repeats each step with the times and stalls that
  * the graded one got. The copy's notes count only as long as both have the same effects.
+ *
+ * The copy can stray if the runtime orders two goroutines differently, or if a `select` has several ready cases. It
+ * also stops after `EFFECTS_MAX` effects.
  */
 import { Descriptors } from "./descriptors";
 import type { BootState } from "./imports";

@@ -1,4 +1,11 @@
-/** A realm for a Go submission: an instance of its WebAssembly module, with a virtual clock and seeded randomness. */
+/**
+ * A realm for a Go submission: an instance of its WebAssembly module, with a virtual clock and seeded randomness.
+ *
+ * An event ends when Go's runtime is about to sleep. The host then sets one timer, for the earliest of Go's timers.
+ *
+ * A server may wait while it holds its lock. `Start` then returns in a later event, and inside/realm/peek.go explains
+ * what happens to `GetState`.
+ */
 import { createHash } from "node:crypto";
 import { StringDecoder } from "node:string_decoder";
 import { EFFECT_COUNT_MAX, EFFECTS_MAX, type WireField } from "../../engine/realm/wire";

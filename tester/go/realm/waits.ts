@@ -1,6 +1,8 @@
 /**
  * Follows where a server's goroutines wait, and who holds its locks. It writes the lines for waits in
  * `Inspected.probed`.
+ *
+ * If a program takes a lock in a way that has no note, such as `TryLock`, the lock's holder isn't named.
  */
 import type { GoProbe } from "./program";
 

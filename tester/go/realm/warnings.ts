@@ -1,4 +1,9 @@
-/** Renders a failure for Go: with Go's names, the run's warnings, and no advice about TypeScript. */
+/**
+ * Renders a failure for Go: with Go's names, the run's warnings, and no advice about TypeScript.
+ *
+ * The laws word their advice for TypeScript, and `Language.reword` translates it. go/wording.slow.test.ts checks the
+ * result.
+ */
 import { nameIn, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import type { Reworded } from "../../submission/language";
 import { GO_KILL_GRACE_US } from "./protocol";

@@ -1,4 +1,12 @@
-/** Describes the code that a course hands out, and what its own tester requires (docs/extending/a-go-skeleton.md). */
+/**
+ * Describes the code that a course hands out, and what its own tester requires (docs/extending/a-go-skeleton.md).
+ *
+ * All skeletons share the scope `go-labs`, so a class may mix them. Reconsider this design for a skeleton without
+ * raft.go or a `ClientEnd`, such as one on `net/rpc` or gRPC.
+ *
+ * The laws work unchanged for every skeleton. If Raft may wrap a snapshot, the trace has the service's text from inside
+ * it. If Raft asserts that a command is an int, it gets a number, and the trace has the command's text.
+ */
 import type { GoFeature } from "../realm/program";
 import type { Leniency, UncheckedLaws } from "../../engine/realm/program";
 

@@ -1,6 +1,13 @@
 /**
  * Decides which files of a submission some lab parts test, and in which protocol. A part that tests a replica names its
  * protocol. A service runs on whichever replica its own files import. Every command and every grader asks here.
+ *
+ * A setting or a flag for a service's protocol would have to agree with the handout, and a mismatch would give a
+ * correct store 0 points. A token still names any protocol other than the course's, as in `px:3a/basic/1`, so it means
+ * the same in every handout.
+ *
+ * Reconsider this if two protocols come to share their handlers' names. The starter would then have to declare its
+ * protocol.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import { filesOf } from "../../engine/realm/entries";

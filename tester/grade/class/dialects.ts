@@ -1,4 +1,8 @@
-/** Assigns each submission its student's dialect of Raft, as listed on the roster. */
+/**
+ * Assigns each submission its student's dialect of Raft, as listed on the roster.
+ *
+ * People can edit a roster, and the grader needs no second list.
+ */
 import { defaultProtocol } from "../../course/registry";
 import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";

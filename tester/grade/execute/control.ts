@@ -1,6 +1,13 @@
 /**
  * A control run checks that this machine can grade, by grading a correct program whose trace is known. One comes first,
  * and another follows each failure that the machine may have caused.
+ *
+ * A self-test vouches only for the lines that it runs. So the control takes a submission's whole path, through the same
+ * functions and the same folder.
+ *
+ * One control vouches for a whole lab part, since one for each test would triple the cost of a memory bomb. A failed
+ * control stops the grading. If it only marked single submissions, the result would look like a grading that had
+ * worked.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";

@@ -1,6 +1,12 @@
 /**
  * Avoids grading a program twice. An earlier result is also valid for other files that compile to the same program. If
  * the kit's explanations have changed, only its failing runs are repeated, for their messages.
+ *
+ * With reuse, a change to server.ts doesn't rerun the Raft labs, which take more than half of the time. Reuse has two
+ * limits:
+ *
+ * - Under the scale, a failed lab part is kept whole or not at all, because its spare seeds depend on all its tests.
+ * - If the sources differ and a passing run printed a source position, its whole lab part runs again.
  */
 import type { Program } from "../../engine/realm/program";
 import { compiledHash } from "../../run/gate/compiled-hash";

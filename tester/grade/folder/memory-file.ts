@@ -1,4 +1,12 @@
-/** grading.json, in which a grades folder remembers its options. It never contains the salt. */
+/**
+ * grading.json, in which a grades folder remembers its options. It never contains the salt.
+ *
+ * A class is graded several times, and a forgotten option such as the roster would change every grade. The saved
+ * options override the settings, because the settings move on with the course while a folder stays with its lab.
+ *
+ * The file has one machine's paths, so it is separate from grades.json, which is the same everywhere. It names the
+ * roster instead of copying it, so that a new extension counts. It has the time zone, which rosters often lack.
+ */
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import * as z from "zod";
@@ -37,7 +45,10 @@ export interface RememberedOptions {
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
   /** The path from this folder to the one whose adjustments `--compare` took. */
   carriedFrom?: string | undefined;
-  /** Each word that an adjustment has named someone by, with the keys of the students whom it fitted last. */
+  /**
+   * Each word that an adjustment has named someone by, with the keys of the students whom it fitted last. This tells a
+   * typo from a student who has left.
+   */
   fitted?: ReadonlyMap<string, readonly string[]> | undefined;
   /** The last export with its cells filled in, as CSV. A complaint fills it in again. */
   exported?: string | undefined;

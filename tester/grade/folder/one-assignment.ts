@@ -1,4 +1,8 @@
-/** A graded folder is one assignment. These checks keep its options and adjustments from passing to another one. */
+/**
+ * A graded folder is one assignment. These checks keep its options and adjustments from passing to another one.
+ *
+ * For another assignment, both keeping the deadline and dropping it could be wrong.
+ */
 import { UsageError } from "../../base/usage-error";
 import type { GradesFile } from "../result";
 import { type Adjustments } from "../students/adjustments/adjustments-file";

@@ -2,6 +2,9 @@
  * Tracks the files that raftlab wrote into a grades folder. outputs.json lists them with their hashes, so that a later
  * command removes only its own files, and can detect edits. In an older folder, their names identify them. Replaced
  * files are backed up in `earlier/N`.
+ *
+ * Swapping in a whole new folder wouldn't work: instructors keep their own files there, and Windows can't rename an
+ * open folder.
  */
 import {
   existsSync,

@@ -1,4 +1,9 @@
-/** Opens the file of a table: CSV in any encoding, or an Excel workbook. */
+/**
+ * Opens the file of a table: CSV in any encoding, or an Excel workbook.
+ *
+ * Supporting more legacy encodings would need an option, because the bytes don't identify them. Supporting `.xls` and
+ * `.ods` would need a size limit.
+ */
 import { readFileUpTo, textIn } from "../../base/platform/text-file";
 import { TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";

@@ -1,4 +1,9 @@
-/** Reads and extends the table of students, which alone says whose a submission, a page or a cell is. */
+/**
+ * Reads and extends the table of students, which alone says whose a submission, a page or a cell is.
+ *
+ * If each output matched students for itself, a correction could miss one. So the tables are joined once, into
+ * grades.json.
+ */
 import { aliasesOf, Directory, type Past } from "./match/directory";
 import { fullLabelOf } from "./match/match";
 import { NO_PERSON, type Person } from "../roster/table/person";

@@ -1,4 +1,9 @@
-/** Decides who shares a submission. This is the only place where a roster's teams are resolved. */
+/**
+ * Decides who shares a submission. This is the only place where a roster's teams are resolved.
+ *
+ * A column named "Group" often lists tutorials, where sharing would give an absent student a classmate's grade. So the
+ * submissions decide what the column means, once for the whole class.
+ */
 import { groupBy } from "../../base/group-by";
 import type { AuthorInfo } from "../intake/author-info";
 import { NOBODY } from "./match/match";

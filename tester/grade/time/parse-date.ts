@@ -1,4 +1,10 @@
-/** Parses deadlines such as `2026-12-07 23:59`, `2026-12-07T23:59+01:00` and `7 December 2026, 11:59 PM PST`. */
+/**
+ * Parses deadlines such as `2026-12-07 23:59`, `2026-12-07T23:59+01:00` and `7 December 2026, 11:59 PM PST`.
+ *
+ * `12/9/2026` and `CST` each have two meanings, and `Date.parse` and natural-language parsers silently pick one. So
+ * this parser splits a text into day, time and zone, and refuses any remainder. Reconsider it when every supported Node
+ * has `Temporal`.
+ */
 import { DateTime, type Zone } from "luxon";
 import type { DateOrder } from "./day";
 import { deadlineOf, readingsOf, TimeError, type TimeReading } from "./readings";

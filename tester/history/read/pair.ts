@@ -1,4 +1,9 @@
-/** Pairs the invocations in a history with their completions. */
+/**
+ * Pairs the invocations in a history with their completions.
+ *
+ * An operation that ends with `:fail` is left out. A failed compare-and-set might be informative, but Jepsen also
+ * writes `:fail` for a refused connection.
+ */
 import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent, LineProblem } from "./event";
 import { spell } from "./value";

@@ -1,4 +1,8 @@
-/** The model of a key/value store for the linearizability checker, and the hints that speed up its search. */
+/**
+ * The model of a key/value store for the linearizability checker, and the hints that speed up its search.
+ *
+ * It is in the tester and not in a lab, because `check-history` and the diagnosis use it too.
+ */
 import type { SearchHints } from "./search-hints";
 import { KeyValueAutomaton } from "./key-value-automaton";
 import type { Model } from "./model";

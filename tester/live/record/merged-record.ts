@@ -1,4 +1,9 @@
-/** Merges the records of a cluster's processes into one file that can be replayed on any machine. */
+/**
+ * Merges the records of a cluster's processes into one file that can be replayed on any machine.
+ *
+ * The controlling machine keeps a copy of each remote record, and knows up to which time that copy is complete. So it
+ * can merge the records while the cluster runs, or after a machine is gone.
+ */
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { copiedUntil } from "../remote/remote-process";

@@ -1,4 +1,10 @@
-/** Executes hand-driven runs in the suite worker. It caches the compiled program, so a move doesn't recompile. */
+/**
+ * Executes hand-driven runs in the suite worker. It caches the compiled program, so a move doesn't recompile.
+ *
+ * After each move, it repeats the whole run from the start. A simulator that kept running would need copies of every
+ * realm to go back in time. The price is that moves get slower as the run grows, so its length is limited
+ * (`BY_HAND_MAX_US`).
+ */
 import { allowedMoves, byHandName } from "../../course/hand-rules";
 import { byHandIn, handRulesOf, handSetupOf } from "../../course/by-hand";
 import { inheritedFields, labPart, protocolOfLab } from "../../course/registry";

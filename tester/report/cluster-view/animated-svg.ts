@@ -1,6 +1,8 @@
 /**
  * Writes an animation as one SVG file that plays without a script. If the reader prefers reduced motion, it is a still
  * picture.
+ *
+ * Its colors are CSS variables, so a viewer that ignores those can't draw it.
  */
 import { secondsOf } from "../../engine/trace/event";
 import { SvgWriter, escapeXml, PICTURE_MS } from "./svg-writer";

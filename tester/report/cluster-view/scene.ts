@@ -1,4 +1,10 @@
-/** Assembles one picture from the rings, the clerks, the messages and the logs. */
+/**
+ * Assembles one picture from the rings, the clerks, the messages and the logs.
+ *
+ * Several pages and an exported file show the same moving cluster, and people step through it in both directions. So a
+ * picture is a list of keyed shapes that depends only on the run and a cursor, and Node can compute it too. An
+ * animation library would move shapes from their previous state, and would make every failure's page larger.
+ */
 import type { NodeId } from "../../engine/trace/event";
 import type { RunAnimation, AnimatedGroup, Flight } from "./run-animation";
 import { groupBoxSprites } from "./group-boxes";

@@ -7,6 +7,7 @@ import { along } from "./ring";
 import { box, clipText, disc, toHueClass, path, roundToTenth, text, through, widthOf } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite } from "./sprite";
 
+/** Only the latest messages are drawn. Reconsider this for runs with hundreds of messages in flight. */
 const MESSAGES_MAX = 60;
 const LABELS_MAX = 6;
 /** Messages keep to the right of their link, so that a reply and a request don't overlap. */

@@ -1,4 +1,11 @@
-/** Chooses the events that tell a failure. Each rule yields its events, and the earlier rules matter more. */
+/**
+ * Chooses the events that tell a failure. Each rule yields its events, and the earlier rules matter more.
+ *
+ * The terminal, the page and the animation all use this selection. It has the failure, its cause, the events that they
+ * cite, and the elections before them. run-story.ts takes these until it has `STEPS_MAX` steps or a full screen.
+ *
+ * Faults aren't steps, because a run has many that no longer matter. A counterexample is short, so it is told in full.
+ */
 import { groupBy } from "../../base/group-by";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { votersIn } from "../../engine/trace/voters";

@@ -1,4 +1,9 @@
-/** Counts a lab part's tests, for a command that hasn't measured the points. */
+/**
+ * Counts a lab part's tests, for a command that hasn't measured the points.
+ *
+ * It doesn't estimate the points. Spare seeds can move a test's points either way, so an estimate would mislead, and a
+ * true bound would be close to 0 or to 100.
+ */
 import { counted } from "../../base/text/counted";
 import { line, type Shown } from "../../base/text/shown";
 import type { Verdict } from "../../run/outcome";

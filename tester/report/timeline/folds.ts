@@ -1,4 +1,9 @@
-/** Finds the stretches of a run in which the same rows come again and again, such as seconds of heartbeats. */
+/**
+ * Finds the stretches of a run in which the same rows come again and again, such as seconds of heartbeats.
+ *
+ * A stuck run consists mostly of such repeats. Messages are compared by their labels and not by their contents, because
+ * many programs number their requests.
+ */
 
 /** Consecutive turns that the timeline draws as one row. */
 export interface Fold {

@@ -1,4 +1,8 @@
-/** Computes the vertical position of each turn in the timeline. */
+/**
+ * Computes the vertical position of each turn in the timeline.
+ *
+ * By default each turn gets a row, because at true scale a message is a flat line with no room for a label.
+ */
 import type { Span } from "../../engine/trace/turns";
 import type { Fold } from "./folds";
 

@@ -9,6 +9,10 @@ const hashes = new WeakMap<Program, string>();
 /**
  * Returns the hex SHA-256 of everything in a program that affects a run. Programs with equal hashes get equal verdicts,
  * though source positions may differ. If a script embeds its own line numbers, moving a line changes the hash.
+ *
+ * The hash covers the exact script, because a program can read its own text. So the compiler removes comments, instead
+ * of the hash skipping them. A comment still changes the hash if it moves lines in Go, or changes esbuild's line
+ * breaks.
  */
 export function compiledHash(program: Program): string {
   const { role, protocol, replica, service, isHunt, script } = program;

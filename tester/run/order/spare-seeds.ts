@@ -15,7 +15,12 @@ const ERROR_MAX = 1;
 /** A seed is worth its work only if it lowers the variance of those points by this much for each event. */
 const GAIN_MIN = 1 / 200_000;
 
-/** The most work that a lab part's failed and spare seeds are expected to take, in events of TypeScript. */
+/**
+ * The most work that a lab part's failed and spare seeds are expected to take, in events of TypeScript.
+ *
+ * Failed runs count too. A program whose failures are long fails most of its runs, so further seeds would cost much and
+ * change little.
+ */
 const EXTRA_WORK_MAX = 1_000_000;
 
 /** A test's runs so far. */

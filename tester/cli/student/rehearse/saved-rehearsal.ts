@@ -10,7 +10,7 @@ import { parsedJson } from "../../../base/text/json";
 import { writeWholeFile } from "../../../base/whole-file";
 import type { SeenWarning } from "../../../run/outcome";
 
-/** If a grade fails with probability p, ten pass and the next fails with p(1 - p)^10, which is always below 4 %. */
+/** If a grade fails with probability p, ten pass and the next fails with p(1 - p)^10, which is at most 3.5 %. */
 export const TRIALS = 10;
 
 export interface Rehearsal {

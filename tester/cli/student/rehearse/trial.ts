@@ -1,4 +1,12 @@
-/** One trial of a rehearsal: the runs that the grader plays for a lab part under one salt. */
+/**
+ * One trial of a rehearsal: the runs that the grader plays for a lab part under one salt.
+ *
+ * The plan comes from the grader's code, so each trial is a sample of the grade. That bounds the chance of a surprise
+ * (`TRIALS` in saved-rehearsal.ts). A guided search has no such bound.
+ *
+ * Unlike a grade, a trial follows raftlab.config.ts and not the options of `raftlab grade`. It has no sandbox, no time
+ * limit and no repeated runs.
+ */
 import { UsageError } from "../../../base/usage-error";
 import { chooseScenarios } from "../../../course/choose-tests";
 import { courseRules } from "../../../course/registry";

@@ -15,7 +15,12 @@ interface IteratorHelpers {
   from(source: object): { drop(count: number): object };
 }
 
-/** Returns values that lead to built-ins which no global leads to, such as prototypes and a stack's accessors. */
+/**
+ * Returns values that lead to built-ins which no global leads to, such as prototypes and a stack's accessors.
+ *
+ * A new version of Node may add such a prototype, which must then be listed here. A test finds them by calling every
+ * built-in function, also on the newest Node.
+ */
 function captureUnlisted(): unknown[] {
   const helpers = (globalThis as { Iterator?: IteratorHelpers }).Iterator;
   const wrapper = helpers?.from({ next: Object });

@@ -1,4 +1,9 @@
-/** Applies the adjustments to a class. A student who submitted nothing has a grade for as long as one names her. */
+/**
+ * Applies the adjustments to a class. A student who submitted nothing has a grade for as long as one names her.
+ *
+ * An adjustment still counts after a resubmission, because a bonus for finding a mistake in the handout holds for any
+ * files.
+ */
 import { type Absent, type Grade, type GradesFile, type LabGrade } from "../../result";
 import { withHandGrades } from "../../hand-graded";
 import { withWaiver } from "../missing-time";

@@ -1,4 +1,8 @@
-/** The matches that an instructor has confirmed with `--match`, such as `mary-ann=mstone`. */
+/**
+ * The matches that an instructor has confirmed with `--match`, such as `mary-ann=mstone`.
+ *
+ * The graded folder remembers them. A column in the roster would be lost with the next export.
+ */
 import { nearest, UsageError } from "../../../base/usage-error";
 import { shownLine } from "../../../base/text/shown";
 import type { AuthorInfo } from "../../intake/author-info";

@@ -1,4 +1,13 @@
-/** Indexes the people of one table, for matching against rosters, gradebooks, adjustments and typed names. */
+/**
+ * Indexes the people of one table, for matching against rosters, gradebooks, adjustments and typed names.
+ *
+ * Students share names, and a platform's number may be another student's id. Silently taking the first rule that fits
+ * would give the folder `mary-ann` to the login `ann`. So all lookups use this folder's code, and the command lists
+ * every inexact match with its reasons.
+ *
+ * A match by a whole name gives the grade, as a guess, because downloads from Canvas and Moodle often share nothing
+ * else with a roster.
+ */
 import type { Student } from "../../student";
 import type { Person } from "../../roster/table/person";
 import { participantNumberOf } from "../../roster/table/platforms";

@@ -1,6 +1,16 @@
 /**
  * A dialect is Raft with one rule changed, for one course or semester. A standard Raft solution fails it, but a student
  * who understands the solution can adapt it in a few lines.
+ *
+ * A dialect is a protocol, so traces, tokens and `--protocol` can already name it. If its rule were a field of a
+ * scenario or a run, every law would have to know every variant. Reconsider this if two changed rules must hold at
+ * once, since their combinations would need names.
+ *
+ * A dialect changes only what tests can see in every correct program, and it keeps the scenarios' demands for progress.
+ * Most scenarios cut off a minority and demand progress, so weighted votes must not change the majorities of an
+ * odd-sized cluster.
+ *
+ * A dialect's sentences for the README stand beside its law, so that the two agree.
  */
 import type { Law } from "../../../laws/law";
 import type { Protocol } from "../../protocol";

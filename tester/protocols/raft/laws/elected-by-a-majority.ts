@@ -1,4 +1,11 @@
-/** The law that a leader needs the votes of a majority. */
+/**
+ * The law that a leader needs the votes of a majority.
+ *
+ * A candidate must raise its term before it asks for votes. Raising it afterward is safe, but looks like appointing
+ * oneself. A candidate that asks itself by message counts as a voter, since it may still vote for another server.
+ *
+ * A term without an election is reported only at the end of the run, because other laws say more about a double vote.
+ */
 import { counted } from "../../../base/text/counted";
 import { nameIn, type Naming, type EventOf, type NodeId } from "../../../engine/trace/event";
 import type { Configurations } from "../../../engine/trace/configurations";

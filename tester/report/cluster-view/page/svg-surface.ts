@@ -1,4 +1,8 @@
-/** Draws scenes into an SVG element. It updates only the sprites that have changed. */
+/**
+ * Draws scenes into an SVG element. It updates only the sprites that have changed.
+ *
+ * With SVG elements, servers, links and messages can be named buttons that work with a keyboard.
+ */
 import { shownLine } from "../../../base/text/shown";
 import type { SpriteScene } from "../scene";
 import { roundToTenth, type Shape, type Sprite, type SpriteTarget } from "../sprite";

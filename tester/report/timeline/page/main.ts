@@ -1,4 +1,11 @@
-/** The timeline page's script. It unpacks the run, draws it, and handles the mouse and the keyboard. */
+/**
+ * The timeline page's script. It unpacks the run, draws it, and handles the mouse and the keyboard.
+ *
+ * A run can have 50,000 events, of which about fifty are in view. The timeline is a canvas, so the number of elements
+ * doesn't grow with the run. Reconsider that if readers need a screen reader for the picture itself.
+ *
+ * The script has its own bundle and tsconfig, because the DOM's types would clash with Node's `setTimeout`.
+ */
 import { bytesOf } from "../../../base/text/base64";
 import { shownLine } from "../../../base/text/shown";
 import { ALL } from "../../../engine/trace/turns";
