@@ -1,6 +1,9 @@
 /**
  * The Go version of the counter in starter/versioned/counter.ts. It builds on the rsm package of MIT's 2025 and 2026
  * labs.
+ *
+ * Unlike MIT's counter, it has its own request and result types, which carry an id, and it replies to any other request
+ * with `NullRep{}`. MIT's counter returns pointers in 2025, and exits on an unknown request.
  */
 import type { GoTable } from "./store";
 
