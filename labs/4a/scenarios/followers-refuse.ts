@@ -30,7 +30,7 @@ const followersRefuse = scenario(
 
 export default followersRefuse;
 
-/** The submit usually arrives before the votes, so one round in a few is enough. */
+/** The submit usually arrives before the votes. It needs to do so only once, so a few elections are enough. */
 const ELECTIONS = 4;
 
 /** A candidate that wins keeps its term, so a layer that only watches the term would never answer. */

@@ -49,7 +49,7 @@ const deletes = scenario(
 
 export default deletes;
 
-/** The old owner's snapshot shows what the values take in the program's own encoding. */
+/** Also limits the new owner's snapshot. The old owner's shows how large the values are in the program's encoding. */
 export const withBothSnapshots: ScenarioDefinition = {
   ...deletes,
   title: "a shard that moved is stored only once",

@@ -4,7 +4,7 @@ import { Deployment, getsAreFast, hangingChange, keyIn, withGroups } from "../..
 /** The keys of the two shards that stay, one at G1 and one at G2. */
 const STAYING = [keyIn(0), keyIn(1)];
 
-/** @param meanwhile runs last before the stuck change can go on */
+/** @param meanwhile runs while the change is still stuck, just before G3 comes back */
 async function useDuringChange(
   context: ScenarioContext,
   meanwhile?: (store: Deployment) => unknown,

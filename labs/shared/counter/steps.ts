@@ -27,8 +27,8 @@ export async function allServersCount(context: ScenarioContext, clerk: Clerk): P
 }
 
 /**
- * Every server whose Raft has delivered one more increment must have executed all requests. Its reply shows the laws
- * what it has executed.
+ * Runs one more increment. Every server whose Raft has delivered it must then have executed all requests. Each server
+ * is asked for its count, and the laws check its reply.
  */
 export async function countEverywhere(context: ScenarioContext, clerk: Clerk): Promise<void> {
   const { cluster, demands, clients } = context;

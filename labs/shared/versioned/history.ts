@@ -39,7 +39,7 @@ export interface Call {
   answers: Answer[];
   /** Whether a reply has reached the client. */
   isReturned: boolean;
-  /** When it did. */
+  /** When that reply arrived. */
   returnedUs?: number;
   /** The latest reason why a reply hasn't reached the client. */
   replyFate?: "lost" | "held";

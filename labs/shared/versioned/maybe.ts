@@ -18,7 +18,7 @@ function versionFoundBy({ op, args, result }: Operation): unknown {
   return status === "ErrNoKey" ? 0 : version;
 }
 
-/** Finds a put that returned ErrMaybe although its version was right throughout, so that nobody rejected it. */
+/** Finds a put that returned ErrMaybe although its version was right the whole time. No server can have rejected it. */
 class Doubts {
   /** The highest version that each key is known to have reached. */
   private readonly versions = new Map<unknown, number>();

@@ -6,7 +6,7 @@ import { AGREE_WITHIN_MS, law, type EventOf, type LawContext, type LawFinding, t
 import { fieldsOf, show } from "./history";
 import { isHealthySince, Leaders, type Reign } from "./leaders";
 
-/** A working timeout is longer than this, and a server executes an applied entry within it. */
+/** Any reasonable timeout in a handler is longer than this. A server executes an applied entry within this time. */
 const PROMPT_US = 50_000;
 
 /** A request that has reached a server, and has no reply yet. */
