@@ -92,9 +92,9 @@ function stripMarkup(markup: string): string {
   return markdown.utils.unescapeAll(text).replace(/\s+/g, " ").trim();
 }
 
-function navigation(pages: readonly HandbookPage[], shown: HandbookPage, up: string): string {
+function navigation(pages: readonly HandbookPage[], currentPage: HandbookPage, up: string): string {
   const items = pages.map((page) => {
-    const current = page === shown ? ' aria-current="page"' : "";
+    const current = page === currentPage ? ' aria-current="page"' : "";
     return `<li><a href="${up}${page.link}"${current}>${escape(page.title)}</a></li>`;
   });
   return `<ul>${items.join("")}</ul>`;
