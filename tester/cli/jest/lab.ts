@@ -41,8 +41,8 @@ class LabRun {
   private readonly answers = new Map<string, ReturnType<typeof defer<TestAnswer>>>();
   readonly ended: Promise<void>;
 
-  constructor(private readonly asked: LabOptions) {
-    for (const { name } of asked.scenarios) this.answers.set(name, defer());
+  constructor(private readonly labOptions: LabOptions) {
+    for (const { name } of labOptions.scenarios) this.answers.set(name, defer());
     // Every promise must be settled no matter what goes wrong, or jest would hang.
     this.ended = this.run().finally(() => this.settleAll({ fault: "this test was not run" }));
   }
@@ -53,7 +53,7 @@ class LabRun {
 
   private async run(): Promise<void> {
     const suite = await runForStudent(
-      { ...this.asked, keepGoing: false },
+      { ...this.labOptions, keepGoing: false },
       {
         ...SILENT,
         problems: (problems) => this.settleAll({ problems: [...problems] }),
@@ -110,22 +110,24 @@ function optionsOrError(name: string): LabOptions | UsageError {
  * processes.
  */
 export function lab(name: string): void {
-  const asked = optionsOrError(name);
-  if (asked instanceof UsageError) {
+  const labOptions = optionsOrError(name);
+  if (labOptions instanceof UsageError) {
     test(`lab ${name}`, () => {
-      throw failing(escapeText(asked.message));
+      throw failing(escapeText(labOptions.message));
     });
     return;
   }
   const { namePattern = "", isBare } = (Reflect.get(globalThis, Symbol.for(SELECTION)) ?? {}) as Partial<Selection>;
   // The tests that jest will skip mustn't run.
-  const scenarios = asked.scenarios.filter(({ title }) => new RegExp(namePattern, "i").test(`lab ${name} ${title}`));
-  const suite = isBare && isUnwritten(asked.impl, name, asked.protocol) ? describe.skip : describe;
+  const scenarios = labOptions.scenarios.filter(({ title }) =>
+    new RegExp(namePattern, "i").test(`lab ${name} ${title}`),
+  );
+  const suite = isBare && isUnwritten(labOptions.impl, name, labOptions.protocol) ? describe.skip : describe;
   suite(`lab ${name}`, () => {
     let run: LabRun;
-    beforeAll(() => void (run = new LabRun({ ...asked, scenarios })));
-    for (const { name: scenario, title } of asked.scenarios) {
-      test(title, async () => expectPass(await run.answer(scenario), asked.impl), NEVER_MS);
+    beforeAll(() => void (run = new LabRun({ ...labOptions, scenarios })));
+    for (const { name: scenario, title } of labOptions.scenarios) {
+      test(title, async () => expectPass(await run.answer(scenario), labOptions.impl), NEVER_MS);
     }
     afterAll(() => run.ended, NEVER_MS);
   });

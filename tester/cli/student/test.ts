@@ -91,8 +91,11 @@ function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink, 
   };
 }
 
-/** Kept runs stay out of a grade, of stored results, and of a command that names its seeds. */
-function keptFor(options: TestOptions, tests: readonly ListedScenario[], protocol: string): RunName[] {
+/**
+ * Returns the failed runs of earlier commands, to play them again. Returns none if the command grades, stores its
+ * results or names its seeds.
+ */
+function earlierFailuresFor(options: TestOptions, tests: readonly ListedScenario[], protocol: string): RunName[] {
   const { impl, seed, seeds = "quick", json, grades } = options;
   return seeds === "quick" && (seed ?? json ?? grades) === undefined ? keptRuns(impl, tests, protocol) : [];
 }
@@ -131,7 +134,7 @@ export function suiteAskedFor(tests: readonly ListedScenario[], options: TestOpt
   const base = chooseSeed(options.base);
   const { confinement, notice } = confinementFrom(options.sandbox, options.memory);
   if (notice !== undefined) sayAside(shown(notice));
-  const kept = keptFor({ ...options, impl }, tests, protocol);
+  const kept = earlierFailuresFor({ ...options, impl }, tests, protocol);
   const scenarios = inRunningOrder(tests, options);
   return { impl, protocol, scenarios, seeds, base, kept, confinement, ...howToRun(options) };
 }
@@ -139,14 +142,14 @@ export function suiteAskedFor(tests: readonly ListedScenario[], options: TestOpt
 export async function test(what: readonly string[], options: TestOptions, watched?: WatchContext): Promise<number> {
   if (isMine(what)) return mine(options, watched);
   const scenarios = testsAskedFor(what, options);
-  const asked = suiteAskedFor(scenarios, options);
-  const { impl, protocol, seeds, base, kept, confinement } = asked;
+  const request = suiteAskedFor(scenarios, options);
+  const { impl, protocol, seeds, base, kept, confinement } = request;
   const screen = { footer: watched?.footer, parts: labsIn(scenarios).length, hasKept: kept.length > 0, protocol };
   const report = terminalReport(impl, { verbose: options.verbose === true, printsAll: options.all }, screen);
   const { warm = new WarmProcesses(confinement), signal = options.signal ?? interruptSignal() } = watched ?? {};
   const suite = options.inProcess
     ? await inProcess(impl, scenarios, options, protocol)
-    : await runForStudent({ ...asked, signal, ...(watched && { startsWithLastFailure: true }) }, report, warm);
+    : await runForStudent({ ...request, signal, ...(watched && { startsWithLastFailure: true }) }, report, warm);
   if (watched === undefined) warm.close();
   if (signal.reason === SUPERSEDED) {
     report.abandon();

@@ -34,12 +34,15 @@ class RecordingTree extends FolderTree {
 }
 
 /** Whether a file is one of the course's tests, and was read only to find that the submission needs nothing from it. */
-function isUnusedTest(name: string, taken: readonly SubmittedFile[]): boolean {
+function isUnusedTest(name: string, submittedFiles: readonly SubmittedFile[]): boolean {
   const isTest = languageOfFile(name)?.isCourseFile({ name: basename(name), text: "" }) ?? false;
-  return isTest && taken.length > 0 && !taken.some((each) => basename(each.name) === basename(name));
+  return isTest && submittedFiles.length > 0 && !submittedFiles.some((each) => basename(each.name) === basename(name));
 }
 
-/** Finds the files that decide what the submission is. The selected ones won't do: they may be renamed or refused. */
+/**
+ * Finds the files that decide what the submission is. The submission's own list isn't enough, because its files may
+ * have other names there, and refused files are missing from it.
+ */
 function findSources(folder: string): Listing {
   // Also watch top-level files that aren't part of the submission, since a stray file can get the submission rejected.
   const beside = readdirSync(folder).filter((name) => name.endsWith(".ts"));
@@ -51,16 +54,16 @@ function findSources(folder: string): Listing {
 
 /** Returns a function that lists one folder's sources. It reads them again only if something has changed. */
 export function sourceLister(): (folder: string) => string[] {
-  let known: (Listing & { stamp: string; stampedAtMs: number; isSettled: boolean }) | undefined;
+  let cache: (Listing & { stamp: string; stampedAtMs: number; isSettled: boolean }) | undefined;
   return (folder) => {
-    if (known?.isSettled && stampOf(folder, known.consulted) === known.stamp) return known.sources;
+    if (cache?.isSettled && stampOf(folder, cache.consulted) === cache.stamp) return cache.sources;
     const startedAtMs = performance.now();
-    const found = findSources(folder);
-    const stamp = stampOf(folder, found.consulted);
+    const listing = findSources(folder);
+    const stamp = stampOf(folder, listing.consulted);
     // A new stamp may hide a change that came during the search, or in the same step of the clock as an earlier one.
-    const stampedAtMs = stamp === known?.stamp ? known.stampedAtMs : performance.now();
-    known = { ...found, stamp, stampedAtMs, isSettled: startedAtMs - stampedAtMs >= CLOCK_STEP_MS };
-    return found.sources;
+    const stampedAtMs = stamp === cache?.stamp ? cache.stampedAtMs : performance.now();
+    cache = { ...listing, stamp, stampedAtMs, isSettled: startedAtMs - stampedAtMs >= CLOCK_STEP_MS };
+    return listing.sources;
   };
 }
 

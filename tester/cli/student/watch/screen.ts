@@ -50,7 +50,7 @@ function nextLine(lab: string, impl: string): Shown {
   return line`Next: ${titleOf(lab, impl)}, ${shownLine(labPart(lab).title)}. Read ${text}.`;
 }
 
-/** @param isStaying whether the student can read this screen, which the next part's may replace at once */
+/** @param isStaying false if the next lab part's screen replaces this one at once, so that the student can't read it */
 export function showPassed(
   part: WatchedPart,
   next: WatchedPart | undefined,
