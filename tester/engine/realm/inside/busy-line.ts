@@ -9,7 +9,10 @@ import { node } from "./node";
 
 /** Sampling starts after this many timers, or RPCs, in one second of virtual time. Quieter seconds need no sample. */
 const SAMPLE_AT = 250;
-/** A harmless tick mustn't take the blame for many RPCs, so only this many timers in a second replace their sample. */
+/**
+ * Once RPCs have been sampled, it takes this many timers in one second to replace that sample. Otherwise a harmless
+ * tick would take the blame for the RPCs.
+ */
 const TIMER_FLOOD = 15_000;
 /** How many more timers to try if a sample has no stack, as happens when an interval rearms itself. */
 const TRIED = 20;
