@@ -1,4 +1,8 @@
-/** Chooses the failure that a student reads first: the easiest one of her earliest unfinished step. */
+/**
+ * Chooses the failure that a student reads first: the easiest one of her earliest unfinished step.
+ *
+ * In this file, a step is one of the steps in which a lab part is meant to be written (course/order-of-work.ts).
+ */
 import { bySimplicity, isOwnError } from "../run/order/simplicity";
 import { isStuck } from "../run/order/early-stop";
 import { LONG_EVENTS } from "../run/limits";
@@ -16,28 +20,28 @@ const LOOK_AHEAD_EVENTS = 5_000;
 /** How many later results to search for proof of a suspected cause. */
 const LOOK_AHEAD = 10;
 
-function traitsOf({ shown, runReport }: ExplainedResult): FailureTraits {
+function traitsOf({ shown: run, runReport }: ExplainedResult): FailureTraits {
   return {
-    isExtraRun: isFailedFollowUp(shown!),
-    isOwnError: isOwnError(shown!),
+    isExtraRun: isFailedFollowUp(run!),
+    isOwnError: isOwnError(run!),
     clarity: clarityOf(runReport?.failure),
   };
 }
 
-function stepOf({ shown }: ScenarioResult): number {
-  return shown === undefined ? AFTER_STEPS : stepOfRun(shown);
+function stepOf({ shown: run }: ScenarioResult): number {
+  return run === undefined ? AFTER_STEPS : stepOfRun(run);
 }
 
-/** Keeps the tests of the earliest step. Extra runs count only if no test fails by itself. */
+/** Returns the tests of the earliest step. Ignores failed extra runs, unless there is no other failure. */
 function earliestOf(unfinished: readonly ExplainedResult[]): ExplainedResult[] {
-  const own = unfinished.filter(({ shown }) => !isFailedFollowUp(shown!));
+  const own = unfinished.filter(({ shown: run }) => !isFailedFollowUp(run!));
   const step = Math.min(...own.map(stepOf));
   return own.length === 0 ? [...unfinished] : own.filter((each) => stepOf(each) === step);
 }
 
 /**
- * Returns the earliest step's easiest failure, and the first among equals. A test that reaches a `todo` before any
- * other of its step fails comes first.
+ * Returns the easiest failure of the earliest unfinished step. Among equally easy failures, it returns the first. If
+ * the step's first unfinished test hit a `todo`, it returns that test instead.
  *
  * @param results the results of one lab part, in the order of work
  * @param isAll whether all results are in. If not, returns undefined while later results are worth waiting for.
@@ -57,36 +61,38 @@ function endsStep({ lab, scenario: name }: ScenarioResult, step: number): boolea
 }
 
 /**
- * An audit is shown only if no test fails by itself. A broken law waits briefly, because an error usually ends many
- * tests.
+ * Whether to report `best` without waiting for more results. A failed extra run is never enough, because a later test
+ * may fail in its own run. After a broken law, it waits briefly for an error such as an uncaught exception, which is
+ * easier to fix. The wait can be brief because such an error usually ends many tests.
  */
 function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]): boolean {
   if (isFailedFollowUp(best.shown!)) return false;
   if (best.verdict === "not-started" || [best, ...later].some((each) => endsStep(each, stepOf(best)))) return true;
   if (isOwnError(best.shown!) || isStuck(best) || isLong(best)) return true;
   if (isInDoubt(best) && later.length < LOOK_AHEAD) return false;
-  return sumBy(later, ({ shown }) => shown?.stats.events ?? 0) >= LOOK_AHEAD_EVENTS;
+  return sumBy(later, ({ shown: run }) => run?.stats.events ?? 0) >= LOOK_AHEAD_EVENTS;
 }
 
 /** Makes the same choice while a suite is still running, and asks for no more runs than it needs. */
 export async function firstAmong({ failure, isRepeated, others }: Candidates): Promise<ExplainedResult | undefined> {
-  const seen = [explainedIfShort(failure)];
+  const results = [explainedIfShort(failure)];
   // A test without points is optional. It waits for the results of the others.
-  if (failure.points === 0) return isRepeated ? seen[0] : undefined;
+  if (failure.points === 0) return isRepeated ? results[0] : undefined;
   const runs = others[Symbol.asyncIterator]();
-  while (firstToFix(seen, false) === undefined || (isRepeated && mayMissEarlierStep(seen))) {
+  while (firstToFix(results, false) === undefined || (isRepeated && mayMissEarlierStep(results))) {
     const next = await runs.next();
     if (next.done) break;
-    seen.push(explainedIfBetter(next.value, firstToFix(seen)!));
+    results.push(explainedIfBetter(next.value, firstToFix(results)!));
   }
-  const best = firstToFix(seen)!;
-  // Another test's audit may show the cause. If this one failed last time, it was the best of them.
+  const best = firstToFix(results)!;
+  // Wait, because another test's audit may show the cause. But if this run also failed last time, it was already the
+  // best choice then.
   const waits = isFailedFollowUp(best.shown!) && !hasKnownCause(best) && !isLong(best) && !isRepeated;
   return waits ? undefined : best;
 }
 
-function isLong({ shown }: ScenarioResult): boolean {
-  return shown!.stats.events > LONG_EVENTS;
+function isLong({ shown: run }: ScenarioResult): boolean {
+  return run!.stats.events > LONG_EVENTS;
 }
 
 /** A long run takes seconds to diagnose, so it gets a diagnosis only once it has been chosen and inspected. */
@@ -95,10 +101,10 @@ function explainedIfShort(result: ScenarioResult): ExplainedResult {
 }
 
 /** A run that failed last time is played out of order, but the student's edit may have broken an earlier step. */
-function mayMissEarlierStep(seen: readonly ExplainedResult[]): boolean {
-  const best = firstToFix(seen)!;
+function mayMissEarlierStep(results: readonly ExplainedResult[]): boolean {
+  const best = firstToFix(results)!;
   if (stepsOf(best.lab).length === 0 || stepOf(best) === 0) return false;
-  return seen.slice(1).every(({ lab, scenario: name }) => stepOfTest({ lab, name }) < stepOf(best));
+  return results.slice(1).every(({ lab, scenario: name }) => stepOfTest({ lab, name }) < stepOf(best));
 }
 
 /** A diagnosis takes about as long as a run, so a run that can't replace the best failure gets none. */

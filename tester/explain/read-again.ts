@@ -22,8 +22,9 @@ export function readAgainFor(rule = "", protocol = defaultProtocol()): string {
 }
 
 /**
- * Returns the passage to read again, and the earlier lab part whose tests can show the first mistake. They can't if the
- * run had used something that they lack by then: a restart, a snapshot or a change of voters.
+ * Returns the passage to read again, and the earlier lab part whose tests can show the first mistake. A lab part
+ * doesn't qualify if the run had already used something that its tests lack: a restart, a snapshot or a change of
+ * voters.
  */
 export function adviceFor(
   { broken, layer }: Explanation,

@@ -65,8 +65,9 @@ class Search {
   }
 
   /**
-   * A law that several servers break together says nothing about the last of them. Raft's own laws break far from the
-   * mistake.
+   * Suspects the statement that caused the violation, unless the law has its own locator. If several servers broke the
+   * law together, it suspects nothing, because the last of them need not be at fault. The same goes for Raft's own
+   * laws, which break long after the mistake.
    */
   private whereViolated(): Suspect {
     const { law, servers: nodes, n } = this.violation;

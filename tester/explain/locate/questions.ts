@@ -33,7 +33,7 @@ export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): Blocki
     depth + 1,
   );
   const blockingSteps = levels.flat().flatMap((target) => conditionBefore(run, [target], [turn]) ?? []);
-  // The condition that the turn met last is the closest that it came.
+  // The last of these conditions shows how close the turn came to the action.
   return cursor.fitting(blockingSteps.sort((a, b) => b.position - a.position).at(0));
 }
 

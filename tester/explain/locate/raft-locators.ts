@@ -1,4 +1,4 @@
-/** Says which step to suspect for the rules and laws of Raft. */
+/** Says which step of the student's code to suspect when a rule or a law of Raft is broken. */
 import type { RuleName } from "../raft/rule";
 import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";
@@ -8,7 +8,7 @@ import type { Suspect, RunCursor, Locator } from "./run-cursor";
 import { timerResets, waitAfterMajority, whyNotHere } from "./questions";
 import type { StatePart } from "./vocabulary";
 
-/** Returns the middle one of the writes with which a function takes over what a decoder has read. */
+/** Finds the writes that follow a decoder's call, in the function of the first one. Returns the middle write. */
 export function restoredBy(cursor: RunCursor, decoder: Step | undefined): Step | undefined {
   const { structure } = cursor.run;
   const later = cursor
@@ -50,7 +50,10 @@ function secondVote(cursor: RunCursor): Suspect {
   return (cleared?.turn.n ?? 0) > cursor.earlier.n ? cleared : cursor.check("vote");
 }
 
-/** A change that wasn't saved points to the change. If a save followed, it points to the list of what to save. */
+/**
+ * Suspects the last change to this part of the state. If its turn went on to encode and save the state, suspects the
+ * call that encodes it instead.
+ */
 export function locateUnsaved(cursor: RunCursor, part: StatePart): Suspect {
   const change = cursor.last(changes(part));
   if (change === undefined) return undefined;
@@ -75,7 +78,7 @@ function notSaved(cursor: RunCursor): Suspect {
   return locateUnsaved(cursor, cursor.is("unsaved-term") ? "term" : cursor.is("unsaved-snapshot") ? "base" : "log");
 }
 
-/** The record of a follower is wrong if it reaches an index that wasn't confirmed. Otherwise the count is. */
+/** Suspects `matchIndex` if it reaches an index that the follower didn't confirm. Otherwise, suspects the commit. */
 function earlyCommit(cursor: RunCursor): Suspect {
   if (cursor.is("earlier-term")) return undefined;
   const isAhead =
@@ -93,7 +96,7 @@ function previousCheck(cursor: RunCursor): Step | undefined {
   return cursor.steps(TESTS).findLast((test) => test.position < end && compares(test));
 }
 
-/** A rule has no locator if its frames missed the mistake more often than not (docs/internals/diagnosis.md). */
+/** A rule is left out if its code frames usually missed the mistake (docs/internals/diagnosis.md). */
 export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "one-vote-a-term": secondVote,
   "vote-kept-in-its-term": clearsVote,

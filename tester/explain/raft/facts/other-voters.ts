@@ -1,4 +1,4 @@
-/** Finds a server that counts or calls other voters than its own saved log names. */
+/** Finds a server that acts as if the voters differed from those in its own saved log. */
 import { listed } from "../../../base/text/shown";
 import { configurationText } from "../../../engine/trace/configurations";
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
@@ -69,7 +69,7 @@ function stuckLeader(end: Ending, member: Member): string | undefined {
   return `hasn't applied index ${index}, although it knows that ${namesOf(end, holders)}, a majority of them, stored that entry${extra}`;
 }
 
-/** Looks at the last election that is over, so that the requests have had time. */
+/** Checks the server's last finished election. In the current one, requests may still be on their way. */
 function stuckCandidate(end: Ending, member: Member): string | undefined {
   const { server, named, sent } = member;
   const last = sent.filter(isVoteCall).findLast(({ request, send }) => request.term < server.term && end.isLate(send));

@@ -1,4 +1,4 @@
-/** The background of a failed run whose voters have changed. */
+/** Describes the changes of voters in a failed run. */
 import { configurationText } from "../../../engine/trace/configurations";
 import type { Voters } from "../../../engine/trace/voters";
 import type { Violation } from "../../../laws/violation";
