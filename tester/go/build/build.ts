@@ -244,8 +244,8 @@ function blameSkeleton(errors: readonly Problem[], { skeleton, sources }: GoPlan
 }
 
 /**
- * Returns the student's errors. Code for the tester stays in the build only to show its mistakes, so the names that it
- * lacks don't count.
+ * Returns the student's errors. Code for the course's tester stays in the build only to reveal its own mistakes. So an
+ * error there doesn't count if it is about a name that the kit lacks.
  *
  * @throws KitGap if the kit may have caused one of the errors
  */
@@ -271,7 +271,8 @@ function isAbout(error: Problem, { file, line, name }: Use): boolean {
 }
 
 /**
- * The compiler skips a missing type's arguments, and takes `v2` for the name of a missing package such as
+ * Whether an error may only be a consequence of a name that this Go lacks. The compiler skips a missing type's
+ * arguments, so their imports seem unused. It also takes `v2` for the name of a missing package such as
  * `encoding/json/v2`.
  */
 function mayFollowFrom({ file, text }: Problem, use: Use): boolean {

@@ -39,8 +39,8 @@ function isTested({ path, isRaft = false }: GoPackage): boolean {
 }
 
 /**
- * Returns the findings in packages that have just been compiled. A Go without the tool gives none. The check must never
- * fail a build, so it returns undefined if the tool was stopped.
+ * Returns the findings in packages that have just been compiled, or none if this Go has no vet tool. If the tool was
+ * stopped, it returns undefined instead of throwing, because the check must never fail a build.
  *
  * @param compiled the import configuration of the other packages
  */
