@@ -29,11 +29,11 @@ export const noListener: Listener = {
 /** Returns a listener for warnings: whatever it is told also appears in the class report. */
 export function warning(listener: Listener): Listener {
   const { keep, ...plain } = listener;
-  const kept = (tell: Listener["note"]) => (sentence: string) => {
+  const asWarning = (tell: Listener["note"]) => (sentence: string) => {
     keep?.([sentence]);
     tell(sentence);
   };
-  return { ...plain, result: kept(listener.result), note: kept(listener.note) };
+  return { ...plain, result: asWarning(listener.result), note: asWarning(listener.note) };
 }
 
 /** A warning, followed by its details. */
@@ -47,18 +47,18 @@ export function keeping(cautions: Caution[], listener: Listener): Listener {
 /**
  * Returns a listener that leaves out the remarks of the last command. A heading is repeated above a new detail.
  *
- * @param told gets a key for each remark, which the next command passes as `old`
+ * @param keys collects a key for each remark. The next command passes these keys as `old`.
  */
-export function withoutRepeats(old: readonly string[] = [], told: string[], listener: Listener): Listener {
-  const known = new Set(old);
+export function withoutRepeats(old: readonly string[] = [], keys: string[], listener: Listener): Listener {
+  const oldKeys = new Set(old);
   let heading = { text: "", isTold: true };
   const filtered = (tell: Listener["note"]) => (text: string) => {
     const isDetail = text.startsWith(" ");
     if (!isDetail) heading = { text, isTold: false };
     // Neither a heading's count nor the working directory makes a detail new.
     const key = (isDetail ? heading.text.replace(/\d+ \w+\.$/, "") + text : text).replace(/\S*[/\\]/g, "");
-    told.push(key);
-    if (known.has(key)) return;
+    keys.push(key);
+    if (oldKeys.has(key)) return;
     if (!heading.isTold) tell(heading.text);
     if (isDetail) tell(text);
     heading.isTold = true;

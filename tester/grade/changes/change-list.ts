@@ -1,6 +1,8 @@
 /**
- * Compares two gradings, and lists each student whose grade or files differ, once. It guesses at no intent, so the
- * instructor can tell a slip from a decision.
+ * Compares two gradings, and lists the students whose grade or files differ.
+ *
+ * Each student appears once. The list doesn't guess what the instructor intended, so she can judge whether a change is
+ * a slip or a decision.
  */
 import { isDeepStrictEqual } from "node:util";
 import { counted } from "../../base/text/counted";
@@ -37,7 +39,10 @@ export interface ChangeList {
   shared: string[];
   /** Those with a new total come first. */
   changes: Change[];
-  /** The changes from one total to another of the same students, each with all its clauses. A page may show them. */
+  /**
+   * The changes of a total that a student's own page may show. Each has all its clauses, even those that the whole
+   * class shares. A change is left out if the submission's owners changed too.
+   */
   newTotals?: Change[] | undefined;
 }
 
@@ -153,7 +158,7 @@ function laterChange(pair: Pair, after: GradesFile, options: ListOptions): Claus
   return { inputs, notes: notesOf(pair, options), isNews };
 }
 
-/** Her page shows the late days and the team, even if they leave the total as it is. */
+/** Whether the late days or the team changed. A student's page shows both, even if the total stays the same. */
 function hasNewCircumstances(was: Grade | undefined, is: Grade | undefined): boolean {
   return !!was && !!is && (was.lateness?.days !== is.lateness?.days || teamChanges(was, is).length > 0);
 }
@@ -180,7 +185,7 @@ function cellChanges(was: Standing | undefined, { row }: Standing): string[] {
   });
 }
 
-/** Takes the clauses that everyone with a grade has out of their lines. */
+/** Finds the clauses that apply to everyone with a grade, and removes them from the individual changes. */
 function withoutCommon(all: readonly Change[], graded: number): { common: string[]; changes: Change[] } {
   const lines = all
     .filter(({ submission }) => submission !== undefined)

@@ -1,4 +1,4 @@
-/** What a graded folder keeps of its lists of changes, so that a command without news erases none. */
+/** The changes that a graded folder remembers, so that a command that changes nothing doesn't erase them. */
 import * as z from "zod";
 import { indexBy } from "../../base/group-by";
 import type { Grade } from "../result";
@@ -25,7 +25,10 @@ export const historySchema = z.object({
 
 export type History = z.infer<typeof historySchema>;
 
-/** A note on a student's cell is repeated until the gradebook is exported again. An empty list keeps nothing back. */
+/**
+ * Whether `list` should replace `old`. A note that `old` already has isn't news, because a note on a student's cell is
+ * repeated until the gradebook is exported again. An empty `old` is always replaced.
+ */
 function hasNews(list: ChangeList, old: ChangeList): boolean {
   const known = new Set([...old.shared, ...old.changes.flatMap(({ who, notes }) => notes.map((note) => who + note))]);
   const isNew = ({ who, before, after, inputs, notes }: Change): boolean =>

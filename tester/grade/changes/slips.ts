@@ -24,8 +24,8 @@ export function slipsIn({ was, is }: Pair): string[] {
   if (was?.grade === undefined) return states;
   const parts = hasTotalForOtherParts(was.grade, is.grade) ? ["the total was set for other lab parts"] : [];
   if (hasNewFiles(was.grade, is.grade)) return [...slipsInFiles(was.grade, is.grade), ...parts, ...states];
-  const known = Object.is(minuteOf(was.grade), minuteOf(is.grade)) ? statesOf(was) : [];
-  return [...parts, ...states.filter((note) => !known.includes(note))];
+  const oldNotes = Object.is(minuteOf(was.grade), minuteOf(is.grade)) ? statesOf(was) : [];
+  return [...parts, ...states.filter((note) => !oldNotes.includes(note))];
 }
 
 function hasTotalForOtherParts(was: Grade, is: Grade): boolean {

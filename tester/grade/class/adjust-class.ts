@@ -40,14 +40,14 @@ const NO_GRADEBOOK = "To get a file to import, export the gradebook again and ad
 /** @returns the exit code @throws UsageError, MachineFault */
 export function adjustClass(typed: AdjustOptions, listener: Listener): number {
   checkOptions(typed);
-  const held = new HeldFolder(typed.out, listener);
+  const heldFolder = new HeldFolder(typed.out, listener);
   try {
-    held.copies.restore();
+    heldFolder.copies.restore();
     const stored = gradesFileIn(typed.out);
     const defaults = RELEASES.find((each) => each === (stored.provenance && defaultsOf(stored.provenance)));
     return withDefaults(defaults, () => adjust(typed, listener));
   } finally {
-    held.release();
+    heldFolder.release();
   }
 }
 
@@ -58,8 +58,8 @@ function checkOptions(typed: AdjustOptions): void {
   if (typed.gradebook !== undefined && !isFile(typed.gradebook))
     throw new UsageError(`--gradebook: there is no file ${typed.gradebook}.`);
   const names = [...CHOICES, "only", "failed", "force", "compare", "verify"] as const;
-  const given = [...names.filter((name) => typed[name] !== undefined), ...forget];
-  const other = given.find((name) => !ADJUSTABLE.test(name));
+  const optionNames = [...names.filter((name) => typed[name] !== undefined), ...forget];
+  const other = optionNames.find((name) => !ADJUSTABLE.test(name));
   if (other !== undefined)
     throw new UsageError(
       `--${optionOf(other)} needs the folder of submissions, as in ${command}. To apply only the adjustments, leave it out.`,
@@ -85,8 +85,8 @@ function adjust(typed: AdjustOptions, plain: Listener): number {
   const { grades } = graded;
   const sent = pagesIn(out, unchangedAmong(grades, stored.grades));
   const showHiddenRuns = choices.showHiddenRuns ?? showedHiddenRuns(stored);
-  const wanted = { ...wantedBy(memory, grades, { out, env, showHiddenRuns }), book };
-  const publication = new Publication({ graded, sent, cautions }, wanted, past, listener);
+  const outputs = { ...wantedBy(memory, grades, { out, env, showHiddenRuns }), book };
+  const publication = new Publication({ graded, sent, cautions }, outputs, past, listener);
   publication.write();
   const code = tellGrades(grades, out, listener);
   if (!grades.every((grade) => hasTotal(grade) || rowProblemsOf(grade).length > 0))

@@ -54,17 +54,17 @@ async function gradeDownload(
   typed: GradeOptions,
   { listener, signal, scratch }: { listener: Listener; signal: AbortSignal; scratch: string },
 ): Promise<GradedClass> {
-  const given = downloadIn(folder, scratch);
+  const rawDownload = downloadIn(folder, scratch);
   checkOut(folder, typed.out);
   const remarks: string[] = [];
   const old = memoryIn(typed.out, [...(typed.forget ?? []), ...Object.keys(choicesIn(typed))])?.remarks;
   const news = withoutRepeats(old, remarks, listener);
   const cautions = { lasting: [] as Caution[], passing: [] as Caution[] };
-  const [aboutClass, aboutCommand] = [cautions.lasting, cautions.passing].map((kept) => keeping(kept, news));
+  const [aboutClass, aboutCommand] = [cautions.lasting, cautions.passing].map((list) => keeping(list, news));
   const grading = resolveOptions(typed, keeping(cautions.lasting, listener), aboutClass);
   const { options, past, tests, students } = grading;
   const { out, confined, verify: sample } = options;
-  const download = withoutWrapper(given, scratch, directoryOf(grading));
+  const download = withoutWrapper(rawDownload, scratch, directoryOf(grading));
   const ledger = ledgerOf(download, { ...grading, last: lastGradingOf(grading, scratch) }, aboutClass);
   checkAssignment(ledger.submissions, { ...options, book: grading.book, parts: labsIn(tests.labs) }, aboutClass);
   const plan = planOf(ledger, grading);
@@ -77,20 +77,20 @@ async function gradeDownload(
   for (const notice of confined.notice?.split("\n") ?? [])
     tellLines(notice, notice === confined.routineNotice ? news : warning(aboutClass));
   const context = { options, confinement: confined.confinement, signal, listener };
-  const held = new HeldFolder(out, listener);
+  const heldFolder = new HeldFolder(out, listener);
   try {
-    const results = await resultsOf(plan, grading, held.copies.path, {
+    const results = await resultsOf(plan, grading, heldFolder.copies.path, {
       ...context,
       listener: keeping(cautions.lasting, listener),
     });
     if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
     const grades = gradesOf(results, grading, adjustments);
     remarkOnMatches(grades.attributed, aboutClass);
-    const codes = await writeOutputs(grades, { grading, adjustments, cautions }, held.copies, context);
+    const codes = await writeOutputs(grades, { grading, adjustments, cautions }, heldFolder.copies, context);
     const isVerified = sample === undefined || (await verifySample(results, tests, sample, context));
     return { graded: grades.graded, exitCode: worstExitCode([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };
   } finally {
-    held.release();
+    heldFolder.release();
   }
 }
 

@@ -72,23 +72,23 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const timelines = possibleTimelines(grades, found.provenance?.kit ?? graderKit(), showHidden);
   const wanted = { ...wantedBy(memory, grades, { out, env, showHiddenRuns: showHidden }), book };
   makeOut(out);
-  const held = new HeldFolder(out, listener);
+  const heldFolder = new HeldFolder(out, listener);
   try {
     const now = pastOf(out, listener);
     const contents = { graded, timelines, cautions, isMerge: true };
     const publication = new Publication(contents, wanted, now, listener);
     tellReplacedOptions(now.memory?.choices ?? {}, memory.choices, warning(listener));
-    gatherSubmissions(folders, held.copies.path, grades);
+    gatherSubmissions(folders, heldFolder.copies.path, grades);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
     for (const folder of folders) journal.takeOver(join(folder, JOURNAL_FILE));
-    publication.write(held.copies);
+    publication.write(heldFolder.copies);
     const code = tellGrades(grades, out, listener);
     const unused = tellUnusedAdjustments(adjustments, grades, warning(listener));
     gatherTimelines(folders, found, timelines, out);
     publication.finish();
     return worstExitCode([code, unused, publication.exitCode]);
   } finally {
-    held.release();
+    heldFolder.release();
   }
 }
 
@@ -238,6 +238,6 @@ function gatherOlderTimeline(shard: string, { submission, file, reader }: Wanted
  */
 function copiesWithoutGrade(shards: readonly string[], grades: readonly Grade[]): string[] {
   const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
-  const kept = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));
-  return [...kept].filter((name) => !graded.has(name)).sort();
+  const copies = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));
+  return [...copies].filter((name) => !graded.has(name)).sort();
 }

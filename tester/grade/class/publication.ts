@@ -106,7 +106,7 @@ export class Publication {
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
     this.cautions = [memory.cautions ?? [], cautions];
-    const { graded, gradebook } = published(unpublished, book, options, isMerge ? undefined : past.before);
+    const { graded, gradebook } = publish(unpublished, book, options, isMerge ? undefined : past.before);
     this.graded = graded;
     this.gradebook = gradebook;
     const remarks = gradebook?.remarks;
@@ -304,7 +304,7 @@ export class Publication {
 }
 
 /** Fills in the gradebook, and records in the table what each student gets. @param before the folder's last grades */
-function published(
+function publish(
   file: GradesFile,
   book: Gradebook | undefined,
   options: Choices,
@@ -312,8 +312,12 @@ function published(
 ): { graded: GradesFile; gradebook: FilledGradebook | undefined } {
   const { grades, provenance } = file;
   const students = file.students && withGradesPublished(file, before?.grades);
-  const asked = { ...options, parts: gradedPartsOf(file), chargesLateness: (provenance?.late?.percentADay ?? 0) > 0 };
-  const gradebook = book && fillGradebook(book, { grades, students: students ?? [] }, asked);
+  const fillOptions = {
+    ...options,
+    parts: gradedPartsOf(file),
+    chargesLateness: (provenance?.late?.percentADay ?? 0) > 0,
+  };
+  const gradebook = book && fillGradebook(book, { grades, students: students ?? [] }, fillOptions);
   return { graded: { ...file, students: gradebook?.students ?? students }, gradebook };
 }
 

@@ -30,7 +30,7 @@ export class ResultFiles {
   /** Rewrites the files. One that a platform would take for a score exists only while there is a grade. */
   write(grade: Grade): void {
     for (const { format, file } of this.files) {
-      if (canWrite(format, shownIn(format, grade))) writeWhole(file, this.text(format, grade));
+      if (canWrite(format, gradeForFormat(format, grade))) writeWhole(file, this.text(format, grade));
       else remove(file);
     }
   }
@@ -38,14 +38,14 @@ export class ResultFiles {
   /** Returns the output of each format whose destination is standard output. */
   formatForStdout(grade: Grade): string[] {
     const printable = this.targets.filter(
-      ({ format, file }) => file === "-" && canWrite(format, shownIn(format, grade)),
+      ({ format, file }) => file === "-" && canWrite(format, gradeForFormat(format, grade)),
     );
     return printable.map(({ format }) => this.text(format, grade));
   }
 
   private text(format: FormatName, grade: Grade): string {
     const executionSeconds = (performance.now() - this.beganAtMs) / 1_000;
-    return formatGrade(format, shownIn(format, grade), {
+    return formatGrade(format, gradeForFormat(format, grade), {
       ...this.context,
       gradescope: { ...this.context.gradescope, executionSeconds },
     });
@@ -53,10 +53,11 @@ export class ResultFiles {
 }
 
 /**
- * Only the student can mend an open upload. A platform that has no way to say "no grade" shows her nothing without
- * results, so there it is rejected, like code that doesn't compile.
+ * Returns the grade as this format reports it. Some platforms can't say "no grade", and show a student nothing without
+ * a result file. But only the student can fix an open upload, so she has to hear of it. For these platforms, an open
+ * upload counts as rejected, like code that doesn't compile.
  */
-function shownIn(format: FormatName, grade: Grade): Grade {
+function gradeForFormat(format: FormatName, grade: Grade): Grade {
   if (!formatOf(format).isAlwaysAScore) return grade;
   return { ...grade, labs: grade.labs.map(({ isOpen, ...lab }) => (isOpen ? { ...lab, status: "rejected" } : lab)) };
 }

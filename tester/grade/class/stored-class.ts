@@ -1,4 +1,4 @@
-/** Gives a command that has only stored grades what a grading takes from its download and its plan. */
+/** Prepares the outputs and the gradebook for a command that works from stored grades, without a download or a plan. */
 import { isFile } from "../../base/disk";
 import type { RememberedOptions } from "../folder/memory-file";
 import { contextFor } from "../formats/formats";
@@ -61,7 +61,10 @@ export function withGradebook(
   return { graded: withDisputes(graded, book), book };
 }
 
-/** Only a grading applies an export's times. But where the export calls work late or on time, a difference is shown. */
+/**
+ * Notes a dispute wherever the export disagrees with a grade about whether the work was late. The grade stays as it is,
+ * because only a full grading applies an export's times.
+ */
 function withDisputes(file: GradesFile, { table, entries }: Gradebook): GradesFile {
   const statuses = new Map(entries.map(({ person, rows }) => [signatureOf(person), statusIn(table, rows[0])]));
   const owners = rowsBySubmission(file.students ?? []);

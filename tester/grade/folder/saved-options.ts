@@ -133,15 +133,15 @@ export class SavedOptions<T extends MemoryAsked> {
     const fromSettings = namesWith("setting").filter(
       (name) => name in choices && (named[name] === undefined || this.isOldSetting(name)),
     );
-    const kept = this.forgotten.includes("adjustments") ? undefined : this.saved.memory;
+    const adjustmentsMemory = this.forgotten.includes("adjustments") ? undefined : this.saved.memory;
     const writtenDue = this.remembered.due === undefined ? this.options.due : this.saved.memory!.writtenDue;
     return {
       choices,
       fromSettings,
       writtenDue,
       salt,
-      carried: kept?.carried,
-      carriedFrom: kept?.carriedFrom,
+      carried: adjustmentsMemory?.carried,
+      carriedFrom: adjustmentsMemory?.carriedFrom,
       fitted: this.saved.memory?.fitted,
     };
   }
@@ -245,11 +245,14 @@ export function withCurrentMatches(
 ): RememberedOptions {
   const matches = new Confirmed(typed);
   const gone = matches.unknownAmong(submissions.map(({ name }) => name));
-  const kept = matchesFor(
+  const currentMatches = matchesFor(
     memory.choices.match ?? [],
     (submission) => !gone.has(submission) || matches.of(submission) !== "",
   );
-  return { ...memory, choices: choicesIn({ ...memory.choices, match: kept.length === 0 ? undefined : kept }) };
+  return {
+    ...memory,
+    choices: choicesIn({ ...memory.choices, match: currentMatches.length === 0 ? undefined : currentMatches }),
+  };
 }
 
 /** Returns the choices with paths relative to the working directory, where that is shorter. */

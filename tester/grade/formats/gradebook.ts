@@ -245,8 +245,8 @@ function columnsToWrite(book: Gradebook, all: readonly Cells[], purpose: { isFor
   const isWorksheet = worksheet !== undefined && worksheet.columns.length > 0;
   if (isWorksheet || (target.column.meaning === "grade" && table.columnsOf("most").length === 1)) return table.columns;
   const filled = all.map((cells) => cells.target.column);
-  const kept = new Set([...filled, ...columnsBeside(table, target.column, student, purpose)]);
-  return table.columns.filter((each) => kept.has(each));
+  const neededColumns = new Set([...filled, ...columnsBeside(table, target.column, student, purpose)]);
+  return table.columns.filter((each) => neededColumns.has(each));
 }
 
 /** Writes the header, Canvas's rows about the assignments, and these students. No platform imports a title row. */
@@ -261,9 +261,9 @@ function csvWith(
     texts.set(row, new Map([...(texts.get(row) ?? []), ...own]));
   const handles = [...table.columnsOf("id"), ...table.columnsOf("login")];
   const ofStudents = new Set(entries.flatMap(({ rows }) => rows));
-  const kept = new Set(listed.flatMap(({ entry }) => entry.rows));
+  const listedRows = new Set(listed.flatMap(({ entry }) => entry.rows));
   const isKept = (row: Row): boolean =>
-    ofStudents.has(row) ? kept.has(row) : handles.every((column) => table.peek(row, column) === "");
+    ofStudents.has(row) ? listedRows.has(row) : handles.every((column) => table.peek(row, column) === "");
   const cellsOf = (row: Row) =>
     columns.map(({ index }) => {
       const { text, quoted } = row.cells.at(index) ?? { text: "", quoted: false };

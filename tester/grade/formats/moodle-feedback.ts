@@ -15,7 +15,10 @@ import { enrollmentIn, personOf } from "../students/table";
 
 export const FEEDBACK_FILE = "moodle-feedback.zip";
 
-/** Without the worksheet, a download's folder tells the number, but only under her name: a team's has the team's. */
+/**
+ * Returns a student's participant number in Moodle. Without the worksheet, it comes from the name of her folder in the
+ * download. That works only if the folder is named after her, because a team's folder has the team's number.
+ */
 function numberOf(row: StudentRow, submission: string, { ledger = [] }: GradesFile): string | undefined {
   const person = personOf(row);
   if (person.participant !== "") return participantNumberOf(person);
@@ -26,8 +29,8 @@ function numberOf(row: StudentRow, submission: string, { ledger = [] }: GradesFi
 }
 
 /**
- * Returns the folder of each student's page by her folder in the zip. Moodle splits that name at its underscores, and
- * versions before 4.1 need the last one (mod/assign/feedback/file/importziplib.php).
+ * Returns each student's folder in the zip, and the folder of her page. Moodle splits a name in the zip at its
+ * underscores, and versions before 4.1 need the trailing one (mod/assign/feedback/file/importziplib.php).
  */
 export function feedbackFolders(file: GradesFile): [inZip: string, page: string][] {
   const gradeOf = gradeFinder(file.grades);

@@ -51,12 +51,12 @@ function isEmptyCollection(name: string, path: string, roster: Directory<KnownSt
 function dismissalOf(
   { name, kind }: TreeItem,
   path: string,
-  said: Partial<DownloadEntry> | undefined,
+  platformInfo: Partial<DownloadEntry> | undefined,
   roster: Directory<KnownStudent> | undefined,
 ): string | undefined {
   if (isHousekeeping(name)) return "It belongs to the platform or the operating system.";
-  if (said?.isText) return "It is typed text, a link or a receipt, not an uploaded file.";
-  if (said !== undefined) return undefined;
+  if (platformInfo?.isText) return "It is typed text, a link or a receipt, not an uploaded file.";
+  if (platformInfo !== undefined) return undefined;
   if (kind === "folder" && isEmptyCollection(name, path, roster)) return "It is empty, and its name isn't a student's.";
   return kind === "file" && isDocument(name) ? "It isn't code." : undefined;
 }
@@ -78,13 +78,13 @@ export function entriesOf(
   );
   return [...items, ...missing].map((item) => {
     const { name, kind } = item;
-    const listed = exported.get(stemOf(item));
-    const said: Partial<DownloadEntry> | undefined = listed
-      ? { ...listed, order: listed.submittedAtMs ?? NaN }
+    const metadata = exported.get(stemOf(item));
+    const platformInfo: Partial<DownloadEntry> | undefined = metadata
+      ? { ...metadata, order: metadata.submittedAtMs ?? NaN }
       : named.get(name);
     const plain = { owner: stemOf(item), file: "", isLate: false, order: NaN, isText: false };
-    const isWhole = kind !== "file" || (archiveEnding(name) !== undefined && !isDocument(name)) || !said?.file;
+    const isWhole = kind !== "file" || (archiveEnding(name) !== undefined && !isDocument(name)) || !platformInfo?.file;
     const path = join(folder, name);
-    return { ...plain, ...said, name, path, isWhole, dismissal: dismissalOf(item, path, said, roster) };
+    return { ...plain, ...platformInfo, name, path, isWhole, dismissal: dismissalOf(item, path, platformInfo, roster) };
   });
 }

@@ -160,7 +160,7 @@ export function tellLeftOut({ rows, submissions }: Inventory, listener: Listener
 
 /** Lists a download without a roster. @param scratch a folder to unpack it into @throws UsageError */
 export function submissionsIn(path: string, scratch: string, listener: Listener): Inventory {
-  const held = handedIn(withoutWrapper(openDownload(path, scratch), scratch));
-  tellLeftOut(held, listener);
-  return held;
+  const inventory = handedIn(withoutWrapper(openDownload(path, scratch), scratch));
+  tellLeftOut(inventory, listener);
+  return inventory;
 }

@@ -32,7 +32,7 @@ export function openDownload(path: string, scratch: string): Download {
   return { ...listDownload(folder), isUnpacked: true };
 }
 
-/** Unpacking a download leaves its zip beside it. */
+/** Leaves out the download's own zip, if the instructor has unpacked it and left it in the folder. */
 function withoutOwnZip(download: Download, roster: Directory<KnownStudent> | undefined): Download {
   const { folder, items } = download;
   const isLeftOver = ({ name, kind }: TreeItem): boolean => {
@@ -45,8 +45,8 @@ function withoutOwnZip(download: Download, roster: Directory<KnownStudent> | und
 }
 
 /** Enters a download's only folder or zip, if that holds the submissions instead of being one. @throws UsageError */
-export function withoutWrapper(given: Download, scratch: string, roster?: Directory<KnownStudent>): Download {
-  const download = withoutOwnZip(given, roster);
+export function withoutWrapper(rawDownload: Download, scratch: string, roster?: Directory<KnownStudent>): Download {
+  const download = withoutOwnZip(rawDownload, roster);
   const { folder, items, exported, isUnpacked } = download;
   const [only, other] = items.filter(({ name }) => !isHousekeeping(name) && !isDocument(name));
   if (only === undefined || other !== undefined || exported.size > 0) return download;

@@ -20,9 +20,9 @@ export interface LastGrading {
 
 const REASON = "Its attempt was reopened, so the files that were graded last still count.";
 
-export function withReopened(held: Inventory, { students, directory }: ClassTable, last: LastGrading): Inventory {
-  const present = new Set(held.submissions.map(({ name }) => accountIn(name, "Moodle") ?? name));
-  const wanted = students
+export function withReopened(inventory: Inventory, { students, directory }: ClassTable, last: LastGrading): Inventory {
+  const present = new Set(inventory.submissions.map(({ name }) => accountIn(name, "Moodle") ?? name));
+  const reopenedSubmissions = students
     .filter(({ status }) => status?.isReopened)
     .flatMap((student) =>
       // She may have changed her team since.
@@ -31,19 +31,23 @@ export function withReopened(held: Inventory, { students, directory }: ClassTabl
           matchedBy === "match" || matchOf(directory, name, { platform: "Moodle" }).owners.includes(student),
       ),
     );
-  const kept = last.grades
+  const copies = last.grades
     .filter(
       ({ submission }) =>
-        !present.has(accountIn(submission, "Moodle") ?? submission) && wanted.some(({ name }) => name === submission),
+        !present.has(accountIn(submission, "Moodle") ?? submission) &&
+        reopenedSubmissions.some(({ name }) => name === submission),
     )
     .flatMap((grade) => copyOf(grade, last));
-  const rows = kept.map(({ name, open }) => ({
+  const rows = copies.map(({ name, open }) => ({
     entry: name,
     state: open ? ("open" as const) : ("graded" as const),
     submission: name,
     reason: open ?? REASON,
   }));
-  return { submissions: [...held.submissions, ...kept].sort(byName), rows: [...held.rows, ...rows].sort(byEntry) };
+  return {
+    submissions: [...inventory.submissions, ...copies].sort(byName),
+    rows: [...inventory.rows, ...rows].sort(byEntry),
+  };
 }
 
 /** Without an intact copy, the submission counts as lost. */

@@ -33,7 +33,7 @@ interface ClassPageOptions extends PageParts {
 }
 
 /** A section without markup is left out. One without a label gets no link in the navigation. */
-type Listed = [id: string, label: string, markup: string];
+type PageSection = [id: string, label: string, markup: string];
 
 /**
  * Returns report.html, the instructor's overview. It leads with what has changed, how the points are
@@ -47,14 +47,14 @@ export function classPage(
   const tests = columnsOf(grades);
   const clusters = clustersOf(grades);
   const { title, sentences } = headlineOf(grades, absent.length);
-  const named = isAnonymous ? [] : absent;
+  const namedAbsentees = isAnonymous ? [] : absent;
   const lead = [
     facts.changes === undefined ? "" : changesSection(facts.changes, facts.changedOn),
     pointsSection(grades),
     causesSection(clusters, { grades, implOf }),
-    grades.length === 0 ? "" : attentionSection(grades, named, facts),
+    grades.length === 0 ? "" : attentionSection(grades, namedAbsentees, facts),
   ];
-  const all: Listed[] = [
+  const all: PageSection[] = [
     ["next", "", isAnonymous ? "" : nextSection(grades, facts)],
     ["submissions", "Submissions", grades.length === 0 ? "" : submissionsSection(grades)],
     ["labs", "Lab parts", labPointsSection(grades)],
@@ -64,7 +64,7 @@ export function classPage(
     ["warnings", "Warnings", warningsSection(grades)],
     ["goals", "Not exercised", goalsSection(grades)],
     ["left-out", "Missing results", leftOutSection(grades)],
-    ["absent", "No submission", absentSection(named)],
+    ["absent", "No submission", absentSection(namedAbsentees)],
     ["adjustments", "Adjustments", adjustmentsSection(grades)],
     // Students may see the anonymous report, and a program could leak a hidden seed through these statistics.
     ["thoroughness", "", isAnonymous ? "" : thoroughnessSection(grades)],

@@ -48,7 +48,10 @@ function hintOf({ run, failure, diagnosis }: RunReport): string | undefined {
   return readmeHint(diagnosis.broken[0].rule, protocolOfLab(run.lab))?.replace(/`|\*\*/g, "");
 }
 
-/** An older text is a line with the cause, and then the indented frame. The oldest ones have only the frame. */
+/**
+ * Parses a stored excerpt. Older versions stored plain text instead of JSON: a line with the cause, followed by the
+ * indented frame. The oldest stored only the frame.
+ */
 export function parseExcerpt(stored: string): Excerpt {
   if (stored.startsWith('{"headline":')) return JSON.parse(stored) as Excerpt;
   const [headline] = /^(\S.*)?/.exec(stored)!;

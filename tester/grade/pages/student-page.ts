@@ -14,7 +14,7 @@ import { changeNotice, type DatedChange } from "./student/change-notice";
 import { labsInWords } from "./student/words";
 import { lossCards, warningsSection } from "./student/losses-section";
 import { noGradeSection } from "./student/no-grade-section";
-import { pointsTable, shownCorrections } from "./student/points-table";
+import { pointsTable, correctionsToList } from "./student/points-table";
 import { fullLabelOf } from "../students/match/match";
 
 interface StudentPageOptions extends Omit<FailedTestOptions, "impl" | "folder"> {
@@ -38,13 +38,13 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
   const { impl = folder } = options;
   const sheet = sheetOf(grade);
   const isInstructor = options.impl !== undefined;
-  const said = hasTotal(grade) ? `${sheet.earned} of ${sheet.points} points` : noGradeWords(grade);
+  const scoreText = hasTotal(grade) ? `${sheet.earned} of ${sheet.points} points` : noGradeWords(grade);
   const names = namesOf(grade);
   const { cards, linksTo } = lossCards(grade, sheet, { ...options, impl, folder });
   const change = options.changes?.find(
     ({ submission, after }) => submission === grade.submission && after === sheet.earned,
   );
-  const score = hasTotal(grade) ? `<b>${sheet.earned}</b> of ${sheet.points} points` : `<b>${said}</b>`;
+  const score = hasTotal(grade) ? `<b>${sheet.earned}</b> of ${sheet.points} points` : `<b>${scoreText}</b>`;
   const main = [
     `<div class="title"><h1>${names.map(nameMarkup).join(" and ")}</h1><p class="score">${score}</p>`,
     `<p class="faint">${summaryOf(grade, cards.length)}</p></div>`,
@@ -65,7 +65,7 @@ ${main.join("\n")}
 <footer>
 ${footerOf(grade, cards.length > 0, options).join("\n")}
 </footer>`;
-  return documentOf({ title: `${names.map(visibleName).join(" and ")}: ${said}`, style: options.style, body });
+  return documentOf({ title: `${names.map(visibleName).join(" and ")}: ${scoreText}`, style: options.style, body });
 }
 
 function hasResults({ labs }: Grade): boolean {
@@ -108,13 +108,13 @@ function instructorLines({ students, submission, timeDispute }: Grade): string[]
 
 /** Returns the notes, except for those whose facts the page states in another place. */
 function otherNotes(grade: Grade, sheet: GradeSheet): string[] {
-  const stated = new Set([
-    ...shownCorrections(sheet).map(({ reason }) => reason),
+  const notesElsewhere = new Set([
+    ...correctionsToList(sheet).map(({ reason }) => reason),
     ...(isOneOfSeveral(grade)
       ? grade.students!.filter(({ submissions }) => submissions).map(severalSubmissionsInWords)
       : []),
   ]);
-  return grade.notes.filter((note) => !stated.has(note));
+  return grade.notes.filter((note) => !notesElsewhere.has(note));
 }
 
 function timesLine({ times }: Grade): string[] {

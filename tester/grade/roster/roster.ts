@@ -77,17 +77,17 @@ export class Roster {
     if (options.labs !== undefined && !options.isIndividual) new LabNames(options.labs).narrow(table);
     const times = new RosterTimes(table, options);
     const isStaff = (row: Row): boolean => STAFF.test(table.value(row, "role"));
-    const all = table.rows.filter((row) => !isStaff(row)).flatMap((row) => listedIn(table, row, times));
+    const all = table.rows.filter((row) => !isStaff(row)).flatMap((row) => studentRowsIn(table, row, times));
     for (const { row, student } of all) if (shifted.has(row.number)) student.problem = shifted.get(row.number)!.message;
     const comments = commentsAmong(all);
-    const listed = all.filter((each) => !comments.includes(each));
-    if (listed.length === 0) throw new TableError("it has no students in it");
-    const kept = withoutRepeats(listed);
-    this.students = kept.map(({ student }) => student);
-    // Without `keepsProblems`, one problem is enough.
+    const studentRows = all.filter((each) => !comments.includes(each));
+    if (studentRows.length === 0) throw new TableError("it has no students in it");
+    const uniqueRows = withoutRepeats(studentRows);
+    this.students = uniqueRows.map(({ student }) => student);
+    // Without `keepsProblems`, only the rows with a problem are passed, so a single one makes the check throw.
     checkMostRows(this.students.filter(({ problem }) => options.keepsProblems || problem));
-    this.unreadTimes = times.unread(kept.map(({ row }) => row));
-    this.labTeams = labTeamsIn(table, kept);
+    this.unreadTimes = times.unread(uniqueRows.map(({ row }) => row));
+    this.labTeams = labTeamsIn(table, uniqueRows);
     this.hasGeneralTimes = times.hasGeneral;
     this.grouping = options.isIndividual ? "none" : groupingOf(table);
     this.directory = new Directory(this.students);
@@ -129,11 +129,11 @@ export function groupingOf(table: Table): Roster["grouping"] {
   return table.columnsOf("team").length > 0 ? "groups" : "none";
 }
 
-function labTeamsIn(table: Table, listed: readonly RosterRow[]): UnreadColumn[] {
+function labTeamsIn(table: Table, studentRows: readonly RosterRow[]): UnreadColumn[] {
   const names = new LabNames({ graded: [], all: labNames() });
   const columns = table.columns.filter((column) => names.meaningOf(column) === "team");
   if (!columns.some((column) => names.isSpecial(column))) return [];
-  return columns.map((column) => ({ name: column.name, cells: listed.map(({ row }) => table.peek(row, column)) }));
+  return columns.map((column) => ({ name: column.name, cells: studentRows.map(({ row }) => table.peek(row, column)) }));
 }
 
 function ownerlessCells(table: Table): string[] {
@@ -145,7 +145,7 @@ function ownerlessCells(table: Table): string[] {
   return listUnder("Cells ignored, because their rows have no student", quotedList(texts));
 }
 
-function listedIn(table: Table, row: Row, times: RosterTimes): RosterRow[] {
+function studentRowsIn(table: Table, row: Row, times: RosterTimes): RosterRow[] {
   const { person, problem } = readAround(row, (each) => ({ person: personIn(table, each) }));
   if (person === undefined) {
     if (problem !== undefined) throw new RowError(problem);
@@ -171,10 +171,10 @@ export function factsIn(table: Table, row: Row, times: RosterTimes): Times & Pic
  *
  * @throws RowError if two rows share only one of id and login
  */
-function withoutRepeats(listed: readonly RosterRow[]): RosterRow[] {
+function withoutRepeats(studentRows: readonly RosterRow[]): RosterRow[] {
   const seen = new Map<string, RosterRow>();
   const sections = new Map<Enrolled, Set<string>>();
-  const kept = listed.filter((next) => {
+  const uniqueRows = studentRows.filter((next) => {
     for (const column of ["id", "login"] as const) {
       if (next.student[column] === "") continue;
       const key = `${column} ${handleOf(next.student[column])}`;
@@ -182,21 +182,21 @@ function withoutRepeats(listed: readonly RosterRow[]): RosterRow[] {
       seen.set(key, first);
       if (first === next) continue;
       checkRepeat(first, next, `${column}, ${inQuotes(next.student[column])}`);
-      const known = sections.get(first.student) ?? new Set(first.student.section.split(", "));
-      sections.set(first.student, known.add(next.student.section));
+      const ownSections = sections.get(first.student) ?? new Set(first.student.section.split(", "));
+      sections.set(first.student, ownSections.add(next.student.section));
       return false;
     }
     return true;
   });
   for (const [student, all] of sections) student.section = [...all].filter(Boolean).join(", ");
-  return kept;
+  return uniqueRows;
 }
 
 /** Only the section may differ between a student's rows. @throws RowError if they may be two students' */
 function checkRepeat(first: RosterRow, next: RosterRow, shared: string): void {
   const fields = ["id", "login", "name", "team", "dialect", "extension", "submittedAtMs"] as const;
-  const said = ({ student }: RosterRow, field: (typeof fields)[number]): string => handleOf(String(student[field]));
-  const field = fields.find((each) => said(first, each) !== said(next, each));
+  const valueOf = ({ student }: RosterRow, field: (typeof fields)[number]): string => handleOf(String(student[field]));
+  const field = fields.find((each) => valueOf(first, each) !== valueOf(next, each));
   const what = field === "submittedAtMs" ? "submission time" : field;
   const problem = `rows ${first.row.number} and ${next.row.number} have the same ${shared}, but a different ${what}: keep one row for each student`;
   if (field === "id" || field === "login") throw new RowError(problem);

@@ -13,7 +13,7 @@ import type { Ledger } from "./ledger";
 
 type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students">;
 
-/** Returns the table, unless the folder knows no students, and the students whose work it has lost. */
+/** Returns the table of students, and those whose work is lost. Returns neither if the folder knows no students. */
 export function studentsOf(
   { table, submissions, waiting }: Ledger,
   files: Provenance["submissions"],
@@ -38,7 +38,7 @@ export function studentsOf(
       return owners.map((owner) => table.directory.uniqueNameOf(owner) ?? "LOGIN").join("+");
     },
   });
-  // Without her unreadable cell, a student may seem to have no submission.
+  // A student may only seem to have no submission because a cell in her row is unreadable.
   for (const { key, row, problem } of table.students)
     if (problem && !attempts.has(key))
       lost.set(key, { open: `${labelOfRow(row)} has no grade yet. ${problem}`, mayOwn: [] });

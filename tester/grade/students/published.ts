@@ -32,8 +32,9 @@ export function hasLost({ published, submissions }: StudentRow): boolean {
 }
 
 /**
- * Withdraws the points of each student whose submission the instructor has given to someone else, or to nobody. One who
- * is still in the class, and has lost her submission in any other way, has no grade until that is settled.
+ * Handles the students who have lost their graded submission. If the instructor has given it to someone else, or to
+ * nobody, the student's points are withdrawn. If it was lost in any other way and she is still in the class, she has no
+ * grade until the instructor settles that.
  */
 export function withLossesSettled(
   rows: readonly StudentRow[],

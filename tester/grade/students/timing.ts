@@ -44,8 +44,10 @@ export function longestExtension(team: readonly Times[], { dueMs = 0, zone }: Pa
 }
 
 /**
- * The latest time on the roster counts, or else the download's, or else the gradebook's. A roster may be the platform's
- * own export, so a time that agrees with the download's doesn't undo the correction in a teammate's row.
+ * Chooses the time that counts: the latest one on the roster, or else the download's, or else the gradebook's.
+ *
+ * A time on the roster is ignored if it gives the same late days as the download's. The roster may be the platform's
+ * own export, and such a time must not undo a correction in a teammate's row.
  *
  * @param timed the students whose times count
  */
@@ -53,11 +55,11 @@ export function timingOf(submission: Dated & Ownership, timed: readonly Enrolled
   const { isLate, submittedAtMs: platformMs, authors, owners } = submission;
   const extension = longestExtension(owners, rule);
   const daysAt = (submittedAtMs: number): number | undefined => daysLate({ submittedAtMs, extension }, rule);
-  const written = timed
+  const rosterTimesMs = timed
     .flatMap(({ submittedAtMs }) => submittedAtMs ?? [])
     .filter((ms) => platformMs === undefined || daysAt(ms) !== daysAt(platformMs));
   const exportedMs = latestOf(timed.flatMap(({ exportedAtMs }) => exportedAtMs ?? []));
-  const times = { submittedAtMs: latestOf(written) ?? platformMs ?? exportedMs, extension };
+  const times = { submittedAtMs: latestOf(rosterTimesMs) ?? platformMs ?? exportedMs, extension };
   const isFlagged = isLate || authors.some(({ status }) => status?.isLate);
   const statuses = timed.flatMap(({ status }) => status ?? []);
   const dispute = disputeOf({ ...submission, statuses, exportedMs }, times, rule);
@@ -88,10 +90,11 @@ function disputeOf(
   if (rule.dueMs === undefined) return undefined;
   const daysAt = (ms: number | undefined): number | undefined => daysLate({ submittedAtMs: ms, extension }, rule);
   const { isLate, statuses, exportedMs = submittedAtMs } = platform;
-  const dated = timesIn(platform, rule).map(daysAt);
+  const downloadDays = timesIn(platform, rule).map(daysAt);
   const [own, exported] = [submittedAtMs, exportedMs].map(daysAt);
   const start = `counts as ${daysInWords(own)}, but`;
-  if (dated.length > 0 && !dated.includes(own)) return `${start} is ${daysInWords(dated[0])} by the download`;
+  if (downloadDays.length > 0 && !downloadDays.includes(own))
+    return `${start} is ${daysInWords(downloadDays[0])} by the download`;
   if (exported !== own) return `${start} is ${daysInWords(exported)} by the gradebook`;
   if (submittedAtMs === undefined) return undefined;
   // Canvas's flag is as old as the upload, so it is compared only with the class's deadline.
@@ -102,10 +105,10 @@ function disputeOf(
 
 /** Compares the late days that count with those of the platform. In a team, one member's status must agree. */
 export function statusDispute(own: number | undefined, statuses: readonly SubmissionStatus[]): string | undefined {
-  const known = statuses.filter(({ isLate, days, isReopened }) => !isReopened && (isLate || days === 0));
-  if (known.length === 0 || known.some(({ days }) => (days === undefined ? own : days === (own ?? 0))))
+  const clearStatuses = statuses.filter(({ isLate, days, isReopened }) => !isReopened && (isLate || days === 0));
+  if (clearStatuses.length === 0 || clearStatuses.some(({ days }) => (days === undefined ? own : days === (own ?? 0))))
     return undefined;
-  const [{ days }] = known;
+  const [{ days }] = clearStatuses;
   const theirs = days === undefined ? "flags it as late" : `shows it as ${daysInWords(days || undefined)}`;
   return `counts as ${daysInWords(own)}, but the platform ${theirs}`;
 }

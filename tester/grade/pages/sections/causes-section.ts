@@ -14,7 +14,7 @@ const NAMES_SHOWN = 4;
 const TESTS_SHOWN = 12;
 const CAUSES_SHOWN = 40;
 
-/** The further causes start folded. */
+/** The number of causes that are visible at first. The others start folded. */
 const CAUSES_OPEN = 4;
 
 interface CausesContext {

@@ -21,7 +21,7 @@ export interface FolderFacts {
   waiting?: number | undefined;
   /** The assignment and the date. */
   heading?: string | undefined;
-  /** The last list that wasn't empty, and its date. */
+  /** The last list of changes that wasn't empty, and its date. */
   changes?: ChangeList | undefined;
   changedOn?: string | undefined;
   /** The last change of each submission's total. */

@@ -23,8 +23,8 @@ export function labPointsSection(grades: readonly Grade[]): string {
   const panels = labs.map(({ lab, points }) => {
     const own = grades.flatMap((grade) => grade.labs.filter((each) => each.lab === lab));
     const untested = (["not-run", "rejected", "graded by hand"] as const).flatMap((status) => {
-      const found = own.filter((each) => shownStatusOf(each) === status).length;
-      return found === 0 ? [] : [`${found} ${status.replace("-", " ")}`];
+      const count = own.filter((each) => shownStatusOf(each) === status).length;
+      return count === 0 ? [] : [`${count} ${status.replace("-", " ")}`];
     });
     const values = own.filter(isLabGraded).map(({ earned }) => earned);
     return `<div><h3>Lab ${escape(lab.toUpperCase())} <small>${untested.join(", ")}</small></h3>${histogram(values, points)}</div>`;

@@ -41,25 +41,25 @@ export interface Explanation {
   body: string[];
 }
 
-/** The anchor is that of the test that is shown in full. */
+/** Explains one of the tests in full, and lists the others. The anchor belongs to that one test. */
 export function explainTests({ lab, tests }: FailedTests, options: FailedTestOptions): Explanation {
-  // A replayed run has its code and its timeline, and the others' counterexamples appear beside it anyway.
-  const shown = bestExplained(replayedAmong(tests, options)) ?? bestExplained(tests)!;
-  const { failure } = shown;
-  const others = tests.filter((test) => test !== shown).map((test) => otherTest(lab, test, options));
-  const excerpt = failure && !isWithheld(shown, options) ? options.excerptOf?.(shown) : undefined;
-  const headline = inFolder(excerpt?.headline || headlineOf(lab, shown, options), options.folder);
+  // Prefer a replayed run, which has a code frame and a timeline. The counterexamples of all tests are shown anyway.
+  const mainTest = bestExplained(replayedAmong(tests, options)) ?? bestExplained(tests)!;
+  const { failure } = mainTest;
+  const others = tests.filter((test) => test !== mainTest).map((test) => otherTest(lab, test, options));
+  const excerpt = failure && !isWithheld(mainTest, options) ? options.excerptOf?.(mainTest) : undefined;
+  const headline = inFolder(excerpt?.headline || headlineOf(lab, mainTest, options), options.folder);
   const body = [
-    ...ruleAndRemarks(shown, excerpt),
+    ...ruleAndRemarks(mainTest, excerpt),
     ...(excerpt ? excerptParts(excerpt, failure!, options.folder) : []),
     ...tests.flatMap((test) => counterexampleParts(test, options)),
-    ...(failure ? runParts(lab, shown, options) : []),
-    deductedRun(shown),
+    ...(failure ? runParts(lab, mainTest, options) : []),
+    deductedRun(mainTest),
     folded(`The ${others.length === 1 ? "other test" : `other ${others.length} tests`}`, others.join("\n"), "ul"),
   ];
   const hasMark = excerpt?.frame?.lines.some(({ look }) => look === "marked") === true;
   const isDiagnosed = !!failure && (hasMark || failure.cause !== failure.violation.title);
-  return { anchor: testAnchor(lab.lab, shown), headline, isDiagnosed, body };
+  return { anchor: testAnchor(lab.lab, mainTest), headline, isDiagnosed, body };
 }
 
 type Failure = NonNullable<TestGrade["failure"]>;
@@ -108,7 +108,7 @@ function excerptParts(excerpt: Excerpt, { violation }: Failure, folder: string):
   ];
 }
 
-/** Among equally well explained failures, it prefers one that the grader has replayed, and then the first. */
+/** Returns the best-explained test. In a tie, it prefers one that the grader has replayed, and then the first. */
 export function easiestToStudy(tests: readonly TestGrade[], options: FailedTestOptions): TestGrade {
   return bestExplained([...replayedAmong(tests, options), ...tests])!;
 }
@@ -153,7 +153,7 @@ function textBlock(text: string): string {
   return text && `<pre class="message">${escapeLines(text)}</pre>`;
 }
 
-/** Says how to see the run again, and has its report. */
+/** Returns the ways to see the run again, followed by its folded report. */
 function runParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
   const { token, message, outline = "", counterexample, isRepeated } = test.failure!;
   const extra = (extraRunName(test) ?? test.failedFamilies) ? [`<p class="faint">${escape(EXTRA_RUN_WORDS)}</p>`] : [];

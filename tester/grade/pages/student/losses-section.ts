@@ -43,7 +43,10 @@ function isAbout(loss: Loss, lab: string, test: string | undefined): boolean {
   return loss.lab.lab === lab && loss.tests.some(({ scenario }) => scenario === test);
 }
 
-/** Only a failure with points and details moves up. The other losses keep their order. */
+/**
+ * Moves the best-explained failed test's loss to the front. Only a test that has points and a stored failure qualifies.
+ * The other losses keep their order.
+ */
 function bestExplainedFirst(losses: readonly Loss[], options: FailedTestOptions): Loss[] {
   const groups = losses.filter((loss) => loss.kind === "tests");
   const best = easiestToStudy(

@@ -11,7 +11,7 @@ import type { GradeSheet, LabSheet } from "../../sheet";
 import { seedsInWords, testTitle } from "./all-tests";
 import { labsInWords, markFor, NO_GRADE_ANCHOR, weightInWords } from "./words";
 
-/** Returns links to the failures of these tests, or else to the reason why the lab part has no tests. */
+/** Returns links to the failures of these tests. Without `tests`, links to the reason why the lab part didn't run. */
 export type LinksTo = (lab: string, tests?: readonly string[]) => string;
 
 /** All texts are markup. */
@@ -38,7 +38,7 @@ export function pointsTable(labs: readonly LabGrade[], sheet: GradeSheet, linksT
   const own = parts.flatMap((part, i) =>
     labs[i].status === "graded" && (isSingle || part.earned !== part.points) ? partRows(part, labs[i], linksTo) : [],
   );
-  const changes = shownCorrections(sheet).map(({ kind, reason, points }): Row => {
+  const changes = correctionsToList(sheet).map(({ kind, reason, points }): Row => {
     return { kind: "change", item: CORRECTIONS[kind], why: isolate(reason), points };
   });
   const terms = isSingle ? [] : parts.map((part, i) => weightedRow(part, labs[i], linksTo));
@@ -52,7 +52,7 @@ export function pointsTable(labs: readonly LabGrade[], sheet: GradeSheet, linksT
 }
 
 /** Returns the corrections that the table lists. Without a total, there is nothing to correct. */
-export function shownCorrections({ corrections, certainty }: GradeSheet): Correction[] {
+export function correctionsToList({ corrections, certainty }: GradeSheet): Correction[] {
   return certainty === "missing" ? [] : corrections;
 }
 

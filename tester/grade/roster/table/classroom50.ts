@@ -39,7 +39,8 @@ export function withScoresAsRoster(table: Table): Table {
       timeMs,
     }));
   });
-  // The last of a student's attempts wins. Without readable times that is the top one, as the file is sorted.
+  // A student's newest attempt wins. If the times are unreadable, her top row wins, because the file lists the newest
+  // attempt first.
   const byTime = attempts.reverse().sort((a, b) => a.timeMs - b.timeMs);
   const newest = new Map(byTime.map((each) => [handleOf(each.login) || each.row, each]));
   const teams = groupBy([...newest.values()], ({ work }) => work);

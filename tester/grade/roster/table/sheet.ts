@@ -67,7 +67,11 @@ export function readAround<T>(row: Row, read: (row: Row) => T): T & { problem?: 
   }
 }
 
-/** @throws RowError if the problem is that of the table: all rows have one, or most rows and at least three */
+/**
+ * Rejects a table whose problems aren't confined to a few rows.
+ *
+ * @throws RowError if all rows have a problem, or if most rows do and there are at least three such rows
+ */
 export function checkMostRows(rows: readonly { problem?: string | undefined }[]): void {
   const problems = rows.flatMap(({ problem }) => problem ?? []);
   if (problems.length >= Math.min(rows.length, Math.max(3, (rows.length + 1) / 2)) && problems.length > 0)

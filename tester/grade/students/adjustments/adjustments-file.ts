@@ -86,7 +86,10 @@ export class AdjustmentsTable {
     this.summary = this.table.summary([...this.who, ...amounts, this.reason, ...this.labs]);
   }
 
-  /** A sheet of the whole class has no amount for a student who loses nothing, or a 0 without a reason. */
+  /**
+   * Whether a row adjusts nothing: it has no amount, or it adds 0 without a reason. A sheet of the whole class has such
+   * a row for each student who loses nothing.
+   */
   private isBlank(row: Row): boolean {
     const { table } = this;
     const isBareZero = (column: Column): boolean =>
@@ -109,8 +112,8 @@ export class AdjustmentsTable {
       return this.amountsIn(row);
     } catch (error) {
       if (!(error instanceof RowError)) throw error;
-      const meant = this.who.map((column) => this.list.meantBy(this.table.peek(row, column), kindOf(column)));
-      const entries = meant.flatMap((each) => ("entries" in each ? each.entries : (each.among ?? [])));
+      const lookups = this.who.map((column) => this.list.meantBy(this.table.peek(row, column), kindOf(column)));
+      const entries = lookups.flatMap((each) => ("entries" in each ? each.entries : (each.among ?? [])));
       this.problems.push({ text: error.message, submissions: entries.map(({ submission }) => submission) });
       return [];
     }
@@ -129,9 +132,9 @@ export class AdjustmentsTable {
   /** Returns the list that a row adds to: its submission's, or that of the team member whom it names. */
   private listFor(row: Row, submission: string): Adjustment[] {
     const filled = this.who.filter((column) => this.table.peek(row, column) !== "");
-    const named = filled.map((column) => this.list.memberNamed(this.table.peek(row, column), kindOf(column)));
-    if (named.includes(undefined)) return getOrInsert(this.adjustments, submission, () => []);
-    const { key, isNewcomer } = named[0]!;
+    const members = filled.map((column) => this.list.memberNamed(this.table.peek(row, column), kindOf(column)));
+    if (members.includes(undefined)) return getOrInsert(this.adjustments, submission, () => []);
+    const { key, isNewcomer } = members[0]!;
     const team = getOrInsert(this.members, submission, () => new Map<string, MemberRows>());
     return getOrInsert(team, key, () => ({ word: this.table.peek(row, filled[0]), isNewcomer, adjustments: [] }))
       .adjustments;
@@ -247,10 +250,10 @@ export class AdjustmentsTable {
     const lookUp = (column: Column): NameLookup => this.list.meantBy(this.table.text(row, column), kindOf(column));
     const columns = filled.filter((column) => !("isOutside" in lookUp(column)));
     if (columns.length === 0) this.skipped.add(this.table.text(row, filled[0]));
-    const meant = columns.map(lookUp);
+    const lookups = columns.map(lookUp);
     // If a name has several meanings, another column may tell them apart.
-    const [sure] = meant.flatMap((each) => ("entries" in each ? each.entries : []));
-    const names = meant.map((each, i) =>
+    const [sure] = lookups.flatMap((each) => ("entries" in each ? each.entries : []));
+    const names = lookups.map((each, i) =>
       "among" in each && each.among?.includes(sure) ? sure.submission : this.submissionAt(row, columns[i], each),
     );
     const other = names.findIndex((name) => name !== names[0]);
@@ -258,13 +261,13 @@ export class AdjustmentsTable {
     return names.at(0);
   }
 
-  private submissionAt(row: Row, column: Column, meant: NameLookup): string {
+  private submissionAt(row: Row, column: Column, lookup: NameLookup): string {
     const refused = (clause: string): RowError => this.table.errorAt(row, column, clause);
     // Matching ignores Brightspace's leading `#`, but here that would apply a row that was commented out.
     if (this.table.text(row, column).startsWith("#") && !this.list.names.some((name) => name.startsWith("#")))
       throw refused("starts with #, but this table can't have comments: remove the row, or the #");
-    if ("objection" in meant) throw refused(meant.objection);
-    const names = meant.entries.map(({ submission }) => submission);
+    if ("objection" in lookup) throw refused(lookup.objection);
+    const names = lookup.entries.map(({ submission }) => submission);
     if (names.length > 1) throw refused(`has several submissions: name one of ${quotedList(names)}`);
     return names[0];
   }

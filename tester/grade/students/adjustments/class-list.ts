@@ -66,9 +66,9 @@ export class ClassList {
 
   /** Returns the keys of the students whom a text fits, or undefined if it has never fitted anything. */
   keysOf(text: string): readonly string[] | undefined {
-    const meant = this.meantBy(text);
-    if ("entries" in meant) return meant.entries.flatMap(({ students }) => students.map(studentKey));
-    return meant.isUnknown ? undefined : (this.recall(text) ?? this.directory.lookUp(text).map(studentKey));
+    const lookup = this.meantBy(text);
+    if ("entries" in lookup) return lookup.entries.flatMap(({ students }) => students.map(studentKey));
+    return lookup.isUnknown ? undefined : (this.recall(text) ?? this.directory.lookUp(text).map(studentKey));
   }
 
   /** All known names, for "did you mean" suggestions. */
@@ -89,9 +89,9 @@ export class ClassList {
 
   /** Returns the student whom a text names, if she shares her submission. It may be named after her. */
   memberNamed(text: string, kind: NameKind): { key: string; isNewcomer: boolean } | undefined {
-    const meant = this.meantBy(text, kind);
+    const lookup = this.meantBy(text, kind);
     const [student] = kind === "submission" ? [] : this.directory.lookUp(text);
-    const [entry] = "entries" in meant ? meant.entries : [];
+    const [entry] = "entries" in lookup ? lookup.entries : [];
     if (!entry?.students.includes(student) || entry.students.length < 2) return undefined;
     const isNewcomer = !this.hadBefore(student, entry) && entry.students.some((each) => this.hadBefore(each, entry));
     return { key: studentKey(student), isNewcomer };
@@ -105,31 +105,37 @@ export class ClassList {
     );
   }
 
-  /** It never guesses: a text that could mean two students gets an objection. */
+  /** Looks up a name from a table. It never guesses: a text that could mean two students gets an objection. */
   meantBy(text: string, kind: NameKind = "either"): NameLookup {
     if (text.startsWith(PREFIX)) return this.meantBy(text.slice(PREFIX.length), "submission");
-    const named = this.submissionsNamed(text);
-    const called = this.directory.lookUp(text);
-    const own = called.flatMap((student) => this.entriesOf(student));
-    if (named.length === 1 && (kind === "submission" || called.length === 0))
-      return { entries: named, isByStudent: false };
-    if (called.length > 1)
+    const namedEntries = this.submissionsNamed(text);
+    const namedStudents = this.directory.lookUp(text);
+    const own = namedStudents.flatMap((student) => this.entriesOf(student));
+    if (namedEntries.length === 1 && (kind === "submission" || namedStudents.length === 0))
+      return { entries: namedEntries, isByStudent: false };
+    if (namedStudents.length > 1)
       return {
-        objection: `matches ${headcountOf(called)}: ${this.adviceFor(called, named)}`,
-        among: [...own, ...named],
+        objection: `matches ${headcountOf(namedStudents)}: ${this.adviceFor(namedStudents, namedEntries)}`,
+        among: [...own, ...namedEntries],
       };
-    return called.length === 0 ? this.meantByEntry(text) : this.meantByStudent(called[0], named, kind);
+    return namedStudents.length === 0
+      ? this.meantByEntry(text)
+      : this.meantByStudent(namedStudents[0], namedEntries, kind);
   }
 
-  /** @param named the submissions that have the same name as the student */
-  private meantByStudent(student: KnownStudent, named: readonly ClassEntry[], kind: NameKind): NameLookup {
+  /** @param namedEntries the submissions that have the same name as the student */
+  private meantByStudent(student: KnownStudent, namedEntries: readonly ClassEntry[], kind: NameKind): NameLookup {
     const own = this.entriesOf(student);
     const isOutside = own.length === 0 && this.others.includes(student);
-    if (named.length === 1 && (own.includes(named[0]) || isOutside)) return { entries: named, isByStudent: false };
-    if (named.length === 1 && kind === "either") {
-      const owners = fullLabelsOf(named[0].students) || "nobody";
+    if (namedEntries.length === 1 && (own.includes(namedEntries[0]) || isOutside))
+      return { entries: namedEntries, isByStudent: false };
+    if (namedEntries.length === 1 && kind === "either") {
+      const owners = fullLabelsOf(namedEntries[0].students) || "nobody";
       const objection = `is ${fullLabelsOf([student])}, but the submission of that name belongs to ${owners}`;
-      return { objection: `${objection}: ${this.adviceFor([student], named)}`, among: [...own, ...named] };
+      return {
+        objection: `${objection}: ${this.adviceFor([student], namedEntries)}`,
+        among: [...own, ...namedEntries],
+      };
     }
     if (own.length > 0) return { entries: own, isByStudent: true };
     return isOutside
@@ -142,12 +148,13 @@ export class ClassList {
     const submission = this.ledger.find(({ entry }) => entry === text)?.submission;
     const members = isNoTeam(text) ? [] : this.directory.team(text);
     const keys = members.length > 0 ? members.map(studentKey) : this.recall(text);
-    const named = this.entries.filter((each) => each.submission === submission);
-    // A partner may join them. But if they have joined another submission, an adjustment must not pass to that.
+    const namedEntries = this.entries.filter((each) => each.submission === submission);
+    // The adjustment still applies if a new partner has joined these students. It must not apply if they have joined
+    // somebody else's submission.
     const isTheirs = (entry: ClassEntry): boolean =>
       members.length > 0 ||
       entry.students.every((each) => keys!.includes(studentKey(each)) || !this.hadBefore(each, entry));
-    const entries = named.length > 0 ? named : this.entriesWith(keys ?? []).filter(isTheirs);
+    const entries = namedEntries.length > 0 ? namedEntries : this.entriesWith(keys ?? []).filter(isTheirs);
     if (entries.length > 0) return { entries, isByStudent: false };
     if (keys !== undefined) return { objection: "is no longer in the class", isOutside: true };
     return { objection: "matches no submission and no student on the roster", isUnknown: true };
@@ -168,8 +175,8 @@ export class ClassList {
     return exact.length > 0 ? exact : alike;
   }
 
-  /** Returns a clause with a text for each meaning that has no other. */
-  private adviceFor(students: readonly KnownStudent[], named: readonly ClassEntry[]): string {
+  /** Returns a clause that suggests an unambiguous name for each of these students and submissions. */
+  private adviceFor(students: readonly KnownStudent[], namedEntries: readonly ClassEntry[]): string {
     const isClear = (text: string): boolean =>
       text !== "" && this.directory.lookUp(text).length === 1 && this.submissionsNamed(text).length === 0;
     const choices = students.slice(0, CHOICES_SHOWN).map((student) => {
@@ -177,7 +184,7 @@ export class ClassList {
       const own = this.entriesOf(student).at(0)?.submission ?? absenteeName(student);
       return `"${[login, name, id, ...handles].find(isClear) ?? PREFIX + own}" for ${fullLabelsOf([student])}`;
     });
-    const files = named.map(({ submission }) => `"${PREFIX}${submission}" for that submission`);
+    const files = namedEntries.map(({ submission }) => `"${PREFIX}${submission}" for that submission`);
     return `write ${[...choices, ...files].join(", or ")}`;
   }
 }

@@ -1,17 +1,17 @@
-/** A team shares one grade, but a sheet of the whole class has a row for each member. */
+/** Merges the rows of a team's members. A team shares one grade, but a sheet may have a row for each member. */
 import type { Adjustment } from "../../../score/corrections";
 import { keyOf } from "../../roster/table/columns";
 
 /** The rows that name one member of a team. */
 export interface MemberRows {
-  /** As the table names her. */
+  /** The member's name, id or login, as the table has it. */
   word: string;
   /** Set if she has joined a submission that was graded without her, so her rows may be about other work. */
   isNewcomer: boolean;
   adjustments: Adjustment[];
 }
 
-/** Rows that add 0 points contradict nothing. */
+/** Returns a key for comparing members' rows. It leaves out rows that add 0 points, since they contradict nothing. */
 function effectOf({ adjustments }: MemberRows): string {
   const effective = adjustments.filter(({ kind, points }) => points !== 0 || kind === "total");
   return effective
