@@ -43,10 +43,10 @@ const LATE = answer(
   "The request timed out. A majority of the servers may be unreachable. The operation may still take effect later.",
 );
 
-function inTime(answered: Promise<HttpAnswer>): Promise<HttpAnswer> {
+function inTime(result: Promise<HttpAnswer>): Promise<HttpAnswer> {
   let timer: NodeJS.Timeout;
   const late = new Promise<HttpAnswer>((resolve) => (timer = setTimeout(() => resolve(LATE), TIMEOUT_MS)));
-  return Promise.race([answered, late]).finally(() => clearTimeout(timer));
+  return Promise.race([result, late]).finally(() => clearTimeout(timer));
 }
 
 /** Sends the headers at once, because a browser gives up on a request that has none after some minutes. */
@@ -115,8 +115,8 @@ async function respond(
   const waits = url.searchParams.has("wait");
   const request: HttpRequest = { method: incoming.method ?? "GET", path, secret, body, waits };
   for (const handler of handlers) {
-    const answered = await handler(request, response);
-    if (answered !== undefined || response.headersSent) return answered;
+    const result = await handler(request, response);
+    if (result !== undefined || response.headersSent) return result;
   }
   return answer(404, "Not found.");
 }
@@ -128,9 +128,9 @@ export async function serveHttp(
 ): Promise<{ server: Server; port: number }> {
   const server = createServer((incoming, response) => {
     respond(incoming, response, handlers).then(
-      (answered) => {
-        if (answered === undefined) return;
-        response.writeHead(answered.status, headersOf(answered.type)).end(answered.text);
+      (result) => {
+        if (result === undefined) return;
+        response.writeHead(result.status, headersOf(result.type)).end(result.text);
       },
       () => response.destroy(),
     );

@@ -11,7 +11,7 @@ import { conditionOf, type StatusMoment, type ClusterStatus } from "./cluster-st
 
 const EVERY_MS = 250;
 /** The number of recent status messages and state changes that a newly opened page receives. */
-const KEPT = 100;
+const FEED_MAX = 100;
 
 const BODY = `${topBar([], `<h1 class="crumb">Your servers, live</h1><span id="pace" class="faint">Waiting for the cluster</span><span id="tools" class="end"></span>`)}
 <main>
@@ -29,10 +29,10 @@ const BODY = `${topBar([], `<h1 class="crumb">Your servers, live</h1><span id="p
 </div>
 </main>`;
 
-function lawsOf(looked: Guard["looked"]): ClusterStatus["laws"] {
-  if (looked === undefined)
+function lawsOf(lastCheck: Guard["looked"]): ClusterStatus["laws"] {
+  if (lastCheck === undefined)
     return { isBroken: false, text: "The run is too long to check live. Record it and replay it to check the laws." };
-  const { events, breach } = looked;
+  const { events, breach } = lastCheck;
   if (breach === undefined)
     return { isBroken: false, text: events === 0 ? "" : `No law was broken in ${events} events.` };
   return { isBroken: breach.unknown === undefined, text: breachText(breach) };
@@ -51,21 +51,21 @@ export function breachText({ atUs, what, title, source, unknown }: LawResult): s
 /** A buffer of the most recent items, so that a page that opens later can catch up. */
 class Feed<T> {
   count = 0;
-  private readonly kept: T[] = [];
+  private readonly items: T[] = [];
 
   add(item: T): void {
-    this.kept.push(item);
+    this.items.push(item);
     this.count++;
-    if (this.kept.length > KEPT) this.kept.shift();
+    if (this.items.length > FEED_MAX) this.items.shift();
   }
 
   get last(): T | undefined {
-    return this.kept.at(-1);
+    return this.items.at(-1);
   }
 
   /** Returns the items after the first `seen`, if they are still in the buffer. */
   since(seen: number): T[] {
-    return this.kept.slice(Math.max(0, this.kept.length - (this.count - seen)));
+    return this.items.slice(Math.max(0, this.items.length - (this.count - seen)));
   }
 }
 

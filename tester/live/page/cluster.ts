@@ -8,8 +8,8 @@ import { ClusterViewer } from "../../report/cluster-view/page/cluster-view";
 import type { MenuAction } from "../../report/cluster-view/page/menu";
 import type { ClusterStatus } from "../cluster-status";
 
-/** When the view holds more than `most` events, it keeps the last `kept` and drops nearly all older ones. */
-const EVENTS = { most: 40_000, mostWhilePaused: 200_000, kept: 10_000 };
+/** When the view holds more than `most` events, it keeps the last `afterTrim` and drops nearly all older ones. */
+const EVENTS = { most: 40_000, mostWhilePaused: 200_000, afterTrim: 10_000 };
 
 /** The enlarged picture is laid out for this width, which leaves room for the logs beside the ring. */
 const ENLARGED_PX = 660;
@@ -42,7 +42,7 @@ export class LiveView {
     this.status = status;
     const most = mode === "paused" ? EVENTS.mostWhilePaused : EVENTS.most;
     if (status.isAnew || animation.last < 0) this.begin(status.events);
-    else if (animation.last > most) this.begin(condense([...animation.events, ...status.events], EVENTS.kept));
+    else if (animation.last > most) this.begin(condense([...animation.events, ...status.events], EVENTS.afterTrim));
     else animation.append(status.events);
     view.redraw();
   }

@@ -12,7 +12,7 @@ const NEWS_MAX = 200;
 const GONE = "The cluster has stopped or is unreachable.";
 const secret = new URLSearchParams(location.search).get("secret") ?? "";
 
-function tell(text: string): void {
+function addNews(text: string): void {
   const list = find("news");
   list.prepend(element("li", "", text));
   while (list.childElementCount > NEWS_MAX) list.lastElementChild!.remove();
@@ -21,14 +21,14 @@ function tell(text: string): void {
 async function command(...words: string[]): Promise<void> {
   const path = ["control", ...words].map(encodeURIComponent).join("/");
   const response = await fetch(`/${path}`, { method: "POST", headers: { "x-secret": secret } }).catch(() => undefined);
-  tell((await response?.text()) ?? GONE);
+  addNews((await response?.text()) ?? GONE);
 }
 
 function commandButton(text: string, words: () => string[]): HTMLButtonElement {
   return button(text, () => void command(...words()));
 }
 
-type ShownServer = ClusterStatus["servers"][number];
+type ServerStatus = ClusterStatus["servers"][number];
 
 /** One server's row: its role, a strip of its last minute, and its buttons. */
 class ServerLane {
@@ -39,7 +39,7 @@ class ServerLane {
   private readonly life: HTMLElement;
   private readonly pace: HTMLButtonElement;
 
-  constructor(private now: ShownServer) {
+  constructor(private now: ServerStatus) {
     const { name } = now;
     this.life = commandButton("", () => [this.now.isUp ? "kill" : "restart", name]);
     this.pace = commandButton("", () => [this.now.isPaused ? "resume" : "pause", name]);
@@ -57,7 +57,7 @@ class ServerLane {
     this.role.classList.toggle("leader", isUp && role === "leader");
   }
 
-  show(server: ShownServer, atUs: number): void {
+  show(server: ServerStatus, atUs: number): void {
     this.now = server;
     this.process.textContent = server.isUp ? `process ${server.pid ?? ""}` : "";
     this.life.textContent = server.isUp ? "Kill" : "Restart";
@@ -92,7 +92,7 @@ function show(status: ClusterStatus): void {
   find("cut").textContent = cut.length === 0 ? "All links are open." : `Cut: ${cut.join(", ")}`;
   find("laws").textContent = shownLines(laws.text);
   find("laws").classList.toggle("broken", laws.isBroken);
-  for (const text of news) tell(text);
+  for (const text of news) addNews(text);
   before = status;
 }
 
