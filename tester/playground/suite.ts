@@ -45,19 +45,19 @@ const JOBS = Math.min(navigator.hardwareConcurrency, 8);
 /** Progress updates are throttled, because redrawing the page slows the runs down. */
 const PROGRESS_EVERY_MS = 250;
 
-function tell(message: FromSuite | FromDriver): void {
+function send(message: FromSuite | FromDriver): void {
   postMessage(message);
 }
 
 let ready: Promise<Assets> | undefined;
 
-async function begin(given: Assets): Promise<Assets> {
-  startRunners(given.worker, JOBS);
-  for (const [path, text] of Object.entries(given.kit)) writeFileSync(path, text);
-  await initialize({ wasmModule: given.esbuild, worker: false });
+async function begin(assets: Assets): Promise<Assets> {
+  startRunners(assets.worker, JOBS);
+  for (const [path, text] of Object.entries(assets.kit)) writeFileSync(path, text);
+  await initialize({ wasmModule: assets.esbuild, worker: false });
   // Warm up esbuild before the user needs it. Its first compilation takes seconds.
-  await transform(given.kit["/.raftlab/inside.js"]!, { loader: "ts" });
-  return given;
+  await transform(assets.kit["/.raftlab/inside.js"]!, { loader: "ts" });
+  return assets;
 }
 
 function progressSender(): (done: number, total: number) => void {
@@ -65,7 +65,7 @@ function progressSender(): (done: number, total: number) => void {
   return (done, total) => {
     if (performance.now() - sentAtMs < PROGRESS_EVERY_MS) return;
     sentAtMs = performance.now();
-    tell({ kind: "progress", done, total });
+    send({ kind: "progress", done, total });
   };
 }
 
@@ -81,8 +81,8 @@ class ResultSender {
     // A test that fails only in an extra run counts as passed, and that run is listed as a failure of its own.
     const { scenario: name, title, verdict } = result;
     if (verdict === "fail" && ownVerdict(result) === "pass")
-      tell({ kind: "result", row: { name, title, verdict: "pass", cause: "", note: "", report: "" } });
-    tell({ kind: "result", row: rowOf(result, this.width) });
+      send({ kind: "result", row: { name, title, verdict: "pass", cause: "", note: "", report: "" } });
+    send({ kind: "result", row: rowOf(result, this.width) });
     this.choose(firstToFix(this.results, false));
   }
 
@@ -101,13 +101,13 @@ class ResultSender {
       line: context.site.line,
       isUnmarked: context.site.isUnmarked,
     };
-    if (page !== undefined) tell({ kind: "page", name, token: result.shown!.token, page, site });
+    if (page !== undefined) send({ kind: "page", name, token: result.shown!.token, page, site });
   }
 
   private choose(result: ExplainedResult | undefined): void {
     if (this.first !== undefined || result === undefined) return;
     this.first = result;
-    tell({ kind: "first", name: result.scenario });
+    send({ kind: "first", name: result.scenario });
     this.sendPage(result.scenario);
   }
 }
@@ -120,13 +120,13 @@ function acceptsEdits(edits: string): boolean {
     checkEdits(edits);
     return true;
   } catch (error) {
-    tell({ kind: "text", text: `${shownLines((error as Error).message)}.` });
+    send({ kind: "text", text: `${shownLines((error as Error).message)}.` });
     return false;
   }
 }
 
-async function test(asked: TestRequest, assets: Assets): Promise<SuiteSummary | undefined> {
-  const { files, lab, test: name, seeds, edits, columns } = asked;
+async function test(request: TestRequest, assets: Assets): Promise<SuiteSummary | undefined> {
+  const { files, lab, test: name, seeds, edits, columns } = request;
   if (!acceptsEdits(edits)) return undefined;
   rmSync(`/${DEFAULT_IMPL}`, { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(`/${DEFAULT_IMPL}/${file}`, text);
@@ -139,12 +139,12 @@ async function test(asked: TestRequest, assets: Assets): Promise<SuiteSummary | 
   const tree = new MemoryTree(files);
   const compiled = await compile(tree, role, protocol);
   if (!compiled.ok) {
-    tell({ kind: "text", text: problemsText(compiled.problems, DEFAULT_IMPL, paintFor(true), width, Infinity) });
+    send({ kind: "text", text: problemsText(compiled.problems, DEFAULT_IMPL, paintFor(true), width, Infinity) });
     return undefined;
   }
   const notes = new Sources(tree, interfaceOf(protocol).replica.file, serviceFiles()).notes.map((text) => ({ text }));
-  if (notes.length > 0) tell({ kind: "warnings", text: warningsText(notes, DEFAULT_IMPL, width) });
-  tell({ kind: "tests", tests: scenarios.map((each) => ({ name: each.name, title: each.title })) });
+  if (notes.length > 0) send({ kind: "warnings", text: warningsText(notes, DEFAULT_IMPL, width) });
+  send({ kind: "tests", tests: scenarios.map((each) => ({ name: each.name, title: each.title })) });
   const sender = (latest = new ResultSender(width));
   const suite = await runSuiteWith(
     {
@@ -165,8 +165,8 @@ async function test(asked: TestRequest, assets: Assets): Promise<SuiteSummary | 
     { scenario: (result) => sender.add(withRunReport(result)), progress: progressSender() },
   );
   sender.end(isWatched);
-  for (const text of runWarnings(suite, DEFAULT_IMPL, width)) tell({ kind: "warnings", text });
-  if (suite.fault !== undefined) tell({ kind: "text", text: faultOf(suite.fault) });
+  for (const text of runWarnings(suite, DEFAULT_IMPL, width)) send({ kind: "warnings", text });
+  if (suite.fault !== undefined) send({ kind: "text", text: faultOf(suite.fault) });
   const summary = summaryText(suite, { paint: paintFor(false), impl: DEFAULT_IMPL })
     .replace(HOW_TO_MEASURE, "For points, enter grade under Seeds")
     .replaceAll("\n", " · ");
@@ -179,10 +179,10 @@ const faultOf = (error: unknown): string =>
 
 let driving: Promise<unknown> = Promise.resolve();
 
-function driveNext(asked: DriveRequest): void {
-  const answer = (driven: DriveResult): void => tell({ kind: "driven", driven });
+function driveNext(request: DriveRequest): void {
+  const answer = (driven: DriveResult): void => send({ kind: "driven", driven });
   driving = Promise.all([ready!, driving])
-    .then(([assets]) => drive(asked, assets, answer))
+    .then(([assets]) => drive(request, assets, answer))
     .catch((error: unknown) => answer({ problem: faultOf(error) }));
 }
 
@@ -193,6 +193,6 @@ export function hear(message: ToSuite): void {
   else
     void ready!
       .then((assets) => test(message.asked, assets))
-      .catch((error: unknown) => void tell({ kind: "text", text: faultOf(error) }))
-      .then((ran) => tell({ kind: "end", ran }));
+      .catch((error: unknown) => void send({ kind: "text", text: faultOf(error) }))
+      .then((ran) => send({ kind: "end", ran }));
 }

@@ -94,7 +94,7 @@ export class Editor {
   unmark(): void {
     const effects = setMark.of(undefined);
     this.view.dispatch({ effects });
-    for (const kept of this.states.values()) kept.state = kept.state.update({ effects }).state;
+    for (const file of this.states.values()) file.state = file.state.update({ effects }).state;
   }
 
   forget(): void {

@@ -25,7 +25,7 @@ const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 export interface PageServices {
   files(): EditorFiles;
-  run(asked: DriveRequest): Promise<DriveResult>;
+  run(request: DriveRequest): Promise<DriveResult>;
   /** Shows the report and the timeline of a run. */
   explain(token: string): void;
   /** Opens a source location such as `raft.ts:69` in the editor. */
@@ -34,8 +34,8 @@ export interface PageServices {
   remember(token: string | undefined): void;
 }
 
-interface ShownDrive {
-  asked: DriveRequest;
+interface CurrentRun {
+  request: DriveRequest;
   drive: Drive;
   outcome: RunOutcome;
   offers: Offers;
@@ -51,8 +51,8 @@ export class HandPane {
   private readonly servers = find<HTMLSelectElement>("servers");
   private readonly seed = find<HTMLInputElement>("seed");
   private lab!: ListedLab;
-  /** Undefined while a recorded scene is shown. */
-  private shown: ShownDrive | undefined;
+  /** The hand-driven run on the screen. It is undefined while a recorded scene is shown. */
+  private current: CurrentRun | undefined;
   private readonly undone: { drive: Drive; atUs: number }[] = [];
   /**
    * The task queue. Each task starts after the previous one finishes, so it sees the run that the previous task
@@ -82,7 +82,7 @@ export class HandPane {
 
   /** Switches to a lab part, and discards the run and the messages of the previous one. */
   setLab(lab: ListedLab): void {
-    if (this.shown !== undefined) this.showScene();
+    if (this.current !== undefined) this.showScene();
     this.record.say("");
     this.lab = lab;
     const { sizes, clients, mayRestart } = lab.hand;
@@ -106,13 +106,13 @@ export class HandPane {
 
   /** Clears the messages about an earlier version of the code. The picture of an outdated run stays. */
   codeChanged(): void {
-    const { shown, around } = this;
-    if (shown === undefined) return this.record.updateGaps(around.files());
-    const isOutdated = !isSameCode(shown.asked.files, around.files());
+    const { current, around } = this;
+    if (current === undefined) return this.record.updateGaps(around.files());
+    const isOutdated = !isSameCode(current.request.files, around.files());
     find("cluster").dataset["mode"] = isOutdated ? "outdated" : "hand";
     if (isOutdated) this.view.pause();
     if (isOutdated) this.record.say("Your code has changed since this run.");
-    else this.record.showVerdict(shown.outcome);
+    else this.record.showVerdict(current.outcome);
   }
 
   pause(): void {
@@ -132,7 +132,7 @@ export class HandPane {
     onClick("undo", () => this.undo());
     onClick("repeat", () => this.queue(({ drive }) => this.runTo(drive, this.now.atUs)));
     onClick("violation", () => this.view.seek(this.animation.last));
-    onClick("explain", () => this.around.explain(this.shown!.outcome.token));
+    onClick("explain", () => this.around.explain(this.current!.outcome.token));
     for (const button of find("cluster").querySelectorAll<HTMLElement>("[data-ms]"))
       button.addEventListener("click", () => this.advance(Number(button.dataset["ms"]) * 1_000));
     for (const field of [this.servers, this.seed]) field.addEventListener("change", () => this.begin(new Drive()));
@@ -149,7 +149,7 @@ export class HandPane {
           ? "The title needs a letter (a to z) or a digit, because it becomes the file name."
           : "",
       );
-      if (title.reportValidity()) this.queue((shown) => this.save(shown, title.value.trim()));
+      if (title.reportValidity()) this.queue((current) => this.save(current, title.value.trim()));
     });
   }
 
@@ -171,14 +171,14 @@ export class HandPane {
 
   /** True if no move is possible, because a recorded scene is shown or the cursor is at the end of a failed run. */
   private get isOver(): boolean {
-    const { shown, animation } = this;
+    const { current, animation } = this;
     return (
-      shown === undefined || (shown.outcome.verdict !== "pass" && this.view.player.cursor.place === animation.last)
+      current === undefined || (current.outcome.verdict !== "pass" && this.view.player.cursor.place === animation.last)
     );
   }
 
   private showScene(scene = this.scenes[0]): void {
-    this.shown = undefined;
+    this.current = undefined;
     this.isAtEnd = false;
     this.setMode("recording", "drive");
     this.record.say("");
@@ -202,7 +202,7 @@ export class HandPane {
 
   private actionsOf(target: SpriteTarget, moment: Moment): MenuAction[] {
     if (this.isOver) return [];
-    return this.shown!.offers.at(target, moment).map(({ label, move }) => ({
+    return this.current!.offers.at(target, moment).map(({ label, move }) => ({
       label,
       run: () => this.make(() => [move()]),
     }));
@@ -217,8 +217,8 @@ export class HandPane {
   }
 
   /** Queues a task. When the task's turn comes, it runs only if a hand-driven run is on the screen. */
-  private queue(task: (shown: ShownDrive) => Promise<unknown>): void {
-    this.enqueue(async () => this.shown && task(this.shown));
+  private queue(task: (current: CurrentRun) => Promise<unknown>): void {
+    this.enqueue(async () => this.current && task(this.current));
   }
 
   /** @param plays whether to play from the start, or else to wait at the last move */
@@ -239,26 +239,26 @@ export class HandPane {
   private async runTo(
     drive: Drive,
     atUs: number,
-    setting: Pick<DriveRequest, "lab" | "servers" | "seed"> = this.shown!.asked,
+    setting: Pick<DriveRequest, "lab" | "servers" | "seed"> = this.current!.request,
   ): Promise<boolean> {
-    const asked = { ...setting, files: this.around.files(), moves: drive.moves };
-    const driven = await this.around.run(asked);
-    if (asked.lab !== this.lab.lab) return false;
-    if ("problem" in driven) {
-      this.record.say(driven.problem, "problem");
+    const request = { ...setting, files: this.around.files(), moves: drive.moves };
+    const result = await this.around.run(request);
+    if (request.lab !== this.lab.lab) return false;
+    if ("problem" in result) {
+      this.record.say(result.problem, "problem");
       return false;
     }
-    const { outcome, events, states } = driven;
+    const { outcome, events, states } = result;
     const { violation } = outcome;
     if (violation?.todo !== undefined && drive.timed.length === 0) {
-      if (this.shown !== undefined) this.showScene();
+      if (this.current !== undefined) this.showScene();
       this.record.showGaps(violation.todo, this.around.files());
       return false;
     }
     const animation = RunAnimation.of(events, states);
-    this.shown = { asked, drive, outcome, offers: new Offers(this.lab.hand, drive, animation) };
+    this.current = { request, drive, outcome, offers: new Offers(this.lab.hand, drive, animation) };
     this.around.remember(drive.timed.length === 0 ? undefined : outcome.token);
-    this.record.show(drive, outcome, asked.files, animation.name);
+    this.record.show(drive, outcome, request.files, animation.name);
     // Reaching a `todo` isn't a violation, so the picture doesn't mark it as one.
     const violations = violation === undefined || violation.todo !== undefined ? [] : [violation];
     this.view.load(
@@ -272,14 +272,14 @@ export class HandPane {
   }
 
   /** Makes moves at the cursor. They replace all later moves. */
-  private make(movesAt: (atUs: number, shown: ShownDrive) => TimedMove["move"][]): void {
+  private make(movesAt: (atUs: number, current: CurrentRun) => TimedMove["move"][]): void {
     this.view.pause();
-    this.queue(async (shown) => {
+    this.queue(async (current) => {
       if (this.isOver) return;
-      const { drive } = shown;
+      const { drive } = current;
       const before = { drive, atUs: this.now.atUs };
       const atUs = drive.instantAt(this.animation.events, this.view.player.cursor.place, before.atUs);
-      if (!(await this.runTo(drive.with(atUs, movesAt(atUs, shown)), atUs))) return;
+      if (!(await this.runTo(drive.with(atUs, movesAt(atUs, current)), atUs))) return;
       this.undone.push(before);
       find("undo").ariaDisabled = "false";
     });
@@ -298,13 +298,13 @@ export class HandPane {
    * clerk.
    */
   private ask({ client, op, args }: TypedOperation): void {
-    this.make((atUs, { drive, asked }) => {
+    this.make((atUs, { drive, request }) => {
       const classes = drive.upTo(atUs).flatMap(({ move }) => (move.kind === "clerk" ? [move.client] : []));
       const busy = this.now.clerks
         .filter(({ call, result }) => call !== "" && result === undefined)
         .map(({ id }) => id);
-      const idle = classes.findIndex((each, i) => each === client && !busy.includes(asked.servers + i));
-      const move = { kind: "ask", node: asked.servers + (idle < 0 ? classes.length : idle), op, args } as const;
+      const idle = classes.findIndex((each, i) => each === client && !busy.includes(request.servers + i));
+      const move = { kind: "ask", node: request.servers + (idle < 0 ? classes.length : idle), op, args } as const;
       return idle < 0 ? [{ kind: "clerk", client }, move] : [move];
     });
   }
@@ -323,12 +323,12 @@ export class HandPane {
    * still changing. Returns true if playback should continue.
    */
   private handleEnd(how: "play" | "step"): boolean {
-    const { shown, animation, view } = this;
+    const { current, animation, view } = this;
     if (this.pending > 0) return how === "play";
     const isRequested = how === "step" || this.isAtEnd;
-    if (shown === undefined && isRequested && how === "play") view.seek(0);
-    if (shown === undefined) return isRequested && how === "play";
-    const { drive, outcome } = shown;
+    if (current === undefined && isRequested && how === "play") view.seek(0);
+    if (current === undefined) return isRequested && how === "play";
+    const { drive, outcome } = current;
     // `news` lists the events that change the picture. Its last entry is always the end of the run, so skip that one.
     const isChanging = animation.events[animation.news.at(-2) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
     if (outcome.verdict !== "pass" || drive.endUs >= BY_HAND_MAX_US || !(isRequested || isChanging)) return false;
@@ -342,11 +342,11 @@ export class HandPane {
     return how === "play";
   }
 
-  private async save({ asked }: ShownDrive, title: string): Promise<void> {
-    const driven = await this.around.run({ ...asked, title });
-    if ("problem" in driven) return this.record.say(driven.problem, "problem");
-    const { path, text } = driven.file!;
+  private async save({ request }: CurrentRun, title: string): Promise<void> {
+    const result = await this.around.run({ ...request, title });
+    if ("problem" in result) return this.record.say(result.problem, "problem");
+    const { path, text } = result.file!;
     saveAs(path.slice(path.lastIndexOf("/") + 1), new Blob([text], { type: "application/octet-stream" }));
-    this.record.showSaved(path, driven.outcome);
+    this.record.showSaved(path, result.outcome);
   }
 }

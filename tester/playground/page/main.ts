@@ -23,7 +23,7 @@ import { isSameCode } from "./zip";
 class Playground {
   /** Undefined until all assets are loaded. */
   private suite: SuiteWorker | undefined;
-  private asked: TestRequest | undefined;
+  private request: TestRequest | undefined;
   /** The run whose page is shown. */
   private token: string | undefined;
   private readonly workspace: Workspace;
@@ -49,12 +49,12 @@ class Playground {
     private readonly linked: Linked | undefined,
     private readonly language: Promise<LanguageWorker>,
   ) {
-    const ask: Ask = async (method, ...given) =>
-      (await language).ask(this.toSubmission(this.workspace.files), method, ...given);
+    const ask: Ask = async (method, ...args) =>
+      (await language).ask(this.toSubmission(this.workspace.files), method, ...args);
     this.workspace = new Workspace(kit, linked?.files, ask, () => this.codeChanged());
     this.hand = new HandPane(kit.scenes, {
       files: () => this.workspace.files,
-      run: (asked) => this.suite!.drive(asked),
+      run: (request) => this.suite!.drive(request),
       explain: (token) => this.replay(token),
       openPlace: (place) => this.openPlace(place),
       remember: (token) => void (linked ?? keep("choice", { hand: token })),
@@ -118,15 +118,15 @@ class Playground {
     this.discardResults();
     find("results").hidden = false;
     this.setRunning(true, "Compiling");
-    this.asked = { files: this.workspace.files, columns: this.results.notes.columns, ...chosen };
-    this.suite?.test(this.asked);
+    this.request = { files: this.workspace.files, columns: this.results.notes.columns, ...chosen };
+    this.suite?.test(this.request);
   }
 
   /** Stops the tests, and removes their results, their page and their mark. */
   private discardResults(): void {
-    if (this.asked === undefined) return;
+    if (this.request === undefined) return;
     this.stop.click();
-    this.asked = undefined;
+    this.request = undefined;
     this.results.clear();
     this.side.clear();
     this.workspace.mark(undefined);
@@ -135,10 +135,10 @@ class Playground {
     say("Ready");
   }
 
-  /** The results stay while the user fixes her code, under a note that they are older. */
+  /** Keeps the results on the screen while the user edits her code, but notes that they are outdated. */
   private codeChanged(): void {
     this.hand.codeChanged();
-    find("outdated").hidden = this.asked === undefined || isSameCode(this.asked.files, this.workspace.files);
+    find("outdated").hidden = this.request === undefined || isSameCode(this.request.files, this.workspace.files);
   }
 
   private hear(message: FromSuite): void {
@@ -157,13 +157,16 @@ class Playground {
     find("results").scrollIntoView({ block: "nearest" });
     // The kit's own tests compare these runs' trace hashes with the hashes that the command line produces.
     find("report").dataset["runs"] = JSON.stringify(ran?.runs ?? []);
-    if (ran !== undefined) void this.showTypeCheck(this.asked!, ran.role);
+    if (ran !== undefined) void this.showTypeCheck(this.request!, ran.role);
   }
 
-  /** After an edit, the page's line numbers are outdated, so only a mark that has followed its line stays. */
+  /**
+   * Shows a test's page, and marks its line in the editor. After an edit, the page's line numbers are outdated, so no
+   * new mark is set. The old mark has moved with its line, and stays if it belongs to the same run.
+   */
   private showPage({ name, token, page, site }: Extract<FromSuite, { kind: "page" }>): void {
-    if (this.asked === undefined) return;
-    const { files } = this.asked;
+    if (this.request === undefined) return;
+    const { files } = this.request;
     this.results.mark(name);
     this.side.draw(page, { token, files });
     if (isSameCode(files, this.workspace.files)) this.workspace.mark(site);
@@ -172,9 +175,9 @@ class Playground {
   }
 
   /** Tests run without waiting for the type check, so warn the user if the grader would reject the code. */
-  private async showTypeCheck(asked: TestRequest, role: Role): Promise<void> {
-    const { errors, warnings } = await (await this.language).ask(this.toSubmission(asked.files), "check", role);
-    if (asked !== this.asked) return;
+  private async showTypeCheck(request: TestRequest, role: Role): Promise<void> {
+    const { errors, warnings } = await (await this.language).ask(this.toSubmission(request.files), "check", role);
+    if (request !== this.request) return;
     const lineOf = (each: Problem): string => showProblem({ ...each, file: each.file && `starter/${each.file}` });
     for (const each of warnings) this.results.warnings.add(`${lineOf(each)}\n`);
     if (errors.length === 0) return;

@@ -114,7 +114,7 @@ export class ResultsPane {
     for (const group of this.groups.values()) group.item.ariaCurrent = String(group === this.rows.get(name)?.group);
   }
 
-  /** Call it after stopping the worker, which had the runs behind the links. */
+  /** Call this after stopping the worker, because the links refer to runs that only the worker had. */
   disableLinks(): void {
     for (const link of find("tests").querySelectorAll<HTMLButtonElement>("button.link")) link.disabled = true;
   }

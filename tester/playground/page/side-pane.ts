@@ -7,7 +7,7 @@ export class SidePane {
   private readonly tabs = new Tabs(find("views"), (name) => this.show(name));
   private iframe: HTMLIFrameElement | undefined;
 
-  private shown = "Cluster";
+  private currentTab = "Cluster";
 
   /**
    * @param follow is called with the source location of a clicked log line or error: `raft.ts:69:5`
@@ -26,7 +26,7 @@ export class SidePane {
   }
 
   show(name: string): void {
-    this.shown = name;
+    this.currentTab = name;
     this.tabs.show(["Cluster", "README", ...(this.iframe === undefined ? [] : ["Timeline"])], name);
     if (name !== "Cluster") this.clusterHidden();
     // Don't use `hidden`: Chromium leaves an iframe blank after it has been hidden.
@@ -46,6 +46,6 @@ export class SidePane {
   clear(): void {
     this.iframe?.remove();
     this.iframe = undefined;
-    this.show(this.shown === "Timeline" ? "README" : this.shown);
+    this.show(this.currentTab === "Timeline" ? "README" : this.currentTab);
   }
 }

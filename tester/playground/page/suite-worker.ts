@@ -5,7 +5,7 @@ import { startWorker } from "../start-worker";
 export class SuiteWorker {
   private worker: Worker;
   /** The callbacks of the hand-driven runs that are waiting for a reply, oldest first. */
-  private readonly driving: ((driven: DriveResult) => void)[] = [];
+  private readonly driving: ((result: DriveResult) => void)[] = [];
 
   constructor(
     private readonly assets: Assets,
