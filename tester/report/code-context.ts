@@ -8,9 +8,12 @@ import { runStoryOf, type RunStory } from "./story/run-story";
 import { storyIn, type Story } from "./story/story";
 
 export interface CodeContext extends FoundCode {
-  /** Set for a counterexample, even if it wasn't inspected. */
+  /** The whole run in sentences. It is set only for a counterexample, even one that wasn't inspected. */
   story?: Story;
-  /** Returns the steps that tell the failure. They take a while to select, and a brief report has no room for them. */
+  /**
+   * Returns the numbered steps that led to the failure. It is lazy, because selecting them takes a while and a brief
+   * report doesn't show them.
+   */
   tell?: (() => RunStory) | undefined;
 }
 

@@ -131,7 +131,7 @@ export function originLines({ origin }: Failure): Shown[] {
   return origin?.isNews === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
 }
 
-/** Returns the facts of the trace, after those that say who is stuck where. Either list names the absent servers. */
+/** Returns the sentences about who is stuck where, and then the facts of the trace. Absent servers are named once. */
 export function factsOf(
   { facts, voters, absent }: Failure,
   { codeContext }: Pick<FailureOptions, "codeContext">,
@@ -140,7 +140,7 @@ export function factsOf(
   const all = [...new Set([...(stuck ?? []), ...facts])];
   if (voters !== undefined) all.splice(1, 0, voters);
   const isTold = stuck !== undefined && !isLocked;
-  // It qualifies the first fact, and a small screen drops the later ones first.
+  // Put the absent servers near the top: they qualify the first fact, and a small screen drops the last facts first.
   return absent === undefined || isTold ? all : all.toSpliced(voters === undefined ? 1 : 2, 0, absent);
 }
 
@@ -149,7 +149,10 @@ function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
   return [line`What led to this`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
 }
 
-/** Without the trace, the diagnosis's key events stand in for the story. If it has none, the last events follow. */
+/**
+ * Lists what led to the failure: a counterexample's whole run, or else the numbered steps. With fewer than two steps,
+ * it lists the diagnosis's key events instead. If the diagnosis has none, it adds the run's last events.
+ */
 function storySection(failure: Failure, { codeContext = {}, paint, width = WIDTH }: FailureOptions): Shown[] {
   const { story, tell } = codeContext;
   if (story !== undefined) return [EMPTY, line`  The whole run:`, ...storyLines(story, width)];

@@ -28,8 +28,9 @@ export interface Frame {
   lines: FrameLine[];
 }
 
-/** The most lines of a frame, and the share of them above the marked one. After a true condition, its body matters. */
+/** The maximum number of lines in a frame. */
 const LINES_MAX = 13;
+/** The share of those lines above the marked one. It is smaller for a true condition, whose body matters. */
 const SHARE_ABOVE = { usually: 0.65, ofTrueCondition: 0.4 };
 /** Only generated code has longer lines. */
 const LINE_MAX = 1_000;

@@ -10,7 +10,7 @@ export function asDemand(words: string): string {
   return `This must hold: ${words.replace(/^(?!Raft|Paxos)[A-Z](?=[a-z ])/, (first) => first.toLowerCase())}.`;
 }
 
-/** Returns the first broken rule of a failure if that is certain, and else its law. */
+/** Returns a failure's first broken rule. If that rule isn't certain, returns the broken law instead. */
 export function ruleOf({ run, diagnosis, failure }: RunReport): { text: string; source: string } {
   const own = withOwnNames({ run, diagnosis });
   const { title, source } = own.run.violation!;

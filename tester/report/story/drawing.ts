@@ -18,7 +18,7 @@ const SYMBOLS: Partial<Record<TraceEvent["kind"], string>> = {
   applySnapshot: "▤",
 };
 
-/** @param keyEvents the requests among them are drawn even if the step doesn't tell that they arrive */
+/** @param keyEvents a request among these is drawn even if the step doesn't show its arrival */
 export function drawingOf(run: StoryRun, actions: readonly Action[], keyEvents: ReadonlySet<TraceEvent>): Drawing {
   const last = actions.at(-1);
   const win = last && winIn(last);

@@ -19,7 +19,7 @@ const FATES = {
   resume: ["▸", "resumes", "resume"],
 } as const;
 
-/** More cut links are counted, and not named. */
+/** If more links than this are cut, the text gives only their number. */
 const LINKS_MAX = 4;
 
 function isFault(event: TraceEvent): boolean {

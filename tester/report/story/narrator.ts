@@ -19,7 +19,7 @@ const PROMPT_US = 50_000;
 /** The most clauses about the effects of one action. */
 const CLAUSES_MAX = 4;
 
-/** Counts a clause that repeats in a row, and says how many others are left out. The last ones matter most. */
+/** Merges consecutive repeats of a clause. If too many clauses remain, keeps the last ones and counts the others. */
 export function condensed(clauses: readonly string[]): string[] {
   const starts = [...clauses.keys()].filter((i) => clauses[i] !== clauses[i - 1]);
   const all = starts.map((start, i) => {
@@ -35,7 +35,7 @@ export function callText(invoke: EventOf<"invoke">): string {
   return formatCall(invoke, (text) => brief(text, 20));
 }
 
-/** Shortens JSON by the quotes around its keys, and then by whole values. Only a lone string is cut short. */
+/** Shortens JSON: removes the quotes around its keys, and then drops whole values. Only a lone string is truncated. */
 export function valueText(json: string): string {
   const text = json.replace(/([{,])"(\w+)":/g, "$1$2:");
   const short = abridge(text, ({ length }) => length <= VALUE_MAX);
@@ -236,7 +236,7 @@ export class Narrator {
     return `${this.run.numbers.index} ${isRange ? `${indices[0]} to ${indices.at(-1)}` : brief(indices.join(", "), 30)}`;
   }
 
-  /** A `stall` event precedes the effects that came before it, so it is told last. */
+  /** In the trace, a `stall` event comes before the effects that happened before the stall. So its clause goes last. */
   private effectsOf(action: Action): string[] {
     const firstApply = action.effects.find(({ kind }) => kind === "apply");
     const clauses = action.effects.flatMap((effect) => {

@@ -14,7 +14,7 @@ interface Operation {
 
 const BARS_MAX = 4;
 
-/** Returns the operations on the key of the one that ends the run, up to that one. It comes last. */
+/** Finds the operation that ends the run. Returns the other operations on its key, followed by that operation. */
 function operationsOnKey({ events }: TraceIndex, { n }: Violation): Operation[] {
   const end = events[n];
   if (end?.kind !== "ok") return [];
@@ -27,7 +27,10 @@ function operationsOnKey({ events }: TraceIndex, { n }: Violation): Operation[] 
   return last === undefined ? [] : [...all.filter((each) => each !== last && keyOf(each) === keyOf(last)), last];
 }
 
-/** Returns the operations that the last one contradicts: the write that the law names, and those of the two values. */
+/**
+ * Returns the writes that the last operation contradicts. One is the write that the law names, or else the write of the
+ * expected value. The other is the write of the value that the operation returned.
+ */
 export function conflictIn(run: TraceIndex, violation: Violation): Operation[] {
   const all = operationsOnKey(run, violation);
   all.pop();

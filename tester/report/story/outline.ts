@@ -1,4 +1,4 @@
-/** Makes a step of each chosen event: its turn, with the exchange of messages that triggered it. */
+/** Turns each chosen event into a numbered step. A step covers the event's turn, and the messages that triggered it. */
 import { groupBy } from "../../base/group-by";
 import { serverOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { formatResult } from "../../engine/trace/operations";
@@ -124,7 +124,7 @@ export class Outline {
     };
   }
 
-  /** If a clerk's operation returns in the last action, names it whole, since no step may have shown its start. */
+  /** If a clerk's operation returns in the last action, describes the whole call, since no step may show its start. */
   private operationText(actions: readonly Action[]): string | undefined {
     const { run } = this;
     const { cause, effects = [] } = actions.at(-1) ?? {};
@@ -137,7 +137,7 @@ export class Outline {
     return `${run.name(invoke.server)}'s ${callText(invoke)} ${outcome}${source}.`;
   }
 
-  /** Tells a turn in which the narrator finds nothing to tell. */
+  /** Describes a turn for which the narrator has no sentence. */
   private idleText(start: TraceEvent): string {
     const { run } = this;
     if (!("server" in start)) return "The run ends.";

@@ -1,4 +1,8 @@
-/** Tells a run in a few numbered steps. The terminal, the page and the animation all show these. */
+/**
+ * Summarizes a run in a few numbered steps, which the terminal, the page and the animation all show.
+ *
+ * In this folder, a story is such a summary. It has nothing to do with the scripted faults in tester/stories/.
+ */
 import { throwsHiddenErrors } from "../../base/fault";
 import { brief } from "../../engine/trace/brief";
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
@@ -35,7 +39,7 @@ interface Context {
 /** A counterexample reorders messages on purpose. In other runs, quicker messages overtake each other harmlessly. */
 const SLOW_US = 20_000;
 const STEPS_MAX = 10;
-/** A shorter story is filled with events that it doesn't need. */
+/** A story with fewer steps is padded with less important events. */
 const STEPS_MIN = 5;
 /** A run that passed has no cause to select for, so its story lists its last elections. */
 const ELECTIONS_MAX = 40;
@@ -75,7 +79,7 @@ function failingStory(run: StoryRun, runReport: RunReport, { site, story }: Cont
   const end = run.events[violation.n] ?? run.events.at(-1)!;
   const code = site && run.events[site.n];
   const found = origin && run.events[origin.n];
-  // A guess about the end of a stall says nothing about when things went wrong.
+  // An `unmet` event only marks where the tester stopped waiting, so it doesn't show when things went wrong.
   const broken = found?.kind === "unmet" ? undefined : found;
   const cause = broken ?? (site && suspectOf(run, site, end));
   const blame: Blame = { violation, diagnosis: runReport.diagnosis, end, cause, code };
@@ -97,8 +101,9 @@ function failingStory(run: StoryRun, runReport: RunReport, { site, story }: Cont
 }
 
 /**
- * Returns the event of a marked code frame. An unmarked one blames nothing. But if no election comes, and the frame's
- * server has stepped down since, that is a suspect.
+ * Returns the event to suspect, judging by the code frame. If the frame marks a line, that is the frame's own event. An
+ * unmarked frame has a suspect in only one case: no leader was elected, and the frame's server has since stepped down.
+ * The suspect is then the event in which it stepped down.
  */
 function suspectOf(run: StoryRun, { n, isUnmarked }: Site, end: TraceEvent): TraceEvent | undefined {
   const code = run.events.at(n);
@@ -110,7 +115,7 @@ function suspectOf(run: StoryRun, { n, isUnmarked }: Site, end: TraceEvent): Tra
 
 type IndexedStory = RunStory & { indexOf(event: TraceEvent): number };
 
-/** Adds events in the order of their worth, as long as the story fits on a screen. */
+/** Adds events, the most important first, as long as the story fits on a screen. */
 function selectedStory(run: StoryRun, blame: Blame): IndexedStory {
   const { violation, end, cause, code } = blame;
   const texts = new Map(

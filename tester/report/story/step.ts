@@ -1,4 +1,4 @@
-/** The steps of a run's story, as the terminal, the page and the animation show them. They are plain JSON. */
+/** The numbered steps that explain a run in the terminal, on the page and in the animation. They are plain JSON. */
 import type { NodeId } from "../../engine/trace/event";
 import type { PlayerStep } from "../cluster-view/player";
 
@@ -9,7 +9,7 @@ export interface Arrow {
   look: "request" | "reply" | "vote" | "cut";
   /** For a late, held or duplicated message, the number of the event that sent it. */
   sent?: number | undefined;
-  /** Set if the row doesn't tell whether the message arrives. */
+  /** Set if the row doesn't show whether the message arrives. */
   isOpen?: true | undefined;
 }
 

@@ -79,7 +79,7 @@ export class TerminalReport {
   /** The results of the lab part that is running. */
   private part: ExplainedResult[] = [];
   /** The lab part whose table was printed last. */
-  private tabled: string | undefined;
+  private labOfLastTable: string | undefined;
   /** The failed or not-started test to fix first, once it has been printed. */
   private first: ExplainedResult | undefined;
   /** The tokens of the failures that were printed. */
@@ -168,7 +168,7 @@ export class TerminalReport {
     for (const text of below) this.paragraph(text);
     if (isAfterFailure) this.print(briefSummary(suite, options, this.summaryRows));
     if (suite.fault !== undefined) this.fault(suite.fault, suite.faultCause);
-    this.tabled = undefined;
+    this.labOfLastTable = undefined;
     this.progressLine.clear();
   }
 
@@ -278,8 +278,8 @@ export class TerminalReport {
 
   private reportPass(result: ScenarioResult): void {
     const { paint, verbose } = this.options;
-    if (this.tabled !== result.lab) this.paragraph(paint.faint(tableHead(result.lab, this.options.numbers)));
-    this.tabled = result.lab;
+    if (this.labOfLastTable !== result.lab) this.paragraph(paint.faint(tableHead(result.lab, this.options.numbers)));
+    this.labOfLastTable = result.lab;
     const isLogged = verbose && result.shown !== undefined && result.trace !== undefined;
     const logs = isLogged ? printedIn(traceOf(result.shown!, result.trace!)) : [];
     const skipped = skippedNote(result.shown).map((text) => fitToWidth(text, this.width));
@@ -322,7 +322,10 @@ export class TerminalReport {
     draw?.(result);
   }
 
-  /** A counterexample tells her something new only if the screen has no proven cause, marked line or error. */
+  /**
+   * Suggests further commands. A counterexample is suggested only if the screen has no proven cause, no marked line and
+   * no error, because otherwise it would add nothing.
+   */
   private offersFor(result: ExplainedResult, { codeContext, impl }: FailureOptions): Shown[] {
     const { hasHint, canShrink } = this.options;
     const site = codeContext?.site;
@@ -343,7 +346,7 @@ export class TerminalReport {
     const [label, painter] = isHarmless(run!) ? [line`WARNING`, doubt] : [line`FAILED`, bad];
     const head = clipToRows([line`${label}  ${failureName(title, run!)} (${part}, seed ${run!.seed})`], 3, this.width);
     this.printedTokens.add(run!.token);
-    this.tabled = undefined;
+    this.labOfLastTable = undefined;
     this.paragraph(paragraph(head.map(painter)));
     return head.map(painter);
   }

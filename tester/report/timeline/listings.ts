@@ -35,9 +35,9 @@ export function listingsOf(
   const all: Omit<Listings, "values" | "valuesOfEvents"> = { files: {}, lines: [], lists: [[]], ofEvents: [] };
   const lineNumbers = new Map<string, number>();
   const listNumbers = new Map<readonly RanLine[], number>();
-  const numberOfLine = (listed: MarkedLine): number => {
-    const key = JSON.stringify(listed);
-    return getOrInsert(lineNumbers, key, () => all.lines.push(listed) - 1);
+  const numberOfLine = (markedLine: MarkedLine): number => {
+    const key = JSON.stringify(markedLine);
+    return getOrInsert(lineNumbers, key, () => all.lines.push(markedLine) - 1);
   };
   const numberOfList = (lines: readonly RanLine[]): number => {
     return getOrInsert(listNumbers, lines, () => all.lists.push(lines.map(markLine).map(numberOfLine)) - 1);

@@ -31,7 +31,7 @@ import { findScenario } from "../../course/registry";
 
 /** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
 const EVENTS_MAX = 200_000;
-/** The number of steps, from the last one, near which the lines of code get their values first. */
+/** The lines of code near this many of the last steps are the first to get their values. */
 const ANCHORS_MAX = 10;
 const HEADLINE_MAX = 220;
 /** The report has the whole text of a note, and of an expected or an actual result. */
@@ -67,10 +67,10 @@ function headingOf({ runReport, codeContext = {}, warnings = [] }: DrawnRun, kin
   const { origin, violation, layer, storm, often, earlierLab, readAgain } = failure;
   const [first, ...others] = sentences;
   const observed = source !== "rule" && origin?.isNews ? line`At ${origin.at}, ${origin.what}.` : undefined;
-  const seen = run.violation!.law in DEMANDS ? undefined : violation.what;
-  const found = [...others, observed, ...warnings.slice(0, 1).map((each) => clickableLine(each)), seen];
+  const violationText = run.violation!.law in DEMANDS ? undefined : violation.what;
+  const findings = [...others, observed, ...warnings.slice(0, 1).map((each) => clickableLine(each)), violationText];
   const notes = [
-    ...found,
+    ...findings,
     ...factsOf(failure, { codeContext }),
     layer,
     storm?.what,
@@ -121,14 +121,14 @@ function reportText({ runReport, codeContext, warnings = [], impl }: DrawnRun, t
     .join("\n");
 }
 
-export function timelineReport(drawn: DrawnRun, eventsMax = EVENTS_MAX): TimelineReport {
-  const { runReport, events, states = [], code, codeContext = {}, impl } = drawn;
+export function timelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): TimelineReport {
+  const { runReport, events, states = [], code, codeContext = {}, impl } = drawnRun;
   const { token, verdict, lab, scenario, stats } = runReport.run;
   const { site } = codeContext;
   const protocol = protocolIn(events).name;
   const isRaft = baseProtocolOf(protocol) === "raft";
   const own = states.map((state) => beforeCrash(state, events));
-  const known = isRaft ? withSavedLogs(events, own) : own;
+  const allStates = isRaft ? withSavedLogs(events, own) : own;
   const omitted = Math.max(0, events.length - eventsMax);
   const story = codeContext.tell?.() ?? runStoryOf(runReport, events, codeContext);
   const steps = story.steps.map((step) => (isRaft ? withDisk(step, events, runReport) : step));
@@ -145,9 +145,9 @@ export function timelineReport(drawn: DrawnRun, eventsMax = EVENTS_MAX): Timelin
   return {
     token: shortToken(token),
     crumbs: [`Lab ${lab.toUpperCase()}`, findScenario(lab, scenario)?.title ?? scenario],
-    ...headingOf(drawn, new ClientKinds(stats.servers, events)),
+    ...headingOf(drawnRun, new ClientKinds(stats.servers, events)),
     isFailure: verdict === "fail",
-    report: reportText(drawn, () => story),
+    report: reportText(drawnRun, () => story),
     replay: npxReplayCommand(token, impl),
     frame: site && frameOf(site, linesAtSite(listings, omitted)),
     operations: story.operations,
@@ -156,7 +156,7 @@ export function timelineReport(drawn: DrawnRun, eventsMax = EVENTS_MAX): Timelin
       protocol,
       servers: stats.servers,
       events: events.slice(omitted),
-      states: known.filter(({ n, fields }) => n >= omitted && fields !== "{}"),
+      states: allStates.filter(({ n, fields }) => n >= omitted && fields !== "{}"),
       sources: sourcesOf(events.slice(omitted), states),
       listings,
       waitUs: waitUsOf(events),
@@ -176,11 +176,11 @@ function beforeCrash(state: Inspected, events: readonly TraceEvent[]): Inspected
 
 /** Returns positions such as `raft.ts:12:3` by event number. Printed output has a position only in an inspected run. */
 function sourcesOf(events: readonly TraceEvent[], states: readonly Inspected[]): Record<number, string> {
-  const printed = new Map(states.filter(({ printedAt }) => printedAt).map(({ n, printedAt }) => [n, printedAt]));
+  const printPlaces = new Map(states.filter(({ printedAt }) => printedAt).map(({ n, printedAt }) => [n, printedAt]));
   const sources: Record<number, string> = {};
   for (const { first, last } of spansOf(events)) {
     const turn = events.slice(first, last + 1);
-    const places = turn.flatMap(({ n }) => printed.get(n) ?? []);
+    const places = turn.flatMap(({ n }) => printPlaces.get(n) ?? []);
     for (const event of turn) {
       const place = event.kind === "throw" ? placeIn(event.error.frames) : event.kind === "log" && places.shift();
       if (place) sources[event.n] = place;

@@ -23,7 +23,7 @@ const KEY: readonly [selector: string, symbol: string, meaning: string][] = [
   [".paused", '<line class="paused" y1="-9" y2="9"/>', "paused"],
 ];
 
-/** The frame keeps this many lines before the later notes give way, and then at least the smaller number. */
+/** When space is short, the code frame shrinks to `wanted` lines before notes are hidden, and never below `least`. */
 const FRAME_LINES = { wanted: 8, least: 3 };
 
 export class StoryView {
