@@ -103,7 +103,7 @@ function serializeTrace(
 ): Pick<RunReply, "trace" | "traceExceeds" | "beginning"> {
   const jsonl = trace.jsonlWithin(limit);
   if (jsonl !== undefined) return { trace: jsonl };
-  // A run may go on after its violation. Its last wait is then another matter.
+  // A run may go on after its violation. Its last wait then has nothing to do with that violation.
   const endsAtViolation = outcome.violation?.n === trace.events.length - 1;
   return { traceExceeds: limit, beginning: endsAtViolation ? beginningOf(trace, limit) : undefined };
 }

@@ -24,7 +24,10 @@ import { GATE_CPU_LIMIT_MS } from "./gate-child";
 
 /** A warm process is faster than a fresh one, and must accept no code for which a fresh one would run out of time. */
 const WARM_CPU_LIMIT_MS = GATE_CPU_LIMIT_MS / 4;
-/** For the same reason, its stack is a quarter of the usual one: optimized code fits more calls into a stack. */
+/**
+ * Nor must a warm process accept code that would overflow a fresh one's stack. Its optimized code fits more calls into
+ * a stack, so it gets a quarter of the usual size.
+ */
 const WARM_STACK_KB = 250;
 const ANSWER_MAX_BYTES = 4 * 1_048_576;
 

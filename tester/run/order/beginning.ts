@@ -3,7 +3,7 @@ import { serverOf, type DemandName, type EventOf, type TraceEvent } from "../../
 import { Trace } from "../../engine/trace/trace";
 import { stuckClerk } from "./stuck-clerk";
 
-/** The demands that are missed by waiting in vain. */
+/** The demands that fail by timing out. */
 const WAITS: readonly DemandName[] = ["leader", "agreement", "operation", "recovery"];
 const FAULTS: readonly TraceEvent["kind"][] = ["fault", "boot", "crash", "pause", "resume", "kill"];
 
