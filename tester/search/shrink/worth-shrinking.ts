@@ -5,11 +5,11 @@ import type { Violation } from "../../laws/violation";
 import { LONG_EVENTS } from "../../run/limits";
 import { isListable } from "./first-lists";
 
-const TOLD: readonly TraceEvent["kind"][] = ["deliver", "return", "noreply", "crash", "kill", "stall"];
+const MESSAGES_AND_FAULTS: readonly TraceEvent["kind"][] = ["deliver", "return", "noreply", "crash", "kill", "stall"];
 
 /**
- * A counterexample tells the messages and faults that led to a failure. It has nothing to tell if the nodes at fault
- * met none. If the violation names no node, all count.
+ * A counterexample lists the messages and faults that led to a failure. So it is useless if no message or fault reached
+ * the nodes that the violation names. If the violation names none, every node counts.
  */
 export function isWorthShrinking(
   events: readonly TraceEvent[],
@@ -20,7 +20,11 @@ export function isWorthShrinking(
   const nodes = violation.servers;
   const isOwn = (event: TraceEvent): boolean => nodes.length === 0 || nodes.includes(serverOf(event));
   const own = events.filter(isOwn);
-  return isListable({ events, violation }) && own.some(({ kind }) => TOLD.includes(kind)) && !batchesInputs(own);
+  return (
+    isListable({ events, violation }) &&
+    own.some(({ kind }) => MESSAGES_AND_FAULTS.includes(kind)) &&
+    !batchesInputs(own)
+  );
 }
 
 /**
