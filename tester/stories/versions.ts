@@ -1,6 +1,7 @@
 /**
- * Which runs are generated belongs to the kit's version. This file tells which version can repeat a token that this one
- * can't (docs/reference/stability.md).
+ * Tells which version of the kit can repeat a token that this version can't.
+ *
+ * The generated runs may change from one version to the next (docs/reference/stability.md).
  */
 import { ofKind, type Edit } from "../engine/trace/edit";
 import type { OptionalRequirement } from "./test-traits";

@@ -47,7 +47,7 @@ export class LateMessages {
 
   /**
    * Holds random requests, answers or both. Does nothing while another hold is active. Most messages are heartbeats, so
-   * it prefers those of a new length.
+   * it prefers a message whose length it hasn't seen before.
    */
   holdRandomMessages({ usual, novel }: Mix["holdPpm"]): void {
     const { cluster, rng } = this.context;

@@ -12,8 +12,8 @@ export const CHANGES_ARE_MADE = "changes-are-made";
 const OFFER_EVERY_MS = 200;
 
 /**
- * Returns voters that differ from the committed ones by one follower, and among which the members are a majority. A
- * server is added only if it is healthy.
+ * Returns the committed voters with one follower added or removed. Only one of `members` can be added, and `members`
+ * must be a majority of the result. Returns undefined if no such change exists.
  */
 function drawSafeChange(
   { rng, servers, voters }: StoryContext,

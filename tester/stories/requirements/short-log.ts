@@ -41,8 +41,10 @@ export async function writeUntilSnapshots({ cluster, traits, workload }: StoryCo
 }
 
 /**
- * It must follow new work, since a leader can't commit or replace the entries of older terms without that. Returns
- * false if a log is long while the servers are still catching up.
+ * Requires every healthy server's log to be short. Returns false if a log is long while the servers are still catching
+ * up.
+ *
+ * Call it only after new commands, because a leader needs one to commit or replace the entries of older terms.
  */
 export async function demandShortLog(context: StoryContext): Promise<boolean> {
   const { cluster, traits } = context;
@@ -58,7 +60,10 @@ export async function demandShortLog(context: StoryContext): Promise<boolean> {
   return demandLimit(context, limit) || isShort();
 }
 
-/** Ends a walk of a service, even one that demands only progress. The rest ends once the logs are very short. */
+/**
+ * Lets a service rest at the end of a walk, and then requires short logs. This applies even to a walk that otherwise
+ * demands only progress. The rest ends early once every saved state is within half the limit.
+ */
 export async function restThenDemandShortLog(context: StoryContext): Promise<void> {
   const { cluster } = context;
   const states = cluster.servers.map((id) => cluster.server(id));

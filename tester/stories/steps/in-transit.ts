@@ -42,7 +42,7 @@ export class InTransit {
     getOrInsert(this.links, linkKey(part, from, to, methodName(method)), () => []).push(kept);
   }
 
-  /** Lets a request count as sent by a later step, whose timer had already fired. */
+  /** Attributes a request to a later step. This is needed if that step's timer had already fired. */
   reassignRequestToStep(call: number, step: number): void {
     const [request] = this.byCall.get(call) ?? [];
     if (request !== undefined) request.step = step;
