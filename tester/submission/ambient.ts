@@ -9,8 +9,9 @@ import type { Path, Tree } from "./tree";
 const isDeclarations = (name: string): boolean => name.endsWith(".d.ts");
 
 /**
- * Whether a file declares global types. A module must be imported, like a compiler's output, and so must a file with
- * values, which wouldn't exist at run time.
+ * Whether a file declares global types, and so applies without an import. An ordinary module doesn't, and neither does
+ * a `.d.ts` file that a compiler wrote for one. A script with values doesn't count either, because its values wouldn't
+ * exist at run time.
  */
 export function isAmbient({ name, text }: SubmittedFile): boolean {
   if (!name.endsWith(".ts")) return false;
