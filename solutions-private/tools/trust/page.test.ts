@@ -70,7 +70,7 @@ test.each([
 });
 
 test("the page names each commit if the series measured several", () => {
-  const at = (commit) => ({ checkout: { commit, hasChanges: false } });
+  const at = (commit: string) => ({ checkout: { commit, hasChanges: false } });
   const page = trustPage(
     { ...readEvidence(), ...at("a") },
     { ...readPoints(), ...at("b") },
