@@ -176,21 +176,21 @@ export class History {
   }
 
   /**
-   * Returns a finding's evidence: all of `kept`, and as many of the latest other lines as fit. Identical lines are
-   * merged.
+   * Returns a finding's evidence: all of `requiredLines`, and as many of the latest other lines as fit. Identical lines
+   * are merged.
    */
-  evidence(lines: readonly Line[], kept: readonly Line[] = []): Pick<LawFinding, "evidence" | "evidenceAt"> {
+  evidence(lines: readonly Line[], requiredLines: readonly Line[] = []): Pick<LawFinding, "evidence" | "evidenceAt"> {
     const inOrder = (some: readonly Line[]): Line[] =>
       [...new Map(some.map((line) => [line.n, line])).values()].sort((a, b) => a.n - b.n);
-    const sure = inOrder(kept).slice(-LINES_MAX);
+    const sure = inOrder(requiredLines).slice(-LINES_MAX);
     const others = inOrder(lines.filter(({ n }) => !sure.some((each) => each.n === n)));
-    // Don't merge identical lines from before and after a kept line, because they mean different things on either side
-    // of it.
+    // Don't merge identical lines from before and after a required line, because they mean different things on either
+    // side of it.
     const groups = groupItems(others, ({ n, text }) => `${sure.findIndex((each) => each.n > n)} ${text}`);
     const folded = groups.map((same) => addRepeatCount(same.at(-1)!, same.length));
-    const shown = inOrder([...sure, ...folded.slice(Math.max(0, folded.length + sure.length - LINES_MAX))]);
-    const evidence = shown.map(({ atUs, text }) => `${(atUs / 1e6).toFixed(3)} s  ${text}`);
-    return { evidence, evidenceAt: shown.map(({ n }) => n) };
+    const evidenceLines = inOrder([...sure, ...folded.slice(Math.max(0, folded.length + sure.length - LINES_MAX))]);
+    const evidence = evidenceLines.map(({ atUs, text }) => `${(atUs / 1e6).toFixed(3)} s  ${text}`);
+    return { evidence, evidenceAt: evidenceLines.map(({ n }) => n) };
   }
 
   // Several laws call the methods below with the same event. Each method records an event only once, and returns the

@@ -37,14 +37,14 @@ class Doubts {
     const { history } = this;
     const [key] = operation.args;
     if (this.timely.delete(operation) && operation.result === "ErrMaybe") this.doubted.push(operation);
-    const found = versionFoundBy(operation);
-    if (typeof found !== "number") return undefined;
-    this.versions.set(key, Math.max(this.versions.get(key) ?? 0, found + Number(operation.op === "put")));
+    const version = versionFoundBy(operation);
+    if (typeof version !== "number") return undefined;
+    this.versions.set(key, Math.max(this.versions.get(key) ?? 0, version + Number(operation.op === "put")));
     const put = this.doubted.find(
-      ({ args, ended }) => args[0] === key && args[2] === found && ended!.n < operation.began.n,
+      ({ args, ended }) => args[0] === key && args[2] === version && ended!.n < operation.began.n,
     );
     if (put === undefined) return undefined;
-    const state = found === 0 ? "missing" : `at version ${found}`;
+    const state = version === 0 ? "missing" : `at version ${version}`;
     return {
       what: `${history.tell(put)} returned ErrMaybe, but the key was still ${state} afterward. So no server had rejected the put.`,
       servers: [put.client],
@@ -64,9 +64,9 @@ function ignoresSuccess({ result }: Operation, attempts: readonly Call[]): boole
 
 /** Whether a clerk claims success, although it has heard only rejections. It may have read the key. */
 function hidesDoubt({ result, calls }: Operation, attempts: readonly Call[]): boolean {
-  const heard = attempts.filter(({ isReturned }) => isReturned);
+  const returnedCalls = attempts.filter(({ isReturned }) => isReturned);
   const isKnown = (call: Call): boolean => attempts.includes(call) || call.method.endsWith(".get");
-  const isRejected = heard.length > 0 && heard.every((call) => statusOf(call) === "ErrVersion");
+  const isRejected = returnedCalls.length > 0 && returnedCalls.every((call) => statusOf(call) === "ErrVersion");
   return result === "OK" && isRejected && calls.every(isKnown);
 }
 

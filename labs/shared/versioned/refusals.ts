@@ -38,14 +38,14 @@ function findingOf(
   answer: EventOf<"answer">,
 ): LawFinding {
   const leader = nameOf(answer.server);
-  const asked = `${nameOf(request.server)}'s ${request.method}(${show(JSON.parse(request.args), 60)})`;
+  const requestText = `${nameOf(request.server)}'s ${request.method}(${show(JSON.parse(request.args), 60)})`;
   const lineOf = ({ atUs }: { atUs: number }, text: string): string => `${(atUs / 1e6).toFixed(3)} s  ${text}`;
   const words =
     answer.call === request.call
       ? { did: "returned ErrWrongLeader for", got: "ErrWrongLeader", line: "replies ErrWrongLeader" }
       : { did: "never answered", got: "nothing", line: "answers a later request" };
   return {
-    what: `${leader} ${words.did} ${asked}, but it still led term ${term}, and could reach its peers.`,
+    what: `${leader} ${words.did} ${requestText}, but it still led term ${term}, and could reach its peers.`,
     servers: [answer.server],
     expected: "the request's result",
     got: `${words.got} after ${Math.round((answer.atUs - delivery.atUs) / 1_000)} ms`,
