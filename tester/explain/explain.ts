@@ -60,8 +60,8 @@ function reportOn({ shown: run, trace, traceExceeds, beginning, states }: Traced
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
   if (first.kind === "run" && first.facts.isHunt) return runReportOf(run);
   const { n, atUs } = events.at(-1)!;
-  const seen = isLong ? { ...violation, n, atUs } : violation;
-  const report = withAbsentServers(diagnosedReport(run, events, seen, states), events, seen);
+  const lastViolation = isLong ? { ...violation, n, atUs } : violation;
+  const report = withAbsentServers(diagnosedReport(run, events, lastViolation, states), events, lastViolation);
   const failure = report.failure!;
   const scope = isLong ? [line`This run is long, so these facts are from its first ${secondsOf(atUs)}.`] : [];
   const facts = failure.facts.length === 0 ? [] : failure.facts.toSpliced(1, 0, ...scope);
@@ -75,11 +75,11 @@ function withAbsentServers(report: RunReport, events: readonly TraceEvent[], vio
   const isRelevant = facts.length > 0 || events.at(violation.n)?.kind === "unmet";
   const absent = isRelevant && absentServers(events, eventOfViolation(events, violation), violation.servers.at(0));
   const remark = origin && absentAmong(report.diagnosis!.broken[0].servers, events, origin.n);
-  const marked = {
+  const changes = {
     origin: remark ? { ...origin, what: line`${origin.what} (${shown(remark)})` } : origin,
     absent: absent ? line`At the end, ${shown(absent)}` : undefined,
   };
-  return { ...report, failure: { ...failure, ...marked } };
+  return { ...report, failure: { ...failure, ...changes } };
 }
 
 function diagnosedReport(

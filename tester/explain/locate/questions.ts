@@ -62,8 +62,8 @@ function stuckFlag(activity: NodeActivity, blocking: BlockingStep, peer: NodeId 
   const others = distinctTurns(activity.lifeTurns, peer).flatMap((turn) => conditionBefore(run, resets, [turn]) ?? []);
   const cause =
     others.find(({ probe }) => probe !== blocking.probe) ?? waitBefore(activity, resets, activity.openWaits());
-  const said = `${flag!.probe.text} was ${flag!.result} at ${placeOf(blocking.probe)}.`;
-  return cause && { ...cause, says: `${said} ${cause.says}` };
+  const flagSentence = `${flag!.probe.text} was ${flag!.result} at ${placeOf(blocking.probe)}.`;
+  return cause && { ...cause, says: `${flagSentence} ${cause.says}` };
 }
 
 /** Returns the fields behind some steps that aren't part of Figure 2's state, such as a deadline. */
@@ -125,8 +125,8 @@ export function waitOfRequest(cursor: RunCursor): AnnotatedStep | undefined {
 export function waitAfterMajority(cursor: RunCursor): BlockingStep | undefined {
   const { run } = cursor;
   const activity = activityOf(cursor);
-  const sent = activity.turns.flatMap(({ effects }) => effects.filter((event) => event.kind === "send"));
-  const missing = sent.filter(({ call }) => !activity.life.some((event) => settles(event, call)));
+  const requests = activity.turns.flatMap(({ effects }) => effects.filter((event) => event.kind === "send"));
+  const missing = requests.filter(({ call }) => !activity.life.some((event) => settles(event, call)));
   const leads = cursor.probesOf(changes("role")).filter((probe) => /lead/i.test(run.structure.textAt(probe)));
   const targets = callChain(activity, leads.length > 0 ? leads : cursor.probesOf(APPENDS))
     .slice(0, 2)

@@ -56,15 +56,15 @@ function stuckLeader(end: Ending, member: Member): string | undefined {
   const { server, named, sent } = member;
   if (end.isLate(end.last(server.id, "state")!)) return undefined;
   // A leader may wait for a reply before it sends again.
-  const called = receiversOf(sent.filter(({ send, isSettled }) => end.isLate(send) || !isSettled));
-  const left = named.voters.filter((id) => id !== server.id && !called.includes(id));
-  if (left.length > 0 && called.length > 0)
-    return `leads, and sent ${namesOf(end, left)} nothing ${LATELY}. It called ${namesOf(end, called)}`;
+  const receivers = receiversOf(sent.filter(({ send, isSettled }) => end.isLate(send) || !isSettled));
+  const missingVoters = named.voters.filter((id) => id !== server.id && !receivers.includes(id));
+  if (missingVoters.length > 0 && receivers.length > 0)
+    return `leads, and sent ${namesOf(end, missingVoters)} nothing ${LATELY}. It called ${namesOf(end, receivers)}`;
   const index = Math.max(0, ...sent.filter(({ send }) => !end.isLate(send)).map(confirmedBy));
   const holders = holdersOf(member, index);
   const isDue = index > appliedBy(server) && termOfEntry(server.savedLog!, index) === server.term;
   if (!isDue || !named.isMadeBy(holders)) return undefined;
-  const others = called.filter((id) => !named.voters.includes(id));
+  const others = receivers.filter((id) => !named.voters.includes(id));
   const extra = others.length === 0 ? "" : `. It still calls ${namesOf(end, others)}`;
   return `hasn't applied index ${index}, although it knows that ${namesOf(end, holders)}, a majority of them, stored that entry${extra}`;
 }
@@ -75,10 +75,10 @@ function stuckCandidate(end: Ending, member: Member): string | undefined {
   const last = sent.filter(isVoteCall).findLast(({ request, send }) => request.term < server.term && end.isLate(send));
   if (last === undefined || server.led.has(last.request.term)) return undefined;
   const { term } = last.request;
-  const asked = receiversOf(sent.filter(({ request }) => request?.kind === "vote" && request.term === term));
-  const left = named.voters.filter((id) => id !== server.id && !asked.includes(id));
-  if (left.length > 0)
-    return `didn't ask ${namesOf(end, left)} for a vote in term ${term}. It asked ${namesOf(end, asked)}`;
+  const receivers = receiversOf(sent.filter(({ request }) => request?.kind === "vote" && request.term === term));
+  const missingVoters = named.voters.filter((id) => id !== server.id && !receivers.includes(id));
+  if (missingVoters.length > 0)
+    return `didn't ask ${namesOf(end, missingVoters)} for a vote in term ${term}. It asked ${namesOf(end, receivers)}`;
   const votes = votesOf(end, member, term);
   return named.isMadeBy(votes)
     ? `didn't win term ${term} with the votes of ${namesOf(end, votes)}, a majority of them`
