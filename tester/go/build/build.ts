@@ -63,22 +63,26 @@ let latest: { inputs: string; compiled: Compiled } | undefined;
  * @throws KitFault if Go is missing, or the machine prevents the build
  */
 export async function buildGo(
-  taken: readonly SubmittedFile[],
+  submittedFiles: readonly SubmittedFile[],
   order: BuildRequest,
   runner: ToolRunner,
 ): Promise<Compiled> {
-  if (!runner.isOwn || order.isInstrumented) return buildAnew(taken, order, runner);
-  const inputs = JSON.stringify([taken, order]);
+  if (!runner.isOwn || order.isInstrumented) return buildAnew(submittedFiles, order, runner);
+  const inputs = JSON.stringify([submittedFiles, order]);
   if (latest?.inputs === inputs) return latest.compiled;
-  const compiled = await buildAnew(taken, order, runner);
+  const compiled = await buildAnew(submittedFiles, order, runner);
   if (compiled.ok && compiled.lint !== undefined) latest = { inputs, compiled };
   return compiled;
 }
 
-async function buildAnew(taken: readonly SubmittedFile[], order: BuildRequest, runner: ToolRunner): Promise<Compiled> {
+async function buildAnew(
+  submittedFiles: readonly SubmittedFile[],
+  order: BuildRequest,
+  runner: ToolRunner,
+): Promise<Compiled> {
   if (order.protocol.replica.className !== "Raft") throw new KitGap(gapSentence("supports Go only in the Raft labs"));
   const go = await toolchain();
-  const files = taken.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
+  const files = submittedFiles.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
   const found = targetOf(order.role, files);
   if ("gap" in found) throw new KitGap(found.gap);
   try {
@@ -131,8 +135,8 @@ async function buildPlan(
   const module = await moduleOf(plan, rewritten, packages, site);
   // The student's code may need a change that the build has undone.
   if (Array.isArray(module)) return { ok: false, problems: [...module, ...plan.warnings] };
-  const noted = isInstrumented ? await rewrite(plan, packages, "instrumented", site) : undefined;
-  const instrumented = noted && (await moduleOf(plan, noted, packages, site));
+  const instrumentedSources = isInstrumented ? await rewrite(plan, packages, "instrumented", site) : undefined;
+  const instrumented = instrumentedSources && (await moduleOf(plan, instrumentedSources, packages, site));
   if (Array.isArray(instrumented)) return { ok: false, problems: instrumented };
   const own = plan.sources.filter(({ text }) => !isSubstitute(text));
   const inGo = {
@@ -145,7 +149,14 @@ async function buildPlan(
   };
   const texts = Object.fromEntries(own.map(({ name, text }) => [name, text]));
   const script = (instrumented === undefined ? module.bytes : withClockNotes(module.bytes)).toString("base64");
-  const code = { script, map: NO_MAP, texts, branches: noted?.branches, probes: noted?.probes, go: inGo };
+  const code = {
+    script,
+    map: NO_MAP,
+    texts,
+    branches: instrumentedSources?.branches,
+    probes: instrumentedSources?.probes,
+    go: inGo,
+  };
   const service = demanded === "raft" ? undefined : demanded;
   const serving = { role: service?.name ?? "raft", service, hasOwnMessages: typeof target === "object" || undefined };
   const program: GoProgram = {
@@ -175,9 +186,9 @@ async function moduleOf(
   const key = checksumOf([
     { name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language, rewritten]) },
   ]);
-  const kept = runner.isOwn ? keptModule(key) : undefined;
-  const module = kept ?? (await compileAndLink(plan, rewritten, packages, site));
-  if (runner.isOwn && kept === undefined && !Array.isArray(module)) keepModule(key, module);
+  const cachedModule = runner.isOwn ? keptModule(key) : undefined;
+  const module = cachedModule ?? (await compileAndLink(plan, rewritten, packages, site));
+  if (runner.isOwn && cachedModule === undefined && !Array.isArray(module)) keepModule(key, module);
   return module;
 }
 

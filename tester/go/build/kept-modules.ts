@@ -14,7 +14,7 @@ export interface BuiltModule {
   lint: Problem[] | undefined;
 }
 
-const KEPT = 8;
+const MODULES_MAX = 8;
 
 function folder(): string {
   return join(projectRoot(), BUILT, "go", "modules");
@@ -44,7 +44,7 @@ export function keepModule(key: string, { bytes, lint }: BuiltModule): void {
     writeFileSync(draft, Buffer.concat([Buffer.from(`${JSON.stringify(lint)}\n`), bytes]));
     renameSync(draft, fileOf(key));
     const files = readdirSync(folder()).map((name) => join(folder(), name));
-    for (const old of files.sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs).slice(KEPT)) rmSync(old);
+    for (const old of files.sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs).slice(MODULES_MAX)) rmSync(old);
   } catch {
     // The folder may be read-only, or another command may be cleaning it. The next build then takes a second longer.
   }

@@ -88,17 +88,17 @@ async function ownFindings(plan: GoPlan, { texts }: Rewritten, compiled: string,
 async function findingsIn(config: VetConfig, site: BuildSite): Promise<Problem[]> {
   const file = join(site.scratch, "vet.cfg");
   writeFileSync(file, JSON.stringify(config));
-  const printed = await runTool(site, join(site.go.tools, "vet"), [...CHECKS, file]);
-  return printed ? errorsIn(printed.replaceAll(sourcesOf(site), "")) : [];
+  const output = await runTool(site, join(site.go.tools, "vet"), [...CHECKS, file]);
+  return output ? errorsIn(output.replaceAll(sourcesOf(site), "")) : [];
 }
 
 export function asWarnings(findings: readonly Problem[] | undefined): Problem[] | undefined {
   if (findings === undefined) return undefined;
-  const shown = findings.slice(0, SHOWN_MAX);
+  const firstFindings = findings.slice(0, SHOWN_MAX);
   const rest = findings.length > SHOWN_MAX ? ` go vet finds ${findings.length - SHOWN_MAX} more.` : "";
   const meaning = ` This costs no points here, but go test won't run until you fix it.${rest}`;
-  return shown.map((each, i) => ({
+  return firstFindings.map((each, i) => ({
     ...each,
-    text: `warning: go vet: ${plainText(each)}.${i === shown.length - 1 ? meaning : ""}`,
+    text: `warning: go vet: ${plainText(each)}.${i === firstFindings.length - 1 ? meaning : ""}`,
   }));
 }
