@@ -17,7 +17,7 @@ export function isHandGraded({ isByHand, because }: LabGrade): boolean {
 }
 
 /** Returns the status that people read. A part that was graded by hand is stored as `rejected`. */
-export function shownStatusOf(lab: LabGrade): LabGrade["status"] | "graded by hand" {
+export function displayStatusOf(lab: LabGrade): LabGrade["status"] | "graded by hand" {
   return isHandGraded(lab) ? "graded by hand" : lab.status;
 }
 

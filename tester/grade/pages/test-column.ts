@@ -1,5 +1,5 @@
 /** The class's results on each test, as columns of the class report and as data for its script. */
-import { shownStatusOf } from "../hand-graded";
+import { displayStatusOf } from "../hand-graded";
 import { hasTotal, noGradeWords, testsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import type { GradeMark, TestColumn, ClassData, SubmissionData } from "./class-data";
 import type { FailureCluster } from "./failure-clusters";
@@ -45,7 +45,7 @@ const OF_STATUS = { graded: "n", "not-run": "n", "graded by hand": "n", rejected
 /** Returns a test's mark. If the test has no result, the lab part's status decides. */
 export function markOf(lab: LabGrade | undefined, scenario: string): GradeMark {
   const test = lab?.tests.find((each) => each.scenario === scenario);
-  return test === undefined ? OF_STATUS[lab ? shownStatusOf(lab) : "not-run"] : OF_VERDICT[test.verdict];
+  return test === undefined ? OF_STATUS[lab ? displayStatusOf(lab) : "not-run"] : OF_VERDICT[test.verdict];
 }
 
 /** Returns the data for the class report's script. It is compact, because it covers each test of each submission. */

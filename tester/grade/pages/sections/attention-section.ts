@@ -1,5 +1,5 @@
 /** The class report's section on the students who need the instructor's attention, and why. */
-import { shownStatusOf } from "../../hand-graded";
+import { displayStatusOf } from "../../hand-graded";
 import { groupBy } from "../../../base/group-by";
 import { escape, isolate, table } from "../../../report/markup";
 import { isRounding } from "../../../score/scale";
@@ -73,7 +73,7 @@ const CONCERNS: readonly Concern[] = [
   {
     title: "Rejected",
     advice: `The tests of at least one lab part couldn’t run. ${DETAILS}`,
-    applies: ({ labs }) => labs.some((lab) => shownStatusOf(lab) === "rejected"),
+    applies: ({ labs }) => labs.some((lab) => displayStatusOf(lab) === "rejected"),
   },
   {
     title: "Not repeatable",

@@ -2,7 +2,7 @@
  * The class report's lists of what it has no regular result for: lab parts and tests, with the reason for each;
  * students who submitted nothing; and goals that a passing test didn't reach, so that a bug there went unnoticed.
  */
-import { shownStatusOf } from "../../hand-graded";
+import { displayStatusOf } from "../../hand-graded";
 import { counted } from "../../../base/text/counted";
 import { groupBy } from "../../../base/group-by";
 import { escape, isolate, table } from "../../../report/markup";
@@ -43,7 +43,7 @@ export function leftOutSection(grades: readonly Grade[]): string {
 function withStatus(status: LabGrade["status"] | "unsupported" | "open") {
   return ({ labs }: Grade): Reason[] => {
     const own = labs.filter(
-      (each) => (each.isOpen ? "open" : each.isUnsupported ? "unsupported" : shownStatusOf(each)) === status,
+      (each) => (each.isOpen ? "open" : each.isUnsupported ? "unsupported" : displayStatusOf(each)) === status,
     );
     return [...groupBy(own, reasonOf)].map(([because, same]) => [same.map(({ lab }) => lab).join(" "), because]);
   };

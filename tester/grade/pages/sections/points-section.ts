@@ -1,5 +1,5 @@
 /** The class report's histograms of points. */
-import { shownStatusOf } from "../../hand-graded";
+import { displayStatusOf } from "../../hand-graded";
 import { escape } from "../../../report/markup";
 import { counted } from "../../../base/text/counted";
 import { hasTotal, type Grade, isLabGraded } from "../../result";
@@ -23,7 +23,7 @@ export function labPointsSection(grades: readonly Grade[]): string {
   const panels = labs.map(({ lab, points }) => {
     const own = grades.flatMap((grade) => grade.labs.filter((each) => each.lab === lab));
     const untested = (["not-run", "rejected", "graded by hand"] as const).flatMap((status) => {
-      const count = own.filter((each) => shownStatusOf(each) === status).length;
+      const count = own.filter((each) => displayStatusOf(each) === status).length;
       return count === 0 ? [] : [`${count} ${status.replace("-", " ")}`];
     });
     const values = own.filter(isLabGraded).map(({ earned }) => earned);

@@ -1,5 +1,5 @@
 /** The class report's table of submissions, and its list of the totals that the instructor adjusted. */
-import { shownStatusOf } from "../../hand-graded";
+import { displayStatusOf } from "../../hand-graded";
 import { escape, isolate, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
 import { TOGETHER } from "../../intake/gradescope-export";
@@ -80,7 +80,7 @@ function rowOf(grade: Grade, more: readonly ((grade: Grade) => string)[]): strin
 function labCell(lab: LabGrade): string {
   if (!isLabGraded(lab)) return numberCell(-1, "?", lab.because ?? "A test has no verdict.");
   if (lab.status === "graded") return numberCell(lab.earned, String(lab.earned));
-  const word = shownStatusOf(lab).replace("-", " ");
+  const word = displayStatusOf(lab).replace("-", " ");
   return numberCell(0, faint(word), lab.because);
 }
 
