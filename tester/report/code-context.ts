@@ -23,6 +23,6 @@ export function codeContextOf(result: InspectedResult): CodeContext {
   const { events } = traceOf(runReport.run, trace);
   const whole = isListed(runReport.run) ? { story: storyIn(events, runReport.failure.origin?.n) } : {};
   const context = { ...whole, ...findCode(result) };
-  let told: RunStory | undefined;
-  return { ...context, tell: () => (told ??= runStoryOf(runReport, events, context)) };
+  let runStory: RunStory | undefined;
+  return { ...context, tell: () => (runStory ??= runStoryOf(runReport, events, context)) };
 }

@@ -69,9 +69,9 @@ export function evidenceSection(
     evidenceAt === undefined ? Math.min(2 * i + 1, evidence.length - 1 - i) : Math.abs(evidenceAt[i] - causeAt);
   const nearestFirst = [...evidence.keys()].sort((a, b) => distanceOf(a) - distanceOf(b) || b - a);
   for (let count = evidence.length; count > 0; count--) {
-    const kept = evidence.filter((_, i) => nearestFirst.indexOf(i) < count);
+    const nearestLines = evidence.filter((_, i) => nearestFirst.indexOf(i) < count);
     const extent = count === evidence.length ? line`an excerpt` : line`${count} of ${evidence.length} lines`;
-    const section = listSection(line`What the clients did (${extent})`, kept, paint, width);
+    const section = listSection(line`What the clients did (${extent})`, nearestLines, paint, width);
     if (rowsOf(section, width) <= rows) return section;
   }
   return [];
@@ -139,9 +139,9 @@ export function factsOf(
   const { stuck, isLocked } = codeContext ?? {};
   const all = [...new Set([...(stuck ?? []), ...facts])];
   if (voters !== undefined) all.splice(1, 0, voters);
-  const isTold = stuck !== undefined && !isLocked;
+  const areAbsentNamed = stuck !== undefined && !isLocked;
   // Put the absent servers near the top: they qualify the first fact, and a small screen drops the last facts first.
-  return absent === undefined || isTold ? all : all.toSpliced(voters === undefined ? 1 : 2, 0, absent);
+  return absent === undefined || areAbsentNamed ? all : all.toSpliced(voters === undefined ? 1 : 2, 0, absent);
 }
 
 function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
@@ -183,8 +183,8 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
   const { paint, warnings = [], width = WIDTH } = options;
   const { what, frames, compared } = violationLines(failure.violation, options);
   const story = options.codeContext?.story;
-  const told = [failure.violation.what, ...(story?.lines ?? []).map(({ text }) => text)].join(" ");
-  const facts = factsOf(failure, options).filter((fact) => !told.includes(fact));
+  const earlierText = [failure.violation.what, ...(story?.lines ?? []).map(({ text }) => text)].join(" ");
+  const facts = factsOf(failure, options).filter((fact) => !earlierText.includes(fact));
   const code = codeSection(options);
   const sections: Shown[][] = [
     textSection([what, ...frames, ...compared], width),

@@ -27,8 +27,8 @@ export function condensed(clauses: readonly string[]): string[] {
     return times === 1 ? clauses[start] : `${clauses[start]} (${times} times)`;
   });
   if (all.length <= CLAUSES_MAX) return all;
-  const kept = all.slice(1 - CLAUSES_MAX);
-  return [`does ${starts[all.length - kept.length]} other things`, ...kept];
+  const lastClauses = all.slice(1 - CLAUSES_MAX);
+  return [`does ${starts[all.length - lastClauses.length]} other things`, ...lastClauses];
 }
 
 export function callText(invoke: EventOf<"invoke">): string {
@@ -62,11 +62,11 @@ export class Narrator {
   }
 
   private plain(actions: readonly Action[]): string[] {
-    const told = actions
+    const sentences = actions
       .map((action) => ({ node: action.node, clauses: [...this.causeOf(action), ...this.effectsOf(action)] }))
       .filter(({ clauses }) => clauses.length > 0);
-    return told.map(
-      ({ node, clauses }, i) => `${told[i - 1]?.node === node ? "It" : this.run.name(node)} ${listed(clauses)}`,
+    return sentences.map(
+      ({ node, clauses }, i) => `${sentences[i - 1]?.node === node ? "It" : this.run.name(node)} ${listed(clauses)}`,
     );
   }
 
@@ -93,8 +93,8 @@ export class Narrator {
     const ends = actions.map(({ cause }) => cause).filter((each) => each.kind === "return" || each.kind === "noreply");
     const results = groupBy(ends, (end) => run.ofCall("answer", end).at(0)?.reply);
     const tries = [...results].map(([reply, all]) => {
-      const asked = run.names(all.map((end) => run.sendOf(end).to));
-      return reply === undefined ? `${asked} (no reply)` : `${asked} (${valueText(reply)})`;
+      const receivers = run.names(all.map((end) => run.sendOf(end).to));
+      return reply === undefined ? `${receivers} (no reply)` : `${receivers} (${valueText(reply)})`;
     });
     const [{ cause }] = actions;
     const call = cause.kind === "invoke" ? ` calls ${callText(cause)}. It` : "";

@@ -37,8 +37,8 @@ export function conflictIn(run: TraceIndex, violation: Violation): Operation[] {
   const writes = all.filter(({ invoke }) => isWrite(invoke));
   const writing = (text: string): Operation | undefined =>
     writes.findLast(({ invoke }) => text.includes(JSON.stringify(argumentsOf(invoke)[1])));
-  const named = writes.find(({ invoke }) => invoke.n === violation.writeAt);
-  return [...new Set([named ?? writing(violation.expected), writing(violation.got)])].filter(
+  const citedWrite = writes.find(({ invoke }) => invoke.n === violation.writeAt);
+  return [...new Set([citedWrite ?? writing(violation.expected), writing(violation.got)])].filter(
     (each) => each !== undefined,
   );
 }
@@ -49,12 +49,12 @@ export function barsOf(run: TraceIndex, violation: Violation): { key: string; ba
   if (all.length < 2) return undefined;
   const last = all.at(-1)!;
   const conflict = conflictIn(run, violation).map(({ invoke }) => invoke);
-  const kept = [...new Set([last.invoke, ...conflict, ...all.map(({ invoke }) => invoke).reverse()])].slice(
+  const barInvokes = [...new Set([last.invoke, ...conflict, ...all.map(({ invoke }) => invoke).reverse()])].slice(
     0,
     BARS_MAX,
   );
   const bars = all
-    .filter(({ invoke }) => kept.includes(invoke))
+    .filter(({ invoke }) => barInvokes.includes(invoke))
     .map(({ invoke, ok }): OperationBar => {
       const values = argumentsOf(invoke)
         .slice(1)

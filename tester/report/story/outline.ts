@@ -67,18 +67,18 @@ export class Outline {
     const narrator = new Narrator(run, this.parts, keyEvents);
     return this.parts.map((part) => {
       const { event, actions } = part;
-      const given = this.texts
+      const override = this.texts
         .get(event.n)
         ?.replace(/(?<!\.)$/, ".")
         .replace(/^(the|an?) /, capitalized);
-      const told = given ?? this.operationText(actions) ?? (narrator.tell(part) || this.idleText(part.start));
+      const sentence = override ?? this.operationText(actions) ?? (narrator.tell(part) || this.idleText(part.start));
       const note = part.kind === "election" ? groupNote(run.run.facts.groups ?? [], serverOf(event)) : "";
       const nodes = actions.slice(-1).map(({ node }) => node);
       return {
         n: event.n,
         atUs: event.atUs,
         kind: "event",
-        text: `${part.start.kind === "resume" ? `${run.name(part.start.server)} resumes. ` : ""}${told.replace(" ", `${note} `)}`,
+        text: `${part.start.kind === "resume" ? `${run.name(part.start.server)} resumes. ` : ""}${sentence.replace(" ", `${note} `)}`,
         nodes,
         ...drawingOf(run, actions, keyEvents),
       };
@@ -109,18 +109,21 @@ export class Outline {
     const answer = start.kind === "return" && !run.isLate(start) ? run.answerOf(start) : undefined;
     const request = answer && run.ofCall("deliver", answer).findLast(({ n }) => n < answer.n);
     if (request === undefined || starts.has(request)) return { kind: "plain", actions: [action, ...ending] };
-    const asked = this.actionAt(request, ({ kind }) => kind === "state");
-    return { kind: "plain", actions: [{ ...asked, effects: [...asked.effects, answer!] }, action, ...ending] };
+    const requestAction = this.actionAt(request, ({ kind }) => kind === "state");
+    return {
+      kind: "plain",
+      actions: [{ ...requestAction, effects: [...requestAction.effects, answer!] }, action, ...ending],
+    };
   }
 
-  private actionAt(start: TraceEvent, isTold: (effect: TraceEvent) => boolean): Action {
+  private actionAt(start: TraceEvent, isIncluded: (effect: TraceEvent) => boolean): Action {
     const { effects = [], waited = [] } = this.run.turnOf(start) ?? {};
     // If several messages waited for a paused server, the trace doesn't say which one caused what.
     const arrivals = waited.filter(isArrival);
     return {
       node: serverOf(start),
       cause: arrivals.length === 1 ? arrivals[0] : start,
-      effects: effects.filter(isTold),
+      effects: effects.filter(isIncluded),
     };
   }
 

@@ -78,26 +78,26 @@ function failingStory(run: StoryRun, runReport: RunReport, { site, story }: Cont
   } = runReport.failure!;
   const end = run.events[violation.n] ?? run.events.at(-1)!;
   const code = site && run.events[site.n];
-  const found = origin && run.events[origin.n];
+  const originEvent = origin && run.events[origin.n];
   // An `unmet` event only marks where the tester stopped waiting, so it doesn't show when things went wrong.
-  const broken = found?.kind === "unmet" ? undefined : found;
-  const cause = broken ?? (site && suspectOf(run, site, end));
+  const ruleEvent = originEvent?.kind === "unmet" ? undefined : originEvent;
+  const cause = ruleEvent ?? (site && suspectOf(run, site, end));
   const blame: Blame = { violation, diagnosis: runReport.diagnosis, end, cause, code };
-  const told = story === undefined ? selectedStory(run, blame) : wholeStory(story, blame);
+  const runStory = story === undefined ? selectedStory(run, blame) : wholeStory(story, blame);
   const mark = (event: TraceEvent | undefined, change: Partial<StoryStep>): unknown =>
-    event && Object.assign(told.steps[told.indexOf(event)] ?? {}, change);
+    event && Object.assign(runStory.steps[runStory.indexOf(event)] ?? {}, change);
   mark(cause, { kind: "suspect", nodes: cause && "server" in cause ? [cause.server] : [] });
-  if (broken)
-    mark(broken, {
-      n: broken.n,
-      atUs: broken.atUs,
+  if (ruleEvent)
+    mark(ruleEvent, {
+      n: ruleEvent.n,
+      atUs: ruleEvent.atUs,
       kind: origin!.isCertain ? "cause" : "suspect",
       finding: `${origin!.what}.`,
     });
   mark(code, { hasCode: true });
   const nodes = "server" in end ? [end.server] : violation.servers;
   mark(end, { n: end.n, atUs: end.atUs, kind: "violation", nodes, finding: what });
-  return { steps: told.steps, lanes: told.lanes, legend: told.legend, operations: barsOf(run, violation) };
+  return { steps: runStory.steps, lanes: runStory.lanes, legend: runStory.legend, operations: barsOf(run, violation) };
 }
 
 /**
@@ -128,8 +128,8 @@ function selectedStory(run: StoryRun, blame: Blame): IndexedStory {
   const offer = (event: TraceEvent, most: number): void => {
     if (story.steps.length >= most || !outline.lacks(event)) return;
     const longer = new Outline(run, [...outline.events, event], texts);
-    const told = withFaults(run, longer, faults);
-    if (linesOf(told.steps) <= SCREEN.lines) [outline, story] = [longer, told];
+    const longerStory = withFaults(run, longer, faults);
+    if (linesOf(longerStory.steps) <= SCREEN.lines) [outline, story] = [longer, longerStory];
   };
   for (const event of neededEvents(run, blame)) offer(event, STEPS_MAX);
   for (const event of spareEvents(run, blame)) offer(event, STEPS_MIN);

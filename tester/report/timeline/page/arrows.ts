@@ -113,13 +113,13 @@ export class Arrows {
     // A label may be longer than its arrow, because lanes can be narrow.
     const room = Math.max(LABEL_PX, Math.abs(x2 - x1) - 22);
     pen.font = SMALL_FONT;
-    const shown = fitting(text, room);
-    if (shown === "") return;
-    const width = pen.measureText(shown).width + 4;
+    const visibleText = fitting(text, room);
+    if (visibleText === "") return;
+    const width = pen.measureText(visibleText).width + 4;
     const x = this.view.keptInView(x2, x2 > x1 ? x2 - 12 - width : x2 + 12, width);
     // Put the label above the arrowhead, to leave room for the receiver's notes. If the message never ends, put it
     // below the last row.
     const box = space.claim({ x, y: message.end === undefined ? y2 + 17 : y2 - 19, width, height: 13 });
-    if (box !== undefined) plate(shown, box, lost === undefined ? colours.ink : colours.faint, colours.paper);
+    if (box !== undefined) plate(visibleText, box, lost === undefined ? colours.ink : colours.faint, colours.paper);
   }
 }

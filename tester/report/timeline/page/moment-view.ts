@@ -9,7 +9,7 @@ import { escape } from "../../html-text";
 import type { StoryStep } from "../../story/step";
 import type { PageRun } from "./run";
 
-interface Selected {
+interface StepSelection {
   title: string;
   place: number;
   step: StoryStep | undefined;
@@ -58,14 +58,14 @@ function ringSvg(
 function columnsOf(
   { events, data }: PageRun,
   servers: readonly ServerLook[],
-  { place, step }: Selected,
+  { place, step }: StepSelection,
 ): { indices: number[]; focus: number } {
   const last = Math.max(0, ...servers.map(({ log }) => log.last));
   const blamed = servers.find(({ id }) => step?.nodes.includes(id));
-  const named = [events.at(-1)!, events[place], ...data.steps.map(({ n }) => events[n - data.omitted]).reverse()]
+  const eventIndex = [events.at(-1)!, events[place], ...data.steps.map(({ n }) => events[n - data.omitted]).reverse()]
     .map((event) => (event !== undefined && "index" in event ? event.index : 0))
     .find((index) => index > 0 && index <= last);
-  const focus = named ?? (blamed?.log.last || last);
+  const focus = eventIndex ?? (blamed?.log.last || last);
   const end = Math.min(last, Math.max(COLUMNS_MAX, focus + 2));
   return { indices: Array.from({ length: Math.min(end, COLUMNS_MAX) }, (_, i) => end - i).reverse(), focus };
 }
@@ -106,13 +106,13 @@ function stateHtml(
   return `${escape(group ? `${group} ${words}` : words)} <small>${escape(note)}</small>`;
 }
 
-export function momentHtml(run: PageRun, moment: Moment, selected: Selected): string {
-  const { title, place, step } = selected;
+export function momentHtml(run: PageRun, moment: Moment, selection: StepSelection): string {
+  const { title, place, step } = selection;
   const { lanes } = run.data;
   const { animation } = run;
   const servers = moment.servers.filter(({ id }) => lanes.includes(id));
   const blamed = step?.nodes ?? [];
-  const { indices, focus } = columnsOf(run, servers, selected);
+  const { indices, focus } = columnsOf(run, servers, selection);
   const hasLogs = indices.length > 0;
   const heads = hasLogs ? indices.map((index) => `<th>${index}</th>`).join("") : "<th>Next timer</th>";
   const rows = servers.map((server) => {
