@@ -63,8 +63,8 @@ export async function perform(
   const played = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states });
   const run = needsHarm(request, played) ? await withHarm(program, scenario, played, plain) : played;
   const goesOn = followUpPlan && (edits === "" ? passesChecked(run.outcome) : run.outcome.verdict === "pass");
-  const shown = goesOn ? await followUp(log ?? program, scenario, run, { ...plain, ...followUpPlan, begins }) : run;
-  const answer = answerTo(request, shown);
+  const finalRun = goesOn ? await followUp(log ?? program, scenario, run, { ...plain, ...followUpPlan, begins }) : run;
+  const answer = answerTo(request, finalRun);
   const isDrawn = !goesOn && (answer.trace !== undefined || request.trace === "never");
   return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
 }

@@ -227,10 +227,10 @@ function outputBefore(
   language?: Language,
 ): Pick<RunOutcome, "logs" | "lastPrint"> {
   if (violation === undefined) return { logs: [] };
-  const shown = language ? withoutKitWarnings(events) : events;
-  const logs = printedBefore({ events: shown }, size);
+  const studentEvents = language ? withoutKitWarnings(events) : events;
+  const logs = printedBefore({ events: studentEvents }, size);
   if (violation.error?.kind !== "exit") return { logs };
-  const own = shown.filter((event) => serverOf(event) === violation.servers[0]);
+  const own = studentEvents.filter((event) => serverOf(event) === violation.servers[0]);
   return { logs, lastPrint: printedBefore({ events: own }, size).at(-1) };
 }
 

@@ -38,7 +38,7 @@ export async function compileIn(
   const commandFor = (task: string) =>
     compileCommand(kitRoot(), [task, demanded, checksumToArg(options.checksum)], folderAt(dir));
   const task = JSON.stringify(roleInterface(role));
-  return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, task, sandbox, options).said);
+  return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, task, sandbox, options).result);
 }
 
 /** Returns undefined for a TypeScript submission. */
@@ -61,9 +61,9 @@ export async function buildInOtherLanguage(
   return language?.build(files, order, new SandboxedToolRunner(`${language.name}'s build`, sandbox, options));
 }
 
-function compiledOf(said: StepResult<Compiled>): Compiled {
-  if ("answer" in said) return said.answer;
-  return { ok: false, problems: ["excess" in said ? said.excess : { text: breakdownOf(said.breakdown) }] };
+function compiledOf(result: StepResult<Compiled>): Compiled {
+  if ("answer" in result) return result.answer;
+  return { ok: false, problems: ["excess" in result ? result.excess : { text: breakdownOf(result.breakdown) }] };
 }
 
 function breakdownOf(how: string): string {

@@ -45,7 +45,7 @@ export class GateStep<T extends object> {
   private child: GateChild;
   private isStopped = false;
   /** The step's result. Rejects with a KitFault if the machine or the kit is at fault. */
-  readonly said: Promise<StepResult<T>>;
+  readonly result: Promise<StepResult<T>>;
 
   /** @param commandFor returns the step's command for a role or for `SELF_TEST` */
   constructor(
@@ -61,11 +61,11 @@ export class GateStep<T extends object> {
     const stop = (): void => this.stop();
     signal?.addEventListener("abort", stop);
     if (signal?.aborted) stop();
-    this.said = this.child.ended
+    this.result = this.child.ended
       .then((ended) => this.read(ended, command.folder!))
       .finally(() => signal?.removeEventListener("abort", stop));
     // A canceled step's result is never awaited, so avoid an unhandled rejection.
-    this.said.catch(() => undefined);
+    this.result.catch(() => undefined);
   }
 
   stop(): void {

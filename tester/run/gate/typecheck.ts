@@ -25,7 +25,7 @@ export interface TypecheckOptions extends StepOptions {
 const NOTHING_FOUND: StepResult<TypecheckReply> = { answer: { diagnostics: [], contract: [], warnings: [] } };
 
 export class Typecheck {
-  private readonly said: Promise<StepResult<TypecheckReply>>;
+  private readonly result: Promise<StepResult<TypecheckReply>>;
   private step: GateStep<TypecheckReply> | undefined;
   private isStopped = false;
   /**
@@ -40,16 +40,16 @@ export class Typecheck {
     private readonly options: TypecheckOptions = {},
   ) {
     // Another language's compiler checks the types itself.
-    this.said = languageIn(dir) === undefined ? this.check() : Promise.resolve(NOTHING_FOUND);
-    this.problems = this.said.then(problemsOf);
+    this.result = languageIn(dir) === undefined ? this.check() : Promise.resolve(NOTHING_FOUND);
+    this.problems = this.result.then(problemsOf);
     // A canceled check's result is never awaited, so avoid an unhandled rejection.
     this.problems.catch(() => undefined);
   }
 
   /** Returns likely mistakes that don't prevent the code from running. Never rejects. */
   async warnings(): Promise<Problem[]> {
-    const said = await this.said.catch(() => undefined);
-    return said !== undefined && "answer" in said && "warnings" in said.answer ? said.answer.warnings : [];
+    const result = await this.result.catch(() => undefined);
+    return result !== undefined && "answer" in result && "warnings" in result.answer ? result.answer.warnings : [];
   }
 
   stop(): void {
@@ -71,7 +71,7 @@ export class Typecheck {
     if (this.isStopped) throw new KitFault("The type check was canceled.");
     const commandFor = (task: string) => checkCommand(isOwn ? "kept" : "fresh", task, folder, options);
     this.step = new GateStep("The type check", commandFor, JSON.stringify(role), sandbox, options);
-    return this.step.said;
+    return this.step.result;
   }
 }
 
@@ -102,10 +102,10 @@ export function checkCommand(
   return typecheckCommand(kitRoot(), args, folder);
 }
 
-function problemsOf(said: StepResult<TypecheckReply>): Problem[] {
-  if ("excess" in said) return [said.excess];
-  if ("breakdown" in said) return [{ text: "The TypeScript compiler crashed on this code." }];
-  const checked = said.answer;
+function problemsOf(result: StepResult<TypecheckReply>): Problem[] {
+  if ("excess" in result) return [result.excess];
+  if ("breakdown" in result) return [{ text: "The TypeScript compiler crashed on this code." }];
+  const checked = result.answer;
   if ("broken" in checked) return [{ text: `The TypeScript compiler failed on this code: ${checked.broken}.` }];
   if (checked.fault !== undefined) throw new UsageError(checked.fault);
   return [...checked.diagnostics, ...checked.contract];

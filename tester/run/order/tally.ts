@@ -75,7 +75,7 @@ export class Tally {
   /** The position of the last seed that counts: the first seed whose failure stops the test, or else the final one. */
   private last: number;
   /** The best run to report so far. Only this run's trace is kept. */
-  private shown: { position: number; reply: RunReply } | undefined;
+  private runToShow: { position: number; reply: RunReply } | undefined;
   /**
    * Tracks wall time: the number of active runs, the start of the current busy period, and the total of earlier
    * periods.
@@ -115,8 +115,8 @@ export class Tally {
     const position = this.schedule.seeds.indexOf(seed);
     const outcome = this.outcomes[position] as RunOutcome | undefined;
     if (outcome?.verdict === "pass") return { outcome };
-    const isKept = outcome?.verdict === "fail" && !isFailedFollowUp(outcome) && this.shown?.position === position;
-    return isKept ? this.shown!.reply : undefined;
+    const isKept = outcome?.verdict === "fail" && !isFailedFollowUp(outcome) && this.runToShow?.position === position;
+    return isKept ? this.runToShow!.reply : undefined;
   }
 
   /**
@@ -198,8 +198,8 @@ export class Tally {
 
   /** Whether the run that has just been handed out is a spare one that can't become the run to show. */
   isOnlyCounted(seed: number): boolean {
-    const shown = this.shown?.reply.outcome;
-    const isShown = shown?.verdict === "fail" && this.isDecisive(shown);
+    const outcome = this.runToShow?.reply.outcome;
+    const isShown = outcome?.verdict === "fail" && this.isDecisive(outcome);
     return this.spares !== undefined && isShown && seed !== this.schedule.afterFailure;
   }
 
@@ -236,8 +236,8 @@ export class Tally {
     this.outcomes[position] = reply.outcome;
     if (reply.abstractStates !== undefined) this.abstractStates[position] = reply.abstractStates.map(({ id }) => id);
     if (this.isLast(reply.outcome)) this.last = Math.min(this.last, position);
-    if (this.shown !== undefined && this.shown.position > this.last) this.shown = undefined;
-    if (position <= this.last && this.isWorseThanShown(position, reply.outcome)) this.shown = { position, reply };
+    if (this.runToShow !== undefined && this.runToShow.position > this.last) this.runToShow = undefined;
+    if (position <= this.last && this.isWorseThanShown(position, reply.outcome)) this.runToShow = { position, reply };
   }
 
   private isLast(run: RunOutcome): boolean {
@@ -254,13 +254,13 @@ export class Tally {
    * failure, and the public or earlier seed.
    */
   private isWorseThanShown(position: number, run: RunOutcome): boolean {
-    if (this.shown === undefined) return true;
-    const before = this.shown.reply.outcome;
+    if (this.runToShow === undefined) return true;
+    const before = this.runToShow.reply.outcome;
     if (this.isDecisive(run) !== this.isDecisive(before)) return this.isDecisive(run);
     if (run.verdict !== before.verdict) return worstVerdict([run.verdict, before.verdict]) === run.verdict;
     if (breaksOnlyUnchecked(run) !== breaksOnlyUnchecked(before)) return breaksOnlyUnchecked(before);
     const order = this.options.showsSimplest ? bySimplicity(run, before) : 0;
-    return order === 0 ? position < this.shown.position || run.seed === this.schedule.afterFailure : order < 0;
+    return order === 0 ? position < this.runToShow.position || run.seed === this.schedule.afterFailure : order < 0;
   }
 
   /** Returns a provisional result from a single run. */
@@ -298,10 +298,10 @@ export class Tally {
       ...(this.options.notesAbstractStates && {
         abstractStates: this.abstractStates.filter((_, position) => position <= this.last),
       }),
-      shown: this.shown?.reply.outcome,
-      trace: this.shown?.reply.trace,
-      traceExceeds: this.shown?.reply.traceExceeds,
-      beginning: this.shown?.reply.beginning,
+      shown: this.runToShow?.reply.outcome,
+      trace: this.runToShow?.reply.trace,
+      traceExceeds: this.runToShow?.reply.traceExceeds,
+      beginning: this.runToShow?.reply.beginning,
       isComplete,
       wallMs: this.spentMs,
     };

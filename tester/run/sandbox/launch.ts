@@ -75,10 +75,10 @@ function permissions({ reads, folder, starts }: ChildCommand, kit: string): stri
     ...reads.flatMap((path) => placesOf(kit, path)),
     ...packages.flatMap((path) => missedManifests(kit, path)),
   ];
-  const shown = folder === undefined ? paths : [...paths, folder];
+  const readablePaths = folder === undefined ? paths : [...paths, folder];
   return [
     option,
-    ...shown.map((path) => `--allow-fs-read=${path}`),
+    ...readablePaths.map((path) => `--allow-fs-read=${path}`),
     ...(starts === undefined ? [] : ["--allow-child-process"]),
   ];
 }
@@ -149,7 +149,7 @@ function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
  */
 function bubblewrapArguments(command: ChildCommand, variables: NodeJS.ProcessEnv, { prlimit }: Tools): string[] {
   const { kit, reads, folder } = command;
-  const shown = reads.flatMap((path) => ["--ro-bind-try", placeOf(kit, path), join(INNER_KIT, path)]);
+  const mounts = reads.flatMap((path) => ["--ro-bind-try", placeOf(kit, path), join(INNER_KIT, path)]);
   const env = Object.entries(variables).flatMap(([name, value]) => ["--setenv", name, value!]);
   return [
     "--unshare-all",
@@ -166,7 +166,7 @@ function bubblewrapArguments(command: ChildCommand, variables: NodeJS.ProcessEnv
     "nowhere",
     ...["/usr", "/lib", "/lib64", "/lib32", "/bin"].flatMap((path) => ["--ro-bind-try", path, path]),
     ...nodeFiles().flatMap((paths) => ["--ro-bind", ...paths]),
-    ...shown,
+    ...mounts,
     ...(folder === undefined ? [] : ["--ro-bind", folder, INNER_FOLDER]),
     "--proc",
     "/proc",
