@@ -5,7 +5,7 @@ import type { Message } from "../../engine/net/message";
 import { methodName, type NodeId, type RpcPart } from "../../engine/trace/event";
 import type { MessageStep } from "../../engine/trace/steps";
 
-export interface KeptMessage {
+export interface MessageEntry {
   readonly message: Message;
   /** See {@link MessageStep.step}. */
   step: number;
@@ -23,23 +23,23 @@ function keyOf({ kind, node, peer, method }: MessageStep): string {
   return linkKey(kind === "reply" ? "reply" : "request", peer, node, method);
 }
 
-function isWaiting({ arrivedIn, isLost }: KeptMessage): boolean {
+function isWaiting({ arrivedIn, isLost }: MessageEntry): boolean {
   return arrivedIn === undefined && !isLost;
 }
 
 export class InTransit {
-  private readonly links = new Map<string, KeptMessage[]>();
+  private readonly links = new Map<string, MessageEntry[]>();
   /** Each call's request, followed by its replies. */
-  private readonly byCall = new Map<number, KeptMessage[]>();
+  private readonly byCall = new Map<number, MessageEntry[]>();
 
   constructor(private readonly calls: Calls) {}
 
   keep(message: Message, currentStep: number): void {
     const { part, from, to, method, call } = message;
     const ofCall = getOrInsert(this.byCall, call, () => []);
-    const kept = { message, step: part === "reply" ? ofCall[0].arrivedIn! : currentStep };
-    ofCall.push(kept);
-    getOrInsert(this.links, linkKey(part, from, to, methodName(method)), () => []).push(kept);
+    const entry = { message, step: part === "reply" ? ofCall[0].arrivedIn! : currentStep };
+    ofCall.push(entry);
+    getOrInsert(this.links, linkKey(part, from, to, methodName(method)), () => []).push(entry);
   }
 
   /** Attributes a request to a later step. This is needed if that step's timer had already fired. */
@@ -49,28 +49,28 @@ export class InTransit {
   }
 
   /** Returns the message that a step names, or else the latest one that fits, and the reference that names it. */
-  find(wanted: MessageStep): { kept: KeptMessage; step: number; nth: number } | undefined {
+  find(wanted: MessageStep): { entry: MessageEntry; step: number; nth: number } | undefined {
     const all = this.links.get(keyOf(wanted)) ?? [];
-    const from = (first: number): KeptMessage[] =>
+    const from = (first: number): MessageEntry[] =>
       all.filter(({ step }) => (wanted.kind === "reply" ? step === first : step >= first));
-    const fits = (kept: KeptMessage): boolean => this.fits(wanted.kind, kept);
+    const fits = (entry: MessageEntry): boolean => this.fits(wanted.kind, entry);
     const named = from(wanted.step).at(wanted.nth);
-    const kept = named !== undefined && fits(named) ? named : all.filter(fits).at(-1);
-    return kept && { kept, step: kept.step, nth: from(kept.step).indexOf(kept) };
+    const entry = named !== undefined && fits(named) ? named : all.filter(fits).at(-1);
+    return entry && { entry, step: entry.step, nth: from(entry.step).indexOf(entry) };
   }
 
-  private fits(kind: MessageStep["kind"], kept: KeptMessage): boolean {
+  private fits(kind: MessageStep["kind"], entry: MessageEntry): boolean {
     const { calls } = this;
-    const { message } = kept;
+    const { message } = entry;
     // A request that outlives its call may follow the retry, like a duplicate.
-    if (kind === "request") return isWaiting(kept) && (calls.isOpen(message.call) || calls.network.mayRepeat(message));
+    if (kind === "request") return isWaiting(entry) && (calls.isOpen(message.call) || calls.network.mayRepeat(message));
     if (kind === "duplicate") return calls.network.mayRepeat(message);
-    return calls.isAwaited(message.call) && (kind === "noreply" || isWaiting(kept));
+    return calls.isAwaited(message.call) && (kind === "noreply" || isWaiting(entry));
   }
 
-  deliver(kept: KeptMessage, step: number): void {
-    this.calls.network.handOver(kept.message, isWaiting(kept) ? "original" : "copy");
-    kept.arrivedIn = step;
+  deliver(entry: MessageEntry, step: number): void {
+    this.calls.network.handOver(entry.message, isWaiting(entry) ? "original" : "copy");
+    entry.arrivedIn = step;
   }
 
   /** Whether a call can fail before its deadline. It can't while its handler is at work. */
@@ -80,9 +80,9 @@ export class InTransit {
 
   /** Loses what is left of a call, which fails at once. */
   fail(call: number): void {
-    for (const kept of this.byCall.get(call)!.filter(isWaiting)) {
-      kept.isLost = true;
-      this.calls.lose(kept.message, "lost");
+    for (const entry of this.byCall.get(call)!.filter(isWaiting)) {
+      entry.isLost = true;
+      this.calls.lose(entry.message, "lost");
     }
     this.calls.fail(call);
   }

@@ -156,11 +156,11 @@ export class Player {
     if (this.timers.resumed === peer) await this.timers.finishRound();
     const found = inTransit.find({ ...step, node, peer });
     if (found === undefined) return false;
-    const { kept, ...reference } = found;
-    const { call, sentAtUs } = kept.message;
+    const { entry, ...reference } = found;
+    const { call, sentAtUs } = entry.message;
     this.playback.correct({ ...step, ...reference });
     if (step.kind !== "noreply")
-      return this.input(node, () => inTransit.deliver(kept, this.number), sentAtUs + reliable.minUs);
+      return this.input(node, () => inTransit.deliver(entry, this.number), sentAtUs + reliable.minUs);
     const afterUs = inTransit.mayFail(call) ? reliable.minUs : CALL_DEADLINE_MS * 1_000;
     return this.input(node, () => inTransit.fail(call), sentAtUs + afterUs);
   }
