@@ -231,9 +231,9 @@ class FileSelector {
     const twin = [this.main, ...ENTRY_FILES].map((name) => this.javaScriptFor(name)).find(Boolean);
     if (twin !== undefined)
       return { files: [], ignored, notes: [], problem: `${isJavaScript(twin.name)} ${TO_TYPESCRIPT}` };
-    const meant = this.listIgnored(NOT_TYPESCRIPT);
-    const more = meant.length > NAMED_MAX ? `, and ${meant.length - NAMED_MAX} more` : "";
-    const hint = meant.length === 0 ? "" : ` Ignored: ${meant.slice(0, NAMED_MAX).join(", ")}${more}.`;
+    const candidates = this.listIgnored(NOT_TYPESCRIPT);
+    const more = candidates.length > NAMED_MAX ? `, and ${candidates.length - NAMED_MAX} more` : "";
+    const hint = candidates.length === 0 ? "" : ` Ignored: ${candidates.slice(0, NAMED_MAX).join(", ")}${more}.`;
     return {
       files: [],
       ignored,
@@ -281,7 +281,7 @@ export function takeFiles(
   };
   const whole = select(true);
   // A program may not need its ambient files, so they alone must not push it over a limit.
-  const taken = whole instanceof Refusal ? select(false) : whole;
-  if (!(taken instanceof Refusal)) return taken;
-  return { files: [], ignored: [], notes: [], problem: taken.message, advice: taken.advice };
+  const selection = whole instanceof Refusal ? select(false) : whole;
+  if (!(selection instanceof Refusal)) return selection;
+  return { files: [], ignored: [], notes: [], problem: selection.message, advice: selection.advice };
 }

@@ -64,12 +64,12 @@ function scriptOf(
   modules: Mapped,
   replica: ReplicaClass,
   service: ServiceInterface | undefined,
-  shown: ReadonlySet<string>,
+  quotableFiles: ReadonlySet<string>,
   isSecret: boolean,
 ): CompiledScript {
   const { counted, probed, name, isStateless, branches, probes } = instrument(
     withoutComments(modules),
-    shown,
+    quotableFiles,
     isSecret,
   );
   const notes = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");

@@ -34,16 +34,20 @@ interface Instrumented {
 const QUOTED_CHARS = 128;
 
 /**
- * @param shown the files that a report may quote
+ * @param quotableFiles the files that a report may quote
  * @param isSecret if true, errors must not reveal any part of a function except its parameters
  */
-export function instrument({ script, map }: Mapped, shown: ReadonlySet<string>, isSecret = false): Instrumented {
+export function instrument(
+  { script, map }: Mapped,
+  quotableFiles: ReadonlySet<string>,
+  isSecret = false,
+): Instrumented {
   let name = isSecret ? "$steps".padEnd(QUOTED_CHARS, "_") : "$steps";
   while (script.includes(name)) name += "$";
   const tree = parse(script, { ecmaVersion: 2022, locations: true });
   const positions = new Positions(map);
   const notes = new BranchNotes(tree, name, positions);
-  const probing = new Probes(tree, script, name, positions, shown, notes.holders);
+  const probing = new Probes(tree, script, name, positions, quotableFiles, notes.holders);
   const sharing = sharingNotes(tree, script, name);
   const counting = [
     ...notes.insertions,

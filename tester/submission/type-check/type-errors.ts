@@ -212,8 +212,8 @@ function libraryReferences(source: ts.SourceFile): Problem[] {
   return source.libReferenceDirectives.map(({ pos }) => {
     const { line } = source.getLineAndCharacterOfPosition(pos);
     const from = source.getPositionOfLineAndCharacter(line, 0);
-    const shown = source.text.slice(from).split("\n", 1)[0].trim().slice(0, LINE_MAX);
-    return { ...placeOf(source, from), text: `uses ${shown}; ${REFERENCE_RULE}` };
+    const directive = source.text.slice(from).split("\n", 1)[0].trim().slice(0, LINE_MAX);
+    return { ...placeOf(source, from), text: `uses ${directive}; ${REFERENCE_RULE}` };
   });
 }
 
