@@ -89,7 +89,7 @@ test.each([
 );
 
 test("the manual lists every new default with its release", () => {
-  const page = readFileSync(join(kitRoot(), "docs/instructors/settings.md"), "utf8");
+  const page = readFileSync(join(kitRoot(), "docs/instructors/older-releases.md"), "utf8");
   const rows = [...page.matchAll(/^\| (\d+\.\d+) +\| `(.+?)`/gm)].map(([, release, name]) => [name, release]);
   expect(rows).toEqual(Object.entries(NEW_DEFAULTS));
 });

@@ -11,7 +11,7 @@ import type { ChosenRules } from "../score/rules";
  */
 export const LAST_UNRECORDED: DefaultsRelease = "0.4";
 
-/** The release that introduced each default. docs/instructors/settings.md describes every row. */
+/** The release that introduced each default. docs/instructors/older-releases.md describes every row. */
 export const NEW_DEFAULTS = {
   "safety-cap": "0.4",
   "rsm-snapshots": "0.5",

@@ -254,6 +254,16 @@ const FIELDS: Readonly<Partial<Record<keyof ScenarioData, FieldRule>>> = {
 /**
  * Defines a scenario. Its name is the name of its file, or the name under which a lab part lists it.
  *
+ * If `body` throws, the kit treats that as a bug in the test, unless the student's program may have caused it:
+ *
+ * - The run has already missed a mark.
+ * - A wait has just timed out, no leader was found, or a server has just rejected a command.
+ * - In a protocol that keeps its log only in memory, the test requires progress after too many servers have lost it.
+ *
+ * The run then ends early, with the missed mark "the test runs to completion". The laws still apply to the events up to
+ * that point. If the run hasn't yet shown its named behaviors, its verdict is `unknown`. Otherwise it passes, but
+ * reaches no goal, so the test tries another seed.
+ *
  * @param title the title that students see: `initial election`
  * @param body the test's steps. It starts when all servers have booted, and the run ends when it returns.
  */

@@ -7,7 +7,7 @@ import handout10 from "./files/0.10/handout.json";
 import handout11 from "./files/0.11/handout.json";
 
 const HANDOUTS = [
-  ["0.10", handout10, commandsBelow("Release in steps", read(kitRoot(), "docs/instructors/handouts.md"))],
+  ["0.10", handout10, commandsBelow("Update an older handout", read(kitRoot(), "docs/instructors/older-releases.md"))],
   ["0.11", handout11, "make update"],
 ] as const;
 

@@ -56,10 +56,15 @@ const diagnosisSchema = z.strictObject({
   story: z.array(z.strictObject({ ...place, text: z.string() })),
   isStoryWhole: z.literal(true).optional(),
   waiting: z.array(z.strictObject({ server: count, sinceUs: count, text: z.string() })),
+  /** The parts of the messages or the saved state that the tester couldn't interpret. */
   hidden: z.array(z.string()),
+  /** In Lab 6: who the voters were. */
   voters: z.string().optional(),
+  /** In some labs: whether Raft or the service is at fault. */
   layer: z.string().optional(),
+  /** The section of the handout to read. It is empty after a change of voters. */
   readAgain: z.string(),
+  /** The part of an earlier lab whose tests can show the mistake. */
   earlierLab: z.string().optional(),
 });
 
@@ -71,7 +76,9 @@ const ranSchema = z.strictObject({
       file: z.string(),
       line: count,
       text: z.string(),
+      /** For a condition: how it came out. */
       outcome: z.enum(["true", "false", "both"]).optional(),
+      /** Set if that outcome is unusual in this run. */
       rare: z.literal(true).optional(),
     }),
   ),

@@ -77,7 +77,10 @@ export const outcomeSchema = z.object({
   stalls: texts.optional(),
   /** The number of the event of the last stall that `stalls` describes. */
   stallAt: count.optional(),
-  /** The places before a lock that the seed's audits with stalls reached: those with a stall, and those without. */
+  /**
+   * The places before a lock that the seed's audits with stalls reached: those with a stall, and those without. Another
+   * run may have tried a place that this one didn't.
+   */
   locks: z.object({ tried: list(text(500), LOCKS_MAX), untried: list(text(500), LOCKS_MAX) }).optional(),
   /**
    * The number of follow-up runs after this seed passed. If one of them didn't pass, this outcome describes that

@@ -97,7 +97,7 @@ test("the manual's command updates a handout that has no installer yet", () => {
   const older = release(FIRST);
   const desk = commit(folderWith(MINE, cloneOf(older)));
   release(SECOND, older);
-  type(desk, commandsBelow("Release in steps", read(kitRoot(), "docs/instructors/handouts.md")));
+  type(desk, commandsBelow("Update an older handout", read(kitRoot(), "docs/instructors/older-releases.md")));
   expectUpdated(desk);
   expect(type(desk, "git status --short")).toBe("");
 });

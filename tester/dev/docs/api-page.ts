@@ -171,7 +171,7 @@ export function apiPage(all: readonly ApiEntry[]): string {
     "# The API: raftlab/kit",
     "`make docs` generates this page from the code, and a test compares the two, so every API change appears here.\n" +
       "Start with [a test](a-test.md), [a law](a-law.md) or [a lab part](a-lab.md).",
-    `These [old names](../reference/stability.md#old-names) still work: ${deprecated.map(({ name }) => `\`${name}\``).join(", ")}.`,
+    `These [old names](../instructors/older-releases.md#old-names) still work: ${deprecated.map(({ name }) => `\`${name}\``).join(", ")}.`,
     "<!-- prettier-ignore-start -->",
     ...section(
       "Functions",

@@ -11,7 +11,10 @@ export const VALUES_MOST = 1_000_000;
 export const OPERATIONS_MOST = 500_000;
 /** Reading stops after this many errors. */
 export const PROBLEMS_MOST = 1_000;
-/** Longer fractions and non-decimal integers are read as symbols, because reducing a fraction takes quadratic time. */
+/**
+ * Longer fractions and non-decimal integers are read as symbols, because reducing a fraction takes quadratic time. Such
+ * a number equals only a value that is written in exactly the same way.
+ */
 export const DIGITS_MOST = 1_000;
 
 /** The errors for a line that exceeds a limit. */

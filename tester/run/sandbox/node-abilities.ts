@@ -1,6 +1,10 @@
 /**
  * The undocumented Node features that the kit needs. They are detected by probing, never by version number.
  *
+ * `missingGuarantees` says what is lost without each feature that affects security. Without the heap limit, only the
+ * parent's periodic check stops runaway memory use. Without `process._tickCallback` or V8's tuning options, runs only
+ * take longer.
+ *
  * V8's incremental marking stays on. Turning it off would save about 5 % of a class's time, but an endless chain of
  * promises would then fill the heap before the CPU limit, and be reported as a memory fault.
  */
