@@ -2,6 +2,10 @@
  * The defaults that each release changed. A course names a release in its setting `defaults`, and doesn't get the
  * changes of later ones. This file resolves that name into plain settings, and no other code compares releases. A new
  * demand or a new way to score needs a row here. The correction of a false verdict doesn't.
+ *
+ * An upgrade must not add demands that a running course's handout doesn't state. A switch for each demand would pile
+ * up, so a course has one number, like a Rust crate's edition. The kit's hash covers it. It holds back only defaults,
+ * because keeping old schedules would take a second engine.
  */
 import { RELEASES, type DefaultsRelease, type Scope } from "../settings";
 import type { ChosenRules } from "../score/rules";

@@ -1,6 +1,10 @@
 /**
  * Builds a Go submission into a WebAssembly module. Calls Go's compiler and linker directly, so a submission can't use
  * the network, cgo, `go generate` or another module.
+ *
+ * The sandbox therefore only needs to read Go's cache. The build compiles a rewritten copy of the source, in which
+ * imports are redirected and loop iterations are counted, but no line or column has moved. `go vet` runs beside the
+ * linker, except in a grading.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";

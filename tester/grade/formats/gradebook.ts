@@ -1,4 +1,9 @@
-/** Fills in a platform's gradebook for an import. The table of students says whose each row is. */
+/**
+ * Fills in a platform's gradebook for an import. The table of students says whose each row is.
+ *
+ * Undecided rows are left out, because Canvas imports an empty cell as a change. A bonus above Moodle's maximum is
+ * listed instead of being cut off, which would give the student another grade on Moodle than in the other outputs.
+ */
 import { indexBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { currentCourse } from "../../course/course";

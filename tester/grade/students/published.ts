@@ -1,4 +1,8 @@
-/** Keeps track of what each student was given, and notices when a command would take it away by accident. */
+/**
+ * Keeps track of what each student was given, and notices when a command would take it away by accident.
+ *
+ * A renamed folder or a changed team may be an accident, so only a `--match` takes a submission's grade from a student.
+ */
 import { indexBy } from "../../base/group-by";
 import { hasSetTotal, isHandGraded } from "../hand-graded";
 import { hasTotal, rowProblemsOf, ungradedIn, type Grade, type GradesFile } from "../result";

@@ -7,6 +7,9 @@
  *
  * V8's incremental marking stays on. Turning it off would save about 5 % of a class's time, but an endless chain of
  * promises would then fill the heap before the CPU limit, and be reported as a memory fault.
+ *
+ * The young heap's size and V8's other thresholds change the time by 2 % or less. No option closes the side channel of
+ * compiled regular expressions that SECURITY.md describes.
  */
 import { spawnSync } from "node:child_process";
 import { EXPOSE_STACK_WRITER, STACK_WRITER_PROBE } from "../../base/platform/stack-writer";

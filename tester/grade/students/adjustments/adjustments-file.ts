@@ -1,4 +1,8 @@
-/** Reads the instructor's table of adjustments. raftlab never writes this file. */
+/**
+ * Reads the instructor's table of adjustments. raftlab never writes this file.
+ *
+ * Changes and totals have separate columns, because a spreadsheet saves `+5` as `5` and `=80` as `80`.
+ */
 import { getOrInsert } from "../../../base/get-or-insert";
 import { type Grade } from "../../result";
 import { labNames } from "../../../course/registry";
