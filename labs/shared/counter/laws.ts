@@ -47,15 +47,15 @@ export const ownResults = lawOnHistory(
         const contradiction = contradictionToResult(call, answer, history);
         if (contradiction !== undefined) return contradiction;
         const { id, count } = fieldsOf(answer.reply.result);
-        const says = `${history.run.nameOf(answer.server)}'s submit of ${show(id)} returned count ${show(count)}`;
+        const sentence = `${history.run.nameOf(answer.server)}'s submit of ${show(id)} returned count ${show(count)}`;
         const key = JSON.stringify([id, count]);
         const earlier = results.get(key);
-        const line = { ...answer, text: says };
+        const line = { ...answer, text: sentence };
         if (earlier === undefined) return void results.set(key, line);
         return {
-          what: `${says}, but so did another submit of an identical request.`,
+          what: `${sentence}, but so did another submit of an identical request.`,
           expected: "each submit is executed separately, and has its own count",
-          ...history.evidence([], [earlier, { ...line, text: `${says} again, for another submit` }]),
+          ...history.evidence([], [earlier, { ...line, text: `${sentence} again, for another submit` }]),
         };
       },
     };
@@ -89,10 +89,10 @@ class Order {
   note(id: unknown, count: number, answer: Answer): LawFinding | undefined {
     const there = this.byCount.get(count);
     if (there !== undefined && there.id === id) return undefined;
-    const says = `${this.history.run.nameOf(answer.server)} executed ${show(id)} as request ${count}`;
-    const place = { id, count, line: { ...answer, text: says } };
+    const sentence = `${this.history.run.nameOf(answer.server)} executed ${show(id)} as request ${count}`;
+    const place = { id, count, line: { ...answer, text: sentence } };
     const submits = this.submits.get(id);
-    if (submits === undefined) return { what: `${says}, but no client submitted it.` };
+    if (submits === undefined) return { what: `${sentence}, but no client submitted it.` };
     const places = this.byId.get(id) ?? [];
     const other = there ?? (places.length < submits ? undefined : places.at(-1));
     if (other === undefined) {
@@ -102,14 +102,14 @@ class Order {
     }
     const restore = this.restores.since(0, answer.server);
     return {
-      what: `${says}, but ${show(other.id)} was request ${other.count}.`,
+      what: `${sentence}, but ${show(other.id)} was request ${other.count}.`,
       expected: "each request at most once, and in the same position on every server",
       ...this.history.evidence([other.line, place.line], restore && [restore]),
     };
   }
 }
 
-function shownBy({ method }: Call, { reply }: Answer): [id: unknown, count: number][] {
+function positionsIn({ method }: Call, { reply }: Answer): [id: unknown, count: number][] {
   if (method === LOOK && Array.isArray(reply.ids)) return reply.ids.map((id, i) => [id, i + 1]);
   const { id, count } = fieldsOf(reply.result);
   return method === SUBMIT && reply.status === "OK" && id !== undefined && isCount(count)
@@ -128,7 +128,7 @@ export const oneOrder = lawOnHistory(
         if (method === SUBMIT) order.submit(args.id);
       },
       answered(call, answer) {
-        for (const [id, count] of shownBy(call, answer)) {
+        for (const [id, count] of positionsIn(call, answer)) {
           const finding = order.note(id, count, answer);
           if (finding !== undefined) return finding;
         }

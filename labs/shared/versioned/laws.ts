@@ -119,13 +119,16 @@ export function versionsAreLinearizable(locateKey = NOWHERE): ReturnType<typeof 
           const earlier = register!.operations.filter((each) => each !== operation && each.ended !== undefined);
           const context = contradiction.witnesses.some((each) => each !== operation) ? [] : earlier.slice(-1);
           const cited = [operation, ...contradiction.witnesses, ...context];
-          const kept = cited.flatMap((each) => linesOf(each, history));
+          const requiredLines = cited.flatMap((each) => linesOf(each, history));
           const tries = cited.flatMap((each) => history.linesOfCalls(uncertainAttempts(each)));
           return {
             what: `${history.tell(operation)} ${contradiction.what}${sentence}`,
             expected: contradiction.expected,
             got: showResult(operation.result),
-            ...history.evidence([...lines, ...tries], restore === undefined ? kept : [...kept, restore]),
+            ...history.evidence(
+              [...lines, ...tries],
+              restore === undefined ? requiredLines : [...requiredLines, restore],
+            ),
           };
         },
       };
@@ -184,9 +187,9 @@ export function clerksReportTheReply(server: string, locateKey = NOWHERE): Retur
         const contradiction = attempts && judge(operation, attempts);
         if (contradiction === undefined) return undefined;
         const { sentence, lines } = locateKey(history, operation.args[0] as string);
-        const kept = [...history.linesOfCalls(attempts!), history.lineOf(operation)];
+        const requiredLines = [...history.linesOfCalls(attempts!), history.lineOf(operation)];
         const what = `${history.tell(operation)} returned ${showResult(operation.result)}, but ${contradiction.what}${sentence}`;
-        return { ...contradiction, what, ...history.evidence(lines, kept) };
+        return { ...contradiction, what, ...history.evidence(lines, requiredLines) };
       },
     }),
     { id: "a-clerk-reports-what-a-server-has-answered", kind: "wrong result" },
