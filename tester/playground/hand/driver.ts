@@ -33,13 +33,17 @@ async function load({ files, lab }: DriveRequest, { kit, quickjs }: Assets): Pro
 }
 
 /** Executes one run. Calls must not overlap. `answer` is called before the sandboxes for the next run are prepared. */
-export async function drive(asked: DriveRequest, assets: Assets, answer: (driven: DriveResult) => void): Promise<void> {
-  const key = JSON.stringify([asked.lab, asked.files]);
-  if (latest?.key !== key) latest = { key, loaded: await load(asked, assets) };
+export async function drive(
+  request: DriveRequest,
+  assets: Assets,
+  answer: (result: DriveResult) => void,
+): Promise<void> {
+  const key = JSON.stringify([request.lab, request.files]);
+  if (latest?.key !== key) latest = { key, loaded: await load(request, assets) };
   const { loaded } = latest;
   if (typeof loaded === "string") return answer({ problem: loaded });
   try {
-    answer(await run(loaded, asked));
+    answer(await run(loaded, request));
   } finally {
     loaded.end();
   }
