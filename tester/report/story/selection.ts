@@ -1,11 +1,4 @@
-/**
- * Chooses the events that tell a failure. Each rule yields its events, and the earlier rules matter more.
- *
- * The terminal, the page and the animation all use this selection. It has the failure, its cause, the events that they
- * cite, and the elections before them. run-story.ts takes these until it has `STEPS_MAX` steps or a full screen.
- *
- * Faults aren't steps, because a run has many that no longer matter. A counterexample is short, so it is told in full.
- */
+/** Chooses the events that explain a failure, and orders them by importance. */
 import { groupBy } from "../../base/group-by";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { votersIn } from "../../engine/trace/voters";
@@ -25,9 +18,9 @@ export interface Blame {
   code: TraceEvent | undefined;
 }
 
-type Found = readonly (TraceEvent | undefined)[];
+type MaybeEvents = readonly (TraceEvent | undefined)[];
 
-/** The most events that one rule may add for one kind of reason. */
+/** The maximum number of items to take from any one list, such as the events that a law cites. */
 const EACH_MAX = 3;
 const SPARE_MAX = 20;
 
@@ -35,16 +28,16 @@ const SPARE_MAX = 20;
 export function neededEvents(run: StoryRun, blame: Blame): TraceEvent[] {
   const { end, cause, code } = blame;
   const core = [end, cause, code];
-  const found = [
+  const events = [
     ...core,
     ...core.map((event) => event && distantStart(run, event)),
-    ...contradicted(run, blame),
-    ...cited(run, blame),
-    ...(end.kind === "unmet" ? stalled(run, end) : []),
+    ...contradictedEvents(run, blame),
+    ...citedEvents(run, blame),
+    ...(end.kind === "unmet" ? eventsOfStuckRun(run, end) : []),
     ...changesOfVoters(run),
     ...core.flatMap((event) => (event ? nodesOf(run, event).map((node) => lastSnapshot(run, node, event)) : [])),
   ].filter((event) => event !== undefined);
-  return [...found, ...found.flatMap((event) => electionsBefore(run, event))].filter(({ n }) => n <= end.n);
+  return [...events, ...events.flatMap((event) => electionsBefore(run, event))].filter(({ n }) => n <= end.n);
 }
 
 /** Returns the events that fill a short story: the diagnosis's key events near the cause, then the last progress. */
@@ -73,7 +66,7 @@ function distantStart(run: StoryRun, event: TraceEvent): TraceEvent | undefined 
 }
 
 /** Returns the earlier events that the last one contradicts, and those in which their values were written. */
-function contradicted(run: StoryRun, { violation, end }: Blame): Found {
+function contradictedEvents(run: StoryRun, { violation, end }: Blame): MaybeEvents {
   if (end.kind === "ok") return conflictIn(run, violation).map(({ invoke, ok }) => ok ?? invoke);
   if (end.kind !== "state" && end.kind !== "apply") return [];
   const peers = run.groupOf(end.server);
@@ -85,7 +78,7 @@ function contradicted(run: StoryRun, { violation, end }: Blame): Found {
 }
 
 /** Returns the events that the law, the first broken rule and the first fact refer to. */
-function cited(run: StoryRun, { violation, diagnosis, cause }: Blame): Found {
+function citedEvents(run: StoryRun, { violation, diagnosis, cause }: Blame): MaybeEvents {
   const { ranAt = [] } = diagnosis?.broken[0] ?? {};
   const { at = [] } = diagnosis?.facts?.[0] ?? {};
   // The diagnosis lists what the blamed server did before, such as its first vote.
@@ -102,14 +95,14 @@ function cited(run: StoryRun, { violation, diagnosis, cause }: Blame): Found {
 }
 
 /** Returns what was asked of a stuck cluster, and the last things that the blamed nodes did. */
-function stalled(run: StoryRun, { demand, servers }: EventOf<"unmet">): Found {
+function eventsOfStuckRun(run: StoryRun, { demand, servers }: EventOf<"unmet">): MaybeEvents {
   const nodes = servers.slice(0, EACH_MAX);
   const isElection = demand === "leader" || demand === "same-term" || demand === "calm";
   const lastIdleTimer = (node: NodeId): TraceEvent | undefined =>
     run.turns.findLast(({ server, trigger, effects }) => server === node && trigger.kind === "fire" && !effects.length)
       ?.trigger;
-  const ofClerk = (node: NodeId): Found => [run.last(node, "invoke"), run.last(node, "return", "noreply")];
-  const ofServer = (node: NodeId): Found => {
+  const ofClerk = (node: NodeId): MaybeEvents => [run.last(node, "invoke"), run.last(node, "return", "noreply")];
+  const ofServer = (node: NodeId): MaybeEvents => {
     if (isElection) return [run.last(node, "state")];
     return demand === "operation" || run.states.findLast(({ server }) => server === node)?.isLeader
       ? []
@@ -124,7 +117,7 @@ function stalled(run: StoryRun, { demand, servers }: EventOf<"unmet">): Found {
 }
 
 /** Returns the last changes of voters that a leader accepted. */
-function changesOfVoters(run: StoryRun): Found {
+function changesOfVoters(run: StoryRun): MaybeEvents {
   if (!run.run.facts.changesVoters) return [];
   const changes = run.eventsOf("started").filter((started) => {
     const trigger = run.turnOf(started)?.trigger;
@@ -143,7 +136,7 @@ function lastSnapshot(run: StoryRun, node: NodeId, { n }: TraceEvent): TraceEven
   return run.eventsOf("applySnapshot", node, -1, n).at(-1);
 }
 
-/** Returns the elections of those of an event's nodes that lead when its turn begins. */
+/** For each of an event's nodes that is leader when the turn begins, returns the event in which it won. */
 function electionsBefore(run: StoryRun, event: TraceEvent): TraceEvent[] {
   const states = nodesOf(run, event).flatMap(
     (node) => run.stateBefore(node, run.turnOf(event)?.trigger ?? event) ?? [],

@@ -55,7 +55,7 @@ class Timeline {
   private readonly code: CodeView | undefined;
   private readonly story: StoryView;
   private readonly heads: LaneHeads;
-  private readonly tabs = new Tabs(() => this.tell());
+  private readonly tabs = new Tabs(() => this.updatePanels());
   private following: ReturnType<typeof setTimeout> | undefined;
   private isDue = false;
   private hasWidth = false;
@@ -129,7 +129,7 @@ class Timeline {
     const x = view.x(run.turns[run.turnOf[choice.place]].node);
     if (x !== undefined && (x < GUTTER_PX || x > view.widthPx))
       viewport.scrollLeft = x + view.scrollXPx - view.widthPx / 2;
-    this.tell();
+    this.updatePanels();
     this.redraw();
   }
 
@@ -156,7 +156,7 @@ class Timeline {
   }
 
   /** Updates the panels that are in view. */
-  private tell(): void {
+  private updatePanels(): void {
     const { run, choice, cluster } = this;
     const { place } = choice;
     const tab = this.tabs.current;
@@ -232,8 +232,12 @@ class Timeline {
     const { view, run } = this;
     const own = (turns: Iterable<number>) => Array.from(turns).filter((turn) => run.turns[turn].node !== ALL).length;
     const all = own(run.turns.keys());
-    const shown = own(view.rows.shown);
-    find("count").textContent = view.isUnfiltered ? "" : shown === 0 ? "No matches" : `${shown} of ${all} rows`;
+    const visibleCount = own(view.rows.shown);
+    find("count").textContent = view.isUnfiltered
+      ? ""
+      : visibleCount === 0
+        ? "No matches"
+        : `${visibleCount} of ${all} rows`;
   }
 
   toggleLane(node: number): void {
