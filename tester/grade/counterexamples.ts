@@ -1,4 +1,10 @@
-/** Decides which failures of a grade get a counterexample, and words it for the student. */
+/**
+ * Decides which failures of a grade get a counterexample, and words it for the student.
+ *
+ * A lab part gets one if it fails only in runs that the student's usual command may never play: runs with hidden seeds,
+ * walks, and audits of a seed other than 1. GitHub shows it in the summary, but not in the annotations. The
+ * instructor's pages always show it.
+ */
 import { line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import { parseToken } from "../course/token";
 import { DEFAULT_IMPL, implOption, quoteArgument, WHERE_TO_RUN } from "../report/run-commands";

@@ -28,7 +28,10 @@ const MISSING_SHOWN = 20;
 
 const REGRADE = "Run grade again for each shard, with the same submissions, options and versions";
 
-/** Merges the shards, or returns why they can't be merged, as a sentence without a final period. */
+/**
+ * Merges the shards, or returns why they can't be merged, as a sentence without a final period. They must agree on the
+ * versions, the settings, the salt, the submissions and what they know about each student.
+ */
 export function mergeGrades(shares: readonly Share[]): Merged | { conflict: string } {
   // Prefer a shard that records a compiler version as the baseline. A shard that records none would match any version.
   const first = shares.find(({ provenance }) => versionsIn(provenance?.kit ?? {}).length > 0) ?? shares[0];
@@ -140,7 +143,7 @@ export function namesOf(missing: readonly string[]): string {
 
 /**
  * Splits `all` into shards, and returns the one with this `number`, counting from 1. Each submission is in exactly one
- * shard.
+ * shard. For example, shard 2 of 8 gets every eighth submission, starting with the second.
  */
 export function shardOf<T>(all: readonly T[], { number, of } = { number: 1, of: 1 }): T[] {
   return all.filter((_, i) => i % of === number - 1);

@@ -1,4 +1,9 @@
-/** Chooses the starter files of the released lab parts. */
+/**
+ * Chooses the starter files of the released lab parts.
+ *
+ * A part that depends on an unreleased one brings the starter files of both. In a checkout, a handout gets only the
+ * files that students must complete, any subfolder that contains such a file, and the files that they import.
+ */
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { kitRoot, projectRoot } from "../../base/kit-root";

@@ -1,4 +1,10 @@
-/** Decides whether a name or a syntax that this Go lacks is a mistake, or may exist in a newer Go. */
+/**
+ * Decides whether a name or a syntax that this Go lacks is a mistake, or may exist in a newer Go.
+ *
+ * A mistake earns 0, and anything else gives no grade. A name is a mistake if it is one letter off a known one. Other
+ * compile errors are mistakes too, even if go.mod names a newer Go than the course's. The exception is a Go that is
+ * newer than the table of syntax below: an error that may be new syntax then gives no grade.
+ */
 import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
 import { distance } from "../../base/usage-error";

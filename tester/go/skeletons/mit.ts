@@ -1,4 +1,28 @@
-/** The editions of MIT's 6.824 and 6.5840 from 2020 to 2026. */
+/**
+ * The editions of MIT's 6.824 and 6.5840 from 2020 to 2026.
+ *
+ * A module with another name than the course's works too. Some editions differ only in the course's tester,
+ * `config.go`. If a submission lacks that file:
+ *
+ * - The edition of 2022 counts as 2021, and so does a Raft of 2023 or 2024 that has `CondInstallSnapshot`.
+ * - A Raft without `Snapshot` counts as 2020 and gets no grade in 2D, unless its module is `6.5840`. With a `config.go`
+ *   that calls the method, it fails 2D instead.
+ *
+ * MIT's tester often misses the bugs in {@link UNCHECKED_AT_MIT}. For example, it rejects a wrong term from `Start`
+ * only after five tries. The other laws end a run. This is how MIT's tester treats them:
+ *
+ * - Two leaders in a term: it checks that whenever it looks for a leader.
+ * - Two commands at an index, or in Lab 2 a skipped entry: it checks each applied entry.
+ * - `Start` returns a wrong index, or accepts on a follower: it expects consecutive indices, and waits for the command
+ *   at its index.
+ * - A snapshot is changed, or has the wrong index: it decodes each one, and compares its index.
+ * - An election, a commit or a clerk's answer without a majority: it checks that in the tests that cut off a minority.
+ * - A history that isn't linearizable: it checks that in most tests of the store.
+ * - A panic, a deadlock or endless work: it crashes, or runs out of time.
+ * - A crash loses a term that the server has replied in, or a server wins one term twice: it sees only the rare harm,
+ *   such as two leaders.
+ * - A server keeps working after `Kill`: it doesn't check that, and by default neither does raftlab.
+ */
 import { asksToInstall, takesSnapshots, UNCHECKED_AT_MIT, type SkeletonClues, type Skeleton } from "./skeleton";
 
 const OLDER_SAVES = ["SaveRaftState", "SaveStateAndSnapshot"];

@@ -1,4 +1,13 @@
-/** Adds a counterexample to a graded lab part. It has a child process of its own, so it can't affect a graded run. */
+/**
+ * Adds a counterexample to a graded lab part. It has a child process of its own, so it can't affect a graded run.
+ *
+ * The search runs in the grade's sandbox. Its budget counts events rather than time, so every machine finds the same
+ * counterexample. The student can go on from there with `raftlab shrink`. `grade-one` starts the search after it has
+ * written its result files, but before it prints results.
+ *
+ * There is no counterexample if the search meets an error or a limit, if no list of steps fails with a public seed, or
+ * if the token is too long.
+ */
 import { GivenUp } from "../../base/fault";
 import { cutShown, shownLine } from "../../base/text/shown";
 import { parseToken } from "../../course/token";
@@ -15,7 +24,7 @@ import type { GradedCounterexample, LabGrade } from "../result";
 import type { UnitConditions } from "./unit";
 import { methodName } from "../../engine/trace/event";
 
-/** The budget of a lab part, in events of TypeScript. */
+/** The budget of a lab part, in events of TypeScript. An event in Go counts as five. */
 const WORK_MAX = 150_000;
 
 /** A command must fit into the 8,191 characters of Windows' cmd.exe, with the paths that npx adds. */

@@ -1,4 +1,14 @@
-/** Finds a download inside the class folder, such as `late/` or `submissions.zip`, which may hold newer attempts. */
+/**
+ * Finds a download inside the class folder, such as `late/` or `submissions.zip`, which may hold newer attempts.
+ *
+ * It recognizes one by its students, by a platform's file names, or by a name such as `late`, `resubmissions` or
+ * `section-b`. Any other folder with an unknown author is graded as one submission, and the command lists it.
+ *
+ * The inner download and each student in it stay open until the instructor moves its contents into the class folder. A
+ * platform's attempts then compete as usual, and the newest counts. Repositories from GitHub Classroom carry no date,
+ * so the instructor keeps one for each student. Two exports from Gradescope keep both metadata files, under different
+ * names.
+ */
 import { basename } from "node:path";
 import { showName } from "../../submission/file-name";
 import type { Listener } from "../listener";

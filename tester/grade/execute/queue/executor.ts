@@ -1,6 +1,10 @@
 /**
  * The grader's side of a queue. The grader owns the list of pending lab parts, and Redis holds only a copy. The grader
  * polls Redis, collects the finished jobs, and adds the missing ones.
+ *
+ * The grader, the workers and Redis may therefore all restart. A killed worker's jobs go to another worker within a
+ * minute, and Redis keeps uncollected results for at least a week. A worker takes jobs only from a grader with the same
+ * versions.
  */
 import { sha256 } from "../../../base/platform/sha256";
 import type { Job, JobsOptions, JobType, Queue } from "bullmq";
