@@ -1,4 +1,17 @@
-/** Computes the kit's hashes, once per build. docs/internals/architecture.md explains what they cover. */
+/**
+ * Computes the kit's hashes, once per build. docs/internals/architecture.md explains what they cover.
+ *
+ * The hashes of the lab parts and of the kit share a base:
+ *
+ * - the code that a run, the compiler or the type check uses, in the modules from api.ts to load-course.ts
+ * - the versions of the packages that this code imports, such as the type checker
+ * - the types that a submission is checked against, and the kit's files in other languages
+ * - the settings `bounds`, `raft`, `scope`, `continuations` and `defaults`
+ *
+ * Comments, formatting, types and paths don't affect a hash, except for the file name of a test or law that a course
+ * has added. So a lab part's hash without hidden tests is the same in the kit's checkout, a course's folder and a
+ * student's repository. A law's `often` text counts as an explanation if it is a single string literal.
+ */
 import { build } from "esbuild";
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";

@@ -6,6 +6,13 @@
  *
  * Laws must be able to judge a saved trace, and the simulator must know nothing of Raft. So the modules have one order,
  * instead of a list of allowed pairs with exceptions.
+ *
+ * The core's modules may import any of each other's files, but protocols and stories use only the public files of the
+ * trace and the laws. Tests and the maintainers' tools may import any file. Only tests may import a script or a
+ * bundle's entry point, because loading it may run it.
+ *
+ * Only entry points import the course, through load-course.ts. Other files use the registry in course/, and a run gets
+ * all that it needs from its scenario. The exception is engine/cluster/bounds.ts, which imports the settings directly.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";

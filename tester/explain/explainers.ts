@@ -1,4 +1,8 @@
-/** Finds the explainer for a run's protocol. An explainer describes why a run failed; it never decides the verdict. */
+/**
+ * Finds the explainer for a run's protocol. An explainer describes why a run failed; it never decides the verdict.
+ *
+ * If an explainer is missing or throws, the report names no rule.
+ */
 import type { Violation } from "../laws/violation";
 import type { Broken, Explanation, Explainer } from "./diagnosis";
 import { isAboutProgress } from "./ranking";

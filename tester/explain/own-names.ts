@@ -1,4 +1,9 @@
-/** Gives the methods in a failure's texts the names that they have in the submission's language. */
+/**
+ * Gives the methods in a failure's texts the names that they have in the submission's language.
+ *
+ * It finds `getState` and `kill()` in the finished text, so that a course's own laws need no markup. A method that is
+ * written as a bare word must be named in the violation's field `method`.
+ */
 import { ENDLESS_EVENT } from "../laws/endless-event";
 import { submissionErrors } from "../laws/submission-errors";
 import type { RunOutcome } from "../run/outcome";

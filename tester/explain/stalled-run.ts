@@ -1,4 +1,9 @@
-/** Decides whether a run's stalls are its cause, and explains it if they are. */
+/**
+ * Decides whether a run's stalls are its cause, and explains it if they are.
+ *
+ * A stall is named only if the run passes without stalls, and a slow network couldn't have had the same effect
+ * (run/audit/stall-report.ts).
+ */
 import { EventDescriber } from "../engine/trace/event-describer";
 import { stallsIn } from "../engine/trace/stalls";
 import type { EventOf, TraceEvent } from "../engine/trace/event";

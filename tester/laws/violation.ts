@@ -1,4 +1,16 @@
-/** The schema of a violated law or an unmet demand. Laws, reports, files and child processes all use it. */
+/**
+ * The schema of a violated law or an unmet demand. Laws, reports, files and child processes all use it.
+ *
+ * Nothing may depend on the wording of a message. Whatever code needs is a field, such as `traffic`, `error` or
+ * `isInDoubt`. If such a field starts in an event, the stored trace omits it, so that hashes stay the same. Only the
+ * readers of stored files parse a sentence, and only a stall's wording is part of a token.
+ *
+ * Servers and places are values too. A report names absent servers from the trace and a finding's `servers`, and takes
+ * paths only from a stack's frames (engine/trace/stack-frame.ts).
+ *
+ * Three renderers respell finished text, and decide nothing: explain/own-names.ts, grade/own-paths.ts, and the
+ * pictures, which add a client's kind to its name.
+ */
 import * as z from "zod";
 import { count, list, text, texts } from "../engine/trace/bounded";
 

@@ -1,4 +1,10 @@
-/** The follow-ups of a passing run: its audits and, in some tests, walks. */
+/**
+ * The follow-ups of a passing run: its audits and, in some tests, walks.
+ *
+ * They happen inside the request for one seed, so they depend on neither the order of runs nor the number of jobs. Each
+ * has its own limits on time and memory. A failed one is repeated from its token before it is reported, so the report
+ * shows exactly what a replay will.
+ */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";

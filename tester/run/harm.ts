@@ -1,6 +1,10 @@
 /**
  * Finds out whether a violation in an audit or a walk does harm. The run is played again, and goes on past it
  * (docs/internals/search.md#only-harm-costs-points).
+ *
+ * That run has no law of the kind `other`, and each deadline that expires at the violation or later is four times as
+ * long. It ends at the budgets that bound its cost, or before a flood can fill the memory. The outcome's `harm` says
+ * what happened, but the token still shows the first violation. A passing run never pays for any of this.
  */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";

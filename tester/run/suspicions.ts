@@ -3,6 +3,10 @@
  *
  * A student's run needs only one failure, so it plays a flood on last, and only if nothing else has failed and floods
  * haven't recurred. A grade needs every family of failures, so it plays each flood on at once.
+ *
+ * To give a law the chance to recur, a story with a harmless violation uses all its attempts, and the quick tier goes
+ * on to a grade's walks. A walk isn't followed by more of its size, because those repeat its rare situation, and an
+ * unfair bound with it. So a harmless violation that needs the end of a range usually stays a warning.
  */
 import { getOrInsert } from "../base/get-or-insert";
 import type { Scenario } from "../course/scenario";

@@ -1,4 +1,8 @@
-/** The strategy of `raftlab explore`, which runs every schedule within given bounds. A journal lets it resume. */
+/**
+ * The strategy of `raftlab explore`, which runs every schedule within given bounds. A journal lets it resume.
+ *
+ * Servers are black boxes whose states can't be saved, so each schedule runs from the start.
+ */
 import { join } from "node:path";
 import { BUILT } from "../base/outputs";
 import { projectRoot } from "../base/kit-root";

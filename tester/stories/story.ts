@@ -1,6 +1,10 @@
 /**
  * Defines a story: a sequence of faults that checks one property, using none of the program's fields
  * (docs/internals/search.md#stories).
+ *
+ * A story can start in any state. It aims by what every program exposes: who claims to lead, what is applied and saved,
+ * and who exchanges messages. Its choices depend on neither the event's number nor the scope, so a token names one run
+ * under every scope.
  */
 import type { NodeId } from "../engine/trace/event";
 import type { Goal } from "../laws/goals/goal";

@@ -6,6 +6,10 @@
  * rounding of the clock to milliseconds, which fires timers early.
  *
  * The loop is in the host and not in the realm, so that each callback is an event that laws and crashes can see.
+ *
+ * Random lateness changes when a timer fires, but never its place in the order. An edit or a fault that fires a timer
+ * early keeps the order too, because it runs the server's clock ahead. Another language's runtime may order its own
+ * timers, and ask only to be woken.
  */
 import { DueQueue, type Due } from "../sim/queue";
 import type { Clock, Scheduled } from "../sim/simulator";

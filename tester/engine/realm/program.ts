@@ -52,7 +52,8 @@ export interface Code {
   /** The probes that an inspected run reports, by number. */
   probes?: Probe[] | undefined;
   /**
-   * The source of each file that a report may quote. The course's own files and all files of a bug hunt are left out.
+   * The source of each file that a report may quote, so that quotes stay right after an edit. Given files, substitute
+   * files and all files of a bug hunt are left out.
    */
   texts?: Record<string, string> | undefined;
 }

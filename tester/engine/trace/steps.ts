@@ -1,6 +1,14 @@
 /**
  * A list of steps names a run by what happens in it (docs/internals/counterexamples.md). Every other message waits or
  * is lost, and a server whose timer comes due out of turn is paused. Steps are numbered from 1.
+ *
+ * A step finds its message by the step that sent it, its link and its method. If that message is gone, it takes the
+ * latest one that fits. A timer step runs a server's timers until it has an effect, so the length of a timeout doesn't
+ * matter. A stall names the actions and functions around it, and no line. The outcome's `skippedSteps` counts the steps
+ * that didn't apply, and those that a budget cut short.
+ *
+ * The playground's moves are a format of their own (moves.ts). There, everything happens unless a move prevents it, and
+ * moves go by the clock.
  */
 import type { NodeId } from "./event";
 import type { Json } from "./json-value";

@@ -1,4 +1,12 @@
-/** Chooses the locator to follow for a failure, and returns the step that it makes suspect. */
+/**
+ * Chooses the locator to follow for a failure, and returns the step that it makes suspect.
+ *
+ * In VR, Paxos and a course's protocol, a finding gets the statement that made its event's effect (effect.ts).
+ *
+ * If a locator finds nothing, there is no frame, because second choices mostly showed correct code. Delete a locator if
+ * its frames miss the mistake more often than not, in programs that it wasn't written for. Patterns on source text
+ * would need additions for each new style, and testing a guess on changed copies of the program would take many runs.
+ */
 import { secondsOf, type NodeId } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";

@@ -1,6 +1,10 @@
 /**
  * What the servers' own fields held before and after each turn of an inspected replay. Saves and messages only suggest
  * what is in a server's memory, so the fields overrule them.
+ *
+ * Without fields, as in another language or in the message that a grade stores, a sentence rests on what was saved,
+ * sent or answered. A slow suite (claims.slow.test.ts) compares the printed sentences with the fields, for every buggy
+ * Raft in the bank.
  */
 import { countBefore } from "../../engine/trace/count-before";
 import { groupBy } from "../../base/group-by";

@@ -1,6 +1,9 @@
 /**
  * Drops the findings that are unreliable because a program's terms or indices are inconsistent, as when it hides its
  * no-ops.
+ *
+ * Two sources can disagree, as when `start` returns one index but the command is applied at another. Trusting either
+ * could accuse correct code. So the diagnosis reports the disagreement, or drops every finding that compares the two.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import { canonical } from "../../engine/trace/canonical";

@@ -1,4 +1,8 @@
-/** Explains a server whose threads wait for a lock that is never released: who took it, and what kept it. */
+/**
+ * Explains a server whose threads wait for a lock that is never released: who took it, and what kept it.
+ *
+ * The readers of an `RWMutex` aren't known.
+ */
 import type { Probe } from "../../engine/realm/program";
 import { secondsOf, serverOf, type NodeId } from "../../engine/trace/event";
 import { THREAD } from "../../engine/trace/stalls";

@@ -1,4 +1,8 @@
-/** Counts the terminal rows that text needs, and divides the available rows among the parts of a report. */
+/**
+ * Counts the terminal rows that text needs, and divides the available rows among the parts of a report.
+ *
+ * Except in watch mode, the layout ignores the terminal's height, so that a log and a screen read the same.
+ */
 import { joined, line, type Shown } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
 import { columnsOf, cutTo, fitToWidth } from "./wrap";

@@ -1,5 +1,8 @@
 /**
  * Chooses where to audit a run with several groups. Right after a leader replies to a client, its group loses power.
+ *
+ * That audit requires no progress. A story also hits only one group. The tester can't make up an operation for a
+ * controller, so a story starts just as one of the test's own begins, and added clients only read.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { Stream } from "../../engine/sim/random";

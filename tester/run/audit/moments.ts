@@ -5,6 +5,8 @@
  * This module knows nothing about a program's fields. It searches for a command's text in saves and messages, and for
  * `true` in replies. That only selects where to audit, so a wrong guess may miss a bug but never fails a correct
  * program.
+ *
+ * These heuristics are part of the kit's hash. So they stay out of the diagnosis, which may change without a regrading.
  */
 import { serverOf, type EventOf, type JsonText, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { majorityIn } from "../../protocols/protocols";

@@ -1,4 +1,10 @@
-/** Collects the audits that a lab part plays from the stories, and deals them to the tests that count. */
+/**
+ * Collects the audits that a lab part plays from the stories, and deals them to the tests that count.
+ *
+ * Choosing stories at random would leave most of them to luck. The deal depends only on the settings and the lab parts,
+ * so a test plays the same audits when it runs alone or has 0 points. Most audits have one fault and one check, so that
+ * a failure names its cause. An audit that misses its goals costs nothing.
+ */
 import { getOrInsert } from "../../base/get-or-insert";
 import { faultsOf, type Scenario } from "../../course/scenario";
 import { traitsOf } from "../../course/test-traits";

@@ -1,4 +1,10 @@
-/** A pool of child processes. It also decides the outcome of a run that exceeds a limit or gets no reply. */
+/**
+ * A pool of child processes. It also decides the outcome of a run that exceeds a limit or gets no reply.
+ *
+ * A run that exceeds a limit is repeated in a fresh process, with fresh realms. It fails if it exceeds the limit again.
+ * Once is enough if another run has just failed that way. If the repeat passes, the shared realms may have been the
+ * cause, so the seed starts over without them. If it is then stopped once and passes once, its verdict is `unknown`.
+ */
 import pLimit from "p-limit";
 import type { Program } from "../../engine/realm/program";
 import { hasStalls, parseEdits } from "../../engine/trace/edit";

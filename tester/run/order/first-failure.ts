@@ -1,4 +1,13 @@
-/** Finds the failure that a student reads first, long before the suite ends. This changes no finished test. */
+/**
+ * Finds the failure that a student reads first, long before the suite ends. This changes no finished test.
+ *
+ * After the first failure, one worker runs the other tests without audits, to look for a simpler one. Doing that from
+ * the start would run a correct program's tests twice. The wait counts events, so the choice doesn't depend on the
+ * machine.
+ *
+ * A change to the code may break any of a lab part's steps. So the earlier steps always run again, although that delays
+ * a repeated failure.
+ */
 import { defer } from "../../base/deferred";
 import type { RunReply } from "../child/child-messages";
 import type { ScenarioResult } from "../result";

@@ -1,6 +1,9 @@
 /**
  * Repeats a run to see what happened inside its servers: their fields, the lines that ran, their values and their
  * waits.
+ *
+ * Recording is expensive, so only a failure that is shown gets it. The record counts only if the trace has the same
+ * hash, or if both runs overflow the stack. Another language needs a second build (instrumented.ts).
  */
 import { GivenUp, MachineFault, throwsHiddenErrors } from "../../base/fault";
 import type { Program } from "../../engine/realm/program";

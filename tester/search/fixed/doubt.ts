@@ -1,4 +1,8 @@
-/** Decides whether a counterexample that passes now shows that its bug is gone. */
+/**
+ * Decides whether a counterexample that passes now shows that its bug is gone.
+ *
+ * The old code must fail it on three seeds. Wherever the old code fails it, the new code must skip no more steps.
+ */
 import type { RunOutcome } from "../../run/outcome";
 
 /**

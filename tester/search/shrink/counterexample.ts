@@ -1,4 +1,15 @@
-/** Turns a failed run into a counterexample: a short list of steps that fails in the same way. */
+/**
+ * Turns a failed run into a counterexample: a short list of steps that fails in the same way.
+ *
+ * 1. Write the failed trace as a list.
+ * 2. If no such list fails, take one that keeps every step's time, shrink that, and try again to drop the times.
+ * 3. Remove servers, clerks and stretches, then single steps, and then reduce the sizes.
+ * 4. Confirm the result in full, with fresh realms.
+ *
+ * Once a list fails on several public seeds, a smaller one must fail on them too. Otherwise, it would come to rely on
+ * lucky timeouts. A library such as fast-check can't do this shrinking, because only a run shows which steps still
+ * apply.
+ */
 import { allowsServers, findScenario } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { walkedTest } from "../../course/walks";

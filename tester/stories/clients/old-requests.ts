@@ -1,4 +1,8 @@
-/** Checks that the requests of clerks and controllers may arrive again, long after their first copy. */
+/**
+ * Checks that the requests of clerks and controllers may arrive again, long after their first copy.
+ *
+ * A service opts in with `outlastsFaults`, which is the default if it has a `walk`.
+ */
 import { groupBy } from "../../base/group-by";
 import type { Message } from "../../engine/net/message";
 import { isCopy } from "../deliveries";

@@ -1,4 +1,9 @@
-/** Makes some servers healthy, and requires progress from them. Each requirement ends as soon as it is met. */
+/**
+ * Makes some servers healthy, and requires progress from them. Each requirement ends as soon as it is met.
+ *
+ * If the voters may change, a check needs a majority of each configuration that may be in force. In a course without
+ * continuations, it doesn't require a server to catch up without a new command.
+ */
 import { regroup } from "../../engine/faults/regroup";
 import { ALL_PPM, percent } from "../../engine/sim/random";
 import {

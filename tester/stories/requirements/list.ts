@@ -1,6 +1,10 @@
 /**
  * What the READMEs and docs/students/limits.md require of a healthy majority, whatever faults came before. The laws
  * check safety in every run, so it isn't listed here.
+ *
+ * A built-in lab part names those beyond progress in `requires`. The parts with a service leave calm and heartbeats to
+ * Lab 2. Bounds on speed, a busy cluster's traffic and a snapshot's size depend on the workload, so only their tests
+ * check them.
  */
 import { Demands } from "../../engine/cluster/demands";
 import { demandOldWork } from "../checks/silence";

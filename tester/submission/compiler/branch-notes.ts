@@ -6,6 +6,9 @@
  *
  * V8's own coverage needs the inspector, counts for a whole process, and doesn't exist in QuickJS. Istanbul's counters
  * are a global, which a submission could change.
+ *
+ * Within a block, only a statement that may wait, leave or be caught gets a note after it, because more notes would
+ * slow all runs. So after a caught exception, the lines up to the next note count as run.
  */
 import type { AnyNode, Function as FunctionNode, Identifier, IfStatement, Node, SwitchCase, TryStatement } from "acorn";
 import type { Branch } from "../../engine/realm/program";

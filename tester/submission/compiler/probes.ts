@@ -2,6 +2,8 @@
  * Instruments a compiled script to report its reads, writes, calls, conditions and waits to
  * inside/inspection/probes.ts. Each probe wraps an expression in a call that returns the expression's value, so nothing
  * is evaluated twice or out of order.
+ *
+ * The probes need a second copy of the script. V8's debugger would need none, but browsers don't offer it.
  */
 import type { AnyNode, Node, ObjectExpression } from "acorn";
 import type { Probe } from "../../engine/realm/program";

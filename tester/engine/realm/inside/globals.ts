@@ -1,4 +1,10 @@
-/** Installs the globals that a submission may use (docs/students/interface.md#globals), and removes all others. */
+/**
+ * Installs the globals that a submission may use (docs/students/interface.md#globals), and removes all others.
+ *
+ * `process`, `require` and `fetch` would give access to the host's state, files and network. `import()`, `eval` and
+ * `new Function` would run code that the kit didn't compile. Shared memory, also through `WebAssembly`, could be used
+ * to build a clock.
+ */
 import { construct, install, ProxyBuiltin, realm } from "./builtins";
 import { installAbort } from "./abort";
 import { installClone } from "./clone";

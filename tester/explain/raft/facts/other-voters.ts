@@ -1,4 +1,8 @@
-/** Finds a server that acts as if the voters differed from those in its own saved log. */
+/**
+ * Finds a server that acts as if the voters differed from those in its own saved log.
+ *
+ * In Lab 6, this fact comes before the others.
+ */
 import { listed } from "../../../base/text/shown";
 import { configurationText } from "../../../engine/trace/configurations";
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
