@@ -2,8 +2,8 @@
  * Renders a stored failure for one student's folder. Equal programs share their stored texts, which use starter/.
  *
  * Paths and commands, on the student's page and on the platforms, name the folder that holds the files in her
- * repository. Loose TypeScript files count as being in starter/, even if a zip wraps them in a folder. Loose Go files
- * go by their package, as in `raft/raft.go`.
+ * repository. Loose TypeScript files count as being in starter/, even if a zip wraps them in a folder. In a language
+ * with packages, a loose file counts as being in its package's folder.
  */
 import { DEFAULT_IMPL, implOption, WHERE_TO_RUN, withoutFetching } from "../report/run-commands";
 import type { Grade, LabGrade, TestGrade } from "./result";

@@ -5,7 +5,7 @@
  * and grades. TypeScript has no entry, because its compiler needs esbuild, which a run's child process must not load.
  *
  * Another language would also need changes in two places: `raftlab merge` must compare each language's version, and
- * Gradescope's shell scripts set up Go by name.
+ * Gradescope's shell scripts set up each language by name.
  */
 import type { ProtocolInterface, RoleInterface } from "../engine/realm/entries";
 import type { Bootable } from "../engine/realm/mailbox";

@@ -24,7 +24,7 @@ import type { GradedCounterexample, LabGrade } from "../result";
 import type { UnitConditions } from "./unit";
 import { methodName } from "../../engine/trace/event";
 
-/** The budget of a lab part, in events of TypeScript. An event in Go counts as five. */
+/** The budget of a lab part, in events of TypeScript. An event in a slower language counts as several. */
 const WORK_MAX = 150_000;
 
 /** A command must fit into the 8,191 characters of Windows' cmd.exe, with the paths that npx adds. */

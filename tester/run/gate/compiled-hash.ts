@@ -11,8 +11,8 @@ const hashes = new WeakMap<Program, string>();
  * though source positions may differ. If a script embeds its own line numbers, moving a line changes the hash.
  *
  * The hash covers the exact script, because a program can read its own text. So the compiler removes comments, instead
- * of the hash skipping them. A comment still changes the hash if it moves lines in Go, or changes esbuild's line
- * breaks.
+ * of the hash skipping them. A comment still changes the hash if it changes esbuild's line breaks, or moves
+ * lines in another language.
  */
 export function compiledHash(program: Program): string {
   const { role, protocol, replica, service, isHunt, script } = program;
