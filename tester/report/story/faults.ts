@@ -1,4 +1,8 @@
-/** Sums up what the tester has changed between two steps of a story. A fault that is already over is left out. */
+/**
+ * Sums up what the tester has changed between two steps of a story. A fault that is already over is left out.
+ *
+ * Faults aren't numbered steps, because a run has many that no longer matter.
+ */
 import { groupBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
 import { Links } from "../../engine/net/links";
