@@ -66,7 +66,7 @@ export async function live(asked: LiveAsked): Promise<number> {
     const opened = await startSession(session, port, [page.handle, pictureHandler(session, asked.impl)]);
     // If a server hit a `todo` while booting, `isOver` is already set.
     if (!isOver) {
-      say(greeting(session, program, opened));
+      say(greeting(session, program, facts.lab, opened));
       page.guard = new Guard(session.cluster, data);
       void page.guard.run().then((breach) => breach !== undefined && !isOver && say(violationText(breach)));
     }
@@ -105,15 +105,16 @@ async function startSession(session: Session, port: number, handlers: readonly H
   }
 }
 
-function greeting({ cluster, secret }: Session, { role }: Program, port: number): Shown {
+function greeting({ cluster, secret }: Session, { role }: Program, lab: string, port: number): Shown {
   const own = cluster.servers.map(({ id, pid }) => line`${nameOf(id, cluster.size)} (process ${pid ?? 0})`);
+  const hasLog = role === "raft" && labPart(lab).search?.mayStart !== false;
   const ways =
     role === "kv"
       ? [line`  curl -X PUT localhost:${port}/kv/x -d hello`, line`  curl localhost:${port}/kv/x`]
       : [line`  curl localhost:${port}/log -d hello`, line`  curl localhost:${port}/log`];
   return paragraph([
     line`${counted(cluster.size, "server is running", "servers are running")}: ${shownLine(own.join(", "))}`,
-    ...(role === "kv" || role === "raft" ? ways : []),
+    ...(role === "kv" || hasLog ? ways : []),
     line`Page: http://localhost:${port}/?secret=${shownLine(secret)}`,
     line`In another terminal: npx raftlab live kill S1. Press Ctrl-C to stop.`,
     line``,

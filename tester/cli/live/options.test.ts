@@ -32,6 +32,20 @@ test("an earlier cluster's data is deleted, and new or empty folders are accepte
   expect(existsSync(data)).toBe(false);
 });
 
+test.each([
+  ["2a", false],
+  ["2b", false],
+  ["2c", true],
+  ["3a", true],
+])("a second start in Lab %s restarts the same servers: %s", async (lab, isKept) => {
+  const data = join(folder, lab);
+  mkdirSync(data);
+  writeFileSync(join(data, "facts.json"), JSON.stringify({ lab }));
+  writeFileSync(join(data, "program.json"), '{"hash":"1"}');
+  await prepare(data, {} as LiveAsked, { hash: "1" } as Program, { lab } as LiveFacts);
+  expect(existsSync(data)).toBe(isKept);
+});
+
 test("--hosts may have spaces and capitals", () => {
   expect(addressesIn("Here, alice:7110 ,[::1]:7110,bob")).toEqual(["here", "alice:7110", "[::1]:7110", "bob"]);
 });

@@ -112,8 +112,8 @@ export function diskFor({ disk }: LiveAsked): DiskKind {
 }
 
 /**
- * Clears the data folder if the code or the options have changed. A folder given with `--data` is cleared only by
- * `--fresh`.
+ * Clears the data folder if the code or the options have changed, or if the lab part's servers needn't survive the
+ * restart that continuing amounts to. A folder given with `--data` is cleared only by `--fresh`.
  */
 export async function prepare(
   data: string,
@@ -135,7 +135,8 @@ export async function prepare(
     throw new UsageError(`${data} holds data from another submission or different options. Use --fresh to delete it.`);
   if (isOther && !fresh)
     say(line`The code or the options have changed since last time, so the servers start with empty disks.`);
-  if (isOther || fresh) rmSync(data, { recursive: true, force: true });
+  const isVolatile = named === undefined && labPart(facts.lab).search?.mayCrash === false;
+  if (isOther || isVolatile || fresh) rmSync(data, { recursive: true, force: true });
 }
 
 /** Whether the folder has files but wasn't created by a cluster. */
