@@ -19,7 +19,7 @@ export interface SuiteOutputOptions extends TerminalOptions {
   reminders?: (suite: SuiteResult) => Shown[];
 }
 
-const KEPT_NOTE = line`This run failed in an earlier command, and it still fails with your code.`;
+const KEPT_NOTE = line`This run was kept from an earlier failure, and it fails with your code now.`;
 const ONLY_KEPT_NOTE = line`This kept failure costs no points here, but the grader may find the same bug.`;
 
 export class SuiteOutput extends TerminalReport {

@@ -50,5 +50,5 @@ test("a replay and its pages have the type check's warnings, and its kept run is
   const pages = [asked, join(kitRoot(), /Timeline: +(\S+)/.exec(stdout)![1])].map((file) => readText(file));
   for (const text of [stdout.split("In short")[1], ...pages]) expect(text).toContain("warning: startElection");
   const tested = await raftlab(["test", "2a/lone-server", "--impl", impl], { env });
-  expect(tested.stdout).toContain("it still fails with your code");
+  expect(tested.stdout).toContain("it fails with your code now");
 });
