@@ -3,13 +3,16 @@
  * threads. Otherwise every submission's child processes would sit idle while they waited for their next run.
  */
 import { DEFAULT_IMPL } from "../../report/run-commands";
+import type { CodeContext } from "../../report/code-context";
 import { failureText } from "../../report/failure";
+import { runStoryOf } from "../../report/story/run-story";
 import { fitToWidth } from "../../report/terminal/wrap";
 import { redactedText } from "../../report/redaction";
 import { paintFor } from "../../report/terminal/paint";
 import { WIDTH } from "../../report/terminal/width";
 import { clarityOf } from "../../explain/ease-of-fixing";
 import { explain } from "../../explain/explain";
+import { traceOf } from "../../explain/parsed-trace";
 import { runReportOf, type RunReport } from "../../explain/run-report";
 import { builtFilePath } from "../../run/kit-identity";
 import { GRADED_TRACE_MAX } from "../../run/limits";
@@ -39,13 +42,20 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
   if (run === undefined || violation === undefined || verdict === "unknown") return undefined;
   const runReport = runReportFrom(run, result);
   // Truncate before wrapping. Otherwise a long text would survive as many short lines.
-  const text = failureText(runReport, { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity });
+  const options = { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity };
+  const text = failureText(runReport, { ...options, codeContext: stepsContext(runReport, result) });
   const lines = text.trim().split("\n");
   const message = fitToWidth(paragraph(lines.map((each) => cutShown(shown(each), LINE_MAX))), WIDTH);
   const { failure } = runReport;
   const outline = redactedText(runReport);
   const found = { token: run.token, violation, message, outline, cause: failure!.cause, clarity: clarityOf(failure) };
   return run.harm === "repeated" ? { ...found, isRepeated: true } : found;
+}
+
+/** A grade has no code frames, but lists the numbered steps if the whole trace could be diagnosed. */
+function stepsContext(runReport: RunReport, { trace }: ScenarioResult): CodeContext {
+  if (runReport.diagnosis === undefined || trace === undefined || trace.length > GRADED_TRACE_MAX) return {};
+  return { tell: () => runStoryOf(runReport, traceOf(runReport.run, trace).events) };
 }
 
 /** The trace comes from an untrusted child process. A malformed trace must not prevent a grade. */
