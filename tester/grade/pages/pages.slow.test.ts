@@ -80,6 +80,14 @@ if (!hasChromium) {
     },
   );
 
+  test.each([400, 560, 1400])("no label of the histogram is wider than its column at %d px", async (width) => {
+    await page.setViewportSize({ width, height: 900 });
+    const labels = `[...document.querySelectorAll("#points li > :first-child")]`;
+    expect(await page.evaluate(`${labels}.map((each) => each.scrollWidth > each.clientWidth)`)).toEqual(
+      Array(12).fill(false),
+    );
+  });
+
   test("submissions are sorted and filtered", async () => {
     await page.getByRole("button", { name: "total of 600" }).click();
     const first = await page.locator("#submissions-table tbody tr").first().textContent();
