@@ -212,7 +212,7 @@ const TABLE = {
   },
   timelines: {
     argument: "which",
-    help: "which failed tests get a timeline: first (one per lab part), all or none (default: raftlab.config.ts)",
+    help: "which failed tests get a timeline: first (one or two per lab part), all or none (default: raftlab.config.ts)",
     text: oneOf(["first", "all", "none"]),
   },
   showHiddenRuns: {

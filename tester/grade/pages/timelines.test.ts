@@ -46,6 +46,21 @@ test("a failure that costs points gets the student's timeline, even after one th
   expect(filesOf(wantedOf("first", true, grade))).toContain(FIRST);
 });
 
+test("the costliest mistake gets a timeline too, if another one is explained better", () => {
+  const failure = {
+    ...FAILED_TEST.failure!,
+    token: "2a/many-elections/9",
+    cause: "another cause",
+    clarity: "law" as const,
+  };
+  const filesFor = (points: number): string[] => {
+    const other = { ...FAILED_TEST, scenario: "many-elections", points, failure };
+    return filesOf(wantedOf("first", false, gradeWith([labWith([FAILED_TEST, other])])));
+  };
+  expect(filesFor(FAILED_TEST.points)).toEqual([FIRST]);
+  expect(filesFor(1_000)).toEqual([FIRST, "students/ada/timelines/2a-many-elections-9.html"]);
+});
+
 test("a long hidden failure isn't drawn beside a public one", () => {
   const failure = { ...THREW_TEST.failure!, violation: { ...THREW_TEST.failure!.violation, n: 40_000 } };
   const long = { ...THREW_TEST, failure };

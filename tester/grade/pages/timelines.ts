@@ -20,6 +20,8 @@ import type { ExplainedResult } from "../../explain/explain";
 import { excerptOf, parseExcerpt, type Excerpt } from "./excerpt";
 import { bestExplained } from "./best-explained";
 import { parseToken } from "../../course/token";
+import { sheetOf } from "../sheet";
+import { lossesOf } from "./student/losses";
 
 type TimelineChoice = Grading["pages"]["timelines"];
 
@@ -60,19 +62,34 @@ export function wantedTimelines(
   kit: GraderKit,
   { choice, showHidden }: { choice: TimelineChoice; showHidden: boolean },
 ): WantedTimeline[] {
-  return grades.flatMap((grade) =>
-    grade.labs.flatMap(({ lab, tests }) => {
+  const isOpen = (test: TestGrade): boolean =>
+    hasTrace(test) && !test.hidden && (showHidden || !failedOnHiddenSeed(test));
+  return grades.flatMap((grade) => {
+    const costliest = choice === "first" ? costliestFailure(grade, isOpen) : undefined;
+    return grade.labs.flatMap(({ lab, tests }) => {
       const drawn = tests.filter(hasTrace);
-      const open = drawn.filter((test) => !test.hidden && (showHidden || !failedOnHiddenSeed(test)));
+      const open = drawn.filter(isOpen);
       const first = bestExplained(open);
       if (choice === "none") return first ? [codeOnly(planTimeline(grade, lab, first, kit, "students"))] : [];
       // The instructor also gets the first failure if it is hidden, unless it is long and the student's can stand in.
       const isExtra = (test: TestGrade): boolean =>
         test === drawn[0] && !open.includes(test) && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS);
-      const chosen = choice === "first" ? drawn.filter((test) => test === first || isExtra(test)) : drawn;
+      const chosen = drawn.filter((test) => choice === "all" || test === first || test === costliest || isExtra(test));
       return chosen.map((test) => planTimeline(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
-    }),
-  );
+    });
+  });
+}
+
+/**
+ * Returns a test of the mistake that costs the student the most, among those that she may see. Returns undefined if a
+ * lab part's first failure belongs to a mistake that costs as much, because that one has a timeline anyway.
+ */
+function costliestFailure(grade: Grade, isOpen: (test: TestGrade) => boolean): TestGrade | undefined {
+  const losses = lossesOf(grade.labs, sheetOf(grade)).filter((loss) => loss.kind === "tests");
+  const open = losses.filter(({ tests }) => tests.some(isOpen));
+  const costliest = open.filter(({ cost }) => cost === open[0].cost);
+  const isDrawn = costliest.some(({ lab, tests }) => tests.includes(bestExplained(lab.tests.filter(isOpen))!));
+  return isDrawn ? undefined : bestExplained(costliest.at(0)?.tests.filter(isOpen) ?? []);
 }
 
 /** Returns all that a kit may have drawn. Its choice of a student's first failure may differ from ours. */
