@@ -84,6 +84,7 @@ test.each([
     written().get("a").get("x"),
     "a?",
   ],
+  ["no put wrote that value at that version. | ErrNoKey, or a version of at least 1", empty().get("", 0), "?"],
   [
     "had returned ErrNoKey. | a rejected put has no effect",
     empty().put("b", 1, "ErrNoKey").put("a", 0).get("b", 2),

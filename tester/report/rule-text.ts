@@ -3,11 +3,13 @@ import { withOwnNames } from "../explain/own-names";
 import type { RunReport } from "../explain/run-report";
 import { escape } from "./html-text";
 
+const MUST_HOLD = "This must hold: ";
+
 /** @param words a rule, which is a clause, or a law's title, which begins with a capital letter */
 export function asDemand(words: string): string {
   if (/\bmust\b/.test(words)) return `${words[0].toUpperCase()}${words.slice(1)}.`;
   if (/^[a-z]/.test(words)) return `The code must ensure that ${words}.`;
-  return `This must hold: ${words.replace(/^(?!Raft|Paxos)[A-Z](?=[a-z ])/, (first) => first.toLowerCase())}.`;
+  return `${MUST_HOLD}${words.replace(/^(?!Raft|Paxos)[A-Z](?=[a-z ])/, (first) => first.toLowerCase())}.`;
 }
 
 /** Returns a failure's first broken rule. If that rule isn't certain, returns the broken law instead. */
@@ -20,5 +22,7 @@ export function ruleOf({ run, diagnosis, failure }: RunReport): { text: string; 
 
 /** @param source the section of the paper, or "" */
 export function ruleHtml({ text, source }: { text: string; source: string }): string {
-  return `<p class="rule"><b>Rule</b> ${escape(text)} <small>${escape(source)}</small></p>`;
+  // The label already says that it is a demand.
+  const words = text.replace(new RegExp(`^${MUST_HOLD}(.)`), (_, first: string) => first.toUpperCase());
+  return `<p class="rule"><b>Rule</b> ${escape(words)} <small>${escape(source)}</small></p>`;
 }

@@ -57,7 +57,8 @@ export class Register {
     if (known !== undefined && same.includes(known.put)) return undefined;
     const shows = `returned ${showResult(get.result)}`;
     if (same.length === 0) {
-      const expected = `the value of a put with version ${seen - 1}`;
+      const expected =
+        seen < 1 ? "ErrNoKey, or a version of at least 1" : `the value of a put with version ${seen - 1}`;
       return {
         what: `${shows}, but no put wrote that value at that version.`,
         expected,

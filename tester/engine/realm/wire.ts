@@ -38,6 +38,9 @@ const METHOD = /^[^\s.\p{C}]+$/u;
  */
 export const USUAL_SERVER = "KVServer";
 
+/** Ends the message about an RPC that names `kill`, which is public. */
+export const KILL_IS_NO_RPC = "kill is no RPC: only the tester may call it";
+
 export type WireField = string | number | boolean | undefined;
 
 /**

@@ -5,6 +5,7 @@ import { NODE_SPECIFIERS, withoutPrefix } from "../../engine/realm/node-modules/
 import { refusedImport, refusedMember } from "../import-advice";
 import { LANGUAGE } from "./lib";
 import { didYouMean } from "../../engine/realm/near-name";
+import { KILL_IS_NO_RPC } from "../../engine/realm/wire";
 
 /** Matches an unavailable name for which tsc suggests installing types. That advice wouldn't help a student. */
 const NAME_ADVICE = /^(?:Cannot find name )?'([\w:/$]+)'[^.]*\. Do you need to /;
@@ -84,6 +85,7 @@ export function noSuchMethod(name: string, known: readonly string[]): string {
   const methods = known.filter((each) => each.startsWith(`${owner}.`)).map((each) => each.slice(owner.length + 1));
   if (method === undefined || methods.length === 0)
     return `calls "${name}", but an RPC name must be a class in Callable, a dot and a public method`;
+  if (method === "kill") return `calls "${name}", but ${KILL_IS_NO_RPC}`;
   return `calls "${name}", but class ${owner} has no public method ${method}${didYouMean(method, methods)}`;
 }
 

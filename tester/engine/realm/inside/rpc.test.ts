@@ -64,7 +64,14 @@ test("inherited and own functions can be called", async () => {
   expect(await server.request("Raft.own")).toEqual([["answer", 1, "1"]]);
 });
 
-test.each(["reqVote", "kill", "constructor", "toString", "hasOwnProperty", "__proto__", "peers", ""])(
+test("Raft.kill can't, although it is public", async () => {
+  const server = await serverWith("");
+  expect(throwsIn(await server.request("Raft.kill"))).toMatchObject([
+    { code: "no-handler", text: 'called "Raft.kill", but kill is no RPC: only the tester may call it' },
+  ]);
+});
+
+test.each(["reqVote", "constructor", "toString", "hasOwnProperty", "__proto__", "peers", ""])(
   "Raft.%s can't",
   async (name) => {
     const server = await serverWith("");

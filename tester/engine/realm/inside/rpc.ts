@@ -10,7 +10,7 @@ import {
 } from "./builtins";
 import { ObjectPrototype, own, parse, PromiseBuiltin, put, setAdd, setHas, slice } from "./builtins";
 import { didYouMean } from "../near-name";
-import { isMethod, USUAL_SERVER } from "../wire";
+import { isMethod, KILL_IS_NO_RPC, USUAL_SERVER } from "../wire";
 import { toJson } from "./json";
 import { countCall } from "./busy-line";
 import { emit } from "./outbox";
@@ -42,6 +42,7 @@ function checkMethod(method: unknown): void {
 
 /** Returns the end of an error message: `class Raft has no public method requestVotes. Did you mean requestVote?` */
 function noMethod(target: object, owner: string, name: string): string {
+  if (name === "kill") return KILL_IS_NO_RPC;
   const names: string[] = [];
   for (let each = target; each !== ObjectPrototype && each !== null; each = getPrototypeOf(each) as object) {
     const own = getOwnPropertyNames(each);
