@@ -35,9 +35,10 @@ export interface Inspected {
    *   the holder's own wait (0 if the holder has ended), the probe and the µs at which it took the lock, and the line
    *   of the last `return`, `break`, `continue` or closing brace that it has passed in that function since (0 if none).
    *   If these change, the `+` line is repeated with its id.
+   * - The line `stall 2` stands where the tester's stall 2 stopped the running thread.
    *
    * A busy turn or a long run may leave out other reports, but never waits. A turn that has lost all reports of a probe
-   * starts with the line `?`.
+   * starts with the line `?`, followed by the numbers of those probes if they are known: `?12,14`.
    */
   probed?: string | undefined;
 }

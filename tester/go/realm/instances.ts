@@ -19,6 +19,7 @@ interface GoExports {
   _initialize(): void;
   step(kind: number, a: number, b: number, c: number, withStalls: number): number;
   review(): number;
+  findRandomState(): number;
   isTimeAsked?: { value: number };
 }
 
@@ -28,6 +29,7 @@ export class Instance implements CallingInstance {
   private readonly exports: GoExports;
   private view: Buffer;
   private wordView: DataView;
+  private randomStateAt: number | undefined;
 
   constructor(
     module: WasmModule,
@@ -57,6 +59,15 @@ export class Instance implements CallingInstance {
   /** Starts Go's runtime with this boot's random seed, and runs each package's `init`. */
   initialize(): void {
     this.exports._initialize();
+  }
+
+  /** The state of the runtime's cheap random numbers. See inside/realm/random.go. */
+  get randomState(): bigint {
+    return this.words.getBigUint64((this.randomStateAt ??= this.exports.findRandomState()));
+  }
+
+  set randomState(state: bigint) {
+    this.words.setBigUint64((this.randomStateAt ??= this.exports.findRandomState()), state);
   }
 
   /** See inside/realm/review.go. */

@@ -4,8 +4,9 @@
  * graded instance therefore makes the run, and its instrumented copy repeats each step with the times and stalls that
  * the graded one got. The copy's notes count only as long as both have the same effects.
  *
- * The copy can stray if the runtime orders two goroutines differently, or if a `select` has several ready cases. It
- * also stops after `EFFECTS_MAX` effects.
+ * A `select` with several ready cases draws from the same numbers as that bookkeeping, so each step of the copy begins
+ * with the graded instance's state of them. The copy can still stray if the runtime draws more of them within the step,
+ * or orders two goroutines differently. It also stops after `EFFECTS_MAX` effects.
  */
 import { Descriptors } from "./descriptors";
 import type { BootState } from "./imports";
@@ -45,6 +46,7 @@ export class InstrumentedCopy implements BootState {
   readonly skewNs: number;
   readonly environment: readonly string[];
   private readonly instance: Instance;
+  private isRunning = false;
   private script = new StepScript();
   /** The position in the script's anchors. */
   private next = 0;
@@ -91,6 +93,9 @@ export class InstrumentedCopy implements BootState {
    */
   both<Result>(graded: Instance, nowUs: number, call: (instance: Instance) => Result): Result {
     this.script = new StepScript();
+    // The first call starts the runtime.
+    if (this.isRunning) this.instance.randomState = graded.randomState;
+    this.isRunning = true;
     let hasCrashed = true;
     try {
       const result = call(graded);
@@ -132,7 +137,9 @@ export class InstrumentedCopy implements BootState {
   }
 
   pass(): number {
-    return this.script.stalls.shift() ?? 0;
+    const stall = this.script.stalls.shift() ?? 0;
+    if (stall !== 0) this.recorder.stall(stall);
+    return stall;
   }
 
   effect(kind: number, raw: RawEffect): void {

@@ -48,6 +48,11 @@ export class GoRecorder {
     else if (kind === LEAVE) this.waits.leave(goroutine);
   }
 
+  /** Marks the place at which the tester stops the running goroutine. */
+  stall(number: number): void {
+    this.lines.push(`stall ${number}`);
+  }
+
   ran(): string {
     const ran = this.branches.size === 0 ? "" : `,${[...this.branches].join()}`;
     this.branches.clear();

@@ -41,6 +41,8 @@ func (n *noter) stepsIn(statement ast.Stmt, root ast.Node, before func(string, a
 			n.callStep(node, before)
 		case *ast.KeyValueExpr:
 			before("field", node.Key)
+		case *ast.CompositeLit:
+			n.fieldsByPosition(node, before)
 		case *ast.SendStmt:
 			before("write", node.Chan)
 		}
@@ -53,6 +55,17 @@ func (n *noter) stepsIn(statement ast.Stmt, root ast.Node, before func(string, a
 		}
 		return true
 	})
+}
+
+// fieldsByPosition reports the fields of a struct literal that has no keys, under their names.
+func (n *noter) fieldsByPosition(literal *ast.CompositeLit, before func(string, ast.Node)) {
+	fields, isStruct := n.underlying(literal).(*types.Struct)
+	for i, value := range literal.Elts {
+		if isStruct && !isA[*ast.KeyValueExpr](value) {
+			before("field", value)
+			n.Probes[len(n.Probes)-1].Text = fields.Field(i).Name()
+		}
+	}
 }
 
 func (n *noter) callStep(call *ast.CallExpr, before func(string, ast.Node)) {
