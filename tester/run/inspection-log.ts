@@ -7,11 +7,15 @@ import type { Inspected } from "../engine/trace/inspected";
  */
 const FIRST_CHARS = 1_000_000;
 const LAST_CHARS = 3_000_000;
+/** The share of `FIRST_CHARS` for one path through the code. A loop that spins or polls would take them all. */
+const PATH_CHARS = 50_000;
 
 export class InspectionLog {
   private firstChars = 0;
+  private readonly charsByPath = new Map<string | undefined, number>();
   private lastChars = 0;
-  /** The oldest turn whose values may still be dropped. */
+  /** The turns that aren't among the first. Those before `oldest` have lost their values. */
+  private readonly later: Inspected[] = [];
   private oldest = 0;
   /**
    * The probes that have begun a wait. The end of a wait looks like a negative number, so only its probe tells them
@@ -22,21 +26,26 @@ export class InspectionLog {
   constructor(private readonly states: Inspected[]) {}
 
   add(turn: Inspected): void {
+    const { ran, probed = "" } = turn;
     this.states.push(turn);
-    for (const [, probe] of turn.probed?.matchAll(/^(\d+) \+\d/gm) ?? []) this.waits.add(probe);
-    if (this.firstChars < FIRST_CHARS) {
-      this.firstChars += turn.probed?.length ?? 0;
-      this.oldest = this.states.length;
+    for (const [, probe] of probed.matchAll(/^(\d+) \+\d/gm)) this.waits.add(probe);
+    const pathChars = this.charsByPath.get(ran) ?? 0;
+    if (this.firstChars < FIRST_CHARS && pathChars < PATH_CHARS) {
+      this.firstChars += probed.length;
+      this.charsByPath.set(ran, pathChars + probed.length);
       return;
     }
-    this.lastChars += turn.probed?.length ?? 0;
-    while (this.lastChars > LAST_CHARS) this.dropValues(this.states[this.oldest++]);
+    this.later.push(turn);
+    this.lastChars += probed.length;
+    while (this.lastChars > LAST_CHARS) this.dropValues(this.later[this.oldest++]);
   }
 
   private dropValues(turn: Inspected): void {
     const { probed = "" } = turn;
+    if (probed === "") return;
     this.lastChars -= probed.length;
     const waits = [...probed.matchAll(/^(\d+) [+-]\d[^\n]*\n/gm)].filter(([, probe]) => this.waits.has(probe));
-    turn.probed = `?\n${waits.map(([report]) => report).join("")}`;
+    const lost = probed.startsWith("?") ? [] : [...new Set(probed.match(/^\d+/gm))];
+    turn.probed = `?${lost.join()}\n${waits.map(([report]) => report).join("")}`;
   }
 }

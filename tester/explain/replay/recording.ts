@@ -98,17 +98,19 @@ export class Recording {
 
   /**
    * Returns a node's last step before a moment, among those at some probes that pass `fits`. The search ends at the
-   * node's boot, or where the recording has a gap.
+   * node's boot, or at a turn that may have lost such a step.
    */
   lastBefore({ turn, position }: Moment, probes: readonly Probe[], fits?: (step: Step) => boolean): Step | undefined {
     if (probes.length === 0) return undefined;
     // Most turns have none of these probes, and aren't worth parsing.
-    const mention = new RegExp(`^(?:${probes.map((probe) => this.structure.numberOf(probe)).join("|")}) `, "m");
+    const numbers = probes.map((probe) => this.structure.numberOf(probe)).join("|");
+    const mention = new RegExp(`^(?:${numbers}) `, "m");
+    const gap = new RegExp(`^\\?(?:\\n|.*\\b(?:${numbers})\\b)`);
     for (let each: LoggedTurn | undefined = turn; each !== undefined; each = each.previous) {
       const steps = mention.test(each.probed) ? this.lines.stepsOf(each) : [];
       const earlier = each === turn ? steps.slice(0, Math.max(0, position)) : steps;
       const found = earlier.findLast((step) => probes.includes(step.probe) && (fits?.(step) ?? true));
-      if (found !== undefined || each.probed.startsWith("?")) return found;
+      if (found !== undefined || gap.test(each.probed)) return found;
     }
     return undefined;
   }
