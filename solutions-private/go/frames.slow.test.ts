@@ -6,6 +6,8 @@ import { findScenario } from "../../tester/course/registry";
 import type { Inspected } from "../../tester/engine/trace/inspected";
 import { withRunReport } from "../../tester/explain/explain";
 import { reportsIn } from "../../tester/explain/replay/probed";
+import { Recording } from "../../tester/explain/replay/recording";
+import { stalledAt } from "../../tester/explain/stuck/held-threads";
 import { codeContextOf } from "../../tester/report/code-context";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce } from "../../tester/run/run";
@@ -66,6 +68,55 @@ func operands(n int) bool { return n < 0 && skipped() || reached() || n > 0 || s
     expect(said).not.toContain("skipped: ");
     expect(said.filter((each) => each.startsWith("range ch: ")).at(-1)).toMatch(/: -/);
   }),
+);
+
+/** Plays one run of the reference with an added file, and returns its recording. */
+async function recordingWith(text: string, call: string, edits = ""): Promise<Recording> {
+  const compiled = await inScratchFolder((folder) =>
+    compileIn({ kind: "none" }, writeForm(adding(text, call), folder), "raft", { isInstrumented: true }),
+  );
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
+  const states: Inspected[] = [];
+  const { trace } = await runOnce(await loadProgram(compiled.program), SCENARIO, 1, edits, { states });
+  return new Recording(trace.events, states, compiled.program);
+}
+
+const CHOOSER = `package raft
+import ("fmt"; "time")
+type pair struct{ Left, Right int }
+func (rf *Raft) left() int { rf.mu.Lock(); defer rf.mu.Unlock(); return rf.currentTerm }
+func (rf *Raft) right() int {
+	rf.mu.Lock()
+	defer rf.mu.Unlock()
+	return rf.currentTerm
+}
+func (rf *Raft) choose() {
+	closed := make(chan bool)
+	close(closed)
+	for {
+		time.Sleep(20 * time.Millisecond)
+		select {
+		case <-closed: rf.peers[(rf.me+1)%3].Call("Raft.Note", &pair{}, &pair{})
+		case <-closed:
+		}
+		left := rf.left()
+		right := rf.right()
+		_ = fmt.Sprint(pair{left, right})
+	}
+}
+func (rf *Raft) Note(args, reply *pair) {}
+`;
+
+withGo(
+  "a recording follows a select with two ready cases, names unnamed fields, and knows a stall's caller",
+  async () => {
+    const run = await recordingWith(CHOOSER, "rf.choose()", "q26.550.stall-sweep");
+    expect(run.events.filter(({ n }) => run.lines.turnAt(n)?.isLost)).toEqual([]);
+    expect(run.structure.probes).toContainEqual(expect.objectContaining({ kind: "field", text: "Right", line: 21 }));
+    const stalls = run.events.filter((event) => event.kind === "stall");
+    const inHelper = stalls.find(({ place }) => place === "raft/added.go:6")!;
+    expect(stalledAt(run, inHelper)?.probe).toMatchObject({ line: 20, text: "rf.right" });
+  },
 );
 
 withGo.each([

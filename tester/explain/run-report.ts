@@ -6,6 +6,7 @@ import { displayed, type Displayed } from "../base/text/displayed";
 import { joined, line, listed, shown, shownLine, type Shown } from "../base/text/shown";
 import { waitText, type Diagnosis, type KeyEvent } from "./diagnosis";
 import { withOwnNames } from "./own-names";
+import { withBlockedCall } from "./stuck/blocked-call";
 import { dialects } from "../protocols/protocols";
 import type { RunOutcome } from "../run/outcome";
 import type { Violation } from "../run/result";
@@ -89,7 +90,8 @@ const OWN_ERRORS: ReadonlySet<string> = new Set([
 
 export function runReportOf(run: RunOutcome, diagnosis?: Diagnosis): RunReport {
   if (run.violation === undefined) return { run };
-  const own = withOwnNames({ run, diagnosis });
+  const violation = withBlockedCall(run.violation, run.stats.servers);
+  const own = withOwnNames({ run: { ...run, violation }, diagnosis });
   const failure = failureOf(own.run, own.run.violation!, own.diagnosis);
   // The key is the same in every language.
   const cause = failure.origin?.isCertain === true ? diagnosis!.broken[0].words : run.violation.title;

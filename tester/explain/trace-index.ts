@@ -95,3 +95,13 @@ export function pendingTimers(own: readonly TraceEvent[]): EventOf<"arm">[] {
   }
   return [...pending.values()];
 }
+
+/** Whether a server has applied an entry or a snapshot while it didn't lead. */
+export function hasFollowerApplied(events: readonly TraceEvent[]): boolean {
+  const leaders = new Set<NodeId>();
+  return events.some((event) => {
+    if (event.kind === "boot") leaders.delete(event.server);
+    if (event.kind === "state") leaders[event.isLeader ? "add" : "delete"](event.server);
+    return (event.kind === "apply" || event.kind === "applySnapshot") && !leaders.has(event.server);
+  });
+}

@@ -16,7 +16,8 @@ import { isAboutProgress } from "../ranking";
 import type { AnnotatedStep, Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
 import { isAboutReplicas } from "../service/layers";
-import { firstBlocked, isDeadlock, lastStall } from "../stuck/held-threads";
+import { isDeadlock } from "../stuck/blocked-call";
+import { firstBlocked, stalledAt } from "../stuck/held-threads";
 import { keptLock } from "../stuck/locks";
 import { statementBehind } from "./effect";
 import { RunCursor, type Suspect, type Locator } from "./run-cursor";
@@ -63,7 +64,7 @@ class Search {
     const { violation, run } = this;
     const stuck = this.whereStuck();
     if (stuck.isLocked) return stuck;
-    if (isDeadlock(violation)) return { ...stuck, step: firstBlocked(run, violation) };
+    if (isDeadlock(violation)) return { ...stuck, step: firstBlocked(run, this.report.failure!.violation) };
     // Once a mistake is proven, the place where the cluster got stuck later would only mislead.
     const symptom = this.isCertain ? undefined : stuck.step;
     const diagnosed = this.whereDiagnosed() ?? symptom;
@@ -109,9 +110,17 @@ class Search {
     const { run, diagnosis, failure } = this.report;
     const isUsed = run.stalls === undefined ? failure!.origin !== undefined : this.isCertain;
     const broken = isUsed ? this.whereBroken(diagnosis!.broken[0]) : undefined;
-    if (run.stalls !== undefined) return broken ?? lastStall(this.run, run.stallAt);
+    if (run.stalls !== undefined) return broken ?? this.whereStalled();
     const fact = this.isCertain ? undefined : this.factsFor(SERVICE_FACT_LOCATORS).at(0);
     return (fact && this.follow(SERVICE_FACT_LOCATORS[fact.kind], fact)) ?? broken;
+  }
+
+  /** A stall on one server doesn't explain why another certainly broke a rule. */
+  private whereStalled(): Suspect {
+    const { run, diagnosis } = this.report;
+    const stall = this.run.events.filter((event) => event.kind === "stall").find(({ n }) => n === run.stallAt);
+    const isElsewhere = this.isCertain && diagnosis!.broken[0].servers[0] !== stall?.server;
+    return stall === undefined || isElsewhere ? undefined : stalledAt(this.run, stall);
   }
 
   private whereBroken({ rule, subcase, servers: nodes, n, ranAt = [n], isHint }: Broken): Suspect {

@@ -5,7 +5,7 @@ import type { Step } from "../replay/probed";
 import { timerOf } from "../stuck/timers";
 import { APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS, TIMERS } from "./actions";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import { messageOf, activityFrom, timerResets, waitOfRequest, whyNot, whyNotHere } from "./questions";
+import { messageOf, activityFrom, timerResets, waitOfRequest, whyNot, whyNotHere, whyUnchanged } from "./questions";
 import { restores, locateUnsaved, wins } from "./raft-locators";
 
 /** Suspects the handler that keeps clearing the timer, or else whatever stands in the way of an election. */
@@ -51,22 +51,25 @@ function refusedVote(cursor: RunCursor): Suspect {
 function locateRefusal(cursor: RunCursor): Suspect {
   const [follower, id] = cursor.subject.nodes;
   const leader = cursor.on(id).atEnd;
-  if (cursor.is("impossible-entry")) return leader.last(builds("previous"));
+  if (cursor.is("impossible-entry")) return leader.lastBuilt("previous");
   if (cursor.is("had-entry-at-boot")) return restores(cursor);
   if (cursor.is("has-entry", "other-term", "same-hint")) return cursor.focus;
   if (cursor.is("lost-snapshot")) return undefined;
   const lost = locateUnsaved(cursor.back("crash"), "log");
   if (lost?.note !== undefined) return lost;
   const reply = leader.back("return", ({ from }) => from === follower);
-  return reply.first(changes("next")) ?? whyNotHere(reply, changes("next"));
+  return reply.first(changes("next")) ?? whyUnchanged(reply, "next");
 }
 
 /** The leader's record of its follower is suspect only if it hasn't reached the index that was confirmed. */
 function notCommitted(cursor: RunCursor): Suspect {
-  if (cursor.is("commit-announced") || cursor.first(changes("commit"))) return notApplied(cursor);
+  if (cursor.is("commit-announced")) return notApplied(cursor);
+  const isBehind = (write: Step | undefined): boolean => Number(write?.result || NaN) < cursor.subject.index!;
   const match = cursor.final(changes("match"));
-  if (match === undefined) return whyNotHere(cursor, changes("match"));
-  if (Number(match.result || NaN) < cursor.subject.index!) return cursor.lastChange("match");
+  const commit = cursor.final(changes("commit"));
+  if (commit !== undefined && !(isBehind(commit) && isBehind(match))) return notApplied(cursor);
+  if (match === undefined) return whyUnchanged(cursor, "match");
+  if (isBehind(match)) return cursor.lastChange("match");
   return (
     whyNotHere(cursor, changes("commit")) ?? whyNot(cursor, changes("commit"), activityFrom(cursor, cursor.n)) ?? match
   );
@@ -77,7 +80,7 @@ function notApplied(cursor: RunCursor): Suspect {
   const commit = cursor.last(changes("commit"));
   const applied = cursor.atEnd.back("apply").event;
   if (!(Number(commit?.result) > (applied?.kind === "apply" ? applied.index : 0)) && !cursor.is("commit-announced"))
-    return chooserOf(cursor.run, cursor.first(changes("commit"))) ?? whyNotHere(cursor, changes("commit"));
+    return chooserOf(cursor.run, cursor.first(changes("commit"))) ?? whyUnchanged(cursor, "commit");
   const blocking = whyNot(cursor, APPLIES, activityFrom(cursor, commit?.turn.n ?? cursor.n));
   return blocking?.kind === "signal" && commit ? { ...commit, says: blocking.says } : (blocking ?? commit);
 }
@@ -110,7 +113,7 @@ export const PROGRESS_LOCATORS: Record<string, Locator> = {
   "not-offered": nowhere,
   "not-committed": notCommitted,
   alone: nowhere,
-  "commit-not-told": (cursor) => cursor.last(builds("leaderCommit")),
+  "commit-not-told": (cursor) => cursor.lastBuilt("leaderCommit") ?? cursor.last(builds("previous")),
   "not-applied": notApplied,
   "leader-waits": nowhere,
   "follower-waits": nowhere,

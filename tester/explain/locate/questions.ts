@@ -1,9 +1,10 @@
 /** Asks why something didn't happen, and follows the answer back to the field that stood in the way. */
 import { listed } from "../../base/text/shown";
+import type { Probe } from "../../engine/realm/program";
 import { methodName, type NodeId } from "../../engine/trace/event";
 import { callerOf, fieldsBehind, readsOf, writerOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
-import { changedField } from "../replay/names";
+import { changedField, isMessage, pathOf } from "../replay/names";
 import type { Step } from "../replay/probed";
 import { placeOf, type AnnotatedStep } from "../replay/recording";
 import { blockingStepOf, callChain, distinctTurns } from "../stuck/blocking-step";
@@ -37,18 +38,53 @@ export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): Blocki
   return cursor.fitting(blockingSteps.sort((a, b) => b.position - a.position).at(0));
 }
 
+/**
+ * Returns why the cursor's turn, which handled a message, left a part of the state as it was. If no condition was in
+ * the way, the handler has no code for that, so it returns the handler's last look at the message.
+ */
+export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep | undefined {
+  const blocking = whyNotHere(cursor, changes(part));
+  const { run, turn, names } = cursor;
+  const [field] = names.namesOf(part);
+  const message = turn && messageOf(cursor, turn);
+  if (blocking !== undefined || field === undefined || message === undefined) return blocking;
+  const readsMessage = (test: Step): boolean => readsOf(run, test).some(({ probe }) => isMessage(pathOf(probe)[0]));
+  // A loop that polls may finish the handling in a later turn.
+  const isPolled = cursor.atEnd.last(changes(part))?.turn.trigger?.kind === "fire";
+  const last = isPolled || turn!.probed.startsWith("?") ? undefined : cursor.steps(TESTS).findLast(readsMessage);
+  return last && { ...last, says: `${run.nameOf(turn!.server)} handled ${message} without changing ${field}.` };
+}
+
 /** Returns what kept a node from taking an action during a period. If that is a field, returns its cause. */
 export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(cursor)): BlockingStep | undefined {
   const peer = cursor.subject.nodes.at(1);
   // Winning an election sends heartbeats too, but a leader doesn't wait for that.
-  const wins = cursor
-    .on()
-    .atEnd.back("state", ({ isLeader }) => isLeader)
-    .final(changes("role"));
-  const blocking = blockingStepOf(activity, callChain(activity, cursor.probesOf(action), wins?.probe), peer);
+  const stop = action === APPENDS ? lastWin(cursor)?.probe : undefined;
+  const chain = callChain(activity, cursor.probesOf(action), stop);
+  const blocking = blockingStepOf(activity, chain, peer);
   if (blocking === undefined) return undefined;
+  if (blocking.kind === "signal" && peer === undefined) return skippedPass(cursor, blocking, chain.flat()) ?? blocking;
   if (blocking.kind !== "condition") return peer === undefined ? blocking : withPeersValues(activity, blocking, peer);
   return stuckFlag(activity, blocking, peer) ?? renewal(cursor, activity, blocking) ?? blocking;
+}
+
+/** If a loop's last pass went back to its wait without reaching a target, returns the condition that sent it back. */
+function skippedPass({ run }: RunCursor, wait: BlockingStep, targets: readonly Probe[]): BlockingStep | undefined {
+  const own = run.structure.around(wait.probe).at(-1);
+  const steps = run.lines
+    .stepsOf(wait.turn)
+    .filter(({ probe, position }) => position < wait.position && run.structure.around(probe).at(-1) === own);
+  const woke = steps.findLastIndex(({ probe }) => probe === wait.probe);
+  const pass = woke < 0 ? [] : steps.slice(woke).filter(({ probe }) => probe.line > wait.probe.line);
+  const test = pass.findLast(({ probe }) => probe.kind === "test");
+  if (test === undefined || pass.some(({ probe }) => targets.includes(probe))) return undefined;
+  const says = `${wait.says} Just before, the condition at ${placeOf(test.probe)} was ${test.result}.`;
+  return { ...test, kind: "condition", says };
+}
+
+function lastWin(cursor: RunCursor): Step | undefined {
+  const won = cursor.on().atEnd.back("state", ({ isLeader }) => isLeader);
+  return won.final(changes("role"));
 }
 
 /** If a flag decided a condition, returns what kept it from being reset. */

@@ -8,7 +8,7 @@ import type { LoggedTurn } from "../replay/logged-turns";
 import { isDecisive } from "../replay/names";
 import type { Step } from "../replay/probed";
 import { endOf, type AnnotatedStep, type Recording } from "../replay/recording";
-import { changes, reads, type Action } from "./actions";
+import { builds, changes, reads, type Action } from "./actions";
 import { Vocabulary, type Part, type StatePart } from "./vocabulary";
 
 interface Subject {
@@ -159,6 +159,13 @@ export class RunCursor {
   /** Returns the step that chose the last value of a part of the state. */
   lastChange(part: StatePart): Step | undefined {
     return chooserOf(this.run, this.last(changes(part)));
+  }
+
+  /** Returns the step that chose the last value of a part of a message. */
+  lastBuilt(part: Part): Step | undefined {
+    const built = this.last(builds(part));
+    const chooser = chooserOf(this.run, built);
+    return chooser === built ? built : this.fitting(chooser);
   }
 
   /** Returns the nearest condition that let a step run. */

@@ -65,6 +65,12 @@ export class ProgramStructure {
     return own === undefined || own.name !== undefined ? own : (this.functionAround(own) ?? own);
   }
 
+  /** Returns the innermost function with a name around a line that has code. */
+  functionAt({ file, line }: Pick<ListedLine, "file" | "line">): Branch | undefined {
+    const within = this.branches.findLastIndex((branch) => branch.file === file && branch.lines.includes(line));
+    return within < 0 ? undefined : this.functionAround({ within });
+  }
+
   /** Returns a function's own branches, without those of the functions inside it. */
   branchesIn(outer: Branch): readonly Branch[] {
     return this.byFunction.get(outer) ?? [];

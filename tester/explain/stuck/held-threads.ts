@@ -1,26 +1,55 @@
 /** Finds the line at which a thread was held up, by a stall of the tester or in a deadlock. */
-import { type NodeId } from "../../engine/trace/event";
+import type { EventOf, NodeId } from "../../engine/trace/event";
+import { parseFrame, type SourcePlace } from "../../engine/trace/stack-frame";
 import { THREAD } from "../../engine/trace/stalls";
 import type { Violation } from "../../laws/violation";
+import { languageOfFile } from "../../submission/languages";
+import { callerOf } from "../replay/flow";
+import { reportsIn, type Step } from "../replay/probed";
 import type { AnnotatedStep, Recording } from "../replay/recording";
-import { parseFrame, type SourcePlace } from "../../engine/trace/stack-frame";
 
-/** The report of a deadlock lists threads in place of a stack. */
-export function isDeadlock({ error, frames }: Violation): boolean {
-  return error?.kind === "deadlock" && frames.length > 0;
-}
+type Stall = EventOf<"stall">;
 
 /** Marks the first thread in the report of a deadlock, which lists the likeliest cause first. */
 export function firstBlocked(run: Recording, { servers, n, frames }: Violation): AnnotatedStep | undefined {
   return heldAt(run, servers[0], n, parseFrame(frames.at(0)), `a ${THREAD} waits here`);
 }
 
-/** Marks the end of the window of the stall in event `n`. The code above it is the window. */
-export function lastStall(run: Recording, n: number | undefined): AnnotatedStep | undefined {
-  const stall = run.events.filter((event) => event.kind === "stall").find((event) => event.n === n);
-  return (
-    stall && heldAt(run, stall.server, stall.n, parseFrame(stall.place), `the tester delayed a ${THREAD} before this`)
+/**
+ * Marks the end of a stall's window, so that the code above it is the window. If the stall is at the start of a helper,
+ * the window is in its caller.
+ */
+export function stalledAt(run: Recording, stall: Stall): AnnotatedStep | undefined {
+  const held = heldAt(
+    run,
+    stall.server,
+    stall.n,
+    parseFrame(stall.place),
+    `the tester delayed a ${THREAD} before this`,
   );
+  const call = held && callAround(run, stall, held);
+  return call === undefined ? held : { ...call, note: `the tester delayed a ${THREAD} in this call` };
+}
+
+/** Returns the call that led to a stall, in the innermost function that holds the thread's step before it too. */
+function callAround(run: Recording, stall: Stall, held: Step): Step | undefined {
+  const { structure } = run;
+  const [, file, line] = / at (\S+):(\d+) \(in \S+\)$/.exec(stall.did.at(-1) ?? "") ?? [];
+  const earlier = structure.functionAt({ file, line: Number(line) });
+  const mark = held.turn.probed.search(new RegExp(`^stall ${stall.stall}$`, "m"));
+  if (earlier === undefined || mark < 0) return undefined;
+  if (earlier === structure.functionAt(held.probe) && Number(line) < held.probe.line) return undefined;
+  const position = reportsIn(held.turn.probed.slice(0, mark), structure.probes).length;
+  const stack = callersOf(run, { ...held, position });
+  const holders = [earlier, ...structure.callersOf(earlier).map((call) => structure.functionAround(call))];
+  return stack.find(({ probe }) => holders.includes(structure.functionAround(probe))) ?? stack.at(0);
+}
+
+/** Returns the calls that a step's thread has made in its turn to reach it, innermost first. */
+function callersOf(run: Recording, step: Step): Step[] {
+  const call = callerOf(run, step);
+  const startsThread = call && languageOfFile(call.probe.file)?.syntax.startsThread(run.structure.textAt(call.probe));
+  return call === undefined || startsThread ? [] : [call, ...callersOf(run, call)];
 }
 
 function heldAt(

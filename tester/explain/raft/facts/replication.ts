@@ -6,6 +6,7 @@ import { canonical } from "../../../engine/trace/canonical";
 import { secondsOf, type EventOf, type TraceEvent } from "../../../engine/trace/event";
 import { votersIn } from "../../../engine/trace/voters";
 import type { Fact } from "../../diagnosis";
+import { hasFollowerApplied } from "../../trace-index";
 import { endOf } from "../message";
 import { appliedBy, type ObservedNode, type ObservedCall } from "../observed-node";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
@@ -23,7 +24,15 @@ interface FollowerCalls {
   lately: readonly ObservedCall[];
 }
 
+/** If no follower has ever applied an entry, the first fact begins with that. */
 export function replicationFacts(end: Ending): Fact[] {
+  const isNever = end.eventsOf("apply").length > 0 && end.servers > 1 && !hasFollowerApplied(end.events);
+  return stuckStep(end).map((each, i) =>
+    isNever && i === 0 ? { ...each, text: `No follower has ever applied an entry. ${each.text}` } : each,
+  );
+}
+
+function stuckStep(end: Ending): Fact[] {
   const leader = newestLeader(end);
   if (leader === undefined || end.isLate(end.last(leader.id, "state")!)) return [];
   const links = end.up.filter((each) => each !== leader).map((follower) => linkOf(end, leader, follower));
