@@ -32,7 +32,7 @@ import { withRunReports, type ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
 import { isWorthShrinking } from "../search/shrink/worth-shrinking";
 import { failuresFolder } from "./kept-failure";
-import { rehearsalOffer } from "./rehearsal-offer";
+import { rehearsalOffer, submitOffer } from "./rehearsal-offer";
 import { passedParts, takeReminder } from "./reminder";
 import type { Rerun } from "./rerun";
 import { hasHint } from "./student/failure/hints";
@@ -60,7 +60,7 @@ function rowsAfter({ footer = MAKES_LINE, parts, hasKept }: Screen, width: numbe
 /** Creates a report on standard output, with a progress line on a terminal. A failure is sized to fit `screen`. */
 export function terminalReport(
   impl: string,
-  choice: Pick<SuiteOutputOptions, "verbose" | "printsAll" | "guide"> = { verbose: false },
+  choice: Pick<SuiteOutputOptions, "verbose" | "printsAll" | "guide" | "hasTimelineKey"> = { verbose: false },
   screen?: Screen,
 ): SuiteOutput {
   const width = widthOfOutput();
@@ -74,7 +74,10 @@ export function terminalReport(
     height: rowsLeft(),
     ...(screen && {
       rowsTaken: () => rowsOf(takeAsides(), width) + rowsAfter(screen, width),
-      rehearsal: (labs) => [rehearsalOffer(labs, impl, screen.protocol)],
+      rehearsal: (labs) => [
+        rehearsalOffer(labs, impl, screen.protocol),
+        ...labs.slice(-1).flatMap((lab) => (nextLab(lab, edition) === undefined ? submitOffer(lab, impl) : [])),
+      ],
       reminders: (suite) => takeReminder(impl, passedParts(suite)),
       gapIn: (lab) => firstGapIn(impl, lab, screen.protocol),
     }),

@@ -1,15 +1,24 @@
-/** Tells a student that a pass at home isn't her grade, and how to rehearse that. */
+/** Tells a student that a pass at home isn't her grade, and how to rehearse that and check her files. */
 import { line, type Shown } from "../base/text/shown";
-import { protocolOfLab } from "../course/registry";
-import { rehearseCommand } from "../report/run-commands";
+import { defaultLabs, protocolOfLab } from "../course/registry";
+import { rehearseCommand, submitCheckCommand } from "../report/run-commands";
 import { widthOfOutput } from "./say";
 
 const OFFER = line`The grader may use other seeds. Try some:`;
 
 /** A long command gets a line of its own, so that it is easy to copy. */
+function withCommand(text: Shown, command: Shown): Shown {
+  const oneLine = line`${text} ${command}`;
+  return oneLine.length <= widthOfOutput() ? oneLine : line`${text}\n  ${command}`;
+}
+
 export function rehearsalOffer(labs: readonly string[], impl: string, protocol?: string): Shown {
   const isUsual = protocol === undefined || labs.every((lab) => protocolOfLab(lab) === protocol);
-  const command = rehearseCommand(labs, impl, isUsual ? undefined : protocol);
-  const oneLine = line`${OFFER} ${command}`;
-  return oneLine.length <= widthOfOutput() ? oneLine : line`${OFFER}\n  ${command}`;
+  return withCommand(OFFER, rehearseCommand(labs, impl, isUsual ? undefined : protocol));
+}
+
+/** Returns the next step after `lab`, if no other lab part follows. */
+export function submitOffer(lab: string, impl: string): Shown {
+  const isChecked = defaultLabs().includes(lab);
+  return withCommand(line`Next: check your files, and submit them:`, submitCheckCommand(isChecked ? [] : [lab], impl));
 }

@@ -29,8 +29,25 @@ test("a server that exited is quoted with its last line, but not one that only s
   expect(screenOf(8, { what: "S2 threw this server exited", servers: [2] })).not.toContain("Last output");
 });
 
-test("a command that doesn't fit leaves the hint", () => {
-  expect(screenOf(4, {}, { offers: ["x".repeat(200), "Hint"].map(shown) })).toContain("Hint");
+test("even a small screen names its page and the hint", () => {
+  expect(screenOf(4, {}, { page: shown("Timeline"), offers: [shown("Hint")] })).toMatch(/Timeline\nHint$/);
+});
+
+test("without a cause, the story's last steps come before further commands", () => {
+  const texts = ["S0 wins.", "S1 votes.", "S2 wins.", VIOLATION.what];
+  const steps = texts.map((text, n) => ({
+    n,
+    atUs: 0,
+    text,
+    kind: "event" as const,
+    nodes: [],
+    arrows: [],
+    signs: [],
+  }));
+  const options = { codeContext: { tell: () => ({ steps, lanes: [] }) }, shrinkOffer: shown("Counterexample") };
+  expect(screenOf(8, {}, options)).toMatch(/What led to this:\n +2\. 0.000 s {2}S1 votes.\n +3\. .*S2 wins.$/);
+  expect(screenOf(20, {}, options)).toMatch(/1\. .*S0 wins[^]*Counterexample$/);
+  expect(screenOf(20, { frames: ["at f (raft.ts:1:1)"], law: "submission" }, options)).not.toMatch(/wins|Counterex/);
 });
 
 test("a long heading loses its source before its servers", () => {

@@ -1,12 +1,14 @@
 /**
- * Fits a failure into a given number of rows: the law, the cause and one code frame. Its parts claim their rows in the
- * order of their worth. `replay` and the timeline show everything that is left out.
+ * Fits a failure into a given number of rows: the law, the cause and one code frame. Without a cause, it has the
+ * story's last steps. Its parts claim their rows in the order of their worth. `replay` and the timeline show the rest.
  */
 import { line, shown, shownLine, type Shown } from "../base/text/shown";
 import { type Failure, type RunReport } from "../explain/run-report";
 import { DEMANDS } from "../laws/demands";
+import { isOwnError } from "../run/order/simplicity";
 import { auditNote } from "./audit-note";
 import { bestSentences, type BestSentences } from "./best-sentence";
+import type { CodeContext } from "./code-context";
 import {
   codeSection,
   evidenceSection,
@@ -19,7 +21,7 @@ import {
 } from "./failure";
 import { harmNote } from "./harm-note";
 import { isListed } from "./story/listed-run";
-import { storyLines } from "./story/story-text";
+import { stepLines, storyLines } from "./story/story-text";
 import { clipToRows, leadingPart, rowsOf, sentencesPart, shareRows, wholePart, type ReportPart } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 import { testNote } from "./test-note";
@@ -30,6 +32,8 @@ export interface BriefOptions extends FailureOptions {
   /** Lines with a command to try, and the line that names the timeline. They aren't wrapped. */
   offers?: readonly Shown[] | undefined;
   page?: Shown | undefined;
+  /** The command that searches for a counterexample. It is offered if there is no cause, and a row is left. */
+  shrinkOffer?: Shown | undefined;
 }
 
 /** The failure of these demands means little without the limit and the measured value. */
@@ -37,6 +41,13 @@ const MEASURED_DEMANDS: readonly string[] = ["traffic", "state-size", "snapshot-
 
 /** The part that holds the best sentences, by their source. */
 const LEADS = { law: "what", rule: "origin", stalls: "facts", facts: "facts" } as const;
+
+/** The most rows that the best sentences get before the frame has any. Those about stalls are longer. */
+const LEAD_ROWS = 6;
+const STALLS_ROWS = 9;
+
+/** Selecting the story takes a while, which fewer rows aren't worth. */
+const STEPS_ROWS_MIN = 3;
 
 /** The rows of a frame with three lines of code, and with about ten. */
 const SHORT_FRAME_ROWS = 6;
@@ -49,6 +60,23 @@ function neverEmpty(part: ReportPart, width: number): ReportPart {
 
 function lastPrinted({ lastPrint }: RunReport["run"]): Shown[] {
   return lastPrint === undefined ? [] : [line`  Last output, at ${shown(lastPrint)}`];
+}
+
+/** Whether the screen has a proof, an error of the student's code, or a marked line. */
+function hasCause(run: RunReport["run"], { origin }: Failure, { site }: CodeContext = {}): boolean {
+  return origin?.isCertain === true || isOwnError(run) || (site !== undefined && !site.isUnmarked);
+}
+
+/** Returns a part with as many of the story's last steps as fit. A counterexample is told whole instead. */
+function lastStepsPart({ violation }: Failure, { codeContext, width = WIDTH }: BriefOptions): ReportPart {
+  return (rows) => {
+    if (rows < STEPS_ROWS_MIN || codeContext?.story !== undefined) return [];
+    const all = codeContext?.tell?.().steps ?? [];
+    // The end of a wait only repeats the law.
+    const steps = all.filter(({ text }) => text !== violation.what);
+    const versions = steps.map((_, skipped) => [line`  What led to this:`, ...stepLines(steps, width, skipped)]);
+    return versions.find((lines) => rowsOf(lines, width) <= rows) ?? [];
+  };
 }
 
 function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptions) {
@@ -94,38 +122,46 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
 
 /** Returns the parts in the order in which they are printed. */
 function partsOf(run: RunReport["run"], failure: Failure, best: BestSentences, options: BriefOptions) {
-  const { codeContext, offers = [], page, width = WIDTH } = options;
+  const { codeContext, offers = [], page, shrinkOffer, width = WIDTH } = options;
+  const isExplained = hasCause(run, failure, codeContext);
   return {
     ...lawParts(run, failure, options),
     ...causeParts(failure, best, options),
+    steps: isExplained ? () => [] : lastStepsPart(failure, options),
     aboveFrame: () => (codeContext?.site === undefined ? [] : [line``]),
     frame: (rows: number) => codeSection(options, rows),
     belowFrame: () => [line``],
     prints: wholePart(failure.logs.length === 0 ? [] : [line`The replay shows what your servers printed.`], width),
     page: () => (page === undefined ? [] : [page]),
-    offers: (rows: number) => offers.filter((_, i) => rowsOf(offers.slice(i), width) <= rows),
+    shrinkOffer: () => (isExplained || shrinkOffer === undefined ? [] : [shrinkOffer]),
+    offers: () => offers,
   };
 }
 
-type Claim = [part: keyof ReturnType<typeof partsOf>, rows?: number];
+type Parts = ReturnType<typeof partsOf>;
+type Claim = [part: keyof Parts, rows?: number | undefined];
 
 /** Returns the parts in the order of their worth. A part may claim more rows later. */
 function claimsOf(
   { harm }: RunReport["run"],
   { violation: { law } }: Failure,
-  { source }: BestSentences,
-  frame: ReportPart,
+  { source, sentences }: BestSentences,
+  { frame }: Parts,
+  width: number,
 ): Claim[] {
   // A demand's sentence only repeats its title.
   const seen: Claim[] = law in DEMANDS ? [] : [["what", 4]];
   const measured: Claim[] = MEASURED_DEMANDS.includes(law) || source === "law" ? [["compared", 4]] : [];
+  // Further facts share the part of the best ones, and must wait for the frame.
+  const factRows = sentencesPart(indentLines(sentences), width)(LEAD_ROWS).length || LEAD_ROWS;
   return [
     ["law"],
-    [LEADS[source], source === "stalls" ? 9 : 6],
+    [LEADS[source], source === "stalls" ? STALLS_ROWS : source === "facts" ? factRows : LEAD_ROWS],
     ["printed", 3],
     ["gap"],
     ["firstWarning"],
     ["frame", frame(SHORT_FRAME_ROWS).length > 0 ? SHORT_FRAME_ROWS : USUAL_FRAME_ROWS],
+    ["page"],
     ["offers"],
     ...(harm === "repeated" ? [["harm"] satisfies Claim] : []),
     ...measured,
@@ -136,7 +172,6 @@ function claimsOf(
     ["earlierLab"],
     ["facts", 3],
     ...seen,
-    ["prints"],
     ["frame", USUAL_FRAME_ROWS],
     ["facts", 6],
     ["rule"],
@@ -145,17 +180,20 @@ function claimsOf(
     ["compared"],
     ["evidence", 7],
     ["story"],
+    ["steps", frame(Infinity).length === 0 ? undefined : 0],
     ["warnings"],
     ["aboveFrame"],
     ["belowFrame"],
-    ["page"],
     ["frame"],
+    ["steps"],
+    ["prints"],
     ["test"],
     ["harm"],
     ["what"],
     ["facts"],
     ["stack", 4],
     ["evidence"],
+    ["shrinkOffer"],
   ];
 }
 
@@ -167,6 +205,6 @@ export function briefFailure({ run, failure }: RunReport, options: BriefOptions,
   const { width = WIDTH } = options;
   const lead = LEADS[best.source];
   parts[lead] = neverEmpty(parts[lead], width);
-  const claims = claimsOf(run, failure, best, parts.frame).map(([name, most = rows]) => [parts[name], most] as const);
+  const claims = claimsOf(run, failure, best, parts, width).map(([name, most = rows]) => [parts[name], most] as const);
   return shareRows(Object.values(parts), claims, rows, width);
 }

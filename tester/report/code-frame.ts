@@ -16,8 +16,8 @@ const VALUES_MAX = 6;
 const VALUES_INDENT = 10;
 /** A long line is never cut if it is this close to the marked one. */
 const WRAPPED_REACH = 2;
-/** The share of a frame's other lines that come before the marked one. After a true condition, its body matters. */
-const SHARE_ABOVE = { usually: 0.6, ofTrueCondition: 0.3 };
+/** The share of a frame's other lines that come before the marked one. If it enters a block, that matters. */
+const SHARE_ABOVE = { usually: 0.6, ofBlock: 0.3 };
 
 interface FrameOptions {
   /** The submission's folder, as the user typed it. */
@@ -39,8 +39,8 @@ function headingOf(site: Site, { impl, width }: FrameOptions): Shown[] {
 }
 
 /** Returns the first and last of `count` lines around the marked one, within its function. */
-function windowOf({ line: marked, within, isTrue }: Site, count: number): [first: number, last: number] {
-  const share = isTrue ? SHARE_ABOVE.ofTrueCondition : SHARE_ABOVE.usually;
+function windowOf({ source, line: marked, within, isTrue }: Site, count: number): [first: number, last: number] {
+  const share = (isTrue ?? /^\s*select \{/.test(source[marked - 1])) ? SHARE_ABOVE.ofBlock : SHARE_ABOVE.usually;
   const wanted = marked - Math.round((count - 1) * share);
   const first = Math.max(within.first, Math.min(wanted, within.last - count + 1));
   return [first, Math.min(within.last, first + count - 1)];

@@ -213,6 +213,11 @@ export function replayLine(token: string, impl: string): Shown {
   return line`  Replay:    ${replayCommand(token, impl)}`;
 }
 
+/** Returns the line of a short report that names the page, if there is one. */
+export function pageLine(path: string | undefined): Shown | undefined {
+  return path === undefined ? undefined : line`Timeline: ${shownLine(path)}`;
+}
+
 export function smallerLine({ token }: Smaller, impl: string): Shown {
   return line`  Smaller:   ${replayCommand(token, impl)}`;
 }

@@ -114,6 +114,12 @@ export function rehearseCommand(labs: readonly string[], impl: string, protocol?
   return line`make ${joined(targets, " ")}${implVariable(impl)}${variable("PROTOCOL", protocol)}`;
 }
 
+/** @param labs the lab parts to name, unless the command checks them by default */
+export function submitCheckCommand(labs: readonly string[], impl: string): Shown {
+  if (isForMake && labs.length === 0) return line`make submit-check${implVariable(impl)}`;
+  return line`npx raftlab ${shownLine(["submit-check", ...labs].join(" "))}${implOption(impl)}`;
+}
+
 function runCommand(name: "replay" | "shrink" | "link" | "export" | "test", what: string, impl: string): Shown {
   return line`npx raftlab ${name} ${quoteArgument(tokenFile(what) ?? what)}${implOption(impl)}`;
 }

@@ -15,17 +15,23 @@ export function storyLines({ lines, legend }: Story, width: number): Shown[] {
   ];
 }
 
-/** Returns the numbered steps of a failure with their times, and the faults between them in parentheses. */
-export function stepLines(steps: readonly StoryStep[], width: number): Shown[] {
+/**
+ * Returns the numbered steps of a failure with their times, and the faults between them in parentheses.
+ *
+ * @param skipped the number of first steps to leave out
+ */
+export function stepLines(steps: readonly StoryStep[], width: number, skipped = 0): Shown[] {
   const timeWidth = secondsOf(steps.at(-1)!.atUs).length;
   const row = (number: string, { atUs }: StoryRow, text: string): Shown => {
     const margin = line`${aligned(shownLine(number), 6)} ${aligned(secondsOf(atUs), timeWidth)}  `;
     return wrapHanging(line`${margin}${shownLine(text)}`, width, margin.length);
   };
-  return steps.flatMap((step, i) => [
-    ...(step.faults === undefined
-      ? []
-      : [row("", step.faults, `(${step.faults.isSpread ? "Meanwhile: " : ""}${step.faults.text})`)]),
-    row(`${i + 1}.`, step, step.kind === "event" ? step.text : `${STEP_NAMES[step.kind]}: ${step.text}`),
-  ]);
+  return steps
+    .slice(skipped)
+    .flatMap((step, i) => [
+      ...(step.faults === undefined
+        ? []
+        : [row("", step.faults, `(${step.faults.isSpread ? "Meanwhile: " : ""}${step.faults.text})`)]),
+      row(`${skipped + i + 1}.`, step, step.kind === "event" ? step.text : `${STEP_NAMES[step.kind]}: ${step.text}`),
+    ]);
 }

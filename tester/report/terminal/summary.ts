@@ -28,7 +28,7 @@ export interface SummaryOptions {
   /** The failed or not-started test that the student should look at first. */
   first?: ExplainedResult | undefined;
   after?: ((lab: string) => string | undefined) | undefined;
-  /** Returns the lines that say how to rehearse the grade of these lab parts, which have passed. */
+  /** Returns the lines that say how to rehearse these lab parts, which have passed, and to submit the last one. */
   rehearsal?: ((labs: readonly string[]) => Shown[]) | undefined;
   /** The lab numbers of the student's course, if it uses a different handout. */
   numbers?: LabNumbers | undefined;

@@ -1,7 +1,6 @@
 /** Prints a suite's results. The caller supplies the explanations, and this module writes no files. */
 import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
 import { isHarmless } from "../../run/outcome";
-import { isOwnError } from "../../run/order/simplicity";
 import { isOwnResult } from "../../course/own-scenario";
 import { failureName } from "./failure-name";
 import { faultLine } from "./fault-text";
@@ -11,8 +10,8 @@ import { firstToFix } from "../../explain/first-to-fix";
 import { traceOf } from "../../explain/parsed-trace";
 import type { ExplainedResult } from "../../explain/explain";
 import { codeContextOf } from "../code-context";
-import { briefFailure } from "../brief-failure";
-import { failureText, logSection, smallerLine, type FailureOptions } from "../failure";
+import { briefFailure, type BriefOptions } from "../brief-failure";
+import { failureText, logSection, pageLine, smallerLine, type FailureOptions } from "../failure";
 import { hintCommand, shortToken, shrinkCommand } from "../run-commands";
 import { isListed, skippedNote } from "../story/listed-run";
 import { testNote } from "../test-note";
@@ -59,6 +58,8 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
    * to fix, once that has been printed with the details of its step.
    */
   guide?: ((first: ExplainedResult) => void) | undefined;
+  /** Whether a key opens the timeline, so that the screen needn't name its file. */
+  hasTimelineKey?: boolean | undefined;
   /** Returns the first `todo` of a lab part that is still in the submission's source. */
   gapIn?: (lab: string) => ReachedGap | undefined;
 }
@@ -305,37 +306,30 @@ export class TerminalReport {
     warnings: readonly Shown[],
     rowsAbove: number,
   ): void {
-    const { timelineOf, draw, rowsTaken, guide } = this.options;
+    const { timelineOf, draw, rowsTaken, guide, hasTimelineKey } = this.options;
     const options = this.failureOptions(result);
-    const path = guide ? undefined : timelineOf?.(result);
-    const page = path === undefined ? undefined : line`Timeline: ${shownLine(path)}`;
-    const offers = guide ? [] : this.offersFor(result, options);
+    const page = hasTimelineKey ? undefined : pageLine(timelineOf?.(result));
+    const offers = guide ? {} : this.offersFor(result);
     const leastRows = guide ? 0 : briefSummaryRows(result, this.options);
     const head = this.head(result);
     this.headlines.push(...head);
     const used = rowsAbove + head.length + leastRows;
     const rows = Math.min(this.height - used, Math.max(FAILURE_ROWS_MIN, FAILURE_ROWS - rowsTaken!() - used));
-    const lines = briefFailure(result.runReport!, { ...options, gap, warnings, offers, page }, rows);
+    const lines = briefFailure(result.runReport!, { ...options, ...offers, gap, warnings, page }, rows);
     this.summaryRows = leastRows + rows - rowsOf(lines, this.width);
     this.print(paragraph(lines));
     // Writing the page takes longer than the rest of the report, so it comes last.
     draw?.(result);
   }
 
-  /**
-   * Suggests further commands. A counterexample is suggested only if the screen has no proven cause, no marked line and
-   * no error, because otherwise it would add nothing.
-   */
-  private offersFor(result: ExplainedResult, { codeContext, impl }: FailureOptions): Shown[] {
-    const { hasHint, canShrink } = this.options;
-    const site = codeContext?.site;
-    const isProven = result.runReport!.failure?.origin?.isCertain === true;
-    const isExplained = isProven || (site !== undefined && !site.isUnmarked) || isOwnError(result.shown!);
-    const needsCounterexample = !isExplained && !isListed(result.shown!) && canShrink?.(result);
-    return [
-      ...(needsCounterexample ? [line`Counterexample: ${shrinkCommand(result.shown!.token, impl)}`] : []),
-      ...(hasHint?.(result) ? [line`Hint: ${hintCommand()}`] : []),
-    ].filter((text) => isCopyable(text, this.width));
+  private offersFor(result: ExplainedResult): Pick<BriefOptions, "offers" | "shrinkOffer"> {
+    const { hasHint, canShrink, impl } = this.options;
+    const shrink = line`Counterexample: ${shrinkCommand(result.shown!.token, impl)}`;
+    const isUseful = !isListed(result.shown!) && isCopyable(shrink, this.width) && canShrink?.(result);
+    return {
+      offers: hasHint?.(result) ? [line`Hint: ${hintCommand()}`] : [],
+      shrinkOffer: isUseful ? shrink : undefined,
+    };
   }
 
   /** Prints a failure's heading, and returns its rows. */

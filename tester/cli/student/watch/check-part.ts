@@ -62,7 +62,12 @@ function check(asked: StudentSuite & { protocol: string }, { warm, signal, suite
     if (report.keptFailure === undefined) keepLatest({ impl, scenarios: [first] });
     shown.resolve({ kind: "unfinished", first, headlines: report.headlines });
   };
-  const report = terminalReport(impl, { verbose: false, guide }, { footer: FOOTER, parts: 1, protocol });
+  const hasTimelineKey = process.stdin.isTTY && process.stdout.isTTY;
+  const report = terminalReport(
+    impl,
+    { verbose: false, guide, hasTimelineKey },
+    { footer: FOOTER, parts: 1, protocol },
+  );
   const finished = runForStudent({ ...asked, isOneScreen: true, signal }, report, warm).then((suite): Standing => {
     report.abandon();
     if (signal.aborted) return { kind: "undecided" };

@@ -8,7 +8,7 @@ import { clipToRows } from "../../../report/terminal/rows";
 import { hiddenLines } from "../../../report/terminal/summary";
 import { labTitle } from "../../../report/terminal/test-lines";
 import { editionAt } from "../../course-numbers";
-import { rehearsalOffer } from "../../rehearsal-offer";
+import { rehearsalOffer, submitOffer } from "../../rehearsal-offer";
 import { takeReminder } from "../../reminder";
 import { paintOfOutput, print, say, sayWrapped, widthOfOutput } from "../../say";
 import type { TestOptions } from "../test";
@@ -68,6 +68,7 @@ export function showPassed(
   const reminder = isWhole && isStaying ? takeReminder(programOf(part, options).impl, [lab]) : [];
   say(paragraph([...hiddenLines(lab, pointsElsewhere(lab)), offer, ...reminder]));
   if (next !== undefined) sayWrapped(nextLine(next.lab, impl));
+  else if (isWhole) say(submitOffer(lab, impl));
   say(line``);
 }
 
