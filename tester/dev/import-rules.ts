@@ -286,7 +286,7 @@ function waysToTheCourse(imports: ImportGraph): string[] {
 /** Grading one submission needs no download, roster, graded folder or queue, and only the schema of the students. */
 function waysToTheClass(imports: ImportGraph): string[] {
   const starts = [...imports.keys()].filter((file) =>
-    /^tester\/grade\/(class\/grade-one|execute\/[\w-]+)\.ts$/.test(file),
+    /^tester\/grade\/(commands\/grade-one|execute\/[\w-]+)\.ts$/.test(file),
   );
   const way = findChain(imports, starts, (file) =>
     /^tester\/grade\/((intake|roster|changes|folder|execute\/queue)\/|students\/(?!row\.ts))/.test(file),

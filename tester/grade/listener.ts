@@ -11,8 +11,8 @@ export interface Listener {
   result: (sentence: string) => void;
   /** Reports a minor detail, such as what was read, ignored or replaced. */
   note: (sentence: string) => void;
-  /** Keeps a warning for the class report. Use it through {@link warning} or {@link warnOf}. */
-  keep?: (caution: Caution) => void;
+  /** If set, it takes each notice whole, in place of its lines. Use it through {@link tell}. */
+  take?: (notice: Notice) => void;
   /** Called when a long step starts. The step reports its progress to the returned object. */
   progress(what: "lab parts" | "previews" | "timelines"): Progress;
   /** Called when a lab part has been graded. `done` includes the parts that were already in the journal. */
@@ -26,61 +26,57 @@ export const noListener: Listener = {
   graded: () => undefined,
 };
 
-/** Returns a listener for warnings: whatever it is told also appears in the class report. */
-export function warning(listener: Listener): Listener {
-  const { keep, ...plain } = listener;
-  const asWarning = (tell: Listener["note"]) => (sentence: string) => {
-    keep?.([sentence]);
-    tell(sentence);
-  };
-  return { ...plain, result: asWarning(listener.result), note: asWarning(listener.note) };
+/** Something to tell the instructor. */
+export interface Notice {
+  stream: "result" | "note";
+  text: string;
+  /** They are indented below the text. */
+  details?: readonly string[];
+  /** Set if it also appears in the class report. */
+  isWarning?: boolean;
+  /** Stands for the text when a later command looks for repeats, if the text has a path. */
+  key?: string;
+  /** Stands for it above the details, if it has a count that doesn't make them new. */
+  topic?: string;
 }
 
 /** A warning, followed by its details. */
 export type Caution = readonly string[];
 
-/** Returns a listener that adds each warning to `cautions`. */
-export function keeping(cautions: Caution[], listener: Listener): Listener {
-  return { ...listener, keep: (caution) => void cautions.push(caution) };
+export function tell(notice: Notice, listener: Listener): void {
+  if (listener.take !== undefined) return listener.take(notice);
+  const { stream, text, details = [] } = notice;
+  for (const line of [text, ...details.map((detail) => `  ${detail}`)]) listener[stream](line);
 }
 
-/**
- * Returns a listener that leaves out the remarks of the last command. A heading is repeated above a new detail.
- *
- * @param keys collects a key for each remark. The next command passes these keys as `old`.
- */
-export function withoutRepeats(old: readonly string[] = [], keys: string[], listener: Listener): Listener {
-  const oldKeys = new Set(old);
-  let heading = { text: "", isTold: true };
-  const filtered = (tell: Listener["note"]) => (text: string) => {
-    const isDetail = text.startsWith(" ");
-    if (!isDetail) heading = { text, isTold: false };
-    // Neither a heading's count nor the working directory makes a detail new.
-    const key = (isDetail ? heading.text.replace(/\d+ \w+\.$/, "") + text : text).replace(/\S*[/\\]/g, "");
-    keys.push(key);
-    if (oldKeys.has(key)) return;
-    if (!heading.isTold) tell(heading.text);
-    if (isDetail) tell(text);
-    heading.isTold = true;
+/** Returns a listener that passes all it is told to `take`, and its progress to `base`. */
+export function listenerFor(take: (notice: Notice) => void, base: Listener = noListener): Listener {
+  return {
+    ...base,
+    take,
+    result: (text) => take({ stream: "result", text }),
+    note: (text) => take({ stream: "note", text }),
   };
-  return { ...listener, note: filtered(listener.note), result: filtered(listener.result) };
+}
+
+/** Returns a listener for warnings: whatever it is told also appears in the class report. */
+export function warning(listener: Listener): Listener {
+  return listenerFor((notice) => tell({ ...notice, isWarning: true }, listener), listener);
 }
 
 /** Warns of something, with its details indented below it. */
-export function warnOf(caution: Caution, listener: Listener, kind: "note" | "result" = "result"): void {
-  listener.keep?.(caution);
-  for (const [i, sentence] of caution.entries()) listener[kind](i === 0 ? sentence : `  ${sentence}`);
+export function warnOf([text, ...details]: Caution, listener: Listener): void {
+  tell({ stream: "result", text, details, isWarning: true }, listener);
 }
 
 /** Warns of the sentences under a heading, unless there are none. */
-export function warnOfAll(heading: string, sentences: readonly string[], listener: Listener): void {
-  if (sentences.length > 0) warnOf([heading, ...sentences], listener, "note");
+export function warnOfAll(text: string, details: readonly string[], listener: Listener): void {
+  tellSummary({ text, details, isWarning: true }, listener);
 }
 
-/** Reports indented sentences under a heading, unless there are none. */
-export function tellSummary(heading: string, summary: readonly string[], tell: Listener["note"]): void {
-  if (summary.length > 0) tell(heading);
-  for (const sentence of summary) tell(`  ${sentence}`);
+/** Notes indented sentences under a heading, unless there are none. */
+export function tellSummary(notice: Omit<Notice, "stream">, listener: Listener): void {
+  if (notice.details?.length) tell({ ...notice, stream: "note" }, listener);
 }
 
 /** A course with defaults before 0.6 keeps its numbers, even where two routes differ. Each such place says so. */

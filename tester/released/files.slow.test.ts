@@ -9,7 +9,7 @@ import { gradesFileIn } from "../grade/folder/grades-file";
 import { huntKeyIn } from "../grade/hunt/hunt-key";
 import { failuresFolder, keptFailure } from "../cli/kept-failure";
 import { LATEST_FILE, latestResults } from "../cli/latest-results";
-import { mergeFolders } from "../grade/class/merge-folders";
+import { mergeFolders } from "../grade/commands/merge-folders";
 import { saltFrom } from "../grade/salt";
 import { takeHint } from "../cli/student/failure/taken-hints";
 import { GradeJournal } from "../grade/execute/journal";

@@ -16,7 +16,7 @@ import { programOf } from "../engine/realm/lone-server.fixture";
 import type { Program } from "../engine/realm/program";
 import { LoadedProgram } from "../engine/realm/realm";
 import { Trace } from "../engine/trace/trace";
-import { mergeFolders } from "../grade/class/merge-folders";
+import { mergeFolders } from "../grade/commands/merge-folders";
 import { exportsOfSource } from "../grade/course-code";
 import { GradeJournal } from "../grade/execute/journal";
 import { pastOf } from "../grade/folder/graded-folder";

@@ -1,8 +1,8 @@
 /** A folder of version 0.8 has no table of students, but a record of the cells that it has written. */
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
-import { adjustClass } from "../grade/class/adjust-class";
-import { gradeClass } from "../grade/class/grade-class";
+import { adjustClass } from "../grade/commands/adjust-class";
+import { gradeClass } from "../grade/commands/grade-class";
 import { filesIn, folderWith, put } from "../grade/folder/files.fixture";
 import { noListener } from "../grade/listener";
 import { UNCONFINED } from "../run/sandbox/sandbox";

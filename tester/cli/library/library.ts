@@ -3,7 +3,7 @@ import "../../load-course";
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { choicesIn, formatFrom, namesWith, OptionError, OPTIONS, within, type Rules } from "../../grade/options";
-import { gradeClass as gradeFolder } from "../../grade/class/grade-class";
+import { gradeClass as gradeFolder } from "../../grade/commands/grade-class";
 import type { GradeOptions } from "../../grade/class/resolve-options";
 import { hasTotal } from "../../grade/result";
 import { noListener } from "../../grade/listener";

@@ -8,7 +8,7 @@ import { contextFrom, classFiles, FORMAT_NAMES } from "../../grade/formats/forma
 import { fillGradebook } from "../../grade/formats/gradebook.fixture";
 import { readTable } from "../../grade/roster/roster-options";
 import { gradesFileIn } from "../../grade/folder/grades-file";
-import { mergeFolders } from "../../grade/class/merge-folders";
+import { mergeFolders } from "../../grade/commands/merge-folders";
 import { say } from "../../cli/say";
 import { FULL_GRADE, MIXED_GRADE, provenanceWith, UNJUDGED_GRADE } from "../../grade/grade.fixture";
 import { shown } from "../../base/text/shown";

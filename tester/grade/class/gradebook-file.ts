@@ -3,7 +3,7 @@ import { summaryOf, type GradebookOptions } from "../formats/gradebook";
 import { tellSummary, warnOfAll, type Listener } from "../listener";
 import { asRoster, openGradebook, type Gradebook, type GradebookRowOptions } from "../roster/gradebook-rows";
 import type { RosterOptions } from "../roster/roster";
-import { explainingErrors, readTable } from "../roster/roster-options";
+import { explainingErrors, readTable, tableHeading } from "../roster/roster-options";
 import { TableError } from "../roster/table/sheet";
 import type { Column } from "../roster/table/table";
 import { RosterTimes } from "../roster/table/times";
@@ -23,7 +23,7 @@ export function gradebookFrom(
     const book = openGradebook(source, options);
     return { book, summary: summaryOf(book, options, reading && timeColumnsIn(book, reading)) };
   });
-  tellSummary(`Gradebook ${file}:`, summary, listener.note);
+  tellSummary({ ...tableHeading("Gradebook", file), details: summary }, listener);
   warnOfAll("In the gradebook:", cautions, listener);
   return table.book;
 }

@@ -16,10 +16,9 @@ interface Assignment {
   gradebookColumn?: string | undefined;
 }
 
-/** Blackboard writes the assignment before the login. Elsewhere, it is the start that most names share. */
-function assignmentOf({ name, platform, author, start = "" }: HandedIn): string {
-  if (platform === "Blackboard") return name.split(`_${author}_`)[0];
-  return name.startsWith(start) ? start : "";
+/** Unless the platform names the assignment, it is the start that most names share. */
+function assignmentOf({ name, assignment, start = "" }: HandedIn): string {
+  return assignment ?? (name.startsWith(start) ? start : "");
 }
 
 /** Whether the gradebook has a column for these lab parts, but another one would get the grades unasked. */

@@ -9,7 +9,9 @@ import { jsonFile } from "../../base/text/json";
 import { changeList, type ChangeList } from "../changes/change-list";
 import { changeLines } from "../changes/change-text";
 import { historyAfter, type History } from "../changes/history";
-import { FEEDBACK_FILE, feedbackFolders, feedbackZip } from "../formats/moodle-feedback";
+import { feedbackOf, feedbackZip, type Feedback } from "../formats/feedback-zip";
+import { stepsBack } from "../formats/steps-back";
+import type { NoticeLog } from "../notices";
 import { deadlineInWords } from "../rules";
 import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies, EarlierGrading } from "../folder/graded-folder";
@@ -30,7 +32,7 @@ import { pageFolder } from "../pages/markup";
 import { withoutNames, reportFiles } from "../pages/reports";
 import { type GradesFile, testsOf, type Grade } from "../result";
 import { otherTimelines, removeOtherTimelines, TIMELINES, type WantedTimeline } from "../pages/timelines";
-import { type Caution, type Listener, tellList, noteOlderDefaults, warning } from "../listener";
+import { type Listener, tell, tellList, noteOlderDefaults, warning } from "../listener";
 import { type Choices, namesWith } from "../options";
 import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
@@ -43,8 +45,7 @@ import { todayIn } from "../time/zone";
 
 interface PublishedContents {
   graded: GradesFile;
-  /** This command's own warnings. The listener adds to them until the last report is written. */
-  cautions: readonly Caution[];
+
   /** Set if the grades come from shards, so that the folder's last grades may have had others. */
   isMerge?: boolean;
   /** The grades that --compare names. */
@@ -68,9 +69,6 @@ const ANONYMOUS = "anonymous";
 
 const SHOWN_MAX = 10;
 
-const MOODLE_SKIPS =
-  "Moodle skips every student who was graded after you downloaded the worksheet, even by your own upload. In that case, download it again, and add --gradebook FILE.";
-
 export class Publication {
   private readonly graded: GradesFile;
   private readonly timelines: PublishedContents["timelines"];
@@ -81,22 +79,23 @@ export class Publication {
   private readonly gradebook: FilledGradebook | undefined;
   private readonly changes: ChangeList;
   private readonly history: History;
-  /** The name of Moodle's zip of pages, if any student is known there. */
-  private readonly feedback: string | undefined;
+  /** Absent unless a platform takes the pages in a zip. */
+  private readonly feedback: Feedback | undefined;
   /** What `--compare` adds to the list of changes. */
   private readonly comparison: readonly string[];
-  private readonly cautions: readonly (readonly Caution[])[];
+  private readonly memory: RememberedOptions;
+  private readonly listener: Listener;
   /**
-   * All outputs except the new pages. Those are built later, because they link only to timelines that exist by then.
+   * All outputs except the new pages and the folder's memory. Those need the timelines and the notices that come later.
    */
   private readonly files: ReadonlyMap<string, string>;
 
   /** Prepares the outputs without writing them. */
   constructor(
-    { graded: unpublished, timelines, sent = new Map(), cautions, isMerge, compared }: PublishedContents,
+    { graded: unpublished, timelines, sent = new Map(), isMerge, compared }: PublishedContents,
     { options, memory, context, book }: WantedOutputs,
     private readonly past: EarlierGrading,
-    private readonly listener: Listener,
+    private readonly log: NoticeLog,
   ) {
     const { out } = options;
     this.options = options;
@@ -105,7 +104,8 @@ export class Publication {
     this.timelines = timelines;
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
-    this.cautions = [memory.cautions ?? [], cautions];
+    this.memory = memory;
+    this.listener = log.about("outcome");
     const { graded, gradebook } = publish(unpublished, book, options, isMerge ? undefined : past.before);
     this.graded = graded;
     this.gradebook = gradebook;
@@ -115,20 +115,8 @@ export class Publication {
     this.changes = against && (own.isFirst || isDeepStrictEqual(own, against)) ? against : own;
     this.comparison = compared ? comparisonLines(compared, graded, against === this.changes ? undefined : against) : [];
     this.history = historyAfter(past.memory?.history, this.changes, graded.grades, todayIn(options.timeZone));
-    this.feedback = feedbackFolders(graded).length > 0 ? FEEDBACK_FILE : undefined;
+    this.feedback = feedbackOf(graded);
     this.files = new Map([
-      [
-        MEMORY_FILE,
-        memoryText(
-          {
-            ...memory,
-            remarks: remarksOf(memory, gradebook),
-            history: this.history,
-            exported: this.gradebook?.whole,
-          },
-          out,
-        ),
-      ],
       [GRADES_FILE, jsonFile(graded)],
       ["grades.csv", gradesCsv(graded.grades, graded.absent)],
       ...(graded.ledger === undefined ? [] : [[LEDGER_FILE, ledgerCsv(graded.ledger)] as const]),
@@ -176,7 +164,8 @@ export class Publication {
   finish(): void {
     this.tell();
     const files = this.allFiles(new Set());
-    const zip = this.feedback ? [[this.feedback, feedbackZip(this.graded, files, this.options.out)] as const] : [];
+    const { feedback, options } = this;
+    const zip = feedback ? [[feedback.zip, feedbackZip(feedback, files, options.out)] as const] : [];
     this.outputs.replace(new Map<string, string | Uint8Array>([...files, ...zip]));
   }
 
@@ -196,18 +185,38 @@ export class Publication {
     const hasChanged =
       !this.changes.isFirst &&
       this.changes.changes.some(({ after, inputs }) => after !== undefined && inputs.length > 0);
-    if (this.feedback) this.listener.result(`The pages, to upload to Moodle: ${join(out, this.feedback)}`);
-    else if (hasChanged) this.listener.result(`Send the listed students their pages again: ${join(out, "students")}`);
-    this.tellGradebook(hasChanged);
+    if (hasChanged && !this.feedback)
+      this.listener.result(`Send the listed students their pages again: ${join(out, "students")}`);
+    this.tellGradebook();
+    this.tellStepsBack();
   }
 
-  private tellGradebook(hasChanged: boolean): void {
+  private tellStepsBack(): void {
+    const { feedback, listener } = this;
+    if (feedback !== undefined)
+      tellList(
+        warning(listener).result,
+        `${feedback.zip} has no folder for these students, so give them their pages by hand`,
+        quotedList(feedback.unreached),
+      );
+    const details = this.stepsBack(this.options.out).map((step, i) => `${i + 1}. ${step}`);
+    if (details.length > 0)
+      tell({ stream: "result", text: "To publish the grades, in this order:", details }, listener);
+  }
+
+  private stepsBack(out: string): string[] {
+    const { graded, gradebook, feedback } = this;
+    return stepsBack(graded, out, {
+      gradebook: gradebook && { platform: gradebook.platform, file: GRADEBOOK_FILE },
+      feedback,
+    });
+  }
+
+  private tellGradebook(): void {
     if (this.gradebook === undefined) return;
-    const { notes, isForMoodle, columns, filled, listed } = this.gradebook;
-    const skips = isForMoodle && hasChanged && this.past.written.has(GRADEBOOK_FILE) ? [MOODLE_SKIPS] : [];
-    for (const note of [...otherColumnIn(this.past.before, columns), ...notes, ...skips])
-      if (this.past.memory?.remarks?.includes(note)) this.listener.keep?.([`gradebook: ${note}`]);
-      else warning(this.listener).result(`gradebook: ${note}`);
+    const { notes, scales, columns, filled, listed } = this.gradebook;
+    for (const note of [...otherColumnIn(this.past.before, columns), ...notes])
+      warning(this.log.about(scales.includes(note) ? "tables" : "outcome")).result(`gradebook: ${note}`);
     if (columns.length > 1)
       this.listener.result(`gradebook: Each of ${quotedList(columns)} gets the lab part that it names.`);
     const file = join(this.options.out, GRADEBOOK_FILE);
@@ -237,13 +246,20 @@ export class Publication {
   /** @param outdated the timelines that no page may use */
   private allFiles(outdated: ReadonlySet<string>): Map<string, string> {
     const { grades, absent, provenance } = this.graded;
+    const memory = {
+      ...this.memory,
+      cautions: [...(this.memory.cautions ?? []), ...this.log.lasting],
+      remarks: [...new Set([...(this.memory.remarks ?? []), ...this.log.remarks])],
+      history: this.history,
+      exported: this.gradebook?.whole,
+    };
     const facts = {
       gradebook: this.gradebook && GRADEBOOK_FILE,
       shard: provenance?.shard,
       heading: `${partsInWords(partsIn(this.graded))}, as of ${todayIn(this.options.timeZone)}`,
       ...this.history,
-      feedback: this.feedback,
-      cautions: this.cautions.flat(),
+      stepsBack: this.stepsBack("."),
+      cautions: [...memory.cautions, ...this.log.passing],
       knowsStudents: this.graded.students?.some(({ listedBy }) => listedBy.length > 0),
     };
     const options = { showHidden: this.options.showHiddenRuns, absent, facts, version: provenance?.kit.version };
@@ -252,7 +268,8 @@ export class Publication {
       outdated,
       isWithheld: withholdsResults(this.context),
     });
-    return new Map([...this.files, ...[...pages].filter(([path]) => !this.files.has(path))]);
+    const memoryFile = [MEMORY_FILE, memoryText(memory, this.options.out)] as const;
+    return new Map([memoryFile, ...this.files, ...[...pages].filter(([path]) => !this.files.has(path))]);
   }
 
   /** Says where the files for a platform are, and where its numbers may differ from the grades. */
@@ -319,10 +336,6 @@ function publish(
   };
   const gradebook = book && fillGradebook(book, { grades, students: students ?? [] }, fillOptions);
   return { graded: { ...file, students: gradebook?.students ?? students }, gradebook };
-}
-
-function remarksOf({ remarks = [] }: RememberedOptions, gradebook: FilledGradebook | undefined): string[] {
-  return [...new Set([...remarks, ...(gradebook?.scales ?? [])])];
 }
 
 function otherColumnIn(before: GradesFile | undefined, columns: readonly string[]): string[] {

@@ -10,7 +10,8 @@ import { memoryText } from "../folder/memory-file";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
 import { gradeOf, labWith, testWith } from "../grade.fixture";
 import { noListener } from "../listener";
-import { resolveOptions, type GradeOptions } from "./resolve-options";
+import { readTables, resolveOptions, type Grading, type GradeOptions } from "./resolve-options";
+import { NoticeLog } from "../notices";
 
 const LIST = new ClassList(["ada", "bob"].map((submission) => ({ submission, students: [] })));
 const LATE = { due: "2026-12-07 23:59", latePenalty: 10 };
@@ -22,14 +23,15 @@ let said = "";
 const hear = (sentence: string): void => void (said += `${sentence}\n`);
 const listener = { ...noListener, note: hear, result: hear };
 
+function resolve(typed: GradeOptions): Grading {
+  const log = new NoticeLog(listener);
+  return log.accept(readTables(log.accept(resolveOptions(typed))));
+}
+
 /** Leaves in `out` what a grading of one submission would. */
 function grade(out: string, labs: string, options: Partial<GradeOptions> = {}, submission = "ada") {
   said = "";
-  const grading = resolveOptions(
-    { ...OPTIONS, out, ...(labs && { labs: labs.split(",") }), ...options },
-    listener,
-    listener,
-  );
+  const grading = resolve({ ...OPTIONS, out, ...(labs && { labs: labs.split(",") }), ...options });
   const { adjustments, memory } = adjustmentsIn({ out, memory: grading.memory }, LIST, grading.check, listener);
   const parts = grading.tests.labs.map(({ lab }) => labWith([testWith()], { lab }));
   const grades = applyAdjustments([gradeOf(submission, parts)], adjustments);
@@ -52,8 +54,7 @@ function gradedFolder(options: Partial<GradeOptions>, files: Record<string, stri
 }
 
 describe("a corrected option", () => {
-  const corrected = (out: string, options: Partial<GradeOptions>) =>
-    resolveOptions({ ...OPTIONS, out, ...options }, listener, listener);
+  const corrected = (out: string, options: Partial<GradeOptions>) => resolve({ ...OPTIONS, out, ...options });
 
   test.each<[string, Partial<GradeOptions>, string]>([
     ["2026-12-07 23:59", { timeZone: "America/Los_Angeles" }, "2026-12-08T07:59:59Z"],

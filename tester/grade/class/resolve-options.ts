@@ -13,7 +13,7 @@ import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
 import type { Roster, RosterOptions } from "../roster/roster";
 import { lateRuleFrom, type Defaults } from "../rules";
-import { rosterFrom } from "../roster/roster-options";
+import { listedRoster, rosterFrom } from "../roster/roster-options";
 import { courseSettings } from "../settings";
 import { contextFrom } from "../formats/formats";
 import type { ExecutorOptions } from "./class-tests";
@@ -24,6 +24,8 @@ import type { GradesFile } from "../result";
 import { type Hunt, huntFrom } from "../hunt/hunt-grade";
 import type { StudentRow } from "../students/row";
 import { gradebookFrom } from "./gradebook-file";
+import { noticing, type Noticed } from "../notices";
+import type { Assignment, ListedPerson } from "../platforms/platform";
 
 /**
  * The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's
@@ -35,8 +37,8 @@ export interface GradeOptions extends ExecutorOptions, MemoryAsked {
   verify?: number | undefined;
 }
 
-/** A grading's resolved options, and the contents of the files that they name. Every stage reads this one value. */
-export interface Grading extends WantedOutputs {
+/** A grading's resolved options. */
+export interface ResolvedOptions extends Omit<WantedOutputs, "book"> {
   /** The command's options, completed from the folder and the settings. */
   options: GradeOptions & Defaults;
   /** The matches of this command alone. */
@@ -52,7 +54,8 @@ export interface Grading extends WantedOutputs {
   /** The lab parts that are graded. */
   labs: readonly string[];
   substitute: SubstituteReplica | undefined;
-  roster: Roster | undefined;
+  /** The options that came from the folder. */
+  reused: SavedOptions<GradeOptions>["reused"];
   /** The last table of students. */
   students: readonly StudentRow[];
   late: LateRule;
@@ -62,10 +65,35 @@ export interface Grading extends WantedOutputs {
   worth: Readonly<Record<string, number>>;
 }
 
-/** Reads the options and the files that they name, and writes nothing. @throws UsageError */
-export function resolveOptions(typed: GradeOptions, listener: Listener, aboutTables: Listener): Grading {
+/** A grading's options, and the tables that they name. Every stage reads this one value. */
+export interface Grading extends ResolvedOptions, WantedOutputs {
+  options: ResolvedOptions["options"];
+  roster: Roster | undefined;
+}
+
+/** Writes nothing. @param assignment what the download says about it @throws UsageError */
+export function resolveOptions(typed: GradeOptions, assignment?: Assignment): Noticed<ResolvedOptions> {
+  return noticing("grading", (listener) => completeOptions(typed, assignment, listener));
+}
+
+/** @param people the class, if the download lists it @throws UsageError */
+export function readTables(resolved: ResolvedOptions, people?: readonly ListedPerson[]): Noticed<Grading> {
+  const { options, reading, hunt, labs, check, reused } = resolved;
+  return noticing("class", (listener) => {
+    const roster = rosterFrom(options.roster, reading, listener) ?? hunt?.roster ?? listedRoster(people, reading);
+    const bookReading = { ...reading, isBesideRoster: roster !== undefined };
+    const book =
+      options.gradebook === undefined
+        ? undefined
+        : gradebookFrom(options.gradebook, { ...options, parts: labs }, listener, bookReading);
+    check.checkOptions(reused, roster);
+    return { ...resolved, roster, book };
+  });
+}
+
+function completeOptions(typed: GradeOptions, assignment: Assignment | undefined, listener: Listener): ResolvedOptions {
   const compared = typed.compare === undefined ? undefined : gradesFileIn(typed.compare);
-  const { past, earlier, savedOptions } = savedOptionsFor(typed, listener);
+  const { past, earlier, savedOptions } = savedOptionsFor(typed, assignment, listener);
   const asked = savedOptions.options;
   const hunt = asked.hunt === undefined ? undefined : huntFrom(asked.hunt);
   const { salt = typed.env.RAFTLAB_SALT } = typed;
@@ -77,19 +105,12 @@ export function resolveOptions(typed: GradeOptions, listener: Listener, aboutTab
   const labs = { graded: labsIn(tests.labs), all: labNames() };
 
   const reading = { ...late, labs, isIndividual: hunt !== undefined, keepsProblems: true };
-  const roster = rosterFrom(options.roster, reading, aboutTables) ?? hunt?.roster;
-  const book =
-    options.gradebook === undefined
-      ? undefined
-      : gradebookFrom(options.gradebook, { ...options, parts: labs.graded }, aboutTables, {
-          ...reading,
-          isBesideRoster: roster !== undefined,
-        });
   const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, hunt?.id));
-  check.checkOptions(savedOptions.reused, roster);
+
   const memory = {
     ...savedOptions.memory(tests.salt, late.dueMs),
     firstParts: check.firstParts,
+    assignment,
   };
   return {
     options,
@@ -102,8 +123,7 @@ export function resolveOptions(typed: GradeOptions, listener: Listener, aboutTab
     tests,
     labs: labs.graded,
     substitute: replicaFrom(options.replica, tests),
-    roster,
-    book,
+    reused: savedOptions.reused,
     students: earlier.before?.students ?? [],
     late,
     reading,
@@ -121,6 +141,7 @@ function unsavedMatches({ match }: GradeOptions, { memory }: EarlierGrading): st
 /** A folder that has no options of its own starts with those of the folder that it is compared with. */
 function savedOptionsFor(
   typed: GradeOptions,
+  assignment: Assignment | undefined,
   listener: Listener,
 ): { past: EarlierGrading; earlier: EarlierGrading; savedOptions: SavedOptions<GradeOptions> } {
   const { out, compare, forget = [] } = typed;
@@ -129,5 +150,8 @@ function savedOptionsFor(
   const compared = past.memory === undefined && compare !== undefined ? pastOf(compare, listener, dropped) : undefined;
   const saved = compared && inheritedFrom(compare!, compared, typed, listener);
   const earlier = saved === undefined ? past : compared!;
-  return { past, earlier, savedOptions: new SavedOptions(typed, past, listener, saved ?? inheritedAgain(past, typed)) };
+  const needsDue = typed.due === undefined && (earlier.memory?.choices.due === undefined || forget.includes("due"));
+  const dueMs = needsDue ? assignment?.dueMs : undefined;
+  const asked = dueMs === undefined ? typed : { ...typed, due: new Date(dueMs).toISOString() };
+  return { past, earlier, savedOptions: new SavedOptions(asked, past, listener, saved ?? inheritedAgain(past, typed)) };
 }

@@ -21,6 +21,7 @@ import { placementSchema, type Placement } from "../students/join/convert";
 import { latestOf } from "../students/match/confirmed";
 import { historySchema, type History } from "../changes/history";
 import type { Caution } from "../listener";
+import type { Assignment } from "../platforms/platform";
 
 export const MEMORY_FILE = "grading.json";
 const FORMAT = "raftlab/grading/1";
@@ -57,6 +58,8 @@ export interface RememberedOptions {
   /** The remarks on the inputs that the last commands made. */
   remarks?: readonly string[] | undefined;
   history?: History | undefined;
+  /** What the last download said about the assignment. */
+  assignment?: Assignment | undefined;
   /** Only version 0.8 wrote these. */
   placements?: readonly Placement[] | undefined;
   /** The matches that versions up to 0.8 kept apart for the gradebook. `choices.match` includes them. */
@@ -83,6 +86,7 @@ const fileSchema = z.object({
   cautions: z.array(z.array(z.string())).optional(),
   remarks: z.array(z.string()).optional(),
   history: historySchema.optional(),
+  assignment: z.looseObject({ dueMs: z.number().optional(), maximum: z.number().optional() }).optional(),
   placements: z.array(placementSchema).optional(),
 });
 
@@ -116,6 +120,7 @@ export function memoryText(memory: RememberedOptions, folder: string): string {
     cautions: cautions?.length ? cautions : undefined,
     remarks: memory.remarks,
     history: memory.history,
+    assignment: memory.assignment,
   });
 }
 
@@ -186,6 +191,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     cautions,
     remarks: read.data.remarks,
     history: read.data.history,
+    assignment: read.data.assignment,
     placements,
     gradebookMatches,
   };

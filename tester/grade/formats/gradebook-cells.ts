@@ -4,29 +4,30 @@ import type { Grade } from "../result";
 import type { Gradebook } from "../roster/gradebook-rows";
 import { type Row } from "../roster/table/sheet";
 import type { Table } from "../roster/table/table";
-import { sheetLines, type GradeSheet } from "../sheet";
+
 import type { StudentRow } from "../students/row";
-import { ColumnPoints, isBrightspace } from "./gradebook-column";
-import { withSheet, Worksheet } from "./gradebook-moodle";
+import { ColumnPoints } from "./gradebook-column";
+import { openGradeColumn } from "../platforms/platforms";
 import { sheetFor, type Target } from "./gradebook-targets";
 
 export interface CellChange {
-  /** The new texts, by the index of their column. Empty if the cell isn't written. */
-  texts: ReadonlyMap<number, string>;
+  /** The new text. Absent if the cell isn't written. */
+  text?: string;
   /** The points in the cell. */
   value?: number;
   /** A clause for the student's line in the list of changes. */
-  note?: string;
+  note?: string | undefined;
   /** Set if the platform has other points than this folder knows of, so the note is due even if nothing has changed. */
   isUrgent?: boolean;
 }
 
-export const NO_CHANGE: CellChange = { texts: new Map() };
+export const NO_CHANGE: CellChange = {};
 
 const BY_HAND = "remove it by hand if the platform has it";
 
 export class Cells {
-  readonly worksheet: Worksheet | undefined;
+  /** How the platform takes this column's grades. */
+  readonly own: ReturnType<typeof openGradeColumn>;
   readonly points: ColumnPoints;
   private readonly table: Table;
 
@@ -37,9 +38,8 @@ export class Cells {
     isScaled: boolean,
   ) {
     this.table = table;
-    this.worksheet = Worksheet.in(table, target.column);
-    const maxima = this.worksheet?.maximum ?? table.columnsOf("most").at(0);
-    this.points = new ColumnPoints(table, target.column, maxima, isScaled);
+    this.own = openGradeColumn(table, target.column);
+    this.points = new ColumnPoints(table, target.column, this.own, isScaled);
   }
 
   /**
@@ -53,29 +53,21 @@ export class Cells {
     return lost.some(({ value }) => value === this.points.earlierAt(row));
   }
 
-  /** Canvas imports an empty cell as a change, but Moodle skips it, and imports only the feedback. */
-  emptied(row: Row): CellChange {
-    const texts = new Map([[this.target.column.index, ""]]);
-    const feedback = this.worksheet?.feedback?.index;
-    if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));
-    const notes = {
-      Canvas: "the cell is empty, and an import erases what Canvas has there",
-      Moodle: "Moodle skips an empty grade, so remove the old one by hand",
-      plain: `an import may not erase the old grade, so ${BY_HAND}`,
-    };
-    return { texts, note: notes[this.table.platform.name], isUrgent: true };
+  emptied(): CellChange {
+    const note = this.own.whenEmptied ?? `an import may not erase the old grade, so ${BY_HAND}`;
+    return { text: "", note, isUrgent: true };
   }
 
   /** For a withdrawn grade that no import from this folder may erase, because the cell may now be a colleague's. */
   withdrawn(row: Row): CellChange {
-    return { ...NO_CHANGE, note: `the grade was withdrawn, so ${BY_HAND}`, isUrgent: !this.isEmpty(row) };
+    return { note: `the grade was withdrawn, so ${BY_HAND}`, isUrgent: !this.isEmpty(row) };
   }
 
   /** For a student without a grade, whose cell stays as it was exported. */
   left(row: Row): CellChange {
     const kept = this.points.earlierAt(row);
     const note = this.whyExcused(row) ?? (kept > 0 ? `the cell keeps its ${counted(kept, "point")}` : undefined);
-    return { ...NO_CHANGE, ...(note && { note }) };
+    return { note };
   }
 
   isEmpty(row: Row): boolean {
@@ -86,36 +78,25 @@ export class Cells {
   whyExcused(row: Row): string | undefined {
     const text = this.textAt(row).toUpperCase();
     if (["EX", "EXCUSED", "EXEMPT"].includes(text)) return "excused";
-    const isUnassigned = text === "N/A" && this.worksheet === undefined;
+    const isUnassigned = text === "N/A" && !this.own.hasNoMarks;
     return isUnassigned ? "not assigned, or still anonymous (N/A)" : undefined;
   }
 
   /** Whether the platform takes no grade in this cell, whatever its value. */
   isClosed(row: Row): boolean {
-    return this.whyExcused(row) !== undefined || this.worksheet?.isLocked(row) === true;
+    return (this.whyExcused(row) ?? this.own.whyLocked?.(row)) !== undefined;
   }
 
   filled(row: Row, whole: Grade, student: StudentRow): CellChange {
-    const { points, worksheet, target } = this;
-    const { grade, sheet } = sheetFor(whole, target.parts);
-    const refused = this.whyExcused(row) ?? this.whyRefused(row, sheet);
-    if (refused !== undefined) return { ...NO_CHANGE, note: `left out: ${refused}` };
+    const { points, own, target } = this;
+    const { sheet } = sheetFor(whole, target.parts);
+    const refused = this.whyExcused(row) ?? own.whyLocked?.(row) ?? own.whyRefused?.(row, sheet.earned, sheet.points);
+    if (refused !== undefined) return { note: `left out: ${refused}` };
     const value = points.valueAt(row, sheet);
     const maximum = points.maximumAt(row) ?? sheet.points;
-    const texts = new Map([[target.column.index, points.formatPoints(value)]]);
-    // Moodle would still import the feedback, which would then contradict the grade.
-    if (worksheet?.maximum !== undefined && value > maximum) {
-      const note = `Moodle skips ${value}, which is above the maximum of ${maximum}: lower the total, or enter it by hand`;
-      return { texts, value, note };
-    }
-    if (worksheet?.feedback !== undefined) {
-      const { index } = worksheet.feedback;
-      const scaled = value === sheet.earned ? [] : [`In this gradebook: ${value} of ${maximum} points`];
-      texts.set(index, withSheet(row.cells.at(index)?.text ?? "", [...sheetLines(grade, sheet), ...scaled]));
-    }
-    const isCapped = value > maximum && isBrightspace(this.table, target.column);
-    const cap = `Brightspace lowers ${value} to ${maximum}, unless the grade item has "Can Exceed" set`;
-    return { texts, value, ...(isCapped ? { note: cap } : this.replacementAt(row, value, student)) };
+    const above = value > maximum ? own.whenAbove?.(value, maximum) : undefined;
+    const remark = above === undefined ? this.replacementAt(row, value, student) : { note: above };
+    return { text: points.formatPoints(value), value, ...remark };
   }
 
   private textAt(row: Row): string {
@@ -128,22 +109,10 @@ export class Cells {
     const text = this.textAt(row);
     const isEmpty = this.isEmpty(row);
     if (earlier === value) return {};
-    // Newer versions of mod/assign/feedback/offline take a 0 for an empty cell.
-    if (this.worksheet !== undefined && value === 0)
-      return {
-        note: `Moodle may skip a 0, so enter it by hand${isEmpty ? "" : `, or the grade stays ${text}`}`,
-        isUrgent: !isEmpty,
-      };
-    if (isEmpty || published?.points.some((each) => each.value === earlier)) return {};
+    if (this.own.whenZero !== undefined && value === 0)
+      return { note: `${this.own.whenZero}${isEmpty ? "" : `, or the grade stays ${text}`}`, isUrgent: !isEmpty };
+    if (isEmpty || published?.points.some((each) => each.value === earlier))
+      return { note: this.own.whenChanged?.(row) };
     return { note: `the import replaces the platform's ${text}`, isUrgent: true };
-  }
-
-  /** Returns why the platform takes no grade for a student, as a clause. */
-  private whyRefused(row: Row, { earned, points }: GradeSheet): string | undefined {
-    const { worksheet } = this;
-    if (worksheet?.isLocked(row)) return "the grade is locked or overridden in Moodle";
-    if (worksheet?.isOnScale(row, String(earned), points) === false)
-      return `${earned} of ${points} points isn't on the assignment's scale in Moodle`;
-    return undefined;
   }
 }

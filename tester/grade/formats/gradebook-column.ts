@@ -1,19 +1,12 @@
 /** Knows the columns that an import needs, reads and writes a column's numbers, and scales a total to its maximum. */
-import { assignmentIn, IDENTITY, keyOf } from "../roster/table/columns";
+import { hasSuffix, isCalculated } from "../platforms/platforms";
+import type { GradeColumn } from "../platforms/platform";
+import { IDENTITY, keyOf } from "../roster/table/columns";
 import { PERSONAL } from "../roster/table/person";
 import { inQuotes, TableError, type Row } from "../roster/table/sheet";
 import type { Column, Table } from "../roster/table/table";
 import { roundPoints } from "../../score/round-points";
 import type { GradeSheet } from "../sheet";
-
-/**
- * Matches a total that the platform calculates. Blackboard writes words such as "up to" before its maximum, and
- * Brightspace exports it as a fraction.
- */
-const CALCULATED =
-  /\[[^[\]:：]*[:：]\s*\p{L}[^[\]]*\d[^[\]]*\] ?\|\d+$|(Final Grade|Subtotal) (Numerator|Denominator)$/u;
-/** Matches the ending that Blackboard and Brightspace give to a column of grades. */
-export const PLATFORM_ENDING = /\|\d+$|<[^<>]+>$/;
 
 function isIdentity({ meaning }: Column): boolean {
   return meaning !== undefined && IDENTITY.includes(meaning);
@@ -22,17 +15,11 @@ function isIdentity({ meaning }: Column): boolean {
 /** Returns why a column can't take grades. @param student the column that --gradebook-student names */
 export function objectionTo(column: Column, student: Column | undefined): string | undefined {
   if (column === student || isIdentity(column)) return "identifies the students";
-  return CALCULATED.test(column.name) ? "is calculated by the platform" : undefined;
+  return isCalculated(column) ? "is calculated by the platform" : undefined;
 }
 
-/** Brightspace requires the first column. With the second, Moodle refuses to overwrite a newer grade. */
-const FOR_IMPORTER = ["endoflineindicator", "lastdownloadedfromthiscourse"];
-
-const BRIGHTSPACE_KEYS = ["orgdefinedid", "username"];
-
-export function isBrightspace(table: Table, column: Column): boolean {
-  return BRIGHTSPACE.test(column.name) || table.columns.some(({ name }) => keyOf(name) === FOR_IMPORTER[0]);
-}
+/** With this column, an import refuses to overwrite a newer grade. */
+const EXPORT_TIME = "lastdownloadedfromthiscourse";
 
 /**
  * Returns the columns to keep beside the assignment's. In an import, any other column would overwrite newer grades or
@@ -43,37 +30,21 @@ export function isBrightspace(table: Table, column: Column): boolean {
  */
 export function columnsBeside(
   table: Table,
-  assignment: Column,
+  own: GradeColumn,
   student: Column | undefined,
-  { isForImport }: { isForImport: boolean },
-): Column[] {
-  const { columns, rows } = table;
-  const section = table.columnsOf("section").at(0);
-  const read = [student, ...[...PERSONAL, "most" as const].flatMap((meaning) => table.columnsOf(meaning))];
-  if (assignmentIn(assignment.name) !== undefined && section !== undefined) {
-    // Canvas reads the columns up to the section by their position, and imports the rest (lib/gradebook_importer.rb).
-    const isKept = (column: Column): boolean =>
-      column.index <= section.index || (!isForImport && read.includes(column));
-    return columns.filter((column) => isIdentity(column) || (isKept(column) && !assignmentIn(column.name)));
-  }
-  const isForImporter = (column: Column): boolean =>
-    FOR_IMPORTER.includes(keyOf(column.name)) ||
-    (rows.length > 0 && rows.every((row) => table.peek(row, column) === "#"));
-  // D2L's help on importing grades says to leave out names and email addresses.
-  const keys = columns.filter(({ name }) => BRIGHTSPACE_KEYS.includes(keyOf(name)));
-  if (isForImport && isBrightspace(table, assignment) && keys.length > 0)
-    return [...keys, ...columns.filter(isForImporter)];
-  // Blackboard translates the names of the student's columns, which come before the first grade.
-  const firstGrade = columns.findIndex(({ name }) => BLACKBOARD.test(name));
-  const isNeeded = (column: Column): boolean =>
-    column.index < firstGrade || read.includes(column) || isForImporter(column);
-  return columns.filter((column) => isNeeded(column) && !PLATFORM_ENDING.test(column.name));
+  purpose: { isForImport: boolean },
+): readonly Column[] {
+  const meant = [student, ...[...PERSONAL, "most" as const].flatMap((meaning) => table.columnsOf(meaning))];
+  const read = table.columns.filter(
+    (each) => (meant.includes(each) && !hasSuffix(each)) || keyOf(each.name) === EXPORT_TIME,
+  );
+  return own.columnsBeside?.(read, purpose) ?? read;
 }
 
 type Total = Pick<GradeSheet, "earned" | "points" | "share">;
 
 /**
- * Parses a number as Canvas and Moodle do: the last comma or point starts the decimals. Returns NaN for any other text.
+ * Parses a number as the platforms do: the last comma or point starts the decimals. Returns NaN for any other text.
  */
 export function numberIn(text: string): number {
   const digits = text.normalize("NFKC").replace(/[\s'’]/g, "");
@@ -82,43 +53,23 @@ export function numberIn(text: string): number {
     : NaN;
 }
 
-/** Matches the maximum in Blackboard's `Lab 2 [Total Pts: 50 Score] |123456`, whose words are translated. */
-const BLACKBOARD = /\[[^[\]:：]*[:：][^[\]\d]*(\d(?:[\d.,\s]*\d)?)[^[\]]*\] ?\|\d+$/;
-/** Matches the maximum in Brightspace's `Lab 2 Points Grade <Numeric MaxPoints:50 Weight:10>`. */
-const BRIGHTSPACE = /<[^<>]*MaxPoints: ?([\d.,]+)[^<>]*>$/i;
-/** Matches the headers with which these two platforms expect something other than points. */
-const NOT_POINTS =
-  /\[Total Pts:(?![^\]]*(Score|\d)\])|\d (Prozent|Po(u?)rcent|Percent)[^[]*\] ?\|\d+$|(Weighted Grade|Scheme Symbol) <|<(PassFail|SelectBox|Text)\b/i;
-
-/** In a column out of 100, a percentage is the same number as the points. */
-const PERCENT_OF_100 = /: 100([.,]0+)? (Prozent|Po(u?)rcent|Percent)/i;
-
-/** Returns the maximum in a header, or "". Blackboard groups digits, as in `1,000` or, in German, `1.000`. */
-function maximumIn(header: string): string {
-  const separator = header.includes("[Total Pts:") ? /,/g : /[.,](?=\d\d0$)/;
-  return BLACKBOARD.exec(header)?.[1].replace(separator, "") ?? BRIGHTSPACE.exec(header)?.[1] ?? "";
-}
-
 export class ColumnPoints {
-  /** Canvas has a row with each column's maximum. */
-  private readonly canvasRow: Row | undefined;
+  /** The column that repeats the maximum in each row. */
+  private readonly maxima: Column | undefined;
   /** The column's greatest maximum, as it is written, or "" if it has none. */
   private readonly greatest: string;
   private readonly hasComma: boolean;
 
-  /**
-   * @param maxima the column in which Moodle and GitHub Classroom repeat the maximum for each row
-   * @throws TableError if grades can't be scaled to the maximum
-   */
+  /** @throws TableError if grades can't be scaled to the maximum */
   constructor(
     private readonly table: Table,
     private readonly column: Column,
-    private readonly maxima: Column | undefined,
+    private readonly own: GradeColumn,
     private readonly isScaled: boolean,
   ) {
-    if (isScaled && NOT_POINTS.test(column.name) && !PERCENT_OF_100.test(column.name))
+    if (isScaled && own.holdsNoPoints)
       throw new TableError(`its column ${inQuotes(column.name)} doesn't hold points: export the grades as points`);
-    this.canvasRow = table.rows.find(({ cells }) => cells.some(({ text }) => keyOf(text) === "pointspossible"));
+    this.maxima = own.maxima ?? table.columnsOf("most").at(0);
     const texts = [...new Set(table.rows.map((row) => this.maximumText(row)))].filter(Boolean);
     this.greatest = texts.sort((a, b) => numberIn(b) - numberIn(a)).at(0) ?? "";
     this.hasComma = [this.greatest, ...table.rows.map((row) => table.peek(row, column))].some((text) =>
@@ -142,13 +93,13 @@ export class ColumnPoints {
     const maximum = this.maximumAt(row);
     if (!this.isScaled || maximum === undefined || maximum === points || points === 0) return earned;
     const value = roundPoints(share * maximum);
-    // Rounding must not turn full points into a bonus, which Moodle would skip.
+    // Rounding must not turn full points into a bonus, which a platform may refuse.
     return share <= 1 ? Math.min(value, maximum) : value;
   }
 
-  /** Blackboard marks an ungraded attempt in the cell. Returns any earlier points, or undefined without that mark. */
+  /** If the cell marks an ungraded attempt, returns any earlier points in it. */
   awaitedAt(row: Row): string | undefined {
-    return /^needs (?:grading|marking)[ (]*([^)]*)/i.exec(this.table.peek(row, this.column))?.[1];
+    return this.own.awaitedIn?.(this.table.peek(row, this.column));
   }
 
   /** Returns the points that a row's cell has now. It is NaN for an empty cell or a letter grade. */
@@ -177,8 +128,6 @@ export class ColumnPoints {
   }
 
   private maximumText(row: Row): string {
-    if (this.canvasRow !== undefined) return this.table.peek(this.canvasRow, this.column);
-    if (this.maxima !== undefined) return this.table.peek(row, this.maxima);
-    return maximumIn(this.column.name);
+    return this.own.maximum ?? (this.maxima === undefined ? "" : this.table.peek(row, this.maxima));
   }
 }

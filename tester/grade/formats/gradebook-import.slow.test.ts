@@ -20,9 +20,9 @@ function fillLastRow(
   rows: string[][],
   grade = GRADE,
   options: GradebookOptions = {},
-): { row: string[]; notes: string[] } {
-  const { whole, notes, cellNotes } = fillGradebook(stringify(rows), [grade], { isScaled: true, ...options });
-  return { row: parse(whole).at(-1)!, notes: [...notes, ...cellNotes] };
+): { row: string[]; notes: string[]; csv: string } {
+  const { csv, whole, notes, cellNotes } = fillGradebook(stringify(rows), [grade], { isScaled: true, ...options });
+  return { row: parse(whole).at(-1)!, notes: [...notes, ...cellNotes], csv };
 }
 
 test.each([
@@ -176,38 +176,30 @@ const HEADERS = {
 
 describe.each(Object.entries(HEADERS))("Moodle in %s", (_language, words) => {
   const [id, name, most, changeable, submitted, modified, feedback, scaleName, yes, no] = words.split(",");
-  const fill = ({ grade = GRADE, cell = "", scale = "", isLocked = false, time = "-", comment = "" } = {}) => {
+  const fill = ({ grade = GRADE, cell = "", scale = "", isLocked = false, comment = "" } = {}) => {
     const header = [id, name, scale ? scaleName : most, changeable, submitted, modified, feedback];
-    const cells = ["Participant 7001", cell, scale || "50.00", isLocked ? no : yes, "-", time, comment];
-    const { row, notes } = fillLastRow([header, cells], grade, { gradebookStudent: id, gradebookColumn: name });
+    const cells = ["Participant 7001", cell, scale || "50.00", isLocked ? no : yes, "-", "-", comment];
+    const { row, notes, csv } = fillLastRow([header, cells], grade, { gradebookStudent: id, gradebookColumn: name });
     return {
       cell: row[1],
-      comment: row[6],
+      isCommentImported: csv.includes(feedback),
       notes: notes.filter((note) => !/are scaled from|has no maximum/.test(note)),
     };
   };
-  const SHEET = `<p>Score sheet:</p><p>Lab 2A: 69.6 of 100 points</p>\
-<p>The submission was 1 day late, which costs 10% of its points. (−6.96)</p><p>Total: 62.64 of 100 points</p>\
-<p>In this gradebook: 31.32 of 50 points</p><p>(End of the score sheet)</p>`;
 
-  test("the grade is scaled, and the feedback does the sum", () => {
-    expect(fill()).toEqual({ cell: "31.32", comment: SHEET, notes: [] });
+  test("the grade is scaled, and the import leaves the comments alone", () => {
+    expect(fill({ comment: "Good." })).toEqual({ cell: "31.32", isCommentImported: false, notes: [] });
   });
 
-  test("the instructor's comment stays, and an earlier sheet is replaced", () => {
-    const { comment } = fill({ grade: totalOf(3), comment: "Good, but $& is slow." });
-    expect(fill({ comment }).comment).toBe(`Good, but $& is slow.${SHEET}`);
-    const exported = `${comment.replaceAll("</p>", "   ").replaceAll("<p>", "")}See me.`;
-    expect(fill({ comment: exported }).comment).toBe(`Good, but $& is slow.${SHEET}   See me.`);
+  test("a new grade is listed if the comment has the score sheet of an older version", () => {
+    const comment = "Score sheet:   Lab 2A: 3 of 100 points   (End of the score sheet)   ";
+    expect(fill({ comment }).notes).toEqual([expect.stringContaining("remove the old score sheet")]);
+    expect(fill({ comment, cell: "31.32" }).notes).toEqual([]);
   });
 
-  test("a reason is text, not HTML", () => {
-    expect(fill({ grade: totalOf(3, "<img src=x> & more") }).comment).toMatch(/: &\S+;img src=x&\S+; &\S+; more/);
-  });
-
-  test("a locked row gets no feedback either, because Moodle would import it beside the old grade", () => {
+  test("a locked row is listed", () => {
     const notes = [expect.stringContaining("locked")];
-    expect(fill({ cell: "1.00", isLocked: true })).toEqual({ cell: "1.00", comment: "", notes });
+    expect(fill({ cell: "1.00", isLocked: true })).toMatchObject({ cell: "1.00", notes });
   });
 
   test.each([
@@ -223,7 +215,7 @@ describe.each(Object.entries(HEADERS))("Moodle in %s", (_language, words) => {
 
   test("a grade above the maximum is listed", () => {
     const notes = [expect.stringContaining("Moodle skips 55, which is above the maximum of 50")];
-    expect(fill({ grade: totalOf(110) })).toEqual({ cell: "55", comment: "", notes });
+    expect(fill({ grade: totalOf(110) })).toMatchObject({ cell: "55", notes });
   });
 
   test.each([
@@ -233,10 +225,5 @@ describe.each(Object.entries(HEADERS))("Moodle in %s", (_language, words) => {
   ])("the scale %j gets %j for 3 of 100 points", (scale, cell) => {
     const notes = cell === "" ? [expect.stringContaining("isn't on the assignment's scale")] : [];
     expect(fill({ grade: totalOf(3), scale })).toMatchObject({ cell, notes });
-  });
-
-  test("a row is listed if Moodle can't read when it was last graded", () => {
-    expect(fill({ time: "Monday, 7 December 2026, 10:00 PM" }).notes).toEqual([]);
-    expect(fill({ time: "Montag, 7. Dezember 2026, 22:00" }).notes).toEqual([expect.stringContaining("will skip")]);
   });
 });

@@ -8,8 +8,9 @@ import { quotedList, type Column, type Table } from "../roster/table/table";
 import type { Gradebook } from "../roster/gradebook-rows";
 import type { Grade } from "../result";
 import { sheetOf, type GradeSheet } from "../sheet";
-import { objectionTo, PLATFORM_ENDING } from "./gradebook-column";
+import { objectionTo } from "./gradebook-column";
 import { titleOf } from "./gradebook-title";
+import { hasSuffix } from "../platforms/platforms";
 
 export interface Target {
   column: Column;
@@ -40,7 +41,7 @@ function namesOf(columns: readonly Column[]): string {
   return quotedList(columns.map(({ name }) => name).filter(Boolean));
 }
 
-/** Canvas has a column for each assignment. Moodle's worksheet has a single grade column. */
+/** An export has a column for each assignment, or else a single one for the grade. */
 function candidatesIn(table: Table): readonly Column[] {
   const assignments = table.columns.filter(({ name }) => assignmentIn(name) !== undefined);
   return assignments.length > 0 ? assignments : table.columnsOf("grade");
@@ -85,7 +86,7 @@ export function targetsIn(
     throw new TableError(`its column ${inQuotes(single!.name)} ${objection}: choose another column to fill in`);
   if (single !== undefined) return [targetOf(single, graded, wanted !== undefined)];
   const allowed = table.columns.filter((column) => objectionTo(column, student) === undefined);
-  const pools = [candidatesIn(table), allowed.filter(({ name }) => PLATFORM_ENDING.test(name)), allowed];
+  const pools = [candidatesIn(table), allowed.filter(hasSuffix), allowed];
   const likely = pools.find(({ length }) => length > 0) ?? [];
   const found = wanted === undefined ? columnsByPart(likely, graded) : [];
   if (found.length > 0) return found.map((column) => chosenTarget(column, graded));

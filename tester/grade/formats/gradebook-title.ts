@@ -2,6 +2,7 @@
 import { assignmentIn } from "../roster/table/columns";
 import type { Column } from "../roster/table/table";
 import { withSeriesInFull } from "../roster/table/lab-series";
+import { withoutSuffix } from "../platforms/platforms";
 
 /** Matches what stands between a lab's number and its part's letter, as in `2 Part A`, `2 (A)` or `2-A`. */
 const GAP =
@@ -18,7 +19,7 @@ function labOf(title: string, graded: readonly string[]): string | undefined {
 
 /** Returns a header without what the platform has added, and with each lab part in full. */
 export function titleOf({ name }: Pick<Column, "name">, graded: readonly string[]): string {
-  const title = (assignmentIn(name)?.[0] ?? name.replace(/\[[^[\]]*\] ?\|\d+$|<[^<>]+>$/, "")).replace(GAP, "");
+  const title = (assignmentIn(name)?.[0] ?? withoutSuffix(name)).replace(GAP, "");
   const lab = title.search(LONE_PART) >= 0 ? labOf(title, graded) : undefined;
   const joined = lab === undefined ? title : title.replace(/\blab[ _-]?\d\b/i, "Lab").replace(LONE_PART, lab);
   return withSeriesInFull(joined);

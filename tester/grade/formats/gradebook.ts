@@ -1,8 +1,8 @@
 /**
  * Fills in a platform's gradebook for an import. The table of students says whose each row is.
  *
- * Undecided rows are left out, because Canvas imports an empty cell as a change. A bonus above Moodle's maximum is
- * listed instead of being cut off, which would give the student another grade on Moodle than in the other outputs.
+ * Undecided rows are left out, because an import may take an empty cell for a change. A bonus above the maximum is
+ * listed instead of being cut off, which would give the student another grade there than in the other outputs.
  */
 import { indexBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
@@ -10,7 +10,7 @@ import { currentCourse } from "../../course/course";
 import { listUnder } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import type { Gradebook, GradebookEntry } from "../roster/gradebook-rows";
-import { fullLabelOf } from "../students/match/match";
+import type { Platform } from "../platforms/platform";
 import { mayBeOne } from "../roster/spellings";
 import { PERSONAL } from "../roster/table/person";
 import { csvText } from "../roster/table/csv";
@@ -28,7 +28,7 @@ import { sheetFor, singleColumn, targetsIn, withoutExcusedShare } from "./gradeb
 export interface GradebookOptions {
   /** The graded lab parts. */
   parts: readonly string[];
-  /** The column to fill. A Canvas column can be specified by either its name or its number. */
+  /** The column to fill. `Raft (41)` can be specified by either its name or its number. */
   gradebookColumn?: string | undefined;
   /** Whether the grades are scaled to the column's maximum. By default, the course's `defaults` decide. */
   isScaled?: boolean | undefined;
@@ -56,7 +56,7 @@ export interface FilledGradebook {
   filled: number;
   /** The number of students in the export. */
   listed: number;
-  isForMoodle: boolean;
+  platform: Platform | undefined;
   /** The table, with what is now published. */
   students: StudentRow[];
 }
@@ -91,10 +91,7 @@ function cellsIn(book: Gradebook, options: GradebookOptions): Cells[] {
 export function summaryOf(book: Gradebook, options: GradebookOptions, times: readonly Column[] = []): string[] {
   const { table, student } = book;
   const identity = [...PERSONAL, "status" as const].flatMap((each) => table.columnsOf(each));
-  const filled = cellsIn(book, options).flatMap(({ target, worksheet }) => [
-    target.column,
-    ...(worksheet?.columns ?? []),
-  ]);
+  const filled = cellsIn(book, options).flatMap(({ target, own }) => [target.column, ...(own.uses ?? [])]);
   return table.summary([...(student ? [student] : []), ...identity, ...filled, ...times, ...table.columnsOf("most")]);
 }
 
@@ -102,7 +99,7 @@ export function summaryOf(book: Gradebook, options: GradebookOptions, times: rea
 export function fillGradebook(book: Gradebook, graded: GradedClass, options: GradebookOptions): FilledGradebook {
   const all = cellsIn(book, options);
   const decisions = decisionsFor(book, all, graded, options);
-  const written = decisions.filter(({ changes }) => changes.some(({ texts }) => texts.size > 0));
+  const written = decisions.filter(({ changes }) => changes.some(({ text }) => text !== undefined));
   const published = new Map(written.map((each) => [each.student, withCells(each)]));
   const closed = new Map(decisions.map(({ student, entry }) => [student, closedColumnsOf(entry, all)]));
   const filled = written.filter(({ grade }) => grade !== undefined);
@@ -116,7 +113,7 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
     whole: csvWith(book, columnsToWrite(book, all, { isForImport: false }), filled, decisions),
     notes: [
       ...scales,
-      ...outdatedNotes(written.filter(({ entry }) => entry.rows.some((row) => all[0].worksheet?.seemsOutdated(row)))),
+
       ...strayNotes(graded),
       ...all.flatMap(({ target }) => target.notes),
     ],
@@ -124,7 +121,7 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
     columns: all.map(({ target }) => target.column.name),
     filled: filled.length,
     listed: decisions.length,
-    isForMoodle: all[0].worksheet !== undefined,
+    platform: all[0].own.platform,
     students: graded.students.map((row) => ({ ...(published.get(row) ?? row), closedColumns: closed.get(row) })),
   };
 }
@@ -150,7 +147,7 @@ function decisionsFor(
       if (!cells.isWithdrawn(row, student))
         return isEnrolled(student) ? cells.left(row) : found ? OFF_ROSTER : NO_CHANGE;
       const isErased = wasEmptied(student) && cells.isEmpty(row);
-      return isErased || !isEnrolled(student) ? cells.withdrawn(row) : cells.emptied(row);
+      return isErased || !isEnrolled(student) ? cells.withdrawn(row) : cells.emptied();
     };
     const changes = entry.rows.flatMap((row) =>
       all.map((cells) => ({ ...changeOf(cells, row), row, column: cells.target.column })),
@@ -159,7 +156,7 @@ function decisionsFor(
   });
 }
 
-const OFF_ROSTER: CellChange = { ...NO_CHANGE, note: "left out: not on the roster" };
+const OFF_ROSTER: CellChange = { note: "left out: not on the roster" };
 
 /** Whether a student outside the roster gets a cell. Another TA may grade her, so that takes a match and a time. */
 function isGuest({ submissions }: StudentRow, { times, lateness }: Grade, options: GradebookOptions): boolean {
@@ -180,7 +177,7 @@ const LONE_MEMBER: Remark = {
   isUrgent: false,
 };
 
-/** Canvas names a team's files after the team and one member, so only that member can be matched. */
+/** If a team's files are named after the team and one user's number, only that member can be matched. */
 function hasTeamUpload({ entry: { person }, grade }: Decision): boolean {
   const suffix = `_${person.canvasId}`;
   if (person.canvasId === "" || !grade?.submission.endsWith(suffix) || (grade.students?.length ?? 0) > 1) return false;
@@ -203,19 +200,11 @@ function wasEmptied({ published = UNPUBLISHED }: StudentRow): boolean {
 
 function withCells({ student, grade, changes }: Decision): StudentRow {
   const was = student.published ?? UNPUBLISHED;
-  const written = changes.filter(({ texts }) => texts.size > 0);
-  const cells = Object.fromEntries(written.map(({ column, texts }) => [column.name, texts.get(column.index)!]));
+  const written = changes.filter(({ text }) => text !== undefined);
+  const cells = Object.fromEntries(written.map(({ column, text }) => [column.name, text!]));
   const state = grade && isByHand(grade) ? ("by hand" as const) : ("tested" as const);
   const added = written.flatMap(({ value }) => (value === undefined ? [] : [{ value, state }]));
   return { ...student, published: { ...was, cells, points: pointsOfBoth(added, was.points) } };
-}
-
-function outdatedNotes(decisions: readonly Decision[]): string[] {
-  if (decisions.length === 0) return [];
-  const names = quotedList(decisions.map(({ entry }) => fullLabelOf(entry.person)));
-  return [
-    `Moodle will skip ${names}, because it can't read the translated date of their last grade. When you upload the file, allow it to update records that were modified more recently.`,
-  ];
 }
 
 /** Returns sentences about the grades that reach no cell, because the gradebook lacks their students. */
@@ -245,16 +234,16 @@ function strayNotes({ grades, students }: GradedClass): string[] {
 
 function columnsToWrite(book: Gradebook, all: readonly Cells[], purpose: { isForImport: boolean }): readonly Column[] {
   const { table, student } = book;
-  const [{ target, worksheet }] = all;
-  // Moodle's worksheet and GitHub Classroom's export have only one assignment.
-  const isWorksheet = worksheet !== undefined && worksheet.columns.length > 0;
-  if (isWorksheet || (target.column.meaning === "grade" && table.columnsOf("most").length === 1)) return table.columns;
+  const [{ target, own }] = all;
+  // A plain table with one grade and its maximum has no other assignment.
+  if (own.platform === undefined && target.column.meaning === "grade" && table.columnsOf("most").length === 1)
+    return table.columns;
   const filled = all.map((cells) => cells.target.column);
-  const neededColumns = new Set([...filled, ...columnsBeside(table, target.column, student, purpose)]);
+  const neededColumns = new Set([...filled, ...columnsBeside(table, own, student, purpose)]);
   return table.columns.filter((each) => neededColumns.has(each));
 }
 
-/** Writes the header, Canvas's rows about the assignments, and these students. No platform imports a title row. */
+/** Writes the header, any rows about the assignments, and these students. No platform imports a title row. */
 function csvWith(
   { table, entries }: Gradebook,
   columns: readonly Column[],
@@ -262,8 +251,8 @@ function csvWith(
   listed: readonly Decision[],
 ): string {
   const texts = new Map<Row, Map<number, string>>();
-  for (const { row, texts: own } of written.flatMap(({ changes }) => changes))
-    texts.set(row, new Map([...(texts.get(row) ?? []), ...own]));
+  for (const { row, column, text } of written.flatMap(({ changes }) => changes))
+    if (text !== undefined) texts.set(row, (texts.get(row) ?? new Map<number, string>()).set(column.index, text));
   const handles = [...table.columnsOf("id"), ...table.columnsOf("login")];
   const ofStudents = new Set(entries.flatMap(({ rows }) => rows));
   const listedRows = new Set(listed.flatMap(({ entry }) => entry.rows));

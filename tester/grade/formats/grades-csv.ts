@@ -4,7 +4,7 @@ import { problemLine } from "../../report/problems";
 import { shownLine } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
 import { isHandGraded } from "../hand-graded";
-import { TOGETHER } from "../intake/gradescope-export";
+import { TOGETHER } from "../submission-names";
 import {
   hasTotal,
   isGraded,

@@ -11,12 +11,6 @@ import { collectForLabs } from "../candidate/for-labs";
 import { LooseFiles, type Submission, type UploadPath, isEntryFile } from "../candidate/submission";
 import { declaresRaft, mainFileOf } from "../candidate/rivals";
 
-/**
- * If a student uploads the same name again, Canvas appends `-1` to `-7`, and after that a UUID. But a suffix may be
- * part of the original name, as in `figure-8.ts`, so the student's imports decide.
- */
-const VERSION = /-(\d+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(?=(\.[a-z][a-z0-9]*)+$)/i;
-
 /** The name in an import such as `"./log.js"`. */
 const IMPORTED = /["'`]\.\/([^"'`\n/]+)["'`]/g;
 
@@ -35,13 +29,14 @@ function importsOf(path: string): string[] {
  * Returns the original names of the uploads, in the same order.
  *
  * @param uploads one student's files, oldest first
+ * @param version matches the platform's suffix. That may also be part of a name, so the student's imports decide.
  */
-function ownNames(uploads: readonly { file: string; path: string }[]): string[] {
+function ownNames(uploads: readonly { file: string; path: string }[], version: RegExp): string[] {
   const sources = uploads.filter(({ file }) => /\.ts$/i.test(originalName(file)));
   const imported = new Set(sources.flatMap(({ path }) => importsOf(path)));
   const files = uploads.map(({ file }) => (imported.has(stemOf(file)) || isDraft(file) ? file : originalName(file)));
   const isWanted = (file: string): boolean => imported.has(stemOf(file)) || isEntryFile(`${stemOf(file)}.ts`);
-  const plainOf = (file: string): string => file.replace(VERSION, "");
+  const plainOf = (file: string): string => file.replace(version, "");
   return files.map((file) => {
     const plain = plainOf(file);
     // If "./log" and "./log-2" are both imported and `log-2-1.ts` exists, that file is the real `log-2.ts`, and the
@@ -73,10 +68,11 @@ function wholeAttempt(entry: DownloadEntry, labs: readonly string[]): Attempt {
 
 /** Returns the newest upload of each file, under the name that its student gave it. */
 function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[] {
-  if (uploads[0].platform !== "Canvas") return uploads;
+  const version = uploads[0].platform?.names?.versionSuffix;
+  if (version === undefined) return uploads;
   // Of two files with one number, neither is newer, so each keeps its name.
   const byOrder = groupBy(uploads, ({ order }) => order);
-  const names = ownNames(uploads).map((name, i, all) => {
+  const names = ownNames(uploads, version).map((name, i, all) => {
     const twins = byOrder.get(uploads[i].order)!.filter((each) => all[uploads.indexOf(each)] === name);
     return twins.length > 1 ? uploads[i].file : name;
   });
@@ -117,7 +113,8 @@ function looseAttempt(uploads: readonly DownloadEntry[], labs: readonly string[]
 }
 
 /**
- * Returns the attempts, newest first. Canvas doesn't say where an attempt ends, so only an archive with code ends one.
+ * Returns the attempts, newest first. If the platform doesn't say where an attempt ends, only an archive with code ends
+ * one.
  */
 export function attemptsOf(entries: readonly DownloadEntry[], labs: readonly string[]): Attempt[] {
   const wholes = entries.filter(({ isWhole }) => isWhole).map((entry) => wholeAttempt(entry, labs));

@@ -7,21 +7,22 @@ import { surveyOf } from "../../submission/survey";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { matchOf } from "../students/match/owners";
 import { isCollection } from "./folder-words";
-import { gradescopeExport, isMetadataFile, type ExportedSubmission } from "./gradescope-export";
-import { readNames } from "./platform";
-import type { PlatformName } from "./platform-name";
+import { readManifests, type DownloadManifest } from "./manifest";
+import { readNames } from "./read-names";
+import type { ListedSubmission, Platform, Upload } from "../platforms/platform";
+import { platformOfManifest } from "../platforms/platforms";
 
 export interface Download {
   folder: string;
   /** Sorted by name. */
   items: readonly TreeItem[];
-  exported: ReadonlyMap<string, ExportedSubmission>;
+  manifest: DownloadManifest;
   /** Set if the folder holds the contents of a zip. */
   isUnpacked?: true;
 }
 
-export interface DownloadEntry extends Omit<PlatformName, "platform">, Partial<Omit<ExportedSubmission, "owner">> {
-  platform?: PlatformName["platform"];
+export interface DownloadEntry extends Upload, Partial<Omit<ListedSubmission, "owner">> {
+  platform?: Platform;
   name: string;
   path: string;
   /** The entry is an attempt by itself, such as a folder or an archive, rather than one of several uploaded files. */
@@ -30,15 +31,15 @@ export interface DownloadEntry extends Omit<PlatformName, "platform">, Partial<O
   dismissal: string | undefined;
 }
 
-/** @throws FileError if Gradescope's metadata is unreadable */
+/** @throws FileError if a manifest is unreadable */
 export function listDownload(folder: string): Download {
   const items = new FolderTree(folder).list([], Infinity).sort(byName);
   const names = items.map(({ name }) => name);
-  return { folder, items, exported: gradescopeExport(folder, names) };
+  return { folder, items, manifest: readManifests(folder, names) };
 }
 
 export function isHousekeeping(name: string): boolean {
-  return name.startsWith(".") || isSystemFile(name) || isMetadataFile(name);
+  return name.startsWith(".") || isSystemFile(name) || platformOfManifest(name) !== undefined;
 }
 
 /** Whether a folder such as `late/` has no files. A student's empty folder is a submission. */
@@ -61,15 +62,15 @@ function dismissalOf(
   return kind === "file" && isDocument(name) ? "It isn't code." : undefined;
 }
 
-/** Returns an entry for each item, and for each submission that Gradescope lists but the download lacks. */
+/** Returns an entry for each item, and for each submission that a manifest lists but the download lacks. */
 export function entriesOf(
-  { folder, items, exported }: Download,
+  { folder, items, manifest }: Download,
   roster: Directory<KnownStudent> | undefined,
 ): DownloadEntry[] {
   const stemOf = ({ name, kind }: TreeItem): string =>
     kind === "file" ? withoutArchiveEnding(name).replace(/\.(ts|go)$/, "") : name;
   const stems = new Set(items.map(stemOf));
-  const missing = [...exported.keys()]
+  const missing = [...manifest.submissions.keys()]
     .filter((name) => !stems.has(name))
     .map((name): TreeItem => ({ name, kind: "other" }));
   const named = readNames(
@@ -78,7 +79,7 @@ export function entriesOf(
   );
   return [...items, ...missing].map((item) => {
     const { name, kind } = item;
-    const metadata = exported.get(stemOf(item));
+    const metadata = manifest.submissions.get(stemOf(item));
     const platformInfo: Partial<DownloadEntry> | undefined = metadata
       ? { ...metadata, order: metadata.submittedAtMs ?? NaN }
       : named.get(name);

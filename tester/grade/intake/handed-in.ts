@@ -9,18 +9,19 @@ import { byName } from "../../submission/tree";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { possibleTeamsAmong } from "../students/match/owners";
 import { isLooseDocument, type Attempt } from "./attempts";
-import { sharedStart, type AuthorInfo } from "./author-info";
+import { sharedStart } from "../submission-names";
+import type { AuthorInfo } from "./author-info";
 import { entriesOf, type Download, type DownloadEntry, isHousekeeping } from "./download";
-import { isExportedName, METADATA_FILE } from "./gradescope-export";
+
 import { byEntry } from "./ledger";
 import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { openDownload, withoutWrapper } from "./open-download";
-import { accountIn } from "./platform-name";
+import { accountIn, platformOfNumbered } from "../platforms/platforms";
 import { type Listener, tellList, warnOfAll, warning } from "../listener";
 
-export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
+export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "assignment"> {
   /** The submission's name, without an archive's extension. */
   name: string;
   path: Attempt["path"];
@@ -81,7 +82,7 @@ export function handedIn(download: Download, { roster, labs = [] }: IntakeOption
 /** Returns who uploaded an entry. A platform's files keep a student's number if her name changes. */
 function accountOf({ owner, platform }: DownloadEntry): string {
   const account = accountIn(owner, platform);
-  return account === undefined ? owner : `${platform}/${account}`;
+  return account === undefined ? owner : `${platform!.name}/${account}`;
 }
 
 /** Returns the names in a user's entries that the user's newest attempt doesn't have. */
@@ -91,9 +92,9 @@ function earlierNamesIn(entries: readonly DownloadEntry[], { name, author }: Han
   return { earlierNames: [...names].filter((each) => each !== (author ?? name)).sort() };
 }
 
-/** Whether a folder from Gradescope is missing from its metadata, so that its author is unknown. */
+/** Whether a folder is missing from its platform's manifest, so that its author is unknown. */
 export function isUnlisted({ name }: HandedIn): boolean {
-  return isExportedName(name);
+  return platformOfNumbered(name) !== undefined;
 }
 
 function submissionOf(
@@ -110,11 +111,11 @@ function submissionOf(
   start: string,
 ): HandedIn {
   const { owner } = entries.at(-1)!;
-  const [{ name: entry, attempt, isWhole, submittedAtMs, datesMs, submitters, platform, author }] = entries;
+  const [{ name: entry, attempt, isWhole, submittedAtMs, datesMs, submitters, platform, author, assignment }] = entries;
   // A dated folder or archive keeps its own name, which saved matches and adjustments may use.
   const name = attempt !== undefined && isWhole ? withoutArchiveEnding(entry) : (attempt ?? owner);
   const isLate = entries.some((each) => each.isLate && !isLooseDocument(each));
-  const uploadOrder = (platform ?? submitters) && order > 0 && Number.isFinite(order) ? order : undefined;
+  const uploadOrder = platform && order > 0 && Number.isFinite(order) ? order : undefined;
   return {
     name,
     path,
@@ -128,6 +129,7 @@ function submissionOf(
     submitters,
     platform,
     author,
+    assignment,
     start,
   };
 }
@@ -150,12 +152,14 @@ export function tellLeftOut({ rows, submissions }: Inventory, listener: Listener
   tellList(listener.note, "These entries were replaced by a newer or identical attempt", entries("replaced"));
   const spares = submissions.flatMap(({ name, spareNote }) => (spareNote ? `${showName(name)}: ${spareNote}` : []));
   warnOfAll("These submissions have more than one Raft:", spares, listener);
-  const unlisted = someNames(submissions.filter(isUnlisted).map(({ name }) => name));
-  tellList(
-    warning(listener).note,
-    `These submissions have no entry in ${METADATA_FILE}, so their authors are unknown`,
-    unlisted,
-  );
+  const unlisted = groupBy(submissions, ({ name }) => platformOfNumbered(name)?.manifest!.numbered!.listedIn);
+  for (const [file, own] of unlisted)
+    if (file !== undefined)
+      tellList(
+        warning(listener).note,
+        `These submissions have no entry in ${file}, so their authors are unknown`,
+        someNames(own.map(({ name }) => name)),
+      );
 }
 
 /** Lists a download without a roster. @param scratch a folder to unpack it into @throws UsageError */

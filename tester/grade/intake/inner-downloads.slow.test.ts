@@ -1,12 +1,13 @@
 import { join } from "node:path";
 import { confinementFrom } from "../../run/sandbox/choose-confinement";
-import { gradeClass } from "../class/grade-class";
+import { gradeClass } from "../commands/grade-class";
 import { folderWith } from "../folder/files.fixture";
 import { noListener } from "../listener";
 import { Roster } from "../roster/roster";
-import { ledgerOf, type Ledger } from "../stages/ledger";
+import { buildLedger, type Ledger } from "../stages/ledger";
 import { listDownload } from "./download";
 import { write, zipOf, type DownloadFiles } from "./downloads.fixture";
+import { NoticeLog } from "../notices";
 
 const CODE = "export class Raft {}";
 const ZIP = zipOf({ "raft.ts": CODE });
@@ -17,7 +18,7 @@ function ledgerFor(files: DownloadFiles, roster: Roster | undefined, listener = 
   const folder = folderWith();
   write(folder, files);
 
-  return ledgerOf(listDownload(folder), { roster, options: {} }, listener);
+  return new NoticeLog(listener).accept(buildLedger(listDownload(folder), { roster, options: {} }));
 }
 
 function openIn(files: DownloadFiles, roster: Roster | undefined): string[] {

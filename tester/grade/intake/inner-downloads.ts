@@ -6,20 +6,20 @@
  *
  * The inner download and each student in it stay open until the instructor moves its contents into the class folder. A
  * platform's attempts then compete as usual, and the newest counts. Repositories from GitHub Classroom carry no date,
- * so the instructor keeps one for each student. Two exports from Gradescope keep both metadata files, under different
- * names.
+ * so the instructor keeps one for each student. Two downloads with manifests keep both, under different names.
  */
 import { basename } from "node:path";
 import { showName } from "../../submission/file-name";
 import type { Listener } from "../listener";
-import { isAssignmentName, matchOf } from "../students/match/owners";
+import { matchOf } from "../students/match/owners";
 import type { Enrolled, Enrollment } from "../roster/roster";
 import { Teams } from "../students/teams";
-import type { Submitter } from "./author-info";
+import type { Submitter } from "../platforms/platform";
+import { isAssignmentName } from "../submission-names";
 import { COMMON_NAME, isCollection, mayNameStudent } from "./folder-words";
-import { METADATA_FILE } from "./gradescope-export";
+
 import { type HandedIn, someNames } from "./handed-in";
-import { uploadsIn, type Upload } from "./inner-uploads";
+import { uploadsIn, type InnerUpload } from "./inner-uploads";
 import { addClaim, type Unclaimed } from "../students/match/unclaimed";
 
 /**
@@ -38,21 +38,22 @@ function isSameSubmitter(one: Submitter, other: Submitter): boolean {
 }
 
 /**
- * Whether an upload may be by a submission's author. Anyone may be the author of a folder that Gradescope doesn't list.
+ * Whether an upload may be by a submission's author. Anyone may be the author of a folder that its manifest lacks.
  */
-function mayShareAuthor({ name, author, submitters, start = "" }: HandedIn, upload: Upload): boolean {
+function mayShareAuthor({ name, author, submitters, start = "" }: HandedIn, upload: InnerUpload): boolean {
   if (upload.source === "folders") return loginIn(name, start) === loginIn(upload.owner, start);
-  if (upload.source !== "Gradescope") return author === undefined ? name === upload.owner : author === upload.author;
+  if (upload.source.manifest === undefined)
+    return author === undefined ? name === upload.owner : author === upload.author;
   return submitters?.some((one) => upload.submitters?.some((other) => isSameSubmitter(one, other)) ?? true) ?? false;
 }
 
-function reasonFor(entry: string, [{ source, owner }, ...more]: readonly Upload[]): string {
+function reasonFor(entry: string, [{ source, owner }, ...more]: readonly InnerUpload[]): string {
   if (source === "folders" && more.length === 0)
     return `${entry} holds ${showName(owner)}, which seems to be named after a student. If it is that student's work, move it directly into the class folder, keep one attempt, and remove ${entry}. Otherwise, rename ${showName(owner)} to src.`;
   if (source === "folders")
     return `${entry} holds folders of students: ${someNames([owner, ...more.map((each) => each.owner)])}. To settle this, move them directly into the class folder, keep one for each student, and remove ${entry}.`;
-  const renaming = source === "Gradescope" ? `rename its ${METADATA_FILE} to submission_metadata-2.yml, ` : "";
-  return `${entry} holds a download from ${source}. To settle this, ${renaming}put its contents directly into the class folder, and remove it. If they are already there, just remove it.`;
+  const renaming = source.manifest?.howToCombine === undefined ? "" : `${source.manifest.howToCombine}, `;
+  return `${entry} holds a download from ${source.name}. To settle this, ${renaming}put its contents directly into the class folder, and remove it. If they are already there, just remove it.`;
 }
 
 class InnerDownloads {
@@ -93,12 +94,12 @@ class InnerDownloads {
   }
 
   hasAuthor(entry: HandedIn): boolean {
-    const { platform, submitters, confirmed } = entry;
-    return (platform ?? submitters ?? confirmed ?? this.ownersOf(entry).at(0)) !== undefined;
+    const { platform, confirmed } = entry;
+    return (platform ?? confirmed ?? this.ownersOf(entry).at(0)) !== undefined;
   }
 
   /** An entry with a known author is never a download. */
-  private uploadsOf(entry: HandedIn, isStudentFolder: (name: string) => boolean): Upload[] {
+  private uploadsOf(entry: HandedIn, isStudentFolder: (name: string) => boolean): InnerUpload[] {
     const { path } = entry;
     if (typeof path !== "string" || this.hasAuthor(entry)) return [];
     return uploadsIn(path, { roster: this.roster?.directory, isStudentFolder });
@@ -111,7 +112,7 @@ class InnerDownloads {
       return false;
     // GitHub's command-line tool clones `raft-labs-ada` into `raft-labs-submissions`.
     if (owner.startsWith(name.replace(/-submissions\b.*$/, "-")) && name.includes("-submissions")) return true;
-    const upload: Upload = { source: "folders", owner, start };
+    const upload: InnerUpload = { source: "folders", owner, start };
     return (
       this.authorsOf(upload).length > 0 || this.all.some((other) => other !== entry && mayShareAuthor(other, upload))
     );
@@ -121,7 +122,7 @@ class InnerDownloads {
     return this.teams.ownershipOf(entry).owners;
   }
 
-  private authorsOf(upload: Upload): readonly Enrolled[] {
+  private authorsOf(upload: InnerUpload): readonly Enrolled[] {
     return this.roster === undefined ? [] : matchOf(this.roster.directory, upload.owner, upload).owners;
   }
 }

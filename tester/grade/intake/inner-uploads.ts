@@ -13,8 +13,9 @@ import { Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../
 import type { Directory, KnownStudent } from "../students/match/directory";
 import type { AuthorInfo } from "./author-info";
 import { isHousekeeping } from "./download";
-import { exportedIn, isExportedName, isMetadataFile, METADATA_BYTES_MAX } from "./gradescope-export";
-import { readNames } from "./platform";
+import type { Manifest, ManifestReader, Platform } from "../platforms/platform";
+import { PLATFORMS } from "../platforms/platforms";
+import { readNames } from "./read-names";
 import { IN_REPOSITORY } from "../candidate/submission";
 
 const DEPTH_MAX = 3;
@@ -22,11 +23,11 @@ const DEPTH_MAX = 3;
 /** Matches a source file, or a folder that comes with a course's skeleton. */
 const CODE_NAME = /\.(ts|go)$|^(github\.com|cmu440|labrpc|(kvraft|kvsrv|shardkv)1?)$/i;
 
-export interface Upload extends AuthorInfo {
+export interface InnerUpload extends AuthorInfo {
   /** The name that the submission would have in the class folder. */
   owner: string;
   /** "Folders" are named after their students, as GitHub Classroom's repositories are. */
-  source: NonNullable<AuthorInfo["platform"]> | "Gradescope" | "folders";
+  source: Platform | "folders";
 }
 
 interface UploadClues {
@@ -40,7 +41,7 @@ function treeAt(path: string): Tree | undefined {
   return isReadableArchive(path) ? openArchive(path, openBytes(path)) : undefined;
 }
 
-export function uploadsIn(path: string, clues: UploadClues): Upload[] {
+export function uploadsIn(path: string, clues: UploadClues): InnerUpload[] {
   let tree: Tree | undefined;
   try {
     tree = treeAt(path);
@@ -54,26 +55,30 @@ export function uploadsIn(path: string, clues: UploadClues): Upload[] {
   }
 }
 
-function listedIn(tree: Tree, file: Path): ReturnType<typeof exportedIn> {
+function listedIn(tree: Tree, file: Path, { read, bytesMax }: ManifestReader): Manifest["submissions"] {
   try {
-    return exportedIn(decodeText(tree.read(file, METADATA_BYTES_MAX)).text, file.join("/"));
+    return read(decodeText(tree.read(file, bytesMax)).text, file.join("/")).submissions;
   } catch (error) {
     // The folders then count as unlisted.
-    if (error instanceof FileError || error instanceof Unreadable) return [];
+    if (error instanceof FileError || error instanceof Unreadable) return new Map();
     throw error;
   }
 }
 
-/** An upload has no submitters if the metadata doesn't list it. */
-function gradescopeUploads(tree: Tree, folder: Path, items: readonly TreeItem[]): Upload[] {
+/** An upload has no submitters if the manifest doesn't list it. */
+function listedUploads(source: Platform, tree: Tree, folder: Path, items: readonly TreeItem[]): InnerUpload[] {
+  const { manifest } = source;
+  if (manifest === undefined) return [];
   const names = items.map(({ name }) => withoutArchiveEnding(name));
-  const listed = new Map(names.filter(isMetadataFile).flatMap((name) => listedIn(tree, [...folder, name])));
-  const all = new Set([...names.filter(isExportedName), ...listed.keys()]);
-  return [...all].map((name) => ({ source: "Gradescope", owner: name, ...listed.get(name) }));
+  const listed = new Map(
+    names.filter(manifest.isFile).flatMap((name) => [...listedIn(tree, [...folder, name], manifest)]),
+  );
+  const all = new Set([...names.filter((name) => manifest.numbered?.folder.test(name)), ...listed.keys()]);
+  return [...all].map((name) => ({ source, owner: name, ...listed.get(name) }));
 }
 
 /** Returns the uploads in a folder, or in the folders inside it if it has nothing else that may be code. */
-function uploadsAt(tree: Tree, folder: Path, clues: UploadClues): Upload[] {
+function uploadsAt(tree: Tree, folder: Path, clues: UploadClues): InnerUpload[] {
   const all = tree.list(folder, Infinity);
   const items = all.filter(({ name }) => !isHousekeeping(name) && !isDocument(name));
   const names = items.map(({ name }) => name);
@@ -82,7 +87,7 @@ function uploadsAt(tree: Tree, folder: Path, clues: UploadClues): Upload[] {
     return [...read.values()].map((upload) => ({ ...upload, source: upload.platform }));
   if (names.some((name) => IN_REPOSITORY.test(name) || CODE_NAME.test(name)) || all.some(({ name }) => name === ".git"))
     return [];
-  const exported = gradescopeUploads(tree, folder, all);
+  const exported = PLATFORMS.flatMap((platform) => listedUploads(platform, tree, folder, all));
   if (exported.length > 0) return exported;
   const wholes = items.filter(({ name, kind }) => kind === "folder" || archiveEnding(name) !== undefined);
   const owners = wholes.map(({ name }) => withoutArchiveEnding(name));

@@ -53,7 +53,7 @@ function leftBehind({ path, contents: { files } }: Attempt, { contents: older }:
 function objectionTo(newest: Attempt, older: readonly Attempt[]): string | undefined {
   const { problem, instead, fault } = newest.contents;
   if (fault !== undefined) return undefined;
-  // Canvas's download has only the last attempt, so a report that was handed in afterward hides the code.
+  // A download may have only the last attempt, so a report that was handed in afterward hides the code.
   if (instead === "documents" && newest.entries.every(isLooseDocument))
     return "It isn't code, but the platform may have an earlier attempt.";
   if (older.length === 0) return objectionToOnly(newest.contents);
@@ -66,8 +66,8 @@ function objectionTo(newest: Attempt, older: readonly Attempt[]): string | undef
 /** A folder with this name takes the place of the attempt: it has the same owner and the same position. */
 function folderFor({ entries }: Attempt): string {
   const { name, owner, platform, submitters, file } = entries.at(-1)!;
-  if (platform === undefined && submitters === undefined) return owner;
-  return platform !== undefined && file === "" ? name : name.replace(/(?<![_ ])(\.\w+)+$/, "");
+  if (platform === undefined) return owner;
+  return submitters === undefined && file === "" ? name : name.replace(/(?<![_ ])(\.\w+)+$/, "");
 }
 
 function question(newest: Attempt, objection: string): string {
@@ -97,10 +97,11 @@ export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly 
   const [attempt = all[0], ...older] = all.filter(({ contents }) => contents.instead !== "documents");
   const ties = tiesWith(attempt, older);
   const objection = objectionTo(attempt, older);
+  const { problem } = attempt.entries[0];
   const open =
     ties.length > 0
       ? `${namesOf([attempt, ...ties])}: Nothing says which is newer. To settle this, keep only the attempt that counts.`
-      : objection && question(attempt, objection);
+      : (problem ?? (objection && question(attempt, objection)));
   const rowOf = (entry: DownloadEntry): Omit<LedgerRow, "entry" | "submission"> => {
     const own = all.find((each) => each.entries.some(({ name }) => name === entry.name));
     const isAllThereIs =

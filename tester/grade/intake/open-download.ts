@@ -12,7 +12,7 @@ import { matchOf } from "../students/match/owners";
 import { isHousekeeping, listDownload, type Download } from "./download";
 import { mayNameStudent } from "./folder-words";
 import { uploadsIn } from "./inner-uploads";
-import { readNames } from "./platform";
+import { readNames } from "./read-names";
 
 /** @param scratch a folder to unpack a zip into @throws UsageError if the path or its metadata is unreadable */
 export function openDownload(path: string, scratch: string): Download {
@@ -47,13 +47,14 @@ function withoutOwnZip(download: Download, roster: Directory<KnownStudent> | und
 /** Enters a download's only folder or zip, if that holds the submissions instead of being one. @throws UsageError */
 export function withoutWrapper(rawDownload: Download, scratch: string, roster?: Directory<KnownStudent>): Download {
   const download = withoutOwnZip(rawDownload, roster);
-  const { folder, items, exported, isUnpacked } = download;
+  const { folder, items, manifest, isUnpacked } = download;
   const [only, other] = items.filter(({ name }) => !isHousekeeping(name) && !isDocument(name));
-  if (only === undefined || other !== undefined || exported.size > 0) return download;
+  if (only === undefined || other !== undefined || manifest.submissions.size > 0) return download;
   const isStudent = (name: string): boolean => roster !== undefined && matchOf(roster, name).owners.length > 0;
   const { name, kind } = only;
   const isUpload =
-    roster?.lookUp(withoutArchiveEnding(name)).length || readNames([name], roster).get(name)?.platform === "Moodle";
+    roster?.lookUp(withoutArchiveEnding(name)).length ||
+    readNames([name], roster).get(name)?.platform.names?.isUnmistakable;
   if (isUpload || !(kind === "folder" || (kind === "file" && isZip(name)))) return download;
   // The command-line tools of GitHub Classroom and Classroom 50 put this word into their folder's name.
   const isStudentFolder = isUnpacked || /submissions/i.test(name) ? mayNameStudent : isStudent;

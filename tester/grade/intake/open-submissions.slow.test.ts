@@ -1,7 +1,7 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { confinementFrom } from "../../run/sandbox/choose-confinement";
-import { gradeClass } from "../class/grade-class";
+import { gradeClass } from "../commands/grade-class";
 import { folderWith } from "../folder/files.fixture";
 import { noListener } from "../listener";
 import { LooseFiles, collectSubmission } from "../candidate/submission";

@@ -1,19 +1,20 @@
-/** Moodle's download lacks the work of a student whose attempt was reopened. Her graded copy stands in for it. */
+/** A download lacks the work of a student whose attempt was reopened. Her graded copy stands in for it. */
 import { join } from "node:path";
 import { KitFault } from "../../base/fault";
 import { byName } from "../../submission/tree";
 import { stagedFiles, stageFiles } from "../candidate/candidates";
 import { folderName } from "../candidate/folder-name";
-import { whyOpen, type Grade } from "../result";
+import { whyOpen, type Grade, type GradesFile } from "../result";
 import type { ClassTable } from "../students/enrollment";
 import { matchOf } from "../students/match/owners";
 import type { HandedIn, Inventory } from "./handed-in";
 import { byEntry } from "./ledger";
-import { accountIn } from "./platform-name";
+import { accountIn } from "../platforms/platforms";
+import type { Platform } from "../platforms/platform";
 
 export interface LastGrading {
   folder: string;
-  grades: readonly Grade[];
+  graded: GradesFile | undefined;
   /** A folder for copies that last while the graded ones are replaced. */
   scratch: string;
 }
@@ -21,25 +22,28 @@ export interface LastGrading {
 const REASON = "Its attempt was reopened, so the files that were graded last still count.";
 
 export function withReopened(inventory: Inventory, { students, directory }: ClassTable, last: LastGrading): Inventory {
-  const present = new Set(inventory.submissions.map(({ name }) => accountIn(name, "Moodle") ?? name));
+  const platform = students.find(({ status }) => status?.reopenedOn)?.status!.reopenedOn;
+  if (platform === undefined) return inventory;
+  const present = new Set(inventory.submissions.map(({ name }) => accountIn(name, platform) ?? name));
   const reopenedSubmissions = students
-    .filter(({ status }) => status?.isReopened)
+    .filter(({ status }) => status?.reopenedOn)
     .flatMap((student) =>
       // She may have changed her team since.
       student.row.submissions.filter(
         ({ name, matchedBy }) =>
-          matchedBy === "match" || matchOf(directory, name, { platform: "Moodle" }).owners.includes(student),
+          matchedBy === "match" || matchOf(directory, name, { platform }).owners.includes(student),
       ),
     );
-  const copies = last.grades
+  const copies = (last.graded?.grades ?? [])
     .filter(
       ({ submission }) =>
-        !present.has(accountIn(submission, "Moodle") ?? submission) &&
+        !present.has(accountIn(submission, platform) ?? submission) &&
         reopenedSubmissions.some(({ name }) => name === submission),
     )
-    .flatMap((grade) => copyOf(grade, last));
+    .flatMap((grade) => copyOf(grade, platform, last));
   const rows = copies.map(({ name, open }) => ({
-    entry: name,
+    // The entry's name says where its page goes back to.
+    entry: last.graded?.ledger?.find(({ submission }) => submission === name)?.entry ?? name,
     state: open ? ("open" as const) : ("graded" as const),
     submission: name,
     reason: open ?? REASON,
@@ -51,7 +55,7 @@ export function withReopened(inventory: Inventory, { students, directory }: Clas
 }
 
 /** Without an intact copy, the submission counts as lost. */
-function copyOf(grade: Grade, { folder, scratch }: LastGrading): HandedIn[] {
+function copyOf(grade: Grade, platform: Platform, { folder, scratch }: LastGrading): HandedIn[] {
   const { submission: name, submissionHash: hash, labs } = grade;
   const path = join(scratch, "reopened", folderName(name));
   try {
@@ -64,5 +68,5 @@ function copyOf(grade: Grade, { folder, scratch }: LastGrading): HandedIn[] {
   const open = isOpen
     ? "Its last attempt couldn't be graded, and was reopened. Wait for the new one, or enter a total in adjustments.csv."
     : undefined;
-  return [{ name, path, platform: "Moodle", isLate: false, open, openKind: open && "unreadable" }];
+  return [{ name, path, platform, isLate: false, open, openKind: open && "unreadable" }];
 }

@@ -1,12 +1,12 @@
 /** Reads the students of a gradebook that a platform exported. */
 import { groupBy } from "../../base/group-by";
 import { labNames } from "../../course/registry";
-import { participantNumberOf } from "./table/platforms";
+import { participantNumberOf } from "../platforms/platform";
 import { handleOf } from "./spellings";
 import { factsIn, groupingOf, type Enrolled, type RosterFacts, type RosterOptions } from "./roster";
 import { IDENTITY } from "./table/columns";
 import { LabNames } from "./table/lab-columns";
-import { NO_PERSON, personIn, type Person } from "./table/person";
+import { accountOf, NO_PERSON, personIn, type Person } from "./table/person";
 import { checkMostRows, type Row } from "./table/sheet";
 import { Table, type Column, type TableSource } from "./table/table";
 import { RosterTimes } from "./table/times";
@@ -54,7 +54,7 @@ function identityOf({ person, rows }: GradebookEntry): string | Row {
   return person.id === "" && person.login === "" ? rows[0] : JSON.stringify({ ...person, section: "" });
 }
 
-/** Skips Canvas's special rows and its test student. */
+/** Skips the rows that a platform adds to the students. */
 function entryIn(table: Table, row: Row, student: Column | undefined): GradebookEntry[] {
   const person = personIn(table, row);
   if (person === undefined && IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0)) return [];
@@ -62,8 +62,8 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Gradebook
   if (person !== undefined && (student === undefined || (student.meaning === "id" && text === person.participant)))
     return [{ person, compared: person, rows: [row] }];
   if (person === undefined && text === "") return [];
-  // In a language that we don't know, only the instructor can name the column with Moodle's identifiers.
-  const account = table.platform.accountIn(table, row, "");
+  // In a language that we don't know, only the instructor can name the column with the participants' identifiers.
+  const account = accountOf(table, row, "");
   const handles = [text, text === account?.participant ? participantNumberOf(account) : ""].filter(Boolean);
   const compared = { ...NO_PERSON, name: student?.meaning === "name" ? text : "", handles };
   const known = person ?? { ...NO_PERSON, login: text };

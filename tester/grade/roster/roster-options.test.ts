@@ -9,6 +9,7 @@ import { readTable, rosterFrom } from "./roster-options";
 import { zoneNamed } from "../time/zone";
 import { gradeOf } from "../grade.fixture";
 import { noListener } from "../listener";
+import { CANVAS } from "../platforms/canvas/canvas";
 
 let file: string;
 beforeEach(() => void (file = join(mkdtempSync(join(tmpdir(), "roster-")), "class.csv")));
@@ -136,7 +137,7 @@ test("the command states the deadline with its zone, and the penalty", () => {
 test("a late time is reported if Canvas didn't mark the upload as late", () => {
   writeFileSync(file, "login,submitted\nada,2026-12-08 10:00\n");
   const late = lateRuleFrom(ASKED);
-  const held = [{ name: "ada", path: "ada", isLate: false, platform: "Canvas" as const }];
+  const held = [{ name: "ada", path: "ada", isLate: false, platform: CANVAS }];
   const { grades } = attribute([gradeOf("ada")], held, { late, roster: rosterFrom(file, late, listener) });
   expect(grades).toMatchObject([
     { lateness: { days: 1 }, timeDispute: "counts as 1 day late, but is on time by the download" },

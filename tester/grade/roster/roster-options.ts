@@ -1,11 +1,14 @@
 /** Reads the tables that the options name, and reports what it used. */
+import { basename } from "node:path";
 import { Roster, type RosterOptions } from "./roster";
 import { spreadsheetIn } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
 import { counted } from "../../base/text/counted";
 import { UsageError } from "../../base/usage-error";
-import { type Listener, tellSummary, warnOfAll } from "../listener";
+import { type Listener, type Notice, tellSummary, warnOfAll } from "../listener";
+import { stringify } from "csv-stringify/sync";
+import type { ListedPerson } from "../platforms/platform";
 
 /** Turns an error in a table into a sentence about its file. @param kind the kind of table @throws UsageError */
 export function explainingErrors<T>(file: string, kind: string, read: () => T): T {
@@ -35,11 +38,34 @@ export function readTable<T extends { summary: readonly string[]; cautions?: rea
   });
 }
 
+/** Returns the heading of a table's summary. Another working directory doesn't make it new. */
+export function tableHeading(kind: string, file: string, count?: string): Pick<Notice, "text" | "key" | "topic"> {
+  const end = count === undefined ? "" : ` ${count}.`;
+  const topic = `${kind} ${basename(file)}:`;
+  return { text: `${kind} ${file}:${end}`, key: topic + end, topic };
+}
+
 /** Reads the roster, if a file is given. @throws UsageError if the file isn't a valid roster */
 export function rosterFrom(file: string | undefined, options: RosterOptions, listener: Listener): Roster | undefined {
   if (file === undefined) return undefined;
   const { table: roster, summary, cautions } = readTable(file, "roster", (source) => new Roster(source, options));
-  tellSummary(`Roster ${file}: ${counted(roster.students.length, "student")}.`, summary, listener.note);
+  const count = counted(roster.students.length, "student");
+  tellSummary({ ...tableHeading("Roster", file, count), details: summary }, listener);
   warnOfAll("In the roster:", cautions, listener);
   return roster;
+}
+
+/** Returns the roster of a download that lists its own class. @throws UsageError */
+export function listedRoster(people: readonly ListedPerson[] | undefined, options: RosterOptions): Roster | undefined {
+  if (people === undefined) return undefined;
+  const rows = people.map(({ name, id, login, section = "", team = "", dueMs }) => [
+    name,
+    id,
+    login,
+    section,
+    team,
+    dueMs === undefined ? "" : new Date(dueMs).toISOString().replace(".000", ""),
+  ]);
+  const csv = stringify([["name", "id", "login", "section", "team", "due date"], ...rows], { quoted: true });
+  return explainingErrors("The download's list of students", "roster", () => new Roster(csv, options));
 }

@@ -1,4 +1,5 @@
 import { Roster } from "./roster";
+import { MOODLE } from "../platforms/moodle/moodle";
 
 const OWN = `name,id,login,section,extension
 Ada Lovelace,201,al1,A,
@@ -119,7 +120,7 @@ test.each([
 
 test("matching also uses a download's details other than the name", () => {
   const roster = new Roster("name,id,email\nAda Lovelace,12,ada@example.org\n");
-  expect(roster.ownersOf("Swifts_12", { platform: "Moodle" })).toEqual([]);
+  expect(roster.ownersOf("Swifts_12", { platform: MOODLE })).toEqual([]);
   expect(
     roster.ownersOf("A. King_901", { submitters: [{ name: "A. King", id: "", login: "Ada@example.org" }] }),
   ).toHaveLength(1);

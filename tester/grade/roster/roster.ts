@@ -4,13 +4,13 @@ import type { AuthorInfo } from "../intake/author-info";
 import { Directory } from "../students/match/directory";
 import { matchOf } from "../students/match/owners";
 import { handleOf } from "./spellings";
-import { withScoresAsRoster } from "./table/classroom50";
+
 import { LabNames } from "./table/lab-columns";
 import { PERSONAL, personIn, teamColumns, type Person } from "./table/person";
 import { checkMostRows, inQuotes, readAround, RowError, TableError, type Row } from "./table/sheet";
 import { quotedList, Table, type TableSource } from "./table/table";
 import type { TimeOptions } from "./table/time-column";
-import { flagColumnsOf } from "./table/status-column";
+
 import { RosterTimes, type Times, type UnreadColumn } from "./table/times";
 import { listUnder } from "../listener";
 
@@ -73,7 +73,7 @@ export class Roster {
   /** @throws TableError */
   constructor(source: TableSource, options: RosterOptions = {}) {
     const shifted = new Map<number, RowError>();
-    const table = withScoresAsRoster(new Table(source, [], shifted));
+    const table = rosterTable(new Table(source, [], shifted));
     if (options.labs !== undefined && !options.isIndividual) new LabNames(options.labs).narrow(table);
     const times = new RosterTimes(table, options);
     const isStaff = (row: Row): boolean => STAFF.test(table.value(row, "role"));
@@ -96,7 +96,7 @@ export class Roster {
     );
     const staff = table.rows.filter(isStaff).flatMap((row) => personIn(table, row) ?? []);
     this.summary = [
-      ...table.summary([...used, ...times.columns, ...flagColumnsOf(table)]),
+      ...table.summary([...used, ...times.columns, ...(table.platform.table?.flagColumns?.(table) ?? [])]),
       ...listUnder("Left out as staff", quotedList(staff.map((each) => each.name || each.login))),
       ...times.zoneNotes,
     ];
@@ -111,6 +111,11 @@ export class Roster {
   ownersOf(submission: string, authorInfo?: AuthorInfo): readonly Enrolled[] {
     return matchOf(this.directory, submission, authorInfo).owners;
   }
+}
+
+function rosterTable(table: Table): Table {
+  const sheet = table.platform.table?.asRoster?.(table);
+  return sheet === undefined ? table : new Table([sheet]);
 }
 
 /** Returns a row's first cell if that is an id or a login with a leading `#`, and otherwise "". */

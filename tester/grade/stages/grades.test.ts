@@ -3,7 +3,7 @@ import type { Adjustments } from "../students/adjustments/adjustments-file";
 import { gradeOf, labWith, provenanceWith, testWith } from "../grade.fixture";
 import type { GradesFile } from "../result";
 import { Roster } from "../roster/roster";
-import { gradesOf } from "./grades";
+import { computeGrades } from "./grades";
 import { sheetOf } from "../sheet";
 import { tableOf } from "../students/table.fixture";
 
@@ -12,18 +12,18 @@ const NAMES = ["ada", "bob"];
 /** Grades two teammates who each handed in files with these hashes, one day late. */
 function gradeTeammates(
   hashes: string[],
-  options: Partial<Parameters<typeof gradesOf>[1]> = {},
+  options: Partial<Parameters<typeof computeGrades>[1]> = {},
   adjustments: Adjustments = new Map(),
 ): GradesFile {
   const submissions = NAMES.map((name) => ({ name, path: name, isLate: false, submittedAtMs: 1 }));
   const roster = new Roster("login,team\nada,red\nbob,red\ncy,\n");
   const ledger = { submissions, rows: [], waiting: new Map(), table: tableOf(roster) };
   const provenance = provenanceWith([], { submissions: NAMES.map((name, i) => ({ name, hash: hashes[i] })) });
-  return gradesOf(
+  return computeGrades(
     { ledger, candidates: [], tested: NAMES.map((name) => gradeOf(name)), provenance },
     { worth: {}, late: { percentADay: 0 }, ...options },
     adjustments,
-  ).graded;
+  ).value.graded;
 }
 
 test("the assignment's own judgment is weighted, reduced for lateness, and adjusted", () => {

@@ -7,6 +7,8 @@ import { recordOf, type Ledger } from "./ledger";
 import type { ClassResults } from "./results";
 import type { Grading } from "../class/resolve-options";
 import type { Hunt } from "../hunt/hunt-grade";
+import { noticing, type Noticed } from "../notices";
+import { remarkOnMatches } from "../students/tell-matches";
 
 export interface ClassGrades {
   ledger: Ledger;
@@ -19,11 +21,11 @@ interface GradesOptions extends Pick<Grading, "worth" | "late"> {
   hunt?: Pick<Hunt, "judged"> | undefined;
 }
 
-export function gradesOf(
+export function computeGrades(
   { ledger, candidates, tested, provenance, students }: ClassResults,
   { hunt, worth, late }: GradesOptions,
   adjustments: Adjustments,
-): ClassGrades {
+): Noticed<ClassGrades> {
   const { submissions, table: roster } = ledger;
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
   const attributed = attribute(hunt?.judged(tested, candidates, submissions, roster) ?? tested, submissions, {
@@ -36,5 +38,8 @@ export function gradesOf(
     { format: "raftlab/grades/1", provenance, grades: attributed.grades, ...recordOf(ledger, attributed), students },
     adjustments,
   );
-  return { ledger, attributed, graded };
+  return noticing("class", (listener) => {
+    remarkOnMatches(attributed, listener);
+    return { ledger, attributed, graded };
+  });
 }

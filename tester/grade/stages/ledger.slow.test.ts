@@ -9,10 +9,10 @@ import { anyTruth, downloadOf, write, zipOf, type DownloadFiles, type Truth } fr
 import type { HandedIn } from "../intake/handed-in";
 import { collectSubmission } from "../candidate/submission";
 import { mainFileOf } from "../candidate/rivals";
-import { noListener } from "../listener";
+
 import { Roster } from "../roster/roster";
 import { Teams } from "../students/teams";
-import { ledgerOf, type Ledger } from "./ledger";
+import { buildLedger, type Ledger } from "./ledger";
 import { choicesIn } from "../options";
 import { matchOf } from "../students/match/owners";
 
@@ -27,7 +27,7 @@ function ledgerFor(files: DownloadFiles, roster?: string, all?: string[]): Ledge
     options: typed,
     typedMatches: all ?? [],
   };
-  return ledgerOf(listDownload(scratch), options, noListener);
+  return buildLedger(listDownload(scratch), options).value;
 }
 
 /** Returns the text of the main file that would be graded. */

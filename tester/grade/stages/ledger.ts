@@ -20,6 +20,7 @@ import { classTableOf, NO_LISTING, type ClassTable, type Listing } from "../stud
 import { joinStudents, stillKnown } from "../students/join/join";
 import { linksBy } from "../students/join/links";
 import type { StudentRow } from "../students/row";
+import { noticing, type Noticed } from "../notices";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */
@@ -40,7 +41,11 @@ interface LedgerOptions extends Pick<Grading, "roster">, Partial<Pick<Grading, "
 }
 
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
-export function ledgerOf(download: Download, asked: LedgerOptions, listener: Listener): Ledger {
+export function buildLedger(download: Download, asked: LedgerOptions): Noticed<Ledger> {
+  return noticing("class", (listener) => accountFor(download, asked, listener));
+}
+
+function accountFor(download: Download, asked: LedgerOptions, listener: Listener): Ledger {
   const warner = warning(listener);
   const { held, table } = joinClass(download, listingIn(asked, listener), asked, listener);
   const { submissions } = held;

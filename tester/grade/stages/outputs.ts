@@ -8,41 +8,27 @@ import { tellGrades } from "../folder/grades-file";
 import { wantedTimelines } from "../pages/timelines";
 import { tellMatches } from "../students/tell-matches";
 import type { ClassGrades } from "./grades";
-import type { Grading } from "../class/resolve-options";
-import type { Adjustments } from "../students/adjustments/adjustments-file";
+import type { AdjustedGrading } from "./adjustments";
 import { tellUnusedAdjustments } from "../students/adjustments/folder-adjustments";
-import { keeping, noListener, warning, type Caution } from "../listener";
-
-/** The warnings so far. The lasting ones are about the class, and stay in the report until it is graded again. */
-export interface Cautions {
-  lasting: readonly Caution[];
-  passing: Caution[];
-}
+import { warning } from "../listener";
+import type { NoticeLog } from "../notices";
 
 /** Returns the exit codes for the grades, the adjustments, the gradebook and the timelines. */
 export async function writeOutputs(
   { graded, attributed }: ClassGrades,
-  { grading, adjustments, cautions }: { grading: Grading; adjustments: Adjustments; cautions: Cautions },
+  grading: AdjustedGrading,
   copies: Copies,
-  { confinement, signal, listener: plain }: ExecutorContext,
+  { confinement, signal, log }: Pick<ExecutorContext, "confinement" | "signal"> & { log: NoticeLog },
 ): Promise<number[]> {
   const { out, jobs, showHiddenRuns: showHidden, timelines: choice } = grading.options;
-  const listener = keeping(cautions.passing, plain);
+  const listener = log.about("outcome");
   const timelines = wantedTimelines(graded.grades, graderKit(), { choice, showHidden });
-  const lasting = [...cautions.lasting];
-  tellMatches(attributed, keeping(lasting, noListener));
-  const wanted = { ...grading, memory: { ...grading.memory, cautions: lasting } };
-  const publication = new Publication(
-    { graded, timelines, cautions: cautions.passing, compared: grading.compared },
-    wanted,
-    grading.past,
-    listener,
-  );
+  const publication = new Publication({ graded, timelines, compared: grading.compared }, grading, grading.past, log);
   publication.write(copies);
   const code = tellGrades(graded.grades, out, listener);
-  tellMatches(attributed, plain);
+  tellMatches(attributed, log.about("grading"));
   const drawn = await drawTimelines(timelines, { out, listener, atOnce: jobs, confinement, signal });
-  const unused = tellUnusedAdjustments(adjustments, graded.grades, warning(listener));
+  const unused = tellUnusedAdjustments(grading.adjustments, graded.grades, warning(listener));
   publication.finish();
   return [code, unused, publication.exitCode, drawn];
 }

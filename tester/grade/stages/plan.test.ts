@@ -3,7 +3,7 @@ import { planFrom } from "../class/plan-options";
 import type { RegradeOptions } from "../folder/regrading";
 import { noListener } from "../listener";
 import { Roster } from "../roster/roster";
-import { planOf } from "./plan";
+import { planGrading } from "./plan";
 import { tableOf } from "../students/table.fixture";
 
 const ROSTER = new Roster("login,team\nada,red\nbob,\ncy,\ndee,red\neve,\n");
@@ -13,7 +13,7 @@ const submissions = ["ada", "bob", "cy"].map((name) => ({ name, path: name, isLa
 /** Plans the shard that has Ada's and Cy's submissions. */
 function planShard(again: RegradeOptions, roster?: Roster): RegradeOptions {
   const ledger = { submissions, rows: [], waiting: new Map(), table: roster && tableOf(roster) };
-  return planOf(ledger, { tests: TESTS, options: { ...again, shard: { number: 1, of: 2 } } }).again;
+  return planGrading(ledger, { tests: TESTS, options: { ...again, shard: { number: 1, of: 2 } } }).again;
 }
 
 test.each([{ force: true }, { failed: true }, { only: ["cy"] }])("the plan keeps %j", (again) => {

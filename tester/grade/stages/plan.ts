@@ -24,7 +24,7 @@ export interface ClassPlan {
 }
 
 /** @throws UsageError if --only names no submission of the shard */
-export function planOf(ledger: Ledger, { tests, options }: PlanStageOptions): ClassPlan {
+export function planGrading(ledger: Ledger, { tests, options }: PlanStageOptions): ClassPlan {
   const { shard, force, failed, compare } = options;
   const list = classListOf(ledger);
   const only = options.only?.flatMap((name) => submissionsNamed(name, list, shardOf(ledger.submissions, shard)));

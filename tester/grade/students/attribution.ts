@@ -114,10 +114,12 @@ export function attribute(
   };
 }
 
-/** Canvas flags each late upload, so the others need no time. */
+/** If a platform flags each late upload, the others need no time. */
 function isUntimed({ platform, timing }: Owned & { timing: Timing }): boolean {
   const { submittedAtMs, isFlagged, dispute, problems } = timing;
-  return submittedAtMs === undefined && platform !== "Canvas" && !isFlagged && !dispute && problems.length === 0;
+  return (
+    submittedAtMs === undefined && !platform?.names?.flagsLateWork && !isFlagged && !dispute && problems.length === 0
+  );
 }
 
 function undecidedIn(all: readonly Owned[], { directory }: Enrollment): Map<string, Caution> {

@@ -1,9 +1,9 @@
 /** A course with two students, whose files a test can change between commands. */
 import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
-import { adjustClass } from "../class/adjust-class";
-import { gradeClass } from "../class/grade-class";
-import { mergeFolders } from "../class/merge-folders";
+import { adjustClass } from "../commands/adjust-class";
+import { gradeClass } from "../commands/grade-class";
+import { mergeFolders } from "../commands/merge-folders";
 import type { GradeOptions } from "../class/resolve-options";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
 import { LocalExecutor } from "../execute/local";

@@ -46,7 +46,7 @@ function timesOf(
 ): Times & Pick<Enrolled, "exportedAtMs" | "exportError"> {
   const status = exported.status ?? own.status;
   // A reopened attempt is no new submission, so the time of the last one stands.
-  const lastTime = status?.isReopened ? submissions.at(0)?.time : undefined;
+  const lastTime = status?.reopenedOn ? submissions.at(0)?.time : undefined;
   return {
     extension: own.extension || exported.extension,
     submittedAtMs: own.submittedAtMs,

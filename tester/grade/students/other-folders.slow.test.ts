@@ -1,6 +1,6 @@
 /** A merge or a comparison takes what the other folders say now, and stops if they disagree. */
 import { rmSync } from "node:fs";
-import { mergeFolders } from "../class/merge-folders";
+import { mergeFolders } from "../commands/merge-folders";
 import type { GradeOptions } from "../class/resolve-options";
 import { noListener } from "../listener";
 import { BOOK, LATE, RAFT, ADJUSTMENTS, courseWith, ANN, BOTH, SWAP } from "./course.fixture";

@@ -6,7 +6,7 @@ import { instantOf, inZone } from "../time/parse-date";
 import { deadlineWith, extendedTo, latenessOf, type LateRule } from "../time/deadline";
 import type { Enrolled } from "../roster/roster";
 import type { Ownership } from "./teams";
-import type { SubmissionStatus } from "../roster/table/status-column";
+import type { SubmissionStatus } from "../platforms/platform";
 import type { Times } from "../roster/table/times";
 import type { Lateness } from "../../score/corrections";
 
@@ -75,10 +75,10 @@ function latestOf(timesMs: readonly number[]): number | undefined {
   return timesMs.length === 0 ? undefined : Math.max(...timesMs);
 }
 
-/** Returns the times that a download suggests. Canvas gives none, but an upload without its flag met its deadline. */
+/** Returns the times that a download suggests. If it flags all late work, an upload without a flag met its deadline. */
 function timesIn({ platform, isLate, submittedAtMs, datesMs = [] }: Dated, { dueMs, zone }: LateRule): number[] {
   if (submittedAtMs !== undefined) return [submittedAtMs];
-  return platform === "Canvas" && !isLate ? [dueMs!] : datesMs.map((ms) => inZone(ms, zone));
+  return platform?.names?.flagsLateWork && !isLate ? [dueMs!] : datesMs.map((ms) => inZone(ms, zone));
 }
 
 /** Compares the time that counts with the platform's flag, the download's time or date, and the gradebook's time. */
@@ -97,7 +97,7 @@ function disputeOf(
     return `${start} is ${daysInWords(downloadDays[0])} by the download`;
   if (exported !== own) return `${start} is ${daysInWords(exported)} by the gradebook`;
   if (submittedAtMs === undefined) return undefined;
-  // Canvas's flag is as old as the upload, so it is compared only with the class's deadline.
+  // A download's flag is as old as the upload, so it is compared only with the class's deadline.
   return isLate && submittedAtMs <= rule.dueMs
     ? `${start} the platform flags it as late`
     : statusDispute(own, statuses);
@@ -105,7 +105,7 @@ function disputeOf(
 
 /** Compares the late days that count with those of the platform. In a team, one member's status must agree. */
 export function statusDispute(own: number | undefined, statuses: readonly SubmissionStatus[]): string | undefined {
-  const clearStatuses = statuses.filter(({ isLate, days, isReopened }) => !isReopened && (isLate || days === 0));
+  const clearStatuses = statuses.filter(({ isLate, days, reopenedOn }) => !reopenedOn && (isLate || days === 0));
   if (clearStatuses.length === 0 || clearStatuses.some(({ days }) => (days === undefined ? own : days === (own ?? 0))))
     return undefined;
   const [{ days }] = clearStatuses;

@@ -1,6 +1,6 @@
 /** `raftlab grade-one`. It loads none of the code that takes in a class. */
 import { formatFrom, type ChoiceTexts } from "../../../grade/options";
-import { gradeOne } from "../../../grade/class/grade-one";
+import { gradeOne } from "../../../grade/commands/grade-one";
 import { totalInWords } from "../../../grade/sheet";
 import type { Listener } from "../../../grade/listener";
 import type { ResultTarget } from "../../../grade/class/result-files";

@@ -1,9 +1,9 @@
 /** `raftlab grade` and `merge`. These commands parse options and print; tester/grade/ does the work. */
 import { countFrom, type ChoiceTexts } from "../../../grade/options";
-import { adjustClass } from "../../../grade/class/adjust-class";
-import { gradeClass } from "../../../grade/class/grade-class";
+import { adjustClass } from "../../../grade/commands/adjust-class";
+import { gradeClass } from "../../../grade/commands/grade-class";
 import type { GradeOptions } from "../../../grade/class/resolve-options";
-import { mergeFolders, type MergeOptions } from "../../../grade/class/merge-folders";
+import { mergeFolders, type MergeOptions } from "../../../grade/commands/merge-folders";
 import { withSettings } from "../../../grade/rules";
 import { interruptSignal } from "../../interrupt";
 import { forgottenFrom, resourcesFrom, type ResourceOptions, valuesFrom } from "./options";

@@ -26,8 +26,8 @@ export interface FolderFacts {
   changedOn?: string | undefined;
   /** The last change of each submission's total. */
   lastChanges?: History["lastChanges"] | undefined;
-  /** The name of the zip of pages for Moodle, if there is one. */
-  feedback?: string | undefined;
+  /** How the platform takes the grades and the pages, if it is known. */
+  stepsBack?: readonly string[] | undefined;
   /** What the command warned about. */
   cautions?: readonly Caution[] | undefined;
   /** Whether there is a roster or a gradebook, so that each submission should have a student. */
@@ -104,16 +104,13 @@ function settleUnsupported(grades: readonly Grade[]): string[] {
   ];
 }
 
-function stepsToPublish({ gradebook, feedback, shard }: FolderFacts): string[] {
+function stepsToPublish({ gradebook, stepsBack = [], shard }: FolderFacts): string[] {
   if (shard !== undefined)
     return [`<b>Merge the shards</b> with <code>raftlab merge</code>. This folder has only shard ${escape(shard)}.`];
+  if (stepsBack.length > 0) return stepsBack.map((step) => escape(step));
   const record =
     gradebook === undefined
       ? "<b>Record the grades</b> from <code>grades.csv</code>. To fill in your platform’s gradebook instead, grade again with <code>--gradebook</code>."
       : `<b>Import <code>${escape(gradebook)}</code></b> into your course platform.`;
-  const how =
-    feedback === undefined
-      ? "Give each student only their own folder from <code>students/</code>."
-      : `In Moodle, choose “Upload multiple feedback files in a zip”, and then <code>${escape(feedback)}</code>.`;
-  return [record, `<b>Hand out the pages.</b> ${how}`];
+  return [record, "<b>Hand out the pages.</b> Give each student only their own folder from <code>students/</code>."];
 }

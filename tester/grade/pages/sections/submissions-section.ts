@@ -2,7 +2,7 @@
 import { displayStatusOf } from "../../hand-graded";
 import { escape, isolate, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
-import { TOGETHER } from "../../intake/gradescope-export";
+import { TOGETHER } from "../../submission-names";
 import { hasTotal, noGradeWords, type Grade, type LabGrade, isLabGraded } from "../../result";
 import { nameLink, visibleName, section, faint } from "../markup";
 import { hasAllPoints, sheetOf } from "../../sheet";

@@ -1,7 +1,7 @@
 /** Reads the person in a row of a roster or a gradebook. */
 import { handleOf } from "../spellings";
 import { keyOf, type Meaning } from "./columns";
-import type { Account } from "./platforms";
+import { NO_ACCOUNT, type Account } from "../../platforms/platform";
 import type { Row } from "./sheet";
 import type { Column, Table } from "./table";
 
@@ -14,7 +14,7 @@ export interface Person extends Account {
   team: string;
   /** All of the person's ids, logins and email addresses. */
   handles: readonly string[];
-  /** The ids that may also appear in another table. Excludes Canvas's and Moodle's internal numbers. */
+  /** The ids that may also appear in another table. Excludes a platform's internal numbers. */
   ids: readonly string[];
   logins: readonly string[];
   /** The one of `logins` that is a GitHub username. */
@@ -93,6 +93,12 @@ function handleIn(table: Table, row: Row, column: Column): string {
   return text;
 }
 
+/** Returns undefined for a row that the platform adds to the students. */
+export function accountOf(table: Table, row: Row, name: string): Account | undefined {
+  const read = table.platform.table?.accountIn;
+  return read === undefined ? NO_ACCOUNT : read(table, row, name);
+}
+
 /** Returns undefined if the row isn't a person. @throws RowError */
 export function personIn(table: Table, row: Row): Person | undefined {
   const all = (meaning: Meaning): string[] =>
@@ -104,7 +110,7 @@ export function personIn(table: Table, row: Row): Person | undefined {
   const ids = all("id");
   const logins = all("login");
   const handles = [...ids, ...logins];
-  const account = table.platform.accountIn(table, row, name);
+  const account = accountOf(table, row, name);
   if (account === undefined || (name === "" && handles.length === 0)) return undefined;
   const { canvasId, participant } = account;
   const group = table.value(row, "team");

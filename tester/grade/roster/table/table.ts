@@ -17,7 +17,8 @@ import {
 } from "./sheet";
 import { listUnder } from "../../listener";
 import { checkLayout } from "./layout";
-import { readerOf, type PlatformReader } from "./platforms";
+import type { Platform } from "../../platforms/platform";
+import { platformOfTable } from "../../platforms/platforms";
 
 /** The text of a CSV file, or the sheets of a workbook. */
 export type TableSource = string | readonly TableSheet[];
@@ -98,7 +99,7 @@ export class Table {
   /** The titles, footers and repeated headers. */
   readonly skipped: readonly Row[];
   /** The platform whose table this is. */
-  readonly platform: PlatformReader;
+  readonly platform: Platform;
   private readonly otherSheets: readonly TableSheet[];
   private readonly byMeaning = new Map<Meaning, Column[]>();
 
@@ -131,7 +132,7 @@ export class Table {
     const skipped = new Set(filled.filter((row) => this.isSkipped(row)));
     this.skipped = [...skipped];
     this.rows = filled.filter((row) => !skipped.has(row));
-    this.platform = readerOf(this);
+    this.platform = platformOfTable(this);
     checkLayout(this, shifted);
   }
 

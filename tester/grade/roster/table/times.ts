@@ -8,7 +8,8 @@ import { assignmentIn, isForTimes, keyOf, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
 import { TimeColumn, type TimeOptions } from "./time-column";
 import { inQuotes, RowError, type Row } from "./sheet";
-import { StatusColumn, statusExtensions, statusIn, type SubmissionStatus } from "./status-column";
+import { StatusColumn, statusExtensions, statusIn } from "./status-column";
+import type { SubmissionStatus } from "../../platforms/platform";
 import { quotedList, type Column, type Table } from "./table";
 import { personIn } from "./person";
 import { OTHER_UNIT, spanFrom } from "./span";
@@ -152,7 +153,7 @@ export class RosterTimes {
       this.extensionInStatus(row);
     const extension = this.laterOf(granted, this.ownDeadlineIn(row, granted));
     const status = statusIn(this.table, row);
-    if (status?.isReopened) return { extension, status };
+    if (status?.reopenedOn) return { extension, status };
     const submittedAtMs = this.readCommonValue(row, this.submissions, (column) =>
       this.submittedIn(row, column, extension),
     );

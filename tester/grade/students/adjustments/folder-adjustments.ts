@@ -7,7 +7,7 @@ import { groupBy, indexBy } from "../../../base/group-by";
 import { isFile, namesIn } from "../../../base/disk";
 import { realPath } from "../../../base/real-path";
 import { UsageError } from "../../../base/usage-error";
-import { type Listener, noListener, tellList, tellSummary, warning, warnOfAll } from "../../listener";
+import { type Listener, noListener, tell, tellList, tellSummary, warning, warnOfAll } from "../../listener";
 import { hasTotal, rowProblemsOf, ungradedIn, type Grade, type GradesFile } from "../../result";
 import { EXIT } from "../../../run/outcome";
 import { NO_SUBMISSION } from "../../student";
@@ -21,7 +21,7 @@ import type { EarlierGrading } from "../../folder/graded-folder";
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { LEDGER_FILE } from "../../intake/ledger";
-import { readTable } from "../../roster/roster-options";
+import { readTable, tableHeading } from "../../roster/roster-options";
 import { spreadsheetIn } from "../../roster/spreadsheet";
 import { keyOf } from "../../roster/table/columns";
 import { type Choices, namesWith } from "../../options";
@@ -55,11 +55,9 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
     throw new UsageError(
       `${join(folder, suspect)} seems to hold adjustments: save it as ${ADJUSTMENTS_FILES.join(" or ")} if they count, and move the original out of the folder.`,
     );
-  tellList(
-    warning(listener).note,
-    `These tables in ${folder} change no grade, because they are not adjustments.csv, the --roster or the --gradebook`,
-    quotedList(others),
-  );
+  const unused = quotedList(others);
+  const text = `These tables in ${folder} change no grade, because they are not adjustments.csv, the --roster or the --gradebook: ${unused}.`;
+  if (others.length > 0) tell({ stream: "note", text, key: `Unused tables: ${unused}`, isWarning: true }, listener);
   return name && join(folder, name);
 }
 
@@ -91,7 +89,8 @@ export function adjustmentsFrom(
     "table of adjustments",
     (source) => new AdjustmentsTable(source, known, folder.parts),
   );
-  tellSummary(`Adjustments ${file}: ${counted(table.adjustments.size, "grade")}.`, summary, listener.note);
+  const count = counted(table.adjustments.size, "grade");
+  tellSummary({ ...tableHeading("Adjustments", file, count), details: summary }, listener);
   warnOfAll("In the adjustments:", cautions, listener);
   tellList(
     warning(listener).note,

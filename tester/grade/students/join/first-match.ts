@@ -1,7 +1,8 @@
 /** Matches stored grades to a gradebook's students, once, for a folder that has no table of students. */
 import { indexBy } from "../../../base/group-by";
-import { sharedStart, type AuthorInfo } from "../../intake/author-info";
-import { readNames } from "../../intake/platform";
+import type { AuthorInfo } from "../../intake/author-info";
+import { sharedStart } from "../../submission-names";
+import { readNames } from "../../intake/read-names";
 import type { Caution } from "../../listener";
 import type { Grade, GradesFile } from "../../result";
 import type { GradebookEntry } from "../../roster/gradebook-rows";

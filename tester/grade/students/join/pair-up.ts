@@ -4,7 +4,7 @@
  */
 import { groupBy } from "../../../base/group-by";
 import { Directory } from "../match/directory";
-import { participantNumberOf } from "../../roster/table/platforms";
+import { participantNumberOf } from "../../platforms/platform";
 import { exact, isExact, NOBODY, type Match } from "../match/match";
 import { sameStudent } from "../match/same-student";
 import { handleOf, isSameName, wordsOf } from "../../roster/spellings";

@@ -6,7 +6,7 @@
 import { nearest, UsageError } from "../../../base/usage-error";
 import { shownLine } from "../../../base/text/shown";
 import type { AuthorInfo } from "../../intake/author-info";
-import { accountIn } from "../../intake/platform-name";
+import { accountIn } from "../../platforms/platforms";
 import type { Directory, KnownStudent } from "./directory";
 import { confirmedOwners } from "./owners";
 import { fullLabelsOf, headcountOf } from "./match";

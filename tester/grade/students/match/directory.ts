@@ -10,7 +10,7 @@
  */
 import type { Student } from "../../student";
 import type { Person } from "../../roster/table/person";
-import { participantNumberOf } from "../../roster/table/platforms";
+import { participantNumberOf } from "../../platforms/platform";
 import {
   handleOf,
   mailboxOf,
@@ -86,12 +86,12 @@ export class Directory<T extends KnownStudent> {
    */
   readonly byHandle;
   readonly byMailbox;
-  readonly byCanvasId;
+  readonly byUserNumber;
   readonly byParticipant;
   /** Finds people by the platform's name for their submission. */
   readonly bySubmission;
   readonly byWord;
-  readonly hasCanvasIds: boolean;
+  readonly hasUserNumbers: boolean;
   private readonly bySpelling;
   private readonly byPlainSpelling;
   private readonly byTeam;
@@ -107,7 +107,7 @@ export class Directory<T extends KnownStudent> {
     this.byHandle = (text: string): readonly T[] => (byPresent(text).length > 0 ? byPresent(text) : byFormer(text));
     const mailboxes = (person: T): string[] => [...handlesOf(person), ...former(person)].map(mailboxOf);
     this.byMailbox = indexOf(people, mailboxes, handleOf, NAMESAKES_MAX);
-    this.byCanvasId = indexOf(people, ({ canvasId = "" }) => [handleOf(canvasId)], handleOf);
+    this.byUserNumber = indexOf(people, ({ canvasId = "" }) => [handleOf(canvasId)], handleOf);
     this.byParticipant = indexOf(
       people,
       ({ participant }) => (participant ? [keepAlphanumerics(participant)] : []),
@@ -123,7 +123,7 @@ export class Directory<T extends KnownStudent> {
     );
     this.byWord = indexOf(people, ({ name }) => wordsOf(name), String);
     this.byTeam = indexOf(people, ({ team }) => (team ? [teamOf(team)] : []), teamOf);
-    this.hasCanvasIds = people.some(({ canvasId }) => canvasId);
+    this.hasUserNumbers = people.some(({ canvasId }) => canvasId);
   }
 
   /** Finds people by name. Accents that match exactly tell students apart, but missing ones never do. */

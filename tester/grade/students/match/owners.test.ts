@@ -1,8 +1,11 @@
-import { sharedStart, type AuthorInfo } from "../../intake/author-info";
+import type { AuthorInfo } from "../../intake/author-info";
+import { sharedStart } from "../../submission-names";
 import { Roster } from "../../roster/roster";
 import { Confirmed } from "./confirmed";
 import { matchInWords } from "./match";
 import { matchOf } from "./owners";
+import { CANVAS } from "../../platforms/canvas/canvas";
+import { MOODLE } from "../../platforms/moodle/moodle";
 
 const { directory } = new Roster(`name,id,login,email,team
 Ann Reed,205,ann,areed@example.org,
@@ -39,14 +42,14 @@ const CASES: [submission: string, expected: string, authorInfo?: AuthorInfo][] =
   ["raft-labs-mary-ann", "(mstone) (ann)"],
   ["mary-ann", "(mstone) (ann)", { start: "mary" }],
   ["team_4", "(jw4)"],
-  ["smithbo_205", "", { platform: "Canvas" }],
+  ["smithbo_205", "", { platform: CANVAS }],
   ["raft-labs-ann", "ann?"],
   ["lab2_ann", "ann?"],
   ["consensus-ann", "ann?", { start: "consensus" }],
   // A different id overrides a matching name, but a platform's own number isn't an id.
   ["Ann Reed_999", "(ann)"],
-  ["Ann Reed_206", "ann?", { platform: "Moodle" }],
-  ["reedann_999", "ann?", { platform: "Canvas" }],
+  ["Ann Reed_206", "ann?", { platform: MOODLE }],
+  ["reedann_999", "ann?", { platform: CANVAS }],
   ["Ann Reed_999", "(ann)", gradescope("Ann Reed", "999")],
   ["Ann Reed_901", "(ann)", gradescope("Ann Reed", "", "other@example.org")],
   ["Ann Reed_206", "mstone?", gradescope("Ann Reed", "206")],

@@ -2,10 +2,10 @@
  * Matches a submission's name to students. Only an id or a login is certain. Anything else is a guess or a suggestion.
  */
 import { groupBy } from "../../../base/group-by";
-import { TOGETHER } from "../../intake/gradescope-export";
+import { isAssignmentName, TOGETHER } from "../../submission-names";
 import type { AuthorInfo } from "../../intake/author-info";
-import { accountIn } from "../../intake/platform-name";
-import { participantNumberOf } from "../../roster/table/platforms";
+import { accountIn } from "../../platforms/platforms";
+import { participantNumberOf } from "../../platforms/platform";
 import type { Directory, KnownStudent } from "./directory";
 import {
   doubt,
@@ -23,13 +23,6 @@ import {
 import { sameStudent, splitIdentity } from "./same-student";
 import { handleOf, isSameName, mayBeOne, teamOf, wordsOf } from "../../roster/spellings";
 
-/** Matches the end of an assignment's name, such as `raft-labs`, `lab2` or `lab-2b`. */
-const ASSIGNMENT = /(^|[-_ ])(raft|paxos|(labs?|assignment|homework|hw|project|pset)([-_ ]?\d+[a-z]?)?|\d[a-z])$/i;
-
-export function isAssignmentName(text: string): boolean {
-  return ASSIGNMENT.test(text);
-}
-
 /** Matches what GitHub Classroom, a browser or a person appends to the name of a second copy. */
 const COPY = /( ?\(\d+\)|[-_ ]+(v?\d\d?|copy|new|final|late|main|master))$/i;
 
@@ -43,8 +36,8 @@ export function matchOf<T extends KnownStudent>(
   const match = matchByNames(directory, submission, authorInfo);
   const search = new OwnerFinder(directory, submission, authorInfo);
   const all = [match, ...(authorInfo.earlierNames ?? []).map((name) => search.one(name))];
-  // If Canvas's number is known, a doubt comes from a team's name, and the user's other uploads don't answer it.
-  const isNumbered = authorInfo.platform === "Canvas" && directory.hasCanvasIds;
+  // If the user's number is known, a doubt comes from a team's name, and the user's other uploads don't answer it.
+  const isNumbered = authorInfo.platform?.names?.number === "user" && directory.hasUserNumbers;
   const objection = all.find(({ candidates }) => isNumbered && candidates.length > 0);
   if (objection !== undefined) return objection;
   if (match.owners.length > 0) return doubtAboutRows(directory, match) ?? match;
@@ -116,6 +109,11 @@ class OwnerFinder<T extends KnownStudent> {
     private readonly authorInfo: AuthorInfo,
   ) {}
 
+  /** Whether a name ends with a participant's or a team's number in one assignment. */
+  private get hasParticipantNumber(): boolean {
+    return this.authorInfo.platform?.names?.number === "participant";
+  }
+
   /** Tries a name that contains `+` without splitting it, because it may be the name of one student or one team. */
   whole(submission: string): Match<T> | undefined {
     if (!submission.includes(TOGETHER)) return undefined;
@@ -123,7 +121,7 @@ class OwnerFinder<T extends KnownStudent> {
   }
 
   /**
-   * Matches a Gradescope submitter. If the student has no id, looks up the submission's number in Gradescope's table.
+   * Matches an author whom a manifest lists. If she has no id, looks up the submission's number in the roster.
    */
   submitter(student: KnownStudent, part: string): Match<T> {
     const match = splitIdentity(this.directory, student) ?? sameStudent(this.directory, student);
@@ -149,7 +147,7 @@ class OwnerFinder<T extends KnownStudent> {
 
   private matchById(name: string): Match<T> | undefined {
     const { directory } = this;
-    // Moodle's blind marking names a folder `Participant_40213`.
+    // Blind marking names a folder `Participant_40213`.
     const found = [...new Set([...directory.byHandle(name), ...directory.byParticipant(name)])];
     return (
       exact(directory.bySubmission(name)) ?? (found.length === 1 ? this.byHandleOf(found[0], name) : guess(found, ""))
@@ -201,27 +199,27 @@ class OwnerFinder<T extends KnownStudent> {
   private matchNumbered(submission: string): Match<T> | undefined {
     const { directory } = this;
     const [, name, number] = /^(.+)_([^_\s]+)$/.exec(submission) ?? [];
-    // With anonymous grading, Canvas uses `anon` and a random code, which may look like a number.
+    // Anonymous grading gives `anon` and a random code, which may look like a number.
     if (name === undefined || name === "anon") return undefined;
-    const looksLikeCanvas = this.looksLikeCanvas(submission);
-    const isCanvasId = looksLikeCanvas && directory.hasCanvasIds;
-    const numbered = isCanvasId ? directory.byCanvasId(number) : directory.byHandle(number);
-    if (isCanvasId && numbered.length === 1) return this.byCanvasUser(numbered[0], name);
+    const hasUserNumber = this.hasUserNumber(submission);
+    const isUserId = hasUserNumber && directory.hasUserNumbers;
+    const numbered = isUserId ? directory.byUserNumber(number) : directory.byHandle(number);
+    if (isUserId && numbered.length === 1) return this.byUser(numbered[0], name);
     const both = numbered.filter((person) => isSameName(name, person.name));
     const certain = (both.length === 1 ? exact(both) : undefined) ?? exact(directory.team(name));
     if (certain !== undefined || !/\d/.test(number)) return certain;
     const namesakes = directory.byName(name);
     const isOther = (person: T): boolean =>
-      (isCanvasId && Boolean(person.canvasId)) || this.hasOtherNumber(person, number, looksLikeCanvas);
+      (isUserId && Boolean(person.canvasId)) || this.hasOtherNumber(person, number, hasUserNumber);
     const fitting = namesakes.filter((person) => !isOther(person));
     if (namesakes.length > 0 && fitting.length === 0)
       return doubt(namesakes, `${labelOf(namesakes[0])} has the same name but a different id`);
     return guessByName(fitting) ?? this.byNumberAlone(name, numbered);
   }
 
-  /** Moodle may write a student's group before her name: `Team 4-Ada Lovelace_40213`. */
+  /** A student's group may stand before her name: `Team 4-Ada Lovelace_40213`. */
   private byGroupAndName(name: string, numbered: readonly T[]): Match<T> | undefined {
-    if (this.authorInfo.platform !== "Moodle" || numbered.length !== 1) return undefined;
+    if (!this.hasParticipantNumber || numbered.length !== 1) return undefined;
     const [user] = numbered;
     const cut = cutsOf(name).find(([, after]) => isSameName(after, user.name));
     if (cut === undefined) return undefined;
@@ -231,16 +229,16 @@ class OwnerFinder<T extends KnownStudent> {
     return team.includes(user) ? exact([user]) : doubt([user], `${labelOf(user)} isn't in the group that it names`);
   }
 
-  /** Moodle's number outlasts a name. But it proves nothing, because a team's folder has the team's number. */
+  /** A participant's number outlasts a name. But it proves nothing, because a team's folder has the team's number. */
   private byParticipant(name: string): Match<T> | undefined {
-    const number = this.authorInfo.platform === "Moodle" ? accountIn(name, "Moodle") : undefined;
+    const number = this.hasParticipantNumber ? accountIn(name, this.authorInfo.platform) : undefined;
     if (number === undefined) return undefined;
     const users = this.directory.byHandle(number).filter((each) => participantNumberOf(each) === number && !each.team);
     return doubt(users, "it has this student's number, but another name");
   }
 
-  /** Canvas's number outranks the name before it, which is the user's or the user's team's. */
-  private byCanvasUser(user: T, name: string): Match<T> | undefined {
+  /** A user's number outranks the name before it, which is the user's or the user's team's. */
+  private byUser(user: T, name: string): Match<T> | undefined {
     const team = isSameName(name, user.name) ? [] : this.directory.team(name);
     if (team.length === 0) return this.doubtAboutTypedNumber(user, name) ?? exact([user]);
     if (user.formerTeam && teamOf(user.formerTeam) === teamOf(name)) return exact([user]);
@@ -260,21 +258,21 @@ class OwnerFinder<T extends KnownStudent> {
   }
 
   /**
-   * Whether the submission comes from Canvas. If the platform is unknown, as for merged grades, guesses from the name.
+   * Whether the name ends with a user's number. If the platform is unknown, as for merged grades, guesses from the
+   * name.
    */
-  private looksLikeCanvas(submission: string): boolean {
+  private hasUserNumber(submission: string): boolean {
     const { platform } = this.authorInfo;
-    return platform === undefined ? /^[^\s\p{Lu}]+_\d+$/u.test(submission) : platform === "Canvas";
+    return platform === undefined ? /^[^\s\p{Lu}]+_\d+$/u.test(submission) : platform.names?.number === "user";
   }
 
   /**
-   * Whether the number in the submission's name rules this person out, as it looks like someone else's id or Moodle
-   * number.
+   * Whether the number in the submission's name rules this person out, as it looks like someone else's id or number.
    */
-  private hasOtherNumber(person: T, number: string, looksLikeCanvas: boolean): boolean {
+  private hasOtherNumber(person: T, number: string, hasUserNumber: boolean): boolean {
     const { platform } = this.authorInfo;
     if (participantNumberOf(person) !== "")
-      return platform === "Moodle" || (platform === undefined && !looksLikeCanvas);
+      return this.hasParticipantNumber || (platform === undefined && !hasUserNumber);
     const numbers = [person.canvasId ?? "", ...(person.ids ?? [])];
     return platform === undefined && numbers.some((id) => handleOf(id).length === handleOf(number).length);
   }
@@ -284,7 +282,7 @@ class OwnerFinder<T extends KnownStudent> {
    * chance.
    */
   private byNumberAlone(name: string, numbered: readonly T[]): Match<T> | undefined {
-    const isTeam = /^(team|group|gruppe)$/i.test(name) || this.authorInfo.platform === "Moodle";
+    const isTeam = /^(team|group|gruppe)$/i.test(name) || this.hasParticipantNumber;
     const fits = (person: T): boolean =>
       person.name === "" ? !isTeam && participantNumberOf(person) === "" : mayBeOne(name, person.name);
     return this.byGroupAndName(name, numbered) ?? guess(numbered.filter(fits), "it ends with this student's id");
@@ -339,7 +337,7 @@ class OwnerFinder<T extends KnownStudent> {
     const lists = wordsOf(name).map(this.directory.byWord);
     const [rarest = []] = lists.filter(({ length }) => length > 0).sort((a, b) => a.length - b.length);
     const pieces = [...cutsOf(name).flatMap(([before, after]) => [after, before]), ...longWordsOf(name)];
-    // A number from Canvas or Moodle may equal a student's id by chance, so it doesn't count.
+    // A platform's number may equal a student's id by chance, so it doesn't count.
     const isClue = (piece: string, person: T): boolean =>
       /\D/.test(piece) || (this.authorInfo.platform === undefined && participantNumberOf(person) === "");
     const withHandle = pieces.flatMap((piece) =>

@@ -24,7 +24,7 @@ export function addClaim({ students }: Unclaimed, student: Enrolled, submission:
 
 /** Whether a platform lists the two submissions under different accounts, so that one student can't have made both. */
 function areOfTwoAccounts(one: HandedIn, other: HandedIn): boolean {
-  return [one, other].every(({ platform, submitters }) => (platform ?? submitters) !== undefined);
+  return [one, other].every(({ platform }) => platform !== undefined);
 }
 
 function question(name: string, students: readonly Enrolled[]): string {

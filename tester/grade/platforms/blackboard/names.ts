@@ -1,13 +1,16 @@
 /** Parses the names in a download from Blackboard, which dates each attempt. The dates have no time zone. */
-import { groupBy } from "../../base/group-by";
-import { sharedStart } from "./author-info";
-import { platformNames, type PlatformName } from "./platform-name";
+import { groupBy } from "../../../base/group-by";
+import { sharedStart } from "../../submission-names";
+import type { Upload } from "../platform";
 
 /**
  * Matches `Lab 2_ada_attempt_2026-12-07-21-12-05_raft.ts`. Blackboard translates the word "attempt". An attempt's
  * receipt has `.txt` in place of a file's name.
  */
 const BLACKBOARD = /^((.+?)_([^_]+)_(\d{4}(?:-\d\d){5}))(?:_(.+)|(\.txt))?$/s;
+
+/** Matches how other platforms start a name: with a user's and a file's number, or with the kind of submission. */
+const NUMBERED = /_\d+_\d+_.|anon_[A-Za-z0-9]{5}_\d+_.|._assignsubmission_[a-z]/s;
 
 interface BlackboardName {
   name: string;
@@ -46,11 +49,11 @@ function fromBlackboard(all: readonly BlackboardName[]): BlackboardName[] {
     const words = distinct(own, "word");
     if (!owner.includes("_") || !/\D/.test(word) || (words.length > 1 && !words.some(isCommon))) return false;
     if (own.some(({ isReceipt }) => isReceipt) || owner.startsWith(`${assignment}_`)) return true;
-    return (owners.length === 1 || isCommon(word)) && platformNames([attempt]).size === 0;
+    return (owners.length === 1 || isCommon(word)) && !NUMBERED.test(attempt);
   });
 }
 
-export function blackboardNames(names: readonly string[]): [string, PlatformName][] {
+export function blackboardNames(names: readonly string[]): [string, Upload][] {
   const all = fromBlackboard(names.flatMap(partsOf));
   // Both the assignment's name and a login may contain underscores.
   const shared = `${sharedStart(distinct(all, "owner"))}_`;
@@ -61,7 +64,7 @@ export function blackboardNames(names: readonly string[]): [string, PlatformName
     return [
       name,
       {
-        platform: "Blackboard",
+        assignment: attempt.split(`_${author}_`)[0],
         owner,
         author,
         attempt,

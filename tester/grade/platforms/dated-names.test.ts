@@ -1,8 +1,8 @@
 /** Blackboard and Brightspace write their names in the language of whoever downloads. */
 import { folderWith } from "../folder/files.fixture";
-import { listDownload } from "./download";
-import { handedIn } from "./handed-in";
-import { readNames } from "./platform";
+import { listDownload } from "../intake/download";
+import { handedIn } from "../intake/handed-in";
+import { readNames } from "../intake/read-names";
 
 /** Returns the states of the files, in the given order. Each file has code of its own. */
 function statesOf(paths: readonly string[]): string[] {
@@ -13,7 +13,7 @@ function statesOf(paths: readonly string[]): string[] {
 
 function authorsIn(names: readonly string[]): (string | undefined)[] {
   const read = readNames(names, undefined);
-  return names.map((name) => read.get(name)?.author ?? read.get(name)?.platform);
+  return names.map((name) => read.get(name)?.author ?? read.get(name)?.platform.name);
 }
 
 describe("Blackboard", () => {

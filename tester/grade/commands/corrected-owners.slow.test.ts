@@ -10,7 +10,7 @@ import { noListener } from "../listener";
 import { Hearing } from "../students/listed.fixture";
 import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
-import type { GradeOptions } from "./resolve-options";
+import type { GradeOptions } from "../class/resolve-options";
 import { mergeFolders } from "./merge-folders";
 import { LocalExecutor } from "../execute/local";
 
@@ -451,13 +451,13 @@ test("the next assignment's export is reported by a regrade, and never read by a
   expect(filesIn(join(course.root, "out"))["gradebook.csv"]).toContain("Paxos (42)");
 });
 
-test("a complaint says that Moodle needs a new worksheet", async () => {
+test("a complaint names the box without which Moodle skips a new grade", async () => {
   const course = courseWith({ "book.csv": "Identifier,Full name,Grade,Maximum Grade\nParticipant 7,Ann A,,3\n" });
   await course.grade({ match: ["work=ann"] });
-  expect(course.said()).not.toContain("Moodle skips");
+
   put(course.root, { "out/adjustments.csv": `${ADJUSTMENTS}work,1,Complaint` });
   course.adjust();
-  expect(course.said()).toContain("Moodle skips");
+  expect(course.said()).toContain("modified more recently");
 });
 
 const NO_ADJUSTMENTS = { "out/adjustments.csv": "student,add,reason\n" };

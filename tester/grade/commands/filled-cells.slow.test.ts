@@ -7,7 +7,7 @@ import { labWith, testWith } from "../grade.fixture";
 import { noListener } from "../listener";
 import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
-import type { GradeOptions } from "./resolve-options";
+import type { GradeOptions } from "../class/resolve-options";
 
 jest.spyOn(LocalExecutor.prototype, "execute").mockImplementation(async (_, { lab, tests: [{ name, points }] }) => {
   const seeds = { seedsPlanned: 1, seedsRun: 1, seedsPassed: 1 };

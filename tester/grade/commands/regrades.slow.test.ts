@@ -15,7 +15,7 @@ import { noListener, type Listener } from "../listener";
 import { courseSettings } from "../settings";
 import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
-import type { GradeOptions } from "./resolve-options";
+import type { GradeOptions } from "../class/resolve-options";
 import { mergeFolders } from "./merge-folders";
 
 /** The two tests have 3 and 2 points. */

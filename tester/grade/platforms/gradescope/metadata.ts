@@ -1,39 +1,15 @@
 /** Reads the metadata that Gradescope's "Export submissions" provides for its `submission_12345` folders. */
-import { join } from "node:path";
-import { isDeepStrictEqual } from "node:util";
+
 import { parseDocument } from "yaml";
 import * as z from "zod";
-import { FileError, readTextFile } from "../../base/platform/text-file";
-import { withPlainLineEnds } from "../../base/text/decode";
-import { momentFrom } from "../time/parse-date";
-import type { Submitter } from "./author-info";
+import { FileError } from "../../../base/platform/text-file";
+import { withPlainLineEnds } from "../../../base/text/decode";
+import { momentFrom } from "../../time/parse-date";
+import { TOGETHER } from "../../submission-names";
+import type { ListedSubmission, Manifest } from "../platform";
 
-export const METADATA_FILE = "submission_metadata.yml";
-
-/** Whether a file is the metadata, or that of another export under a name such as `submission_metadata (1).yml`. */
-export function isMetadataFile(name: string): boolean {
-  return /^submission_metadata.*\.yml$/s.test(name);
-}
-
-/** Whether a name is that of one of the export's folders. */
-export function isExportedName(name: string): boolean {
-  return /^submission_\d+$/.test(name);
-}
-
-/** The limit is high because the file has the results of every attempt of every student. */
-export const METADATA_BYTES_MAX = 256 * 2 ** 20;
 /** The maximum number of lines, not counting results and history. A student needs about ten. */
 const LINES_MAX = 100_000;
-
-/** The separator between the names of a team's members. */
-export const TOGETHER = " + ";
-
-export interface ExportedSubmission {
-  /** The name and the student number, such as `Ada Lovelace_201`. A team's members are joined with {@link TOGETHER}. */
-  owner: string;
-  submitters: Submitter[];
-  submittedAtMs?: number | undefined;
-}
 
 const text = z
   .string()
@@ -102,31 +78,15 @@ function makeExportError(place: string, what: string): FileError {
   return new FileError(`${place}: ${what}. Export the submissions from Gradescope again.`);
 }
 
-/**
- * Returns the metadata by folder name, from all exports in a folder. The map is empty if there is no metadata file.
- *
- * @param names the folder's entries
- * @throws FileError if a file is unreadable or contradicts another, because the names and the late days depend on it
- */
-export function gradescopeExport(folder: string, names: readonly string[]): ReadonlyMap<string, ExportedSubmission> {
-  const all = new Map<string, ExportedSubmission>();
-  for (const file of names.filter(isMetadataFile).map((name) => join(folder, name)))
-    for (const [name, each] of exportedIn(readTextFile(file, METADATA_BYTES_MAX).text, file)) {
-      if (!isDeepStrictEqual(all.get(name) ?? each, each))
-        throw new FileError(
-          `${file}, ${name}: Another metadata file has other students or another time for it. Keep only the newest export.`,
-        );
-      all.set(name, each);
-    }
-  return all;
+/** @param file its name, for error messages @throws FileError */
+export function readMetadata(yaml: string, file: string): Manifest {
+  const entries = entriesIn(yaml, file);
+  return {
+    submissions: new Map(entries.map(([name, entry]) => [name, readExportEntry(name, entry, `${file}, ${name}`)])),
+  };
 }
 
-/** Parses one metadata file. @param file its name, for error messages @throws FileError */
-export function exportedIn(yaml: string, file: string): [folder: string, ExportedSubmission][] {
-  return entriesIn(yaml, file).map(([name, entry]) => [name, readExportEntry(name, entry, `${file}, ${name}`)]);
-}
-
-function readExportEntry(folder: string, entry: unknown, place: string): ExportedSubmission {
+function readExportEntry(folder: string, entry: unknown, place: string): ListedSubmission {
   const read = entrySchema.safeParse(withoutColons(entry));
   if (!read.success)
     throw makeExportError(place, `Its ${String(read.error.issues[0].path[0] ?? "entry")} can't be read`);

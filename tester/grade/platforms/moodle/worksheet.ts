@@ -3,11 +3,10 @@
  * keeps their order (mod/assign/gradingtable.php): the grade, its maximum or scale, a marking state, whether the grade
  * can be changed, the submission's time and text, the grade's time, and the feedback.
  */
-import { Info } from "luxon";
-import { keyOf } from "../roster/table/columns";
-import type { Row } from "../roster/table/sheet";
-import type { Column, Table } from "../roster/table/table";
-import { escape } from "../../report/markup";
+
+import { keyOf, type Column } from "../../roster/table/columns";
+import type { Row } from "../../roster/table/sheet";
+import type { GradeColumn, PlatformTable } from "../platform";
 
 const ENGLISH = { changeable: "gradecanbechanged", modified: "lastmodifiedgrade", feedback: "feedbackcomments" };
 
@@ -20,7 +19,7 @@ const NO = new Set(
 /** The maximum, a marking state and whether the grade can be changed follow the grade. */
 const COLUMNS_AFTER_GRADE = 3;
 
-export class Worksheet {
+class Worksheet {
   readonly maximum: Column | undefined;
   /** Takes the place of the maximum if the assignment is graded on a scale, such as "Fail" and "Pass". */
   readonly scale: Column | undefined;
@@ -28,8 +27,8 @@ export class Worksheet {
   private readonly changeable: Column | undefined;
   private readonly modified: Column | undefined;
 
-  private constructor(
-    private readonly table: Table,
+  constructor(
+    private readonly table: PlatformTable,
     grade: Column,
   ) {
     const after = table.columns.slice(grade.index + 1);
@@ -51,13 +50,6 @@ export class Worksheet {
     this.scale = this.maximum === undefined ? (named("scale") ?? guess(/\S(\s*\n\s*| {3})\S/)) : undefined;
   }
 
-  /** Returns undefined unless the column is the grade in a table from Moodle. */
-  static in(table: Table, grade: Column): Worksheet | undefined {
-    // A worksheet's column is just "Grade". A number or a remark marks one assignment among several.
-    if (/[\d)>]/.test(grade.name)) return undefined;
-    return table.platform.name === "Moodle" ? new Worksheet(table, grade) : undefined;
-  }
-
   get columns(): Column[] {
     return [this.maximum, this.scale, this.changeable, this.modified, this.feedback].filter(
       (column) => column !== undefined,
@@ -76,18 +68,6 @@ export class Worksheet {
     return steps.includes(number) && Number(steps.at(-1)) === points;
   }
 
-  /**
-   * Whether Moodle takes the row for outdated. It skips a row that was graded after the time in the worksheet, and it
-   * reads that time with PHP's `strtotime`, which knows only English
-   * (mod/assign/feedback/offline/importgradeslib.php).
-   */
-  seemsOutdated(row: Row): boolean {
-    const time = this.modified === undefined ? "" : this.table.peek(row, this.modified);
-    const english = [...Info.months("long", { locale: "en" }), ...Info.weekdays("long", { locale: "en" }), "AM", "PM"];
-    const isEnglish = (word: string): boolean => english.some((each) => keyOf(each).startsWith(word.toLowerCase()));
-    return /\p{Nd}/u.test(time) && !(time.match(/\p{L}+/gu) ?? []).every(isEnglish);
-  }
-
   private textsIn(column: Column): string[] {
     return this.table.rows.map((row) => this.table.peek(row, column));
   }
@@ -97,18 +77,40 @@ function isNo(text: string): boolean {
   return NO.has(text.toLowerCase());
 }
 
-// Moodle removes all tags when it exports a comment, so plain words mark the start and the end of the sheet.
-// Changing them would leave old sheets behind.
-const START = "Score sheet:";
-const END = "(End of the score sheet)";
+/** The last words of the score sheet that versions up to 0.11 added to a comment. */
+const OLD_SHEET = "(End of the score sheet)";
 
-/** Returns the comment with these lines in place of an earlier sheet, or else at its end. All other text is kept. */
-export function withSheet(comment: string, lines: readonly string[]): string {
-  // The export turns the end of a paragraph into spaces, but drops a line break.
-  const marked = lines.length === 0 ? [] : [START, ...lines.map((line) => escape(line.trim())), END];
-  const sheet = marked.map((line) => `<p>${line}</p>`).join("");
-  const end = comment.lastIndexOf(END);
-  const start = end < 0 ? -1 : comment.lastIndexOf(START, end);
-  if (start < 0) return comment + sheet;
-  return comment.slice(0, start).replace(/<p>$/, "") + sheet + comment.slice(end + END.length).replace(/^<\/p>/, "");
+const WHEN_EMPTIED = "Moodle skips an empty grade, so remove the old one by hand";
+
+export function openWorksheet(table: PlatformTable, grade: Column): GradeColumn {
+  // A worksheet's column is just "Grade". A number or a remark marks one assignment among several.
+  if (/[\d)>]/.test(grade.name)) return { whenEmptied: WHEN_EMPTIED };
+  const worksheet = new Worksheet(table, grade);
+  const { maximum, feedback, columns } = worksheet;
+  // An import of the comments would strip their formatting, because the export does. And if a grade reopens the
+  // attempt, a comment goes to the new one, which empties the cell in the gradebook.
+  const imported = table.columns.filter((column) => column !== feedback);
+  return {
+    maxima: maximum,
+    hasNoMarks: true,
+    uses: columns.filter((column) => column !== feedback),
+    columnsBeside: (_read, { isForImport }) =>
+      columns.length === 0 ? undefined : isForImport ? imported : table.columns,
+    whyLocked: (row) => (worksheet.isLocked(row) ? "the grade is locked or overridden in Moodle" : undefined),
+    whyRefused: (row, earned, points) =>
+      worksheet.isOnScale(row, String(earned), points)
+        ? undefined
+        : `${earned} of ${points} points isn't on the assignment's scale in Moodle`,
+    whenAbove:
+      maximum &&
+      ((value, most) =>
+        `Moodle skips ${value}, which is above the maximum of ${most}: lower the total, or enter it by hand`),
+    // Newer versions of mod/assign/feedback/offline take a 0 for an empty cell.
+    whenZero: "Moodle may skip a 0, so enter it by hand",
+    whenEmptied: WHEN_EMPTIED,
+    whenChanged: (row) =>
+      feedback && table.peek(row, feedback).includes(OLD_SHEET)
+        ? "remove the old score sheet from the comment by hand"
+        : undefined,
+  };
 }

@@ -17,8 +17,8 @@ import { statusIn } from "../roster/table/status-column";
 import { signatureOf } from "../students/join/join";
 import { rowsBySubmission } from "../students/table";
 import { statusDispute } from "../students/timing";
-import { gradebookFrom } from "./gradebook-file";
-import type { WantedOutputs } from "./publication";
+import { gradebookFrom } from "../class/gradebook-file";
+import type { WantedOutputs } from "../class/publication";
 import { gradedPartsOf } from "../folder/one-assignment";
 
 /** Returns the outputs that the folder remembers, unless the command asks for others. */

@@ -3,10 +3,10 @@
  * repository, and that of `gh teacher download` has one for each attempt of each student.
  */
 import { groupBy } from "../../../base/group-by";
-import { handleOf } from "../spellings";
-import { keyOf } from "./columns";
-import type { Cell, Row } from "./sheet";
-import { Table } from "./table";
+import { handleOf } from "../../roster/spellings";
+import { keyOf } from "../../roster/table/columns";
+import type { Cell, Row, TableSheet } from "../../roster/table/sheet";
+import type { PlatformTable } from "../platform";
 
 const RENAMED: Partial<Record<string, string>> = {
   username: "GitHub username",
@@ -17,11 +17,15 @@ const RENAMED: Partial<Record<string, string>> = {
 
 const cellOf = (text: string): Cell => ({ text, quoted: false });
 
-/** Returns any other table as it is. Columns that an instructor has added stay. */
-export function withScoresAsRoster(table: Table): Table {
+export function isScores({ columns }: PlatformTable): boolean {
+  const has = (...wanted: string[]): boolean => wanted.every((key) => columns.some(({ name }) => keyOf(name) === key));
+  return has("usernames", "submittedat") || has("username", "datetime", "submissiontag");
+}
+
+/** Returns undefined for any other table. Columns that an instructor has added stay. */
+export function scoresAsRoster(table: PlatformTable): TableSheet | undefined {
+  if (!isScores(table)) return undefined;
   const keys = table.columns.map(({ name }) => keyOf(name));
-  const has = (...wanted: string[]): boolean => wanted.every((key) => keys.includes(key));
-  if (!has("usernames", "submittedat") && !has("username", "datetime", "submissiontag")) return table;
   const textIn = (row: Row, ...wanted: string[]): string =>
     table.columns.flatMap((column, i) => (wanted.includes(keys[i]) ? table.peek(row, column) : [])).join(" ");
   const attempts = table.rows.flatMap((row) => {
@@ -61,5 +65,5 @@ export function withScoresAsRoster(table: Table): Table {
     "team name",
   ];
   const header = { ...table.header, cells: names.map(cellOf) };
-  return new Table([{ ...table.sheet, rows: [header, ...rows.sort((a, b) => a.number - b.number)] }]);
+  return { ...table.sheet, rows: [header, ...rows.sort((a, b) => a.number - b.number)] };
 }

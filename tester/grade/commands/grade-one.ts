@@ -17,11 +17,11 @@ import { graderKit } from "../execute/grader-kit";
 import { labsIn } from "../../course/choose-tests";
 import type { Confined } from "../../run/sandbox/choose-confinement";
 import { contextFrom, type HiddenAsked } from "../formats/formats";
-import { planFrom, type PlanOptions, replicaFrom } from "./plan-options";
+import { planFrom, type PlanOptions, replicaFrom } from "../class/plan-options";
 import { withoutArchiveEnding } from "../../submission/file-name";
 import { type Listener, tellLines } from "../listener";
-import { ResultFiles, type ResultTarget } from "./result-files";
-import { circumstancesFrom, objectionToUpload } from "./lone-submission";
+import { ResultFiles, type ResultTarget } from "../class/result-files";
+import { circumstancesFrom, objectionToUpload } from "../class/lone-submission";
 
 const RESUBMIT =
   "To get a grade, correct that and submit again, with one version of each file, named as in the starter.";

@@ -1,5 +1,5 @@
-import { personIn } from "./person";
-import { Table } from "./table";
+import { personIn } from "../roster/table/person";
+import { Table } from "../roster/table/table";
 
 test.each([
   ["name,id\nJohn Smith,jsmith1", "plain", {}],

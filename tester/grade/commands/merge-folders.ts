@@ -22,8 +22,9 @@ import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import { JOURNAL_FILE } from "../folder/outputs";
-import { Publication } from "./publication";
-import { keeping, noListener, type Caution, type Listener, tellList, warning } from "../listener";
+import { Publication } from "../class/publication";
+import { noListener, type Listener, tellList, warning } from "../listener";
+import { NoticeLog } from "../notices";
 import { GradeJournal } from "../execute/journal";
 import type { Grade, GradesFile } from "../result";
 import { joinMatches } from "../folder/saved-options";
@@ -45,9 +46,10 @@ export interface MergeOptions {
 }
 
 export function mergeFolders(folders: readonly string[], options: MergeOptions, plain: Listener): number {
-  const cautions: Caution[] = [];
-  const listener = keeping(cautions, plain);
   const { out, env = {}, showHiddenRuns: showHidden = false } = options;
+  const past = pastOf(out, noListener);
+  const log = new NoticeLog(plain, past.memory?.remarks);
+  const listener = log.about("outcome");
   const shares = sharesIn(folders, options);
   const sections = areSections(shares) ? asShards(shares) : undefined;
   const found = mergeShards(folders, sections ?? shares, options, warning(listener));
@@ -57,7 +59,6 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     const shard = { folder, ...pastOf(folder, listener) };
     return sections === undefined ? shard : asSection(shard, sections[i]);
   });
-  const past = pastOf(out, noListener);
   const saved = memoryOf(shards);
   const stored = withStudents(found, shards, past.before, saved.choices);
   const { graded: joined, book } = withGradebook(stored, { file: saved.choices.gradebook }, saved.choices, listener);
@@ -75,8 +76,8 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const heldFolder = new HeldFolder(out, listener);
   try {
     const now = pastOf(out, listener);
-    const contents = { graded, timelines, cautions, isMerge: true };
-    const publication = new Publication(contents, wanted, now, listener);
+    const contents = { graded, timelines, isMerge: true };
+    const publication = new Publication(contents, wanted, now, log);
     tellReplacedOptions(now.memory?.choices ?? {}, memory.choices, warning(listener));
     gatherSubmissions(folders, heldFolder.copies.path, grades);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));

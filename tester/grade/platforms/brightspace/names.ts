@@ -3,10 +3,10 @@
  * a file's name. The dates, such as `7 déc. 2026 21 h 12` and `2026년 12월 7일 오후 912`, have no time zone and follow the
  * locale of whoever downloads. Their formats are those of D2L's library BrightspaceUI/intl.
  */
-import { groupBy } from "../../base/group-by";
-import { withoutArchiveEnding } from "../../submission/file-name";
-import type { PlatformName } from "./platform-name";
-import { DATE_ORDERS, daysFrom, type DateOrder, type Day } from "../time/day";
+import { groupBy } from "../../../base/group-by";
+import { withoutArchiveEnding } from "../../../submission/file-name";
+import type { Upload } from "../platform";
+import { DATE_ORDERS, daysFrom, type DateOrder, type Day } from "../../time/day";
 
 const BEFORE_NOON = "am fm öö sa ص पूर्वाह्न 午前 오전 上午 凌晨 清晨 早上".split(" ");
 const AFTER_NOON = "pm em ös ch م अपराह्न 午後 오후 下午 中午 傍晚 晚上".split(" ");
@@ -124,17 +124,16 @@ function partsOf(name: string): BrightspaceName[] {
   return date === undefined ? [] : [{ ...date, name, owner: `${number} - ${date.author}` }];
 }
 
-export function brightspaceNames(names: readonly string[]): [string, PlatformName][] {
+export function brightspaceNames(names: readonly string[]): [string, Upload][] {
   const all = names.flatMap(partsOf);
   const timesOf = (parts: readonly BrightspaceName[]): BrightspaceName["time"][] => parts.map(({ time }) => time);
   const dateOrders = dateOrdersOf(timesOf(all));
   return [...groupBy(all, ({ owner }) => owner).values()].flatMap((own) => {
     const orders = ordersOf(timesOf(own), dateOrders);
-    return own.map(({ name, owner, author, attempt, file, time }, i): [string, PlatformName] => {
+    return own.map(({ name, owner, author, attempt, file, time }, i): [string, Upload] => {
       return [
         name,
         {
-          platform: "Brightspace",
           owner,
           author,
           attempt,

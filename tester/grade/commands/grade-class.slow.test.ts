@@ -19,7 +19,7 @@ import { gradesFileIn } from "../folder/grades-file";
 import { noListener } from "../listener";
 import { courseSettings } from "../settings";
 import { gradeClass } from "./grade-class";
-import type { GradeOptions } from "./resolve-options";
+import type { GradeOptions } from "../class/resolve-options";
 import { gradeOne } from "./grade-one";
 import { mergeFolders } from "./merge-folders";
 import { sheetOf } from "../sheet";

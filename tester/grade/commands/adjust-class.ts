@@ -18,14 +18,15 @@ import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { ownGradebook } from "../folder/older-students";
 import { reusedChoices } from "../folder/saved-options";
 import { worstExitCode } from "../../run/outcome";
-import { keeping, warning, withoutRepeats, type Caution, type Listener } from "../listener";
+import { warning, type Listener } from "../listener";
+import { NoticeLog, noticing } from "../notices";
 import { CHOICES, choicesIn, optionOf } from "../options";
 import { defaultsOf } from "../provenance";
 import { hasTotal, rowProblemsOf, ungradedIn, type Grade, type GradesFile } from "../result";
 import { areSame } from "../students/adjustments/adjustments-file";
 import { studentKey } from "../student";
-import { pageOf, Publication } from "./publication";
-import type { GradeOptions } from "./resolve-options";
+import { pageOf, Publication } from "../class/publication";
+import type { GradeOptions } from "../class/resolve-options";
 import { wantedBy, withGradebook, type ExportSource } from "./stored-class";
 
 type AdjustOptions = Omit<GradeOptions, "jobs" | "timeoutMs" | "confined">;
@@ -68,25 +69,30 @@ function checkOptions(typed: AdjustOptions): void {
 
 function adjust(typed: AdjustOptions, plain: Listener): number {
   const { out, env } = typed;
-  const cautions: Caution[] = [];
-  const listener = keeping(cautions, plain);
-  const past = pastOf(out, listener);
+  const earlier = noticing("outcome", (listener) => pastOf(out, listener));
+  const log = new NoticeLog(plain, earlier.value.memory!.remarks);
+  const past = log.accept(earlier);
+  const listener = log.about("outcome");
   const stored = past.before!;
   listener.note(`Adjusting the grades in ${out}. New files, times, rosters or settings need the class folder.`);
-  const remarks = [...(past.memory!.remarks ?? [])];
-  const news = withoutRepeats(past.memory!.remarks, remarks, listener);
+
   const check = new AssignmentCheck(out, past, partsIn(stored));
   const folder = { out, memory: memoryAfter(typed, past.memory!), before: stored };
   const { choices } = folder.memory;
-  const { graded: joined, book } = withGradebook(stored, exportFor(typed, past), choices, news);
-  const { adjustments, memory: own } = adjustmentsIn(folder, classListOf(joined, ungradedIn(joined)), check, news);
-  const memory = { ...own, remarks };
+  const { graded: joined, book } = withGradebook(stored, exportFor(typed, past), choices, log.about("tables"));
+  const { adjustments, memory } = adjustmentsIn(
+    folder,
+    classListOf(joined, ungradedIn(joined)),
+    check,
+    log.about("tables"),
+  );
+
   const graded = withAdjustments(joined, adjustments);
   const { grades } = graded;
   const sent = pagesIn(out, unchangedAmong(grades, stored.grades));
   const showHiddenRuns = choices.showHiddenRuns ?? showedHiddenRuns(stored);
   const outputs = { ...wantedBy(memory, grades, { out, env, showHiddenRuns }), book };
-  const publication = new Publication({ graded, sent, cautions }, outputs, past, listener);
+  const publication = new Publication({ graded, sent }, outputs, past, log);
   publication.write();
   const code = tellGrades(grades, out, listener);
   if (!grades.every((grade) => hasTotal(grade) || rowProblemsOf(grade).length > 0))

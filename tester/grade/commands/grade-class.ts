@@ -1,0 +1,126 @@
+/** Grades a class in six stages: download → ledger → plan → results → grades → outputs. */
+import { isWithin } from "../../base/real-path";
+import { EXIT, worstExitCode } from "../../run/outcome";
+import { verifySample } from "../class/class-tests";
+
+import { HeldFolder, makeOut, saveFirstOptions, type Copies } from "../folder/graded-folder";
+import { noListener, type Listener, tellLines, warning } from "../listener";
+import { choicesIn, OptionError } from "../options";
+import type { GradesFile } from "../result";
+import { NoticeLog } from "../notices";
+import { readAdjustments, type AdjustedGrading } from "../stages/adjustments";
+import { openClass } from "../stages/download";
+import { computeGrades } from "../stages/grades";
+import { buildLedger } from "../stages/ledger";
+import { writeOutputs } from "../stages/outputs";
+import { planGrading, type ClassPlan } from "../stages/plan";
+import { prepareSubmissions, runSubmissions } from "../stages/results";
+import { readTables, resolveOptions, type GradeOptions, type Grading } from "../class/resolve-options";
+import type { Download } from "../intake/download";
+import { checkAssignment } from "../class/other-assignment";
+import { inScratchFolder } from "../../base/platform/scratch-folder";
+import { memoryIn } from "../folder/memory-file";
+import { withoutWrapper } from "../intake/open-download";
+import type { LastGrading } from "../intake/reopened";
+import type { Person } from "../roster/table/person";
+import { Directory } from "../students/match/directory";
+
+interface GradedClass {
+  /** The contents of grades.json, or undefined if the grading was stopped before all submissions were tested. */
+  graded: GradesFile | undefined;
+  /** 0 if every submission has a grade, 2 if some have none yet, 3 after a kit or machine error. */
+  exitCode: number;
+}
+
+/**
+ * Grades the submissions in `folder`, which may be a zip, and writes all outputs into `typed.out`. It resumes an
+ * earlier grading in that folder.
+ *
+ * @param signal stops the grading; finished lab parts stay in the journal
+ * @throws UsageError for bad input, before anything is graded
+ * @throws MachineFault if the machine can't grade
+ */
+export async function gradeClass(
+  folder: string,
+  typed: GradeOptions,
+  listener: Listener = noListener,
+  signal: AbortSignal = new AbortController().signal,
+): Promise<GradedClass> {
+  return inScratchFolder(async (scratch) => {
+    const { out, forget = [] } = typed;
+    const download = openClass(folder, scratch);
+    checkOut(folder, out);
+    const log = new NoticeLog(listener, memoryIn(out, [...forget, ...Object.keys(choicesIn(typed))])?.remarks);
+    const { plan, grading } = planClass(download, typed, scratch, log);
+    makeOut(out);
+    tellConfinement(typed.confined, log.about("class"));
+    const heldFolder = new HeldFolder(out, listener);
+    try {
+      return await runPlan(plan, grading, heldFolder.copies, { log, signal });
+    } finally {
+      heldFolder.release();
+    }
+  });
+}
+
+/** The stages that write nothing. @throws UsageError */
+function planClass(
+  download: Download,
+  typed: GradeOptions,
+  scratch: string,
+  log: NoticeLog,
+): { plan: ClassPlan; grading: AdjustedGrading } {
+  const { assignment, people } = download.manifest;
+  const resolved = log.accept(resolveOptions(typed, assignment));
+  const grading = log.accept(readTables(resolved, people));
+  const unwrapped = withoutWrapper(download, scratch, directoryOf(grading));
+  const ledger = log.accept(buildLedger(unwrapped, { ...grading, last: lastGradingOf(grading, scratch) }));
+  checkAssignment(
+    ledger.submissions,
+    { ...grading.options, book: grading.book, parts: grading.labs },
+    log.about("class"),
+  );
+  const plan = planGrading(ledger, grading);
+  return { plan, grading: log.accept(readAdjustments(plan, grading)) };
+}
+
+/** The stages that write into the graded folder. */
+async function runPlan(
+  plan: ClassPlan,
+  grading: AdjustedGrading,
+  copies: Copies,
+  { log, signal }: { log: NoticeLog; signal: AbortSignal },
+): Promise<GradedClass> {
+  const { options, memory, adjustments } = grading;
+  const context = { options, confinement: options.confined.confinement, signal, listener: log.about("grading") };
+  const prepared = log.accept(await prepareSubmissions(plan, grading, copies.path));
+  saveFirstOptions(options.out, memory);
+  const results = await runSubmissions(prepared, plan, context);
+  if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
+  const grades = log.accept(computeGrades(results, grading, adjustments));
+  const codes = await writeOutputs(grades, grading, copies, { ...context, log });
+  const isVerified = options.verify === undefined || (await verifySample(results, plan.tests, options.verify, context));
+  return { graded: grades.graded, exitCode: worstExitCode([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };
+}
+
+function tellConfinement({ notice, routineNotice }: GradeOptions["confined"], listener: Listener): void {
+  for (const line of notice?.split("\n") ?? []) tellLines(line, line === routineNotice ? listener : warning(listener));
+}
+
+function directoryOf({ roster, book }: Grading): Directory<Person> {
+  return new Directory([...(roster?.students ?? []), ...(book?.entries.map(({ person }) => person) ?? [])]);
+}
+
+/** A new folder continues the one that it is compared with. */
+function lastGradingOf({ past: { before }, compared, options }: Grading, scratch: string): LastGrading {
+  const { out, compare = out } = options;
+  return { folder: before ? out : compare, graded: before ?? compared, scratch };
+}
+
+function checkOut(folder: string, out: string): void {
+  if (isWithin(folder, out)) {
+    throw new OptionError(
+      (nameOf) => `${nameOf("out")} ${out} is inside the folder of submissions. Name a folder outside of it.`,
+    );
+  }
+}

@@ -1,0 +1,68 @@
+/** The students' pages as one zip, for a platform that takes feedback in bulk. */
+import { join } from "node:path";
+import { zipSync } from "fflate";
+import { indexBy } from "../../base/group-by";
+import { readNames, type PlatformUpload } from "../intake/read-names";
+import { pageFolder } from "../pages/markup";
+import { withTimelinesInside } from "../pages/standalone-page";
+import type { Platform, Recipient } from "../platforms/platform";
+import { PLATFORMS } from "../platforms/platforms";
+import type { GradesFile } from "../result";
+import { gradeFinder } from "../students/published";
+import type { StudentRow } from "../students/row";
+import { enrollmentIn, labelOfRow, personOf } from "../students/table";
+
+export interface Feedback {
+  platform: Platform;
+  /** The zip's name. */
+  zip: string;
+  /** The submission whose page goes to each path in the zip. */
+  submissions: ReadonlyMap<string, string>;
+  /** The students who have a page, but no place in the zip. */
+  unreached: string[];
+}
+
+/** Returns what the name of each submission's entry says. */
+function uploadsIn({ ledger = [] }: GradesFile): Map<string, PlatformUpload | undefined> {
+  const entries = ledger.map(({ entry }) => entry);
+  const read = readNames(entries, undefined);
+  const counting = ["open", "graded"].flatMap((wanted) => ledger.filter(({ state }) => state === wanted));
+  return new Map([...indexBy(counting, "submission")].map(([submission, { entry }]) => [submission, read.get(entry)]));
+}
+
+function recipientOf(row: StudentRow, upload: Recipient["upload"]): Recipient {
+  const { name, team, canvasId, participant } = personOf(row);
+  const group = [row.roster, row.gradebook].find((person) => person?.participant === participant)?.team ?? "";
+  return { name, canvasId, participant, group, team, upload, matchedBy: row.submissions[0]?.matchedBy ?? "id" };
+}
+
+/** Returns undefined unless a platform can give some student her page. */
+export function feedbackOf(file: GradesFile): Feedback | undefined {
+  const { grades, students = [] } = file;
+  const gradeOf = gradeFinder(grades);
+  const uploads = uploadsIn(file);
+  const graded = students.filter(enrollmentIn(students)).flatMap((row) => {
+    const submission = gradeOf(row)?.submission;
+    return submission === undefined ? [] : { row, submission, upload: uploads.get(submission) };
+  });
+  for (const platform of PLATFORMS) {
+    if (platform.feedback === undefined) continue;
+    const recipients = graded.map(({ row, upload }) =>
+      recipientOf(row, upload?.platform === platform ? upload : undefined),
+    );
+    const paths = platform.feedback.pathsOf(recipients);
+    const submissions = new Map(paths.flatMap((path, i) => (path === undefined ? [] : [[path, graded[i].submission]])));
+    const unreached = graded.filter((_, i) => paths[i] === undefined).map(({ row }) => labelOfRow(row));
+    if (submissions.size > 0) return { platform, zip: platform.feedback.zip, submissions, unreached };
+  }
+  return undefined;
+}
+
+/** The same pages give the same bytes. @param pages by their path in `out`, which has their timelines */
+export function feedbackZip({ submissions }: Feedback, pages: ReadonlyMap<string, string>, out: string): Uint8Array {
+  const entries = [...submissions].map(([path, submission]) => {
+    const folder = pageFolder("students", submission);
+    return [path, Buffer.from(withTimelinesInside(pages.get(`${folder}/index.html`)!, join(out, folder)))] as const;
+  });
+  return zipSync(Object.fromEntries(entries), { mtime: "2000-01-01T12:00" });
+}

@@ -1,0 +1,29 @@
+/** Asks each platform which names of a download are its own. */
+import type { Classmates, Platform, Upload } from "../platforms/platform";
+import { PLATFORMS } from "../platforms/platforms";
+import type { Directory, KnownStudent } from "../students/match/directory";
+import { matchOf } from "../students/match/owners";
+
+export type PlatformUpload = Upload & { platform: Platform };
+
+function classmatesIn(roster: Directory<KnownStudent>, platform: Platform): Classmates {
+  return {
+    has: (owner) => matchOf(roster, owner, { platform }).owners.length > 0,
+    byHandle: roster.byHandle,
+    lookUp: (text) => roster.lookUp(text),
+  };
+}
+
+/** Returns what each name says. It omits the other names, such as a folder that the instructor added. */
+export function readNames(
+  names: readonly string[],
+  roster: Directory<KnownStudent> | undefined,
+): ReadonlyMap<string, PlatformUpload> {
+  const read = new Map<string, PlatformUpload>();
+  for (const platform of PLATFORMS) {
+    const rest = names.filter((name) => !read.has(name));
+    for (const [name, upload] of platform.names?.read(rest, roster && classmatesIn(roster, platform)) ?? [])
+      read.set(name, { ...upload, platform });
+  }
+  return read;
+}

@@ -1,0 +1,54 @@
+/** A student's page as one file. A platform serves each file as a download of its own, so a link to another is dead. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { isFile } from "../../base/disk";
+import { pageFolder } from "./markup";
+import { TIMELINES } from "./timelines";
+
+const LINK = new RegExp(`href="(${TIMELINES}/[\\w-]+\\.html)"`, "g");
+const POLICY = /(?<=<meta http-equiv="Content-Security-Policy" content=")[^"]*/;
+
+/** A timeline covers the page while a link points at it. Until then it keeps its size, which its script measures. */
+const STYLE = `<style>
+.timeline { position: fixed; inset: 0; z-index: 9; display: flex; flex-direction: column; visibility: hidden; background: Canvas; }
+.timeline:target { visibility: visible; }
+.timeline a { padding: 8px 16px; }
+.timeline iframe { flex: 1; border: 0; }
+</style>`;
+
+function frameOf(timeline: string, i: number): string {
+  const text = timeline.replaceAll("&", "&amp;").replaceAll('"', "&quot;");
+  return `<div class="timeline" id="timeline-${i}"><a href="#timeline-link-${i}">Back to your grade</a><iframe title="Timeline" srcdoc="${text}"></iframe></div>`;
+}
+
+/** A frame inherits the page's policy, so that must allow the timelines' scripts, and still no other. */
+function scriptRule(timelines: readonly string[]): string {
+  const hashes = timelines.flatMap((timeline) => POLICY.exec(timeline)?.[0].match(/'sha256-[\w+/=]+'/g) ?? []);
+  return hashes.length === 0 ? "" : `; script-src ${[...new Set(hashes)].join(" ")}`;
+}
+
+/** Returns a page with the timelines that it links to. @param folder the page's folder */
+export function withTimelinesInside(page: string, folder: string): string {
+  const links = new Set([...page.matchAll(LINK)].map(([, link]) => link));
+  const files = [...links].filter((link) => isFile(join(folder, link)));
+  if (files.length === 0) return page;
+  const timelines = files.map((link) => readFileSync(join(folder, link), "utf8"));
+  const anchored = new Set<number>();
+  const relink = (whole: string, link: string): string => {
+    const i = files.indexOf(link);
+    const anchor = anchored.has(i) ? "" : ` id="timeline-link-${i}"`;
+    anchored.add(i);
+    return i < 0 ? whole : `href="#timeline-${i}"${anchor}`;
+  };
+  return page
+    .replace(LINK, relink)
+    .replace(POLICY, (policy) => policy + scriptRule(timelines))
+    .replace("</head>", `${STYLE}\n</head>`)
+    .replace("</body>", () => `${timelines.map(frameOf).join("\n")}\n</body>`);
+}
+
+/** Returns a submission's page from a graded folder. The same grades give the same bytes. */
+export function standalonePage(out: string, submission: string): string {
+  const folder = join(out, pageFolder("students", submission));
+  return withTimelinesInside(readFileSync(join(folder, "index.html"), "utf8"), folder);
+}

@@ -1,0 +1,61 @@
+/** Moodle. Its download has only the newest attempts, and its grading worksheet has their times. */
+import type { Row } from "../../roster/table/sheet";
+import { NO_ACCOUNT, type Platform, type PlatformTable, type SubmissionStatus, type Upload } from "../platform";
+import { partsOfStatus, readStatus } from "../status";
+import { feedbackPaths } from "./feedback";
+import { isWorksheet, participantsIn } from "./header";
+import { openWorksheet } from "./worksheet";
+
+/** Matches a folder such as `Ada Lovelace_40213_assignsubmission_file`, optionally followed by a file name. */
+const NAME = /^(.+?)_assignsubmission_([a-z]+)_?(.*)$/s;
+
+/** Detects an extension in a status, in any language. No other part has a date: lateness is a duration. */
+const DATE = /\p{Nd}{4}|\p{Nd}:\p{Nd}{2}/u;
+
+const REOPENED = /^(reopened|erneut geöffnet|wieder(er| ge)öffnet|r[ée]?-?ouvert|reab[i]?ert|riapert|heropend)/i;
+
+function readName(name: string): [string, Upload][] {
+  const [, owner, plugin, file] = NAME.exec(name) ?? [];
+  return owner === undefined ? [] : [[name, { owner, file, isLate: false, order: 0, isText: plugin !== "file" }]];
+}
+
+function statusIn(table: PlatformTable, row: Row): SubmissionStatus | undefined {
+  const column = table.columnsOf("status").at(0);
+  if (column === undefined) return undefined;
+  const text = table.peek(row, column);
+  const status = readStatus(text);
+  const isComplete = text !== "" && table.columnsOf("submitted").some((each) => /\d/.test(table.peek(row, each)));
+  // In any language, the only part with a number, but no date, is the lateness.
+  const isLate =
+    status.isLate || (isComplete && partsOfStatus(text).some((part) => /\d/.test(part) && !DATE.test(part)));
+  if (REOPENED.test(text)) return { hasSubmitted: false, isLate, reopenedOn: MOODLE };
+  return { ...status, isLate, days: isComplete && !isLate ? 0 : status.days };
+}
+
+export const MOODLE: Platform = {
+  name: "Moodle",
+  names: {
+    read: (names) => names.flatMap(readName),
+    account: /_([1-9]\d*)$/,
+    number: "participant",
+    isUnmistakable: true,
+  },
+  table: {
+    fits: isWorksheet,
+    accountIn: (table, row) => ({ ...NO_ACCOUNT, participant: table.text(row, participantsIn(table)) }),
+    statusIn,
+    extension: DATE,
+  },
+  gradebook: { open: (table, column) => (table.platform === MOODLE ? openWorksheet(table, column) : undefined) },
+  feedback: { zip: "moodle-feedback.zip", pathsOf: feedbackPaths },
+  stepsBack: ({ gradebook, feedback, pages }) => [
+    ...(gradebook === undefined
+      ? []
+      : [
+          `In the assignment's submissions, choose "Upload grading worksheet", and ${gradebook}. Tick "Allow updating records that have been modified more recently", or Moodle may skip students who have a grade.`,
+        ]),
+    ...(feedback === undefined ? [] : [`Choose "Upload feedback files in a zip", and ${feedback}.`]),
+    ...(pages === undefined ? [] : [`Attach each student's own page from ${pages} as a feedback file.`]),
+    'If the submissions are anonymous, choose "Reveal student identities". Until then, no grade reaches the gradebook.',
+  ],
+};

@@ -1,0 +1,20 @@
+/** Reads the adjustments before anything is tested, so that an unusable table costs no time. */
+import type { Grading } from "../class/resolve-options";
+import { withCurrentMatches } from "../folder/saved-options";
+import { noticing, type Noticed } from "../notices";
+import type { Adjustments } from "../students/adjustments/adjustments-file";
+import { adjustmentsIn } from "../students/adjustments/folder-adjustments";
+import type { ClassPlan } from "./plan";
+
+/** Its memory has the matches and the carried adjustments that fit this class. */
+export interface AdjustedGrading extends Grading {
+  adjustments: Adjustments;
+}
+
+/** @throws UsageError */
+export function readAdjustments({ ledger, list }: ClassPlan, grading: Grading): Noticed<AdjustedGrading> {
+  const { options, newMatches, students, past, check } = grading;
+  const memory = withCurrentMatches(grading.memory, newMatches, ledger.submissions);
+  const folder = { out: options.out, memory, students, before: past.before };
+  return noticing("tables", (listener) => ({ ...grading, ...adjustmentsIn(folder, list, check, listener) }));
+}
