@@ -7,14 +7,17 @@ const RAFT = JSON.stringify({ kind: "struct", size: 24, fields: [["logs", 0, LOG
 const ARRAY_AT = 64;
 const ENTRIES_AT = 100_000;
 
+function inspectionOf(shape: string, showsAllFields = false): GoInspection {
+  const inspection = new GoInspection({ fields: [], log: "log", showsAllFields } as unknown as ReplicaClass);
+  inspection.layout = [0, 0, 0, shape];
+  return inspection;
+}
+
 /** Fake memory for a Raft whose log is a `[]*Entry`. It counts the reads of entries. */
 class FakeMemory {
   readonly bytes = Buffer.alloc(4_000_000);
   readonly reads = jest.spyOn(this.bytes, "readBigInt64LE");
-  private readonly inspection = new GoInspection([0, 0, 0, RAFT], {
-    fields: [],
-    log: "log",
-  } as unknown as ReplicaClass);
+  private readonly inspection = inspectionOf(RAFT);
   private free = ENTRIES_AT;
 
   /** Truncates the log at `from`, appends new entries, and returns what the inspection reports. */
@@ -67,8 +70,7 @@ test.each([
       ["last", 24, { kind: "pointer", size: 8, elem: ENTRY }],
     ];
     const bytes = Buffer.from(new BigInt64Array([0n, 3n, 32n, 40n, 2n, 7n]).buffer);
-    const replica = { fields: [], log: "log", showsAllFields } as unknown as ReplicaClass;
-    const inspection = new GoInspection([0, 0, 0, JSON.stringify({ kind: "struct", size: 32, fields })], replica);
+    const inspection = inspectionOf(JSON.stringify({ kind: "struct", size: 32, fields }), showsAllFields);
     expect([inspection.changes(bytes), inspection.changes(bytes)]).toEqual([expected, ""]);
   },
 );

@@ -1,8 +1,9 @@
 /**
- * Reads a Go Raft's fields from its memory, for the visualization of a run. No Go code executes, so the run isn't
+ * Reads a Go server's fields from its memory, for the visualization of a run. No Go code executes, so the run isn't
  * affected.
  */
 import type { ReplicaClass } from "../../engine/realm/entries";
+import { ServiceFields, type Receiver } from "./service-fields";
 import { valueText, type ValueShape } from "./values";
 
 /** A Go type, as described by inside/realm/layout.go. */
@@ -89,6 +90,10 @@ function valueShapeOf({ kind, size, elem, fields }: GoType): ValueShape | undefi
 }
 
 export class GoInspection {
+  /** It stays undefined on a node without a Raft. */
+  layout: MemoryLayout | undefined;
+  private readonly receivers = new Map<string, Receiver>();
+  private readonly service = new ServiceFields();
   private readonly reported = new Map<string, string>();
   private texts = new Map<string, string>();
   private reportedLog: string[] | undefined;
@@ -98,10 +103,11 @@ export class GoInspection {
   private valuesLeft = VALUES_AT_FIRST;
   private known: Places | undefined;
 
-  constructor(
-    private readonly layout: MemoryLayout,
-    private readonly replica: ReplicaClass,
-  ) {}
+  constructor(private readonly replica: ReplicaClass) {}
+
+  addReceiver(receiver: Receiver): void {
+    if (this.replica.showsAllFields) this.receivers.set(receiver[0], receiver);
+  }
 
   /** Returns what has changed, in the form of `Mailbox.inspect`. */
   changes(bytes: Buffer): string {
@@ -120,6 +126,7 @@ export class GoInspection {
 
   /** Returns the locations of the fields, which are cached until a pointer on the path to them changes. */
   private places(): Places {
+    if (this.layout === undefined) return { fields: [], log: undefined, all: [], pointers: [] };
     if (this.known?.pointers.every(([at, target]) => this.word(at) === target)) return this.known;
     const pointers: Places["pointers"] = [];
     const raft = { at: this.layout[0], shape: JSON.parse(this.layout[3]) as GoType };
@@ -154,6 +161,8 @@ export class GoInspection {
     const texts = new Map(
       all.map(({ name, at, shape }) => [name, (shape ? valueText(this.bytes, at, shape) : this.mapText(at)) ?? ""]),
     );
+    for (const [name, text] of this.service.read(this.bytes, [...this.receivers.values()], this.layout?.[0]))
+      texts.set(name, text);
     const gone = [...this.texts.keys()].filter((name) => !texts.has(name)).map((name) => [name, ""]);
     const changed = [...gone, ...[...texts].filter(([name, text]) => text !== (this.texts.get(name) ?? ""))];
     this.texts = texts;
@@ -239,7 +248,7 @@ export class GoInspection {
   }
 
   private heldAt(at: number): unknown {
-    const [, stringType, intType] = this.layout;
+    const [, stringType, intType] = this.layout!;
     const shape = { [stringType]: STRING, [intType]: INT }[this.word(at)] as GoType | undefined;
     return shape && this.valueAt({ at: this.word(at + 8), shape });
   }

@@ -22,7 +22,7 @@ interface Anchor {
 }
 
 /** These effects hold addresses, which differ between the builds. */
-const WITH_ADDRESSES: readonly unknown[] = ["layout", "goroutines"];
+const WITH_ADDRESSES: readonly unknown[] = ["layout", "receiver", "goroutines"];
 
 /** More effects are a storm, which only repeats itself. Following it further would double a long wait. */
 const EFFECTS_MAX = 25_000;

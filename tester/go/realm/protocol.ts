@@ -129,7 +129,7 @@ export type RawEffect = [a: number, b: number, c: number, first: string, second:
 
 /**
  * Decoders for the effects, in the same order as in inside/host/host.go. A saved failure holds a compiled module, so a
- * new effect goes at the end. The realm handles `layout`, `goroutines` and `holdTimers` itself.
+ * new effect goes at the end. The realm handles `layout`, `receiver`, `goroutines` and `holdTimers` itself.
  */
 export const EFFECTS: readonly ((...raw: RawEffect) => WireField[])[] = [
   (call, to, _, method, args) => ["send", call, to, method, args],
@@ -150,6 +150,7 @@ export const EFFECTS: readonly ((...raw: RawEffect) => WireField[])[] = [
   (_a, _b, _c, stacks) => ["goroutines", stacks],
   (isHeld) => ["holdTimers", isHeld === 1],
   (_a, _b, _c, text) => ["log", "doubt", text],
+  (address, type, _, name) => ["receiver", name, address, type],
 ];
 
 /**

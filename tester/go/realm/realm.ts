@@ -25,6 +25,7 @@ import { environmentWith } from "./environment";
 import { gobSize } from "./gob-size";
 import { Exit, type BootState } from "./imports";
 import { GoInspection, type MemoryLayout } from "./inspection";
+import type { Receiver } from "./service-fields";
 import { Instances, type Instance } from "./instances";
 import { Goroutines } from "./points";
 import { LoggedLines, PrintAllowance } from "./prints";
@@ -99,7 +100,7 @@ class GoRealm implements Mailbox, BootState {
   private readonly clock = new GoClock();
   /** Undefined before the boot, and after the program has ended. */
   private instance: Instance | undefined;
-  private inspection: GoInspection | undefined;
+  private readonly inspection: GoInspection;
   private instrumented: InstrumentedCopy | undefined;
   private randomKey = "";
   private draws = 0;
@@ -128,7 +129,9 @@ class GoRealm implements Mailbox, BootState {
   /** The goroutine that each stall holds. */
   private readonly stalled = new Map<number, number>();
 
-  constructor(private readonly loaded: LoadedGo) {}
+  constructor(private readonly loaded: LoadedGo) {
+    this.inspection = new GoInspection(loaded.program.replica);
+  }
 
   deliver(nowUs: number, event: EventIn): void {
     this.nowUs = nowUs;
@@ -170,7 +173,7 @@ class GoRealm implements Mailbox, BootState {
   }
 
   inspect(): string {
-    return (this.instance && this.inspection?.changes(this.instance.bytes)) ?? "";
+    return (this.instance && this.inspection.changes(this.instance.bytes)) ?? "";
   }
 
   ran(): string | undefined {
@@ -290,10 +293,11 @@ class GoRealm implements Mailbox, BootState {
 
   effect(kind: number, raw: RawEffect): void {
     const fields = EFFECTS[kind]?.(...raw) ?? ["unknown"];
-    const { replica, go } = this.loaded.program;
+    const { go } = this.loaded.program;
     if (this.isInKillGrace && (fields[0] === "send" || fields[0] === "save")) return;
     if (fields[0] === "state") this.state = fields;
-    else if (fields[0] === "layout") this.inspection = new GoInspection(fields.slice(1) as MemoryLayout, replica);
+    else if (fields[0] === "layout") this.inspection.layout = fields.slice(1) as MemoryLayout;
+    else if (fields[0] === "receiver") this.inspection.addReceiver(fields.slice(1) as Receiver);
     else if (fields[0] === "goroutines") this.failure = deadlockOf(raw[3], DEADLOCK_S, go.loops);
     else if (fields[0] === "holdTimers") this.clock.holdTimers(fields[1] === true);
     else this.add(fields);

@@ -29,6 +29,7 @@ const (
 	Goroutines
 	HoldTimers
 	Doubt
+	receiver
 )
 
 //go:wasmimport raftlab effect
@@ -61,6 +62,11 @@ var Emitted int
 func Emit(kind Kind, a, b, c int, first, second string) {
 	Emitted++
 	effect(int32(kind), float64(a), float64(b), float64(c), first, second)
+}
+
+// PointTo tells the host where a receiver of RPCs and its type are in memory. That isn't counted as an effect.
+func PointTo(class string, address, typ uintptr) {
+	effect(int32(receiver), float64(address), float64(typ), 0, class, "")
 }
 
 // Tell emits an effect whose only argument is a string.

@@ -102,7 +102,11 @@ var handlers = map[string]reflect.Value{}
 
 // Offer exposes a receiver's methods as RPCs, if they have the signature of a handler.
 func Offer(class string, receiver any) {
-	receivers[class] = reflect.ValueOf(receiver)
+	value := reflect.ValueOf(receiver)
+	receivers[class] = value
+	if value.Kind() == reflect.Pointer {
+		host.PointTo(class, value.Pointer(), reflect.ValueOf(value.Type()).Pointer())
+	}
 }
 
 var receivers = map[string]reflect.Value{}

@@ -12,6 +12,9 @@ const TEXT_MAX = 600;
 /** An array gets less, because it is often a long log that has a picture of its own. */
 const ARRAY_MAX = 120;
 const NAME_MAX = 60;
+/** A longer string shows its start and its end, where appends change it. */
+const STRING_START = 12;
+const STRING_END = 24;
 const DEPTH_MAX = 3;
 const FIELDS_MAX = 100;
 
@@ -114,7 +117,13 @@ function objectText(value: object, depth: number): string {
   return (className && className + " ") + "{" + listText(names.length, TEXT_MAX >> depth, itemAt) + "}";
 }
 
+function stringText(text: string): string {
+  if (text.length <= STRING_START + STRING_END) return stringify(text);
+  return stringify(slice(text, 0, STRING_START) + "…" + slice(text, text.length - STRING_END, text.length));
+}
+
 function formatValue(value: unknown, depth: number): string {
+  if (typeof value === "string") return stringText(value);
   if (!isReadable(value)) return typeof value === "function" ? "function" : valueText(value) || "…";
   if (isArray(value)) {
     if (depth === DEPTH_MAX) return "Array(" + value.length + ")";
