@@ -106,12 +106,12 @@ test.each([
   const result = await inspectLines(FORGETFUL, files);
   expect(result.code.texts).toEqual({});
   expect(linesOfFailure(result)).toEqual([]);
-  expect(listingsOf(result.events, result.states, result.code, 0)).toBeUndefined();
+  expect(listingsOf(result.events, new RunLines(result.events, result.states, result.code), 0)).toBeUndefined();
 });
 
 test("a page stores each list of lines once and marks no line that never ran", async () => {
   const { events, states, code } = await inspectLines(FORGETFUL);
-  const { files, lines, lists, ofEvents } = listingsOf(events, states, code, 1)!;
+  const { files, lines, lists, ofEvents } = listingsOf(events, new RunLines(events, states, code), 1)!;
   const texts = lines.map(({ file, line }) => files[file][line - 1].trim());
   expect([lists.length, ofEvents.length]).toEqual([4, events.length - 1]);
   expect(lists[ofEvents.at(-1)!].map((position) => texts[position])).toContain("this.forgot = true;");

@@ -166,8 +166,8 @@ async function pageOf(wanted: WantedTimeline, context: ProgramContext): Promise<
     const explained = withRunReport(result);
     const code = codeLine(codeTextOf(explained));
     if (wanted.isCodeOnly) return code;
-    // Timelines in a grades folder show the code frame, but not the whole files.
-    const page = pageOfRun({ ...explained, code: undefined }, wanted.folder, parts, codeContextOf(explained));
+    // Timelines in a grades folder show the code of each step, but not the whole files.
+    const page = pageOfRun({ ...explained, omitsFiles: true }, wanted.folder, parts, codeContextOf(explained));
     return page && timelineFor(wanted.reader, page) + code;
   } catch {
     // The trace is malformed, which can happen because it comes from an untrusted child process.

@@ -116,7 +116,7 @@ export function momentOf(animation: RunAnimation, cursor: Cursor): Moment {
   return { atUs, servers, clerks: clerksOf(animation, place), messages, groups, isOpen };
 }
 
-function troubleOf(isPaused: boolean, reach: Reach): string {
+export function troubleOf(isPaused: boolean, reach: Reach): string {
   if (isPaused) return reach === "cut off" ? "paused, cut off" : "paused";
   return isApart(reach) ? reach : "";
 }

@@ -9,7 +9,12 @@ export class AllFields {
   /** The text of each field, by server and name. It is "" while the field has no value to show. */
   private readonly servers = new Map<NodeId, Map<string, Changes<string>>>();
 
-  constructor(events: readonly TraceEvent[], states: readonly Inspected[]) {
+  /** @param replicaClass see `TimelineData.replicaClass` */
+  constructor(
+    events: readonly TraceEvent[],
+    states: readonly Inspected[],
+    private readonly replicaClass?: string,
+  ) {
     let next = 0;
     events.forEach((event, place) => {
       if (event.kind === "crash") for (const field of this.of(event.server).values()) field.set(place, "");
@@ -30,16 +35,29 @@ export class AllFields {
     }
   }
 
-  /**
-   * Returns a server's fields after the event at index `place`. Names include their class only if the server has
-   * several.
-   */
+  /** Returns a server's fields after the event at index `place`. A service's come first. */
   at(server: NodeId, place: number): Map<string, string> {
-    const all = [...this.of(server)];
-    const isOneClass = new Set(all.map(([name]) => name.split(".")[0])).size === 1;
-    const shown = all.map(
-      ([name, texts]) => [isOneClass ? name.replace(/^\w+\./, "") : name, texts.at(place)] as const,
-    );
-    return new Map(shown.filter(([, text]) => text !== ""));
+    const all = [...this.of(server)].sort(([a], [b]) => Number(this.isOfService(b)) - Number(this.isOfService(a)));
+    return textsAt(all, place);
   }
+
+  ofService(server: NodeId, place: number): Map<string, string> {
+    return textsAt(
+      [...this.of(server)].filter(([name]) => this.isOfService(name)),
+      place,
+    );
+  }
+
+  private isOfService(name: string): boolean {
+    return this.replicaClass !== undefined && !name.startsWith(`${this.replicaClass}.`);
+  }
+}
+
+/** Names include their class only if the fields are of several. */
+function textsAt(fields: readonly [string, Changes<string>][], place: number): Map<string, string> {
+  const isOneClass = new Set(fields.map(([name]) => name.split(".")[0])).size === 1;
+  const shown = fields.map(
+    ([name, texts]) => [isOneClass ? name.replace(/^\w+\./, "") : name, texts.at(place)] as const,
+  );
+  return new Map(shown.filter(([, text]) => text !== ""));
 }

@@ -5,7 +5,7 @@ import { documentOf, escape, escapeLines, topBar, type PageParts } from "../mark
 import { ruleHtml } from "../rule-text";
 import { WHERE_TO_RUN, withoutFetching } from "../run-commands";
 import { packTimeline } from "./packing";
-import { findingsHtml, storyHtml } from "./story-html";
+import { codeCardHtml, storyHtml } from "./story-html";
 import type { TimelineReport } from "./timeline-data";
 
 /** A longer headline needs a smaller font. */
@@ -113,14 +113,17 @@ function main(numbers: Numbers, report: TimelineReport): string {
   const text = `${report.report}\n\nReplay: ${replay}\n${WHERE_TO_RUN}`;
   return `<main>
 ${heading(report)}
-${findingsHtml(report)}
 ${tabs(report)}
 ${panel("story", storyHtml(report, numbers))}
 ${panel("lines", controls(numbers) + CHART)}
 ${panel("servers", '<div id="fields" tabindex="0"></div>')}
 ${data.listings === undefined ? "" : panel("code", CODE_PANEL)}
 ${isFailure ? panel("report", `<pre tabindex="0">${escapeLines(withoutFetching(text))}</pre>`) : ""}
+<div id="side">
+${codeCardHtml(report)}
+<div id="more-findings" class="card"></div>
 <section id="moment" class="card" aria-label="The cluster at the selected step" tabindex="0"></section>
+</div>
 <div id="player" class="card">
 <section id="cluster" aria-label="The cluster at the selected event"></section>
 <section id="detail" aria-label="The selected event" tabindex="0"></section>

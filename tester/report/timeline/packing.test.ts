@@ -9,6 +9,7 @@ const dataOf = (changes: Partial<TimelineData>): TimelineData => ({
   events: [],
   states: [],
   steps: [],
+  stepCode: [],
   lanes: [],
   omitted: 0,
   ...changes,

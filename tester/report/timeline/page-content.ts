@@ -5,6 +5,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolIn } from "../../protocols/protocols";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
+import { RunLines } from "../../explain/replay/lines-that-ran";
 import type { RunReport } from "../../explain/run-report";
 import type { Problem } from "../../run/result";
 import { cutShown, line, shown, type Shown } from "../../base/text/shown";
@@ -14,7 +15,6 @@ import { auditNote } from "../audit-note";
 import { bestSentences } from "../best-sentence";
 import type { CodeContext } from "../code-context";
 import { factsOf, failureWithoutCommands } from "../failure";
-import { frameOf } from "../html-frame";
 import { clickableLine } from "../problems";
 import { ruleOf } from "../rule-text";
 import { npxReplayCommand, shortToken } from "../run-commands";
@@ -23,7 +23,8 @@ import type { StoryStep } from "../story/step";
 import { paintFor } from "../terminal/paint";
 import { testNote } from "../test-note";
 import { ClientKinds } from "../cluster-view/client-kinds";
-import { linesAtSite, listingsOf } from "./listings";
+import { listingsOf } from "./listings";
+import { collectStepCode } from "./step-code";
 import type { TimelineReport } from "./timeline-data";
 import { waitUsOf } from "./wait";
 import { placeIn } from "../../engine/trace/stack-frame";
@@ -47,6 +48,8 @@ export interface DrawnRun {
   states?: readonly Inspected[] | undefined;
   /** The source code whose lines the page may show. */
   code?: Code | undefined;
+  /** Set if the page shows only the code of its steps, and no whole files. */
+  omitsFiles?: boolean | undefined;
   codeContext?: CodeContext | undefined;
   /** The type check's warnings. */
   warnings?: readonly Problem[] | undefined;
@@ -125,23 +128,17 @@ export function timelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): Time
   const { runReport, events, states = [], code, codeContext = {}, impl } = drawnRun;
   const { token, verdict, lab, scenario, stats } = runReport.run;
   const { site } = codeContext;
-  const protocol = protocolIn(events).name;
+  const { name: protocol, replica } = protocolIn(events);
+  const isService = events[0].kind === "run" && events[0].role !== "raft";
   const isRaft = baseProtocolOf(protocol) === "raft";
   const own = states.map((state) => beforeCrash(state, events));
   const allStates = isRaft ? withSavedLogs(events, own) : own;
   const omitted = Math.max(0, events.length - eventsMax);
   const story = codeContext.tell?.() ?? runStoryOf(runReport, events, codeContext);
   const steps = story.steps.map((step) => (isRaft ? withDisk(step, events, runReport) : step));
-  const listings =
-    code &&
-    listingsOf(
-      events,
-      states,
-      code,
-      omitted,
-      site,
-      steps.slice(-ANCHORS_MAX).map(({ n }) => n),
-    );
+  const lines = code && new RunLines(events, states, code);
+  const anchors = steps.slice(-ANCHORS_MAX).map(({ n }) => n);
+  const listings = lines && !drawnRun.omitsFiles ? listingsOf(events, lines, omitted, site, anchors) : undefined;
   return {
     token: shortToken(token),
     crumbs: [`Lab ${lab.toUpperCase()}`, findScenario(lab, scenario)?.title ?? scenario],
@@ -149,7 +146,6 @@ export function timelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): Time
     isFailure: verdict === "fail",
     report: reportText(drawnRun, () => story),
     replay: npxReplayCommand(token, impl),
-    frame: site && frameOf(site, linesAtSite(listings, omitted)),
     operations: story.operations,
     legend: story.legend,
     data: {
@@ -161,6 +157,8 @@ export function timelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): Time
       listings,
       waitUs: waitUsOf(events),
       steps,
+      stepCode: collectStepCode({ events, servers: stats.servers, lines }, steps, site),
+      replicaClass: isService ? replica.className : undefined,
       lanes: story.lanes,
       isWhole: codeContext.story && true,
       omitted,

@@ -21,12 +21,13 @@ import { timelinePage } from "./html";
 import { timelineReport } from "./page-content";
 import { NASTY, findControlSequences } from "../../base/text/nasty.fixture";
 import { Trace } from "../../engine/trace/trace";
+import { GREETER } from "./greeter.fixture";
 import { longRun } from "./long-run.fixture";
 
 const EVENTS = 50_000;
 const SIZE_MAX_BYTES = 5_000_000;
-/** The budget is 85 kB for the timeline, 60 kB for the cluster view and 25 kB for the story. */
-const EMPTY_MAX_BYTES = 170_000;
+/** The budget is 85 kB for the timeline, 60 kB for the cluster view and 35 kB for the story. */
+const EMPTY_MAX_BYTES = 180_000;
 const ELEMENTS_MAX = 1_000;
 
 const folder = mkdtempSync(join(tmpdir(), "timeline-"));
@@ -196,7 +197,7 @@ if (!hasChromium) {
     const file = join(folder, "lines.html");
     writeFileSync(file, pageOfRun(result, "starter", pageParts("timeline-page"))!);
     const page = await open(file, [], "Story");
-    expect(await page.innerText("#findings .place")).toMatch(/^raft.ts:\d+/);
+    expect(await page.innerText("#step-code .frame .place")).toMatch(/^raft.ts:\d+/);
     await page.getByRole("button", { name: "Whole file" }).press("Enter");
     const notes = () => page.locator("#source em").allTextContents();
     expect(await notes()).toEqual(["this was false", "this was true, but usually isn't"]);
@@ -213,6 +214,52 @@ if (!hasChromium) {
     await page.keyboard.press("v");
     await page.getByRole("tab", { name: "Servers" }).click();
     expect(await page.locator(".fields[open] .changed").allInnerTexts()).toContain("ticks\t3");
+    await page.close();
+  });
+
+  test("the page opens at the frame's step, and selecting another step shows its code", async () => {
+    const file = join(folder, "steps.html");
+    const result = await inspectLines(GREETER);
+    const { n } = result.events.find(({ kind }) => kind === "deliver")!;
+    const within = { name: "hello", first: 1, last: 1 };
+    const site = { file: "raft.ts", source: ["framed();"], within, line: 1, n, when: "on S1", isUnmarked: true };
+    writeFileSync(file, pageOfRun(result, "starter", pageParts("timeline-page"), { site })!);
+    const page = await open(file, [], "Story");
+    expect(await page.innerText("#step-code")).toMatch(/step 1[^]*S0 sends the request[^]*framed\(\)/);
+    await page.locator("#steps .violation").click();
+    expect(await page.innerText("#step-code")).toMatch(/step 2[^]*throw new Error/);
+    expect(await page.locator("#step-code .frame").count()).toBe(0);
+    expect(await graveFaults(page)).toEqual([]);
+    await page.close();
+  });
+
+  test("a service's page shows the fields of the server that replied, and no votes", async () => {
+    const trace = new Trace();
+    trace.record(0, { ...runEvent({ lab: "3a", scenario: "store", servers: 2 }), role: "kv" });
+    for (const server of [0, 1, 2]) trace.record(0, { kind: "boot", server, incarnation: 1 });
+    trace.record(1, { kind: "invoke", server: 2, operation: 1, op: "get", key: "k" });
+    trace.record(1, { kind: "send", server: 2, to: 1, call: 1, method: "KVServer.get", args: "{}" });
+    trace.record(2, { kind: "deliver", server: 1, from: 2, call: 1, copy: 0 });
+    trace.record(2, { kind: "answer", server: 1, to: 2, call: 1, reply: "{}" });
+    trace.record(3, { kind: "return", server: 2, from: 1, call: 1 });
+    trace.record(3, { kind: "ok", server: 2, operation: 1, value: "" });
+    const states = [0, 1].map((server) => {
+      const all = Object.entries({ "Raft.votedFor": "1", "KVServer.store": `{k: "of S${server}"}` });
+      return { n: server + 1, server, fields: JSON.stringify({ currentTerm: 1, votedFor: 1, all }) };
+    });
+    const violation = { ...VIOLATION, n: 9, atUs: 3, servers: [2] };
+    const runReport = runReportOf({ ...FAILED, violation, stats: { ...FAILED.stats, servers: 2 } });
+    const file = join(folder, "service.html");
+    const report = timelineReport({ runReport, events: trace.events, states, impl: "starter" });
+    writeFileSync(file, timelinePage(report, pageParts("timeline-page")));
+    const page = await open(file, [], "Story");
+    expect(await page.innerText("#service")).toMatch(/^The service on S1\s+store \{k: "of S1"\}$/);
+    expect(await page.innerText("#moment")).not.toContain("voted");
+    expect(await graveFaults(page)).toEqual([]);
+    await page.locator("#moment").getByRole("button", { name: "S0" }).click();
+    expect(await page.innerText("#service")).toContain('"of S0"');
+    await page.getByRole("tab", { name: "Servers" }).click();
+    expect(await page.innerText(".fields[open]")).toMatch(/^All fields of S1\s+KVServer.store/);
     await page.close();
   });
 
@@ -296,8 +343,10 @@ if (!hasChromium) {
       await page.setViewportSize({ width: 1440, height: 780 });
       await nextFrame(page);
       expect([await page.innerText("h1"), await chosen(page)]).toEqual(["S1 errs.", "cause"]);
-      expect(await page.innerText("#findings .marked code")).toBe(long);
-      expect(await overflow(page, "html, #steps, #moment, #findings .src")).toBe(0);
+      expect(await page.innerText("#step-code .marked code")).toBe(long);
+      expect(await overflow(page, "html, #steps, #moment, #step-code")).toBe(0);
+      const [line, card] = await Promise.all([".marked", "#step-code"].map((each) => page.locator(each).boundingBox()));
+      expect([line!.y > card!.y, line!.y + line!.height < card!.y + card!.height]).toEqual([true, true]);
       await page.close();
     });
 

@@ -7,7 +7,7 @@ import { timelineReport, type DrawnRun } from "./page-content";
 
 /** Returns the timeline page for a test's result as HTML, or undefined if the result has no trace. */
 export function pageOfRun(
-  result: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code"> & Pick<DrawnRun, "warnings">,
+  result: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code"> & Pick<DrawnRun, "warnings" | "omitsFiles">,
   impl: string,
   parts: PageParts,
   codeContext = codeContextOf(result),

@@ -1,6 +1,7 @@
 /** Turns the steps of a run's story into those that the cluster view plays. */
 import type { PlayerStep } from "../cluster-view/player";
-import type { TimelineData } from "./timeline-data";
+import type { StoryStep } from "../story/step";
+import { isBad, type TimelineData } from "./timeline-data";
 
 /** A caption stands alone, so it begins with the faults before its step, and says what is wrong. */
 export function stepsOf({ steps, omitted, events }: TimelineData): PlayerStep[] {
@@ -11,4 +12,10 @@ export function stepsOf({ steps, omitted, events }: TimelineData): PlayerStep[] 
     nodes,
     disk,
   }));
+}
+
+/** Returns the step at which a page opens: that of the code frame, or else the first that went wrong, or -1. */
+export function openingStep(steps: readonly StoryStep[]): number {
+  const framed = steps.findIndex(({ hasCode }) => hasCode);
+  return framed >= 0 ? framed : steps.findIndex(isBad);
 }

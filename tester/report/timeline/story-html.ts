@@ -2,9 +2,10 @@
 import { nameOf, secondsOf } from "../../engine/trace/event";
 import type { Numbers } from "../../engine/trace/numbers";
 import { STEP_NAMES } from "../cluster-view/captions";
-import { frameHtml } from "../html-frame";
 import { escape } from "../html-text";
 import type { StoryRow, StoryStep } from "../story/step";
+import { stepCodeHtml } from "./step-code-html";
+import { openingStep } from "./steps";
 import type { TimelineReport } from "./timeline-data";
 
 function time({ atUs, isSpread }: StoryRow): string {
@@ -29,7 +30,8 @@ export function storyHtml(report: TimelineReport, { term }: Numbers): string {
 <div id="steps" role="radiogroup" aria-label="The steps">
 ${steps.map((step, i) => stepHtml(step, i, report)).join("\n")}
 </div>
-<div id="key" class="foot" data-term="${escape(term)}">${report.legend ? `<span>${escape(report.legend)}</span>` : ""}</div>`;
+<div id="key" class="foot" data-term="${escape(term)}">${report.legend ? `<span>${escape(report.legend)}</span>` : ""}</div>
+<div id="findings">${notesHtml(report)}${operationsHtml(report)}</div>`;
 }
 
 /** Each end of a bar is a line of the grid, so bars overlap exactly if their operations did. */
@@ -45,21 +47,20 @@ function operationsHtml({ operations, data: { servers } }: TimelineReport): stri
     const place = `grid-area:${clerks.indexOf(clerk) + 1}/${first}/auto/${last}`;
     return `<span class="${look}" style="${place}"><code>${look === "wrong" ? "✕ " : ""}${escape(label)}</code><small>${times}</small></span>`;
   });
-  return `<section class="card" aria-label="The conflicting operations">
+  return `<section id="overlaps" class="finding" aria-label="The conflicting operations">
 <div class="head"><b>What the clients did to ${escape(key)}</b><small class="end">An excerpt, in order, not to scale</small></div>
 <div id="operations">${[...names, ...items].join("")}</div></section>`;
 }
 
-export function findingsHtml(report: TimelineReport): string {
-  const { frame, notes, data } = report;
-  const step = data.steps.findIndex(({ hasCode }) => hasCode);
-  const tag = step < 0 ? "" : `<span class="tag">Step ${step + 1}</span>`;
-  const more = data.listings?.site === undefined ? "" : '<button id="site" class="link">Whole file</button>';
-  const top = frame
-    ? frameHtml(frame, `<span class="end">${more}${tag}</span>`)
-    : '<div class="head"><b>What the run shows</b></div>';
-  const list =
-    notes.length === 0 ? "" : `<ul id="notes">${notes.map((text) => `<li>${escape(text)}</li>`).join("")}</ul>`;
-  const card = frame || list ? `<section class="card" aria-label="The cause">${top}${list}</section>` : "";
-  return `<div id="findings">${card}${operationsHtml(report)}</div>`;
+function notesHtml({ notes }: TimelineReport): string {
+  const items = notes.map((text) => `<li>${escape(text)}</li>`).join("");
+  return items && `<ul id="notes" class="finding" aria-label="What the run shows">${items}</ul>`;
+}
+
+/** The card is hidden if no step has code. */
+export function codeCardHtml({ data: { steps, stepCode, listings } }: TimelineReport): string {
+  const step = Math.max(0, openingStep(steps));
+  const hasCode = stepCode.some((ends) => ends.length > 0);
+  const content = hasCode ? stepCodeHtml(stepCode[step], step, listings !== undefined) : "";
+  return `<section id="step-code" class="card" aria-label="The code of the selected step"${hasCode ? "" : " hidden"}>${content}</section>`;
 }

@@ -1,7 +1,7 @@
 /** The types of the data in a timeline page. */
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
-import type { Frame, FrameLine } from "../html-frame";
+import type { FrameLine } from "../html-frame";
 import type { RunStory } from "../story/run-story";
 import type { StoryStep } from "../story/step";
 
@@ -43,6 +43,32 @@ export interface Listings {
 
 export const VALUES_LEFT_OUT = -1;
 
+/** The lines of one function that ran in a turn, or the code frame. */
+export interface CodeSection {
+  /** The file and line: `raft.ts:12`. */
+  place: string;
+  /** The function's name. */
+  name?: string | undefined;
+  /** The time, if the end has several turns. A code frame has its own words for the function, the node and the time. */
+  when?: string | undefined;
+  lines: FrameLine[];
+  isFrame?: true | undefined;
+  /** The index of the line to scroll to. */
+  focus?: number | undefined;
+}
+
+/** The code that ran on one node, at its end of a step's message. */
+export interface CodeEnd {
+  /** The number of the node's last event in the step. */
+  n: number;
+  /** Who did what: `S1 gets S0's request`. It is "" for a code frame whose turn is unknown. */
+  title: string;
+  when: string;
+  sections: CodeSection[];
+  /** Set for the end that the step is mainly about. */
+  isMain?: true | undefined;
+}
+
 /** The data that the page draws: the run and its analysis. It must be serializable as JSON. */
 export interface TimelineData {
   protocol: string;
@@ -55,6 +81,10 @@ export interface TimelineData {
   sources?: Record<number, string> | undefined;
   listings?: Listings | undefined;
   steps: StoryStep[];
+  /** The code of each step. */
+  stepCode: CodeEnd[][];
+  /** Set only if the servers run a service: the class of their replicas. Other classes' fields are the service's. */
+  replicaClass?: string | undefined;
   /** The nodes that take part in the steps. */
   lanes: NodeId[];
   /** Set if the steps are a counterexample's whole run. */
@@ -81,6 +111,5 @@ export interface TimelineReport extends Pick<RunStory, "operations" | "legend"> 
   /** What the test did, and then everything that the terminal prints for the failure, except for the code. */
   report: string;
   replay: string;
-  frame?: Frame | undefined;
   data: TimelineData;
 }

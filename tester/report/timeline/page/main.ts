@@ -10,7 +10,6 @@ import { bytesOf } from "../../../base/text/base64";
 import { shownLine } from "../../../base/text/shown";
 import { ALL } from "../../../engine/trace/turns";
 import { element, find, onClick } from "../../element";
-import { causeOf } from "../../cluster-view/player";
 import { unpackTimeline } from "../packing";
 import { ClusterViewer } from "../../cluster-view/page/cluster-view";
 import type { MenuAction } from "../../cluster-view/page/menu";
@@ -26,6 +25,8 @@ import { Painter } from "./painter";
 import { PageRun, type TimelineSelection } from "./run";
 import { LaneHeads } from "./lane-heads";
 import { lanesToHide } from "../lanes";
+import { openingStep } from "../steps";
+import { StepCodeView } from "./step-code-view";
 import { StoryView } from "./story-view";
 import { Tabs } from "./tabs";
 import { GUTTER_PX, View, type Filter } from "./view";
@@ -42,6 +43,11 @@ const FOLLOW_MS = 200;
 
 /** In the playground, the page is in a frame beside the editor. */
 const isFramed = parent !== window;
+
+/** @param place such as `raft.ts:12` */
+function showInEditor(place: string): void {
+  if (isFramed) parent.postMessage(place, "*");
+}
 
 class Timeline {
   readonly view: View;
@@ -67,7 +73,8 @@ class Timeline {
     this.heads = new LaneHeads(run, this.view, (node) => this.toggleLane(node));
     this.detail = new Detail(run, find("detail"), (place) => this.click({ place }));
     this.code = run.data.listings && new CodeView(run.data.listings);
-    this.story = new StoryView(run, (step) => this.cluster.goToStep(step));
+    const stepCode = new StepCodeView(run.data, (n) => this.openCode(n), showInEditor);
+    this.story = new StoryView(run, stepCode, (step) => this.cluster.goToStep(step));
     this.cluster = new ClusterViewer(find("cluster"), run.animation, {
       onMove: (place) => this.followSoon(place),
       actionsOf: (target) => this.actionsOf(target),
@@ -77,10 +84,10 @@ class Timeline {
     this.listen();
     this.resize();
     const firstSend = run.events.findIndex(({ kind }) => kind === "send");
-    const cause = causeOf(run.steps);
-    if (cause >= 0) this.cluster.goToStep(cause);
+    const opening = openingStep(run.data.steps);
+    this.tabs.open(opening >= 0 ? "story" : "lines");
+    if (opening >= 0) this.cluster.goToStep(opening);
     else this.choose({ place: Math.max(0, firstSend) });
-    this.tabs.open(cause >= 0 ? "story" : "lines");
   }
 
   /** Schedules one redraw for the browser's next frame. */
@@ -152,7 +159,7 @@ class Timeline {
     const { first, last } = run.turns[run.turnOf[choice.place]];
     let source = run.sourceAt(choice.place);
     for (let place = last; place >= first; place--) source ??= run.sourceAt(place);
-    if (source !== undefined && isFramed) parent.postMessage(source, "*");
+    if (source !== undefined) showInEditor(source);
   }
 
   /** Updates the panels that are in view. */
@@ -266,10 +273,6 @@ class Timeline {
     onClick("wider", () => this.zoom(1 / 1.5));
     onClick("axis", () => this.setAxis());
     onClick("sift", () => (find("sift").ariaExpanded = String(!find("filters").toggleAttribute("hidden"))));
-    const site = this.run.data.listings?.site;
-    if (site !== undefined) onClick("site", () => this.openCode(site.n));
-    const place = document.querySelector<HTMLElement>("#findings .place");
-    if (isFramed) place?.addEventListener("click", () => parent.postMessage(place.textContent, "*"));
     onClick("ask", () => find<HTMLDialogElement>("help").showModal());
     onClick("all", () => this.setFilter({ hidden: new Set() }));
   }

@@ -4,7 +4,7 @@ import type { StateFact } from "../../../explain/picture";
 import { EventDescriber } from "../../../engine/trace/event-describer";
 import { formatCall } from "../../../engine/trace/operations";
 import { methodName, type NodeId, type TraceEvent } from "../../../engine/trace/event";
-import { spansOf, type Span } from "../../../engine/trace/turns";
+import { nodeOf, spansOf, type Span } from "../../../engine/trace/turns";
 import { stallsIn } from "../../../engine/trace/stalls";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { RunAnimation } from "../../cluster-view/run-animation";
@@ -68,7 +68,7 @@ export class PageRun {
       const [from, to] = this.turnsOf(message);
       this.flights.add({ from, until: to + 1, message });
     }
-    this.fields = new AllFields(data.events, data.states);
+    this.fields = new AllFields(data.events, data.states, data.replicaClass);
     const keyEvents = [...data.steps, ...(data.listings?.site === undefined ? [] : [data.listings.site])];
     this.keyTurns = new Set(keyEvents.map(({ n }) => this.turnOf[this.placeOf(n)]));
     this.operations = [...this.operationsOf(), ...this.stallsOf()];
@@ -111,6 +111,22 @@ export class PageRun {
   /** Returns the index of event number `n`, or the nearest index if that event was omitted. */
   placeOf(n: number): number {
     return Math.min(this.events.length - 1, Math.max(0, n - this.data.omitted));
+  }
+
+  /**
+   * Returns the server that the event at `place` is about. For a client, that is the one that it last heard from or
+   * wrote to. For the tester, it is the first that the failure names.
+   */
+  serverAt(place: number): NodeId {
+    const event = this.events[place];
+    const node = event.kind === "unmet" ? (event.servers.at(0) ?? 0) : nodeOf(event);
+    if (node < this.servers) return Math.max(0, node);
+    for (let at = place; at >= 0; at--) {
+      const each = this.events[at];
+      if (each.kind === "return" && each.server === node) return each.from;
+      if (each.kind === "send" && each.server === node) return each.to;
+    }
+    return 0;
   }
 
   /** Returns the heading above a node's lane: its group, or its kind of client. Returns "" if the run has neither. */

@@ -1,5 +1,4 @@
 import type { Known, ObservedState } from "../../../explain/server-state";
-import { nodeOf } from "../../../engine/trace/turns";
 import { titleOf } from "../../cluster-view/moment";
 import { element } from "../../element";
 import type { PageRun } from "./run";
@@ -29,11 +28,9 @@ export function serverTable(run: PageRun, states: readonly ObservedState[]): HTM
 /** The servers whose lists the reader has opened or closed. The choice outlasts the selection. */
 const toggled = new Map<number, boolean>();
 
-/**
- * Returns a list of all fields for each server. The list of the server that acts at `place` comes first, and is open.
- */
+/** Returns a list of all fields for each server. That of the server which `place` is about comes first, and is open. */
 export function fieldLists(run: PageRun, place: number): HTMLElement[] {
-  const acting = nodeOf(run.events[place]);
+  const acting = run.serverAt(place);
   const servers = run.nodes.slice(0, run.servers).sort((a, b) => Number(b === acting) - Number(a === acting));
   return servers.flatMap((id, i) => {
     const [before, after] = [run.animation.turnStart(place) - 1, place].map((each) => run.fields.at(id, each));

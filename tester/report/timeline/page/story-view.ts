@@ -1,12 +1,14 @@
-/** Adds the lanes and their key to the story's steps, and shows the cluster at the selected step. */
+/** Adds the lanes and their key to the story's steps, and shows the code and the cluster at the selected step. */
 import type { NodeId } from "../../../engine/trace/event";
 import { momentOf, type Moment } from "../../cluster-view/moment";
 import { find } from "../../element";
 import { escape } from "../../html-text";
 import type { StoryRow, StoryStep } from "../../story/step";
-import { momentHtml } from "./moment-view";
+import { fitFindings } from "./fit-findings";
+import { momentHtml, type StepSelection } from "./moment-view";
 import { SIGNS } from "./remarks";
 import type { PageRun } from "./run";
+import type { StepCodeView } from "./step-code-view";
 import { ARROWHEADS, badge, lanesSvg, TERM_STYLES } from "./story-lanes";
 
 /** What the key may explain: a selector that finds the symbol in the story, the symbol, and its meaning. */
@@ -23,22 +25,27 @@ const KEY: readonly [selector: string, symbol: string, meaning: string][] = [
   [".paused", '<line class="paused" y1="-9" y2="9"/>', "paused"],
 ];
 
-/** When space is short, the code frame shrinks to `wanted` lines before notes are hidden, and never below `least`. */
-const FRAME_LINES = { wanted: 8, least: 3 };
-
 export class StoryView {
   private readonly list = find("steps");
   private readonly inputs = [...this.list.querySelectorAll("input")];
+  private selection: StepSelection | undefined;
 
   constructor(
     private readonly run: PageRun,
+    private readonly code: StepCodeView,
     onChoose: (step: number) => void,
   ) {
     for (const [i, input] of this.inputs.entries()) input.addEventListener("change", () => onChoose(i));
     find("story").style.setProperty("--count", String(run.data.lanes.length));
+    find("story").style.setProperty("--steps", String(this.inputs.length));
     this.drawLanes();
     this.explain();
     addEventListener("resize", () => fitFindings());
+    find("moment").addEventListener("click", ({ target }) => {
+      if (!(target instanceof HTMLButtonElement)) return;
+      this.showCluster({ ...this.selection!, server: Number(target.value) });
+      find("moment").querySelector<HTMLElement>("[aria-pressed=true]")?.focus();
+    });
   }
 
   /** @param step the selected step, or undefined if the event at `place` isn't one */
@@ -47,12 +54,9 @@ export class StoryView {
     for (const [i, input] of this.inputs.entries()) input.checked = i === step;
     const own = step === undefined ? undefined : run.data.steps[step];
     const title = step === undefined ? `After event ${run.events[place].n}` : `After step ${step + 1}`;
-    find("moment").innerHTML = momentHtml(run, this.momentAt(run.animation.turnEnd(place)), {
-      title,
-      place,
-      step: own,
-    });
+    this.showCluster({ title, place, step: own, server: run.serverAt(place) });
     fitFindings();
+    if (step !== undefined) this.code.show(step);
     const row = step === undefined ? undefined : this.inputs[step].parentElement!;
     if (row === undefined) return;
     // Scroll only the list. The failing step stays at its bottom, and covers what is there.
@@ -60,6 +64,12 @@ export class StoryView {
     const lowest =
       own!.kind === "violation" ? list.scrollHeight : row.offsetTop + row.offsetHeight + covered - list.clientHeight;
     list.scrollTop = Math.max(lowest, Math.min(list.scrollTop, row.offsetTop));
+  }
+
+  private showCluster(selection: StepSelection): void {
+    this.selection = selection;
+    const moment = this.momentAt(this.run.animation.turnEnd(selection.place));
+    find("moment").innerHTML = momentHtml(this.run, moment, selection);
   }
 
   private momentAt(place: number): Moment {
@@ -117,25 +127,4 @@ export class StoryView {
     });
     key.insertAdjacentHTML("afterbegin", TERM_STYLES + ARROWHEADS + items.join(""));
   }
-}
-
-/** Hides the frame's outer lines and the last notes until the cluster fits below them. Other tabs have all of these. */
-function fitFindings(): void {
-  const lines = [...find("findings").querySelectorAll<HTMLElement>(".src li")];
-  const notes = [...find("findings").querySelectorAll<HTMLElement>("#notes li")].reverse();
-  const marked = lines.findIndex(({ className }) => className.includes("marked"));
-  // The lines above the marked one led to it, so they count as nearer.
-  const distance = (line: HTMLElement): number =>
-    Math.max(marked - lines.indexOf(line), 2 * (lines.indexOf(line) - marked));
-  const outer = lines.toSorted((a, b) => distance(b) - distance(a));
-  const { wanted, least } = FRAME_LINES;
-  const spare = [
-    ...outer.slice(0, -wanted),
-    ...notes.slice(0, -2),
-    ...outer.slice(-wanted, -least),
-    ...notes.slice(-2, -1),
-  ];
-  for (const each of spare) each.hidden = false;
-  const moment = find("moment");
-  for (const each of spare) if (moment.scrollHeight > moment.clientHeight) each.hidden = true;
 }

@@ -1,0 +1,71 @@
+/** Chooses the lines to show at one end of a message, and the pass of a loop whose values they show. */
+import type { Site } from "../../explain/locate/site";
+import type { RanLine, RunLines } from "../../explain/replay/lines-that-ran";
+import type { Step } from "../../explain/replay/probed";
+import { conditionNote } from "../../explain/replay/ran-line";
+import { valuesText, type FrameLine } from "../html-frame";
+import type { MessageEnd } from "./step-ends";
+
+export type EndLine = Pick<RanLine, "file" | "line" | "text" | "within"> & Pick<FrameLine, "values" | "note">;
+
+/** A stretch of a turn's steps, by their positions. It excludes `after`, and includes `until`. */
+interface Pass {
+  after: number;
+  until: number;
+}
+
+/** The tester calls this method after every turn. */
+const ASKED = /^getState$/i;
+/** Matches a statement that only prints. */
+const PRINT = /^\s*((console|log|fmt)\.(log|info|warn|error|f?print\w*)|(\w+\.)?(dprint\w*|dlog|debug\w*))\(/i;
+
+export function linesAt(run: RunLines, end: MessageEnd, site: Site | undefined): EndLine[] {
+  const { turn } = end;
+  const isAtSite = site !== undefined && run.turnAt(site.n) === turn;
+  const pass = (isAtSite ? passOfSite(run, end, site) : undefined) ?? passOfRequest(run, end);
+  return withoutClutter(run.linesOf(turn)).map((ran) => {
+    const { file, line, text, within, part } = ran;
+    const all = part === "continuation" ? [] : run.executionsOf(turn, ran);
+    const inPass = all.filter(([{ position }]) => pass && pass.after < position && position <= pass.until);
+    const executions = inPass.length > 0 ? inPass : all;
+    const valuesIn = (execution: Step[] | undefined): string => valuesText(run.valuesOf(turn, ran, execution ?? []));
+    const values = all.length === 0 ? "" : valuesIn(inPass.at(-1) ?? run.lastExecution(turn, ran));
+    const varies = values !== "" && executions.some((each) => valuesIn(each) !== values);
+    const outcome = conditionNote(ran)?.replace("this was ", "");
+    const note = [varies && "the last of several passes", outcome].filter(Boolean).join("; ");
+    return { file, line, text, within, values, note };
+  });
+}
+
+function withoutClutter(lines: readonly RanLine[]): RanLine[] {
+  let isPrint = false;
+  return lines.filter(({ text, part, within: { name = "" } }) => {
+    if (part !== "continuation") isPrint = PRINT.test(text);
+    return !isPrint && !ASKED.test(name) && !PRINT.test(`${name}(`);
+  });
+}
+
+/** Returns the steps that led to a request, if the turn sent several and began to wait for each reply. */
+function passOfRequest(run: RunLines, { event, turn }: MessageEnd): Pass | undefined {
+  const sends = turn.effects.filter(({ kind }) => kind === "send");
+  const waits = run.stepsOf(turn).filter(({ probe, result }) => probe.kind === "wait" && result.includes(" reply "));
+  // A caller that waits for the function that sends names the same reply again.
+  const lasts = waits.filter(({ result }, i) => replyIn(result) !== replyIn(waits.at(i + 1)?.result));
+  const i = sends.indexOf(event);
+  if (i < 0 || lasts.length !== sends.length) return undefined;
+  return { after: i === 0 ? -1 : lasts[i - 1].position, until: lasts[i].position };
+}
+
+function replyIn(wait: string | undefined): string | undefined {
+  return wait?.split(" ")[2];
+}
+
+/** Returns the steps that led to the frame's line, if that ran several times. Other passes would contradict it. */
+function passOfSite(run: RunLines, { turn }: MessageEnd, site: Site): Pass | undefined {
+  const executions = run.executionsOf(turn, site);
+  const isFramed = (execution: Step[]): boolean =>
+    run.valuesOf(turn, site, execution).every(({ value }, i) => site.values?.at(i)?.value.startsWith(value));
+  const i = executions.findLastIndex(isFramed);
+  if (i < 0 || executions.length === 1) return undefined;
+  return { after: i === 0 ? -1 : executions[i - 1].at(-1)!.position, until: executions[i].at(-1)!.position };
+}

@@ -1,0 +1,41 @@
+/** Shows the code of the selected step. */
+import { find } from "../../element";
+import { stepCodeHtml } from "../step-code-html";
+import type { TimelineData } from "../timeline-data";
+
+export class StepCodeView {
+  private readonly card = find("step-code");
+  private step: number | undefined;
+
+  /**
+   * @param onOpen gets the number of the event whose whole file the reader wants
+   * @param onPlace gets a position that the reader clicks, such as `raft.ts:12`
+   */
+  constructor(
+    private readonly data: TimelineData,
+    onOpen: (n: number) => void,
+    onPlace: (place: string) => void,
+  ) {
+    this.card.addEventListener("click", ({ target }) => {
+      if (target instanceof HTMLButtonElement) onOpen(Number(target.value));
+      else if ((target as Element).matches(".place")) onPlace((target as Element).textContent!);
+    });
+  }
+
+  show(step: number): void {
+    const { stepCode, listings } = this.data;
+    if (step === this.step || this.card.hidden) return;
+    this.step = step;
+    this.card.innerHTML = stepCodeHtml(stepCode[step], step, listings !== undefined);
+    this.card.querySelectorAll<HTMLElement>("[data-focus]").forEach(reveal);
+  }
+}
+
+/** Scrolls a section's line into view. The lines above it led to it, so they get most of the room. */
+function reveal(section: HTMLElement): void {
+  const list = section.parentElement!;
+  const line = section.querySelectorAll("li")[Number(section.dataset.focus)];
+  const heading = section.querySelector("small")!.offsetHeight;
+  const lowest = line.offsetTop + line.offsetHeight - list.clientHeight * 0.8;
+  list.scrollTop = Math.max(section.offsetTop, Math.min(line.offsetTop - heading, lowest));
+}

@@ -1,0 +1,25 @@
+/** The card with the code of one step. A page is written with its opening step's, and its script shows the others. */
+import { sourceItems } from "../html-frame";
+import { escape } from "../html-text";
+import type { CodeEnd, CodeSection } from "./timeline-data";
+
+const NO_CODE = '<p class="foot">None of your code ran in this step, or the tester couldn’t record it.</p>';
+
+function sectionHtml({ place, name, when, lines, isFrame, focus }: CodeSection): string {
+  const rest = [name && `in ${name}`, when].flatMap((text) => (text ? escape(text) : []));
+  const heading = [`<bdi class="place">${escape(place)}</bdi>`, ...rest].join(", ");
+  const attributes = `${isFrame ? ' class="frame"' : ""}${focus === undefined ? "" : ` data-focus="${focus}"`}`;
+  return `<div${attributes}><small>${heading}</small><ol class="src">${sourceItems(lines)}</ol></div>`;
+}
+
+function endHtml({ n, title, when, sections, isMain }: CodeEnd, hasFiles: boolean): string {
+  const link = hasFiles ? `<button class="link end" value="${n}">Whole file</button>` : "";
+  const head = title && `<div class="head"><b>${escape(title)}</b><small>${when}</small>${link}</div>`;
+  return `<div class="side${isMain ? " main" : ""}">${head}<div class="ran-lines" tabindex="0" role="group" aria-label="${escape(title || "Your code")}">${sections.map(sectionHtml).join("")}</div></div>`;
+}
+
+/** @param hasFiles whether the page has the tab "All code" */
+export function stepCodeHtml(ends: readonly CodeEnd[], step: number, hasFiles: boolean): string {
+  return `<div class="head"><b>Your code in step ${step + 1}</b><small class="end">A gray bar marks the lines that ran</small></div>
+${ends.map((end) => endHtml(end, hasFiles)).join("\n") || NO_CODE}`;
+}

@@ -1,0 +1,80 @@
+/** Finds the ends of a step's message: the events whose turns hold the code of that step. */
+import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { LoggedTurn } from "../../explain/replay/logged-turns";
+import type { RunLines } from "../../explain/replay/lines-that-ran";
+import type { StoryStep } from "../story/step";
+
+export interface MessageEnd {
+  event: TraceEvent;
+  turn: LoggedTurn;
+}
+
+type OfCall = Extract<TraceEvent, { call: number }>;
+
+/** Returns the ends in order, one for each turn. */
+export function findEnds(events: readonly TraceEvent[], run: RunLines, step: StoryStep): MessageEnd[] {
+  const own = run.turnAt(step.n) === undefined ? lastActivity(events, run, step) : events[step.n];
+  if (own === undefined) return [];
+  const message = messageOf(events, own, run.turnAt(own.n)!, step);
+  const ends = new Map<LoggedTurn, TraceEvent>();
+  // In a turn with several of these events, the later one says more: a reply rather than the request's arrival.
+  for (const each of [...(message ? journeyOf(events, message) : []), own]) {
+    const turn = run.turnAt(each.n);
+    if (turn !== undefined && (!ends.has(turn) || each !== own || own.kind === "apply")) ends.set(turn, each);
+  }
+  return [...ends].map(([turn, event]) => ({ turn, event })).sort((a, b) => a.turn.n - b.turn.n);
+}
+
+/** Returns the step's own message, or the one that triggered its turn, or else the last one that it draws. */
+function messageOf(
+  events: readonly TraceEvent[],
+  event: TraceEvent,
+  turn: LoggedTurn,
+  { n, arrows }: StoryStep,
+): OfCall | undefined {
+  const own = [event, turn.trigger].find((each) => each !== undefined && "call" in each);
+  const arrow = arrows.at(-1);
+  if (own !== undefined || arrow === undefined) return own;
+  const { from, to, isOpen } = arrow;
+  if (isOpen) return turn.effects.filter((each) => "call" in each).find((each) => "to" in each && each.to === to);
+  return events
+    .slice(0, n + 1)
+    .filter((each) => each.kind === "deliver" || each.kind === "return")
+    .findLast((each) => each.server === to && each.from === from);
+}
+
+/**
+ * Returns the events of a call that belong to one of its messages. A reply that had to wait, as a service's does, also
+ * has the request's arrival, where its handler began.
+ */
+function journeyOf(events: readonly TraceEvent[], message: OfCall): TraceEvent[] {
+  const all = events.filter((each) => "call" in each && each.call === message.call);
+  const before = (kind: TraceEvent["kind"], { n }: TraceEvent): TraceEvent[] =>
+    all.filter((each) => each.kind === kind && each.n < n).slice(-1);
+  const after = (kind: TraceEvent["kind"]): TraceEvent[] =>
+    all.filter((each) => each.kind === kind && each.n > message.n).slice(0, 1);
+  switch (message.kind) {
+    case "send":
+      return [message, ...after("deliver")];
+    case "answer": {
+      const arrival = before("deliver", message);
+      const isPrompt = arrival.at(0)?.atUs === message.atUs;
+      return isPrompt ? [...before("send", message), ...arrival, message] : [...arrival, message, ...after("return")];
+    }
+    case "return":
+      return [...before("answer", message).flatMap((answer) => [...before("deliver", answer), answer]), message];
+    default:
+      return [...before("send", message), message];
+  }
+}
+
+/** No code runs when the tester stops waiting. Returns the last arrival of a message to or from one of its nodes. */
+function lastActivity(events: readonly TraceEvent[], run: RunLines, { n, nodes }: StoryStep): TraceEvent | undefined {
+  const recorded = (isWanted: (event: TraceEvent) => boolean): TraceEvent | undefined =>
+    events.findLast((each) => each.n < n && isWanted(each) && run.turnAt(each.n)?.isLost === false);
+  const isOwn = (node: NodeId): boolean => nodes.includes(node);
+  return (
+    recorded((each) => (each.kind === "deliver" || each.kind === "return") && [each.server, each.from].some(isOwn)) ??
+    recorded((each) => isOwn(serverOf(each)))
+  );
+}
