@@ -10,28 +10,50 @@ export function namesIn(path: string): string[] {
   return path.split(SEPARATOR).filter((each) => each !== "" && each !== ".");
 }
 
+/** Matches a start that leads out of an archive: `/`, `C:\` or `../`. */
+const WAY_OUT = /^([A-Za-z]:)?[/\\]+|^(\.\.[/\\])+/;
+
+/** Returns the way out that all names share, as after `zip -r lab.zip ../starter`. It is safe to drop. */
+function sharedWayOut(names: readonly string[]): string {
+  const [way = "", other] = new Set(names.map((name) => WAY_OUT.exec(name)?.[0] ?? ""));
+  return other === undefined ? way : "";
+}
+
+/** An entry whose path is outside the archive. It is never read. */
+interface Outsider {
+  name: string;
+  why: string;
+}
+
 export class ArchiveIndex<Entry extends TreeItem> {
-  /** The entries whose paths are outside the archive, each with its reason. */
-  readonly strays: string[] = [];
+  readonly outsiders: Outsider[] = [];
   /** Keyed by slash-separated path. A folder's path ends in a slash. */
   private readonly entries = new Map<string, Entry>();
+  /** The paths of two different files. Different tools would disagree about which one to unpack. */
+  private readonly doubles = new Set<string>();
 
-  /**
-   * @param areSame whether two entries have the same contents, as when a command names a file twice
-   * @throws Refusal if two different files have the same path
-   */
+  /** @param areSame whether two entries have the same contents, as when a command names a file twice */
   constructor(
     private readonly format: "zip" | "tarball",
     entries: Iterable<Entry>,
     private readonly areSame: (one: Entry, other: Entry) => boolean = () => false,
   ) {
-    for (const entry of entries) {
-      const why = this.whyStray(entry.name);
-      if (why === undefined) this.enter(entry);
-      else this.strays.push(`${showName(entry.name)} (${why})`);
+    const named = [...entries].filter(({ name }) => namesIn(name).some((each) => each !== ".."));
+    const way = sharedWayOut(named.map(({ name }) => name));
+    for (const entry of named) {
+      const name = entry.name.slice(way.length);
+      const why = this.whyOutside(name);
+      if (why === undefined) this.enter({ ...entry, name, kind: /[/\\]$/.test(name) ? "folder" : entry.kind });
+      else this.outsiders.push({ name: entry.name, why });
     }
   }
 
+  /** See `Tree.strays`. */
+  get strays(): string[] {
+    return this.outsiders.map(({ name, why }) => `${showName(name)} (${why})`);
+  }
+
+  /** An archive may have a file and a folder of one name. Both are listed. */
   list(folder: Path, max: number): TreeItem[] {
     const above = folder.map((name) => `${name}/`).join("");
     const items = new Map<string, TreeItem>();
@@ -39,8 +61,7 @@ export class ArchiveIndex<Entry extends TreeItem> {
       if (path === above || !path.startsWith(above)) continue;
       const name = path.slice(above.length).split("/", 1)[0];
       const kind = path.length > above.length + name.length ? "folder" : entry.kind;
-      if ((items.get(name)?.kind ?? kind) !== kind) throw this.twice(above + name);
-      items.set(name, { name, kind });
+      items.set(`${kind}/${name}`, { name, kind });
       if (items.size > max) throw tooMany(max);
     }
     return [...items.values()];
@@ -50,31 +71,28 @@ export class ArchiveIndex<Entry extends TreeItem> {
     return [...this.entries.values()];
   }
 
+  isDouble(file: Path): boolean {
+    return this.doubles.has(file.join("/"));
+  }
+
+  /** @throws Refusal if two different files have this path */
   at(file: Path): Entry | undefined {
-    return this.entries.get(file.join("/"));
+    if (!this.isDouble(file)) return this.entries.get(file.join("/"));
+    throw new Refusal(
+      `The ${this.format} contains ${showName(file.join("/"))} twice, so it is unclear which one counts.`,
+      `Create a new ${this.format}.`,
+    );
   }
 
   private enter(entry: Entry): void {
-    const { name, kind } = entry;
-    const names = namesIn(name);
-    if (names.length === 0) return;
-    const path = names.join("/") + (/[/\\]$/.test(name) || kind === "folder" ? "/" : "");
+    const path = namesIn(entry.name).join("/") + (entry.kind === "folder" ? "/" : "");
     const earlier = this.entries.get(path);
-    if (earlier !== undefined && !path.endsWith("/") && !this.areSame(earlier, entry)) throw this.twice(path);
+    if (earlier !== undefined && entry.kind !== "folder" && !this.areSame(earlier, entry)) this.doubles.add(path);
     this.entries.set(path, entry);
   }
 
-  private whyStray(name: string): string | undefined {
+  private whyOutside(name: string): string | undefined {
     if (/^([A-Za-z]:)?[/\\]/.test(name)) return "an absolute path";
     return name.split(SEPARATOR).includes("..") ? `a path that points outside the ${this.format}` : undefined;
-  }
-
-  /** Returns the error for a duplicate entry. Different tools would disagree about which copy to unpack. */
-  private twice(path: string): Refusal {
-    const { format } = this;
-    return new Refusal(
-      `The ${format} contains ${showName(path)} twice, so it is unclear which one counts.`,
-      `Create a new ${format}.`,
-    );
   }
 }

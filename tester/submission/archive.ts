@@ -2,7 +2,8 @@
  * Opens an archive. Its first bytes decide the format, because students rename archives to get past an upload filter.
  */
 import { archiveEnding, isReadableArchive, isZip } from "./file-name";
-import { isGzip, TarTree } from "./tar-tree";
+import { isGzip } from "./tar-stream";
+import { TarTree } from "./tar-tree";
 import { Refusal, Unreadable, type Bytes, type Path, type Tree } from "./tree";
 import { ZipTree } from "./zip-tree";
 

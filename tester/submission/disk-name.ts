@@ -1,11 +1,30 @@
 /**
- * Handles file names that aren't UTF-8, which `unzip` creates from a zip made on Windows. They are read as
- * Windows-1252.
+ * Translates between names and what a disk stores. `unzip` creates names that aren't UTF-8 from a zip made on Windows.
+ * They are read as Windows-1252.
  */
 import { isUtf8 } from "node:buffer";
+import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { sep } from "node:path";
 import { decodeText } from "../base/text/decode";
+
+/** The limit of common file systems. */
+const NAME_BYTES_MAX = 255;
+/** How many bytes of each end a shortened name keeps. A platform's numbers and the extension are near an end. */
+const END_BYTES = 90;
+
+/**
+ * Returns a name that the system can store. A long name loses its middle, and a checksum keeps it distinct. A forbidden
+ * character becomes the replacement character, which no source file may have either.
+ */
+export function storableName(name: string, system = process.platform): string {
+  const allowed = name.replace(system === "win32" ? /[<>:"|?*\p{Cc}]/gu : /\0/g, "\ufffd");
+  const bytes = Buffer.from(allowed);
+  if (bytes.length <= NAME_BYTES_MAX) return allowed;
+  const checksum = createHash("sha256").update(name).digest("hex").slice(0, 8);
+  const ends = [bytes.subarray(0, END_BYTES), bytes.subarray(-END_BYTES)];
+  return ends.map((end) => end.toString().replaceAll("\ufffd", "")).join(`…${checksum}…`);
+}
 
 export function nameFromDisk(name: Buffer): string {
   return isUtf8(name) ? name.toString() : [...name].map(letterOf).join("");

@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import { Header, type HeaderData } from "tar/header";
 import { Pax } from "tar/pax";
-import { TAR_BYTES_MAX, TarTree } from "./tar-tree";
+import { TarTree } from "./tar-tree";
 
 function record(path: string, text: string | Buffer = "", more: HeaderData = {}): Buffer {
   const bytes = Buffer.alloc(512 * (1 + Math.ceil(text.length / 512)));
@@ -12,7 +12,11 @@ function record(path: string, text: string | Buffer = "", more: HeaderData = {})
 
 function treeOf(...parts: Buffer[]): TarTree {
   const bytes = Buffer.concat(parts);
-  return new TarTree({ size: bytes.length, read: () => bytes, close: () => undefined });
+  return new TarTree({
+    size: bytes.length,
+    read: (at, length) => bytes.subarray(at, at + length),
+    close: () => undefined,
+  });
 }
 
 const LONG = `my lab ${"x".repeat(95)}`;
@@ -68,11 +72,24 @@ test("follows no link, and takes no path that leads outside", () => {
   expect(tree.strays).toEqual(["../b (a path that points outside the tarball)"]);
 });
 
+const PACKED = gzipSync(Buffer.concat([record("raft.ts", "code"), Buffer.alloc(1_024)]));
+const PACKED_MIB = gzipSync(Buffer.alloc(2 ** 20));
+
+test("reads the files after a huge log, and a large file on request", () => {
+  const log = [gzipSync(record("a.log", "", { size: 130 * 2 ** 20 })), ...Array<Buffer>(130).fill(PACKED_MIB)];
+  const large = "zip".repeat(100_000);
+  const tree = treeOf(...log, gzipSync(record("lab.zip", large)), PACKED);
+  expect(String(tree.read(["raft.ts"], 9))).toBe("code");
+  expect(String(tree.read(["lab.zip"], Infinity))).toBe(large);
+});
+
 test.each([
   ["damaged", []],
   ["damaged", [record("raft.ts", "code").subarray(0, 514)]],
   ["damaged", [record("raft.ts").fill("x", 0, 1)]],
-  ["limit of 128 MiB", Array<Buffer>(TAR_BYTES_MAX / 2 ** 20 + 1).fill(gzipSync(Buffer.alloc(2 ** 20)))],
+  ["damaged", [PACKED.subarray(0, -4)]],
+  ["damaged", [PACKED.subarray(0, -8), Buffer.alloc(4), PACKED.subarray(-4)]],
+  ["limit of 1 GiB", Array<Buffer>(1_025).fill(PACKED_MIB)],
 ])("refuses a tarball: %s (%#)", (cause, parts) => {
   expect(() => treeOf(...parts)).toThrow(cause);
 });

@@ -1,20 +1,22 @@
 /**
- * Reads the files of a tarball, with or without gzip. A tarball has no index, so it is unpacked whole, in memory.
+ * Reads the files of a tarball, with or without gzip. A tarball has no index, so it is read whole. Files that may be
+ * sources stay in memory. To get a larger one, it is read again.
  *
  * It uses the package `tar`, because nanotar ignores checksums and ustar's path prefix, and cuts a pax path at its
  * first space.
  */
-import { gunzipSync } from "node:zlib";
 import { Header } from "tar/header";
 import { Pax } from "tar/pax";
 import { decodeText } from "../base/text/decode";
 import { ArchiveIndex, namesIn } from "./archive-index";
-import { Refusal, tooLarge, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
+import { FILE_BYTES_MAX } from "./source-text";
+import { exceeds, makeDamageError, TarStream } from "./tar-stream";
+import { tooLarge, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
 import { LIST_BYTES_MAX } from "./zip-directory";
 
 const MIB = 1_048_576;
-/** The maximum size of a tarball, packed or unpacked. */
-export const TAR_BYTES_MAX = 128 * MIB;
+/** The maximum total size of the files that stay in memory. */
+const KEPT_BYTES_MAX = 128 * MIB;
 /** A handout with its node_modules has about 30,000 entries. */
 const HEADERS_MAX = 100_000;
 const BLOCK_BYTES = 512;
@@ -31,8 +33,17 @@ const KINDS: Readonly<Partial<Record<Header["type"], TreeItem["kind"]>>> = {
   SymbolicLink: "link",
 };
 
+/** The contents of an entry. */
+interface Body {
+  /** The position in the unpacked tarball. */
+  offset: number;
+  size: number;
+  /** Undefined for a file that is too large to be a source. */
+  bytes: Buffer | undefined;
+}
+
 interface TarEntry extends TreeItem {
-  body: Buffer;
+  body: Body;
 }
 
 export class TarTree implements Tree {
@@ -40,12 +51,13 @@ export class TarTree implements Tree {
   private readonly index: ArchiveIndex<TarEntry>;
 
   /** @throws Refusal if the file isn't a tarball, is damaged, or exceeds a limit */
-  constructor(file: Bytes) {
+  constructor(private readonly file: Bytes) {
     try {
-      this.index = new ArchiveIndex("tarball", entriesOf(unpackTarball(file)));
+      this.index = new ArchiveIndex("tarball", entriesOf(new TarStream(file)));
       this.strays = this.index.strays;
-    } finally {
-      file.close();
+    } catch (error) {
+      this.close();
+      throw error;
     }
   }
 
@@ -56,42 +68,22 @@ export class TarTree implements Tree {
   read(file: Path, maxBytes: number): Uint8Array {
     const entry = this.index.at(file);
     if (entry?.kind !== "file") throw new Unreadable("not a file");
-    if (entry.body.length > maxBytes) throw tooLarge(maxBytes);
-    return entry.body;
+    const { offset, size, bytes } = entry.body;
+    if (size > maxBytes) throw tooLarge(maxBytes);
+    if (bytes !== undefined) return bytes;
+    const tar = new TarStream(this.file);
+    tar.skip(offset);
+    return tar.read(size);
   }
 
   close(): void {
-    // The constructor has closed the file.
+    this.file.close();
   }
 }
 
-function exceeds(limit: string): Refusal {
-  return new Refusal(`The tarball exceeds the limit of ${limit}: submit only your own files.`);
-}
-
-function makeDamageError(): Refusal {
-  return new Refusal("The tarball can't be read: it is damaged or incomplete.", "Create a new one.");
-}
-
-export function isGzip(start: Uint8Array): boolean {
-  return start[0] === 0x1f && start[1] === 0x8b;
-}
-
-function unpackTarball(file: Bytes): Buffer {
-  const limit = `${TAR_BYTES_MAX / MIB} MiB unpacked`;
-  if (file.size > TAR_BYTES_MAX) throw exceeds(limit);
-  const bytes = file.read(0, file.size);
-  if (!isGzip(bytes)) return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+function parseHeader(block: Buffer): Header {
   try {
-    return gunzipSync(bytes, { maxOutputLength: TAR_BYTES_MAX });
-  } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE" ? exceeds(limit) : makeDamageError();
-  }
-}
-
-function headerAt(tar: Buffer, at: number): Header {
-  try {
-    return new Header(tar, at);
+    return new Header(block);
   } catch {
     throw makeDamageError();
   }
@@ -109,26 +101,39 @@ interface Names {
 
 interface TarRecord extends Names {
   type: Header["type"];
-  body: Buffer;
+  body: Body;
 }
 
 /** Returns a name from a header. The library reads every name as UTF-8, so other names are decoded again. */
-function nameAt(tar: Buffer, at: number, asUtf8: string): string {
-  const field = tar.subarray(at, at + NAME_BYTES);
+function nameAt(header: Buffer, at: number, asUtf8: string): string {
+  const field = header.subarray(at, at + NAME_BYTES);
   return asUtf8.includes("\ufffd") && asUtf8 === field.toString().split("\0")[0] ? decodeField(field) : asUtf8;
 }
 
+/** Reads or skips an entry's contents, and their padding. */
+function readBody(tar: TarStream, size: number): Body {
+  const offset = tar.position;
+  const bytes = size <= FILE_BYTES_MAX ? tar.read(size) : undefined;
+  tar.skip(offset + BLOCK_BYTES * Math.ceil(size / BLOCK_BYTES) - tar.position);
+  if (tar.position < offset + size) throw makeDamageError();
+  return { offset, size, bytes };
+}
+
 /** Yields each header with its body. */
-function* recordsOf(tar: Buffer): Generator<TarRecord> {
-  for (let at = 0, count = 0; at === 0 || at < tar.length; count++) {
-    const { nullBlock, cksumValid, type, path = "", linkpath = "", size = 0 } = headerAt(tar, at);
-    if (nullBlock) return;
+function* recordsOf(tar: TarStream): Generator<TarRecord> {
+  for (let count = 0, keptBytes = 0; count === 0 || !tar.isAtEnd(); count++) {
+    const header = tar.read(BLOCK_BYTES);
+    const { nullBlock, cksumValid, type, path = "", linkpath = "", size = 0 } = parseHeader(header);
+    if (nullBlock) break;
     if (count === HEADERS_MAX) throw exceeds(`${HEADERS_MAX} entries`);
-    const body = tar.subarray(at + BLOCK_BYTES, at + BLOCK_BYTES + size);
-    if (!cksumValid || body.length !== size) throw makeDamageError();
-    yield { type, path: nameAt(tar, at, path), linkpath: nameAt(tar, at + LINK_NAME_AT, linkpath), body };
-    at += BLOCK_BYTES * (1 + Math.ceil(size / BLOCK_BYTES));
+    if (!cksumValid || !(size >= 0)) throw makeDamageError();
+    const body = readBody(tar, size);
+    keptBytes += body.bytes?.length ?? 0;
+    if (keptBytes > KEPT_BYTES_MAX) throw exceeds(`${KEPT_BYTES_MAX / MIB} MiB of small files`);
+    yield { type, path: nameAt(header, 0, path), linkpath: nameAt(header, LINK_NAME_AT, linkpath), body };
   }
+  // gzip's checksum comes last.
+  tar.skip(Infinity);
 }
 
 /** Returns a name in a pax record. The library skips a name that isn't UTF-8. */
@@ -137,7 +142,7 @@ function paxNameIn(body: Buffer, key: keyof Names): string | undefined {
 }
 
 /** Returns the long or accented names that a record gives to the next entry, or undefined if it is an entry itself. */
-function longNamesIn({ type, body }: TarRecord): Partial<Names> | undefined {
+function longNamesIn({ type, body: { bytes: body = Buffer.alloc(0) } }: TarRecord): Partial<Names> | undefined {
   if (type === "NextFileHasLongPath") return { path: decodeField(body) };
   if (type === "NextFileHasLongLinkpath") return { linkpath: decodeField(body) };
   if (type !== "ExtendedHeader") return type === "GlobalExtendedHeader" ? {} : undefined;
@@ -147,13 +152,13 @@ function longNamesIn({ type, body }: TarRecord): Partial<Names> | undefined {
 }
 
 /** Yields the records of the files and folders, with their full names. */
-function* namedRecordsOf(tar: Buffer): Generator<TarRecord> {
+function* namedRecordsOf(tar: TarStream): Generator<TarRecord> {
   let long: Partial<Names> = {};
   let listBytes = 0;
   for (const record of recordsOf(tar)) {
     const names = longNamesIn(record);
     if (names === undefined) yield { ...record, ...long };
-    else listBytes += record.body.length;
+    else listBytes += record.body.size;
     if (listBytes > LIST_BYTES_MAX) throw exceeds(`${LIST_BYTES_MAX / MIB} MiB of names`);
     long = names === undefined ? {} : { ...long, ...names };
   }
@@ -163,7 +168,7 @@ function* namedRecordsOf(tar: Buffer): Generator<TarRecord> {
  * Returns the files and folders as tar would unpack them. A later entry replaces an earlier one with the same path, and
  * a hard link has the contents of the earlier file that it names. A hard link to anything else stays a link.
  */
-function entriesOf(tar: Buffer): Iterable<TarEntry> {
+function entriesOf(tar: TarStream): Iterable<TarEntry> {
   const entries = new Map<string, TarEntry>();
   const keyOf = (name: string): string => (name.startsWith("/") ? name : namesIn(name).join("/"));
   for (const { type, path: name, linkpath, body } of namedRecordsOf(tar)) {

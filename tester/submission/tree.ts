@@ -33,6 +33,14 @@ export interface Bytes {
   close(): void;
 }
 
+/** The number of bytes to read at a time. Compressed ones can expand about a thousandfold. */
+const PIECE_BYTES = 8_192;
+
+/** Yields the bytes from `begin` to `end` in small pieces. */
+export function* piecesOf(file: Bytes, begin = 0, end = file.size): Generator<Uint8Array> {
+  for (let at = begin; at < end; at += PIECE_BYTES) yield file.read(at, Math.min(PIECE_BYTES, end - at));
+}
+
 /** The maximum number of entries in one folder of a submission. */
 export const NAMES_MAX = 1_000;
 

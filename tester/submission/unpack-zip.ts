@@ -1,14 +1,18 @@
-/** Unpacks a platform's download of a whole class. A single submission is never unpacked. */
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { isFile } from "../base/disk";
-import { withFile } from "../base/machine-error";
+/**
+ * Unpacks a platform's download of a whole class. A single submission is never unpacked. An entry that can't be
+ * unpacked is reported, and the others are unpacked without it.
+ */
+import { closeSync, ftruncateSync, openSync, symlinkSync, writeFileSync } from "node:fs";
+import { join, posix } from "node:path";
+import { isFile, isFolder } from "../base/disk";
+import { systemCode, withFile } from "../base/machine-error";
 import { makeFolder } from "../base/make-folder";
-import { sumBy } from "../base/sum";
 import { namesIn } from "./archive-index";
+import { storableName } from "./disk-name";
 import { isSystemFile, showName } from "./file-name";
 import { openBytes } from "./folder-tree";
-import { Refusal, Unreadable } from "./tree";
+import { Refusal, Unreadable, type Path, type TreeItem } from "./tree";
+import type { ZipEntry } from "./zip-directory";
 import { ZipTree } from "./zip-tree";
 
 const GIB_MAX = 2;
@@ -16,27 +20,148 @@ const GIB_MAX = 2;
 /** The grader notices these folders, but reads nothing in them. */
 const UNREAD = ["node_modules", ".git"];
 
+/** The system's errors that an entry's name can cause. */
+const NAME_ERRORS: Readonly<Partial<Record<string, string>>> = {
+  EEXIST: "another entry has the same name",
+  EISDIR: "another entry has the same name",
+  ENAMETOOLONG: "its path is too long",
+  EINVAL: "this system doesn't allow its name",
+  EILSEQ: "this system doesn't allow its name",
+};
+
+/** An entry whose contents are missing from the folder. An empty file may stand in its place. */
+export interface Skipped {
+  /** Where it belongs in the folder. */
+  path: Path;
+  /** Names the entry and the cause. */
+  sentence: string;
+}
+
+export interface Unpacked {
+  skipped: Skipped[];
+  /** Sentences about names that were guessed or changed. */
+  notes: string[];
+}
+
+interface PlacedEntry extends ZipEntry, TreeItem {
+  /** The path in the folder. */
+  path: Path;
+}
+
+function placeEntry(entry: ZipEntry & TreeItem): PlacedEntry {
+  const path = namesIn(entry.name).map((name) => storableName(name));
+  const end = path.findIndex((name) => UNREAD.includes(name)) + 1 || path.length;
+  const kind = end < path.length ? "folder" : entry.kind;
+  return { ...entry, kind, path: path.slice(0, end), bytes: kind === "file" ? entry.bytes : 0 };
+}
+
+function skip({ name, path }: Pick<PlacedEntry, "name" | "path">, why: string): Skipped {
+  return { path, sentence: `${showName(name)} can't be unpacked: ${why}.` };
+}
+
+/** Runs `write` for each entry, and returns the entries for which it failed. @throws Error if the machine fails */
+function writeEach(entries: readonly PlacedEntry[], write: (entry: PlacedEntry) => void): Map<PlacedEntry, string> {
+  const failures = new Map<PlacedEntry, string>();
+  for (const entry of entries) {
+    try {
+      write(entry);
+    } catch (error) {
+      // The advice after the colon is for whoever made the zip.
+      const why =
+        error instanceof Unreadable ? error.message.replace(/: .*/, "") : NAME_ERRORS[systemCode(error) ?? ""];
+      if (why === undefined) throw error;
+      failures.set(entry, why);
+    }
+  }
+  return failures;
+}
+
+class Unpacker {
+  private roomBytes = GIB_MAX * 2 ** 30;
+
+  constructor(
+    private readonly zip: ZipTree,
+    private readonly folder: string,
+  ) {}
+
+  /**
+   * Makes all folders first, so that no file or link takes a folder's name. The smallest files come next, so that only
+   * the largest can exceed the limit.
+   */
+  unpack(entries: readonly PlacedEntry[]): Map<PlacedEntry, string> {
+    const homeless = writeEach(entries, ({ path, kind }) =>
+      makeFolder(join(this.folder, ...(kind === "folder" ? path : path.slice(0, -1)))),
+    );
+    const rest = entries.filter((entry) => entry.kind !== "folder" && !homeless.has(entry));
+    rest.sort((a, b) => a.bytes - b.bytes);
+    return new Map([...homeless, ...writeEach(rest, (entry) => this.write(entry))]);
+  }
+
+  private write(entry: PlacedEntry): void {
+    const to = join(this.folder, ...entry.path);
+    // The grader follows no link, so this one leads nowhere. On Windows, only a junction needs no privilege.
+    if (entry.kind === "link") return symlinkSync(`${this.folder}.nowhere`, to, "junction");
+    // Some tools write a folder as an empty file.
+    if (entry.bytes === 0 && isFolder(to)) return;
+    const file = openSync(to, "wx");
+    try {
+      withFile(to, () => this.fill(file, entry));
+    } catch (error) {
+      ftruncateSync(file);
+      throw error;
+    } finally {
+      closeSync(file);
+    }
+  }
+
+  private fill(file: number, entry: PlacedEntry): void {
+    if (entry.kind !== "file") throw new Unreadable("it isn't a regular file");
+    if (this.zip.index.isDouble(namesIn(entry.name)))
+      throw new Unreadable("the zip has two different files of this name");
+    if (entry.bytes > this.roomBytes) throw new Unreadable(`with it, the zip unpacks to more than ${GIB_MAX} GiB`);
+    this.roomBytes -= entry.bytes;
+    this.zip.unpack(entry, (piece) => writeFileSync(file, piece));
+  }
+}
+
+function noteNames(entries: readonly PlacedEntry[], codePage: string | undefined): string[] {
+  const changed = entries.flatMap(({ name, path }) => {
+    const names = namesIn(name);
+    return path.filter((each, i) => each !== names[i]);
+  });
+  const notes = [...new Set(changed)].map(
+    (name) => `This system can't store a name in the zip, so it was changed to ${showName(name)}.`,
+  );
+  if (codePage === undefined) return notes;
+  const guess = `Some names in the zip aren't UTF-8, so they were read in code page ${codePage}.`;
+  return [`${guess} If they look wrong, unpack the zip on the machine that made it.`, ...notes];
+}
+
+/** Returns the path that a name would have if it couldn't leave the zip. */
+function pathInside(name: string): Path {
+  return namesIn(posix.resolve("/", namesIn(name.replace(/^[A-Za-z]:/, "")).join("/"))).map((each) =>
+    storableName(each),
+  );
+}
+
 /**
- * Writes only folders and regular files, and nothing outside `folder`. A link becomes an empty folder.
+ * Writes nothing outside `folder`, and holds only a piece of one file in memory.
  *
- * @throws Refusal if the zip is damaged or too large
+ * @throws Refusal if the zip's table of contents is damaged, or none of its files can be unpacked
  */
-export function unpackZip(file: string, folder: string): void {
+export function unpackZip(file: string, folder: string): Unpacked {
   const zip = new ZipTree(openBytes(file));
   try {
-    const entries = zip.entries().map(({ name, kind, bytes }) => {
-      const path = namesIn(name);
-      const end = path.findIndex((each) => UNREAD.includes(each)) + 1 || path.length;
-      const isFile = kind === "file" && end === path.length && !/[/\\]$/.test(name);
-      return { path: path.slice(0, end), isFile, bytes: isFile ? bytes : 0 };
-    });
-    if (sumBy(entries, ({ bytes }) => bytes) > GIB_MAX * 2 ** 30)
-      throw new Refusal(`The zip unpacks to more than ${GIB_MAX} GiB.`, "Unpack it, and name the folder.");
     makeFolder(folder);
-    for (const { path, isFile } of entries) {
-      makeFolder(join(folder, ...(isFile ? path.slice(0, -1) : path)));
-      if (isFile) copyOut(zip, path, join(folder, ...path));
-    }
+    const entries = zip.index.all().map(placeEntry);
+    const failures = new Unpacker(zip, folder).unpack(entries);
+    const skipped = [
+      ...[...failures].map(([entry, why]) => skip(entry, why)),
+      ...zip.index.outsiders.map(({ name, why }) => skip({ name, path: pathInside(name) }, `it has ${why}`)),
+    ];
+    if (skipped.length > 0 && entries.every((entry) => entry.kind === "folder" || failures.has(entry)))
+      throw new Refusal(skipped[0].sentence);
+    return { skipped: skipped.filter(({ path }) => !path.some(isSystemFile)), notes: noteNames(entries, zip.codePage) };
   } finally {
     zip.close();
   }
@@ -47,10 +172,8 @@ export function isUnpackedIn(file: string, folder: string): boolean {
   let zip: ZipTree | undefined;
   try {
     const tree = (zip = new ZipTree(openBytes(file)));
-    const paths = tree.entries().flatMap(({ name }) => (/[/\\]$/.test(name) ? [] : [namesIn(name)]));
-    const isThere = (path: string[]): boolean =>
-      isFile(join(folder, ...path)) && readFileSync(join(folder, ...path)).equals(tree.read(path, Infinity));
-    return paths.length > 0 && paths.every((path) => path.some(isSystemFile) || isThere(path));
+    const files = tree.index.all().filter(({ name, kind }) => kind !== "folder" && !namesIn(name).some(isSystemFile));
+    return files.length > 0 && files.every((entry) => hasCopyAt(tree, entry, join(folder, ...namesIn(entry.name))));
   } catch (error) {
     if (error instanceof Refusal || error instanceof Unreadable) return false;
     throw error;
@@ -59,11 +182,17 @@ export function isUnpackedIn(file: string, folder: string): boolean {
   }
 }
 
-function copyOut(zip: ZipTree, path: readonly string[], to: string): void {
+function hasCopyAt(zip: ZipTree, entry: ZipEntry & TreeItem, path: string): boolean {
+  if (entry.kind !== "file" || zip.index.isDouble(namesIn(entry.name)) || !isFile(path)) return false;
+  const copy = openBytes(path);
   try {
-    withFile(to, () => writeFileSync(to, zip.read(path, Infinity)));
-  } catch (error) {
-    if (!(error instanceof Unreadable)) throw error;
-    throw new Refusal(`${showName(path.join("/"))} can't be unpacked: ${error.message.replace(/: .*/, "")}.`);
+    let isSame = copy.size === entry.bytes;
+    if (isSame)
+      zip.unpack(entry, (piece, at) => {
+        isSame &&= Buffer.compare(piece, copy.read(at, piece.length)) === 0;
+      });
+    return isSame;
+  } finally {
+    copy.close();
   }
 }

@@ -2,10 +2,11 @@
  * Parses a zip's central directory (PKWARE's APPNOTE, 4.3.12 to 4.3.16, and 4.5.3) without unpacking anything. Only
  * this directory determines the zip's contents, so two readers can't see different files in the same zip.
  *
- * We don't use a library. fflate reports neither links nor encryption, and verifies no checksum. yauzl needs Node and
- * reads one entry at a time, and a zip with `node_modules` has 30,000.
+ * We don't use a library. fflate reports neither links nor encryption, and verifies no checksum. yauzl needs Node, and
+ * it and zip.js are asynchronous, while the rules that read a submission aren't.
  */
-import { UTF8 } from "../base/platform/utf8";
+import { decoderOf, fromUtf8, rawName } from "./code-pages";
+import { Crc32 } from "./crc32";
 import { Refusal, type Bytes } from "./tree";
 
 /** One entry of the central directory. All of its fields are untrusted. */
@@ -22,6 +23,18 @@ export interface ZipEntry {
   bytes: number;
   /** The offset of the entry's local header, in bytes from the start of the zip. */
   offset: number;
+}
+
+/** An entry whose `name` isn't decoded yet. */
+interface RawEntry extends ZipEntry {
+  /** The name, if the zip says that it is UTF-8. */
+  unicodeName: string | undefined;
+}
+
+interface ZipDirectory {
+  entries: ZipEntry[];
+  /** The code page that was guessed, if some names aren't UTF-8. */
+  codePage: string | undefined;
 }
 
 const END_SIGNATURE = 0x06054b50;
@@ -42,17 +55,15 @@ export const LIST_BYTES_MAX = 16 * 1_048_576;
 /** The placeholder in a 32-bit field whose real value is in the zip64 extra field. */
 const IN_ZIP64 = 0xffffffff;
 const ZIP64_FIELD = 0x0001;
+/** Holds a version byte, the checksum of the ordinary name, and the name in UTF-8 (APPNOTE, 4.6.9). */
+const UNICODE_PATH_FIELD = 0x7075;
 
 /** The ids of the host systems that store Unix file modes: Unix and macOS. */
 const UNIX_HOSTS = [3, 19];
 
 const ENCRYPTED = 0x0001;
 const ENCRYPTED_LIST = 0x2000;
-
-/** The accented letters at bytes 128 to 165 of code page 437, which Windows uses for names in a zip. */
-const CP437 = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑ";
-/** The byte for ß in code page 437. */
-const SHARP_S = 225;
+const NAME_IN_UTF8 = 0x0800;
 
 function makeZipError(what: string): Refusal {
   return new Refusal(`The zip file can't be read: ${what}.`, "Create a new zip.");
@@ -75,7 +86,7 @@ interface End {
 }
 
 /** @throws Refusal if the file isn't a zip, is damaged, or has too many entries */
-export function zipEntries(zip: Bytes): ZipEntry[] {
+export function readZipDirectory(zip: Bytes): ZipDirectory {
   const narrow = endOf(zip);
   const { count, listBytes, offset, at } = wideEndOf(zip, narrow.at) ?? narrow;
   if (offset + listBytes !== at) throw makeZipError("its table of contents is in the wrong place");
@@ -83,7 +94,13 @@ export function zipEntries(zip: Bytes): ZipEntry[] {
     throw new Refusal(
       `The zip's table of contents exceeds the limit of ${LIST_BYTES_MAX / 1_048_576} MiB: submit only your own files.`,
     );
-  return entriesIn(zip.read(offset, listBytes), count);
+  const raw = entriesIn(zip.read(offset, listBytes), count);
+  const decoder = decoderOf(raw.flatMap(({ name, unicodeName }) => (unicodeName === undefined ? [name] : [])));
+  const entries = raw.map(({ unicodeName, ...entry }) => ({
+    ...entry,
+    name: unicodeName ?? decoder.decode(entry.name),
+  }));
+  return { entries, codePage: decoder.codePage };
 }
 
 /** Finds the end record: the last signature whose comment reaches exactly to the end of the file. */
@@ -111,8 +128,8 @@ function wideEndOf(zip: Bytes, narrowAt: number): End | undefined {
   return { count: wideAt(end, 32), listBytes: wideAt(end, 40), offset: wideAt(end, 48), at };
 }
 
-function entriesIn(list: Uint8Array, count: number): ZipEntry[] {
-  const entries: ZipEntry[] = [];
+function entriesIn(list: Uint8Array, count: number): RawEntry[] {
+  const entries: RawEntry[] = [];
   let at = 0;
   while (entries.length < count) {
     const head = viewOf(list.subarray(at, at + ENTRY_BYTES));
@@ -129,16 +146,18 @@ function entriesIn(list: Uint8Array, count: number): ZipEntry[] {
   return entries;
 }
 
-function entryOf(head: DataView, name: Uint8Array, extra: Uint8Array): ZipEntry {
-  const wide = wideNumbersIn(viewOf(extra));
+function entryOf(head: DataView, name: Uint8Array, extra: Uint8Array): RawEntry {
+  const flags = head.getUint16(8, true);
+  const wide = wideNumbersIn(extra);
   // The extra field holds only the numbers that didn't fit in 32 bits, in this order.
   const [bytes, packedBytes, offset] = [24, 20, 42]
     .map((at) => head.getUint32(at, true))
     .map((narrow) => (narrow === IN_ZIP64 ? (wide.shift() ?? narrow) : narrow));
   return {
-    name: nameOf(name),
+    name: rawName(name),
+    unicodeName: (flags & NAME_IN_UTF8) === 0 ? unicodePathIn(extra, name) : fromUtf8(rawName(name)),
     mode: UNIX_HOSTS.includes(head.getUint8(5)) ? head.getUint16(40, true) : 0,
-    isEncrypted: (head.getUint16(8, true) & (ENCRYPTED | ENCRYPTED_LIST)) !== 0,
+    isEncrypted: (flags & (ENCRYPTED | ENCRYPTED_LIST)) !== 0,
     method: head.getUint16(10, true),
     crc: head.getUint32(16, true),
     packedBytes,
@@ -147,24 +166,22 @@ function entryOf(head: DataView, name: Uint8Array, extra: Uint8Array): ZipEntry 
   };
 }
 
-/** Returns the numbers in an entry's zip64 extra field. Each extra field starts with its id and its length. */
-function wideNumbersIn(extra: DataView): number[] {
-  for (let at = 0; at + 4 <= extra.byteLength; at += 4 + extra.getUint16(at + 2, true)) {
-    if (extra.getUint16(at, true) !== ZIP64_FIELD) continue;
-    const bytes = Math.min(extra.getUint16(at + 2, true), extra.byteLength - at - 4);
-    return Array.from({ length: Math.floor(bytes / 8) }, (_, i) => wideAt(extra, at + 4 + 8 * i));
-  }
-  return [];
+/** Returns an extra field's contents, which are empty if it is missing. A field starts with its id and its length. */
+function fieldIn(extra: Uint8Array, id: number): Uint8Array {
+  const view = viewOf(extra);
+  for (let at = 0; at + 4 <= extra.length; at += 4 + view.getUint16(at + 2, true))
+    if (view.getUint16(at, true) === id) return extra.subarray(at + 4, at + 4 + view.getUint16(at + 2, true));
+  return new Uint8Array();
 }
 
-/**
- * Decodes a name as UTF-8, which many tools write without flagging it, or else as the common letters of code page 437.
- */
-function nameOf(bytes: Uint8Array): string {
-  try {
-    return UTF8.decode(bytes);
-  } catch {
-    const letterOf = (byte: number): string => (byte === SHARP_S ? "ß" : (CP437[byte - 128] ?? "\ufffd"));
-    return Array.from(bytes, (byte) => (byte < 128 ? String.fromCharCode(byte) : letterOf(byte))).join("");
-  }
+function wideNumbersIn(extra: Uint8Array): number[] {
+  const field = viewOf(fieldIn(extra, ZIP64_FIELD));
+  return Array.from({ length: Math.floor(field.byteLength / 8) }, (_, i) => wideAt(field, 8 * i));
+}
+
+/** The field is out of date if its checksum differs: a tool that doesn't know it has renamed the entry. */
+function unicodePathIn(extra: Uint8Array, name: Uint8Array): string | undefined {
+  const field = fieldIn(extra, UNICODE_PATH_FIELD);
+  if (field.length <= 5 || viewOf(field).getUint32(1, true) !== new Crc32().add(name).finish()) return undefined;
+  return fromUtf8(rawName(field.subarray(5)));
 }

@@ -224,6 +224,11 @@ describe("unsafe and unusual entry names", () => {
     expect(readdirSync(scratch).length).toBe(before + 1);
   });
 
+  test.each(["../", "..\\..\\", "/home/ada/", "C:\\"])("%s is dropped if every name starts with it", (start) => {
+    const zip = zipOf({ [`${start}starter/raft.ts`]: "r", [`${start}notes.md`]: "" });
+    expect(collectZip(zip)).toMatchObject({ files: [{ name: "raft.ts" }], ignored: [] });
+  });
+
   test("backslashes, as written by Windows PowerShell, are treated as slashes", () => {
     expect(collectZip(zipOf({ "ada\\starter\\raft.ts": "r" })).files).toEqual([{ name: "raft.ts", text: "r" }]);
     expect(collectZip(zipOf({ "a\\raft.ts": "1", "a/raft.ts": "2" })).problem).toContain(
@@ -244,7 +249,7 @@ describe("unsafe and unusual entry names", () => {
       Buffer.from(zip.replaceAll("r__e.", "r\x94\xe1e.").replaceAll("a_b.", "a\xf0b."), "latin1"),
     );
     expect(files.map(({ name }) => name)).toEqual(["größe.ts", "raft.ts"]);
-    expect(ignored).toEqual([expect.stringMatching(/^a.b\.ts \(a name that some/)]);
+    expect(ignored).toEqual([expect.stringMatching(/b\.ts" \(a name that some/)]);
   });
 
   test("__proto__ is treated like any other name", () => {
@@ -266,10 +271,15 @@ describe("symlinks and duplicates", () => {
     ]);
   });
 
-  test("a symlink with a file beneath it is rejected", () => {
-    expect(collectZip(zipSync({ starter: link("/etc"), "starter/raft.ts": bytesOf("r") })).problem).toBe(
-      "The zip contains starter twice, so it is unclear which one counts. Create a new zip.",
-    );
+  test("a symlink or a file doesn't hide a folder of its name", () => {
+    for (const starter of [link("/etc"), bytesOf("")])
+      expect(collectZip(zipSync({ starter, "starter/raft.ts": bytesOf("r") })).files).toEqual([
+        { name: "raft.ts", text: "r" },
+      ]);
+  });
+
+  test("two different entries with one name don't matter if nothing reads them", () => {
+    expect(collectZip(zipOf({ "raft.ts": "r", "a.log": "one", "./a.log": "two" })).files).toHaveLength(1);
   });
 
   test("a file that was added twice counts once", () => {

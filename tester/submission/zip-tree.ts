@@ -1,8 +1,9 @@
 /** Reads the files of a zip. Uses no Node APIs, so that the playground can read a zip in the same way as the grader. */
-import { gzipSync, Inflate } from "fflate";
+import { Inflate } from "fflate";
 import { ArchiveIndex } from "./archive-index";
-import { tooLarge, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
-import { viewOf, zipEntries, type ZipEntry } from "./zip-directory";
+import { Crc32 } from "./crc32";
+import { piecesOf, tooLarge, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
+import { readZipDirectory, viewOf, type ZipEntry } from "./zip-directory";
 
 const HEADER_SIGNATURE = 0x04034b50;
 const HEADER_BYTES = 30;
@@ -10,9 +11,6 @@ const STORED = 0;
 const DEFLATED = 8;
 /** The maximum overhead of compressing incompressible data, which grows by five bytes per block, beyond 1%. */
 const PACKING_MAX = 1_024;
-
-/** The number of compressed bytes to inflate at a time. They can expand up to about a thousandfold. */
-const STEP_BYTES = 1_024;
 
 /** The bits of a Unix mode that give the file type. */
 const KIND_MASK = 0o170000;
@@ -29,14 +27,18 @@ const KINDS: Readonly<Record<number, TreeItem["kind"]>> = {
  */
 export class ZipTree implements Tree {
   readonly strays: readonly string[];
-  private readonly index: ArchiveIndex<ZipEntry & TreeItem>;
+  /** The code page that was guessed, if some names aren't UTF-8. */
+  readonly codePage: string | undefined;
+  readonly index: ArchiveIndex<ZipEntry & TreeItem>;
 
   /** @throws Refusal if the file isn't a zip, or is damaged */
   constructor(private readonly zip: Bytes) {
     try {
+      const { entries, codePage } = readZipDirectory(zip);
+      this.codePage = codePage;
       this.index = new ArchiveIndex(
         "zip",
-        zipEntries(zip).map((entry) => ({ ...entry, kind: kindOf(entry) })),
+        entries.map((entry) => ({ ...entry, kind: kindOf(entry) })),
         (one, other) => one.kind === other.kind && one.bytes === other.bytes && one.crc === other.crc,
       );
       this.strays = this.index.strays;
@@ -50,31 +52,46 @@ export class ZipTree implements Tree {
     return this.index.list(folder, max);
   }
 
-  /** Returns the entries whose paths are inside the zip. */
-  entries(): (ZipEntry & TreeItem)[] {
-    return this.index.all();
-  }
-
   read(file: Path, maxBytes: number): Uint8Array {
     const entry = this.index.at(file);
     if (entry?.kind !== "file") throw new Unreadable("not a file");
-    if (entry.isEncrypted) throw new Unreadable("it is encrypted: create the zip without a password");
     if (entry.bytes > maxBytes) throw tooLarge(maxBytes);
-    const bytes = unpackEntry(this.readPacked(entry), entry);
-    if (bytes.length !== entry.bytes || crc32(bytes) !== entry.crc) throw makeDamageError();
+    const bytes = new Uint8Array(entry.bytes);
+    this.unpack(entry, (piece, at) => bytes.set(piece, at));
     return bytes;
+  }
+
+  /**
+   * Passes a file's contents to `take` in pieces, so that a large file needs little memory.
+   *
+   * @throws Unreadable, possibly after the last piece
+   */
+  unpack(entry: ZipEntry, take: (piece: Uint8Array, at: number) => void): void {
+    if (entry.isEncrypted) throw new Unreadable("it is encrypted: create the zip without a password");
+    if (entry.method !== STORED && entry.method !== DEFLATED)
+      throw new Unreadable(`it uses an unsupported compression method (${entry.method}): create a standard zip`);
+    const packed = this.packedPiecesOf(entry);
+    const crc = new Crc32();
+    let at = 0;
+    for (const piece of entry.method === STORED ? packed : inflate(packed)) {
+      if (at + piece.length > entry.bytes) throw makeDamageError();
+      take(piece, at);
+      crc.add(piece);
+      at += piece.length;
+    }
+    if (at !== entry.bytes || crc.finish() !== entry.crc) throw makeDamageError();
   }
 
   close(): void {
     this.zip.close();
   }
 
-  private readPacked(entry: ZipEntry): Uint8Array {
+  private packedPiecesOf(entry: ZipEntry): Iterable<Uint8Array> {
     if (entry.packedBytes > entry.bytes * 1.01 + PACKING_MAX || entry.offset > this.zip.size) throw makeDamageError();
     const header = viewOf(this.zip.read(entry.offset, HEADER_BYTES));
     if (header.byteLength < HEADER_BYTES || header.getUint32(0, true) !== HEADER_SIGNATURE) throw makeDamageError();
     const begin = entry.offset + HEADER_BYTES + header.getUint16(26, true) + header.getUint16(28, true);
-    return this.zip.read(begin, entry.packedBytes);
+    return piecesOf(this.zip, begin, Math.min(begin + entry.packedBytes, this.zip.size));
   }
 }
 
@@ -86,31 +103,15 @@ function makeDamageError(): Unreadable {
   return new Unreadable("it is damaged: create a new zip");
 }
 
-function unpackEntry(packed: Uint8Array, { method, bytes }: ZipEntry): Uint8Array {
-  if (method === STORED) return packed;
-  if (method !== DEFLATED)
-    throw new Unreadable(`it uses an unsupported compression method (${method}): create a standard zip`);
-  try {
-    return inflateExactly(packed, bytes);
-  } catch {
-    throw makeDamageError();
+function* inflate(packed: Iterable<Uint8Array>): Generator<Uint8Array> {
+  const ready: Uint8Array[] = [];
+  const stream = new Inflate((piece) => ready.push(piece));
+  for (const piece of packed) {
+    try {
+      stream.push(piece);
+    } catch {
+      throw makeDamageError();
+    }
+    yield* ready.splice(0);
   }
-}
-
-/** @throws Error if the data is damaged, or as soon as it inflates to more than `length` bytes */
-function inflateExactly(packed: Uint8Array, length: number): Uint8Array {
-  const bytes = new Uint8Array(length);
-  let filled = 0;
-  const inflate = new Inflate((part) => {
-    bytes.set(part, filled);
-    filled += part.length;
-  });
-  for (let at = 0; at < packed.length; at += STEP_BYTES)
-    inflate.push(packed.subarray(at, at + STEP_BYTES), at + STEP_BYTES >= packed.length);
-  return bytes.subarray(0, filled);
-}
-
-/** fflate doesn't export its CRC-32, but a gzip file stores the same checksum eight bytes before its end. */
-function crc32(bytes: Uint8Array): number {
-  return viewOf(gzipSync(bytes, { level: 0 }).subarray(-8)).getUint32(0, true);
 }

@@ -4,6 +4,7 @@ import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from ".
 import { byName, type TreeItem } from "../../submission/tree";
 import { FolderTree } from "../../submission/folder-tree";
 import { surveyOf } from "../../submission/survey";
+import type { Skipped, Unpacked } from "../../submission/unpack-zip";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { matchOf } from "../students/match/owners";
 import { isCollection } from "./folder-words";
@@ -11,6 +12,7 @@ import { readManifests, type DownloadManifest } from "./manifest";
 import { readNames } from "./read-names";
 import type { ListedSubmission, Platform, Upload } from "../platforms/platform";
 import { platformOfManifest } from "../platforms/platforms";
+import { lostItems, NOTHING_UNPACKED } from "./skipped-files";
 
 export interface Download {
   folder: string;
@@ -19,6 +21,8 @@ export interface Download {
   manifest: DownloadManifest;
   /** Set if the folder holds the contents of a zip. */
   isUnpacked?: true;
+  /** What was left out or renamed in unpacking it. */
+  unpacked: Unpacked;
 }
 
 export interface DownloadEntry extends Upload, Partial<Omit<ListedSubmission, "owner">> {
@@ -29,13 +33,15 @@ export interface DownloadEntry extends Upload, Partial<Omit<ListedSubmission, "o
   isWhole: boolean;
   /** Why the entry is plainly not a submission, if its name shows that. */
   dismissal: string | undefined;
+  /** Its files that couldn't be unpacked. */
+  skipped: readonly Skipped[];
 }
 
 /** @throws FileError if a manifest is unreadable */
 export function listDownload(folder: string): Download {
   const items = new FolderTree(folder).list([], Infinity).sort(byName);
   const names = items.map(({ name }) => name);
-  return { folder, items, manifest: readManifests(folder, names) };
+  return { folder, items, manifest: readManifests(folder, names), unpacked: NOTHING_UNPACKED };
 }
 
 export function isHousekeeping(name: string): boolean {
@@ -64,9 +70,10 @@ function dismissalOf(
 
 /** Returns an entry for each item, and for each submission that a manifest lists but the download lacks. */
 export function entriesOf(
-  { folder, items, manifest }: Download,
+  { folder, items: onDisk, manifest, unpacked }: Download,
   roster: Directory<KnownStudent> | undefined,
 ): DownloadEntry[] {
+  const items = [...onDisk, ...lostItems(onDisk, unpacked)];
   const stemOf = ({ name, kind }: TreeItem): string =>
     kind === "file" ? withoutArchiveEnding(name).replace(/\.(ts|go)$/, "") : name;
   const stems = new Set(items.map(stemOf));
@@ -86,6 +93,8 @@ export function entriesOf(
     const plain = { owner: stemOf(item), file: "", isLate: false, order: NaN, isText: false };
     const isWhole = kind !== "file" || (archiveEnding(name) !== undefined && !isDocument(name)) || !platformInfo?.file;
     const path = join(folder, name);
-    return { ...plain, ...platformInfo, name, path, isWhole, dismissal: dismissalOf(item, path, platformInfo, roster) };
+    const skipped = unpacked.skipped.filter((each) => each.path[0] === name);
+    const dismissal = dismissalOf(item, path, platformInfo, roster);
+    return { ...plain, ...platformInfo, name, path, isWhole, dismissal, skipped };
   });
 }

@@ -19,6 +19,7 @@ import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { openDownload, withoutWrapper } from "./open-download";
 import { accountIn, platformOfNumbered } from "../platforms/platforms";
+import { warningsAbout } from "./skipped-files";
 import { type Listener, tellList, warnOfAll, warning } from "../listener";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "assignment"> {
@@ -42,6 +43,8 @@ export interface Inventory {
   submissions: HandedIn[];
   /** Sorted by entry. */
   rows: LedgerRow[];
+  /** Sentences about the entries of the download's zip. */
+  warnings: readonly string[];
 }
 
 interface IntakeOptions {
@@ -76,7 +79,11 @@ export function handedIn(download: Download, { roster, labs = [] }: IntakeOption
       submissions.map(({ name }) => name),
     );
   for (const each of submissions) if (teams?.has(each.name)) each.mayNameTeam = true;
-  return { submissions: submissions.sort(byName), rows: rows.sort(byEntry) };
+  return {
+    submissions: submissions.sort(byName),
+    rows: rows.sort(byEntry),
+    warnings: warningsAbout(download.unpacked),
+  };
 }
 
 /** Returns who uploaded an entry. A platform's files keep a student's number if her name changes. */
@@ -141,7 +148,8 @@ export function someNames(names: readonly string[]): string {
 }
 
 /** Reports the entries that aren't graded although nothing is wrong, and those without a known author. */
-export function tellLeftOut({ rows, submissions }: Inventory, listener: Listener): void {
+export function tellLeftOut({ rows, submissions, warnings }: Inventory, listener: Listener): void {
+  warnOfAll("The download's zip has unusual entries:", warnings, listener);
   const entries = (wanted: LedgerRow["state"]): string =>
     someNames(rows.filter(({ entry, state }) => state === wanted && !isHousekeeping(entry)).map(({ entry }) => entry));
   tellList(

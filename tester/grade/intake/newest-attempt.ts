@@ -12,6 +12,7 @@ import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { mainFileOf } from "../candidate/rivals";
 import { hashOf, objectionToOnly } from "../candidate/submission";
+import { objectionToSkipped } from "./skipped-files";
 
 const NAMES_SHOWN = 6;
 
@@ -98,12 +99,16 @@ export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly 
   const ties = tiesWith(attempt, older);
   const objection = objectionTo(attempt, older);
   const { problem } = attempt.entries[0];
+  const skipped = entries.flatMap((entry) => entry.skipped);
+  const loss = objectionToSkipped(skipped, { hasCode: attempt.contents.files.length > 0 });
   const open =
-    ties.length > 0
+    loss ??
+    (ties.length > 0
       ? `${namesOf([attempt, ...ties])}: Nothing says which is newer. To settle this, keep only the attempt that counts.`
-      : (problem ?? (objection && question(attempt, objection)));
+      : (problem ?? (objection && question(attempt, objection))));
   const rowOf = (entry: DownloadEntry): Omit<LedgerRow, "entry" | "submission"> => {
     const own = all.find((each) => each.entries.some(({ name }) => name === entry.name));
+    if (loss !== undefined && entry.skipped.length > 0) return { state: "open", reason: loss };
     const isAllThereIs =
       own === attempt && (attempt.contents.instead === "documents" || attempt.entries.every(isLooseDocument));
     if (!isAllThereIs && (isLooseDocument(entry) || own?.contents.instead === "documents"))
@@ -117,7 +122,7 @@ export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly 
   return {
     attempt,
     open,
-    openKind: open === undefined ? undefined : kind,
+    openKind: loss === undefined ? (open === undefined ? undefined : kind) : "unreadable",
     rows: entries.map((entry) => ({ entry: entry.name, ...rowOf(entry) })),
   };
 }

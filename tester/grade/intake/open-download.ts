@@ -12,7 +12,9 @@ import { matchOf } from "../students/match/owners";
 import { isHousekeeping, listDownload, type Download } from "./download";
 import { mayNameStudent } from "./folder-words";
 import { uploadsIn } from "./inner-uploads";
+import { platformOfManifest } from "../platforms/platforms";
 import { readNames } from "./read-names";
+import { enterWrapper } from "./skipped-files";
 
 /** @param scratch a folder to unpack a zip into @throws UsageError if the path or its metadata is unreadable */
 export function openDownload(path: string, scratch: string): Download {
@@ -24,12 +26,15 @@ export function openDownload(path: string, scratch: string): Download {
   if (!isZip(path)) throw new UsageError(`${path} isn't a zip. Unpack it, and name the folder.`);
   const folder = mkdtempSync(join(scratch, "download-"));
   try {
-    unpackZip(realPath(path), folder);
+    const unpacked = unpackZip(realPath(path), folder);
+    // The whole class depends on a manifest, which may be inside the download's wrapper.
+    const manifest = unpacked.skipped.find((each) => each.path.slice(0, 2).some(platformOfManifest));
+    if (manifest !== undefined) throw new Refusal(manifest.sentence, "Download it again.");
+    return { ...listDownload(folder), isUnpacked: true, unpacked };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     throw new UsageError(`${path}: ${error.message.replace("Create a new zip", "Download it again")}`);
   }
-  return { ...listDownload(folder), isUnpacked: true };
 }
 
 /** Leaves out the download's own zip, if the instructor has unpacked it and left it in the folder. */
@@ -60,5 +65,6 @@ export function withoutWrapper(rawDownload: Download, scratch: string, roster?: 
   const isStudentFolder = isUnpacked || /submissions/i.test(name) ? mayNameStudent : isStudent;
   const path = join(folder, name);
   if (uploadsIn(path, { roster, isStudentFolder }).length === 0) return download;
-  return withoutWrapper(openDownload(path, scratch), scratch, roster);
+  const inner = openDownload(path, scratch);
+  return withoutWrapper({ ...inner, unpacked: enterWrapper(download.unpacked, name, inner.unpacked) }, scratch, roster);
 }

@@ -49,6 +49,7 @@ export function withReopened(inventory: Inventory, { students, directory }: Clas
     reason: open ?? REASON,
   }));
   return {
+    ...inventory,
     submissions: [...inventory.submissions, ...copies].sort(byName),
     rows: [...inventory.rows, ...rows].sort(byEntry),
   };
