@@ -14,6 +14,17 @@ export interface ListedLine {
   within: { line: number; name?: string | undefined };
 }
 
+/** A line that one task ran. */
+export interface StepLine extends ListedLine {
+  /** Set if the line is the first line of its function, or continues a statement from an earlier line. */
+  part?: "head" | "continuation" | undefined;
+  values: { text: string; value: string }[];
+  /** The number of the run's turns that ran the line, and with the same outcome if it is a condition. */
+  turns: number;
+  /** Whether it is a condition that was never true in the whole run. */
+  isIdle: boolean;
+}
+
 export function isSameFunction(a: ListedLine, b: ListedLine | undefined): boolean {
   return a.file === b?.file && a.within.line === b.within.line;
 }

@@ -1,7 +1,10 @@
 /** A run from the clients' point of view: their operations, the RPCs they sent, and the matching log entries. */
 import { groupBy } from "../../base/group-by";
 import { groupsIn } from "../../engine/trace/groups";
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { brief } from "../../engine/trace/brief";
+import { methodName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { argumentsOf } from "../../engine/trace/operations";
 import type { Violation } from "../../laws/violation";
 import { TraceIndex, type NodeEvent } from "../trace-index";
 
@@ -17,10 +20,22 @@ export interface RpcAttempt {
 
 export type AnsweredAttempt = RpcAttempt & Required<Pick<RpcAttempt, "arrival" | "answer">>;
 
+/** One arrival of a client's request at a server. The network may deliver a request several times. */
+export interface Try {
+  operation: ServiceOperation;
+  send: EventOf<"send">;
+  arrival: EventOf<"deliver">;
+  /** Whether the server could serve it: it was the leader, or it keeps no log. */
+  isAtLeader: boolean;
+  answer?: EventOf<"answer"> | undefined;
+}
+
 export interface ServiceOperation {
   invoke: EventOf<"invoke">;
   ok?: EventOf<"ok">;
   attempts: RpcAttempt[];
+  /** In the order of their arrival. */
+  tries: Try[];
   /** The attempt whose reply made the operation return. */
   endedBy?: AnsweredAttempt | undefined;
   /**
@@ -36,6 +51,9 @@ export class ServiceRun extends TraceIndex {
   readonly operations: ServiceOperation[] = [];
   private readonly latest = new Map<NodeId, ServiceOperation>();
   private readonly attempts = new Map<number, RpcAttempt>();
+  private readonly byCall = new Map<number, ServiceOperation>();
+  /** The try of each arrival and each reply, by event number. */
+  private readonly tries = new Map<number, Try>();
   private readonly writes = new Map<string, ServiceOperation>();
   /** Has a text once for each time that it is an operation's name, key or value. */
   private readonly uses: ReadonlyMap<string, readonly string[]>;
@@ -56,6 +74,33 @@ export class ServiceRun extends TraceIndex {
   /** Describes an operation: `C1's append of "x"`, `C0's get of "key"` or `C2's acquire`. */
   tell({ invoke: { server, op, key, value = key, args } }: ServiceOperation): string {
     return `${this.name(server)}'s ${op}${args === undefined ? ` of ${JSON.stringify(value)}` : ""}`;
+  }
+
+  /** Names a request: `C0's get`. An operation of a later lab may send several kinds, so there it is the method. */
+  nameRequest({ operation: { invoke }, send }: Try): string {
+    return `${this.name(send.server)}'s ${invoke.args === undefined ? invoke.op : methodName(send.method)}`;
+  }
+
+  /** Names a request with its arguments: `C0's get("x")`. */
+  describeRequest(own: Try): string {
+    const { invoke } = own.operation;
+    const values = invoke.args === undefined ? argumentsOf(invoke) : Object.values(fieldsOf(own.send.args));
+    return `${this.nameRequest(own)}(${brief(values.map((each) => brief(JSON.stringify(each), 20)).join(", "), 44)})`;
+  }
+
+  /** Returns the operation that sent a request. */
+  operationOf({ call }: { call: number }): ServiceOperation | undefined {
+    return this.byCall.get(call);
+  }
+
+  /** Returns the try whose reply made an operation return. */
+  decidingTry({ ok, endedBy }: ServiceOperation): Try | undefined {
+    return ok && this.tryAt(endedBy?.answer.n);
+  }
+
+  /** If event `n` is the arrival of a client's request or the reply to one, returns its try. */
+  tryAt(n: number | undefined): Try | undefined {
+    return this.tries.get(n ?? -1);
   }
 
   /**
@@ -130,9 +175,24 @@ export class ServiceRun extends TraceIndex {
     if (event.kind === "deliver" && attempt !== undefined && attempt.arrival === undefined)
       Object.assign(attempt, { arrival: event, isAtLeader: this.leaders.has(event.server) });
     if (event.kind === "answer" && attempt !== undefined) attempt.answer ??= event;
+    if (attempt !== undefined) this.seeTry(event, attempt.send);
     if (event.kind === "crash" || event.kind === "kill" || event.kind === "state") this.leaders.delete(event.server);
     if (event.kind === "state" && event.isLeader) this.leaders.add(event.server);
     if (event.kind === "apply") this.seeEntry(event);
+  }
+
+  /** A reply belongs to the copy of the request that began its turn, or else to the oldest copy without a reply. */
+  private seeTry(event: NodeEvent, send: EventOf<"send">): void {
+    const operation = this.byCall.get(send.call)!;
+    if (event.kind === "deliver") {
+      const isAtLeader = this.leaders.has(event.server) || !this.hasLog(event.server);
+      operation.tries.push({ operation, send, arrival: event, isAtLeader });
+      this.tries.set(event.n, operation.tries.at(-1)!);
+    }
+    if (event.kind !== "answer") return;
+    const open = operation.tries.filter((each) => each.send === send && each.answer === undefined);
+    const own = open.find(({ arrival }) => arrival === this.turnOf(event)?.trigger) ?? open.at(0);
+    if (own !== undefined) this.tries.set(event.n, Object.assign(own, { answer: event }));
   }
 
   private seeEntry(event: EventOf<"apply">): void {
@@ -145,7 +205,7 @@ export class ServiceRun extends TraceIndex {
   private seeClient(event: NodeEvent): void {
     if (event.kind === "invoke") {
       const isTraceable = !!event.value && this.uses.get(event.value)!.length === 1;
-      this.operations.push({ invoke: event, attempts: [], isTraceable, entries: [] });
+      this.operations.push({ invoke: event, attempts: [], tries: [], isTraceable, entries: [] });
       this.latest.set(event.server, this.operations.at(-1)!);
       if (isTraceable) this.writes.set(JSON.stringify(event.value), this.operations.at(-1)!);
     }
@@ -158,6 +218,7 @@ export class ServiceRun extends TraceIndex {
     if (event.kind === "send") {
       operation.attempts.push({ send: event });
       this.attempts.set(event.call, operation.attempts.at(-1)!);
+      this.byCall.set(event.call, operation);
     }
     if (event.kind === "fire" || event.kind === "noreply") operation.endedBy = undefined;
     if (event.kind === "return")

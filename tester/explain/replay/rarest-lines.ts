@@ -1,0 +1,21 @@
+/** Shortens a list of lines to those that say most about their task. */
+import { isSameFunction, type StepLine } from "./ran-line";
+
+const DECIDES = /\b(return|continue|break|case)\b/;
+
+/**
+ * Keeps the `count` lines that ran in the fewest turns, in their order, and the first line of each of their functions.
+ * Among equally rare lines, a condition comes first, then a jump, and then the later line. A condition that was never
+ * true comes last.
+ */
+export function rarestLines(lines: readonly StepLine[], count: number): StepLine[] {
+  const decides = ({ outcome, text }: StepLine): number =>
+    2 * Number(outcome !== undefined) + Number(DECIDES.test(text));
+  const body = lines.filter(({ part }) => part !== "head").reverse();
+  const kept = body
+    .sort((a, b) => Number(a.isIdle) - Number(b.isIdle) || a.turns - b.turns || decides(b) - decides(a))
+    .slice(0, count);
+  return lines.filter((line) =>
+    line.part === "head" ? kept.some((each) => isSameFunction(each, line)) : kept.includes(line),
+  );
+}

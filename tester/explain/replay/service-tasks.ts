@@ -1,0 +1,211 @@
+/**
+ * Says whose a service's steps are. One turn may apply many entries and answer many requests, so it is split into
+ * **stretches**, in which one task runs. A stretch begins where a wait ends, or where the apply loop begins its
+ * **pass** over the next message. The ids of waits link the stretches of a task, which needs no call stacks.
+ */
+import { getOrInsert } from "../../base/get-or-insert";
+import { groupBy } from "../../base/group-by";
+import type { Probe } from "../../engine/realm/program";
+import { REPORTS_MAX } from "../../engine/realm/wire";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { languageOfFile } from "../../submission/languages";
+import type { LoggedTurn } from "./logged-turns";
+import { pathOf } from "./names";
+import type { Step } from "./probed";
+import type { Recording } from "./recording";
+import { findReplicaFiles } from "./replica-files";
+
+export type Delivery = EventOf<"apply" | "applySnapshot">;
+
+export interface Stretch {
+  turn: LoggedTurn;
+  /** They include the replica's steps, because a task may wait inside the replica. */
+  steps: Step[];
+  /** Set if the stretch begins a pass. `delivery` is its message, if that is known. */
+  pass?: { delivery: Delivery | undefined };
+}
+
+/** The number of turns with a delivery from which the apply loop is recognized. */
+const SAMPLE = 24;
+
+export function isDelivery(event: TraceEvent): event is Delivery {
+  return event.kind === "apply" || event.kind === "applySnapshot";
+}
+
+/** Returns the id of the wait that a step begins or ends. */
+function waitId({ probe, result }: Step, sign: "+" | "-"): number | undefined {
+  return probe.kind === "wait" && result.startsWith(sign) ? Math.abs(parseInt(result)) : undefined;
+}
+
+export class ServiceTasks {
+  /** The first probe of each pass. It is undefined if no code of the service reacts to a delivery. */
+  readonly head: Probe | undefined;
+  private readonly replicaFiles: ReadonlySet<string>;
+  private readonly stretches = new Map<LoggedTurn, Stretch[]>();
+  private readonly unread = new Map<LoggedTurn, readonly Delivery[]>();
+  private readonly turns: ReadonlyMap<NodeId, LoggedTurn[]>;
+
+  constructor(readonly run: Recording) {
+    this.replicaFiles = findReplicaFiles(run);
+    const turns = new Set(run.events.flatMap(({ n }) => run.lines.turnAt(n) ?? []));
+    this.turns = groupBy([...turns], ({ server }) => server);
+    this.head = this.findHead([...turns]);
+  }
+
+  isInService({ file }: Pick<Probe, "file">): boolean {
+    return !this.replicaFiles.has(file) && this.run.structure.texts.has(file);
+  }
+
+  stretchesIn(turn: LoggedTurn): Stretch[] {
+    return getOrInsert(this.stretches, turn, () => this.pairWithDeliveries(turn, this.split(turn)));
+  }
+
+  passesIn(turn: LoggedTurn): Stretch[] {
+    return this.hasPass(turn) ? this.stretchesIn(turn).filter(({ pass }) => pass !== undefined) : [];
+  }
+
+  /** Returns a turn, and the later ones of its node until it boots again. */
+  turnsFrom(turn: LoggedTurn): LoggedTurn[] {
+    const own = this.turns.get(turn.server)!;
+    const first = own.indexOf(turn);
+    const boot = own.findIndex((each, i) => i > first && each.previous === undefined);
+    return own.slice(first, boot < 0 ? undefined : boot);
+  }
+
+  /** Whether the run ended in a turn, so that the trace lacks its last effects. */
+  isCut({ effects }: LoggedTurn): boolean {
+    return effects.at(-1) === this.run.events.at(-1);
+  }
+
+  hasPass(turn: LoggedTurn): boolean {
+    return this.countPasses(turn) > 0;
+  }
+
+  /** Returns the messages that are unread after a turn. A turn whose reports are missing has read them all. */
+  unreadAfter(turn: LoggedTurn): readonly Delivery[] {
+    if (this.unread.has(turn)) return this.unread.get(turn)!;
+    let waiting: readonly Delivery[] = [];
+    for (const each of this.turns.get(turn.server)!) {
+      const deliveries = each.effects.filter(isDelivery);
+      if (each.previous === undefined) waiting = [];
+      if (deliveries.length > 0) waiting = [...waiting, ...deliveries];
+      const read = waiting.length === 0 ? 0 : this.isUnsure(each) ? waiting.length : this.countPasses(each);
+      this.unread.set(each, (waiting = read === 0 ? waiting : waiting.slice(read)));
+    }
+    return this.unread.get(turn) ?? [];
+  }
+
+  /** Returns the pass over a message, unless the service never read it or the recording doesn't show which it was. */
+  passOver(delivery: Delivery): Stretch | undefined {
+    const turn = this.run.lines.turnAt(delivery.n);
+    const reading = turn && this.turnsFrom(turn).find((each) => !this.unreadAfter(each).includes(delivery));
+    return reading && this.passesIn(reading).find(({ pass }) => pass!.delivery === delivery);
+  }
+
+  /** Returns the first stretch of a request's handler. */
+  handlerOf({ n }: EventOf<"deliver">): Stretch | undefined {
+    const turn = this.run.lines.turnAt(n);
+    const first = turn?.trigger?.n === n ? this.stretchesIn(turn).at(0) : undefined;
+    return first?.pass === undefined ? first : undefined;
+  }
+
+  /**
+   * Returns the stretches of a task up to event `n`, and the waits that it then has open. They include those of the
+   * tasks that it starts. A pass ends where the next one begins.
+   */
+  follow(first: Stretch, n = Infinity): { stretches: Stretch[]; waits: Step[] } {
+    const stretches: Stretch[] = [];
+    const open = new Map<number | undefined, Step>();
+    const mayMatter = (turn: LoggedTurn): boolean =>
+      [...open.keys()].some((id) => turn.probed.includes(` -${id}\n`)) || (!!first.pass && this.hasPass(turn));
+    for (const turn of this.turnsFrom(first.turn).filter((each) => each.n <= n)) {
+      for (const stretch of turn === first.turn || mayMatter(turn) ? this.stretchesIn(turn) : []) {
+        if (first.pass && stretch.pass && stretches.length > 0) return { stretches, waits: [] };
+        if (stretch !== first && !open.delete(waitId(stretch.steps[0], "-"))) continue;
+        stretches.push(stretch);
+        for (const step of stretch.steps.filter((each) => waitId(each, "+"))) open.set(waitId(step, "+"), step);
+      }
+      if (open.size === 0) break;
+    }
+    return { stretches, waits: [...open.values()] };
+  }
+
+  /** Returns the service's own steps in some stretches. */
+  stepsIn(stretches: readonly Stretch[]): Step[] {
+    return stretches.flatMap((each) => this.withoutCallbacks(each)).filter(({ probe }) => this.isInService(probe));
+  }
+
+  /** Where a message from a peer makes the replica deliver, the service's first step is that of its apply loop. */
+  private findHead(turns: readonly LoggedTurn[]): Probe | undefined {
+    const { run } = this;
+    const isOfClient = ({ trigger }: LoggedTurn): boolean => trigger?.kind === "deliver" && trigger.from >= run.servers;
+    const delivering = turns.filter((turn) => turn.effects.some(isDelivery) && !turn.probed.startsWith("?"));
+    const firstIn = (turn: LoggedTurn): Probe | [] => {
+      const steps = run.lines.stepsOf(turn).filter(({ probe }) => this.isInService(probe));
+      const from = isOfClient(turn) ? steps.findIndex((step) => waitId(step, "+") !== undefined) : 0;
+      return steps.slice(from).find(({ probe }) => from >= 0 && probe.kind !== "wait")?.probe ?? [];
+    };
+    const ofPeers = delivering.filter((turn) => !isOfClient(turn));
+    const firsts = (ofPeers.length > 0 ? ofPeers : delivering).slice(0, SAMPLE).flatMap(firstIn);
+    return [...groupBy(firsts, (probe) => probe).values()].sort((a, b) => b.length - a.length).at(0)?.[0];
+  }
+
+  private split(turn: LoggedTurn): Stretch[] {
+    const stretches: Stretch[] = [];
+    for (const step of turn.probed.startsWith("?") ? [] : this.run.lines.stepsOf(turn)) {
+      if (step.probe === this.head) stretches.push({ turn, steps: [], pass: { delivery: undefined } });
+      else if (stretches.length === 0 || waitId(step, "-") !== undefined) stretches.push({ turn, steps: [] });
+      stretches.at(-1)!.steps.push(step);
+    }
+    return stretches;
+  }
+
+  /**
+   * A service reads its messages in order. A replica may also send messages that the trace doesn't show, so the index
+   * that a pass reads overrules the order. A turn that has used up a probe's reports mixes its last passes.
+   */
+  private pairWithDeliveries(turn: LoggedTurn, stretches: Stretch[]): Stretch[] {
+    const passes = stretches.filter(({ pass }) => pass !== undefined);
+    const waiting = [...(turn.previous ? this.unreadAfter(turn.previous) : []), ...turn.effects.filter(isDelivery)];
+    const isInOrder = passes.length <= waiting.length || this.isCut(turn);
+    for (const [i, stretch] of passes.slice(0, this.isMixed(turn) ? REPORTS_MAX - 1 : undefined).entries())
+      stretch.pass!.delivery = isInOrder ? waiting.at(i) : waiting.find((each) => this.readsIndexOf(stretch, each));
+    return stretches;
+  }
+
+  private readsIndexOf({ steps }: Stretch, { index }: Delivery): boolean {
+    const isIndex = (probe: Probe): boolean => /^(command)?index$/i.test(pathOf(probe).at(-1) ?? "");
+    const read = steps.find(({ probe }) => probe.kind === "read" && this.isInService(probe) && isIndex(probe));
+    return read?.result === `${index}`;
+  }
+
+  private countPasses({ probed }: LoggedTurn): number {
+    return this.head === undefined ? 0 : `\n${probed}`.split(`\n${this.run.structure.numberOf(this.head)} `).length - 1;
+  }
+
+  private isUnsure(turn: LoggedTurn): boolean {
+    const [branch] = this.run.structure.around(this.head ?? {});
+    const isDropped = turn.probed.startsWith("?") && this.run.lines.branchesOf(turn).includes(branch);
+    return turn.isLost || isDropped || this.isMixed(turn);
+  }
+
+  private isMixed(turn: LoggedTurn): boolean {
+    return this.countPasses(turn) === REPORTS_MAX + 1 && !languageOfFile(this.head!.file)?.hasThreads;
+  }
+
+  /** A promise's callback runs without a wait. So a pass keeps only the functions that it has called. */
+  private withoutCallbacks({ steps, pass }: Stretch): Step[] {
+    const { structure } = this.run;
+    if (pass === undefined || languageOfFile(steps[0].probe.file)?.hasThreads) return steps;
+    const nameOf = ({ probe }: Step): string | undefined => structure.functionAround(probe)?.name;
+    const called = new Set([nameOf(steps[0])]);
+    let isAfterCall = false;
+    return steps.filter((step) => {
+      const isOwn = isAfterCall || called.has(nameOf(step));
+      isAfterCall = isOwn && step.probe.kind === "call";
+      if (isOwn) called.add(nameOf(step));
+      if (isAfterCall) called.add(pathOf(step.probe).at(-1));
+      return isOwn;
+    });
+  }
+}

@@ -1,0 +1,90 @@
+/** Lists the lines that some steps ran, with their values, where a whole turn's lines would mix several tasks. */
+import type { Branch } from "../../engine/realm/program";
+import { withConstantName } from "./constant-names";
+import type { RanLine } from "./lines-that-ran";
+import type { ProbedValue, Step } from "./probed";
+import type { StepLine } from "./ran-line";
+import type { Recording } from "./recording";
+
+/** The functions that every program has, and that decide nothing: prints, and the locks around the code. */
+const CLUTTER = /^(d?(print|log)(f|ln)?|debug\w*|trace|r?(un)?lock)$/i;
+
+/** Whether a line begins with a call of one of those. */
+function isClutter({ text }: RanLine): boolean {
+  const path = /^\s*(?:defer )?([\w.#]+)\(/.exec(text)?.[1].split(/[.#]+/);
+  return path !== undefined && (/^(console|log|fmt)$/.test(path[0]) || CLUTTER.test(path.at(-1)!));
+}
+
+/** Returns the branches that hold the steps, that their conditions chose, or that ran inside these without a step. */
+function branchesOf({ code, structure, lines }: Recording, steps: readonly Step[]): Branch[] {
+  const own = new Set<Branch>();
+  for (const { probe, result } of steps) {
+    const chosen = probe.kind === "test" ? structure.selectedBy(probe) : [];
+    const taken = chosen.filter(({ test }) => `${test!.isTrue}` === result);
+    for (const branch of [...structure.around(probe).slice(0, 1), ...taken]) own.add(branch);
+  }
+  const probed = new Set(structure.probes.map(({ within }) => code.branches![within ?? -1]));
+  const ran = new Set([...new Set(steps.map(({ turn }) => turn))].flatMap((turn) => lines.branchesOf(turn)));
+  const silent = [...ran].filter((each) => each.kind !== "function" && !each.test && !probed.has(each));
+  // Of several cases of one statement, the recording doesn't say which was this task's.
+  const isOnlyCase = (branch: Branch): boolean =>
+    ![...own, ...silent].some((each) => each !== branch && each.kind === "block" && isSibling(each, branch));
+  for (const branch of silent) if (own.has(structure.around(branch)[0]) && isOnlyCase(branch)) own.add(branch);
+  // A task may go on in a branch that it entered long ago, such as the function around its loop.
+  return [...own].filter((branch) => ran.has(branch));
+}
+
+function isSibling(a: Branch, b: Branch): boolean {
+  return a.kind === b.kind && a.file === b.file && a.decidedAt === b.decidedAt;
+}
+
+/** Whether a line is a condition whose body never ran in the whole run, such as a check for a killed server. */
+function isIdle({ structure, lines }: Recording, own: readonly Step[]): boolean {
+  const bodies = own.flatMap(({ probe }) => (probe.kind === "test" ? structure.selectedBy(probe) : []));
+  return bodies.some((branch) => branch.kind === "block" && branch.test!.isTrue && lines.countOf(branch) === 0);
+}
+
+/** What a table holds is the value that a reader can least guess. */
+function isLookup({ text }: ProbedValue): number {
+  return Number(/\.get\(|\[/.test(text));
+}
+
+function turnsOf({ lines }: Recording, { file, line }: RanLine, branches: readonly Branch[]): number {
+  const holds = (branch: Branch): boolean =>
+    branch.file === file &&
+    [...branch.lines, ...(branch.moreLines ?? []), branch.test ? branch.decidedAt : 0].includes(line);
+  return Math.min(...branches.filter(holds).map((branch) => lines.countOf(branch)));
+}
+
+/**
+ * Returns the lines in reading order, without prints and locks.
+ *
+ * @param hasValues whether a step's values may be shown
+ */
+export function listStepLines(
+  run: Recording,
+  steps: readonly Step[],
+  hasValues: (step: Step) => boolean = () => true,
+): StepLine[] {
+  const isInClutter = ({ probe }: Step): boolean => CLUTTER.test(run.structure.functionAround(probe)?.name ?? "");
+  const branches = branchesOf(
+    run,
+    steps.filter((step) => !isInClutter(step)),
+  );
+  const ran = branches.map((branch) => `,${run.code.branches!.indexOf(branch)}`).join("");
+  const all = steps.length === 0 ? [] : run.lines.linesOf({ ...steps[0].turn, ran, frames: [] });
+  let isInCall = false;
+  return all.flatMap((line): StepLine[] => {
+    const own = steps.filter(({ probe }) => probe.file === line.file && probe.line === line.line);
+    isInCall = isClutter(line) || (isInCall && line.part === "continuation");
+    if (isInCall) return [];
+    const last = own.findLast(({ probe }) => probe.kind === "read");
+    // A loop may go through the requests of all clients.
+    const isOnce = own.filter(({ probe, turn }) => probe === last?.probe && turn === last.turn).length === 1;
+    const execution =
+      last && isOnce && hasValues(last) ? run.lines.executionOf(last).filter((step) => own.includes(step)) : [];
+    const values = last === undefined ? [] : run.lines.valuesOf(last.turn, line, execution);
+    const named = values.map((each) => withConstantName(run, last!, each)).sort((a, b) => isLookup(b) - isLookup(a));
+    return [{ ...line, values: named, turns: turnsOf(run, line, branches), isIdle: isIdle(run, own) }];
+  });
+}

@@ -1,0 +1,103 @@
+/** Says what the replay shows about a reply or an entry, beyond the lines that ran. */
+import { listed } from "../../base/text/shown";
+import { secondsOf, type EventOf } from "../../engine/trace/event";
+import { inputsOf, readsOf } from "../replay/flow";
+import { changedField, pathOf } from "../replay/names";
+import type { Step } from "../replay/probed";
+import type { RequestSteps, TrySteps } from "./request-steps";
+import type { ServiceOperation, Try } from "./service-run";
+
+/** The most earlier indices to list. */
+const INDICES_MAX = 3;
+/** A probe may cut a longer string short. */
+const SURE_CHARS = 20;
+
+/** Says when a server replied: at once, at its request's entry for the second time, or at another request's entry. */
+export function describeReply(
+  steps: RequestSteps,
+  own: Try,
+  { handler, delivery, isOwn }: TrySteps,
+): string | undefined {
+  const { service, entries } = steps;
+  const { arrival, answer } = own;
+  if (answer === undefined || !service.hasLog(arrival.server)) return undefined;
+  if (delivery?.kind !== "apply") return describeRetry(steps, own);
+  const replied = `${service.name(arrival.server)} replied to ${service.describeRequest(own)}`;
+  if (service.turnOf(delivery) !== service.turnOf(answer)) return undefined;
+  if (!isOwn) {
+    const other = describeOtherEntry(steps, own, delivery, handler);
+    return other && `${replied} when it applied index ${delivery.index}, ${other}`;
+  }
+  const earlier = entries.appliedBy(arrival.server, own, delivery.n).map(({ index }) => index);
+  const indices = [...new Set(earlier)].filter((index) => index !== delivery.index).slice(-INDICES_MAX);
+  if (indices.length === 0) return undefined;
+  const places = `${indices.length === 1 ? "index" : "indices"} ${listed(indices.map(String))}`;
+  return `${replied} when it applied index ${delivery.index}. It had already applied the same request at ${places}.`;
+}
+
+function describeRetry({ service }: RequestSteps, own: Try): string | undefined {
+  const { operation, send, arrival, answer } = own;
+  const { trigger, effects = [] } = service.turnOf(answer!) ?? {};
+  const first = operation.tries.find((each) => each.send.args === send.args && each.send.to === send.to)!;
+  if (trigger !== arrival || effects.some(({ kind }) => kind === "save" || kind === "send")) return undefined;
+  if (first.arrival === arrival || !first.isAtLeader) return undefined;
+  const got = `${service.name(send.to)} first got ${service.describeRequest(own)} at ${secondsOf(first.arrival.atUs)}`;
+  return `${got}. It replied to the retry at once, without a new entry.`;
+}
+
+function describeOtherEntry(
+  steps: RequestSteps,
+  own: Try,
+  entry: EventOf<"apply">,
+  handler: readonly Step[],
+): string | undefined {
+  const { service, entries, run } = steps;
+  const other = entries.tryIn(entry);
+  if (other === undefined) return undefined;
+  const boot = service.eventsOf("boot", entry.server, other.arrival.n, own.arrival.n).at(-1);
+  const age =
+    boot === undefined ? "" : `, from before ${service.name(entry.server)} restarted at ${secondsOf(boot.atUs)}`;
+  // The handler has filed itself under these values.
+  const keys = handler.filter(({ probe }) => changedField(probe)).flatMap((step) => readsOf(run, step));
+  const nameOf = ({ probe }: Step): string => pathOf(probe).at(-1) ?? "";
+  const shared = keys.find((key) => entries.hasField(entry, nameOf(key), key.result));
+  const same = shared === undefined ? "" : ` Both have the same ${nameOf(shared)}, ${shared.result}.`;
+  return `which holds ${service.describeRequest(other)}${age}.${same}`;
+}
+
+/** Returns the step at which a pass changed a field with the value of a write. */
+export function findStore(
+  { run }: RequestSteps,
+  pass: readonly Step[],
+  { invoke }: ServiceOperation,
+): Step | undefined {
+  const value = JSON.stringify(invoke.value ?? "").slice(0, SURE_CHARS);
+  const changes = pass.filter(({ probe }) => changedField(probe) !== undefined);
+  return changes.find((step) => inputsOf(run, step).some(({ result }) => result.startsWith(value)));
+}
+
+/** If another server skipped an entry that one executed, names the first field in which their passes differed. */
+export function describeDivergence(
+  steps: RequestSteps,
+  entry: EventOf<"apply">,
+  write: ServiceOperation,
+): string | undefined {
+  const { service } = steps;
+  const own = steps.ofDelivery(entry);
+  const isStored = findStore(steps, own, write) !== undefined;
+  const others = service.eventsOf("apply").filter((each) => each.index === entry.index && each.server !== entry.server);
+  for (const other of others) {
+    const pass = steps.ofDelivery(other);
+    if (pass.length === 0 || (findStore(steps, pass, write) !== undefined) === isStored) continue;
+    const [executed, skipped] = (isStored ? [entry, other] : [other, entry]).map(({ server }) => service.name(server));
+    const did = `${executed} executed index ${entry.index}, but ${skipped} didn't`;
+    const fork = own.findIndex((step, i) => step.probe.kind === "test" && step.result !== pass.at(i)?.result);
+    const isDifferent = (step: Step, i: number): boolean =>
+      i < fork && step.probe === pass.at(i)?.probe && step.probe.kind === "read" && step.result !== pass[i].result;
+    const at = own.findIndex((step, i) => isDifferent(step, i) && pathOf(step.probe).length > 1);
+    if (at < 0) return `${did}.`;
+    const values = `${own[at].result} on ${service.name(entry.server)}, and ${pass[at].result} on ${service.name(other.server)}`;
+    return `${did}: ${own[at].probe.text} was ${values}.`;
+  }
+  return undefined;
+}

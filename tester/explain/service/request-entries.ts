@@ -1,0 +1,97 @@
+/**
+ * Pairs log entries with the clients' requests that they hold. A service chooses the format of both, so they are
+ * compared by their values. If it encodes its commands, no entry is paired.
+ */
+import { getOrInsert } from "../../base/get-or-insert";
+import type { EventOf, NodeId } from "../../engine/trace/event";
+import type { ServiceRun, Try } from "./service-run";
+
+type Entry = EventOf<"apply">;
+
+/** A string or a number in a JSON text, and the name of its field in lower case. Numbers may have 64 bits. */
+interface Scalar {
+  name: string;
+  text: string;
+}
+
+const SCALAR = /(?:"((?:[^"\\]|\\.)*)":\s*)?("(?:[^"\\]|\\.)*"(?!:)|-?\d[\d.e+-]*)|"(?:[^"\\]|\\.)*":/g;
+/** A server may spell the kind of an operation in its own way, and drop an empty value. */
+const UNTELLING = /^"(get|put|append|)"$/i;
+
+function scalarsIn(json: string): Scalar[] {
+  const all = [...json.matchAll(SCALAR)].map(([, name = "", text = '""']) => ({ name: name.toLowerCase(), text }));
+  return all.filter(({ name, text }) => !name.startsWith("$") && !UNTELLING.test(text));
+}
+
+/** Whether a command has all values of a request. A field that has kept its name must have kept its value too. */
+function hasAll(command: readonly Scalar[], request: readonly Scalar[]): boolean {
+  const isText = ({ text }: Scalar): boolean => text.startsWith('"');
+  return request.every((wanted) => {
+    const named = command.filter(({ name }) => name === wanted.name);
+    return (named.length > 0 && !isText(wanted) ? named : command).some(({ text }) => text === wanted.text);
+  });
+}
+
+export class RequestEntries {
+  private readonly scalars = new Map<string, Scalar[]>();
+  private readonly holders = new Map<string, Try[]>();
+  private readonly atLeaders: Try[];
+
+  constructor(private readonly run: ServiceRun) {
+    const tries = run.operations.flatMap(({ tries }) => tries.filter(({ isAtLeader }) => isAtLeader));
+    this.atLeaders = tries.sort((a, b) => a.arrival.n - b.arrival.n);
+  }
+
+  /** Whether a message or a command has all values of a try's request. */
+  isIn(json: string, { send }: Try): boolean {
+    const request = this.scalarsOf(send.args);
+    return request.length > 0 && hasAll(this.scalarsOf(json), request);
+  }
+
+  /** Whether an entry holds the request of a try, or an equal one of the same operation. */
+  holds(entry: Entry, own: Try): boolean {
+    const isEqual = ({ operation, send }: Try): boolean => operation === own.operation && send.args === own.send.args;
+    return this.isIn(entry.command, own) && this.triesIn(entry).some(isEqual);
+  }
+
+  /** Returns a try whose request an entry holds, unless requests of several operations fit. */
+  tryIn(entry: Entry): Try | undefined {
+    const tries = this.triesIn(entry);
+    return tries.every(({ operation }) => operation === tries[0].operation) ? tries.at(-1) : undefined;
+  }
+
+  /** Returns the events in which a server applied the request of a try, up to event `n`. */
+  appliedBy(server: NodeId, own: Try, n = Infinity): Entry[] {
+    const first = own.operation.tries.find(({ send }) => send.args === own.send.args)!;
+    return this.run.eventsOf("apply", server, first.arrival.n, n).filter((entry) => this.holds(entry, own));
+  }
+
+  /** Whether an entry has a field of this name and value. */
+  hasField({ command }: Entry, name: string, text: string): boolean {
+    return this.scalarsOf(command).some((each) => each.name === name.toLowerCase() && each.text === text);
+  }
+
+  /**
+   * Returns the tries that may have made an entry. A get's values are also those of a put to its key, so the request
+   * with the most values wins. Among equal requests, those of operations that were still open win.
+   */
+  private triesIn(entry: Entry): Try[] {
+    return getOrInsert(this.holders, `${entry.index} ${entry.command}`, () => {
+      const first = this.run.events.find((each) => each.kind === "apply" && isSame(each, entry))!;
+      const sizeOf = ({ send }: Try): number => this.scalarsOf(send.args).length;
+      const fitting = this.atLeaders.filter((each) => each.arrival.n < first.n && this.isIn(entry.command, each));
+      const most = fitting.reduce((size, each) => Math.max(size, sizeOf(each)), 0);
+      const best = fitting.filter((each) => sizeOf(each) === most);
+      const open = best.filter(({ operation }) => (operation.ok?.n ?? Infinity) > first.n);
+      return open.length > 0 ? open : best;
+    });
+  }
+
+  private scalarsOf(json: string): Scalar[] {
+    return getOrInsert(this.scalars, json, () => scalarsIn(json));
+  }
+}
+
+function isSame(a: Entry, b: Entry): boolean {
+  return a.index === b.index && a.command === b.command;
+}

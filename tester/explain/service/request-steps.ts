@@ -1,0 +1,133 @@
+/** Collects the steps that a server took for one request, and for no other. */
+import type { TraceEvent } from "../../engine/trace/event";
+import type { LoggedTurn } from "../replay/logged-turns";
+import { pathOf } from "../replay/names";
+import type { Step } from "../replay/probed";
+import type { StepLine } from "../replay/ran-line";
+import type { Recording } from "../replay/recording";
+import { isDelivery, ServiceTasks, type Delivery, type Stretch } from "../replay/service-tasks";
+import { listStepLines } from "../replay/step-lines";
+import { RequestEntries } from "./request-entries";
+import { ServiceRun, type Try } from "./service-run";
+
+export interface TrySteps {
+  handler: Step[];
+  /** The message whose pass led to the reply, or else the request's last entry. */
+  delivery: Delivery | undefined;
+  /** Whether that message holds the request. */
+  isOwn: boolean;
+  /** The steps of that pass, or of a timer's task that ran before the reply. */
+  others: Step[];
+}
+
+/** The number of ordinary replies from which the steps that wake a handler are learned. */
+const SAMPLE = 8;
+
+const known = new WeakMap<Recording, RequestSteps>();
+
+export class RequestSteps {
+  readonly service: ServiceRun;
+  readonly entries: RequestEntries;
+  readonly tasks: ServiceTasks;
+  private waking: string[] | undefined;
+
+  private constructor(readonly run: Recording) {
+    this.service = new ServiceRun(run.events);
+    this.entries = new RequestEntries(this.service);
+    this.tasks = new ServiceTasks(run);
+  }
+
+  static of(run: Recording): RequestSteps {
+    if (!known.has(run)) known.set(run, new RequestSteps(run));
+    return known.get(run)!;
+  }
+
+  ofDelivery(delivery: Delivery): Step[] {
+    const pass = this.tasks.passOver(delivery);
+    return pass === undefined ? [] : this.ofPass(pass);
+  }
+
+  ofPass(pass: Stretch): Step[] {
+    return this.tasks.stepsIn(this.tasks.follow(pass).stretches);
+  }
+
+  ofTry(own: Try): TrySteps {
+    const { tasks, entries } = this;
+    const { arrival, answer } = own;
+    const first = tasks.handlerOf(arrival);
+    const stretches = first === undefined ? [] : tasks.follow(first, answer?.n).stretches;
+    const handler = tasks.stepsIn(stretches);
+    const turn = answer && this.run.lines.turnAt(answer.n);
+    const woke = turn && this.wakerOf(own, turn, handler)?.pass!.delivery;
+    const delivery = woke ?? entries.appliedBy(arrival.server, own, answer?.n).findLast(({ n }) => n > arrival.n);
+    if (delivery !== undefined) {
+      const isOwn = delivery.kind === "apply" && entries.holds(delivery, own);
+      return { handler, delivery, isOwn, others: this.ofDelivery(delivery) };
+    }
+    const isPrompted = turn !== undefined && turn !== first?.turn && !tasks.hasPass(turn);
+    const prompting = isPrompted ? tasks.stretchesIn(turn).filter((each) => !stretches.includes(each)) : [];
+    return { handler, delivery, isOwn: false, others: tasks.stepsIn(prompting) };
+  }
+
+  /** Lists the lines of a try in the order in which they began. Another request's values are left out. */
+  listTry({ handler, isOwn, others }: TrySteps, turn?: LoggedTurn): StepLine[] {
+    const steps = [...handler, ...others].filter((step) => turn === undefined || step.turn === turn);
+    steps.sort((a, b) => a.turn.n - b.turn.n || a.position - b.position);
+    return listStepLines(this.run, steps, (step) => isOwn || handler.includes(step));
+  }
+
+  /**
+   * Lists the service's lines in the turn of a client's request, of a reply to one, or of a delivery. Returns undefined
+   * for any other event.
+   */
+  listAt(event: TraceEvent): StepLine[] | undefined {
+    if (isDelivery(event)) return listStepLines(this.run, this.ofDelivery(event));
+    const own = this.service.tryAt(event.n);
+    return own && this.listTry(this.ofTry(own), this.run.lines.turnAt(event.n));
+  }
+
+  /** Returns the pass that led to a reply, among those of its turn. */
+  private wakerOf(own: Try, turn: LoggedTurn, handler: readonly Step[]): Stretch | undefined {
+    const passes = this.tasks.passesIn(turn).filter(({ pass }) => (pass!.delivery?.n ?? Infinity) < own.answer!.n);
+    if (turn.effects.filter(isDelivery).length <= 1) return passes.at(0);
+    const waking = (this.waking ??= this.learnWaking());
+    const scores = passes.map((pass) => waking.filter((report) => this.reportsOf(pass).includes(report)).length);
+    const stirring = passes.filter((_, i) => scores[i] > 0);
+    const wakers = passes.filter((_, i) => scores[i] > 0 && scores[i] === Math.max(...scores));
+    const isOwn = ({ pass }: Stretch): boolean =>
+      pass!.delivery!.kind === "apply" && this.entries.holds(pass!.delivery!, own);
+    const indices = handler
+      .filter(({ probe }) => /index$/i.test(pathOf(probe).at(-1) ?? ""))
+      .map(({ result }) => result);
+    const isAwaited = ({ pass }: Stretch): boolean => indices.includes(`${pass!.delivery!.index}`);
+    const replies = this.repliesIn(turn);
+    const inOrder =
+      wakers.length === replies.length || this.tasks.isCut(turn) ? wakers[replies.indexOf(own.answer!)] : undefined;
+    return stirring.find(isOwn) ?? stirring.find(isAwaited) ?? inOrder;
+  }
+
+  /** Returns the reports that passes always make before a reply, and that no turn without a reply has. */
+  private learnWaking(): string[] {
+    const { run, tasks } = this;
+    const turns = new Set(run.events.flatMap((event) => (isDelivery(event) && run.lines.turnAt(event.n)) || []));
+    const quiet = [...turns].filter((turn) => this.repliesIn(turn).length === 0 && !tasks.isCut(turn));
+    const replying = [...turns].filter((turn) => this.repliesIn(turn).length > 0).slice(0, SAMPLE);
+    const [first = [], ...others] = replying.map((turn) =>
+      tasks.passesIn(turn).flatMap((pass) => this.reportsOf(pass)),
+    );
+    const common = [...new Set(first)].filter((report) => others.every((reports) => reports.includes(report)));
+    return common.filter((report) => !quiet.some(({ probed }) => `\n${probed}`.includes(report)));
+  }
+
+  /** Returns the start of each report as the recording has it, with the outcome if it is a test's. */
+  private reportsOf(pass: Stretch): string[] {
+    const decisive = this.tasks.stepsIn([pass]).filter(({ probe }) => probe.kind !== "wait");
+    return decisive.map(
+      ({ probe, result }) => `\n${this.run.structure.numberOf(probe)} ${probe.kind === "test" ? result : ""}`,
+    );
+  }
+
+  private repliesIn({ effects }: LoggedTurn): TraceEvent[] {
+    return effects.filter((each) => each.kind === "answer" && each.to >= this.run.servers);
+  }
+}
