@@ -22,14 +22,21 @@ function clerkBehindBudget(run: RunReport["run"], { violation, origin, facts }: 
   return clerk && origin === undefined && violation.law === "budget" ? (stuck ?? [clerk]) : undefined;
 }
 
+/** Returns what the replay says about a wrong reply, or about a stuck run in which no rule is suspected. */
+function replayedSentences({ origin }: Failure, { stuck, observed }: CodeContext): readonly Shown[] | undefined {
+  if (observed !== undefined) return [observed];
+  return origin === undefined ? stuck : undefined;
+}
+
 /**
  * Prefers an error of the student's code, which explains itself. Then come a proof, observations, a guess and the
  * violation.
  */
 export function bestSentences(
   { run, failure }: Required<Pick<RunReport, "run" | "failure">>,
-  { stuck, isLocked }: CodeContext = {},
+  context: CodeContext = {},
 ): BestSentences {
+  const { stuck, isLocked } = context;
   const { violation, origin, facts } = failure;
   const law = { source: "law", sentences: [violation.what] } as const;
   const rule = origin?.isNews === true ? ({ source: "rule", sentences: [origin.what] } as const) : law;
@@ -37,7 +44,8 @@ export function bestSentences(
   if (blocked !== undefined) return { source: "facts", sentences: blocked };
   if (violation.frames.length > 0) return law;
   if (origin?.isCertain === true) return rule;
-  if (stuck !== undefined && origin === undefined) return { source: "facts", sentences: stuck };
+  const replayed = replayedSentences(failure, context);
+  if (replayed !== undefined) return { source: "facts", sentences: replayed };
   if (facts.length === 0) return rule;
   return { source: run.stalls !== undefined && origin === undefined ? "stalls" : "facts", sentences: facts };
 }

@@ -15,6 +15,7 @@ import {
   factsOf,
   indentLines,
   originLines,
+  ruleLine,
   stormLines,
   violationLines,
   type FailureOptions,
@@ -108,7 +109,7 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
   const warningPart = (texts: readonly Shown[]) => (rows: number) => leadingPart(texts, width)(rows).map(paint.doubt);
   return {
     story: wholePart(codeContext?.story === undefined ? [] : storyLines(codeContext.story, width), width),
-    rule: wholePart(indentLines([failure.rule]), width),
+    rule: wholePart(indentLines([ruleLine(failure, options)]), width),
     origin: sentencesPart(originLines(failure), width),
     earlierLab: wholePart(indentLines([failure.earlierLab ?? line``]), width),
     facts: sentencesPart(indentLines([...facts]), width, leadsWithFact ? 1 : 0),

@@ -3,6 +3,7 @@ import { codeFrameColumns } from "@babel/code-frame";
 import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
 import { languageOfFile } from "../submission/languages";
+import { listingRows } from "./listing-frame";
 import { CODE_MAX, pathIn } from "./source-lines";
 import { columnsOf, cutTo, wrapLine } from "./terminal/wrap";
 import type { Paint } from "./terminal/paint";
@@ -50,6 +51,10 @@ function windowOf({ source, line: marked, within, isTrue }: Site, count: number)
 export function codeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
   const heading = headingOf(site, options);
   const room = Math.min(rows, FRAME_ROWS);
+  if (site.listing !== undefined) {
+    const listed = listingRows(site.listing, { ...options, file: site.file }, room - heading.length);
+    return listed.length === 0 ? [] : [...heading, ...listed];
+  }
   // A longer frame is better. Among those of one length, it is better to wrap the lines further from the marked one.
   for (let count = room - heading.length; count > 0; count--)
     for (const reach of [Infinity, WRAPPED_REACH]) {

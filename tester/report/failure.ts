@@ -126,6 +126,11 @@ export function adviceSection(failure: Pick<Failure, "often" | "earlierLab" | "r
   return textSection(indentLines([failure.often, failure.earlierLab ?? line``, failure.readAgain]), width);
 }
 
+/** Returns the line that names the layer and the rule. A place where the run is held up says more than its layer. */
+export function ruleLine({ rule, origin }: Failure, { codeContext }: Pick<FailureOptions, "codeContext">): Shown {
+  return codeContext?.isLocked && origin === undefined ? EMPTY : rule;
+}
+
 /** Returns the event that shows the first broken (or suspected) rule. */
 export function originLines({ origin }: Failure): Shown[] {
   return origin?.isNews === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
@@ -136,8 +141,8 @@ export function factsOf(
   { facts, voters, absent }: Failure,
   { codeContext }: Pick<FailureOptions, "codeContext">,
 ): Shown[] {
-  const { stuck, isLocked } = codeContext ?? {};
-  const all = [...new Set([...(stuck ?? []), ...facts])];
+  const { stuck, observed, isLocked } = codeContext ?? {};
+  const all = [...new Set([...(stuck ?? []), ...(observed ? [observed] : []), ...facts])];
   if (voters !== undefined) all.splice(1, 0, voters);
   const areAbsentNamed = stuck !== undefined && !isLocked;
   // Put the absent servers near the top: they qualify the first fact, and a small screen drops the last facts first.
@@ -190,7 +195,7 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
     textSection([what, ...frames, ...compared], width),
     textSection(stormLines(failure, options), width),
     textSection(indentLines([auditNote(run), harmNote(run)]), width),
-    textSection([...indentLines([failure.rule]), ...originLines(failure), ...indentLines(facts)], width),
+    textSection([...indentLines([ruleLine(failure, options)]), ...originLines(failure), ...indentLines(facts)], width),
     // This list can be long, so it comes after the first broken rule.
     evidenceSection(failure, options),
     storySection(failure, options),

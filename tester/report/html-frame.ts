@@ -3,6 +3,8 @@ import { shownLine } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
 import type { Site } from "../explain/locate/site";
 import type { ProbedValue } from "../explain/replay/probed";
+import { conditionNote, type StepLine } from "../explain/replay/ran-line";
+import { rarestLines } from "../explain/replay/rarest-lines";
 import { escape } from "./html-text";
 
 export interface FrameLine {
@@ -30,6 +32,8 @@ export interface Frame {
 
 /** The maximum number of lines in a frame. */
 const LINES_MAX = 13;
+/** A listing also has the first lines of its functions. */
+const LISTED_MAX = 10;
 /** The share of those lines above the marked one. It is smaller for a true condition, whose body matters. */
 const SHARE_ABOVE = { usually: 0.65, ofTrueCondition: 0.4 };
 /** Only generated code has longer lines. */
@@ -54,6 +58,15 @@ export function frameLook({ isUnmarked }: Site): FrameLine["look"] {
   return isUnmarked ? "marked neutral" : "marked";
 }
 
+function listedLines(listing: readonly StepLine[], file: string): FrameLine[] {
+  return rarestLines(listing, LISTED_MAX).map((each) => ({
+    label: each.file === file ? `${each.line}` : `${each.file.replace(/.*\//, "")}:${each.line}`,
+    text: each.text,
+    values: valuesText(each.values),
+    note: conditionNote(each)?.replace("this was ", ""),
+  }));
+}
+
 /** @param ran what is known about the other lines of the file that ran in the site's event, by their numbers */
 export function frameOf(site: Site, ran: ReadonlyMap<number, Partial<FrameLine>> = new Map()): Frame {
   const { file, line, source, within } = site;
@@ -61,6 +74,7 @@ export function frameOf(site: Site, ran: ReadonlyMap<number, Partial<FrameLine>>
   const look = frameLook(site);
   const marked: FrameLine = { label: `${line}`, text: source[line - 1], look, values, note: site.note };
   const frame = { place: `${file}:${line}`, when: `${within.name ? `in ${within.name}, ` : ""}${site.when}` };
+  if (site.listing !== undefined) return { ...frame, lines: listedLines(site.listing, file) };
   const above = Math.round((LINES_MAX - 1) * (site.isTrue ? SHARE_ABOVE.ofTrueCondition : SHARE_ABOVE.usually));
   const first = Math.max(within.first, Math.min(line - above, within.last - LINES_MAX + 1));
   const lines = source.slice(first - 1, Math.min(within.last, first + LINES_MAX - 1)).map((text, i) => {

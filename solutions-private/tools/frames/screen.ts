@@ -17,7 +17,8 @@ export function framedLines(screen: string): Place[] {
   let file: string | undefined;
   return screen.split("\n").flatMap((row) => {
     file = /^ {2}(?:starter\/)?([\w./-]+):\d+, (?:in|on) /.exec(row)?.[1] ?? file;
-    const [, other, line] = /^ {2}[> ] +(?:([\w./-]+):)?(\d+) \|/.exec(row) ?? [];
-    return file === undefined || line === undefined ? [] : { file: other ?? file, line: Number(line) };
+    file = /^ {4}in ([\w./-]+):$/.exec(row)?.[1] ?? file;
+    const [, line] = /^ {2}[> ] +(\d+) \|/.exec(row) ?? [];
+    return file === undefined || line === undefined ? [] : { file, line: Number(line) };
   });
 }

@@ -5,6 +5,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { ExplainedResult } from "../explain";
 import { traceOf } from "../parsed-trace";
 import { Recording } from "../replay/recording";
+import type { RunReport } from "../run-report";
 import { locate } from "./locate";
 import { siteOf, type Site } from "./site";
 
@@ -13,7 +14,9 @@ export interface FoundCode {
   site?: Site | undefined;
   /** For a lack of progress: who is stuck, where in the code, and which servers are absent. */
   stuck?: Shown[] | undefined;
-  /** Whether the cause is a lock that is never released. */
+  /** For a wrong reply of a service: what the replay shows about it. */
+  observed?: Shown | undefined;
+  /** Whether the cause is a lock that is never released, or a reader of applyCh that has stopped. */
   isLocked?: true | undefined;
   /** The kit's own error, if the search failed. */
   error?: Shown;
@@ -24,17 +27,22 @@ export type InspectedResult = Pick<ExplainedResult, "runReport" | "trace" | "sta
 /** The terminal, the hints and the page all ask about one replay. */
 const known = new WeakMap<readonly Inspected[], { inputs: unknown[]; found: FoundCode }>();
 
+function search(runReport: RunReport, run: Recording): FoundCode {
+  const { step, stuck, isLocked } = locate(runReport, run);
+  // Code that ran after the violation can't be its cause.
+  const isInTime = step !== undefined && step.turn.n <= runReport.run.violation!.n;
+  const site = isInTime ? siteOf(run, step) : undefined;
+  const says = stuck === undefined && site?.listing ? step!.says : undefined;
+  return { site, stuck: stuck?.map(shownLine), observed: says === undefined ? says : shownLine(says), isLocked };
+}
+
 /** Returns nothing unless the run failed and was inspected. */
 export function findCode({ runReport, trace, states, code }: InspectedResult): FoundCode {
   if (runReport?.failure === undefined || !trace || !states || !code) return {};
   const last = known.get(states);
   if (last?.inputs[0] === runReport && last.inputs[1] === code) return last.found;
   try {
-    const run = new Recording(traceOf(runReport.run, trace).events, states, code);
-    const { step, stuck, isLocked } = locate(runReport, run);
-    // Code that ran after the violation can't be its cause.
-    const isInTime = step !== undefined && step.turn.n <= runReport.run.violation!.n;
-    const found = { site: isInTime ? siteOf(run, step) : undefined, stuck: stuck?.map(shownLine), isLocked };
+    const found = search(runReport, new Recording(traceOf(runReport.run, trace).events, states, code));
     known.set(states, { inputs: [runReport, code], found });
     return found;
   } catch (error) {

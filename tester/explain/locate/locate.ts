@@ -15,24 +15,22 @@ import type { Broken, Fact, Observation } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import type { AnnotatedStep, Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
+import { SERVICE_RULES } from "../service/hints";
 import { isAboutReplicas } from "../service/layers";
 import { isDeadlock } from "../stuck/blocked-call";
 import { firstBlocked, stalledAt } from "../stuck/held-threads";
 import { keptLock } from "../stuck/locks";
+import { findStoppedReader } from "../stuck/stopped-reader";
 import { statementBehind } from "./effect";
 import { RunCursor, type Suspect, type Locator } from "./run-cursor";
 import { PROGRESS_LOCATORS } from "./progress-locators";
 import { LAW_LOCATORS, RULE_LOCATORS } from "./raft-locators";
-import {
-  OPERATION_LOCATORS,
-  SERVICE_FACT_LOCATORS,
-  SERVICE_LAW_LOCATORS,
-  SERVICE_RULE_LOCATORS,
-} from "./service-locators";
+import { showFailingRequest, showPass } from "./service-code";
+import { OPERATION_LOCATORS, SERVICE_FACT_LOCATORS, SERVICE_RULE_LOCATORS } from "./service-locators";
 import { parseFrame } from "../../engine/trace/stack-frame";
 
 const BY_RULE = new Map(Object.entries({ ...RULE_LOCATORS, ...SERVICE_RULE_LOCATORS }));
-const BY_LAW = new Map(Object.entries({ ...LAW_LOCATORS, ...SERVICE_LAW_LOCATORS }));
+const BY_LAW = new Map(Object.entries(LAW_LOCATORS));
 
 /** The most frames of a stack to look at for one that isn't an accessor. */
 const FRAMES_MAX = 3;
@@ -41,7 +39,7 @@ export interface Located {
   step?: Suspect;
   /** For a lack of progress: what stopped or keeps repeating, where in the code, and which servers are absent. */
   stuck?: string[] | undefined;
-  /** Whether a lock is never released. That explains more than any rule or stack. */
+  /** Whether a lock is never released, or a service has stopped reading. That explains more than any rule or stack. */
   isLocked?: true;
 }
 
@@ -70,7 +68,19 @@ class Search {
     const diagnosed = this.whereDiagnosed() ?? symptom;
     // In a storm of requests, the line that exceeded the budget says little.
     if (diagnosed !== undefined && (this.isCertain || violation.law === "budget")) return { ...stuck, step: diagnosed };
-    return { ...stuck, step: this.whereThrown() ?? diagnosed ?? this.whereViolated() };
+    return { ...stuck, step: this.whereThrown() ?? diagnosed ?? this.whereServed() ?? this.whereViolated() };
+  }
+
+  /** Shows the code behind a service's wrong reply, unless the replicas are known to be at fault. */
+  private whereServed(): Suspect {
+    const { run, violation } = this;
+    const isLate = run.events.at(violation.n)?.kind === "unmet" && isAboutProgress(violation);
+    if (this.isCertain || isLate || !this.hasClients || isAboutReplicas(run.events, violation)) return undefined;
+    return showFailingRequest(run, violation, this.report.failure!.origin?.n);
+  }
+
+  private get hasClients(): boolean {
+    return this.run.events.some(({ kind }) => kind === "invoke");
   }
 
   /**
@@ -125,7 +135,7 @@ class Search {
 
   private whereBroken({ rule, subcase, servers: nodes, n, ranAt = [n], isHint }: Broken): Suspect {
     const general = isHint && isAboutProgress(this.violation) ? undefined : statementBehind;
-    const locator = this.isRaft || rule in SERVICE_RULE_LOCATORS ? BY_RULE.get(rule) : general;
+    const locator = this.isRaft || SERVICE_RULES.some((each) => each === rule) ? BY_RULE.get(rule) : general;
     // The finding's own event says which of its turn's effects matters.
     const isOwnTurn = this.run.lines.turnAt(ranAt[0]) === this.run.lines.turnAt(n);
     return this.follow(locator, { subcase, nodes, at: locator === statementBehind && isOwnTurn ? [n] : ranAt });
@@ -161,12 +171,24 @@ class Search {
     const mayBeLocked = fact !== undefined || isDeadlock(violation) || isAboutProgress(violation);
     const keeper = mayBeLocked ? this.whereLocked(nodes) : undefined;
     if (keeper !== undefined) return { step: keeper, stuck: [keeper.says!], isLocked: true };
+    const reader = this.whereReaderStopped(nodes);
+    if (reader !== undefined) return reader;
     if (report.run.stalls !== undefined) return {};
     if (fact === undefined) return { stuck: this.firstWaiting() };
     const step = this.follow(leads[fact.kind], fact, true);
     const naming = nodes.length > 0 ? undefined : facts.find((each) => each.nodes)?.text;
     const sentences = [naming, fact.text, step?.says].flatMap((text) => text ?? []);
     return { step, stuck: this.withAbsentServers(sentences, nodes.at(0)) };
+  }
+
+  /** A service that reads no more entries explains any demand that its clients miss. */
+  private whereReaderStopped(nodes: readonly NodeId[]): Located | undefined {
+    const { run, violation } = this;
+    const isUnmet = run.events.at(violation.n)?.kind === "unmet" && !this.isCertain && this.hasClients;
+    const reader = isUnmet ? findStoppedReader(run, [...nodes, ...violation.servers], violation.n) : undefined;
+    if (reader === undefined) return undefined;
+    const step = reader.wait ?? (reader.lastPass && showPass(run, reader.lastPass));
+    return { step, stuck: [reader.says], isLocked: true };
   }
 
   /** A lock on a server that nothing else points to doesn't outrank a rule that was certainly broken. */

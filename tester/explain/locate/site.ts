@@ -2,7 +2,7 @@
 import type { Branch } from "../../engine/realm/program";
 import { withConstantName } from "../replay/constant-names";
 import type { ProbedValue } from "../replay/probed";
-import { conditionNote } from "../replay/ran-line";
+import { conditionNote, type StepLine } from "../replay/ran-line";
 import type { AnnotatedStep, Recording } from "../replay/recording";
 
 export interface Site {
@@ -32,6 +32,8 @@ export interface Site {
   isTrue?: boolean;
   /** The values that the marked line read. */
   values?: readonly ProbedValue[] | undefined;
+  /** For a service: the lines that ran for one request. A frame shows them in place of those around `line`. */
+  listing?: readonly StepLine[] | undefined;
 }
 
 /** The lines on each side that a frame may show outside of a function. */
@@ -76,6 +78,12 @@ export function siteOf(run: Recording, step: AnnotatedStep): Site | undefined {
   const { turn, probe, column, isUnmarked } = step;
   const place = placeAt(run, probe.file, probe.line);
   const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
+  if (place !== undefined && step.listing !== undefined) {
+    const { lines, about, n } = step.listing;
+    const within = { ...place.within, name: undefined };
+    const { values } = lines.find(({ file, line }) => file === place.file && line === place.line)!;
+    return { ...place, within, n, when: `${when}: what ran for ${about}`, isUnmarked, values, listing: lines };
+  }
   const read = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
   const values = read.map((each) => withConstantName(run, step, each));
   const isWait = probe.kind === "wait" && !isUnmarked;

@@ -7,6 +7,7 @@ import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";
 import type { ProgramStructure } from "./program-structure";
 import type { Step } from "./probed";
+import type { StepLine } from "./ran-line";
 import { Spectrum } from "./spectrum";
 
 /** A step that a frame may mark. */
@@ -17,6 +18,8 @@ export interface AnnotatedStep extends Step {
   says?: string | undefined;
   /** Set if the run has no evidence against the step, which then only says which lines to show. */
   isUnmarked?: boolean;
+  /** The lines to show in place of those around the step, what they ran for (`C0's get`), and that event. */
+  listing?: { lines: readonly StepLine[]; about: string; n: number };
 }
 
 /** A moment in a turn: just before the step at `position`. */

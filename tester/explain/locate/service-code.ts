@@ -1,0 +1,150 @@
+/**
+ * Shows what a service ran for the failing request. It needs no guess at the mistake: it takes the request whose reply
+ * or effect was wrong, and lists the lines of its handler and of its pass through the apply loop. In Raft, the same
+ * rule misses most mistakes, because they take effect long before anything looks wrong.
+ */
+import { fieldsOf } from "../../engine/trace/json-text";
+import type { NodeId } from "../../engine/trace/event";
+import { formatResult, isWrite } from "../../engine/trace/operations";
+import type { Violation } from "../../laws/violation";
+import type { StepLine } from "../replay/ran-line";
+import { rarestLines } from "../replay/rarest-lines";
+import type { Recording } from "../replay/recording";
+import type { Delivery, Stretch } from "../replay/service-tasks";
+import { listStepLines } from "../replay/step-lines";
+import { findFailingRequest } from "../service/failing-request";
+import { describeDivergence, describeReply, findStore } from "../service/reply-facts";
+import { RequestSteps } from "../service/request-steps";
+import type { ServiceOperation, Try } from "../service/service-run";
+import type { Suspect } from "./run-cursor";
+
+/** @param about what the lines ran for, such as `C0's get` */
+function listing(run: Recording, n: number, lines: StepLine[], about: string): Suspect {
+  const turn = run.lines.turnAt(n);
+  const rarest = rarestLines(lines, 1).at(-1);
+  if (turn === undefined || rarest === undefined) return undefined;
+  return { ...run.stepAtLine(turn, rarest), position: -1, isUnmarked: true, listing: { lines, about, n } };
+}
+
+/** Shows what ran for a request, from its arrival to its reply. */
+export function showTry(run: Recording, own: Try | undefined): Suspect {
+  if (own === undefined) return undefined;
+  const steps = RequestSteps.of(run);
+  const ran = steps.ofTry(own);
+  const { n } = own.answer ?? ran.delivery ?? own.arrival;
+  const step = listing(run, n, steps.listTry(ran), steps.service.nameRequest(own));
+  return step && { ...step, says: describeReply(steps, own, ran) };
+}
+
+function showDelivery(run: Recording, delivery: Delivery | undefined, about?: string): Suspect {
+  const steps = RequestSteps.of(run);
+  const pass = delivery && steps.tasks.passOver(delivery);
+  return pass && showPass(run, pass, about);
+}
+
+export function showPass(run: Recording, pass: Stretch, about?: string): Suspect {
+  const { delivery } = pass.pass!;
+  const place = delivery?.kind === "apply" ? `index ${delivery.index}` : delivery ? "a snapshot" : "its last message";
+  const lines = listStepLines(run, RequestSteps.of(run).ofPass(pass));
+  const n = delivery !== undefined && pass.turn.effects.includes(delivery) ? delivery.n : pass.turn.n;
+  return listing(run, n, lines, about === undefined ? place : `${about} at ${place}`);
+}
+
+/** Shows the last pass of a server's apply loop. */
+export function showLastPass(run: Recording, server: NodeId): Suspect {
+  const { service } = RequestSteps.of(run);
+  return showDelivery(run, service.eventsOf("apply", server).at(-1));
+}
+
+/**
+ * Shows the pass over an entry of a write, as the server made it whose reply was wrong. A pass that also wakes a
+ * handler has many rare lines, so the shortest pass that had the same effect stands in.
+ */
+function showWrite(run: Recording, write: ServiceOperation, index: number, { arrival, answer }: Try): Suspect {
+  const steps = RequestSteps.of(run);
+  const applies = steps.service.eventsOf("apply").filter((each) => each.index === index && each.n < answer!.n);
+  const passes = applies.map((entry) => ({ entry, own: steps.ofDelivery(entry) })).filter(({ own }) => own.length > 0);
+  const replier = passes.findLast(({ entry }) => entry.server === arrival.server) ?? passes.at(0);
+  if (replier === undefined) return undefined;
+  const stores = ({ own }: typeof replier): boolean => findStore(steps, own, write) !== undefined;
+  const alike = [replier, ...passes].filter((each) => stores(each) === stores(replier));
+  const [{ entry }] = alike.sort((a, b) => a.own.length - b.own.length);
+  const step = showDelivery(run, entry, `${steps.service.name(write.invoke.server)}'s ${write.invoke.op}`);
+  return step && { ...step, says: describeDivergence(steps, entry, write) };
+}
+
+/** Whether a reply came from anything but the first entry of its request, so that the reply itself may be at fault. */
+function isUnusual(steps: RequestSteps, own: Try): boolean {
+  const ran = steps.ofTry(own);
+  return !ran.isOwn || describeReply(steps, own, ran) !== undefined;
+}
+
+/** Shows a write that a get missed or saw twice, if the run shows that the write itself went wrong. */
+function showFaultyWrite(run: Recording, write: ServiceOperation, get: Try): Suspect {
+  const steps = RequestSteps.of(run);
+  const entries = write.entries.filter(({ n }) => n < get.answer!.n);
+  const isRepeated = get.operation.ok!.value!.split(write.invoke.value!).length > 2;
+  if (isRepeated && entries.length > 1) return showWrite(run, write, entries.at(-1)!.index, get);
+  const isUnlogged = write.isTraceable && write.ok !== undefined && (entries.at(0)?.n ?? Infinity) > write.ok.n;
+  if (isRepeated || isUnlogged) return showTry(run, steps.service.decidingTry(write));
+  const applies = steps.service.eventsOf("apply", get.arrival.server, 0, get.answer!.n);
+  const passes = applies
+    .filter(({ index }) => entries.some((each) => each.index === index))
+    .map((each) => steps.ofDelivery(each));
+  const isSkipped = passes.length > 0 && passes.every((pass) => pass.length > 0 && !findStore(steps, pass, write));
+  return isSkipped ? showWrite(run, write, entries[0].index, get) : undefined;
+}
+
+/** An ordinary get only reveals what the last write to its key has left there. */
+function showLastWrite(run: Recording, get: Try): Suspect {
+  const { invoke, ok } = get.operation;
+  const { operations } = RequestSteps.of(run).service;
+  const writes = operations.filter((each) => each.invoke.key === invoke.key && each.entries[0]?.n < get.answer!.n);
+  const last = writes.sort((a, b) => a.entries[0].index - b.entries[0].index).at(-1);
+  return last && ok!.value!.includes(last.invoke.value!) ? showWrite(run, last, last.entries[0].index, get) : undefined;
+}
+
+function showWrongGet(run: Recording, write: ServiceOperation | undefined, get: Try): Suspect {
+  const ofWrite = write?.invoke.value ? showFaultyWrite(run, write, get) : undefined;
+  return ofWrite ?? (isUnusual(RequestSteps.of(run), get) ? undefined : showLastWrite(run, get)) ?? showTry(run, get);
+}
+
+/**
+ * Whether a clerk's result is its own decision. It is if no reply has it, and if a write was sent again, because only
+ * the clerk knows that an earlier try may have taken effect.
+ */
+function isDecidedByClerk({ invoke, ok, tries }: ServiceOperation, { send, answer }: Try): boolean {
+  if (ok === undefined || invoke.args === undefined) return false;
+  const result = formatResult(ok) ?? "null";
+  const values = result.startsWith("{")
+    ? Object.values(fieldsOf(result)).map((each) => JSON.stringify(each))
+    : [result];
+  const isRetried =
+    isWrite(invoke) && tries.some((each) => each.send !== send && each.send.args === send.args && each.isAtLeader);
+  return isRetried || result === "null" || !values.every((value) => answer?.reply.includes(value));
+}
+
+function showClerk(run: Recording, operation: ServiceOperation): Suspect {
+  const turn = run.lines.turnAt(operation.ok!.n);
+  const lines = turn === undefined ? [] : listStepLines(run, run.lines.stepsOf(turn));
+  return listing(run, operation.ok!.n, lines, `the end of its ${operation.invoke.op}`);
+}
+
+/**
+ * Shows the code that made a wrong reply or a wrong result. If the report cites a snapshot, the state that the server
+ * restored may be wrong already, so the request's own code would mislead.
+ *
+ * @param observedAt the event that the diagnosis cites
+ */
+export function showFailingRequest(run: Recording, violation: Violation, observedAt?: number): Suspect {
+  const cited = [...(violation.evidenceAt ?? []), observedAt ?? []].flat().map((n) => run.events[n]);
+  const restore = cited.findLast(({ kind }) => kind === "boot" || kind === "applySnapshot");
+  if (restore !== undefined) return restore.kind === "applySnapshot" ? showDelivery(run, restore) : undefined;
+  const request = findFailingRequest(RequestSteps.of(run).service, violation);
+  if (request === undefined) return undefined;
+  const { operation, last, isOfResult } = request;
+  if (!isOfResult) return showTry(run, last);
+  if (last === undefined || isDecidedByClerk(operation, last)) return showClerk(run, operation) ?? showTry(run, last);
+  const isGet = operation.ok!.value !== undefined && last.answer !== undefined;
+  return isGet ? showWrongGet(run, request.write, last) : showTry(run, last);
+}

@@ -1,0 +1,54 @@
+/** Finds a service that has stopped reading the messages that its replica delivers, and where its reader waits. */
+import type { NodeId } from "../../engine/trace/event";
+import { protocolIn } from "../../protocols/protocols";
+import { placeOf, type AnnotatedStep, type Recording } from "../replay/recording";
+import type { Delivery, Stretch } from "../replay/service-tasks";
+import { RequestSteps } from "../service/request-steps";
+import { NodeActivity } from "./node-activity";
+import { blockingStepAt } from "./waits";
+
+/** The tester may slow a service down, but not for this long. */
+const PATIENCE_US = 2_000_000;
+
+export interface StoppedReader {
+  says: string;
+  /** Where the reader waits. It is undefined if the reader has ended, or never began. */
+  wait?: AnnotatedStep | undefined;
+  lastPass?: Stretch | undefined;
+}
+
+function describeUnread(run: Recording, name: string, unread: readonly Delivery[], read: Delivery | undefined): string {
+  const title = protocolIn(run.events).title ?? "The replica";
+  const isOne = unread.length === 1;
+  const entries = isOne ? `index ${unread[0].index}` : `indices ${unread[0].index} to ${unread.at(-1)!.index}`;
+  const stopped = read === undefined ? "" : ` It stopped reading applyCh after index ${read.index}.`;
+  return `${title} delivered ${entries} on ${name}, but the service never executed ${isOne ? "it" : "them"}.${stopped}`;
+}
+
+function findOn(run: Recording, server: NodeId, n: number): StoppedReader | undefined {
+  const { tasks, service } = RequestSteps.of(run);
+  const activity = new NodeActivity(run, server, n, n);
+  const { kind } = service.last(server, "boot", "resume", "pause", "crash", "kill") ?? {};
+  if ((kind !== "boot" && kind !== "resume") || activity.lifeTurns.length === 0) return undefined;
+  const unread = tasks.unreadAfter(activity.lifeTurns[0]);
+  if (unread.length === 0 || run.events[n].atUs - unread[0].atUs < PATIENCE_US) return undefined;
+  const turn = activity.lifeTurns.find((each) => tasks.hasPass(each));
+  const lastPass = turn && tasks.passesIn(turn).at(-1);
+  const says = describeUnread(run, activity.name, unread, lastPass?.pass!.delivery);
+  const own = lastPass && tasks.follow(lastPass, n).waits.find(({ probe }) => tasks.isInService(probe));
+  const wait = own && activity.openWaits().find(({ id }) => id === parseInt(own.result));
+  if (wait === undefined) return { says, lastPass };
+  const since = `Since ${run.timeOf(wait.turn)}, its reader has waited at ${placeOf(wait.probe)}.`;
+  return { says: `${says} ${since}`, wait: blockingStepAt(activity, wait), lastPass };
+}
+
+/** Looks at the servers in `first` before the others. The run ends with event `n`. */
+export function findStoppedReader(run: Recording, first: readonly NodeId[], n: number): StoppedReader | undefined {
+  const { tasks, service } = RequestSteps.of(run);
+  if (tasks.head === undefined) return undefined;
+  for (const server of new Set([...first.filter((id) => id < run.servers), ...service.ids])) {
+    const found = findOn(run, server, n);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}

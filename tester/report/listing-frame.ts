@@ -1,0 +1,85 @@
+/** Formats the lines that ran for one request. Unlike a code frame, it skips lines, and marks none. */
+import { cutShown, line as text, shownLine, type Shown } from "../base/text/shown";
+import { conditionNote, isSameFunction, type StepLine } from "../explain/replay/ran-line";
+import { rarestLines } from "../explain/replay/rarest-lines";
+import { CODE_MAX } from "./source-lines";
+import type { Paint } from "./terminal/paint";
+import { columnsOf, cutTo, wrapLine } from "./terminal/wrap";
+
+/** In fewer rows than this, a shortened listing says too little. */
+const ROWS_MIN = 8;
+const COMPARISON = / ([<>]=?|[!=]==?) /;
+const MARGIN = "    ";
+
+interface Layout {
+  /** The file in the heading. The lines of any other file get a heading of their own. */
+  file: string;
+  width: number;
+  paint: Paint;
+  /** Whether a comparison gets a second row if none of its values fits beside it. */
+  isRoomy?: boolean;
+}
+
+function codeOf(line: StepLine): string {
+  return cutShown(shownLine(line.text.replaceAll("\t", "  ").trimEnd()), CODE_MAX);
+}
+
+/** Removes the indentation that a function's lines share, but keeps its body apart from a missing first line. */
+function dedent(line: StepLine, all: readonly StepLine[]): string {
+  const own = all.filter((each) => isSameFunction(each, line));
+  const outermost = Math.min(...own.map((each) => codeOf(each).search(/\S/)));
+  return codeOf(line).slice(own[0].part === "head" ? outermost : Math.max(0, outermost - 2));
+}
+
+/** Wraps a line, and adds its outcome and the values that fit. It adds those values to `shown`. */
+function lineRows(
+  line: StepLine,
+  gutter: string,
+  code: string,
+  shown: Set<string>,
+  { width, paint, isRoomy }: Layout,
+): Shown[] {
+  const blank = gutter.replace(/\d/g, " ");
+  const hanging = Math.min(gutter.length + code.search(/\S/) + 4, Math.floor(width / 2));
+  const rows = wrapLine(gutter + code, width, hanging).map((row, i) =>
+    i === 0 ? row : blank + row.slice(blank.length),
+  );
+  const fits = (notes: readonly string[]): boolean => columnsOf(`${rows.at(-1)}  // ${notes.join(", ")}`) <= width;
+  const outcome = conditionNote(line)?.replace(/^this was /, "");
+  const notes = outcome === undefined ? [] : [outcome];
+  const values = line.values.map((read) => `${read.text} = ${read.value}`).filter((value) => !shown.has(value));
+  const needed = [...notes, ...(isRoomy && COMPARISON.test(code) ? values.slice(0, 2) : [])];
+  if (needed.length > 0 && !fits(needed)) rows.push(blank.padEnd(hanging - 2));
+  for (const value of values) {
+    if (!fits([...notes, value])) continue;
+    notes.push(value);
+    shown.add(value);
+  }
+  // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
+  const safe = rows.map((row) => cutTo(shownLine(row), width));
+  if (notes.length === 0) return safe;
+  const comment = cutTo(shownLine(`  // ${notes.join(", ")}`), width - columnsOf(safe.at(-1)!));
+  return safe.with(-1, text`${safe.at(-1)!}${paint.faint(comment)}`);
+}
+
+function rowsOf(lines: readonly StepLine[], layout: Layout): Shown[] {
+  const digits = Math.max(...lines.map(({ line }) => `${line}`.length));
+  const shown = new Set<string>();
+  return lines.flatMap((line, i) => {
+    const isInNewFile = line.file !== (lines[i - 1]?.file ?? layout.file);
+    const heading = isInNewFile ? [cutTo(shownLine(`${MARGIN}in ${line.file}:`), layout.width)] : [];
+    const gutter = `${MARGIN}${`${line.line}`.padStart(digits)} | `;
+    return [...heading, ...lineRows(line, gutter, dedent(line, lines), shown, layout)];
+  });
+}
+
+/** Returns at most `rows` rows, or none if too few lines fit. */
+export function listingRows(lines: readonly StepLine[], layout: Layout, rows: number): Shown[] {
+  const least = rows < ROWS_MIN ? lines.length : 1;
+  for (let count = Math.min(rows, lines.length); count >= least; count--)
+    for (const isRoomy of [true, false]) {
+      const all = rowsOf(rarestLines(lines, count), { ...layout, isRoomy });
+      if (all.length <= rows) return all;
+    }
+  return [];
+}
