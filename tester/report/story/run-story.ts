@@ -10,12 +10,14 @@ import { isTrigger } from "../../engine/trace/turns";
 import type { Site } from "../../explain/locate/site";
 import { messagePhrasesIn } from "../../explain/message-phrases";
 import type { RunReport } from "../../explain/run-report";
+import { isAboutReplicas } from "../../explain/service/layers";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import type { Action } from "./actions";
 import { drawingOf } from "./drawing";
 import { Faults } from "./faults";
 import { barsOf } from "./operations";
 import { Outline } from "./outline";
+import { RequestStory } from "./request-story";
 import { neededEvents, spareEvents, type Blame } from "./selection";
 import type { StoryStep } from "./step";
 import type { Story } from "./story";
@@ -34,6 +36,8 @@ export interface RunStory {
 interface Context {
   site?: Site | undefined;
   story?: Story | undefined;
+  stuck?: readonly string[] | undefined;
+  isLocked?: true | undefined;
 }
 
 /** A counterexample reorders messages on purpose. In other runs, quicker messages overtake each other harmlessly. */
@@ -70,7 +74,8 @@ function passingStory(run: StoryRun): RunStory {
   return withFaults(run, new Outline(run, [...wins, run.events.at(-1)!]), new Faults(run));
 }
 
-function failingStory(run: StoryRun, runReport: RunReport, { site, story }: Context): RunStory {
+function failingStory(run: StoryRun, runReport: RunReport, context: Context): RunStory {
+  const { site, story } = context;
   const violation = runReport.run.violation!;
   const {
     origin,
@@ -83,7 +88,7 @@ function failingStory(run: StoryRun, runReport: RunReport, { site, story }: Cont
   const ruleEvent = originEvent?.kind === "unmet" ? undefined : originEvent;
   const cause = ruleEvent ?? (site && suspectOf(run, site, end));
   const blame: Blame = { violation, diagnosis: runReport.diagnosis, end, cause, code };
-  const runStory = story === undefined ? selectedStory(run, blame) : wholeStory(story, blame);
+  const runStory = story === undefined ? selectedStory(run, blame, context) : wholeStory(story, blame);
   const mark = (event: TraceEvent | undefined, change: Partial<StoryStep>): unknown =>
     event && Object.assign(runStory.steps[runStory.indexOf(event)] ?? {}, change);
   mark(cause, { kind: "suspect", nodes: cause && "server" in cause ? [cause.server] : [] });
@@ -116,24 +121,50 @@ function suspectOf(run: StoryRun, { n, isUnmarked }: Site, end: TraceEvent): Tra
 type IndexedStory = RunStory & { indexOf(event: TraceEvent): number };
 
 /** Adds events, the most important first, as long as the story fits on a screen. */
-function selectedStory(run: StoryRun, blame: Blame): IndexedStory {
-  const { violation, end, cause, code } = blame;
-  const texts = new Map(
-    (violation.evidenceAt ?? []).map((n, i) => [n, violation.evidence?.[i]?.replace(/^[\d.]+ s +/, "")]),
-  );
-  texts.set(end.n, "server" in end ? undefined : violation.what);
+function selectedStory(run: StoryRun, blame: Blame, context: Context): IndexedStory {
+  const { end, cause, code } = blame;
+  const request = isOfService(run, blame) ? new RequestStory(run, blame.violation, code) : undefined;
+  const texts = textsOf(blame, request, context);
   let outline = new Outline(run, [end, cause ?? end, code ?? end], texts);
   const faults = new Faults(run);
   let story = withFaults(run, outline, faults);
-  const offer = (event: TraceEvent, most: number): void => {
-    if (story.steps.length >= most || !outline.lacks(event)) return;
-    const longer = new Outline(run, [...outline.events, event], texts);
+  const add = (events: readonly TraceEvent[], most: number): void => {
+    if (story.steps.length >= most && outline.indexOf(events[0]) < 0) return;
+    const longer = new Outline(run, [...outline.events, ...events], texts);
     const longerStory = withFaults(run, longer, faults);
     if (linesOf(longerStory.steps) <= SCREEN.lines) [outline, story] = [longer, longerStory];
   };
+  const offer = (event: TraceEvent, most: number): void => {
+    if (story.steps.length < most && outline.lacks(event) && !request?.isDetour(event)) add([event], most);
+  };
+  for (const { events } of request?.steps ?? []) add(events, STEPS_MAX);
   for (const event of neededEvents(run, blame)) offer(event, STEPS_MAX);
   for (const event of spareEvents(run, blame)) offer(event, STEPS_MIN);
   return story;
+}
+
+/** If the replicas are known to be at fault, the clients' requests say little. */
+function isOfService({ events }: StoryRun, { violation, diagnosis }: Blame): boolean {
+  const isCertain = diagnosis?.broken[0] !== undefined && diagnosis.broken[0].isHint !== true;
+  return !isCertain && events.some(({ kind }) => kind === "invoke") && !isAboutReplicas(events, violation);
+}
+
+/** Returns the sentences that replace the narrator's, by event number. */
+function textsOf(
+  { violation, end, code }: Blame,
+  request: RequestStory | undefined,
+  { stuck, isLocked }: Context,
+): Map<number, string | undefined> {
+  const texts = new Map(
+    (violation.evidenceAt ?? []).map((n, i) => [n, violation.evidence?.[i]?.replace(/^[\d.]+ s +/, "")]),
+  );
+  // A law about a reply may notice it only at the server's next input, which has nothing to do with it.
+  const isBeside = !("server" in end) || (request !== undefined && isTrigger(end));
+  texts.set(end.n, isBeside ? violation.what : undefined);
+  for (const { turn, text } of request?.steps.toReversed() ?? [])
+    for (const { n } of [turn.trigger, ...turn.effects]) texts.set(n, text);
+  if (request !== undefined && isLocked && code !== undefined) texts.set(code.n, stuck?.[0]);
+  return texts;
 }
 
 function linesOf(steps: readonly StoryStep[]): number {

@@ -1,0 +1,148 @@
+/**
+ * Follows a service's failing request: each try at a leader, whether that logged it, where it was applied, and how it
+ * was answered. A follower's refusal is no step, because every clerk gets many on its way to the leader.
+ */
+import { groupBy } from "../../base/group-by";
+import { listed } from "../../base/text/shown";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import type { Turn } from "../../engine/trace/turns";
+import { findFailingRequest } from "../../explain/service/failing-request";
+import { RequestEntries } from "../../explain/service/request-entries";
+import { ServiceRun, type ServiceOperation, type Try } from "../../explain/service/service-run";
+import { UNDER_WAY_US } from "../../explain/trace-index";
+import type { Violation } from "../../laws/violation";
+import { valueText } from "./narrator";
+import type { StoryRun } from "./story-run";
+
+/** What happens to a request in one turn of a server. */
+export interface RequestStep {
+  events: TraceEvent[];
+  turn: Turn;
+  text: string;
+}
+
+/** A clerk may try hundreds of times. The story offers its first try, and this many of its last ones. */
+const LAST_TRIES = 2;
+
+export class RequestStory {
+  /** The most important one comes first. */
+  readonly steps: RequestStep[];
+  private readonly service: ServiceRun;
+  private readonly entries: RequestEntries;
+  /** An operation that finds no leader. The followers' replies are all there is to tell of it. */
+  private readonly unserved: ServiceOperation | undefined;
+
+  /** @param code the event in which the report's code ran */
+  constructor(
+    private readonly run: StoryRun,
+    violation: Violation,
+    private readonly code: TraceEvent | undefined,
+  ) {
+    this.service = new ServiceRun(run.events, run.items);
+    this.entries = new RequestEntries(this.service);
+    const { operation, last, write } = findFailingRequest(this.service, violation) ?? {};
+    const ofRequest = last === undefined ? [] : this.follow(last);
+    const lastOfWrite = write && (this.service.decidingTry(write) ?? write.tries.findLast((each) => each.isAtLeader));
+    this.steps = [...ofRequest.slice(0, 1), ...(lastOfWrite ? this.follow(lastOfWrite) : []), ...ofRequest.slice(1)];
+    const recent = operation?.tries.slice(Math.floor(operation.tries.length / 2));
+    this.unserved = operation?.ok || recent?.some(({ isAtLeader }) => isAtLeader) ? undefined : operation;
+  }
+
+  /** Whether an event belongs to a request that reached no leader, or is a reply after which its clerk goes on. */
+  isDetour(event: TraceEvent): boolean {
+    const operation = "call" in event ? this.service.operationOf(event) : undefined;
+    if (operation === undefined || !("call" in event)) return false;
+    if (event.kind === "return") return !this.run.turnOf(event)?.effects.some(({ kind }) => kind === "ok");
+    const send = this.run.sendOf(event);
+    if (operation === this.unserved || !this.service.hasLog(send.to)) return false;
+    return !operation.tries.some((each) => each.send === send && each.isAtLeader);
+  }
+
+  /** Returns the steps of a request, those of its deciding try first. */
+  private follow(deciding: Try): RequestStep[] {
+    const { operation } = deciding;
+    // In the later labs, an operation may send many different requests.
+    const isSame = ({ send }: Try): boolean => operation.invoke.args === undefined || send.args === deciding.send.args;
+    const all = operation.tries.filter((each) => each === deciding || (each.isAtLeader && isSame(each)));
+    const others = [all[0], ...all.slice(-LAST_TRIES).reverse()].filter((each) => each !== deciding);
+    const ofTry = ({ answer, arrival }: Try): TraceEvent[] => [answer ?? [], arrival].flat();
+    const { code } = this;
+    const shown = code?.kind === "apply" && this.entries.holds(code, deciding) ? [code] : [];
+    const applies = this.chooseApplies(deciding).slice(-LAST_TRIES - 1);
+    const events = new Set([...ofTry(deciding), ...shown, ...applies.reverse(), ...others.flatMap(ofTry)]);
+    const turns = [...groupBy([...events], (event) => this.run.turnOf(event))];
+    return turns.flatMap(([turn, own]) => (turn ? { turn, events: own, text: this.tell(turn, deciding, all) } : []));
+  }
+
+  /** Returns one apply for each entry of a request: the first at a server that had the request, or else the first. */
+  private chooseApplies(own: Try): EventOf<"apply">[] {
+    const applies = this.service.ids.flatMap((server) => this.entries.appliedBy(server, own)).sort((a, b) => a.n - b.n);
+    const hadRequest = ({ server, n }: EventOf<"apply">): boolean =>
+      own.operation.tries.some(({ isAtLeader, arrival }) => isAtLeader && arrival.server === server && arrival.n < n);
+    return [...groupBy(applies, ({ index }) => index).values()].map((same) => same.find(hadRequest) ?? same[0]);
+  }
+
+  private tell(turn: Turn, deciding: Try, tries: readonly Try[]): string {
+    const request = this.service.describeRequest(deciding);
+    const arrived = tries.find(({ arrival }) => arrival === turn.trigger || turn.waited.includes(arrival));
+    const answered = tries.findLast(({ answer }) => answer !== undefined && turn.effects.includes(answer));
+    const applied = turn.effects.filter((effect) => effect.kind === "apply");
+    const own = applied.filter((entry) => this.entries.holds(entry, deciding));
+    const isNamed = arrived !== undefined || (own.length > 0 && own.length === applied.length);
+    const clauses = [
+      ...(arrived === undefined ? [] : this.tellArrival(turn, arrived, tries)),
+      ...(applied.length === 0 ? [] : [`applies ${this.tellEntries(applied, own, arrived ? "it" : request)}`]),
+      ...(answered === undefined ? [] : [this.tellReply(turn, answered, isNamed, own.length > 0)]),
+    ];
+    const fates = [arrived && this.tellSilence(arrived), answered && this.tellLoss(answered)];
+    return [`${this.run.name(turn.server)} ${listed(clauses)}.`, ...fates.filter(Boolean)].join(" ");
+  }
+
+  /** A replica saves an entry as soon as it has logged it, or at least sends it on. */
+  private tellArrival({ trigger, effects }: Turn, own: Try, tries: readonly Try[]): string[] {
+    const number = tries.indexOf(own) + 1;
+    const what = `${own.arrival.copy > 0 ? "a duplicate of " : ""}${this.service.describeRequest(own)}`;
+    const savedBytes = this.run.eventsOf("save", trigger.server, -1, trigger.n).at(-1)?.sizeBytes ?? 0;
+    const isLogged = effects.some((each) =>
+      each.kind === "save" ? each.sizeBytes > savedBytes : each.kind === "send" && this.entries.isIn(each.args, own),
+    );
+    const logs = trigger === own.arrival && isLogged && this.service.hasLog(trigger.server) ? ["logs it"] : [];
+    return [`gets ${what}${number > 1 ? ` (try ${number})` : ""}`, ...logs];
+  }
+
+  /** The trace doesn't show which of several entries led to a reply, so it tells them all. */
+  private tellEntries(applied: readonly EventOf<"apply">[], own: readonly EventOf<"apply">[], request: string): string {
+    const { index } = this.run.numbers;
+    const plural = index === "index" ? "indices" : `${index}s`;
+    const places = `at ${own.length > 1 ? plural : index} ${listed(own.slice(-LAST_TRIES - 1).map((entry) => `${entry.index}`))}`;
+    if (own.length === applied.length) return `${request} ${places}`;
+    const [first] = applied;
+    const last = applied.at(-1)!;
+    const other = first === last ? this.entries.tryIn(first) : undefined;
+    if (other !== undefined) return `${this.service.describeRequest(other)} at ${index} ${first.index}`;
+    const range = first === last ? `${index} ${first.index}` : `${plural} ${first.index} to ${last.index}`;
+    return own.length === 0 ? range : `${range} (${request} is ${places})`;
+  }
+
+  /** @param isNamed whether the sentence is about this request alone so far, and `isMentioned` whether it names it */
+  private tellReply({ trigger, effects }: Turn, own: Try, isNamed: boolean, isMentioned: boolean): string {
+    const { arrival, answer } = own;
+    const replies = `replies ${valueText(answer!.reply)}`;
+    const isQuiet = !effects.some(({ kind }) => kind === "save" || kind === "send" || kind === "apply");
+    if (trigger === arrival && isQuiet && this.service.hasLog(arrival.server))
+      return `${replies} at once, without a new entry`;
+    if (isNamed) return replies;
+    if (isMentioned) return `${replies} to ${this.run.name(arrival.from)}`;
+    return `${replies} to ${this.service.describeRequest(own)} after ${Math.round((answer!.atUs - arrival.atUs) / 1_000)} ms`;
+  }
+
+  private tellSilence({ arrival, answer }: Try): string | undefined {
+    const isOverdue = this.run.events.at(-1)!.atUs - arrival.atUs > UNDER_WAY_US;
+    return answer === undefined && isOverdue ? "It never replies." : undefined;
+  }
+
+  private tellLoss({ send }: Try): string | undefined {
+    const isLost = this.run.ofCall("lose", send).some(({ part }) => part === "reply");
+    return isLost && this.run.ofCall("return", send).length === 0 ? "The reply is lost." : undefined;
+  }
+}
