@@ -119,6 +119,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "service/failing-request",
     "service/layers",
     "service/request-entries",
+    "service/request-steps",
     "service/service-run",
     "replay/rarest-lines",
     "parsed-trace",

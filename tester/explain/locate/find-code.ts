@@ -4,7 +4,7 @@ import { throwsHiddenErrors } from "../../base/fault";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { ExplainedResult } from "../explain";
 import { traceOf } from "../parsed-trace";
-import { Recording } from "../replay/recording";
+import { recordingOf, type Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
 import { locate } from "./locate";
 import { siteOf, type Site } from "./site";
@@ -42,7 +42,7 @@ export function findCode({ runReport, trace, states, code }: InspectedResult): F
   const last = known.get(states);
   if (last?.inputs[0] === runReport && last.inputs[1] === code) return last.found;
   try {
-    const found = search(runReport, new Recording(traceOf(runReport.run, trace).events, states, code));
+    const found = search(runReport, recordingOf(traceOf(runReport.run, trace).events, states, code));
     known.set(states, { inputs: [runReport, code], found });
     return found;
   } catch (error) {

@@ -126,6 +126,15 @@ export class Recording {
   }
 }
 
+const recordings = new WeakMap<readonly Inspected[], Recording>();
+
+/** The code frame and the page's steps read the same turns, so they share one recording. */
+export function recordingOf(events: readonly TraceEvent[], states: readonly Inspected[], code: Code): Recording {
+  const known = recordings.get(states);
+  if (known?.events !== events || known.code !== code) recordings.set(states, new Recording(events, states, code));
+  return recordings.get(states)!;
+}
+
 export function endOf(turn: LoggedTurn): Moment {
   return { turn, position: Infinity };
 }

@@ -7,7 +7,7 @@ type Position = [section: CodeSection, line: number];
 
 const RPC = /\.call\(/i;
 /** A function with at most this many lines only passes a request on. */
-const WRAPPER_LINES = 4;
+const WRAPPER_LINES = 5;
 
 export function markFocus(sections: readonly CodeSection[], end: MessageEnd, events: readonly TraceEvent[]): void {
   const [section, line] = findFocus(sections, end, events) ?? [sections.at(0), 0];

@@ -3,10 +3,10 @@ import type { Site } from "../../explain/locate/site";
 import type { RanLine, RunLines } from "../../explain/replay/lines-that-ran";
 import type { Step } from "../../explain/replay/probed";
 import { conditionNote } from "../../explain/replay/ran-line";
-import { valuesText, type FrameLine } from "../html-frame";
+import type { Recording } from "../../explain/replay/recording";
+import { valuesText } from "../html-frame";
+import { withoutEntries, type EndLine } from "./service-lines";
 import type { MessageEnd } from "./step-ends";
-
-export type EndLine = Pick<RanLine, "file" | "line" | "text" | "within"> & Pick<FrameLine, "values" | "note">;
 
 /** A stretch of a turn's steps, by their positions. It excludes `after`, and includes `until`. */
 interface Pass {
@@ -19,11 +19,12 @@ const ASKED = /^getState$/i;
 /** Matches a statement that only prints. */
 const PRINT = /^\s*((console|log|fmt)\.(log|info|warn|error|f?print\w*)|(\w+\.)?(dprint\w*|dlog|debug\w*))\(/i;
 
-export function linesAt(run: RunLines, end: MessageEnd, site: Site | undefined): EndLine[] {
+export function linesAt(recording: Recording, end: MessageEnd, site: Site | undefined): EndLine[] {
+  const run = recording.lines;
   const { turn } = end;
   const isAtSite = site !== undefined && run.turnAt(site.n) === turn;
   const pass = (isAtSite ? passOfSite(run, end, site) : undefined) ?? passOfRequest(run, end);
-  return withoutClutter(run.linesOf(turn)).map((ran) => {
+  return withoutClutter(isAtSite && !site.listing ? run.linesOf(turn) : withoutEntries(recording, turn)).map((ran) => {
     const { file, line, text, within, part } = ran;
     const all = part === "continuation" ? [] : run.executionsOf(turn, ran);
     const inPass = all.filter(([{ position }]) => pass && pass.after < position && position <= pass.until);

@@ -5,7 +5,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolIn } from "../../protocols/protocols";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
-import { RunLines } from "../../explain/replay/lines-that-ran";
+import { recordingOf } from "../../explain/replay/recording";
 import type { RunReport } from "../../explain/run-report";
 import type { Problem } from "../../run/result";
 import { cutShown, line, shown, type Shown } from "../../base/text/shown";
@@ -23,6 +23,7 @@ import type { StoryStep } from "../story/step";
 import { paintFor } from "../terminal/paint";
 import { testNote } from "../test-note";
 import { ClientKinds } from "../cluster-view/client-kinds";
+import { isOfService } from "./service-lines";
 import { listingsOf } from "./listings";
 import { collectStepCode } from "./step-code";
 import type { TimelineReport } from "./timeline-data";
@@ -129,16 +130,16 @@ export function timelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): Time
   const { token, verdict, lab, scenario, stats } = runReport.run;
   const { site } = codeContext;
   const { name: protocol, replica } = protocolIn(events);
-  const isService = events[0].kind === "run" && events[0].role !== "raft";
   const isRaft = baseProtocolOf(protocol) === "raft";
   const own = states.map((state) => beforeCrash(state, events));
   const allStates = isRaft ? withSavedLogs(events, own) : own;
   const omitted = Math.max(0, events.length - eventsMax);
   const story = codeContext.tell?.() ?? runStoryOf(runReport, events, codeContext);
   const steps = story.steps.map((step) => (isRaft ? withDisk(step, events, runReport) : step));
-  const lines = code && new RunLines(events, states, code);
+  const recording = code && recordingOf(events, states, code);
   const anchors = steps.slice(-ANCHORS_MAX).map(({ n }) => n);
-  const listings = lines && !drawnRun.omitsFiles ? listingsOf(events, lines, omitted, site, anchors) : undefined;
+  const listings =
+    recording && !drawnRun.omitsFiles ? listingsOf(events, recording.lines, omitted, site, anchors) : undefined;
   return {
     token: shortToken(token),
     crumbs: [`Lab ${lab.toUpperCase()}`, findScenario(lab, scenario)?.title ?? scenario],
@@ -157,8 +158,8 @@ export function timelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): Time
       listings,
       waitUs: waitUsOf(events),
       steps,
-      stepCode: collectStepCode({ events, servers: stats.servers, lines }, steps, site),
-      replicaClass: isService ? replica.className : undefined,
+      stepCode: collectStepCode(recording, steps, site),
+      replicaClass: isOfService(events) ? replica.className : undefined,
       lanes: story.lanes,
       isWhole: codeContext.story && true,
       omitted,

@@ -253,7 +253,7 @@ if (!hasChromium) {
     const report = timelineReport({ runReport, events: trace.events, states, impl: "starter" });
     writeFileSync(file, timelinePage(report, pageParts("timeline-page")));
     const page = await open(file, [], "Story");
-    expect(await page.innerText("#service")).toMatch(/^The service on S1\s+store \{k: "of S1"\}$/);
+    expect(await page.innerText("#service")).toBe('store {k: "of S1"}');
     expect(await page.innerText("#moment")).not.toContain("voted");
     expect(await graveFaults(page)).toEqual([]);
     await page.locator("#moment").getByRole("button", { name: "S0" }).click();

@@ -1,6 +1,6 @@
 import type { TraceEvent } from "../../engine/trace/event";
-import { RunLines } from "../../explain/replay/lines-that-ran";
 import { inspectLines } from "../../explain/replay/lines.fixture";
+import { recordingOf } from "../../explain/replay/recording";
 import type { StoryStep } from "../story/step";
 import { GREETER } from "./greeter.fixture";
 import { timelineReport } from "./page-content";
@@ -15,7 +15,7 @@ function codeOf(fits: (event: TraceEvent) => boolean): [title: string, lines: st
   const { events, states, code } = result;
   const { n, atUs } = events.find(fits)!;
   const step: StoryStep = { n, atUs, kind: "event", text: "", nodes: [], arrows: [], signs: [] };
-  const [ends] = collectStepCode({ events, servers: 3, lines: new RunLines(events, states, code) }, [step], undefined);
+  const [ends] = collectStepCode(recordingOf(events, states, code), [step], undefined);
   return ends.map(({ title, sections }) => [
     title,
     sections

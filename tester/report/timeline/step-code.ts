@@ -1,12 +1,14 @@
 /** Collects the code of each step: the lines that ran at the ends of its message, and the values that they read. */
+import { throwsHiddenErrors } from "../../base/fault";
 import { groupBy } from "../../base/group-by";
-import { nameOf, secondsOf, serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { secondsOf, serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Site } from "../../explain/locate/site";
-import type { RunLines } from "../../explain/replay/lines-that-ran";
-import { frameOf, type Frame } from "../html-frame";
+import type { Recording } from "../../explain/replay/recording";
+import { frameOf, type FrameLine } from "../html-frame";
 import type { StoryStep } from "../story/step";
-import { linesAt, type EndLine } from "./end-lines";
+import { linesAt } from "./end-lines";
 import { markFocus } from "./code-focus";
+import { linesOfRequest, type EndLine } from "./service-lines";
 import { findEnds, type MessageEnd } from "./step-ends";
 import { openingStep } from "./steps";
 import type { CodeEnd, CodeSection } from "./timeline-data";
@@ -14,75 +16,91 @@ import type { CodeEnd, CodeSection } from "./timeline-data";
 /** A turn with more lines shows its first ones. The tab "All code" has the others. */
 const LINES_MAX = 150;
 
-export interface RecordedRun {
-  events: readonly TraceEvent[];
-  servers: number;
-  /** Absent if the run wasn't inspected. */
-  lines: RunLines | undefined;
-}
-
-/** Returns the ends of each step. The code frame leads one end of the opening step. */
-export function collectStepCode(run: RecordedRun, steps: readonly StoryStep[], site: Site | undefined): CodeEnd[][] {
+/**
+ * Returns the ends of each step. The code frame leads one end of the opening step.
+ *
+ * @param run absent if the run wasn't inspected
+ */
+export function collectStepCode(
+  run: Recording | undefined,
+  steps: readonly StoryStep[],
+  site: Site | undefined,
+): CodeEnd[][] {
   const opening = openingStep(steps);
-  return steps.map((step, i) => codeOfStep(run, step, i === opening ? site : undefined));
+  return steps.map((step, i) => {
+    const own = i === opening ? site : undefined;
+    try {
+      return run === undefined ? frameAlone(own) : codeOfStep(run, step, own);
+    } catch (error) {
+      if (throwsHiddenErrors()) throw error;
+      // The submission's code and messages can take any form. The page must still be written.
+      return frameAlone(own);
+    }
+  });
 }
 
-function codeOfStep(run: RecordedRun, step: StoryStep, site: Site | undefined): CodeEnd[] {
+function frameAlone(site: Site | undefined): CodeEnd[] {
+  return site ? [{ n: site.n, title: "", when: "", sections: [frameSection(site, [])], isMain: true }] : [];
+}
+
+function codeOfStep(run: Recording, step: StoryStep, site: Site | undefined): CodeEnd[] {
   const { lines, events } = run;
-  const found = lines === undefined ? [] : findEnds(events, lines, step);
-  const siteTurn = site && lines?.turnAt(site.n);
+  const found = findEnds(run, step);
+  const siteTurn = site && lines.turnAt(site.n);
   if (siteTurn !== undefined && !found.some(({ turn }) => turn.server === siteTurn.server))
     found.push({ turn: siteTurn, event: events[site!.n] });
-  const nodes = [...groupBy(found, ({ turn }) => turn.server)];
-  const ends = nodes.map(([node, own]) => codeOnNode(run, own, node === siteTurn?.server ? site : undefined));
-  if (site !== undefined && siteTurn === undefined)
-    ends.push({ n: site.n, title: "", when: "", sections: [frameSection(frameOf(site))] });
-  const shown = ends.filter(({ sections }) => sections.length > 0);
-  const isAtServer = ({ n }: CodeEnd): boolean => lines!.turnAt(n)!.n <= step.n && serverOf(events[n]) < run.servers;
-  const main = shown.find(({ sections }) => sections[0].isFrame) ?? shown.findLast(isAtServer);
+  const ends = [...groupBy(found, ({ turn }) => turn.server)]
+    .map(([node, own]) => codeOnNode(run, own, node === siteTurn?.server ? site : undefined))
+    .filter(({ sections }) => sections.length > 0);
+  if (lines.turnAt(step.n) === undefined) for (const end of ends) end.when = `earlier, ${end.when}`;
+  if (site !== undefined && siteTurn === undefined) return [...ends, ...frameAlone(site)];
+  const isAtServer = ({ n }: CodeEnd): boolean => lines.turnAt(n)!.n <= step.n && serverOf(events[n]) < run.servers;
+  const main = ends.find(({ sections }) => sections[0].isFrame) ?? ends.findLast(isAtServer);
   if (main !== undefined) main.isMain = true;
-  if (lines?.turnAt(step.n) === undefined) for (const end of shown) end.when = `earlier, ${end.when}`;
-  return shown;
+  return ends;
 }
 
-function codeOnNode(run: RecordedRun, ends: readonly MessageEnd[], site: Site | undefined): CodeEnd {
-  const lists = ends.map((end) => linesAt(run.lines!, end, site));
-  const siteTurn = site && run.lines!.turnAt(site.n);
-  const atSite = lists[ends.findIndex(({ turn }) => turn === siteTurn)] ?? [];
-  const inFile = atSite.filter(({ file }) => file === site!.file);
-  const frame =
-    site &&
-    frameOf(site, new Map(inFile.map(({ line, values, note }) => [line, { values, note, look: "ran" as const }])));
-  const framed = new Set(inFile.filter(({ line }) => frame!.lines.some(({ label }) => label === String(line))));
-  const times = ends.map(({ turn }) => secondsOf(turn.atUs));
-  const others = lists.map((lines, i) =>
-    sectionsOf(lines.filter((line) => !framed.has(line)).slice(0, LINES_MAX), ends.length > 1 ? times[i] : undefined),
-  );
+function codeOnNode(run: Recording, ends: readonly MessageEnd[], site: Site | undefined): CodeEnd {
   const last = ends.at(-1)!;
-  const name = (node: NodeId): string => nameOf(node, run.servers);
-  if (frame === undefined) markFocus(others.at(-1)!, last, run.events);
+  const times = ends.map(({ turn }) => secondsOf(turn.atUs));
+  const ofRequest = linesOfRequest(run, last.event);
+  const lists = ofRequest === undefined ? ends.map((end) => linesAt(run, end, site)) : [ofRequest];
+  const sections = lists.map((lines, i) => sectionsOf(lines, lists.length > 1 ? times[i] : undefined));
+  const atSite =
+    site && lists.find((_, i) => lists.length === ends.length && ends[i].turn === run.lines.turnAt(site.n));
+  const frame = site && frameSection(site, atSite ?? []);
+  if (frame === undefined) markFocus(sections.at(-1)!, last, run.events);
+  const name = (node: NodeId): string => run.nameOf(node);
   return {
     n: last.event.n,
     title: `${name(last.turn.server)} ${ends.map((end) => describeEnd(end, name)).join(", and then ")}`,
     when: [...new Set([times[0], times.at(-1)])].join(" to "),
-    sections: [...(frame === undefined ? [] : [frameSection(frame)]), ...others.flat()],
+    sections: frame ? [frame, ...sections.flat().filter((each) => !isInFrame(each, frame))] : sections.flat(),
   };
 }
 
-function frameSection({ place, when, lines }: Frame): CodeSection {
-  const marked = lines.findIndex(({ look }) => look?.startsWith("marked"));
-  return { place, when, lines, isFrame: true, focus: Math.max(0, marked) };
+/** @param ran the lines of the site's turn */
+function frameSection(site: Site, ran: readonly EndLine[]): CodeSection {
+  const inFile = ran.filter(({ file }) => file === site.file);
+  const { place, when, lines } = frameOf(site, new Map(inFile.map((each) => [each.line, frameLineOf(each)])));
+  if (site.listing !== undefined) for (const line of lines) line.look ??= "ran";
+  const focus = lines.findIndex(({ label }) => label === String(site.line));
+  return { place, when, lines, isFrame: true, focus: Math.max(0, focus) };
+}
+
+function isInFrame({ lines }: CodeSection, frame: CodeSection): boolean {
+  return lines.every(({ label, text }) => frame.lines.some((each) => each.label.endsWith(label) && each.text === text));
+}
+
+function frameLineOf({ line, text, values, note }: EndLine): FrameLine {
+  return { label: String(line), text, values, note, look: "ran" };
 }
 
 function sectionsOf(lines: readonly EndLine[], time: string | undefined): CodeSection[] {
-  return [...groupBy(lines, ({ file, within }) => `${file}:${within.line}`).values()].map((own) => {
+  const functions = groupBy(lines.slice(0, LINES_MAX), ({ file, within }) => `${file}:${within.line}`);
+  return [...functions.values()].map((own) => {
     const [{ file, line, within }] = own;
-    return {
-      place: `${file}:${line}`,
-      name: within.name,
-      when: time && `at ${time}`,
-      lines: own.map(({ line, text, values, note }) => ({ label: String(line), text, values, note, look: "ran" })),
-    };
+    return { place: `${file}:${line}`, name: within.name, when: time && `at ${time}`, lines: own.map(frameLineOf) };
   });
 }
 
@@ -90,10 +108,15 @@ function describeEnd({ event, turn }: MessageEnd, name: (node: NodeId) => string
   const trigger = turn.trigger ?? event;
   if (event.kind === "send") return `sends the request to ${name(event.to)}`;
   if (event.kind === "apply") return `applies index ${event.index}`;
+  if (event.kind === "applySnapshot") return "applies a snapshot";
   if (event.kind === "answer") {
     const isPrompt = trigger.kind === "deliver" && trigger.call === event.call;
     return isPrompt ? `gets ${name(event.to)}'s request, and replies` : `replies to ${name(event.to)}`;
   }
+  return describeTrigger(trigger, name);
+}
+
+function describeTrigger(trigger: TraceEvent, name: (node: NodeId) => string): string {
   switch (trigger.kind) {
     case "deliver":
       return `gets ${name(trigger.from)}'s request`;

@@ -1,8 +1,9 @@
 /** Finds the ends of a step's message: the events whose turns hold the code of that step. */
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
-import type { RunLines } from "../../explain/replay/lines-that-ran";
+import type { Recording } from "../../explain/replay/recording";
 import type { StoryStep } from "../story/step";
+import { isOfService } from "./service-lines";
 
 export interface MessageEnd {
   event: TraceEvent;
@@ -12,16 +13,18 @@ export interface MessageEnd {
 type OfCall = Extract<TraceEvent, { call: number }>;
 
 /** Returns the ends in order, one for each turn. */
-export function findEnds(events: readonly TraceEvent[], run: RunLines, step: StoryStep): MessageEnd[] {
-  const own = run.turnAt(step.n) === undefined ? lastActivity(events, run, step) : events[step.n];
+export function findEnds(run: Recording, step: StoryStep): MessageEnd[] {
+  const { events, lines } = run;
+  const own = lines.turnAt(step.n) === undefined ? lastActivity(run, step) : events[step.n];
   if (own === undefined) return [];
-  const message = messageOf(events, own, run.turnAt(own.n)!, step);
-  const ends = new Map<LoggedTurn, TraceEvent>();
-  // In a turn with several of these events, the later one says more: a reply rather than the request's arrival.
-  for (const each of [...(message ? journeyOf(events, message) : []), own]) {
-    const turn = run.turnAt(each.n);
-    if (turn !== undefined && (!ends.has(turn) || each !== own || own.kind === "apply")) ends.set(turn, each);
-  }
+  // A service's entry comes from its own replica, whatever message let that deliver it.
+  const isEntry = own.kind.startsWith("apply") && isOfService(events);
+  const message = isEntry ? undefined : messageOf(events, own, lines.turnAt(own.n)!, step);
+  // A message's events say more about their turn than the step's own event, and the later of them the most.
+  const all = [own, ...(message ? journeyOf(events, message) : [])];
+  const ends = new Map(
+    all.flatMap((event) => [lines.turnAt(event.n) ?? []].flat().map((turn) => [turn, event] as const)),
+  );
   return [...ends].map(([turn, event]) => ({ turn, event })).sort((a, b) => a.turn.n - b.turn.n);
 }
 
@@ -68,13 +71,19 @@ function journeyOf(events: readonly TraceEvent[], message: OfCall): TraceEvent[]
   }
 }
 
-/** No code runs when the tester stops waiting. Returns the last arrival of a message to or from one of its nodes. */
-function lastActivity(events: readonly TraceEvent[], run: RunLines, { n, nodes }: StoryStep): TraceEvent | undefined {
+/**
+ * No code runs when the tester stops waiting. Returns the last arrival of a message to or from one of the step's nodes.
+ * Under a service, Raft's own messages come second.
+ */
+function lastActivity({ events, lines, servers }: Recording, { n, nodes }: StoryStep): TraceEvent | undefined {
   const recorded = (isWanted: (event: TraceEvent) => boolean): TraceEvent | undefined =>
-    events.findLast((each) => each.n < n && isWanted(each) && run.turnAt(each.n)?.isLost === false);
-  const isOwn = (node: NodeId): boolean => nodes.includes(node);
+    events.findLast((each) => each.n < n && isWanted(each) && lines.turnAt(each.n)?.isLost === false);
+  const endsOf = (event: TraceEvent): NodeId[] =>
+    event.kind === "deliver" || event.kind === "return" ? [event.server, event.from] : [];
+  const isOwn = (event: TraceEvent): boolean => endsOf(event).some((node) => nodes.includes(node));
   return (
-    recorded((each) => (each.kind === "deliver" || each.kind === "return") && [each.server, each.from].some(isOwn)) ??
-    recorded((each) => isOwn(serverOf(each)))
+    recorded((each) => isOwn(each) && endsOf(each).some((node) => node >= servers)) ??
+    recorded(isOwn) ??
+    recorded((each) => nodes.includes(serverOf(each)))
   );
 }

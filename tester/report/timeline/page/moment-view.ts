@@ -8,14 +8,11 @@ import { troubleOf, type LogRow, type Moment, type ServerLook } from "../../clus
 import { escape } from "../../html-text";
 import type { StoryStep } from "../../story/step";
 import type { PageRun } from "./run";
-import { serviceFieldsHtml } from "./service-state";
 
 export interface StepSelection {
   title: string;
   place: number;
   step: StoryStep | undefined;
-  /** The server whose service's fields are shown. */
-  server: NodeId;
 }
 
 const COLUMNS_MAX = 6;
@@ -120,11 +117,6 @@ export function momentHtml(run: PageRun, moment: Moment, selection: StepSelectio
   const { indices, focus } = columnsOf(run, servers, selection);
   const hasLogs = indices.length > 0;
   const heads = hasLogs ? indices.map((index) => `<th>${index}</th>`).join("") : "<th>Next timer</th>";
-  const fields = serviceFieldsHtml(run, selection.server, animation.turnEnd(place));
-  const nameHtml = (id: NodeId): string =>
-    fields === ""
-      ? animation.name(id)
-      : `<button value="${id}" aria-pressed="${id === selection.server}" title="Show its fields">${animation.name(id)}</button>`;
   const rows = servers.map((server) => {
     const { id, log } = server;
     const entries = indices.map((index) =>
@@ -133,12 +125,12 @@ export function momentHtml(run: PageRun, moment: Moment, selection: StepSelectio
     const cells = (hasLogs ? entries : [timerText(run, server, moment, place)]).map((cell) => `<td>${cell}</td>`);
     const earlier = `<td colspan="${indices.length}"><small>${log.isApplied ? "applied up to" : "ends at"} ${log.last}</small></td>`;
     const all = `<td>${stateHtml(run, server, moment)}</td>${log.last > 0 && log.last < indices[0] ? earlier : cells.join("")}`;
-    return `<tr${blamed.includes(id) ? ' class="blamed"' : ""}><th>${nameHtml(id)}</th>${all}</tr>`;
+    return `<tr${blamed.includes(id) ? ' class="blamed"' : ""}><th>${animation.name(id)}</th>${all}</tr>`;
   });
   const committed = animation.picture.logWords?.committed ?? "committed";
   const key = `<span class="entry on term0">1</span> ${committed}, of ${run.describer.numbers.term} 1 <span class="entry term0">1</span> not yet${rows.some((row) => row.includes(SNAPSHOT)) ? `${SNAPSHOT} snapshot` : ""}`;
   const content = servers.every(({ log }) => log.isApplied) ? "State and applied entries" : "State and log";
   return `<div class="head"><b>${title}</b><small>${secondsOf(moment.atUs)}</small><small class="end">${hasLogs ? key : "The logs are empty"}</small></div>
 <div class="picture ${step?.kind ?? "event"}">${ringSvg(run, moment, lanes, blamed)}
-<table${hasLogs ? ' class="logs"' : ""}><thead><tr><th colspan="2">${hasLogs ? content : "State"}</th>${heads}</tr></thead><tbody>${rows.join("")}</tbody></table></div>${fields}`;
+<table${hasLogs ? ' class="logs"' : ""}><thead><tr><th colspan="2">${hasLogs ? content : "State"}</th>${heads}</tr></thead><tbody>${rows.join("")}</tbody></table></div>`;
 }

@@ -1,15 +1,23 @@
-/** Shows a service's own fields at one step of the story, such as its store and its table of duplicates. */
-import type { NodeId } from "../../../engine/trace/event";
+/** Shows a service at one step of the story: one server's own fields, such as its store and its table of duplicates. */
+import { secondsOf, type NodeId } from "../../../engine/trace/event";
+import { troubleOf, type Moment, type ServerLook } from "../../cluster-view/moment";
 import { escape } from "../../html-text";
+import type { StepSelection } from "./moment-view";
 import type { PageRun } from "./run";
 
 /** Matches a map, a list or an object. These come before the numbers and flags. */
 const TABLE = /[[{(]/;
 
-/** Returns one server's fields after the event at `place`, or "" if no server shows any. */
-export function serviceFieldsHtml(run: PageRun, server: NodeId, place: number): string {
-  const { fields, animation } = run;
-  if (run.nodes.every((node) => fields.ofService(node, place).size === 0)) return "";
+function buttonHtml({ animation }: PageRun, server: ServerLook, place: number, isChosen: boolean): string {
+  const { id, isUp, isPaused, reach, role } = server;
+  const { last } = animation.applied.at(id, place);
+  const facts = isUp ? [last > 0 && `applied ${last}`, troubleOf(isPaused, reach)] : ["down"];
+  const name = `${isUp && role === "leader" ? "★" : ""}${animation.name(id)}`;
+  const note = escape(facts.filter(Boolean).join(", "));
+  return `<button value="${id}" aria-pressed="${isChosen}"><b>${name}</b> <small>${note}</small></button>`;
+}
+
+function fieldsHtml({ fields, animation }: PageRun, server: NodeId, place: number): string {
   const [before, after] = [animation.turnStart(place) - 1, place].map((each) => fields.ofService(server, each));
   const items = [...after]
     .sort(([, a], [, b]) => Number(TABLE.test(b)) - Number(TABLE.test(a)))
@@ -17,7 +25,22 @@ export function serviceFieldsHtml(run: PageRun, server: NodeId, place: number): 
       const look = text === before.get(name) ? "" : ' class="changed"';
       return `<div${look}><dt>${escape(name)}</dt> <dd>${escape(text)}</dd></div>`;
     });
-  const name = `The service on ${animation.name(server)}`;
-  const list = items.length === 0 ? "<small>is not running</small>" : `<dl>${items.join("")}</dl>`;
-  return `<div id="service" tabindex="0" role="group" aria-label="${name}"><b>${name}</b> ${list}</div>`;
+  return items.length === 0 ? "<small>This server shows no fields now.</small>" : `<dl>${items.join("")}</dl>`;
+}
+
+/** Returns undefined if no server shows fields of a service. */
+export function serviceHtml(
+  run: PageRun,
+  moment: Moment,
+  selection: StepSelection,
+  chosen: NodeId,
+): string | undefined {
+  const place = run.animation.turnEnd(selection.place);
+  if (run.nodes.every((node) => run.fields.ofService(node, place).size === 0)) return undefined;
+  const servers = moment.servers.filter(({ id }) => id === chosen || run.data.lanes.includes(id));
+  const buttons = servers.map((server) => buttonHtml(run, server, place, server.id === chosen));
+  const name = `The service on ${run.animation.name(chosen)}`;
+  return `<div class="head"><b>${selection.title}</b><small>${secondsOf(moment.atUs)}</small><small class="end">${name}; changes are bold</small></div>
+<div id="replicas" role="group" aria-label="The servers">${buttons.join("")}</div>
+<div id="service" tabindex="0" role="group" aria-label="${name}">${fieldsHtml(run, chosen, place)}</div>`;
 }

@@ -34,8 +34,10 @@ export class StepCodeView {
 /** Scrolls a section's line into view. The lines above it led to it, so they get most of the room. */
 function reveal(section: HTMLElement): void {
   const list = section.parentElement!;
-  const line = section.querySelectorAll("li")[Number(section.dataset.focus)];
+  const lines = [...section.querySelectorAll("li")];
+  const line = lines[Number(section.dataset.focus)];
   const heading = section.querySelector("small")!.offsetHeight;
   const lowest = line.offsetTop + line.offsetHeight - list.clientHeight * 0.8;
-  list.scrollTop = Math.max(section.offsetTop, Math.min(line.offsetTop - heading, lowest));
+  const first = lines.find((each) => each === line || each.offsetTop - heading >= lowest)!;
+  list.scrollTop = first.offsetTop - heading;
 }

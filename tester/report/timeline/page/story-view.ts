@@ -8,6 +8,7 @@ import { fitFindings } from "./fit-findings";
 import { momentHtml, type StepSelection } from "./moment-view";
 import { SIGNS } from "./remarks";
 import type { PageRun } from "./run";
+import { serviceHtml } from "./service-state";
 import type { StepCodeView } from "./step-code-view";
 import { ARROWHEADS, badge, lanesSvg, TERM_STYLES } from "./story-lanes";
 
@@ -42,8 +43,9 @@ export class StoryView {
     this.explain();
     addEventListener("resize", () => fitFindings());
     find("moment").addEventListener("click", ({ target }) => {
-      if (!(target instanceof HTMLButtonElement)) return;
-      this.showCluster({ ...this.selection!, server: Number(target.value) });
+      const button = (target as Element).closest("button");
+      if (button === null) return;
+      this.showCluster(this.selection!, Number(button.value));
       find("moment").querySelector<HTMLElement>("[aria-pressed=true]")?.focus();
     });
   }
@@ -54,7 +56,7 @@ export class StoryView {
     for (const [i, input] of this.inputs.entries()) input.checked = i === step;
     const own = step === undefined ? undefined : run.data.steps[step];
     const title = step === undefined ? `After event ${run.events[place].n}` : `After step ${step + 1}`;
-    this.showCluster({ title, place, step: own, server: run.serverAt(place) });
+    this.showCluster({ title, place, step: own }, run.serverAt(place));
     fitFindings();
     if (step !== undefined) this.code.show(step);
     const row = step === undefined ? undefined : this.inputs[step].parentElement!;
@@ -66,10 +68,12 @@ export class StoryView {
     list.scrollTop = Math.max(lowest, Math.min(list.scrollTop, row.offsetTop));
   }
 
-  private showCluster(selection: StepSelection): void {
+  /** @param server the one whose fields to show, if the servers run a service */
+  private showCluster(selection: StepSelection, server: NodeId): void {
     this.selection = selection;
     const moment = this.momentAt(this.run.animation.turnEnd(selection.place));
-    find("moment").innerHTML = momentHtml(this.run, moment, selection);
+    find("moment").innerHTML =
+      serviceHtml(this.run, moment, selection, server) ?? momentHtml(this.run, moment, selection);
   }
 
   private momentAt(place: number): Moment {
