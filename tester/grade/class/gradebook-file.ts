@@ -25,6 +25,8 @@ export function gradebookFrom(
   });
   tellSummary({ ...tableHeading("Gradebook", file), details: summary }, listener);
   warnOfAll("In the gradebook:", cautions, listener);
+  const zoneNote = table.book.table.platform.table?.zoneNote;
+  if (zoneNote && reading?.isBesideRoster && reading.dueMs !== undefined) listener.note(zoneNote);
   return table.book;
 }
 

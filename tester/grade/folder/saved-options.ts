@@ -15,7 +15,7 @@ import {
 } from "../options";
 import { SOME_SALT, type RememberedOptions } from "./memory-file";
 import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
-import { Confirmed, latestOf, matchesFor } from "../students/match/confirmed";
+import { Confirmed, latestOf, matchableNames, matchesFor } from "../students/match/confirmed";
 import { deadlineFrom, momentFrom, instantOf } from "../time/parse-date";
 import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
@@ -244,7 +244,7 @@ export function withCurrentMatches(
   submissions: readonly { name: string }[],
 ): RememberedOptions {
   const matches = new Confirmed(typed);
-  const gone = matches.unknownAmong(submissions.map(({ name }) => name));
+  const gone = matches.unknownAmong(matchableNames(submissions));
   const currentMatches = matchesFor(
     memory.choices.match ?? [],
     (submission) => !gone.has(submission) || matches.of(submission) !== "",

@@ -263,7 +263,10 @@ function csvWith(
       const { text, quoted } = row.cells.at(index) ?? { text: "", quoted: false };
       return { text: texts.get(row)?.get(index) ?? text, quoted };
     });
-  return csvText([table.header, ...table.rows.filter(isKept)].map(cellsOf), table.sheet.layout);
+  const { layout } = table.sheet;
+  // A platform expects tabs only in a file with another ending.
+  const separator = layout.separator === "\t" ? "," : layout.separator;
+  return csvText([table.header, ...table.rows.filter(isKept)].map(cellsOf), { ...layout, separator });
 }
 
 /** Returns each student's cell in a gradebook that an older version filled in. @throws TableError */

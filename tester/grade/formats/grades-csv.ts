@@ -59,10 +59,14 @@ function reasonsIn({ labs, doubts }: Grade): string {
   return [...new Set([...rows, ...reasons, ...labs.flatMap(deductionsInWords)])].map(shownLine).join(" ");
 }
 
-/** Returns the cells that identify the students. For a team, each cell lists the values of all members. */
+/**
+ * Returns the cells that identify the students. For a team, each cell lists the values of all members, and a section
+ * once.
+ */
 function studentCells(students: readonly Student[] = []): string[] {
   return STUDENT_COLUMNS.map((column) => {
     const values = students.map((student) => shownLine(student[column]));
+    if (column === "section") return [...new Set(values)].filter(Boolean).join(TOGETHER);
     return values.some(Boolean) ? values.join(TOGETHER) : "";
   });
 }

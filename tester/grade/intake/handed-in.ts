@@ -21,6 +21,8 @@ import { openDownload, withoutWrapper } from "./open-download";
 import { accountIn, platformOfNumbered } from "../platforms/platforms";
 import { warningsAbout } from "./skipped-files";
 import { type Listener, tellList, warnOfAll, warning } from "../listener";
+import { discardedAmong, namesOfAttempt } from "./discarded";
+import { headCommitOf } from "./head-commit";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "assignment"> {
   /** The submission's name, without an archive's extension. */
@@ -36,6 +38,10 @@ export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "a
   isLate: boolean;
   /** The submission time in milliseconds since 1970, if the platform provides it. */
   submittedAtMs?: number | undefined;
+  /** The commit that its folder has checked out, if it is a clone. */
+  commit?: string | undefined;
+  /** The names of the same owner's attempts that the instructor has discarded. */
+  discarded?: readonly string[] | undefined;
 }
 
 export interface Inventory {
@@ -51,9 +57,16 @@ interface IntakeOptions {
   roster?: Directory<KnownStudent> | undefined;
   /** The lab parts that are being graded. */
   labs?: readonly string[] | undefined;
+  /** Whether a match gives the submission or the attempt of this name to nobody. */
+  isForNobody?: (name: string) => boolean;
 }
 
-export function handedIn(download: Download, { roster, labs = [] }: IntakeOptions = {}): Inventory {
+const DISCARDED = { state: "replaced", reason: "A --match gives it to nobody, so an earlier attempt counts." } as const;
+
+export function handedIn(
+  download: Download,
+  { roster, labs = [], isForNobody = () => false }: IntakeOptions = {},
+): Inventory {
   const entries = entriesOf(download, roster);
   const rows = entries.flatMap(({ name, dismissal }): LedgerRow[] =>
     dismissal === undefined ? [] : [{ entry: name, state: "not a submission", submission: "", reason: dismissal }],
@@ -65,12 +78,19 @@ export function handedIn(download: Download, { roster, labs = [] }: IntakeOption
   const start = sharedStart([...owners.values()].map(([{ owner }]) => owner));
   const submissions: HandedIn[] = [];
   for (const own of owners.values()) {
-    const choice = chooseAttempt(own, labs);
-    const submission = submissionOf(choice, start);
-    submissions.push({ ...submission, ...earlierNamesIn(own, submission) });
-    rows.push(
-      ...choice.rows.map(({ entry, state, reason }) => ({ entry, state, submission: submission.name, reason })),
+    const discarded = discardedAmong(own, isForNobody);
+    const choice = chooseAttempt(
+      own.filter((entry) => !discarded.includes(entry)),
+      labs,
     );
+    const submission = submissionOf(choice, start);
+    submissions.push({
+      ...submission,
+      ...earlierNamesIn(own, submission),
+      discarded: discarded.flatMap(namesOfAttempt),
+    });
+    const ownRows = [...choice.rows, ...discarded.map(({ name }) => ({ entry: name, ...DISCARDED }))];
+    rows.push(...ownRows.map(({ entry, state, reason }) => ({ entry, state, submission: submission.name, reason })));
   }
   const teams =
     roster &&
@@ -132,6 +152,7 @@ function submissionOf(
     openKind,
     isLate,
     submittedAtMs,
+    commit: typeof path === "string" ? headCommitOf(path) : undefined,
     datesMs,
     submitters,
     platform,
@@ -148,10 +169,18 @@ export function someNames(names: readonly string[]): string {
 }
 
 /** Reports the entries that aren't graded although nothing is wrong, and those without a known author. */
+
 export function tellLeftOut({ rows, submissions, warnings }: Inventory, listener: Listener): void {
   warnOfAll("The download's zip has unusual entries:", warnings, listener);
+
+  const discarded = new Set(submissions.flatMap((each) => each.discarded ?? []));
+
   const entries = (wanted: LedgerRow["state"]): string =>
-    someNames(rows.filter(({ entry, state }) => state === wanted && !isHousekeeping(entry)).map(({ entry }) => entry));
+    someNames(
+      rows
+        .filter(({ entry, state }) => state === wanted && !isHousekeeping(entry) && !discarded.has(entry))
+        .map(({ entry }) => entry),
+    );
   tellList(
     warning(listener).note,
     "These entries were ignored, because they have no uploaded code",

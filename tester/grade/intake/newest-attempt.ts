@@ -5,13 +5,14 @@
 import { few } from "../../base/text/few";
 import { isEntryFile } from "../../submission/take";
 import { lookupAmong, meantBy, ownPath, specifiersIn } from "../../submission/imports";
-import { showName } from "../../submission/file-name";
+import { archiveEnding, isTestFile, showName } from "../../submission/file-name";
+import { languageOfFile } from "../../submission/languages";
 import { attemptsOf, isLooseDocument, type Attempt } from "./attempts";
 import type { DownloadEntry } from "./download";
 import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { mainFileOf } from "../candidate/rivals";
-import { hashOf, objectionToOnly } from "../candidate/submission";
+import { hashOf, objectionToOnly, type SubmittedFile } from "../candidate/submission";
 import { objectionToSkipped } from "./skipped-files";
 
 const NAMES_SHOWN = 6;
@@ -36,15 +37,26 @@ function namesOf(attempts: readonly Attempt[]): string {
  * Returns a file of an older attempt that the newest one needs and lacks, as when a student uploads only what has
  * changed.
  */
-function leftBehind({ path, contents: { files } }: Attempt, { contents: older }: Attempt): string | undefined {
+function leftBehind({ entries, contents: { files } }: Attempt, { contents: older }: Attempt): string | undefined {
   if (mainFileOf(files) === undefined && mainFileOf(older.files) !== undefined) return mainFileOf(older.files)!.name;
-  if (typeof path === "string") return undefined;
+
   const own = lookupAmong(files);
   const earlier = lookupAmong(older.files);
   const imported = files.flatMap(({ name, text }) => specifiersIn(text).flatMap((each) => ownPath(name, each) ?? []));
   const services = older.files.map(({ name }) => name).filter(isEntryFile);
   const lacking = [...imported, ...services].filter((each) => meantBy(each, "code", own).files.length === 0);
-  return lacking.flatMap((each) => meantBy(each, "code", earlier).files).at(0);
+  const isArchive = entries.some(({ name }) => archiveEnding(name) !== undefined);
+  const wanted = lacking.flatMap((each) => meantBy(each, "code", earlier).files).at(0);
+  return wanted ?? (isArchive ? undefined : missingFromPackage(files, older.files));
+}
+
+/** The files of a package don't import each other, so an upload of only some of them may need the rest. */
+function missingFromPackage(files: readonly SubmittedFile[], older: readonly SubmittedFile[]): string | undefined {
+  const [now, before] = [files, older].map((all) =>
+    all.map(({ name }) => name).filter((name) => languageOfFile(name) && !isTestFile(name)),
+  );
+  const isPart = now.length > 0 && now.every((name) => before.includes(name));
+  return isPart ? before.find((name) => !now.includes(name)) : undefined;
 }
 
 /**

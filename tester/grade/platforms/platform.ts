@@ -157,6 +157,10 @@ interface TableReader {
   flagColumns?: (table: PlatformTable) => Column[];
   /** Matches a part of a status that is an extension, even if it doesn't have that word. */
   extension?: RegExp;
+  /** A sentence about the zone of its times, which they don't name. */
+  zoneNote?: string;
+  /** Set if some of its columns look like times of submission, but are the assignment's dates. */
+  hasOtherDates?: true;
   /** Returns the table with one row for each student, if it has another form. */
   asRoster?: (table: PlatformTable) => TableSheet | undefined;
 }

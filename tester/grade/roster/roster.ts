@@ -17,6 +17,8 @@ import { listUnder } from "../listener";
 export interface Enrolled extends Person, Times {
   /** The student's dialect of Raft, or "" for the course's default. */
   dialect: string;
+  /** The commit whose time the row has, or its first digits. */
+  commit?: string;
   hasNamesake?: true | undefined;
   /** The student's key in the table of students. */
   key?: string;
@@ -91,8 +93,8 @@ export class Roster {
     this.hasGeneralTimes = times.hasGeneral;
     this.grouping = options.isIndividual ? "none" : groupingOf(table);
     this.directory = new Directory(this.students);
-    const used = [...PERSONAL, "role" as const, "dialect" as const, "status" as const].flatMap((meaning) =>
-      table.columnsOf(meaning),
+    const used = [...PERSONAL, "role" as const, "dialect" as const, "status" as const, "commit" as const].flatMap(
+      (meaning) => table.columnsOf(meaning),
     );
     const staff = table.rows.filter(isStaff).flatMap((row) => personIn(table, row) ?? []);
     this.summary = [
@@ -162,7 +164,13 @@ function studentRowsIn(table: Table, row: Row, times: RosterTimes): RosterRow[] 
   const isMerged = (text: string): boolean => /[\r\n]/.test(text) && text.includes(table.sheet.layout.separator);
   const merged = table.columns.find((column) => column.meaning !== undefined && isMerged(table.peek(row, column)));
   if (merged !== undefined) throw table.errorAt(row, merged, "spans several rows: look for a missing quotation mark");
-  return [{ row, student: { ...person, ...factsIn(table, row, times), ...(problem && { problem }) } }];
+  const commit = /^[0-9a-f]{7,}$/.exec(table.value(row, "commit").toLowerCase())?.[0];
+  return [
+    {
+      row,
+      student: { ...person, ...factsIn(table, row, times), ...(commit && { commit }), ...(problem && { problem }) },
+    },
+  ];
 }
 
 /** Returns a row's times and dialect. */

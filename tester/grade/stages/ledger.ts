@@ -12,15 +12,16 @@ import { warning, type Listener } from "../listener";
 import type { Choices } from "../options";
 import type { LedgerRow, GradesFile } from "../result";
 import type { Attributed } from "../students/attribution";
-import { Confirmed } from "../students/match/confirmed";
+import { Confirmed, matchableNames, matchesFor } from "../students/match/confirmed";
 import { labelOf } from "../students/match/match";
-import type { RosterOptions } from "../roster/roster";
+import type { RosterFacts, RosterOptions } from "../roster/roster";
 import { studentKey } from "../student";
 import { classTableOf, NO_LISTING, type ClassTable, type Listing } from "../students/enrollment";
 import { joinStudents, stillKnown } from "../students/join/join";
 import { linksBy } from "../students/join/links";
 import type { StudentRow } from "../students/row";
 import { noticing, type Noticed } from "../notices";
+import { withRestOfClass } from "../students/exceptions";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */
@@ -31,7 +32,8 @@ export interface Ledger {
   table: ClassTable | undefined;
 }
 
-interface LedgerOptions extends Pick<Grading, "roster">, Partial<Pick<Grading, "labs" | "book" | "newMatches">> {
+interface LedgerOptions extends Partial<Pick<Grading, "labs" | "book" | "newMatches">> {
+  roster: RosterFacts | undefined;
   options: Choices;
   /** How to read the gradebook's times. */
   reading?: RosterOptions;
@@ -42,7 +44,12 @@ interface LedgerOptions extends Pick<Grading, "roster">, Partial<Pick<Grading, "
 
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
 export function buildLedger(download: Download, asked: LedgerOptions): Noticed<Ledger> {
-  return noticing("class", (listener) => accountFor(download, asked, listener));
+  const { roster, book, reading = {} } = asked;
+  const whole = roster && book && withRestOfClass(roster, book, reading);
+  return noticing("class", (listener) => {
+    if (whole) listener.note("Everybody on the roster is late or has an extension, so the gradebook lists the class.");
+    return accountFor(download, { ...asked, roster: whole ?? roster }, listener);
+  });
 }
 
 function accountFor(download: Download, asked: LedgerOptions, listener: Listener): Ledger {
@@ -86,17 +93,23 @@ function joinClass(
   const sources = { roster: roster?.students, entries: book?.entries, stored };
   const first = joinStudents(sources);
   const unlinked = listing === NO_LISTING ? undefined : classTableOf(stillKnown(first.rows), listing);
-  const found = handedIn(download, { roster: unlinked?.directory, labs });
+  const matches = new Confirmed(options.match);
+  const isForNobody = (name: string): boolean => matches.of(name) === "";
+  const found = handedIn(download, { roster: unlinked?.directory, labs, isForNobody });
   const inventory = unlinked && asked.last ? withReopened(found, unlinked, asked.last) : found;
   tellLeftOut(inventory, listener);
   const names = inventory.submissions.map(({ name }) => name);
   const typed = new Confirmed(newMatches);
-  typed.checkSubmissions(names, new Set(stored.flatMap(({ published }) => published?.submission ?? [])));
+  typed.checkSubmissions(
+    matchableNames(inventory.submissions),
+    new Set(stored.flatMap(({ published }) => published?.submission ?? [])),
+  );
   if (unlinked === undefined) {
-    if (newMatches.length > 0) throw new UsageError("--match needs --roster or --gradebook.");
+    const discarded = inventory.submissions.flatMap((each) => each.discarded ?? []);
+    if (matchesFor(newMatches, (name) => !discarded.includes(name)).length > 0)
+      throw new UsageError("--match needs --roster or --gradebook.");
     return { held: inventory, table: undefined };
   }
-  const matches = new Confirmed(options.match);
   const submissions = matches.addedTo(inventory.submissions);
   const links = linksBy(submissions, unlinked);
   const joined = links.length === 0 ? first : joinStudents(sources, links);

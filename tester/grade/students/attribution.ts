@@ -30,6 +30,8 @@ export interface Attributed {
   absent: Student[] | undefined;
   /** Submissions that match no student on the roster. */
   strangers: string[];
+  /** Set if some of them have only a student's name, and the tables have no names. */
+  lacksNames: boolean;
   /** Students with a submission whom only the gradebook lists. */
   offRoster: Student[];
   /** Each student's submissions, by the student's key. */
@@ -108,6 +110,7 @@ export function attribute(
     attempts,
     sharingTeams: [...new Set(teammates.map(({ team }) => team))].sort(),
     strangers: roster === undefined ? [] : namesOf(({ owners, confirmed }) => owners.length === 0 && confirmed !== ""),
+    lacksNames: roster?.students.every(({ name }) => name === "") === true && all.some(isNamedStranger),
     undecided: roster === undefined ? new Map<string, Caution>() : undecidedIn(all, roster),
     doubles: doublesIn(byStudent, studentOf),
     untimed: late.dueMs === undefined ? [] : namesOf(isUntimed),
@@ -120,6 +123,10 @@ function isUntimed({ platform, timing }: Owned & { timing: Timing }): boolean {
   return (
     submittedAtMs === undefined && !platform?.names?.flagsLateWork && !isFlagged && !dispute && problems.length === 0
   );
+}
+
+function isNamedStranger({ name, author = name, owners, confirmed }: Owned): boolean {
+  return owners.length === 0 && confirmed === undefined && /\p{L},? \p{L}/u.test(author);
 }
 
 function undecidedIn(all: readonly Owned[], { directory }: Enrollment): Map<string, Caution> {

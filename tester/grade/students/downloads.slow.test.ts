@@ -193,12 +193,9 @@ describe("a student whom the download lacks", () => {
       ],
     ],
     [
-      "starts from 0 with a bonus",
+      "gets no grade from a bonus",
       [submitted, { "out/adjustments.csv": `${ADJUSTMENTS}Bob B,1,Bonus` }],
-      [
-        "exit 0: Ann A 1.5, Bob B 1",
-        'Bob B (Participant 8)  none → 1  adjustment: +1, "Bonus"; note: the platform has a submission that the download lacks',
-      ],
+      ["exit 0: Ann A 1.5"],
     ],
   ])("%s", expectStory);
 

@@ -73,6 +73,7 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
       ...timesOf(row, own, exported),
       problem: own.problem && `In the ${listing.table}, ${own.problem}.`,
       dialect: own.dialect,
+      ...(listed?.commit && { commit: listed.commit }),
       team,
       exportedTeam: book?.team,
       formerTeam: own.formerTeam,

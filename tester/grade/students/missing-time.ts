@@ -12,7 +12,7 @@ export const MISSING_TIME: Doubt = {
 };
 
 export const MISSING_TIME_ADVICE =
-  'Enter each time in the roster\'s column "submitted", and grade the class again. To charge no penalty, add 0 points with a reason in adjustments.csv.';
+  'Enter each time in the roster\'s column "submitted", and grade the class again. Beside --gradebook, a --roster with "login" and "submitted" for just these students is enough. To charge no penalty, add 0 points with a reason in adjustments.csv.';
 
 export function lacksTime({ isFlagged, submittedAtMs }: Timing, { percentADay }: LateRule): boolean {
   return percentADay > 0 && isFlagged && submittedAtMs === undefined;

@@ -126,7 +126,9 @@ describe("a merge of sections", () => {
   test.each(["one download", "a download each", "a match for nobody"])(
     "keeps each TA's points, with %s",
     async (how) => {
-      const { at, grade, adjust, write, imported } = courseWith(files);
+      // A roster on which everybody is late or has an extension is no section.
+      const rosters = { "mon.csv": `${files["mon.csv"]}\ncyd`, "tue.csv": `${files["tue.csv"]}\ndee` };
+      const { at, grade, adjust, write, imported } = courseWith({ ...files, ...rosters });
       for (const [out, other] of [
         ["mon", "bob"],
         ["tue", "ann"],

@@ -25,9 +25,13 @@ export function remarkOnMatches({ sharingTeams, offRoster, untimed }: Attributed
 }
 
 export function tellMatches(attributed: Attributed, listener: Listener): void {
-  const { undecided, strangers } = attributed;
+  const { undecided, strangers, lacksNames } = attributed;
   tellList(listener.result, "These submissions match no student", semicolonList(strangers.map(showName)));
-  if (strangers.some((name) => !undecided.has(name)))
+  if (lacksNames)
+    listener.result(
+      "The download has the students' names, but your tables don't. Export the gradebook again with first and last names, or add them to the roster.",
+    );
+  else if (strangers.some((name) => !undecided.has(name)))
     listener.result("To give one to a student, add --match SUBMISSION=LOGIN.");
   for (const caution of undecided.values()) warnOf(caution, listener);
   tellDoubles(attributed, warning(listener));

@@ -96,7 +96,7 @@ describe("the roster's time counts", () => {
     [
       "without a note if an extension covers both",
       [{ ...GRADESCOPE, "roster.csv": "login,submitted,extension\nann,2026-12-12 10:00,7" }],
-      ["exit 0: ann 1.5", "Ann A (ann)  1.5  extension: 7 days"],
+      ["exit 0: ann 1.5", "Ann A (ann)  1.5  extension: 7 days", "Bob B (bob)  none  no submission"],
     ],
     [
       "against the date in a file's name",
@@ -131,6 +131,7 @@ describe("the roster's time counts", () => {
       [
         "exit 0: ann 1.2",
         "Ann A (ann)  1.2  2 days late; note: counts as 2 days late, but the platform shows it as on time",
+        "Bob B (bob)  none  no submission",
       ],
     ],
     [
@@ -251,7 +252,7 @@ test.each<[string, string, number, boolean]>([
       `ann ${points}`,
       isUnused,
     ]);
-    expect(listed()).toEqual([expect.stringMatching(/^Ann A \(ann\) .*(late|extension)/)]);
+    expect(listed()[0]).toMatch(/^Ann A \(ann\) .*(late|extension)/);
   },
 );
 

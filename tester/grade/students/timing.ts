@@ -10,11 +10,11 @@ import type { SubmissionStatus } from "../platforms/platform";
 import type { Times } from "../roster/table/times";
 import type { Lateness } from "../../score/corrections";
 
-type Dated = Pick<HandedIn, "platform" | "isLate" | "submittedAtMs" | "datesMs">;
+type Dated = Pick<HandedIn, "platform" | "isLate" | "submittedAtMs" | "datesMs" | "commit">;
 
 export interface Timing extends Times {
   lateness: Lateness | undefined;
-  /** Whether the download or an author's status says that the work is late. */
+  /** Whether the download's flag or date, or an author's status, says that the work is late. */
   isFlagged: boolean;
   /** A clause, if the download or a platform's table gives other late days than the time that counts. */
   dispute: string | undefined;
@@ -52,7 +52,7 @@ export function longestExtension(team: readonly Times[], { dueMs = 0, zone }: Pa
  * @param timed the students whose times count
  */
 export function timingOf(submission: Dated & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
-  const { isLate, submittedAtMs: platformMs, authors, owners } = submission;
+  const { submittedAtMs: platformMs, datesMs = [], authors, owners } = submission;
   const extension = longestExtension(owners, rule);
   const daysAt = (submittedAtMs: number): number | undefined => daysLate({ submittedAtMs, extension }, rule);
   const rosterTimesMs = timed
@@ -60,15 +60,30 @@ export function timingOf(submission: Dated & Ownership, timed: readonly Enrolled
     .filter((ms) => platformMs === undefined || daysAt(ms) !== daysAt(platformMs));
   const exportedMs = latestOf(timed.flatMap(({ exportedAtMs }) => exportedAtMs ?? []));
   const times = { submittedAtMs: latestOf(rosterTimesMs) ?? platformMs ?? exportedMs, extension };
+  // A date has no time zone, so it is evidence of lateness, but no time to charge by.
+  const isDatedLate = rule.percentADay > 0 && datesMs.some((ms) => daysAt(inZone(ms, rule.zone)) !== undefined);
+  const waitsForTime = isDatedLate && times.submittedAtMs === undefined;
+  const isLate = submission.isLate || waitsForTime;
   const isFlagged = isLate || authors.some(({ status }) => status?.isLate);
   const statuses = timed.flatMap(({ status }) => status ?? []);
-  const dispute = disputeOf({ ...submission, statuses, exportedMs }, times, rule);
+  const dispute = waitsForTime ? undefined : disputeOf({ ...submission, statuses, exportedMs }, times, rule);
   const lateness = latenessOf({ isLate, ...times }, rule);
   const needsExport = rule.percentADay > 0 && (times.submittedAtMs === undefined || lateness);
-  const problems = owners.flatMap(
-    (each) => each.problem ?? ((needsExport && !each.isOffRoster && each.exportError) || []),
-  );
+  const problems = [
+    ...owners.flatMap((each) => each.problem ?? ((needsExport && !each.isOffRoster && each.exportError) || [])),
+    ...(rule.percentADay > 0 ? otherCommitIn(submission, timed) : []),
+  ];
   return { ...times, isFlagged, dispute, lateness, problems: [...new Set(problems)] };
+}
+
+/** Returns a sentence if the roster's time is that of other files. A student may have pushed again since. */
+function otherCommitIn({ commit: head }: Dated, timed: readonly Enrolled[]): string[] {
+  const listed = timed.flatMap(({ commit }) => commit ?? []);
+  if (head === undefined || listed.length === 0 || listed.some((each) => head.startsWith(each))) return [];
+  const [found, wanted] = [head, listed[0]].map((commit) => commit.slice(0, 7));
+  return [
+    `The roster has the time of commit ${wanted}, but the folder has commit ${found}. Run "git checkout ${wanted}" there. Or correct the time in that row, and clear the cells that name the commit.`,
+  ];
 }
 
 function latestOf(timesMs: readonly number[]): number | undefined {

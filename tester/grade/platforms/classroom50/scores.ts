@@ -15,6 +15,9 @@ const RENAMED: Partial<Record<string, string>> = {
   submissiontag: "tag",
 };
 
+/** Captures the commit at the end of a link or of a tag. */
+const COMMIT = /(?:\/commit\/|\.\.\.|Z-)([0-9a-f]{7,})(?=\s|$)/;
+
 const cellOf = (text: string): Cell => ({ text, quoted: false });
 
 export function isScores({ columns }: PlatformTable): boolean {
@@ -56,13 +59,16 @@ export function scoresAsRoster(table: PlatformTable): TableSheet | undefined {
         // A team's row has only its first member's name.
         return /^(first|last)?name$/.test(key) && !isFirst ? cellOf("") : (row.cells.at(i) ?? cellOf(""));
       });
-      return { ...row, cells: [...own, cellOf(repository), cellOf(logins.length > 1 ? logins.join("+") : "")] };
+      const commit = COMMIT.exec(textIn(row, "commit", "review", "reviewurl", "submissiontag"))?.[1] ?? "";
+      const team = logins.length > 1 ? logins.join("+") : "";
+      return { ...row, cells: [...own, ...[repository, team, commit].map(cellOf)] };
     });
   });
   const names = [
     ...table.columns.map(({ name }, i) => RENAMED[keys[i]] ?? name),
     "student repository name",
     "team name",
+    "submitted commit",
   ];
   const header = { ...table.header, cells: names.map(cellOf) };
   return { ...table.sheet, rows: [header, ...rows.sort((a, b) => a.number - b.number)] };

@@ -45,6 +45,9 @@ export const MOODLE: Platform = {
     accountIn: (table, row) => ({ ...NO_ACCOUNT, participant: table.text(row, participantsIn(table)) }),
     statusIn,
     extension: DATE,
+    zoneNote:
+      "Moodle writes the worksheet's times in the zone of your profile. If that is another one, add --time-zone.",
+    hasOtherDates: true,
   },
   gradebook: { open: (table, column) => (table.platform === MOODLE ? openWorksheet(table, column) : undefined) },
   feedback: { zip: "moodle-feedback.zip", pathsOf: feedbackPaths },

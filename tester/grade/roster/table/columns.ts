@@ -26,6 +26,8 @@ const NAMES = {
     grupp, ryhmä, группа, グループ`,
   /** A platform's name for a submission, which a team's members share. */
   submission: `submission id, student repository name`,
+  /** The commit whose time the row has. */
+  commit: `submitted commit`,
   role: `role, roles, rolle, rôle, rol`,
   dialect: `dialect`,
   status: `status, statut, estado, estatus, stato`,

@@ -23,15 +23,13 @@ const DENIAL = /^(none|no|false|keine|nein)$/i;
 const ROWS_SHOWN = 5;
 
 /** Matches the headers that suggest extensions or submission times, and the cells that may hold one. */
-const LOOKS_TIMED = [
-  [
-    /exten[sdt]|^ext(days?|hours?)?$|extra(time|day|hour)|deadline|duedate|grace|slipday|latedays?|verlanger|prolong|pror?rog/,
-    /[1-9]/,
-  ],
-  [
-    /submit|submiss|handedin|turnedin|timestamp|upload|abgabe|entrega|remis|^(date|time|datum|zeit)/,
-    /\d:\d\d|\d[-./]\d+[-./]\d/,
-  ],
+const LOOKS_EXTENDED = [
+  /exten[sdt]|^ext(days?|hours?)?$|extra(time|day|hour)|deadline|duedate|grace|slipday|latedays?|verlanger|prolong|pror?rog/,
+  /[1-9]/,
+];
+const LOOKS_SUBMITTED = [
+  /submit|submiss|handedin|turnedin|timestamp|upload|abgabe|entrega|remis|^(date|time|datum|zeit)/,
+  /\d:\d\d|\d[-./]\d+[-./]\d/,
 ];
 
 export interface Times {
@@ -136,15 +134,19 @@ export class RosterTimes {
       used.some(
         (each) => labNames.meaningOf(each) === labNames.meaningOf(column) && isForTimes(labNames.meaningOf(each)),
       );
+    const hasOwnTimes = table.platform.table?.hasOtherDates && table.columnsOf("submitted").length > 0;
     const looksTimed = (column: Column): boolean =>
-      LOOKS_TIMED.some(([header, cell]) => header.test(keyOf(column.name)) && table.hasCell(column, cell));
+      (hasOwnTimes && column.meaning !== "submitted" ? [LOOKS_EXTENDED] : [LOOKS_EXTENDED, LOOKS_SUBMITTED]).some(
+        ([header, cell]) => header.test(keyOf(column.name)) && table.hasCell(column, cell),
+      );
     return table.columns.filter((column) => !isCovered(column) && !assignmentIn(column.name) && looksTimed(column));
   }
 
   /** Returns a sentence that names the time zone, if any time that was read has none. */
   get zoneNotes(): string[] {
     const { name } = this.options.zone ?? SystemZone.instance;
-    return this.hasReadLocalTime ? [`Times without a zone are read in ${name}.`] : [];
+    const own = this.table.platform.table?.zoneNote;
+    return this.hasReadLocalTime ? [`Times without a zone are read in ${name}.`, ...(own ? [own] : [])] : [];
   }
 
   of(row: Row): Times {

@@ -1,5 +1,6 @@
 /**
- * Applies the adjustments to a class. A student who submitted nothing has a grade for as long as one names her.
+ * Applies the adjustments to a class. A student who submitted nothing has a grade for as long as one names her. If
+ * she may have handed in work that isn't hers yet, that takes a total, because there is nothing to add to.
  *
  * An adjustment still counts after a resubmission, because a bonus for finding a mistake in the handout holds for any
  * files.
@@ -7,7 +8,7 @@
 import { type Absent, type Grade, type GradesFile, type LabGrade } from "../../result";
 import { withHandGrades } from "../../hand-graded";
 import { withWaiver } from "../missing-time";
-import { absenteeName } from "../../student";
+import { absenteeName, studentKey } from "../../student";
 import { applyAdjustments, type Adjustments } from "./adjustments-file";
 
 const NOTHING = "Nothing was submitted.";
@@ -17,15 +18,25 @@ export function withAdjustments(file: GradesFile, adjustments: Adjustments): Gra
   const submitted = file.grades.filter(({ isAbsent }) => !isAbsent);
   const earlier = file.grades.flatMap(({ isAbsent, students = [] }) => (isAbsent ? students : []));
   const absent: Absent[] = [...earlier, ...(file.absent ?? [])];
-  const named = absent.filter(
-    (student) => submitted.length > 0 && student.open === undefined && adjustments.has(absenteeName(student)),
-  );
+  const mayHaveWork = unmatchedWorkIn(file);
+  const named = absent.filter((student) => {
+    const own = adjustments.get(absenteeName(student));
+    if (own === undefined || submitted.length === 0 || student.open !== undefined) return false;
+    return !mayHaveWork(student) || own.some(({ kind }) => kind === "total");
+  });
   const grades = [...submitted, ...named.map((student) => emptyGrade(student, submitted[0]))];
   return withHandGrades({
     ...file,
     grades: applyAdjustments(grades, adjustments).map((grade) => withWaiver(withProblems(grade, adjustments))),
     absent: file.absent && absent.filter((student) => !named.includes(student)),
   });
+}
+
+/** Returns a function that says whether a student without a submission may have made one. */
+function unmatchedWorkIn({ grades, students = [] }: GradesFile): (student: Absent) => boolean {
+  const hasStray = grades.some((grade) => grade.students === undefined && !grade.isForNobody);
+  const missing = new Set(students.filter(({ isMissing }) => isMissing).map(({ key }) => key));
+  return (student) => hasStray || missing.has(studentKey(student));
 }
 
 function withProblems(grade: Grade, { problems = [] }: Adjustments): Grade {

@@ -37,6 +37,13 @@ function bySubmission(texts: readonly string[]): Map<string, string> {
   return new Map(texts.map((text) => [partsOf(text)[0], text]));
 }
 
+/** Returns the names that a match may have: those of the submissions, and of their discarded attempts. */
+export function matchableNames(
+  submissions: readonly { name: string; discarded?: readonly string[] | undefined }[],
+): string[] {
+  return submissions.flatMap(({ name, discarded = [] }) => [name, ...discarded]);
+}
+
 export class Confirmed {
   private readonly texts: ReadonlyMap<string, string>;
 
@@ -56,7 +63,7 @@ export class Confirmed {
    * attempt passes to the next one from the same account.
    */
   addedTo<T extends AuthorInfo & { name: string }>(submissions: readonly T[]): (T & AuthorInfo)[] {
-    const replaced = [...this.unknownAmong(submissions.map(({ name }) => name))].reverse();
+    const replaced = [...this.unknownAmong(matchableNames(submissions))].reverse();
     const inherited = ({ name, platform }: T): string | undefined => {
       const account = accountIn(name, platform);
       const earlier = account && replaced.find((each) => accountIn(each, platform) === account);

@@ -22,6 +22,7 @@ import {
 } from "./match";
 import { sameStudent, splitIdentity } from "./same-student";
 import { handleOf, isSameName, mayBeOne, teamOf, wordsOf } from "../../roster/spellings";
+import { isNoTeam } from "../../roster/table/person";
 
 /** Matches what GitHub Classroom, a browser or a person appends to the name of a second copy. */
 const COPY = /( ?\(\d+\)|[-_ ]+(v?\d\d?|copy|new|final|late|main|master))$/i;
@@ -134,14 +135,42 @@ class OwnerFinder<T extends KnownStudent> {
     return (
       this.matchById(name) ??
       this.matchByName(name) ??
-      exact(this.directory.team(name)) ??
+      this.byTeam(name) ??
       this.matchNumbered(name) ??
       this.byParticipant(name) ??
       this.afterAssignment(name) ??
       this.byIdAndLogin(name) ??
+      this.byNameAndHandle(name) ??
       this.matchCopy(name) ??
       this.partial(name) ??
       NOBODY
+    );
+  }
+
+  /** A platform shows the upload of one student without a team for all of them, so it doesn't say whose that is. */
+  private byTeam(name: string): Match<T> | undefined {
+    const members = this.directory.team(name);
+    if (members.length < 2 || !isNoTeam(name)) return exact(members);
+    return doubt(members, "any student without a team may have uploaded it");
+  }
+
+  /** Matches an author whose id or login stands beside her name, as in `Lovelace Ada 7001` or `Ada Lovelace (ada)`. */
+  private byNameAndHandle(name: string): Match<T> | undefined {
+    const words = name.split(/[\s,()[\]]+/).filter((word) => /[\p{L}\p{N}]/u.test(word));
+    if (this.authorInfo.author === undefined || words.length < 2) return undefined;
+    const holders = words.flatMap((word, i) =>
+      this.directory.byHandle(word).map((person) => ({ person, word, rest: words.toSpliced(i, 1).join(" ") })),
+    );
+    const named = new Set(
+      holders.filter(({ person, rest }) => isSameName(rest, person.name)).map(({ person }) => person),
+    );
+    if (named.size === 1) return exact([...named]);
+    const numbered = holders.filter(({ person, word, rest }) => /\d{4}/.test(word) && mayBeOne(rest, person.name));
+
+    const namesakes = this.directory.byName(words.filter((word) => !/\d/.test(word)).join(" "));
+    return (
+      guess([...new Set(numbered.map(({ person }) => person))], "it has this student's id") ??
+      guessByName(namesakes.filter(({ ids = [] }) => ids.length === 0))
     );
   }
 
@@ -206,7 +235,7 @@ class OwnerFinder<T extends KnownStudent> {
     const numbered = isUserId ? directory.byUserNumber(number) : directory.byHandle(number);
     if (isUserId && numbered.length === 1) return this.byUser(numbered[0], name);
     const both = numbered.filter((person) => isSameName(name, person.name));
-    const certain = (both.length === 1 ? exact(both) : undefined) ?? exact(directory.team(name));
+    const certain = (both.length === 1 ? exact(both) : undefined) ?? this.byTeam(name);
     if (certain !== undefined || !/\d/.test(number)) return certain;
     const namesakes = directory.byName(name);
     const isOther = (person: T): boolean =>
