@@ -25,9 +25,6 @@ export interface Stretch {
   pass?: { delivery: Delivery | undefined };
 }
 
-/** The number of turns with a delivery from which the apply loop is recognized. */
-const SAMPLE = 24;
-
 export function isDelivery(event: TraceEvent): event is Delivery {
   return event.kind === "apply" || event.kind === "applySnapshot";
 }
@@ -49,7 +46,7 @@ export class ServiceTasks {
     this.replicaFiles = findReplicaFiles(run);
     const turns = new Set(run.events.flatMap(({ n }) => run.lines.turnAt(n) ?? []));
     this.turns = groupBy([...turns], ({ server }) => server);
-    this.head = this.findHead([...turns]);
+    this.head = this.findHead();
   }
 
   isInService({ file }: Pick<Probe, "file">): boolean {
@@ -135,19 +132,22 @@ export class ServiceTasks {
     return stretches.flatMap((each) => this.withoutCallbacks(each)).filter(({ probe }) => this.isInService(probe));
   }
 
-  /** Where a message from a peer makes the replica deliver, the service's first step is that of its apply loop. */
-  private findHead(turns: readonly LoggedTurn[]): Probe | undefined {
+  /**
+   * When a replica first delivers, the service's first step is that of its apply loop. A lone server may deliver right
+   * after a handler has begun to wait. A service that polls for messages has no such step, and gets no passes.
+   */
+  private findHead(): Probe | undefined {
     const { run } = this;
-    const isOfClient = ({ trigger }: LoggedTurn): boolean => trigger?.kind === "deliver" && trigger.from >= run.servers;
-    const delivering = turns.filter((turn) => turn.effects.some(isDelivery) && !turn.probed.startsWith("?"));
-    const firstIn = (turn: LoggedTurn): Probe | [] => {
+    const firstIn = (turn: LoggedTurn): Probe | undefined => {
       const steps = run.lines.stepsOf(turn).filter(({ probe }) => this.isInService(probe));
-      const from = isOfClient(turn) ? steps.findIndex((step) => waitId(step, "+") !== undefined) : 0;
-      return steps.slice(from).find(({ probe }) => from >= 0 && probe.kind !== "wait")?.probe ?? [];
+      const isOfClient = turn.trigger?.kind === "deliver" && turn.trigger.from >= run.servers;
+      const from = isOfClient ? steps.findIndex((step) => waitId(step, "+") !== undefined) : 0;
+      return steps.slice(from).find(({ probe }) => from >= 0 && probe.kind !== "wait")?.probe;
     };
-    const ofPeers = delivering.filter((turn) => !isOfClient(turn));
-    const firsts = (ofPeers.length > 0 ? ofPeers : delivering).slice(0, SAMPLE).flatMap(firstIn);
-    return [...groupBy(firsts, (probe) => probe).values()].sort((a, b) => b.length - a.length).at(0)?.[0];
+    const delivers = (turn: LoggedTurn): boolean => turn.previous !== undefined && turn.effects.some(isDelivery);
+    const firsts = [...this.turns.values()].flatMap((own) => own.find(delivers) ?? []).map(firstIn);
+    const [most] = [...groupBy(firsts.filter(Boolean), (probe) => probe).values()].sort((a, b) => b.length - a.length);
+    return most !== undefined && 2 * most.length >= firsts.length ? most[0] : undefined;
   }
 
   private split(turn: LoggedTurn): Stretch[] {

@@ -44,6 +44,14 @@ function isIdle({ structure, lines }: Recording, own: readonly Step[]): boolean 
   return bodies.some((branch) => branch.kind === "block" && branch.test!.isTrue && lines.countOf(branch) === 0);
 }
 
+/** A loop's branches show only that its body ran. Its reports also show that it ended. */
+function outcomeOf({ outcome }: RanLine, own: readonly Step[]): RanLine["outcome"] {
+  const tests = own.filter(({ probe }) => probe.kind === "test");
+  const hasChanged =
+    tests.every(({ probe }) => probe === tests[0].probe) && tests.some(({ result }) => result !== tests[0].result);
+  return outcome !== undefined && hasChanged ? "both" : outcome;
+}
+
 /** What a table holds is the value that a reader can least guess. */
 function isLookup({ text }: ProbedValue): number {
   return Number(/\.get\(|\[/.test(text));
@@ -85,6 +93,14 @@ export function listStepLines(
       last && isOnce && hasValues(last) ? run.lines.executionOf(last).filter((step) => own.includes(step)) : [];
     const values = last === undefined ? [] : run.lines.valuesOf(last.turn, line, execution);
     const named = values.map((each) => withConstantName(run, last!, each)).sort((a, b) => isLookup(b) - isLookup(a));
-    return [{ ...line, values: named, turns: turnsOf(run, line, branches), isIdle: isIdle(run, own) }];
+    return [
+      {
+        ...line,
+        outcome: outcomeOf(line, own),
+        values: named,
+        turns: turnsOf(run, line, branches),
+        isIdle: isIdle(run, own),
+      },
+    ];
   });
 }
