@@ -15,8 +15,10 @@ const FRAME_ROWS = 20;
 /** Limits on the values under the marked line: their number, and their distance from the gutter. */
 const VALUES_MAX = 6;
 const VALUES_INDENT = 10;
-/** A long line is never cut if it is this close to the marked one. */
+/** A long line of code is never cut if it is this close to the marked one. */
 const WRAPPED_REACH = 2;
+/** A comment or a print isn't worth a second row. */
+const ASIDE = /^\s*(\/\/|[\w.]*(print|debug|log)\w*\(.*["`])/i;
 /** The share of a frame's other lines that come before the marked one. If it enters a block, that matters. */
 const SHARE_ABOVE = { usually: 0.6, ofBlock: 0.3 };
 
@@ -106,7 +108,8 @@ function rowsFrom(
   // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
   const safe = (row: string): Shown => cutTo(shownLine(row), width);
   return rows.flatMap((row, i) => {
-    const pieces = Math.abs(i - at) <= reach ? wrapRow(row, width) : [row];
+    const isWrapped = i === at || (Math.abs(i - at) <= reach && !ASIDE.test(texts[i]));
+    const pieces = isWrapped ? wrapRow(row, width) : [row];
     if (i !== at) return pieces.map(safe);
     const carets = pieces.length > 1 ? markerUnder(pieces) : marker;
     if (site.isUnmarked) {

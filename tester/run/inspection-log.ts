@@ -8,7 +8,7 @@ import type { Inspected } from "../engine/trace/inspected";
 const FIRST_CHARS = 1_000_000;
 const LAST_CHARS = 3_000_000;
 /** The share of `FIRST_CHARS` for one path through the code. A loop that spins or polls would take them all. */
-const PATH_CHARS = 50_000;
+const PATH_CHARS = 10_000;
 
 export class InspectionLog {
   private firstChars = 0;
@@ -45,7 +45,7 @@ export class InspectionLog {
     if (probed === "") return;
     this.lastChars -= probed.length;
     const waits = [...probed.matchAll(/^(\d+) [+-]\d[^\n]*\n/gm)].filter(([, probe]) => this.waits.has(probe));
-    const lost = probed.startsWith("?") ? [] : [...new Set(probed.match(/^\d+/gm))];
-    turn.probed = `?${lost.join()}\n${waits.map(([report]) => report).join("")}`;
+    const lost = new Set(probed.match(/^\d+|(?<=^\?)[\d,]+/gm));
+    turn.probed = `?${[...lost].join()}\n${waits.map(([report]) => report).join("")}`;
   }
 }

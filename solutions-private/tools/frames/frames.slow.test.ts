@@ -10,6 +10,8 @@ import { scoreFrames } from "./score";
 test.each([
   ["reducer", "heartbeat-does-not-reset-ticks", "in heed"],
   ["reducer", "own-log-not-counted", "safe = 0"],
+  ["reducer", "done-not-advanced", "this built the message"],
+  ["classes", "old-snapshot-installed", "lastIncludedIndex"],
   ["classes", "vote-not-loaded", "storage.ts"],
   ["loops", "commit-needs-one-more", "count = 2"],
   ...(HAS_GO ? [["go-mutex", "vote-kept-in-new-term", "rf.currentTerm = term"]] : []),

@@ -71,6 +71,7 @@ test("the first failure ends the command with a counterexample, which is kept", 
   const impl = folders.add(toyRaft('[2, 10].sort(); throw new Error("on every seed");'));
   const { stdout, code } = await raftlab(["rehearse", "2a", "--impl", impl, "--jobs", "1"]);
   expect(stdout).toMatch(/^Trial 1 of 10 FAILED: [^]*on every seed[^]*warning: sort[^]*counterexample.*\nReplay: /m);
+  expect(stdout).toMatch(/^Timeline: .*\.html$/m);
   expect(rowsOf([stdout.trimEnd() as Shown], 80)).toBeLessThan(24);
   expect(code).toBe(1);
   expect(readText(keptFileOf(impl))).toContain("+y");

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { renameSync, writeFileSync } from "node:fs";
+import { existsSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
@@ -50,4 +50,16 @@ test("each save reuses the same processes, and cancels runs of the old code", as
     child.kill();
   }
   expect(await once(child, "exit")).toEqual([130, null]);
+});
+
+test("without a terminal, there is no key for the timeline, so the screen names its file", async () => {
+  const impl = folders.add(toyRaft('throw new Error("first");'));
+  const args = [builtPath("cli.js"), "test", "2a/lone-server", "--impl", impl, "--watch", "--part-by-part"];
+  const child = spawn(process.execPath, args, { cwd: kitRoot() });
+  let text = "";
+  child.stdout.setEncoding("utf8").on("data", (part: string) => (text += part));
+  while (!text.includes("Save to rerun")) await once(child.stdout, "data");
+  child.kill();
+  await once(child, "exit");
+  expect(existsSync(join(kitRoot(), /^Timeline: (.*)$/m.exec(text)![1]))).toBe(true);
 });

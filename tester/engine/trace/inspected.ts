@@ -38,7 +38,7 @@ export interface Inspected {
    * - The line `stall 2` stands where the tester's stall 2 stopped the running thread.
    *
    * A busy turn or a long run may leave out other reports, but never waits. A turn that has lost all reports of a probe
-   * starts with the line `?`, followed by the numbers of those probes if they are known: `?12,14`.
+   * starts with a line that lists those probes: `?12,14`.
    */
   probed?: string | undefined;
 }

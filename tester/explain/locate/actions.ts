@@ -3,7 +3,7 @@
  * file or function it stands, doesn't matter.
  */
 import type { Probe } from "../../engine/realm/program";
-import { builtField, changedField, pathOf } from "../replay/names";
+import { builtField, changedField, isMessage, pathOf } from "../replay/names";
 import { setsTimer } from "../stuck/timers";
 import type { Part, StatePart, Vocabulary } from "./vocabulary";
 
@@ -48,6 +48,7 @@ function sends(method: RegExp): Action {
 export const TIMERS: Action = [(probe, names) => setsTimer(probe) || calls("rearm")[0](probe, names)];
 export const PRINTS: Action = [(probe) => probe.kind === "call" && /^(console|log|fmt)$/.test(pathOf(probe)[0])];
 export const TESTS: Action = [(probe) => probe.kind === "test"];
+export const READS_MESSAGE: Action = [(probe) => probe.kind === "read" && isMessage(pathOf(probe)[0])];
 export const CHANGES: Action = [(probe) => changedField(probe) !== undefined];
 /** A call alone, such as that of a lock, shows nothing. */
 export const ANYTHING: Action = [(probe) => probe.kind !== "wait" && probe.kind !== "call"];

@@ -131,3 +131,10 @@ test("a wait that a majority should have ended isn't marked if the count is wron
   );
   expect(site?.isWait).not.toBe(true);
 });
+
+test("a handler that has no code for a higher term shows its last look at the request", async () => {
+  const members = REFUSES_EQUAL_LOGS.replace("this.term = Math.max(this.term, args.term);", "")
+    .replace("setInterval", "if (this.me === 0) setInterval")
+    .replace("args.lastLogIndex <= 0", "args.term < this.term");
+  expect((await siteFor(members)).text).toMatch(/^if \(args.term < this.term\)/);
+});

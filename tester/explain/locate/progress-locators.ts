@@ -77,12 +77,34 @@ function notCommitted(cursor: RunCursor): Suspect {
 
 /** Suspects what stops the applier, if the commit index is ahead. Otherwise suspects what should have moved that. */
 function notApplied(cursor: RunCursor): Suspect {
-  const commit = cursor.last(changes("commit"));
-  const applied = cursor.atEnd.back("apply").event;
-  if (!(Number(commit?.result) > (applied?.kind === "apply" ? applied.index : 0)) && !cursor.is("commit-announced"))
-    return chooserOf(cursor.run, cursor.first(changes("commit"))) ?? whyUnchanged(cursor, "commit");
+  const commit = commitAhead(cursor) ?? (cursor.is("commit-announced") ? cursor.last(changes("commit")) : undefined);
+  if (commit !== undefined || cursor.is("commit-announced")) return stoppedApplier(cursor, commit);
+  return chooserOf(cursor.run, cursor.first(changes("commit"))) ?? whyUnchanged(cursor, "commit");
+}
+
+/** Returns the server's last write of its commit index, if it hasn't applied that far. */
+function commitAhead({ atEnd }: RunCursor): Step | undefined {
+  const commit = atEnd.last(changes("commit"));
+  const applied = [atEnd.back("apply"), atEnd.back("applySnapshot")].map(({ event }) =>
+    event !== undefined && "index" in event ? event.index : 0,
+  );
+  return Number(commit?.result) > Math.max(...applied) ? commit : undefined;
+}
+
+function stoppedApplier(cursor: RunCursor, commit: Step | undefined): Suspect {
   const blocking = whyNot(cursor, APPLIES, activityFrom(cursor, commit?.turn.n ?? cursor.n));
-  return blocking?.kind === "signal" && commit ? { ...commit, says: blocking.says } : (blocking ?? commit);
+  if (commit === undefined) return blocking;
+  if (blocking?.kind === "signal") return { ...commit, says: blocking.says };
+  if (blocking !== undefined && blocking.kind !== "condition") return blocking;
+  // The turn that committed came closer to applying than later ones did.
+  const closest = whyNotHere(cursor.to(commit), APPLIES);
+  return closest !== undefined && closest.position > commit.position ? closest : (blocking ?? commit);
+}
+
+/** The messages don't show why a server is behind, but its commit index may. */
+function waitsToApply(cursor: RunCursor): Suspect {
+  const commit = commitAhead(cursor);
+  return commit && stoppedApplier(cursor, commit);
 }
 
 /** For a fact that has too many causes to point to a line. */
@@ -115,8 +137,8 @@ export const PROGRESS_LOCATORS: Record<string, Locator> = {
   alone: nowhere,
   "commit-not-told": (cursor) => cursor.lastBuilt("leaderCommit") ?? cursor.last(builds("previous")),
   "not-applied": notApplied,
-  "leader-waits": nowhere,
-  "follower-waits": nowhere,
+  "leader-waits": waitsToApply,
+  "follower-waits": waitsToApply,
   traffic: nowhere,
   "no-compaction": nowhere,
   "misplaced-log": nowhere,

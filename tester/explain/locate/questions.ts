@@ -2,16 +2,16 @@
 import { listed } from "../../base/text/shown";
 import type { Probe } from "../../engine/realm/program";
 import { methodName, type NodeId } from "../../engine/trace/event";
-import { callerOf, fieldsBehind, readsOf, writerOf } from "../replay/flow";
+import { callerOf, callersOf, fieldsBehind, readsOf, writerOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
-import { changedField, isMessage, pathOf } from "../replay/names";
+import { changedField } from "../replay/names";
 import type { Step } from "../replay/probed";
 import { placeOf, type AnnotatedStep } from "../replay/recording";
 import { blockingStepOf, callChain, distinctTurns } from "../stuck/blocking-step";
 import { conditionBefore } from "../stuck/conditions";
 import { NodeActivity, type Wait } from "../stuck/node-activity";
 import { blockingStepAt, precedes, settles, waitBefore, withPeersValues, type BlockingStep } from "../stuck/waits";
-import { APPENDS, changes, TESTS, TIMERS, type Action } from "./actions";
+import { APPENDS, changes, READS_MESSAGE, TESTS, TIMERS, type Action } from "./actions";
 import type { RunCursor } from "./run-cursor";
 import { STATE_NAMES, type StatePart } from "./vocabulary";
 
@@ -39,20 +39,34 @@ export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): Blocki
 }
 
 /**
- * Returns why the cursor's turn, which handled a message, left a part of the state as it was. If no condition was in
- * the way, the handler has no code for that, so it returns the handler's last look at the message.
+ * Returns why the cursor's turn, which handled a message, left a part of the state as it was. If the handler had no
+ * condition in the way, it has no code for that, so this returns its last look at the message.
  */
 export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep | undefined {
-  const blocking = whyNotHere(cursor, changes(part));
   const { run, turn, names } = cursor;
+  const blocking = whyNotHere(cursor, changes(part));
   const [field] = names.namesOf(part);
   const message = turn && messageOf(cursor, turn);
-  if (blocking !== undefined || field === undefined || message === undefined) return blocking;
-  const readsMessage = (test: Step): boolean => readsOf(run, test).some(({ probe }) => isMessage(pathOf(probe)[0]));
-  // A loop that polls may finish the handling in a later turn.
-  const isPolled = cursor.atEnd.last(changes(part))?.turn.trigger?.kind === "fire";
-  const last = isPolled || turn!.probed.startsWith("?") ? undefined : cursor.steps(TESTS).findLast(readsMessage);
-  return last && { ...last, says: `${run.nameOf(turn!.server)} handled ${message} without changing ${field}.` };
+  const look = lastLookAtMessage(cursor);
+  if (look === undefined || field === undefined || message === undefined) return blocking;
+  // A loop that spins has a condition in every turn, whatever the turn handles.
+  const functionOf = ({ probe }: Step) => run.structure.functionAround(probe);
+  const handlers = cursor.steps(READS_MESSAGE).map(functionOf);
+  if (blocking && [blocking, ...callersOf(run, blocking)].some((step) => handlers.includes(functionOf(step))))
+    return blocking;
+  return { ...look, says: `${run.nameOf(look.turn.server)} handled ${message} without changing ${field}.` };
+}
+
+/** Returns the turn's last condition on a message, unless its function went on to hand the message to a channel. */
+function lastLookAtMessage(cursor: RunCursor): Step | undefined {
+  const { run, turn } = cursor;
+  const { structure, lines } = run;
+  const reads = cursor.probesOf(READS_MESSAGE);
+  const look = cursor.steps(TESTS).findLast((test) => readsOf(run, test).some(({ probe }) => reads.includes(probe)));
+  if (look === undefined || turn!.probed.startsWith("?")) return undefined;
+  const handsOn = ({ probe }: Step): boolean =>
+    structure.functionAround(probe) === structure.functionAround(look.probe) && structure.textAt(probe).includes("<-");
+  return lines.stepsOf(look.turn).slice(look.position).some(handsOn) ? undefined : look;
 }
 
 /** Returns what kept a node from taking an action during a period. If that is a field, returns its cause. */

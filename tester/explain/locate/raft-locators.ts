@@ -5,7 +5,7 @@ import type { Step } from "../replay/probed";
 import { APPENDS, builds, calls, changes, CHANGES, PRINTS, reads, TESTS } from "./actions";
 import { statementBehind } from "./effect";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import { timerResets, waitAfterMajority, whyNotHere } from "./questions";
+import { timerResets, waitAfterMajority, whyNotHere, whyUnchanged } from "./questions";
 import type { StatePart } from "./vocabulary";
 
 /** Finds the writes that follow a decoder's call, in the function of the first one. Returns the middle write. */
@@ -96,6 +96,12 @@ function previousCheck(cursor: RunCursor): Step | undefined {
   return cursor.steps(TESTS).findLast((test) => test.position < end && compares(test));
 }
 
+/** Suspects the code that applies, unless a snapshot may have moved the server's place in the log. */
+function appliedOutOfOrder(cursor: RunCursor): Suspect {
+  const snapshots = [cursor.back("applySnapshot"), cursor.back("save", ({ snapshot }) => snapshot !== undefined)];
+  return snapshots.some(({ event }) => event !== undefined) ? undefined : statementBehind(cursor);
+}
+
 /** A rule is left out if its code frames usually missed the mistake (docs/internals/diagnosis.md). */
 export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "one-vote-a-term": secondVote,
@@ -105,7 +111,7 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "no-vote-unasked": (cursor) => cursor.last(changes("term")),
   "request-vote-tells-the-own-log": (cursor) => cursor.lastBuilt("lastLog"),
   "majority-elects": wins,
-  "higher-term-adopted": (cursor) => cursor.first(changes("term")) ?? whyNotHere(cursor, changes("term")),
+  "higher-term-adopted": (cursor) => cursor.first(changes("term")) ?? whyUnchanged(cursor, "term"),
   "lower-term-refused": (cursor) => cursor.check("term"),
   "terms-only-grow": (cursor) => {
     if (cursor.turn?.trigger?.kind === "boot") return restores(cursor);
@@ -115,6 +121,7 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   },
   "timer-reset-by-the-right-things": (cursor) => cursor.deciderOf(cursor.first(timerResets(cursor))),
   "leader-steps-down": (cursor) => cursor.first(changes("term")),
+  "leader-leads-on": (cursor) => cursor.guardOf(cursor.first(changes("term"))),
   "append-tells-the-own-log": (cursor) => cursor.lastBuilt("previous"),
   "previous-entry-checked": previousCheck,
   "refusal-changes-nothing": stores,
@@ -126,6 +133,7 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "majority-commits": earlyCommit,
   "own-term-commits": commits,
   "match-index-is-acknowledged": (cursor) => cursor.lastChange("match"),
+  "applied-once-in-order": appliedOutOfOrder,
   "saved-before-answered": notSaved,
   "restored-as-saved": restores,
   "old-snapshots-ignored": (cursor) =>

@@ -85,10 +85,14 @@ test("a reading of the clock shows as a duration", () => {
   ]);
 });
 
-test("no write is named across a gap in the recording", () => {
+test("a write is named across a gap in the recording only if the gap can't hold a later one", () => {
   const read = step("read", "this.marks[0]");
-  const gap = { ...read.turn.previous!, probed: "?\n", previous: read.turn.previous };
-  expect(sourceOf(run, { ...read, turn: { ...read.turn, previous: gap } })).toBeUndefined();
+  const sourceAfter = (lost: readonly number[]) => {
+    const gap = { ...read.turn.previous!, probed: `?${lost.join()}\n`, previous: read.turn.previous };
+    return sourceOf(run, { ...read, turn: { ...read.turn, previous: gap } });
+  };
+  expect(sourceAfter([...run.structure.probes.keys()])).toBeUndefined();
+  expect(sourceAfter([run.structure.numberOf(read.probe)])?.probe.kind).toBe("write");
 });
 
 test("a step late in a long loop doesn't get the condition of an earlier pass", async () => {

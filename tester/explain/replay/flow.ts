@@ -4,6 +4,7 @@
  */
 import { REPORTS_MAX } from "../../engine/realm/wire";
 import type { Probe } from "../../engine/realm/program";
+import { languageOfFile } from "../../submission/languages";
 import { builtField, isMessage, pathOf, targetOf } from "./names";
 import type { Step } from "./probed";
 import type { Recording } from "./recording";
@@ -20,6 +21,13 @@ export function callerOf(run: Recording, step: Step | undefined): Step | undefin
   return enclosing?.name === undefined
     ? undefined
     : inTurnOf(step!, run.lastBefore(step!, run.structure.callersOf(enclosing)));
+}
+
+/** Returns the calls that a step's thread has made in its turn to reach it, innermost first. */
+export function callersOf(run: Recording, step: Step): Step[] {
+  const call = callerOf(run, step);
+  const startsThread = call && languageOfFile(call.probe.file)?.syntax.startsThread(run.structure.textAt(call.probe));
+  return call === undefined || startsThread ? [] : [call, ...callersOf(run, call)];
 }
 
 /** Returns the conditions in a step's own function that let it run, the nearest first. */

@@ -108,7 +108,7 @@ export class Recording {
     // Most turns have none of these probes, and aren't worth parsing.
     const numbers = probes.map((probe) => this.structure.numberOf(probe)).join("|");
     const mention = new RegExp(`^(?:${numbers}) `, "m");
-    const gap = new RegExp(`^\\?(?:\\n|.*\\b(?:${numbers})\\b)`);
+    const gap = new RegExp(`^\\?.*\\b(?:${numbers})\\b`);
     for (let each: LoggedTurn | undefined = turn; each !== undefined; each = each.previous) {
       const steps = mention.test(each.probed) ? this.lines.stepsOf(each) : [];
       const earlier = each === turn ? steps.slice(0, Math.max(0, position)) : steps;

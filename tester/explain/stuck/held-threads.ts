@@ -3,8 +3,7 @@ import type { EventOf, NodeId } from "../../engine/trace/event";
 import { parseFrame, type SourcePlace } from "../../engine/trace/stack-frame";
 import { THREAD } from "../../engine/trace/stalls";
 import type { Violation } from "../../laws/violation";
-import { languageOfFile } from "../../submission/languages";
-import { callerOf } from "../replay/flow";
+import { callersOf } from "../replay/flow";
 import { reportsIn, type Step } from "../replay/probed";
 import type { AnnotatedStep, Recording } from "../replay/recording";
 
@@ -43,13 +42,6 @@ function callAround(run: Recording, stall: Stall, held: Step): Step | undefined 
   const stack = callersOf(run, { ...held, position });
   const holders = [earlier, ...structure.callersOf(earlier).map((call) => structure.functionAround(call))];
   return stack.find(({ probe }) => holders.includes(structure.functionAround(probe))) ?? stack.at(0);
-}
-
-/** Returns the calls that a step's thread has made in its turn to reach it, innermost first. */
-function callersOf(run: Recording, step: Step): Step[] {
-  const call = callerOf(run, step);
-  const startsThread = call && languageOfFile(call.probe.file)?.syntax.startsThread(run.structure.textAt(call.probe));
-  return call === undefined || startsThread ? [] : [call, ...callersOf(run, call)];
 }
 
 function heldAt(

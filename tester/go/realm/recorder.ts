@@ -63,7 +63,7 @@ export class GoRecorder {
     this.waits.endTurn();
     const { lines, outdated } = this;
     const kept = outdated.size === 0 ? lines : lines.filter((line) => !outdated.has(parseInt(line)));
-    const mark = outdated.size === 0 ? "" : "?\n";
+    const mark = outdated.size === 0 ? "" : `?${[...outdated].join()}\n`;
     this.lines = [];
     outdated.clear();
     return mark + kept.map((line) => `${line}\n`).join("");
