@@ -2,8 +2,8 @@
  * The follow-ups of a passing run: its audits and, in some tests, walks.
  *
  * They happen inside the request for one seed, so they depend on neither the order of runs nor the number of jobs. Each
- * has its own limits on time and memory. A failed one is repeated from its token before it is reported, so the report
- * shows exactly what a replay will.
+ * has its own limits on time and memory. A failed one is repeated from its token before it is reported, unless that is
+ * how it was played. So the report shows exactly what a replay will.
  */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
@@ -131,12 +131,8 @@ async function walk(
   passed: Run,
   options: AuditorOptions & FollowUpPlan,
 ): Promise<FurtherRuns> {
-  const { seed } = passed.outcome;
-  const walked = await searchByWalks(loaded, scenario, seed, options);
-  if (walked.failed !== undefined || !options.checksWarnings || options.suspicions.count === 0)
-    return { ...walked, failed: zeroOrOne(walked.failed) };
-  const graded = await searchByWalks(loaded, scenario, seed, { ...options, walks: "grade" });
-  return { ...graded, failed: zeroOrOne(graded.failed), runs: walked.runs + graded.runs };
+  const walked = await searchByWalks(loaded, scenario, passed.outcome.seed, options);
+  return { ...walked, failed: zeroOrOne(walked.failed) };
 }
 
 /** Charges the floods that were put off, until there is a failure. */

@@ -100,7 +100,16 @@ export async function runOnce(
   options: RunOptions = {},
 ): Promise<Run> {
   const before = cpuMs();
-  const { first, last } = await playRun(loaded, scenario, seed, edits, options);
+  const played = await playRun(loaded, scenario, seed, edits, options);
+  return finishRun(played, before, [loaded, scenario, seed, edits, options]);
+}
+
+/** @param before the CPU time at which the run began, in ms */
+async function finishRun(
+  { first, last }: Played,
+  before: number,
+  [loaded, scenario, seed, edits, options = {}]: Parameters<typeof runOnce>,
+): Promise<Run> {
   if (options.isShared && needsFreshRealms(loaded, last)) {
     const run = await inFreshRealms({ first, last }, [loaded, scenario, seed, edits, options]);
     return { ...run, outcome: { ...run.outcome, cpuMs: cpuMs() - before } };
@@ -207,17 +216,29 @@ function reword(violation: LawResult | undefined, { events }: Trace, language?: 
 const NOT_REPEATED = "An extra run didn't pass at first, but passed when it was replayed.";
 
 /**
- * Repeats a failed run from its token, and returns the rerun. If that passes, the verdict is `unknown`.
+ * Returns a failed run as its token plays it. If that passes, the verdict is `unknown`.
  *
+ * @param played the execution that failed. If it had fresh realms and the same edits, it isn't repeated.
  * @throws Error if the rerun passes and the failure was in shared realms
  */
 export async function confirmFailure(
-  ...[loaded, scenario, seed, edits, options]: Parameters<typeof runOnce>
+  [loaded, scenario, seed, edits, options]: Parameters<typeof runOnce>,
+  played?: Execution,
 ): Promise<Run> {
-  const run = await runOnce(loaded, scenario, seed, edits, { ...options, skipsHash: false });
+  const asked: Parameters<typeof runOnce> = [loaded, scenario, seed, edits, { ...options, skipsHash: false }];
+  if (played !== undefined && isSameAsReplay(played, edits, options))
+    return finishRun({ first: played, last: played }, cpuMs(), asked);
+  // Two traces of a heavy load may not fit in memory.
+  if (played !== undefined) discard(played.trace.events);
+  const run = await runOnce(...asked);
   if (run.outcome.verdict !== "pass") return run;
   if (options?.isShared) throw new Error(`${run.outcome.token} fails only in shared realms`);
   return { ...run, outcome: { ...run.outcome, verdict: "unknown", reason: NOT_REPEATED } };
+}
+
+/** An audit with a power cut starts from another run's events, whereas its replay plays them too. */
+function isSameAsReplay({ edited }: Execution, edits: string, options: RunOptions | undefined): boolean {
+  return !options?.isShared && edited.last("powerCut") === undefined && printEdits(edited.all) === edits;
 }
 
 function outputBefore(

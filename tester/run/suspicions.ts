@@ -14,7 +14,7 @@ import type { Bootable } from "../engine/realm/mailbox";
 import { ofKind, parseEdits, printEdits } from "../engine/trace/edit";
 import { budgets } from "../laws/budgets";
 import { atLastStall } from "./audit/stall-warnings";
-import type { RunOptions } from "./execution";
+import type { Execution, RunOptions } from "./execution";
 import { withHarm } from "./harm";
 import { harmlessWarning, isHarmless, REPEATS_MIN, type OutcomeWarning } from "./outcome";
 import { confirmFailure, type Run } from "./run";
@@ -63,18 +63,21 @@ export class Suspicions {
   /**
    * Like {@link charge}, but may only add a flood to {@link floods} until floods have recurred. Playing one on costs
    * several times as much as finding the next, which may make its harm irrelevant.
+   *
+   * @param played the execution that failed, whose trace this may discard
    */
-  async suspect(edits: string, { law }: { law: string }): Promise<Run | undefined> {
-    if (law !== budgets.name || !this.defersFloods) return this.charge(edits);
+  async suspect(edits: string, played: Execution): Promise<Run | undefined> {
+    if (played.failure!.law !== budgets.name || !this.defersFloods) return this.charge(edits, played);
     this.count++;
-    if (this.floodOrigins.add(originOf(edits)).size >= REPEATS_MIN) return asRepeated(await this.confirm(edits));
+    if (this.floodOrigins.add(originOf(edits)).size >= REPEATS_MIN)
+      return asRepeated(await this.confirm(edits, played));
     this.floods.push(edits);
     return undefined;
   }
 
-  /** Repeats a failed audit or walk from its edits. Returns the run, unless it is only worth a warning. */
-  async charge(edits: string): Promise<Run | undefined> {
-    const run = await withHarm(this.loaded, this.scenario, await this.confirm(edits), this.options);
+  /** Returns a failed audit or walk as its edits play it, unless it is only worth a warning. */
+  async charge(edits: string, played?: Execution): Promise<Run | undefined> {
+    const run = await withHarm(this.loaded, this.scenario, await this.confirm(edits, played), this.options);
     if (!isHarmless(run.outcome)) return run;
     const { violation, token } = run.outcome;
     this.count++;
@@ -84,7 +87,7 @@ export class Suspicions {
     return origins.size < REPEATS_MIN ? undefined : asRepeated(run);
   }
 
-  private confirm(edits: string): Promise<Run> {
-    return confirmFailure(this.loaded, this.scenario, this.seed, edits, this.options);
+  private confirm(edits: string, played?: Execution): Promise<Run> {
+    return confirmFailure([this.loaded, this.scenario, this.seed, edits, this.options], played);
   }
 }

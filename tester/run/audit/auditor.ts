@@ -26,7 +26,7 @@ import type { Suspicions } from "../suspicions";
 import { auditsOf, lengthWithoutPrints, type AuditOptions } from "./choose";
 import { withFewestStalls } from "./fewest-stalls";
 import { auditsOfGroups } from "./group-audit";
-import { discard, withoutTimers } from "../../engine/trace/timers";
+import { withoutTimers } from "../../engine/trace/timers";
 
 /**
  * The fraction of runs that are audited at a random event, in a course without continuations. Otherwise, those end in
@@ -215,12 +215,7 @@ export class Auditor {
       ...base.edits,
       audit.kind === "continuation" ? begunIn(played.trace.events.slice(0, n + 1), audit) : audit,
     ];
-    if (played.failure !== undefined) {
-      const edits = printEdits(editsUpTo(Infinity));
-      // Two traces of a heavy load may not fit in memory.
-      discard(played.trace.events);
-      return this.options.suspicions.suspect(edits, played.failure);
-    }
+    if (played.failure !== undefined) return this.options.suspicions.suspect(printEdits(editsUpTo(Infinity)), played);
     const powerFails = this.powerFails(base.events);
     if (audit.kind === "powerCut" || powerFails === "nowhere") return undefined;
     // If a leader counted an unsaved acknowledgment during this audit, too few disks now hold a committed entry. Look

@@ -48,7 +48,7 @@ const HALVINGS_MAX = 4;
 
 const DRAW_MAX = 999_999;
 
-export type WalkOptions = AuditorOptions & Pick<FollowUpPlan, "walks">;
+export type WalkOptions = AuditorOptions & Pick<FollowUpPlan, "walks" | "checksWarnings">;
 
 export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
   return abilities?.walkEvents ?? 0;
@@ -105,6 +105,11 @@ function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] 
   return sizes.filter((size) => abilities?.servers?.includes(size) ?? true);
 }
 
+/** Returns what a walk costs of the budget, without its audits. */
+function costOf({ trace, cluster }: Execution): number {
+  return withoutTimers(trace.events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), cluster.volume / BYTES_A_UNIT);
+}
+
 /**
  * Runs walks and audits their suspicious events. Returns the first run that counts, if any, the number of runs,
  * and the token of a walk that ended early.
@@ -115,33 +120,35 @@ export async function searchByWalks(
   seed: number,
   options: WalkOptions,
 ): Promise<{ failed: Run | undefined; runs: number; unfinished: string | undefined }> {
-  const { suspicions } = options;
+  const { suspicions, walks, checksWarnings } = options;
   const auditor = new Auditor(loaded, test, seed, options, 0);
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
-  let runs = 0;
-  let left = budgetOf(test, options.walks);
+  /** The cost of each walk so far, by its edits. */
+  const costs = new Map<string, number>();
   let failed: Run | undefined;
-  const run = async (edit: EditOf<"walk">): Promise<void> => {
+  const run = async (edit: EditOf<"walk">): Promise<number> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const edits = printEdits([edit]);
+    if (costs.has(edits)) return costs.get(edits)!;
     const walk = new Execution(loaded, test, seed, edits, options);
     await walk.fromTheStart();
-    const { events } = walk.trace;
+    const cost = costOf(walk) * weight;
     const audits = auditor.count;
     auditor.noteEnd(walk, edits);
-    if (walk.failure !== undefined) failed = await suspicions.suspect(edits, walk.failure);
-    else if (test.abilities?.isAudited) failed = await auditor.audit(events, [edit]);
-    const cost =
-      withoutTimers(events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), walk.cluster.volume / BYTES_A_UNIT) *
-      weight;
+    if (walk.failure !== undefined) failed = await suspicions.suspect(edits, walk);
+    else if (test.abilities?.isAudited) failed = await auditor.audit(walk.trace.events, [edit]);
     // An audit costs about half a walk.
-    left -= cost * (1 + (auditor.count - audits) / 2);
-    runs++;
+    costs.set(edits, cost * (1 + (auditor.count - audits) / 2));
+    return costs.get(edits)!;
   };
-  const rng = randomnessOf(seed).stream("search");
-  while (left > 0 && failed === undefined) await run(drawWalk(test, rng));
-  for (const size of endSizes(test))
-    if (failed === undefined) await run(drawSmallWalk(test, rng.restart(size), [size]));
-  for (const edit of largestWalks(test, rng.restart(0, 1), options.walks)) if (failed === undefined) await run(edit);
-  return { failed, runs: runs + auditor.count, unfinished: auditor.unfinished };
+  const search = async (tier: WalkOptions["walks"]): Promise<void> => {
+    const rng = randomnessOf(seed).stream("search");
+    for (let left = budgetOf(test, tier); left > 0 && failed === undefined;) left -= await run(drawWalk(test, rng));
+    for (const size of endSizes(test))
+      if (failed === undefined) await run(drawSmallWalk(test, rng.restart(size), [size]));
+    for (const edit of largestWalks(test, rng.restart(0, 1), tier)) if (failed === undefined) await run(edit);
+  };
+  await search(walks);
+  if (failed === undefined && checksWarnings && suspicions.count > 0) await search("grade");
+  return { failed, runs: costs.size + auditor.count, unfinished: auditor.unfinished };
 }
