@@ -4,6 +4,7 @@
 package probe
 
 import (
+	"time"
 	"unsafe"
 
 	"raftlab/goroutine"
@@ -24,24 +25,41 @@ const (
 //go:noescape
 func note(kind, number, goroutine int32, address unsafe.Pointer)
 
+// The goroutine of the latest note.
+var running int32
+
 func tell(kind, number int32, address unsafe.Pointer) {
-	note(kind, number, int32(goroutine.Current()), address)
+	if current := int32(goroutine.Current()); current != running {
+		running, repeats = current, 0
+	}
+	note(kind, number, running, address)
 }
 
 // Ran begins a branch.
 func Ran(branch int32) {
-	tell(ran, branch, nil)
+	if !isLeftOut(ran, branch, 0) {
+		tell(ran, branch, nil)
+	}
 }
 
 // Read returns its argument, after the host has read it from memory.
 func Read[T any](probe int32, value T) T {
-	tell(read, probe, unsafe.Pointer(&value))
+	fingerprint := fingerprintOf(unsafe.Pointer(&value), unsafe.Sizeof(value))
+	// Each read of the clock advances it by a nanosecond, which no report shows.
+	if duration, is := any(value).(time.Duration); is {
+		fingerprint = uint64(duration / time.Microsecond)
+	}
+	if !isLeftOut(read, probe, fingerprint) {
+		tell(read, probe, unsafe.Pointer(&value))
+	}
 	return value
 }
 
 // Step reports a probe that has no value. It returns true, so that it can be part of a condition.
 func Step(probe int32) bool {
-	tell(read, probe, nil)
+	if !isLeftOut(read, probe, 0) {
+		tell(read, probe, nil)
+	}
 	return true
 }
 
