@@ -9,6 +9,7 @@ import { EXIT } from "../../../tester/run/outcome";
 import { say, sayReplaced } from "../commands";
 import { finished } from "../timer";
 import { type Bench, type Figure } from "./figure";
+import { floodingProgram } from "./flood";
 import { gradeInGo, oneGrade, wholeClass } from "./grading";
 import { firstFailure, kitTests, labInGo, labParts } from "./rows";
 import { comparedLine, HEAD_LINE, pageTable } from "./tables";
@@ -20,6 +21,7 @@ const BEFORE = Object.values(COMMITS).at(-1)!;
 const ROWS = {
   lab: labParts,
   failure: firstFailure,
+  flood: floodingProgram,
   go: labInGo,
   grade: oneGrade,
   turns: turnsASecond,

@@ -19,9 +19,14 @@ export function edit(impl: string, file = "raft.ts"): void {
   appendFileSync(join(impl, file), `\n${declaration} edit${++edits} = "${Date.now()}";\n`);
 }
 
-/** Writes a bank program or copies a folder. @returns the new folder, which is the only entry in its parent */
+/** Returns the path for a program's folder, which will be the only entry in its parent. */
+export function newFolder(scratch: string): string {
+  return join(mkdtempSync(join(scratch, "class-")), "program");
+}
+
+/** Writes a bank program or copies a folder. @returns the new folder */
 export function written(scratch: string, program: Changed | string): string {
-  const impl = join(mkdtempSync(join(scratch, "class-")), "program");
+  const impl = newFolder(scratch);
   if (typeof program === "string") cpSync(program, impl, { recursive: true });
   else {
     writeProgram(impl, program);

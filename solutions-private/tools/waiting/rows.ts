@@ -10,7 +10,7 @@ import { edit, written, WRONG } from "./programs";
 
 const SUMMARY = /(\d+) runs? of \d+ tests?/;
 /** Matches a failure's message. The law is printed in one piece with the diagnosis and the code. */
-const FAILURE = /^FAILED {2}[^]*?Broken law/m;
+export const FAILURE = /^FAILED {2}[^]*?Broken law/m;
 const POINTS = /^Lab \w+: (?:at least )?(\d+) of \d+ points/m;
 /** Matches a lab part's points, or its count of tests. */
 const RESULT = /^Lab \w+: /m;

@@ -1,0 +1,41 @@
+/** Measures the first screen of unfinished work, in which an ordinary test fails and the extra runs before it flood. */
+import { join } from "node:path";
+import { HAS_GO, writeForm } from "../../go/forms.fixture";
+import type { GoChange } from "../../go/wrong-forms";
+import { finished, timeCommand } from "../timer";
+import { inBoth, type Bench, type Figure, type Skipped } from "./figure";
+import { edit, newFolder } from "./programs";
+import { FAILURE } from "./rows";
+
+/** A follower cuts its log after every request's entries, so a late request removes entries that it has confirmed. */
+const ALWAYS_TRUNCATES: GoChange = [
+  "raft/replication.go",
+  "\trf.store(args.PrevLogIndex+1, args.Entries)\n",
+  `\trf.store(args.PrevLogIndex+1, args.Entries)
+\tif last := args.PrevLogIndex + len(args.Entries); last >= rf.commitIndex && last < rf.lastIndex() {
+\t\trf.log = rf.log[:last+1-rf.lastIncludedIndex]
+\t\trf.persist()
+\t}
+`,
+];
+
+/** A leader retries after every rejection at once, even if it has nothing else to send. */
+const RETRIES_AT_ONCE: GoChange = [
+  "raft/replication.go",
+  "} else if args.PrevLogIndex == rf.nextIndex[peer]-1 && args.PrevLogIndex > rf.matchIndex[peer] {",
+  "} else {",
+];
+
+/** Each kit gets a new folder, so no failure is kept. A warm-up command first compiles Go's standard library. */
+export async function* floodingProgram({ kits, scratch }: Bench): AsyncGenerator<Figure | Skipped> {
+  const what = "until the failure, if extra runs flood";
+  if (!HAS_GO) return yield { what, because: "Go isn't installed" };
+  const timed = await inBoth(kits, async (kit) => {
+    await finished(["make", "test-2a", `IMPL=${writeForm([], newFolder(scratch))}`, "TEST=initial-election"], kit);
+    const impl = writeForm([ALWAYS_TRUNCATES, RETRIES_AT_ONCE], newFolder(scratch));
+    edit(impl, join("raft", "raft.go"));
+    return timeCommand(["make", "test-2d", `IMPL=${impl}`], kit, FAILURE);
+  });
+  const [before, now] = timed.map(({ matchedS = NaN }) => matchedS);
+  yield { what, unit: "s", values: [before, now], note: "Lab 2D in Go" };
+}
