@@ -6,7 +6,9 @@ import { line, paragraph, shownLine, type Shown } from "../base/text/shown";
 import { withRunReport, type ExplainedResult } from "../explain/explain";
 import { clipToRows } from "../report/terminal/rows";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
+import { waitLine } from "../report/terminal/wait-line";
 import { WIDTH } from "../report/terminal/width";
+import type { Wait } from "../run/child/long-wait";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { timelinePath, writeTimeline, type FailureFiles } from "./failure-files";
@@ -24,6 +26,8 @@ const ONLY_KEPT_NOTE = line`This kept failure costs no points here, but the grad
 
 export class SuiteOutput extends TerminalReport {
   private hasFailed = false;
+  /** What stands in place of the progress bar. */
+  private note: "broken law" | "wait" | undefined;
   /** A run from an earlier command that still fails. */
   keptFailure: ScenarioResult | undefined;
 
@@ -42,6 +46,17 @@ export class SuiteOutput extends TerminalReport {
     if (this.firstToFix !== undefined || violation === undefined) return;
     const text = line`Broken law: ${shownLine(violation.title)}, in ${shownLine(lab)}/${shownLine(scenario)} …`;
     this.settings.progress?.note(clipToRows([text], 1, this.settings.width ?? WIDTH)[0]);
+    this.note = "broken law";
+  }
+
+  /** Says what a long wait is for. Once a broken law has been named, the screen waits only for its recording. */
+  waiting(wait: Wait | undefined): void {
+    const { progress, guide, width = WIDTH } = this.settings;
+    if (guide !== undefined && this.firstToFix !== undefined) return;
+    if (this.note === "broken law" && this.firstToFix === undefined && wait?.stage !== "recording") return;
+    if (wait !== undefined) progress?.note(waitLine(wait, width));
+    else if (this.note === "wait") progress?.clear();
+    this.note = wait && "wait";
   }
 
   override early(failure: ScenarioResult): void {
@@ -67,7 +82,10 @@ export class SuiteOutput extends TerminalReport {
   scenario(result: ScenarioResult): void {
     this.hasFailed ||= result.verdict !== "pass";
     // This failure's report may be held back, and then the bar must return.
-    if (result.verdict === "fail" && this.firstToFix === undefined) this.settings.progress?.clear();
+    if (result.verdict === "fail" && this.firstToFix === undefined) {
+      this.settings.progress?.clear();
+      this.note = undefined;
+    }
     this.result(this.isOnlyCounting ? { ...result, runReport: undefined } : withRunReport(result));
   }
 

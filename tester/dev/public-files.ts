@@ -85,6 +85,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "audit/family",
     "child/checked-answer",
     "child/child-messages",
+    "child/long-wait",
     "child/pool",
     "child/runaway",
     "child/spare-children",

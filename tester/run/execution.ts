@@ -55,6 +55,8 @@ const NO_VIOLATION = {
   frames: [],
 };
 
+const OBSERVED_EVERY = 256;
+
 /** A walk in which the leaders have accepted this many commands has had a burst. */
 const BURST_MIN = 40;
 
@@ -100,6 +102,8 @@ export interface RunOptions {
   begins?: ((edits: string) => void) | undefined;
   /** Called whenever the run has done enough work to get more CPU time. */
   advances?: (() => void) | undefined;
+  /** Called with the trace so far, every few hundred events. */
+  observes?: ((events: readonly TraceEvent[]) => void) | undefined;
 }
 
 /** Returns a trace's first event, which identifies the run and holds the facts that laws and reports need. */
@@ -323,6 +327,7 @@ export class Execution {
     this.isBroken ||= this.violation !== undefined || kind === "unmet";
     if (this.violation !== undefined) this.cluster.stop();
     this.countWork(kind === "save" ? data.sizeBytes : kind === "send" ? data.args.length : 0);
+    if (event.n % OBSERVED_EVERY === 0) this.options.observes?.(this.trace.events);
     if (this.triggers.length > 0) this.fireTriggers(event.n);
   };
 

@@ -1,11 +1,13 @@
 import type { Bootable } from "../engine/realm/mailbox";
 import type { Inspected } from "../engine/trace/inspected";
 import { BranchLog } from "./branch-log";
+import { busyNodeIn } from "./busy-node";
 import { choicesIn } from "./choices";
 import { CONTROL } from "./control/scenario";
 import { runSizeOf } from "./run-size";
 import type { Notice, RunReply, RunRequest } from "./child/child-messages";
 import { findScenario } from "../course/registry";
+import { tokenOf } from "../course/token";
 import { followUp } from "./follow-up";
 import { withHarm } from "./harm";
 import { isExtraRun } from "./outcome";
@@ -18,8 +20,22 @@ import { beginningOf } from "./order/beginning";
 import { playCandidate } from "./candidate";
 import type { Scenario } from "../course/scenario";
 
+const BUSY_EVERY_MS = 500;
+
 /** Tracks the position of a monitored run. */
 type RunMonitor = RunOptions["watch"] & { begin(): void };
+
+/** A run that has passed, and the branches that it has reached. */
+export interface HeldRun {
+  run: Run;
+  log: BranchLog | undefined;
+}
+
+/** Holds runs of one program and scope between requests. It may forget any of them. */
+export interface RunHolder {
+  hold(key: string, held: HeldRun): void;
+  take(key: string): HeldRun | undefined;
+}
 
 /** A request with its defaults filled in. */
 interface ResolvedRequest extends Omit<RunRequest, "isShared"> {
@@ -48,25 +64,64 @@ export async function perform(
   asked: RunRequest,
   watch?: RunMonitor,
   notify?: (notice: Notice) => void,
+  holder?: RunHolder,
 ): Promise<RunReply> {
   const request = resolveRequest(asked, program);
-  const { lab, scenario: name, seed, edits, without, inspects, isShared, skipsHash, followUpPlan } = request;
+  const { lab, scenario: name, seed, edits, candidate, followUpPlan } = request;
   const scenario = requestedTest(lab, name);
   watch?.begin();
-  const states: Inspected[] | undefined = inspects && [];
-  const log = request.branches && new BranchLog(program);
-  const advances = (): void => notify?.({ kind: "progress" });
+  const states: Inspected[] | undefined = request.inspects && [];
   const begins = (next: string): void => notify?.({ kind: "follow-up", edits: next });
-  const plain = { watch, without, advances, isShared, skipsHash };
-  if (request.candidate)
-    return playCandidate(program, scenario, seed, edits, { ...plain, candidate: request.candidate });
-  const played = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states });
+  const plain = optionsOf(request, watch, notify);
+  if (candidate) return playCandidate(program, scenario, seed, edits, { ...plain, candidate });
+  const { run: played, log } = await playOrTake(program, scenario, request, { ...plain, states }, holder);
   const run = needsHarm(request, played) ? await withHarm(program, scenario, played, plain) : played;
   const goesOn = followUpPlan && (edits === "" ? passesChecked(run.outcome) : run.outcome.verdict === "pass");
   const finalRun = goesOn ? await followUp(log ?? program, scenario, run, { ...plain, ...followUpPlan, begins }) : run;
   const answer = answerTo(request, finalRun);
   const isDrawn = !goesOn && (answer.trace !== undefined || request.trace === "never");
   return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
+}
+
+function optionsOf(
+  { without, isShared, skipsHash }: ResolvedRequest,
+  watch: RunMonitor | undefined,
+  notify: ((notice: Notice) => void) | undefined,
+): RunOptions {
+  const advances = (): void => notify?.({ kind: "progress" });
+  return { watch, without, advances, observes: notify && busyReporter(notify), isShared, skipsHash };
+}
+
+/** Plays the requested run itself, unless it is held from an earlier request. */
+async function playOrTake(
+  program: Bootable,
+  scenario: Scenario,
+  request: ResolvedRequest,
+  options: RunOptions,
+  holder: RunHolder | undefined,
+): Promise<HeldRun> {
+  const held = request.followUpPlan && holder?.take(keyOf(request));
+  if (held !== undefined) return held;
+  const log = request.branches && new BranchLog(program);
+  const run = await runOnce(log ?? program, scenario, request.seed, request.edits, options);
+  if (request.awaitsFollowUps && passesChecked(run.outcome)) holder?.hold(keyOf(request), { run, log });
+  return { run, log };
+}
+
+/** Returns an observer that tells the parent now and then what keeps a run busy. */
+function busyReporter(notify: (notice: Notice) => void): RunOptions["observes"] {
+  let reportedAtMs = performance.now();
+  return (events) => {
+    if (performance.now() - reportedAtMs < BUSY_EVERY_MS) return;
+    reportedAtMs = performance.now();
+    notify({ kind: "busy", busy: busyNodeIn(events) });
+  };
+}
+
+/** Requests with the same key have the same ordinary run. */
+function keyOf(request: ResolvedRequest): string {
+  const { isShared, skipsHash, branches, without } = request;
+  return JSON.stringify([tokenOf(request), isShared, skipsHash, branches, without]);
 }
 
 /** An inspected run only repeats one whose outcome is known. */

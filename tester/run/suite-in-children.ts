@@ -1,6 +1,7 @@
 /** Runs a suite in child processes. This is separate from suite/suite.ts, which also runs in a browser. */
 import { endsAtGoals } from "../course/tiers";
 import { languageIn } from "../submission/sources";
+import { withLongWaits } from "./child/long-wait";
 import { Pool } from "./child/pool";
 import { SpareChildren } from "./child/spare-children";
 import type { WarmChecker } from "./gate/warm-checker";
@@ -35,7 +36,8 @@ export function runSuite(
 ): Promise<SuiteResult> {
   const { jobs, scenarios } = options;
   const quick = languageIn(options.impl)?.quickSeeds;
-  return runSuiteWith(
+  const pools: Pool[] = [];
+  const suite = runSuiteWith(
     {
       ...options,
       scenarios: scenarios.map((test) =>
@@ -43,8 +45,12 @@ export function runSuite(
       ),
       checker: warm?.checker,
       prepare: (runs) => warm?.children.fill(runs),
-      newRunner: (program, confinement) => new Pool(program, jobs, confinement, undefined, warm?.children),
+      newRunner: (program, confinement) => {
+        pools.push(new Pool(program, jobs, confinement, undefined, warm?.children));
+        return pools.at(-1)!;
+      },
     },
     listener,
   );
+  return listener.waiting ? withLongWaits(suite, () => pools.flatMap(({ waits }) => waits), listener.waiting) : suite;
 }

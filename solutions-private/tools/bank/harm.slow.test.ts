@@ -8,7 +8,7 @@ import { followUp } from "../../../tester/run/follow-up";
 import { perform } from "../../../tester/run/perform";
 import { runOnce } from "../../../tester/run/run";
 import type { Runner } from "../../../tester/run/runner";
-import { playKept } from "../../../tester/run/suite/kept-runs";
+import { KeptRuns } from "../../../tester/run/suite/kept-runs";
 import { bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Change } from "../../programs/change";
@@ -119,7 +119,7 @@ test("a test's own run fails on a late leader", async () => {
 test("a kept run that is only worth a warning doesn't fail the tests", async () => {
   const program = await load([electsAfter(45_000)]);
   const runner = { run: (request: RunRequest) => perform(program, request) } as Runner;
-  expect(await playKept([parseToken(ELECTIONS)!], runner)).toEqual({ spent: [parseToken(ELECTIONS)] });
+  expect(await new KeptRuns([parseToken(ELECTIONS)!]).playRest(runner)).toEqual({ spent: [parseToken(ELECTIONS)] });
 });
 
 describe("a law that the first walks break", () => {
@@ -180,10 +180,12 @@ describe("a flood in every walk", () => {
     return { outcome, begun };
   }
 
-  test("costs points in the third, and only that one is repeated", async () => {
+  test("costs points in the third, and none is played twice in fresh realms", async () => {
     const { outcome, begun } = await follow(floodsAt(200), 1_000_000);
     expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "budget" }, harm: "repeated" });
-    expect(begun.slice(2)).toEqual([outcome.edits, outcome.edits]);
+    expect(begun.slice(2)).toEqual([outcome.edits]);
+    const replay = await runOnce(await load([floodsAt(200)]), usual, 1, outcome.edits);
+    expect(replay.outcome).toMatchObject({ traceHash: outcome.traceHash, violation: outcome.violation });
   });
 
   test("is played on at once in a grade, so that a later hang can't hide its harm", async () => {
@@ -195,6 +197,11 @@ describe("a flood in every walk", () => {
   test("is a warning if there is only one walk", async () => {
     const { outcome } = await follow(floodsAt(200), 1);
     expect(outcome).toMatchObject({ verdict: "pass", warnings: [{ law: "budget" }] });
+  });
+
+  test("isn't walked again when a grade's walks follow the warning", async () => {
+    const { begun } = await follow(floodsAt(200), 1, { ...QUICK_FOLLOW_UPS, checksWarnings: false });
+    expect((await follow(floodsAt(200), 1)).begun).toEqual(begun);
   });
 
   test("costs points in a single walk if a wrong result follows", async () => {

@@ -18,15 +18,13 @@ export type StudentOutput = Pick<
   SuiteOutput,
   "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "reportSmaller"
 > &
-  Partial<Pick<SuiteOutput, "firstToFix" | "kept" | "rebuilding">>;
+  Partial<Pick<SuiteOutput, "firstToFix" | "kept" | "rebuilding" | "waiting">>;
 
 export interface StudentSuite extends SuiteOptions {
   /** Look for a smaller run after a failure. */
   shrinks: boolean;
   /** Start with the runs that failed last time, and show a failure before the other tests have ended. */
   startsWithLastFailure?: boolean;
-  /** Whether the user sees only one failure and the score, so that work on anything else would be wasted. */
-  isOneScreen?: boolean;
 }
 
 /** Runs the suite and saves its failures for later commands. Never rejects. */
@@ -85,6 +83,7 @@ function listenerFor(
     warnings: (warnings) => output.warnings(warnings),
     progress: (done, total) => output.progress(done, total),
     rebuilding: (run) => output.rebuilding?.(run),
+    waiting: (wait) => output.waiting?.(wait),
     kept: ({ failure, spent }, program) => {
       forgetRuns(impl, spent);
       if (failure === undefined) return;

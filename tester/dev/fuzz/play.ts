@@ -79,7 +79,7 @@ export function messageOf(run: RunName): Promise<string> {
 /** Parses a child process's message as the parent does, and prints the report. @throws InvalidMessage */
 export function read(message: string, run: RunName, folder: string): void {
   const answer = messageFrom(message, { ...run, trace: "always" });
-  if (answer.kind === "follow-up" || answer.kind === "progress") return;
+  if (answer.kind === "follow-up" || answer.kind === "progress" || answer.kind === "busy") return;
   if (answer.kind !== "reply") return say(shown(answer.text));
   const { outcome, trace } = answer.reply;
   const { lab, scenario, verdict } = outcome;

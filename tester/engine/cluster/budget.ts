@@ -66,7 +66,7 @@ export const RUN_BUDGETS: readonly string[] = ["events", "volume"];
  * can still pass, though slowly. If it fails a test, the report says that it was busy, and the remaining tests are
  * skipped. No verdict depends on this number.
  */
-const STORM_PER_SECOND = 500;
+export const STORM_PER_SECOND = 500;
 
 export interface BusySecond {
   second: number;

@@ -11,6 +11,7 @@ import { count, list, text, texts } from "../../engine/trace/bounded";
 import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";
 import { NEVER } from "../branch-log";
+import type { BusyNode } from "../busy-node";
 import type { RunChoices } from "../choices";
 import type { RunSize } from "../run-size";
 import type { Notice, FromChild, RunReply, RunRequest, PositionReport } from "./child-messages";
@@ -68,12 +69,20 @@ const reply = z.object({
   states: list(inspected).optional(),
 }) satisfies z.ZodType<RunReply>;
 
+const busyNode = z.object({
+  kind: z.enum(["flood", "spin"]),
+  node: count,
+  servers: count,
+  rate: count,
+}) satisfies z.ZodType<BusyNode>;
+
 const message = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("reply"), reply, residentMb: z.number().nonnegative() }),
   z.object({ kind: z.literal("unloadable"), text: text() }),
   z.object({ kind: z.literal("fault"), text: text() }),
   z.object({ kind: z.literal("follow-up"), edits: text() }),
   z.object({ kind: z.literal("progress") }),
+  z.object({ kind: z.literal("busy"), busy: busyNode.optional() }),
 ]) satisfies z.ZodType<FromChild | Notice>;
 
 const location = z.object({

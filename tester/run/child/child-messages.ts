@@ -1,5 +1,6 @@
 import type { Program } from "../../engine/realm/program";
 import type { BranchTimes } from "../branch-log";
+import type { BusyNode } from "../busy-node";
 import type { RunChoices } from "../choices";
 import type { RunSize } from "../run-size";
 import type { RunOutcome } from "../outcome";
@@ -44,6 +45,8 @@ export interface RunRequest extends RunName {
   abstractStates?: true | undefined;
   /** Requests audits and walks if this run passes. If one of them fails, the reply describes that run instead. */
   followUpPlan?: FollowUpPlan | undefined;
+  /** Set if a later request will probably ask for those. The child then holds on to the run (passed-runs.ts). */
+  awaitsFollowUps?: true | undefined;
   /** Requests the branch coverage of the run and its follow-ups. */
   branches?: true | undefined;
   /** Allows an empty `traceHash` if the run passes, which saves serializing its trace. */
@@ -99,7 +102,9 @@ export type Notice =
   /** The requested run has passed, and a run with these edits is starting. */
   | { kind: "follow-up"; edits: string }
   /** The current run has done enough work to get more CPU time (limits.ts). */
-  | { kind: "progress" };
+  | { kind: "progress" }
+  /** The request is taking a while, and its current run is getting on. */
+  | { kind: "busy"; busy?: BusyNode | undefined };
 
 /** The two-way pipe for messages, one line of JSON each. */
 export const MESSAGE_FD = 3;

@@ -15,6 +15,8 @@ import { endInWords, isFromOutside, signalOf, type ProcessEnd } from "../sandbox
 import { ProcessGroup } from "../sandbox/process-group";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
 import { InvalidMessage, messageFrom, positionReportFrom } from "./checked-answer";
+import type { BusyNode } from "../busy-node";
+import type { Wait } from "./long-wait";
 import { HangDetector, HANG_REASON } from "../sandbox/hang-detector";
 
 /** The audit or walk that was running when a request ended. `number` starts at 1. */
@@ -51,6 +53,9 @@ const STUCK_SHARE = 0.5;
  * memory.
  */
 const LARGE_SHARE = 0.5;
+
+/** A run that uses this much CPU time without a `busy` message seems to be stuck in one event. */
+const SILENT_MS_MAX = 3_000;
 
 /** Each follow-up gets a fresh CPU limit, so their number must be capped too. A normal request has a few dozen. */
 const FOLLOW_UPS_MAX = 10_000;
@@ -100,6 +105,9 @@ export class ChildRunner {
   private readonly cpuLimitMs: number;
   private hangDetector = new HangDetector();
   private isGone = false;
+  private requestedAtMs = 0;
+  /** The child's latest word on the current run, and that run's CPU time when it came. */
+  private lastBusy: { busy?: BusyNode | undefined; runMs: number } = { runMs: 0 };
 
   constructor(
     program: Program | undefined,
@@ -134,6 +142,21 @@ export class ChildRunner {
     return !this.isGone && this.keptMb <= this.confinement.limits.retireMb && this.verdict === undefined;
   }
 
+  /** The request that the child is working on, if any. */
+  get wait(): Wait | undefined {
+    const { request, followUp, lastBusy } = this;
+    if (request === undefined) return undefined;
+    const isExtra = followUp !== undefined || request.edits !== "";
+    return {
+      lab: request.lab,
+      scenario: request.scenario,
+      stage: request.inspects ? "recording" : isExtra ? "extra run" : "ordinary run",
+      waitedMs: performance.now() - this.requestedAtMs,
+      busy: lastBusy.busy,
+      isStuck: !request.inspects && this.runMs - lastBusy.runMs > SILENT_MS_MAX,
+    };
+  }
+
   /** @param onFollowUp called as each audit or walk begins */
   run(request: RunRequest, onFollowUp?: (edits: string) => void): Promise<ChildEnding> {
     return new Promise((resolve) => {
@@ -141,6 +164,7 @@ export class ChildRunner {
       this.settle = resolve;
       // Add the program's protocol, because the child's reply names it and is checked against this request.
       this.request = { protocol: this.program!.protocol, ...request };
+      this.requestedAtMs = performance.now();
       this.followUp = undefined;
       this.onFollowUp = onFollowUp;
       this.resetMeter();
@@ -154,6 +178,7 @@ export class ChildRunner {
     this.meter = new Meter();
     this.extensions = 0;
     this.runMs = 0;
+    this.lastBusy = { runMs: 0 };
     this.hangDetector = new HangDetector();
   }
 
@@ -206,6 +231,10 @@ export class ChildRunner {
       if (message.kind === "follow-up") return this.beginFollowUp(message.edits);
       if (message.kind === "progress") {
         this.extensions++;
+        return;
+      }
+      if (message.kind === "busy") {
+        this.lastBusy = { busy: message.busy, runMs: this.runMs };
         return;
       }
       if (message.kind === "reply") this.keptMb = message.residentMb;

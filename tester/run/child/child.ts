@@ -23,6 +23,7 @@ import { linesOf, writeLine } from "./blocking-pipe";
 import { MESSAGE_FD, type Notice, type FromChild, type Mode, type ToChild } from "./child-messages";
 import { performOwn } from "../own/own-test";
 import { perform } from "../perform";
+import { PassedRuns } from "./passed-runs";
 import { Watch } from "./watch";
 
 endIfOrphaned();
@@ -31,8 +32,10 @@ const mode = process.argv[2] as Mode | "self-test";
 if (mode === "self-test") process.exit();
 const watch = mode === "watched" ? new Watch() : mode === "announced" ? new Announcer() : undefined;
 let loaded: Bootable | { unloadable: string } | undefined;
+const passed = new PassedRuns();
 
 function notify(notice: Notice): void {
+  if (notice.kind === "progress") passed.makeRoom();
   writeLine(MESSAGE_FD, JSON.stringify(notice));
 }
 
@@ -43,7 +46,7 @@ async function answer({ request, scope, own }: ToChild & { kind: "run" }): Promi
   try {
     // A mistake in a student's own scenario is located by its stack, which a shared realm's stack writer would drop.
     const asked = own === undefined ? request : { ...request, isShared: undefined };
-    const run = perform.bind(undefined, loaded, asked, watch, notify);
+    const run = perform.bind(undefined, loaded, asked, watch, notify, own === undefined ? passed : undefined);
     const reply = await (own === undefined ? run() : performOwn(own, request, run));
     return { kind: "reply", reply, residentMb: process.memoryUsage.rss() / 1_048_576 };
   } catch (error) {
@@ -54,6 +57,7 @@ async function answer({ request, scope, own }: ToChild & { kind: "run" }): Promi
 
 /** If V8 rejects a script that esbuild accepted (because of deep nesting, for example), the submission is at fault. */
 function load(message: ToChild & { kind: "load" }): Bootable | { unloadable: string } {
+  passed.clear();
   try {
     return loadProgram(message.program);
   } catch (error) {

@@ -1,10 +1,11 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import type { Program } from "../../engine/realm/program";
 import { compile } from "../gate/compile";
 import { GivenUp, KitFault } from "../../base/fault";
 import type { RunRequest } from "./child-messages";
 import { Pool } from "./pool";
 import { FAILED, outcomeWith } from "../result.fixture";
-import { ToyFolders, LONE, toyRaft } from "../toy.fixture";
+import { ToyFolders, LONE, THREE, toyRaft } from "../toy.fixture";
 
 const folders = new ToyFolders();
 afterAll(() => folders.remove());
@@ -31,6 +32,21 @@ test("a run has the same trace hash in every child process", async () => {
     Promise.all(Array.from({ length: 6 }, async () => (await pool.run(REQUEST)).outcome.traceHash)),
   );
   expect(new Set(hashes).size).toBe(1);
+});
+
+test("a pool tells which run it waits for, and that it floods", async () => {
+  const flood =
+    'for (let i = 0; i < 3e5; i++) if (i < 0) throw new Error(); void peers[1].call("Raft.requestVote", {})';
+  await withPool(await programOf(`if (me === 0) setInterval(() => { ${flood}; }, 1);`), async (pool) => {
+    const beside = pool.beside();
+    const running = beside.run({ ...REQUEST, scenario: THREE.name }).catch(() => undefined);
+    while (pool.waits.at(0)?.busy === undefined) await sleep(20);
+    expect(pool.waits).toMatchObject([
+      { scenario: THREE.name, stage: "ordinary run", busy: { kind: "flood", node: 0 } },
+    ]);
+    beside.close();
+    await running;
+  });
 });
 
 test("a failing run returns its trace only if requested", async () => {

@@ -21,7 +21,8 @@ import type { Mode, RunReply, RunRequest } from "./child-messages";
 import { crashedOutcome, isEndedFromOutside, runawayOutcome, unknownOutcome, unloadableOutcome } from "./runaway";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
 import { ChildRunner, type ChildEnding } from "./child-runner";
-import type { SpareChildren } from "./spare-children";
+import { takeChild, type SpareChildren } from "./spare-children";
+import type { Wait } from "./long-wait";
 import { isHarmless } from "../outcome";
 import type { Runner } from "../runner";
 import { worstOf } from "../worst";
@@ -77,6 +78,9 @@ export class Pool implements Runner {
   private readonly positions: Positions;
   private readonly idle: ChildRunner[] = [];
   private readonly all = new Set<ChildRunner>();
+  /** The child that holds each run whose audits and walks are still to come, by token. */
+  private readonly holders = new Map<string, ChildRunner>();
+  private besides: Pool[] = [];
   isClosed = false;
   /** Whether the last run exceeded a limit even in a fresh child. If so, the next one probably will too. */
   private lastWasOverLimit = false;
@@ -105,7 +109,14 @@ export class Pool implements Runner {
 
   beside(): Pool {
     const { isShared } = this;
-    return Object.assign(new Pool(this.program, this.limit, this.confinement, this.kit, this.spare), { isShared });
+    const pool = new Pool(this.program, this.limit, this.confinement, this.kit, this.spare);
+    this.besides = [...this.besides.filter(({ isClosed }) => !isClosed), pool];
+    return Object.assign(pool, { isShared });
+  }
+
+  /** The requests that this pool, and those beside it, are working on. */
+  get waits(): Wait[] {
+    return [...[...this.all].flatMap(({ wait }) => wait ?? []), ...this.besides.flatMap(({ waits }) => waits)];
   }
 
   run(request: RunRequest, begins?: () => void): Promise<RunReply> {
@@ -187,7 +198,9 @@ export class Pool implements Runner {
   }
 
   private async attempt(request: RunRequest): Promise<ChildEnding> {
-    const runner = this.idle.pop() ?? this.spare?.take(this.program) ?? this.startChild("plain");
+    const holder = request.followUpPlan && this.holders.get(tokenOf(request));
+    const runner = takeChild(this.idle, holder) ?? this.spare?.take(this.program, holder) ?? this.startChild("plain");
+    if (request.awaitsFollowUps) this.holders.set(tokenOf(request), runner);
     this.all.add(runner);
     const ending = await runner.run(request);
     if (runner.isFit && ending.kind === "reply") this.keepIdle(runner);

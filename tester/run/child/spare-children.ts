@@ -5,6 +5,11 @@ import type { Program } from "../../engine/realm/program";
 import type { Confinement } from "../sandbox/sandbox";
 import { ChildRunner } from "./child-runner";
 
+/** Removes a child from a list: the preferred one if it is there, or else the most recently used. */
+export function takeChild(idle: ChildRunner[], preferred: ChildRunner | undefined): ChildRunner | undefined {
+  return idle.splice(preferred === undefined ? -1 : idle.indexOf(preferred), 1).at(0);
+}
+
 /** Use this only for one student's code, or for trusted programs. Grading never lets two submissions share a child. */
 export class SpareChildren {
   private idle: ChildRunner[] = [];
@@ -19,10 +24,10 @@ export class SpareChildren {
       this.idle.unshift(new ChildRunner(undefined, "plain", { confinement: this.confinement }));
   }
 
-  /** Returns the most recently used idle child, if any, and loads the program into it. */
-  take(program: Program): ChildRunner | undefined {
-    let child = this.idle.pop();
-    while (child?.isFit === false) child = this.idle.pop();
+  /** Returns an idle child, if there is one, and loads the program into it. */
+  take(program: Program, preferred?: ChildRunner): ChildRunner | undefined {
+    this.idle = this.idle.filter(({ isFit }) => isFit);
+    const child = takeChild(this.idle, preferred);
     child?.load(program);
     return child;
   }

@@ -12,15 +12,18 @@ const NAMES = ["a", "b", "c"];
 const leading: Chooser = ({ failure, isRepeated }) => Promise.resolve(isRepeated ? failure : undefined);
 const MISSED = [{ name: "a goal", isReached: false }];
 
-/** Runs three tests with three seeds each, failing the runs in `failing`. Returns the run order and the results. */
+/**
+ * Runs three tests with three seeds each, failing the runs in `failing`. Returns the results, and the order of the
+ * runs. Those with audits have a `+`.
+ */
 async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, names = NAMES) {
   const made: string[] = [];
   const reported: string[] = [];
   let madeBeforeReport: string[] = [];
   const runner: Runner = {
-    run: ({ scenario, seed }) => {
+    run: ({ scenario, seed, followUpPlan }) => {
       const token = `${scenario}${seed}`;
-      made.push(token);
+      made.push(followUpPlan ? `${token}+` : token);
       return Promise.resolve({
         outcome: outcomeWith({ token, seed, verdict: failing.includes(token) ? "fail" : "pass", goals: MISSED }),
       });
@@ -44,10 +47,10 @@ async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, 
 
 const early = (name: string, seed: number): EarlyRun => ({ lab: "2a", name, seed });
 
-test("remembered runs go first, the first failure is reported, and no run is repeated", async () => {
+test("remembered runs go first, the first failure is reported, and no failed run is repeated", async () => {
   const runs = [early("c", 1), early("b", 3), early("a", 99), early("gone", 1), early("a", 1), early("b", 3)];
   const { made, reported } = await suiteOf(["b3", "a1"], { early: runs });
-  expect(made.join(" ")).toBe("c1 b3 a1 b1 b2 c2 c3");
+  expect(made.join(" ")).toBe("c1 b3 c1+ a1+ b1+ b2+ c2+ c3+");
   expect(reported).toEqual(["b3"]);
 });
 
@@ -60,7 +63,7 @@ test.each([[["c3"]], [[]]])(
   async (failing) => {
     const scheduleOf = () => ({ seeds: [1], retries: [2, 3] });
     const { made, reported, results } = await suiteOf(failing, { scheduleOf, early: [early("c", 3)] });
-    expect([made.slice(0, 4).join(" "), reported]).toEqual(["c1 c2 c3 a1", failing]);
+    expect([made.slice(0, 3).join(" "), reported]).toEqual(["c1 c2 c3", failing]);
     expect(results).toEqual((await suiteOf(failing, { scheduleOf })).results);
   },
 );
@@ -70,11 +73,9 @@ test.each([
   [2, "a1 b1 random-faults1 c1"],
   [8, "random-faults1 a1 b1 c1"],
 ])("with %i workers, a search test starts early enough: %s", async (jobs, order) => {
-  const { made, results } = await suiteOf([], { jobs, seeds: { kind: "count", count: 1 } }, [
-    ...NAMES,
-    "random-faults",
-  ]);
-  expect(made.join(" ")).toBe(order);
+  const options = { jobs, seeds: { kind: "count", count: 1 }, chooseFirst: undefined } as const;
+  const { made, results } = await suiteOf([], options, [...NAMES, "random-faults"]);
+  expect(made.join(" ").replaceAll("+", "")).toBe(order);
   expect(results.map(({ scenario }) => scenario)).toEqual([...NAMES, "random-faults"]);
 });
 

@@ -10,10 +10,7 @@ import { runSuiteWith } from "../suite/suite";
 import type { SuiteOptions } from "../suite/options";
 import type { Chooser } from "./first-failure";
 
-/**
- * A `canceled` test fails when it runs ahead, and is canceled when its turn comes. `ticks` and `floods` are long
- * failures.
- */
+/** A `canceled` test is canceled when its audits are due. `ticks` and `floods` are long failures. */
 type FakeEnding = "pass" | "audit" | "law" | "ticks" | "floods" | "error" | "canceled";
 
 const LONG_RUNS: Partial<Record<FakeEnding, object>> = {
@@ -25,7 +22,8 @@ function outcomeOf(ending: FakeEnding, { scenario, seed, followUpPlan }: RunRequ
   if (ending === "canceled" && followUpPlan) throw new GivenUp();
   const stats = { ...FAILED.stats, events: 2_000, ...LONG_RUNS[ending] };
   const run = { token: `${scenario}/${seed}`, scenario, seed, stats };
-  if (ending === "pass" || (ending === "audit" && !followUpPlan)) return outcomeWith({ ...run, verdict: "pass" });
+  if (ending === "pass" || ((ending === "audit" || ending === "canceled") && !followUpPlan))
+    return outcomeWith({ ...run, verdict: "pass" });
   const violation = { ...VIOLATION, law: ending === "error" ? "submission" : "agreement", frames: ["at raft.ts:1:1"] };
   return { ...FAILED, ...run, violation, followUps: ending === "audit" ? 1 : undefined };
 }
@@ -58,11 +56,11 @@ async function suiteOf(endings: readonly FakeEnding[], more: Partial<SuiteOption
 }
 
 test.each<[FakeEnding[], string, string]>([
-  [["pass", "error", "law"], "1/1", "0+audits 1+audits"],
-  [["audit", "pass", "error", "law"], "2/1", "0+audits 1 2"],
-  [["audit", "audit", "pass"], "0/1", "0+audits 1 2"],
-  [["law", "pass", "error"], "2/1", "0+audits 1 2"],
-  [["law", "pass", "pass", "pass", "error"], "0/1", "0+audits 1 2 3"],
+  [["pass", "error", "law"], "1/1", "0 1"],
+  [["audit", "pass", "error", "law"], "2/1", "0 1 2"],
+  [["audit", "audit", "pass"], "0/1", "0 1 2 0+audits"],
+  [["law", "pass", "error"], "2/1", "0 1 2"],
+  [["law", "pass", "pass", "pass", "error"], "0/1", "0 1 2 3"],
 ])("tests that end in %j show %s after the runs %s", async (endings, token, after) => {
   const { shown, results } = await suiteOf(endings);
   expect(shown).toEqual({ token, after });
@@ -72,7 +70,7 @@ test.each<[FakeEnding[], string, string]>([
 
 test("an audit that failed last time yields to an earlier test that now fails by itself", async () => {
   const { shown } = await suiteOf(["pass", "error", "audit"], { early: [{ lab: "2a", name: "2", seed: 1 }] });
-  expect(shown).toEqual({ token: "1/1", after: "2+audits 0 1" });
+  expect(shown).toEqual({ token: "1/1", after: "2 0 1" });
 });
 
 test("the lines of an early failure are requested only once", async () => {
@@ -84,7 +82,7 @@ test("the lines of an early failure are requested only once", async () => {
 
 test("a suite that stops at its first failure looks no further", async () => {
   const { shown } = await suiteOf(["law", "error"], { endsAfter: ({ verdict }) => verdict === "fail" });
-  expect(shown).toEqual({ token: "0/1", after: "0+audits" });
+  expect(shown).toEqual({ token: "0/1", after: "0" });
 });
 
 test.each(["2a", "2b"])("an early failure in Lab %s counts, although an earlier test ends the suite", async (lab) => {
@@ -98,10 +96,27 @@ test.each(["2a", "2b"])("an early failure in Lab %s counts, although an earlier 
   expect(leftOut).toBe(1);
 });
 
-test("an early failure counts, although its test is canceled", async () => {
-  const { shown, results } = await suiteOf(["audit", "canceled"]);
+test("an early failure counts, although the suite is canceled before its test", async () => {
+  const { shown, results } = await suiteOf(["canceled", "law"]);
   expect(shown?.token).toBe("1/1");
-  expect(results.map(({ verdict }) => verdict)).toEqual(["fail", "fail"]);
+  expect(results.map(({ verdict }) => verdict)).toEqual(["unknown", "fail"]);
+});
+
+test("an audit that failed last time comes before the other tests' audits", async () => {
+  const { shown } = await suiteOf(["audit", "pass", "audit"], { early: [{ lab: "2a", name: "2", seed: 1 }] });
+  expect(shown).toEqual({ token: "2/1", after: "2 0 1 2+audits" });
+});
+
+test("a lab part's audits come before the next part's ordinary runs", async () => {
+  const scenarios = ["2a", "2a", "2b"].map((lab, i) => ({ lab, name: String(i), title: "", points: 1 }));
+  const { shown } = await suiteOf(["pass", "audit", "law"], { scenarios });
+  expect(shown).toEqual({ token: "1/1", after: "0 1 0+audits 1+audits" });
+});
+
+test("no audit delays a failure that has to wait for the tests' results", async () => {
+  const seeds = { kind: "tier", tier: "quick" } as const;
+  await suiteOf(["audit", "law", "pass"], { seeds, isOneScreen: true, chooseFirst: () => Promise.resolve(undefined) });
+  expect(made.filter((run) => run.includes("+audits"))).toEqual([]);
 });
 
 test.each<[FakeEnding[], number]>([

@@ -1,19 +1,20 @@
 /**
  * Finds the failure that a student reads first, long before the suite ends. This changes no finished test.
  *
- * After the first failure, one worker runs the other tests without audits, to look for a simpler one. Doing that from
- * the start would run a correct program's tests twice. The wait counts events, so the choice doesn't depend on the
- * machine.
+ * After the first failure, one worker goes through the other tests' ordinary runs, to look for a simpler one. The wait
+ * counts events, so the choice doesn't depend on the machine.
  *
  * A change to the code may break any of a lab part's steps. So the earlier steps always run again, although that delays
  * a repeated failure.
  */
 import { defer } from "../../base/deferred";
+import { AUDITED_QUICK_SEEDS } from "../../course/tiers";
+import { isFailedFollowUp } from "../../score/run";
 import type { RunReply } from "../child/child-messages";
 import type { ScenarioResult } from "../result";
 import type { EarlyStep } from "./early-runs";
-import type { Tally } from "./tally";
-import { isFailedFollowUp } from "../../score/run";
+import { twinsIn, type Round } from "./run-order";
+import { Tally } from "./tally";
 
 /** The suite's first failure, and the runs that may fail in a simpler way. */
 export interface Candidates {
@@ -29,13 +30,10 @@ export type Chooser = (candidates: Candidates) => Promise<ScenarioResult | undef
 
 /** What the search needs from its suite. */
 export interface Searched {
-  tallies: readonly Tally[];
-  early: readonly EarlyStep[];
+  rounds: readonly Round[];
   choose: Chooser | undefined;
-  /** The most seeds of each test that are tried. */
-  seedsMax: number;
-  /** Executes a seed without its audits and walks. Returns undefined if the suite was canceled. */
-  runAlone(tally: Tally, seed: number): Promise<RunReply | undefined>;
+  /** Executes a twin's seed, unless that has been done. Returns undefined if the suite was canceled. */
+  run(twin: Tally, seed: number): Promise<RunReply | undefined>;
   /** Whether the suite stops at this result. */
   endsAfter(result: ScenarioResult): boolean;
   report(failure: ScenarioResult): Promise<void>;
@@ -43,22 +41,32 @@ export interface Searched {
 
 type LeadTest = Omit<Candidates, "others"> & { tally: Tally };
 
+/** A twin's run that breaks only unchecked laws still gets its audits and walks, which may fail in a worse way. */
+function isFailed({ original }: Tally, { verdict, shown }: ScenarioResult): boolean {
+  return verdict === "fail" && (original === undefined || !isFailedFollowUp(shown!));
+}
+
 /** The choice doesn't depend on the order in which runs finish. */
 export class FirstFailure {
-  private readonly earlyRunsSeen = defer<void>();
-  /** The number of leading tests that are known to have no failure. */
-  private passed = 0;
-  /** Set once a failure is known. It resolves when the chosen one has been reported. */
-  private choosing: Promise<void> | undefined;
+  private readonly ending = defer<void>();
+  /** Resolves when a failure has been reported, or it is known that none will be. */
+  readonly ended = this.ending.promise;
+  isOver = false;
+  /** The early runs and the tests that aren't yet known to have no failure, in order. */
+  private readonly open: (EarlyStep | Tally)[];
+  /** Resolves at the next change to `open`, or to `isOver`. */
+  private changed = defer<void>();
+  private isChoosing = false;
 
   constructor(private readonly suite: Searched) {
-    if (suite.early.length === 0 || suite.choose === undefined) this.earlyRunsSeen.resolve();
+    this.open = suite.rounds.flatMap(({ early, tallies }) => [...early, ...tallies]);
+    if (suite.choose === undefined) this.end();
   }
 
   /** Resolves once a test's result may be reported: no early run is awaited, and no choice is under way. */
   async waitUntilSettled(): Promise<void> {
-    await this.earlyRunsSeen.promise;
-    await this.choosing;
+    const isEarly = (next: EarlyStep | Tally | undefined): boolean => next !== undefined && !(next instanceof Tally);
+    while (!this.isOver && (this.isChoosing || isEarly(this.open.at(0)))) await this.changed.promise;
   }
 
   /**
@@ -66,54 +74,66 @@ export class FirstFailure {
    * choice.
    */
   async afterRun(): Promise<void> {
-    const { choose } = this.suite;
-    if (choose === undefined || this.choosing !== undefined) return;
+    if (this.isOver || this.isChoosing) return;
     const lead = this.lead();
-    if (lead !== undefined) {
-      this.choosing = this.chooseAndReport(lead, choose);
-      await this.choosing;
-    }
+    if (lead === undefined) return this.wakeWaiting();
+    this.isChoosing = true;
+    const chosen = await this.suite.choose!({ ...lead, others: this.others(lead) });
+    if (chosen !== undefined) await this.suite.report(chosen);
+    this.end();
   }
 
-  /**
-   * Returns the first early run that fails, or else the first test. Returns undefined until everything before it has
-   * ended.
-   */
+  /** Gives up the search. The results are then reported in order. */
+  end(): void {
+    this.isOver = true;
+    this.ending.resolve();
+    this.wakeWaiting();
+  }
+
+  private wakeWaiting(): void {
+    this.changed.resolve();
+    this.changed = defer();
+  }
+
+  /** Returns the first early run or test that fails. Returns undefined until everything before it has ended. */
   private lead(): LeadTest | undefined {
-    const { early, tallies } = this.suite;
-    const step = early.find(({ isDone, reply }) => !isDone || reply?.outcome.verdict === "fail");
-    if (step?.isDone === false) return undefined;
-    this.earlyRunsSeen.resolve();
-    if (step !== undefined) return { tally: step.tally, failure: step.tally.resultOf(step.reply!), isRepeated: true };
-    for (; tallies[this.passed]?.isIdle; this.passed++) {
-      const tally = tallies[this.passed];
-      const result = tally.result();
-      if (result.verdict === "not-started" && !isFailedFollowUp(result.shown!)) break;
-      if (result.verdict === "fail") return { tally, failure: result, isRepeated: false };
-      if (this.suite.endsAfter(result)) break;
+    for (; this.open.length > 0 && !this.isOver; this.open.shift()) {
+      const [next] = this.open;
+      if (!(next instanceof Tally ? next.isIdle : next.isDone)) return undefined;
+      const lead = next instanceof Tally ? this.leadOfTest(next) : leadOfEarlyRun(next);
+      if (lead !== undefined) return lead;
     }
     return undefined;
   }
 
-  private async chooseAndReport(lead: LeadTest, choose: Chooser): Promise<void> {
-    const chosen = await choose({ ...lead, others: this.others(lead) });
-    if (chosen !== undefined) await this.suite.report(chosen);
+  private leadOfTest(tally: Tally): LeadTest | undefined {
+    const result = tally.result();
+    if (isFailed(tally, result)) return { tally, failure: result, isRepeated: false };
+    if (result.shown !== undefined && isFailedFollowUp(result.shown) && tally.original !== undefined) return undefined;
+    const isUnwritten = result.verdict === "not-started" && !isFailedFollowUp(result.shown!);
+    if (isUnwritten || this.suite.endsAfter(result)) this.end();
+    return undefined;
   }
 
-  /** A test without points is optional, so it is no candidate. */
   private async *others({ tally: own, failure }: LeadTest): AsyncGenerator<ScenarioResult> {
-    const { suite } = this;
+    const { suite, open } = this;
     if (suite.endsAfter(failure)) return;
-    for (const tally of suite.tallies.slice(this.passed)) {
-      if (tally === own || tally.scenario.lab !== failure.lab || tally.scenario.points === 0) continue;
-      for (const seed of tally.firstSeeds(suite.seedsMax)) {
-        const reply = tally.ownRunOf(seed) ?? (await suite.runAlone(tally, seed));
+    for (const twin of twinsIn(suite.rounds)) {
+      const isOpen = open.includes(own.original === undefined ? twin.original! : twin);
+      if (!isOpen || twin.scenario === own.scenario || twin.scenario.lab !== failure.lab) continue;
+      for (const seed of twin.firstSeeds(AUDITED_QUICK_SEEDS)) {
+        const reply = await suite.run(twin, seed);
         if (reply === undefined) return;
-        const result = tally.resultOf(reply);
+        const result = twin.resultOf(reply);
         yield result;
         if (suite.endsAfter(result)) return;
         if (result.verdict !== "pass") break;
       }
     }
   }
+}
+
+function leadOfEarlyRun({ tally, reply }: EarlyStep): LeadTest | undefined {
+  const failure = reply && tally.resultOf(reply);
+  return failure && isFailed(tally, failure) ? { tally, failure, isRepeated: true } : undefined;
 }

@@ -49,6 +49,11 @@ export function addSpareSeeds(tallies: readonly Tally[], eventWeight = 1): boole
   return added.includes(true);
 }
 
+/** Returns the number of runs that the tests need, based on their results so far. */
+export function totalOf(tallies: readonly Tally[]): number {
+  return sumBy(tallies, ({ total }) => total);
+}
+
 /** Hands out seeds and collects their outcomes. The result doesn't depend on the order in which runs finish. */
 export class Tally {
   private readonly ending = defer<void>();
@@ -88,6 +93,8 @@ export class Tally {
     readonly scenario: PlannedScenario,
     private readonly schedule: SeedSchedule,
     private readonly options: TallyOptions,
+    /** Set in a twin: the tally that has the test's result. */
+    readonly original?: Tally,
   ) {
     this.seeds = [...schedule.seeds];
     this.last = this.seeds.length - 1;
@@ -110,13 +117,11 @@ export class Tally {
     return this.schedule.seeds.slice(0, count);
   }
 
-  /** Returns a seed's run before any audits, if it has finished and is still at hand. */
-  ownRunOf(seed: number): RunReply | undefined {
-    const position = this.schedule.seeds.indexOf(seed);
-    const outcome = this.outcomes[position] as RunOutcome | undefined;
-    if (outcome?.verdict === "pass") return { outcome };
-    const isKept = outcome?.verdict === "fail" && !isFailedFollowUp(outcome) && this.runToShow?.position === position;
-    return isKept ? this.runToShow!.reply : undefined;
+  /** Returns a tally for the same test's ordinary runs, with the planned seeds at the positions that it keeps. */
+  twin(keeps: (position: number) => boolean): Tally {
+    const { seeds, retries } = this.schedule;
+    const schedule = { seeds: seeds.filter((_, position) => keeps(position)), retries };
+    return new Tally(this.scenario, schedule, { ...this.options, takesSpares: false }, this);
   }
 
   /**

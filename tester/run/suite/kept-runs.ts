@@ -1,4 +1,8 @@
-/** Plays the runs that failed in earlier commands. They belong to no test's result, so they can't change a score. */
+/**
+ * Plays the runs that failed in earlier commands. They belong to no test's result, so they can't change a score.
+ *
+ * An ordinary run that fails comes before a kept extra run, as it does before a new one.
+ */
 import { GivenUp, KitFault, MachineFault } from "../../base/fault";
 import { findScenario } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
@@ -18,22 +22,51 @@ export interface KeptResults {
 /** The most work that a passing counterexample may add to every later command, in events. */
 const PASSING_WORK_MAX = 10_000;
 
-export async function playKept(runs: readonly RunName[], runner: Runner): Promise<KeptResults> {
-  const spent: RunName[] = [];
-  for (const run of runs) {
-    try {
-      const reply = await runner.run({ ...run, trace: "unless passed", skipsHash: true });
-      if (reply.outcome.verdict === "fail" && !isHarmless(reply.outcome))
-        return { failure: resultOfFailure(reply), spent };
-      if (isSpent(reply.outcome)) spent.push(run);
-    } catch (error) {
-      if (error instanceof GivenUp || error instanceof MachineFault) break;
-      if (!(error instanceof KitFault)) throw error;
-      // A test may throw if a token's edits no longer fit it.
-      spent.push(run);
-    }
+/** The kept runs that are still to be played. */
+export class KeptRuns {
+  constructor(private left: readonly RunName[]) {}
+
+  /**
+   * Plays the seeds and the counterexamples. A counterexample doesn't tell which run it came from. So it waits like an
+   * extra run, unless its test breaks the same law in an ordinary run.
+   */
+  playOrdinary(runner: Runner, breaksLaw: (run: RunOutcome) => Promise<boolean>): Promise<KeptResults> {
+    const runs = this.left.filter(({ edits }) => edits === "" || stepListIn(edits) !== undefined);
+    return this.play(runs, runner, async (run) => run.edits === "" || (await breaksLaw(run)));
   }
-  return { spent };
+
+  /** Plays those that are left of one lab part, or of all. */
+  playRest(runner: Runner, lab?: string): Promise<KeptResults> {
+    const runs = this.left.filter((run) => lab === undefined || run.lab === lab);
+    return this.play(runs, runner, () => Promise.resolve(true));
+  }
+
+  /** @param isDue returns whether a failed run may be shown now. If not, it is left to be played again. */
+  private async play(
+    runs: readonly RunName[],
+    runner: Runner,
+    isDue: (run: RunOutcome) => Promise<boolean>,
+  ): Promise<KeptResults> {
+    const spent: RunName[] = [];
+    for (const run of runs) {
+      try {
+        const reply = await runner.run({ ...run, trace: "unless passed", skipsHash: true });
+        if (reply.outcome.verdict === "fail" && !isHarmless(reply.outcome)) {
+          if (!(await isDue(reply.outcome))) continue;
+          this.left = [];
+          return { failure: resultOfFailure(reply), spent };
+        }
+        if (isSpent(reply.outcome)) spent.push(run);
+      } catch (error) {
+        if (error instanceof GivenUp || error instanceof MachineFault) break;
+        if (!(error instanceof KitFault)) throw error;
+        // A test may throw if a token's edits no longer fit it.
+        spent.push(run);
+      }
+      this.left = this.left.filter((each) => each !== run);
+    }
+    return { spent };
+  }
 }
 
 /** A counterexample fails again if its bug returns. A seed names another run after almost any edit. */

@@ -3,6 +3,7 @@ import type { RunName } from "../../course/run-name";
 import type { SeedSchedule, SeedChoice } from "../../course/tiers";
 import type { Program } from "../../engine/realm/program";
 import type { PartRules } from "../../score/rules";
+import type { Wait } from "../child/long-wait";
 import type { TypecheckOptions } from "../gate/typecheck";
 import type { EarlyRun } from "../order/early-runs";
 import type { Chooser } from "../order/first-failure";
@@ -86,11 +87,16 @@ interface SuiteRecording {
 
 /** Which failure a command shows first, and in how much detail. */
 interface SuiteDisplay {
-  /** Runs to play before the tests. Only the listener learns how they end. */
+  /** Whether the user sees only one failure and the score, so that work on anything else would be wasted. */
+  isOneScreen?: boolean;
+  /** The runs that failed in earlier commands (kept-runs.ts). Only the listener learns how they end. */
   kept?: readonly RunName[];
   /** Runs to execute first, in this order. */
   early?: readonly EarlyRun[];
-  /** Picks the failure for the listener's `early`, once an early run or a test has failed. */
+  /**
+   * Picks the failure for the listener's `early`, once an early run or a test has failed. With it, ordinary runs come
+   * before audits and walks.
+   */
   chooseFirst?: Chooser | undefined;
   /** Called once for each lab part with failures, after its last scenario. */
   shrink?: FailureShrinker | undefined;
@@ -114,7 +120,7 @@ export interface SuiteListener {
   problems?(problems: Problem[]): void;
   /** Called before any result, if the build or the type check finds likely mistakes. */
   warnings?(warnings: Problem[]): void;
-  /** Called before any result, if kept runs were played. */
+  /** Called before any result of their lab parts, whenever kept runs were played. */
   kept?(results: KeptResults, program: Program): void;
   /** Called with a failed run whose report must wait for a second build of the program, which finds its code. */
   rebuilding?(run: RunOutcome): void;
@@ -125,6 +131,8 @@ export interface SuiteListener {
   shrunk?(result: ScenarioResult, program: Program): void;
   /** `total` shrinks when a scenario stops early, and grows when one misses a goal. */
   progress?(done: number, total: number): void;
+  /** Called regularly by a suite with child processes: with a run that has taken seconds, or else with undefined. */
+  waiting?: ((wait: Wait | undefined) => void) | undefined;
 }
 
 /** A suite's options, and what follows from them for its tests of one role. */
@@ -134,7 +142,12 @@ export interface RoleJob extends SuiteJob {
   takesSpares: boolean;
 }
 
+/** Whether the suite has a tier's seeds, and doesn't measure the points. */
+export function isQuick({ seeds, takesSpares }: RoleJob): boolean {
+  return seeds.kind === "tier" && !takesSpares;
+}
+
 /** Whether a quick command has shown its failure, so that the remaining runs only serve its count of the tests. */
-export function needsOnlyCounts({ seeds, takesSpares, needsOnlyScore }: RoleJob): boolean {
-  return seeds.kind === "tier" && !takesSpares && needsOnlyScore?.() === true;
+export function needsOnlyCounts(job: RoleJob): boolean {
+  return isQuick(job) && job.needsOnlyScore?.() === true;
 }

@@ -5,7 +5,6 @@ import { KitGap } from "../../base/fault";
 import { sumBy } from "../../base/sum";
 import { areAuditsMoot } from "../../score/part-score";
 import { LAB_POINTS } from "../../score/rules";
-import { isFailedFollowUp } from "../../score/run";
 import { languageOf } from "../../submission/languages";
 import { gapInLab } from "../gate/gate";
 import type { Inspector, Runnable } from "./inspector";
@@ -14,7 +13,7 @@ import type { Tally } from "../order/tally";
 import { workOf, type RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { Runner } from "../runner";
-import { playKept, type KeptResults } from "./kept-runs";
+import type { KeptResults } from "./kept-runs";
 import { needsOnlyCounts, type RoleJob, type SuiteListener } from "./options";
 
 /** The work of failed runs after which a student's command stops, in events. */
@@ -79,28 +78,16 @@ export class Reports {
     this.listener.early?.(failure, this.runnable.program);
   }
 
-  /** Plays the kept runs of these tests' lab parts, if there are any, and inspects one that fails. */
-  async playKept(tallies: readonly Tally[]): Promise<KeptResults | undefined> {
-    const runs = (this.options.kept ?? []).filter(
-      ({ lab }) =>
-        tallies.some(({ scenario }) => scenario.lab === lab) && gapInLab(this.runnable.program, lab) === undefined,
-    );
-    if (runs.length === 0) return undefined;
-    const { failure, spent } = await this.besideTests((runner) => playKept(runs, runner));
+  /** Plays kept runs, and inspects one that fails. Returns undefined if there is nothing to report. */
+  async playKept(play: (runner: Runner) => Promise<KeptResults>): Promise<KeptResults | undefined> {
+    const { failure, spent } = await this.besideTests(play);
+    if (failure === undefined && spent.length === 0) return undefined;
     return { failure: failure && (await this.addInspection(failure)), spent };
   }
 
   /** Whether the results so far have capped a lab part's score, or its estimate, so that no audit can change it. */
   isCapped(lab: string): boolean {
     const { earlyFailure: early, options } = this;
-    // Under the scale, it only matters that the early failure's test will lose some points.
-    if (
-      options.rules.safetyCap === "scale" &&
-      early?.lab === lab &&
-      early.points > 0 &&
-      !isFailedFollowUp(early.shown!)
-    )
-      return true;
     const known = [...this.reported, ...(early?.penalizedBy ? [early] : [])];
     const own = known.filter((each) => each.lab === lab);
     return areAuditsMoot(own, options.rules, Math.max(0, LAB_POINTS - sumBy(own, (test) => test.points)));

@@ -1,7 +1,6 @@
 /** Tests one submission in one role: compiles it, and runs its tests while the type check is under way. */
 import { defer } from "../../base/deferred";
 import { KitFault } from "../../base/fault";
-import { sumBy } from "../../base/sum";
 import { courseRules } from "../../course/registry";
 import { AUDITED_QUICK_SEEDS, scheduleFor } from "../../course/tiers";
 import type { Program } from "../../engine/realm/program";
@@ -9,16 +8,18 @@ import type { Role } from "../../submission/compiler/compile";
 import { languageOf } from "../../submission/languages";
 import type { Coverage } from "../coverage";
 import { compileIn } from "../gate/compile-in-child";
-import { preferTscErrors } from "../gate/gate";
+import { gapInLab, preferTscErrors } from "../gate/gate";
 import { Typecheck } from "../gate/typecheck";
 import { Inspector, type Runnable } from "./inspector";
 import { buildInstrumented } from "./instrumented";
-import { earlySteps, type EarlyStep } from "../order/early-runs";
 import { FirstFailure } from "../order/first-failure";
-import { Tally, type PlannedScenario } from "../order/tally";
+import { inOneRound, ordinaryRunsFirst, twinsIn, type Round } from "../order/run-order";
+import { failsItself } from "../order/spare-seeds";
+import { Tally, totalOf, type PlannedScenario } from "../order/tally";
+import type { RunOutcome } from "../outcome";
 import type { Problem, ScenarioResult } from "../result";
 import { UNCONFINED } from "../sandbox/sandbox";
-import type { KeptResults } from "./kept-runs";
+import { KeptRuns, type KeptResults } from "./kept-runs";
 import type { RoleJob, SuiteJob, SuiteListener } from "./options";
 import { Reports } from "./reports";
 import { SeedRuns } from "./seed-runs";
@@ -41,18 +42,25 @@ function tallyOf(scenario: PlannedScenario, options: RoleJob): Tally {
   });
 }
 
+function roundsOf(tallies: readonly Tally[], { chooseFirst, early = [], seeds }: RoleJob): Round[] {
+  return chooseFirst === undefined
+    ? inOneRound(tallies, early)
+    : ordinaryRunsFirst(tallies, early, seeds.kind === "tier");
+}
+
 /** The parts of a suite that need its compiled program. */
 interface StartedSuite {
   runnable: Runnable;
   inspector: Inspector;
   runs: SeedRuns;
   reports: Reports;
+  kept: KeptRuns;
 }
 
 export class RoleSuite {
   private readonly options: RoleJob;
   private readonly tallies: Tally[];
-  private readonly early: EarlyStep[];
+  private readonly rounds: Round[];
   private readonly typechecked = defer<void>();
   private started: StartedSuite | undefined;
   /** A run that is no longer needed may end after the suite, and must not draw a progress bar below the report. */
@@ -68,7 +76,7 @@ export class RoleSuite {
   ) {
     this.options = roleJobOf(job);
     this.tallies = scenarios.map((each) => tallyOf(each, this.options));
-    this.early = earlySteps(job.early ?? [], this.tallies);
+    this.rounds = roundsOf(this.tallies, this.options);
   }
 
   get results(): readonly ScenarioResult[] {
@@ -86,7 +94,7 @@ export class RoleSuite {
   /** Runs the scenarios. Returns the submission's compile errors, in which case there are no results. */
   async run(): Promise<Problem[]> {
     const { gated, impl, protocol, checker, confinement = UNCONFINED } = this.options;
-    this.options.prepare?.(Math.min(this.total, workersAtFirst(this.options.jobs, this.early)));
+    this.options.prepare?.(Math.min(totalOf(this.tallies), workersAtFirst(this.options.jobs, this.rounds)));
     const typecheck =
       gated === undefined ? new Typecheck(impl, this.role, confinement.sandbox, { protocol, checker }) : undefined;
     const stop = () => {
@@ -126,7 +134,7 @@ export class RoleSuite {
       program,
       runner: this.options.runner ?? this.options.newRunner(program, confinement),
     });
-    const kept = await started.reports.playKept(this.tallies);
+    const kept = await this.playKeptFirst(started);
     const first = this.firstFailure(started);
     const work = this.workers(started, first).runAll(typecheck?.problems);
     // Avoid an unhandled rejection if it fails before it is awaited below.
@@ -150,46 +158,79 @@ export class RoleSuite {
   ): Promise<void> {
     const warnings = [...this.buildWarnings, ...((await typecheck?.warnings()) ?? [])];
     if (warnings.length > 0) this.listener.warnings?.(warnings);
+    this.reportKept(kept, program);
+  }
+
+  private reportKept(kept: KeptResults | undefined, program: Program): void {
     if (kept !== undefined && !this.options.signal?.aborted) this.listener.kept?.(kept, program);
+  }
+
+  private keptRunsOf(program: Program): KeptRuns {
+    const isTested = (lab: string): boolean =>
+      this.tallies.some(({ scenario }) => scenario.lab === lab) && gapInLab(program, lab) === undefined;
+    return new KeptRuns((this.options.kept ?? []).filter(({ lab }) => isTested(lab)));
+  }
+
+  private async playKeptFirst({ kept, reports, runs }: StartedSuite): Promise<KeptResults | undefined> {
+    if ((this.options.kept ?? []).length === 0) return undefined;
+    if (this.options.chooseFirst === undefined) return reports.playKept((runner) => kept.playRest(runner));
+    return reports.playKept((runner) => kept.playOrdinary(runner, (run) => this.breaksLawOf(run, runs)));
+  }
+
+  /** Whether the first ordinary run of a kept run's test that fails breaks the same law. */
+  private async breaksLawOf({ lab, scenario: name, violation }: RunOutcome, runs: SeedRuns): Promise<boolean> {
+    const twin = twinsIn(this.rounds).find(({ scenario }) => scenario.lab === lab && scenario.name === name);
+    for (const seed of twin?.firstSeeds(AUDITED_QUICK_SEEDS) ?? []) {
+      const { outcome } = (await runs.run(twin!, seed)) ?? {};
+      if (outcome !== undefined && failsItself(outcome)) return outcome.violation!.law === violation!.law;
+    }
+    return false;
+  }
+
+  /** Plays a lab part's kept extra runs, unless there is a failure to show already. */
+  private async playKeptRest(
+    { kept, reports, runnable }: StartedSuite,
+    first: FirstFailure,
+    lab: string,
+  ): Promise<void> {
+    if (first.isOver || this.isOver || (this.options.kept ?? []).length === 0) return;
+    const results = await reports.playKept((runner) => kept.playRest(runner, lab));
+    if (results === undefined) return;
+    await this.typechecked.promise;
+    this.reportKept(results, runnable.program);
   }
 
   private start(runnable: Runnable): StartedSuite {
     const inspector = new Inspector(runnable, () => buildInstrumented(runnable.program, this.role, this.options));
     const reports = new Reports(runnable, inspector, this.options, this.listener);
     const runs = new SeedRuns(runnable, this.options, (lab) => reports.isCapped(lab));
-    this.started = { runnable, inspector, runs, reports };
+    this.started = { runnable, inspector, runs, reports, kept: this.keptRunsOf(runnable.program) };
     return this.started;
   }
 
   private firstFailure({ runs, reports }: StartedSuite): FirstFailure {
-    const { chooseFirst, seeds, endsAfter = () => false } = this.options;
+    const { chooseFirst, endsAfter = () => false } = this.options;
     return new FirstFailure({
-      tallies: this.tallies,
-      early: this.early,
+      rounds: this.rounds,
       choose: chooseFirst,
-      // With a user's own seeds, a failed audit ends its test, so only the first seed is sure to run.
-      seedsMax: seeds.kind === "tier" ? AUDITED_QUICK_SEEDS : 1,
-      runAlone: (tally, seed) => runs.runAlone(tally, seed),
+      run: (twin, seed) => runs.run(twin, seed),
       endsAfter,
       report: (failure) => reports.reportEarly(failure, this.typechecked.promise),
     });
   }
 
-  private workers({ runs, runnable }: StartedSuite, first: FirstFailure): Workers {
+  private workers(started: StartedSuite, first: FirstFailure): Workers {
     const work: Work = {
       tallies: this.tallies,
-      early: this.early,
-      eventWeight: languageOf(runnable.program)?.eventWeight,
-      run: (tally, seed) => runs.run(tally, seed),
-      afterRun: () => first.afterRun(),
-      progress: (done) => {
-        if (!this.isOver) this.listener.progress?.(Math.min(done, this.total), this.total);
+      rounds: this.rounds,
+      first,
+      eventWeight: languageOf(started.runnable.program)?.eventWeight,
+      run: (tally, seed) => started.runs.run(tally, seed),
+      afterOrdinaryRuns: (lab) => this.playKeptRest(started, first, lab),
+      progress: (done, total) => {
+        if (!this.isOver) this.listener.progress?.(done, total);
       },
     };
     return new Workers(work, this.options);
-  }
-
-  private get total(): number {
-    return sumBy(this.tallies, (each) => each.total);
   }
 }

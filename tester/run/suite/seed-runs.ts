@@ -1,14 +1,21 @@
 /** Executes single seeds of a suite's tests. It decides what to ask of each run, and adds up their coverage. */
 import { GivenUp } from "../../base/fault";
+import { getOrInsert } from "../../base/get-or-insert";
+import { passesChecked } from "../../score/run";
 import { languageOf } from "../../submission/languages";
 import type { FollowUpPlan, RunReply, RunRequest } from "../child/child-messages";
 import { addRun, noCoverage, type Coverage } from "../coverage";
 import type { Runnable } from "./inspector";
-import type { Tally } from "../order/tally";
-import { needsOnlyCounts, type RoleJob } from "./options";
+import { failsItself } from "../order/spare-seeds";
+import type { PlannedScenario, Tally } from "../order/tally";
+import { isQuick, needsOnlyCounts, type RoleJob } from "./options";
 
 export class SeedRuns {
   coverage: Coverage | undefined;
+  /** The twins' runs, by test and seed. A test asks for one again only to follow it up. */
+  private readonly ordinary = new Map<PlannedScenario, Map<number, Promise<RunReply | undefined>>>();
+  /** The lab parts in which a twin's run has failed. */
+  private readonly failedLabs = new Set<string>();
 
   /** @param isCapped returns whether no audit can change a lab part's score anymore */
   constructor(
@@ -18,40 +25,53 @@ export class SeedRuns {
   ) {}
 
   /** Executes one seed. Returns undefined if the suite was canceled. */
-  async run(tally: Tally, seed: number): Promise<RunReply | undefined> {
+  run(tally: Tally, seed: number): Promise<RunReply | undefined> {
+    if (tally.original === undefined) return this.runInFull(tally, seed);
+    const runs = getOrInsert(this.ordinary, tally.scenario, () => new Map());
+    return getOrInsert(runs, seed, () => this.runOrdinary(tally.original!, seed));
+  }
+
+  private async runOrdinary(tally: Tally, seed: number): Promise<RunReply | undefined> {
+    const request = { ...this.requestOf(tally, seed), followUpPlan: undefined, awaitsFollowUps: true } as const;
+    const reply = await this.execute(tally, request);
+    if (reply?.outcome.verdict === "fail" && failsItself(reply.outcome)) this.failedLabs.add(tally.scenario.lab);
+    return reply;
+  }
+
+  private async runInFull(tally: Tally, seed: number): Promise<RunReply | undefined> {
     const { lab, name: scenario } = tally.scenario;
     if (this.skipsFollowUps(lab)) tally.isUnaudited = true;
+    const request = this.requestOf(tally, seed);
+    const begun = this.ordinary.get(tally.scenario)?.get(seed);
+    const known = begun && (await begun);
+    const isFinal = known !== undefined && (request.followUpPlan === undefined || !passesChecked(known.outcome));
+    const reply = isFinal ? known : await this.execute(tally, request);
+    if (reply?.branches !== undefined)
+      addRun((this.coverage ??= noCoverage(this.runnable.program)), `${lab}/${scenario}`, reply.branches);
+    return reply;
+  }
+
+  private async execute(tally: Tally, request: RunRequest): Promise<RunReply | undefined> {
     let hasBegun = false;
     const begins = (): void => {
       hasBegun = true;
       tally.begin();
     };
     try {
-      const reply = await this.unlessCanceled(this.requestOf(tally, seed), begins);
-      if (reply?.branches !== undefined)
-        addRun((this.coverage ??= noCoverage(this.runnable.program)), `${lab}/${scenario}`, reply.branches);
-      return reply;
+      return await this.runnable.runner.run(request, begins);
+    } catch (error) {
+      if (error instanceof GivenUp) return undefined;
+      throw error;
     } finally {
       if (hasBegun) tally.stop();
     }
   }
 
-  /** Executes a seed without follow-ups, and outside its test's result. Returns undefined if the suite was canceled. */
-  runAlone(tally: Tally, seed: number): Promise<RunReply | undefined> {
-    return this.unlessCanceled({ ...this.requestOf(tally, seed), followUpPlan: undefined, branches: undefined });
-  }
-
-  private async unlessCanceled(request: RunRequest, begins?: () => void): Promise<RunReply | undefined> {
-    try {
-      return await this.runnable.runner.run(request, begins);
-    } catch (error) {
-      if (error instanceof GivenUp) return undefined;
-      throw error;
-    }
-  }
-
+  /** Under the scale, it only matters that a test will lose some points, even before its failure is on the screen. */
   private skipsFollowUps(lab: string): boolean {
-    return needsOnlyCounts(this.options) && this.isCapped(lab);
+    const { options } = this;
+    const isMoot = options.isOneScreen && options.rules.safetyCap === "scale" && this.failedLabs.has(lab);
+    return (isMoot && isQuick(options)) || (needsOnlyCounts(options) && this.isCapped(lab));
   }
 
   private skipsHash(scenario: string, seed: number): true | undefined {

@@ -1,11 +1,14 @@
 /**
- * Hands a suite's seeds to its workers: the early runs, then each test's own with their retries, and then the spare
- * ones.
+ * Hands a suite's seeds to its workers. In each round, the early runs come first, and then each test's seeds with their
+ * retries. The spare seeds come after the last round.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import type { EarlyStep } from "../order/early-runs";
 import type { RunReply } from "../child/child-messages";
+import type { FirstFailure } from "../order/first-failure";
+import { twinsIn, type Round } from "../order/run-order";
 import { longTestsBefore } from "../order/long-runs";
-import { addSpareSeeds, type Tally } from "../order/tally";
+import { addSpareSeeds, totalOf, type Tally } from "../order/tally";
 import type { RoleJob } from "./options";
 
 /** A run that is about to start. */
@@ -16,27 +19,33 @@ interface NextRun {
   early?: EarlyStep | undefined;
 }
 
+type Steps = Generator<NextRun, undefined>;
+
 /** The runs that the workers share, and what they do with each. */
 export interface Work {
   tallies: readonly Tally[];
-  early: readonly EarlyStep[];
+  rounds: readonly Round[];
+  first: Pick<FirstFailure, "afterRun" | "ended" | "isOver">;
   eventWeight: number | undefined;
   /** Executes a seed. Returns undefined if the suite was canceled. */
   run(tally: Tally, seed: number): Promise<RunReply | undefined>;
-  /** Called after each run. The worker waits for it. */
-  afterRun(): Promise<void>;
-  progress(done: number): void;
+  /** Called between a lab part's ordinary runs and its audits and walks. The workers wait for it. */
+  afterOrdinaryRuns(lab: string): Promise<void>;
+  progress(done: number, total: number): void;
 }
 
 /** An early failure can't be reported until the type check ends, so one worker leaves its core to the check. */
-export function workersAtFirst(jobs: number, early: readonly EarlyStep[]): number {
-  return early.length === 0 ? jobs : Math.max(1, jobs - 1);
+export function workersAtFirst(jobs: number, rounds: readonly Round[]): number {
+  return rounds.every(({ early }) => early.length === 0) ? jobs : Math.max(1, jobs - 1);
 }
 
 export class Workers {
   /** Set once an early run's result will stop the suite, so that further early runs would be wasted. */
   private isEarlyCut = false;
+  /** The worker that has played the twin's run, by the test and the position of its seed. */
+  private readonly playedBy = new Map<Tally, number[]>();
   private done = 0;
+  private doneByTwins = 0;
 
   constructor(
     private readonly work: Work,
@@ -45,58 +54,91 @@ export class Workers {
 
   /** Executes all runs. Seeds are handed out one at a time, so even a million seeds need no memory up front. */
   async runAll(typechecked: Promise<unknown> | undefined): Promise<void> {
-    const { tallies, eventWeight } = this.work;
-    await this.runRound(this.steps(), typechecked);
-    while (addSpareSeeds(tallies, eventWeight)) await this.runRound(this.spareSteps(), undefined);
+    const { tallies, rounds, first, eventWeight } = this.work;
+    for (const round of rounds) {
+      if (round.follows !== undefined) await this.work.afterOrdinaryRuns(round.follows);
+      const running = this.runRound(this.stepsOfRound(round), typechecked);
+      // Once the first failure is known, a twin's slow run must not hold up the results before it.
+      await (round.isOrdinary ? Promise.race([running, first.ended]) : running);
+    }
+    while (addSpareSeeds(tallies, eventWeight)) {
+      const steps = this.spareSteps();
+      await this.runRound(() => steps, undefined);
+    }
     for (const tally of tallies) tally.end();
   }
 
-  private async runRound(
-    steps: Iterator<NextRun, undefined>,
-    typechecked: Promise<unknown> | undefined,
-  ): Promise<void> {
+  private async runRound(stepsOf: (worker: number) => Steps, typechecked: Promise<unknown> | undefined): Promise<void> {
     const { jobs } = this.options;
-    const workers = Array.from({ length: jobs }, async (_, i) => {
-      if (i >= workersAtFirst(jobs, this.work.early)) await typechecked;
-      await this.runSteps(steps);
-    });
-    await Promise.all(workers);
+    const start = (worker: number): Promise<void> => this.runSteps(worker, stepsOf(worker));
+    const atFirst = Array.from({ length: workersAtFirst(jobs, this.work.rounds) }, (_, worker) => start(worker));
+    const later = Array.from({ length: jobs - atFirst.length }, (_, i) =>
+      Promise.race([typechecked, ...atFirst]).then(() => start(atFirst.length + i)),
+    );
+    await Promise.all([...atFirst, ...later]);
   }
 
-  /** Yields all runs in starting order. Each is taken only when a worker is free. */
-  private *steps(): Generator<NextRun, undefined> {
-    yield* this.earlySteps();
-    for (const tally of this.work.tallies) {
-      for (const long of longTestsBefore(tally, this.work.tallies, this.options.jobs)) {
-        const first = long.take(0);
+  /**
+   * Returns each worker's runs in starting order. A run is taken only when a worker is free. A worker follows up its
+   * own ordinary runs before those of others, because its child process still holds their traces.
+   */
+  private stepsOfRound(round: Round): (worker: number) => Steps {
+    const early = this.earlySteps(round.early);
+    const rest = this.steps(round, () => true);
+    const own = (worker: number): Steps =>
+      this.steps(round, (tally, position) => this.playedBy.get(tally)?.[position] === worker);
+    return function* (worker): Steps {
+      yield* early;
+      if (round.follows !== undefined) yield* own(worker);
+      yield* rest;
+    };
+  }
+
+  /** Yields the wanted seeds that nobody has taken. */
+  private *steps({ tallies, isOrdinary }: Round, isWanted: (tally: Tally, position: number) => boolean): Steps {
+    for (const tally of tallies) {
+      for (const long of isOrdinary ? [] : longTestsBefore(tally, tallies, this.options.jobs)) {
+        const first = isWanted(long, 0) ? long.take(0) : undefined;
         if (first !== undefined) yield { tally: long, ...first };
       }
-      for (let next = tally.take(); next !== undefined; next = tally.take()) yield { tally, ...next };
+      for (let position = 0; position < tally.total; position++) {
+        const next = isWanted(tally, position) ? this.take(tally, position) : undefined;
+        if (next !== undefined) yield { tally, ...next };
+      }
     }
   }
 
   /** Yields each test's next spare seed. The worker that runs it also runs the test's further ones. */
-  private *spareSteps(): Generator<NextRun, undefined> {
+  private *spareSteps(): Steps {
     for (const tally of this.work.tallies) {
       const next = tally.take();
       if (next !== undefined) yield { tally, ...next };
     }
   }
 
-  private *earlySteps(): Generator<NextRun> {
-    for (const early of this.work.early) {
-      const next = this.isEarlyCut || this.options.needsOnlyScore?.() ? undefined : early.tally.take(early.position);
+  private *earlySteps(steps: readonly EarlyStep[]): Steps {
+    for (const early of steps) {
+      const isNeeded = !this.isEarlyCut && !this.options.needsOnlyScore?.();
+      const next = isNeeded ? this.take(early.tally, early.position) : undefined;
       if (next === undefined) early.isDone = true;
       else yield { tally: early.tally, ...next, early };
     }
   }
 
-  private async runSteps(steps: Iterator<NextRun, undefined>): Promise<void> {
+  /** A twin's seeds are needed only during the search for the first failure. */
+  private take(tally: Tally, position: number): ReturnType<Tally["take"]> {
+    return tally.original !== undefined && this.work.first.isOver ? undefined : tally.take(position);
+  }
+
+  private async runSteps(worker: number, steps: Steps): Promise<void> {
     for (let step = steps.next().value; step !== undefined;) {
+      const { original } = step.tally;
+      if (original !== undefined)
+        getOrInsert(this.playedBy, original, () => [])[original.positionOf(step.seed)] = worker;
       const reply = await this.work.run(step.tally, step.seed);
       const further: NextRun | undefined = this.finish(step, reply);
       if (reply === undefined) return;
-      await this.work.afterRun();
+      await this.work.first.afterRun();
       step = further ?? steps.next().value;
     }
   }
@@ -108,9 +150,16 @@ export class Workers {
     if (early !== undefined && !isRetried) Object.assign(early, { isDone: true, reply: answer });
     if (answer === undefined) return undefined;
     if (early !== undefined && this.options.endsAfter?.(tally.resultOf(answer))) this.isEarlyCut = true;
-    this.forgoSparesIfLast(tally);
-    this.work.progress(++this.done);
+    if (tally.original === undefined) this.forgoSparesIfLast(tally);
+    else this.doneByTwins++;
+    this.reportProgress(++this.done);
     return needsMore ? { tally, ...tally.take()!, early: isRetried ? early : undefined } : undefined;
+  }
+
+  private reportProgress(done: number): void {
+    const { tallies, rounds, first } = this.work;
+    const total = totalOf(tallies) + (first.isOver ? this.doneByTwins : totalOf(twinsIn(rounds)));
+    this.work.progress(Math.min(done, total), total);
   }
 
   /**

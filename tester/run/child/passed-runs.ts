@@ -1,0 +1,47 @@
+/**
+ * Holds the ordinary runs that have passed in a child, until the parent asks for their audits and walks. Those start
+ * from the run's trace. A run that isn't held is simply played again, so this only saves time.
+ */
+import { getHeapStatistics } from "node:v8";
+import { sumBy } from "../../base/sum";
+import type { TraceEvent } from "../../engine/trace/event";
+import type { HeldRun, RunHolder } from "../perform";
+
+/** The estimated memory of all held traces. A lab part of a correct program needs less than a fifth of it. */
+const BYTES_MAX = 64 * 1_048_576;
+const BYTES_AN_EVENT = 120;
+
+/** The share of the heap's limit above which a growing run gets that memory back. */
+const HEAP_SHARE_MAX = 0.5;
+
+function textLengthOf(event: TraceEvent): number {
+  if (event.kind === "save") return event.sizeBytes + (event.snapshotBytes ?? 0);
+  return event.kind === "send" ? event.args.length : 0;
+}
+
+export class PassedRuns implements RunHolder {
+  private readonly runs = new Map<string, HeldRun & { bytes: number }>();
+
+  hold(key: string, held: HeldRun): void {
+    const { events } = held.run.whole ?? held.run.trace;
+    const bytes = sumBy(events, (event) => BYTES_AN_EVENT + textLengthOf(event));
+    if (bytes + sumBy([...this.runs.values()], (each) => each.bytes) <= BYTES_MAX)
+      this.runs.set(key, { ...held, bytes });
+  }
+
+  take(key: string): HeldRun | undefined {
+    const held = this.runs.get(key);
+    this.runs.delete(key);
+    return held;
+  }
+
+  /** Call this as a run grows, so that the held ones can't push it over the memory limit. */
+  makeRoom(): void {
+    const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
+    if (used > limit * HEAP_SHARE_MAX) this.clear();
+  }
+
+  clear(): void {
+    this.runs.clear();
+  }
+}

@@ -1,0 +1,53 @@
+/**
+ * The order of a suite's runs.
+ *
+ * If a student waits for a failure, each lab part's ordinary runs come before its audits and walks. A failed ordinary
+ * run is easier to fix than any of those, and one of those may flood for a minute. Each test then has a twin, which
+ * plays its seeds alone. The twins only serve to find that failure, so the order changes no finished test.
+ */
+import { groupBy } from "../../base/group-by";
+import { earlySteps, type EarlyRun, type EarlyStep } from "./early-runs";
+import type { Tally } from "./tally";
+
+/** Runs that start only when those of the round before have ended. */
+export interface Round {
+  early: readonly EarlyStep[];
+  tallies: readonly Tally[];
+  /** Whether these are the twins' runs. */
+  isOrdinary?: true;
+  /** The lab part whose ordinary runs come right before this round. */
+  follows?: string;
+}
+
+/** Each run has its audits and walks right away. */
+export function inOneRound(tallies: readonly Tally[], early: readonly EarlyRun[]): Round[] {
+  return [{ early: earlySteps(early, tallies), tallies }];
+}
+
+/**
+ * Starts with the ordinary runs of the seeds that failed last time. A test without points is optional, so it has no
+ * twin.
+ *
+ * @param isTier false if the user chose the seeds. They may be thousands, so a twin plays only the first.
+ */
+export function ordinaryRunsFirst(tallies: readonly Tally[], early: readonly EarlyRun[], isTier: boolean): Round[] {
+  const twins = tallies
+    .filter(({ scenario }) => scenario.points > 0)
+    .map((tally) => {
+      const remembered = earlySteps(early, [tally]).map(({ position }) => position);
+      return tally.twin((position) => isTier || position === 0 || remembered.includes(position));
+    });
+  const parts = [...groupBy(tallies, ({ scenario }) => scenario.lab)];
+  return parts.flatMap(([lab, own], i): Round[] => [
+    {
+      early: i === 0 ? earlySteps(early, twins) : [],
+      tallies: twins.filter(({ scenario }) => scenario.lab === lab),
+      isOrdinary: true,
+    },
+    { early: earlySteps(early, own), tallies: own, follows: lab },
+  ]);
+}
+
+export function twinsIn(rounds: readonly Round[]): Tally[] {
+  return rounds.flatMap(({ isOrdinary, tallies }) => (isOrdinary ? tallies : []));
+}
