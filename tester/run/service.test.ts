@@ -188,7 +188,7 @@ test("Raft RPCs are dispatched to kv.raft; constructor and kill can't be called"
       makeScenario({}, async ({ clients }) => void (await clients.get(await clients.clerk(), "k"))),
     );
   expect((await asks("Raft.requestVote")).events("answer")).toMatchObject([{ reply: "7" }]);
-  expect((await asks("KVServer.kill")).what).toContain("no public method kill");
+  expect((await asks("KVServer.kill")).what).toContain("kill is no RPC");
   expect((await asks("Raft.constructor")).what).toContain("no public method constructor");
 });
 
