@@ -1,5 +1,6 @@
 /** The score sheet of a stored grade, and its sum in words. */
 import { capDeductions, type Deduction, type NamedTestScore } from "../score/part-score";
+import { roundPoints } from "../score/round-points";
 import { LAB_POINTS } from "../score/rules";
 import { latenessInWords, type Lateness } from "../score/corrections";
 import { scoreSheet, type PartResult, type PartSheet, type Sheet } from "../score/sheet";
@@ -65,6 +66,15 @@ export function deductionsInWords(lab: LabGrade): string[] {
 export function hasAllPoints(grade: Counted): boolean {
   const { earned, points, certainty } = sheetOf(grade);
   return certainty === "final" && points > 0 && earned >= points;
+}
+
+/** Returns a total as points out of a gradebook's maximum. */
+export function scalePoints(total: Pick<GradeSheet, "earned" | "points" | "share">, maximum: number): number {
+  const { earned, points, share } = total;
+  if (maximum === points || points === 0) return earned;
+  const value = roundPoints(share * maximum);
+  // Rounding must not turn full points into a bonus, which a platform may refuse.
+  return share <= 1 ? Math.min(value, maximum) : value;
 }
 
 /** Returns whether a test failed only in an audit or a walk, and therefore keeps its points. */

@@ -6,7 +6,7 @@ import { PERSONAL } from "../roster/table/person";
 import { inQuotes, TableError, type Row } from "../roster/table/sheet";
 import type { Column, Table } from "../roster/table/table";
 import { roundPoints } from "../../score/round-points";
-import type { GradeSheet } from "../sheet";
+import { scalePoints, type GradeSheet } from "../sheet";
 
 function isIdentity({ meaning }: Column): boolean {
   return meaning !== undefined && IDENTITY.includes(meaning);
@@ -89,12 +89,9 @@ export class ColumnPoints {
   }
 
   /** Returns the number for a row's cell, to two decimals. */
-  valueAt(row: Row, { earned, points, share }: Total): number {
+  valueAt(row: Row, total: Total): number {
     const maximum = this.maximumAt(row);
-    if (!this.isScaled || maximum === undefined || maximum === points || points === 0) return earned;
-    const value = roundPoints(share * maximum);
-    // Rounding must not turn full points into a bonus, which a platform may refuse.
-    return share <= 1 ? Math.min(value, maximum) : value;
+    return this.isScaled && maximum !== undefined ? scalePoints(total, maximum) : total.earned;
   }
 
   /** If the cell marks an ungraded attempt, returns any earlier points in it. */
