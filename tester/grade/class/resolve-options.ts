@@ -150,8 +150,20 @@ function savedOptionsFor(
   const compared = past.memory === undefined && compare !== undefined ? pastOf(compare, listener, dropped) : undefined;
   const saved = compared && inheritedFrom(compare!, compared, typed, listener);
   const earlier = saved === undefined ? past : compared!;
-  const needsDue = typed.due === undefined && (earlier.memory?.choices.due === undefined || forget.includes("due"));
-  const dueMs = needsDue ? assignment?.dueMs : undefined;
-  const asked = dueMs === undefined ? typed : { ...typed, due: new Date(dueMs).toISOString() };
+  const asked = withPlatformsDeadline(typed, assignment, earlier);
   return { past, earlier, savedOptions: new SavedOptions(asked, past, listener, saved ?? inheritedAgain(past, typed)) };
+}
+
+/** The download's deadline counts unless the instructor has given one. If it changes, the saved copy follows. */
+function withPlatformsDeadline(
+  typed: GradeOptions,
+  assignment: Assignment | undefined,
+  { memory }: EarlierGrading,
+): GradeOptions {
+  const { due, forget = [] } = typed;
+  const saved = forget.includes("due") ? undefined : memory?.choices.due;
+  const isOwn = due !== undefined || (saved !== undefined && Date.parse(saved) !== memory?.assignment?.dueMs);
+  if (assignment === undefined || isOwn) return typed;
+  if (assignment.dueMs !== undefined) return { ...typed, due: new Date(assignment.dueMs).toISOString() };
+  return saved === undefined ? typed : { ...typed, forget: [...forget, "due"] };
 }

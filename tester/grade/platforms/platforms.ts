@@ -4,12 +4,21 @@ import { BLACKBOARD } from "./blackboard/blackboard";
 import { BRIGHTSPACE } from "./brightspace/brightspace";
 import { CANVAS } from "./canvas/canvas";
 import { CLASSROOM_50 } from "./classroom50/classroom50";
+import { DOWNLOADED } from "./downloaded/downloaded";
 import { GRADESCOPE } from "./gradescope/gradescope";
 import { MOODLE } from "./moodle/moodle";
 import type { GradeColumn, Platform, PlatformTable } from "./platform";
 
 /** If a name or a table fits several, the first one gets it. Canvas's names are the least distinctive. */
-export const PLATFORMS: readonly Platform[] = [BRIGHTSPACE, BLACKBOARD, MOODLE, CANVAS, GRADESCOPE, CLASSROOM_50];
+export const PLATFORMS: readonly Platform[] = [
+  BRIGHTSPACE,
+  BLACKBOARD,
+  MOODLE,
+  CANVAS,
+  GRADESCOPE,
+  CLASSROOM_50,
+  DOWNLOADED,
+];
 
 /** Stands for a table that lists only ids and logins, as an instructor would. */
 const PLAIN: Platform = { name: "plain" };
