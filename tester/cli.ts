@@ -4,6 +4,7 @@ import "./load-course";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
+import { ACCESS_TOKEN } from "./base/access-token";
 import { builtPath } from "./base/outputs";
 import { expandTildes } from "./base/platform/tilde";
 import { kitRoot } from "./base/kit-root";
@@ -109,7 +110,9 @@ raftlab or the machine.`;
  */
 const INSTRUCTORS = [
   "mutants",
+  "download",
   "grade",
+  "upload",
   "grade-one",
   "merge",
   "costs",
@@ -647,7 +650,18 @@ export function program(): Command {
 }
 
 /** The commands that write their results to files. They keep running even if nothing reads their output. */
-const WRITERS = new Set(["grade", "grade-one", "merge", "worker", "bundle", "handout", "jplag-export", "mutants"]);
+const WRITERS = new Set([
+  "download",
+  "upload",
+  "grade",
+  "grade-one",
+  "merge",
+  "worker",
+  "bundle",
+  "handout",
+  "jplag-export",
+  "mutants",
+]);
 
 /**
  * Replaces `--variables` with the options from the environment. With `--watch`, those options are always inserted,
@@ -668,6 +682,8 @@ async function run(raftlab: Command): Promise<void> {
 }
 
 export function main(): void {
+  // Other commands run students' code, and pass the environment on to some of their children.
+  if (!["download", "upload"].includes(process.argv[2])) delete process.env[ACCESS_TOKEN];
   chooseSpelling(process.env);
   watchOutput(() => WRITERS.has(process.argv[2]));
   // Make sure that we can read the files that we write, regardless of the shell's umask.

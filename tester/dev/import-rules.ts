@@ -45,6 +45,7 @@ export const MODULES: Readonly<Record<string, string>> = {
   "report/": "turns results into text, timelines and JSON",
   "history/": "`check-history`",
   "grade/": "grades a class: intake, rosters, the queue, formats and pages",
+  "lms/": "`download` and `upload`: the web services of Canvas and Moodle",
   "live/": "runs the servers as real processes, in real time",
   "playground/": "runs the tests in a browser",
   "build/": "bundles, the kit's hashes, handouts and the site",
@@ -93,7 +94,7 @@ const SCRIPTS = [
 ];
 
 /** Matches the optional modules. The kit builds and grades without them. */
-const LEAF = /^tester\/(history|live|playground)\//;
+const LEAF = /^tester\/(history|lms|live|playground)\//;
 
 /**
  * Files that load one of the kit's built files by path. The rules treat that as an import of the built file's entry

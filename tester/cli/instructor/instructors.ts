@@ -11,6 +11,7 @@ import { collect, exitsWith, jobsOf, MEMORY, SANDBOX, type Flag } from "../share
 import type { SubmissionAsked } from "../submission";
 import { CHOICES, HIDDEN_TESTS_HELP, namesWith, optionOf, OPTIONS, type ChoiceName } from "../../grade/options";
 import { newSalt } from "../../grade/salt";
+import { ACCESS_TOKEN } from "../../base/access-token";
 import { shown } from "../../base/text/shown";
 import { say } from "../say";
 
@@ -20,6 +21,7 @@ const load = {
   bundle: () => require("./bundle") as typeof import("./bundle"),
   grade: () => require("./grade/grade") as typeof import("./grade/grade"),
   gradeOne: () => require("./grade/grade-one") as typeof import("./grade/grade-one"),
+  lms: () => require("./lms") as typeof import("./lms"),
   worker: () => require("./worker") as typeof import("./worker"),
   costs: () => require("./costs") as typeof import("./costs"),
   handout: () => require("./handout") as typeof import("./handout"),
@@ -48,6 +50,15 @@ const GRADE_NOTES = `
 To adjust a grade, write OUT/adjustments.csv with the columns student, add (or
 total) and reason, and run raftlab grade --out OUT. Without the submissions, it
 changes no other grade. Replaced grades and pages are saved in OUT/earlier.`;
+
+const LMS_NOTES = `
+Set ${ACCESS_TOKEN} to a teacher's access token. After an interruption,
+the same command resumes. It was tested on a real Moodle 4.5, and on a stand-in
+for Canvas, but has never met a real Canvas.
+
+Exit codes: 0 done; 1 bad usage, or the platform refuses; 2 something is left
+to do; 3 an error in raftlab, the machine or the platform.
+See docs/instructors/canvas-and-moodle.md.`;
 
 const HUNT_NOTES = `
 The programs are almost complete solutions to Lab 2, so hand them out after its
@@ -158,6 +169,26 @@ function addGradeCommand(raftlab: Command): void {
 
     .addHelpText("after", `${GRADE_NOTES}\n${GRADE_EXIT_CODES}`)
     .action(exitsWith(() => load.grade().grade));
+}
+
+function addDownloadCommand(raftlab: Command): void {
+  raftlab
+    .command("download")
+    .description("fetch an assignment's submissions from Canvas or Moodle")
+    .argument("<url>", "the assignment's address, copied from your browser")
+    .argument("<class>", "a new folder, or one with an earlier download to update")
+    .addHelpText("after", LMS_NOTES)
+    .action(exitsWith(() => load.lms().download));
+}
+
+function addUploadCommand(raftlab: Command): void {
+  raftlab
+    .command("upload")
+    .description("send the grades and pages back to Canvas or Moodle")
+    .argument("<grades>", "output folder of raftlab grade, for a class from raftlab download")
+    .option("--yes", "show the plan, and carry it out without asking")
+    .addHelpText("after", LMS_NOTES)
+    .action(exitsWith(() => load.lms().upload));
 }
 
 function addGradeOneCommand(raftlab: Command): void {
@@ -350,7 +381,9 @@ export function addInstructors(raftlab: Command): void {
   addHuntCommand(raftlab);
 
   raftlab.commandsGroup("Grade:");
+  addDownloadCommand(raftlab);
   addGradeCommand(raftlab);
+  addUploadCommand(raftlab);
   addGradeOneCommand(raftlab);
   addMergeCommand(raftlab);
   addWorkerCommand(raftlab);

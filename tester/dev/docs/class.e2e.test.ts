@@ -60,13 +60,16 @@ function run({ commands, output }: ShellBlock, code = 0, cwd = course): string {
 }
 
 describe("start.md", () => {
-  const [create, handOut, grade, replay, regrade] = blocksOf("start.md");
-  const [gradebook, adjustments] = tablesOf("start.md");
+  const [create, handOut, replay, regrade, grade] = blocksOf("start.md");
+  const [adjustments, gradebook] = tablesOf("start.md");
   const importedRows = (): string[] => readInCourse("grades/gradebook.csv").trim().split(/\r?\n/).slice(2);
 
-  test(`has at most ${WORDS_MOST} words, and no commands but those that run here`, () => {
+  test(`has at most ${WORDS_MOST} words, and no commands but those that a test runs`, () => {
     expect(read("start.md").split(/\s+/).length).toBeLessThanOrEqual(WORDS_MOST);
-    expect(shellBlocksOf(read("start.md"))).toEqual([create, handOut, grade, replay, regrade]);
+    const blocks = shellBlocksOf(read("start.md")).filter(
+      ({ notRun }) => !/lms\.slow\.test|steps 3 to 5/.test(notRun ?? ""),
+    );
+    expect(blocks).toEqual([create, handOut, replay, regrade, grade]);
   });
 
   extraTest("an empty folder gets a course and a handout", () => {

@@ -1,0 +1,106 @@
+/** `raftlab download` and `upload`. These commands print and ask; tester/lms/ does the work. */
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { ACCESS_TOKEN } from "../../base/access-token";
+import { counted } from "../../base/text/counted";
+import { few } from "../../base/text/few";
+import { line, shownLine } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { timeInWords } from "../../grade/time/deadline";
+import { downloadClass, EARLIER, readClassFolder, type DownloadResult } from "../../lms/download";
+import { recognizeAddress, withService, type Session, type SessionOptions } from "../../lms/open-service";
+import { planUpload } from "../../lms/plan";
+import { cautionLines, outcomeLines, planLines } from "../../lms/plan-text";
+import { readGradedClass } from "../../lms/results";
+import type { OnProgress } from "../../lms/service";
+import { uploadMarks } from "../../lms/upload";
+import { progressOn } from "../../report/terminal/progress";
+import { EXIT } from "../../run/outcome";
+import { printAside, sayAside } from "../say";
+import { printer } from "./grade/printer";
+
+const NAMED_MAX = 10;
+const STEPS_A_LINE = 25;
+
+function sessionOptions(): SessionOptions {
+  return { token: process.env[ACCESS_TOKEN], onWait: printer.note };
+}
+
+/** Shows a bar on a terminal, and otherwise a line now and then. */
+function showProgress(what: string): OnProgress {
+  const bar = progressOn(process.stderr, what);
+  process.once("exit", () => bar.clear());
+  return (done, total) => {
+    if (done === total) bar.clear();
+    else bar.update(done, total);
+    if (!process.stderr.isTTY && done % STEPS_A_LINE === 0) sayAside(line`${done}/${total} ${shownLine(what)}`);
+  };
+}
+
+function tellAssignment({ platform, service: { assignment } }: Session): void {
+  const { title, maximum, dueMs } = assignment;
+  const due = dueMs === undefined ? "" : `, due ${timeInWords(dueMs)}`;
+  printer.result(`${platform}: "${title}"${maximum > 0 ? `, ${counted(maximum, "point")}` : ""}${due}`);
+}
+
+export function download(url: string, out: string): Promise<number> {
+  readClassFolder(out, recognizeAddress(url).address.href);
+  return withService(url, sessionOptions(), async (session) => {
+    tellAssignment(session);
+    const result = await downloadClass(session, out, showProgress);
+    for (const sentence of downloadLines(result, out)) printer.result(sentence);
+    for (const each of session.service.assignment.obstacles) printer.result(`Before you upload: ${each}`);
+    return result.problems.size > 0 ? EXIT.unknown : EXIT.pass;
+  });
+}
+
+function downloadLines({ contents, fetched, replaced, problems }: DownloadResult, out: string): string[] {
+  const { students, submissions } = contents;
+  const unclaimed = submissions.filter(({ folder }) => !students.some((student) => student.folder === folder));
+  const absent = students.filter(({ version }) => version === "").map(({ name }) => name);
+  const listed = (heading: string, names: readonly string[]): string[] =>
+    names.length === 0 ? [] : [`${heading}: ${few(names, NAMED_MAX).join(", ")}.`];
+  return [
+    `${counted(students.length, "student")}, ${counted(submissions.length, "submission")}, ${fetched.length} fetched: ${out}`,
+    ...listed("No submission", absent),
+    ...listed(`Older files were moved to ${join(out, EARLIER)}`, replaced),
+    ...unclaimed.map(
+      ({ folder }) =>
+        `All students without a team share ${folder}. Find out who wrote it, and add --match ${folder}=LOGIN when you grade.`,
+    ),
+    ...[...problems].map(([path, why]) => `${join(out, path)} is missing: ${why}.`),
+  ];
+}
+
+export function upload(out: string, { yes = false }: { yes?: boolean }): Promise<number> {
+  const graded = readGradedClass(out);
+  return withService(graded.url, sessionOptions(), async (session) => {
+    const { assignment } = session.service;
+    tellAssignment(session);
+    if (assignment.obstacles.length > 0)
+      throw new UsageError(`Nothing was uploaded. ${assignment.obstacles.join(" ")}`);
+    const results = graded.resultsFor(assignment.maximum);
+    const plan = planUpload(await session.service.listCells(showProgress("read")), results, assignment);
+    for (const sentence of planLines(plan)) printer.result(sentence);
+    const count = plan.filter(({ kind }) => kind === "send").length;
+    if (count === 0) return plan.some(({ kind }) => kind === "held") ? EXIT.unknown : EXIT.pass;
+    for (const sentence of cautionLines(plan, assignment, graded.chargesLateness)) printer.result(sentence);
+    const what = `${counted(count, "grade")} for Lab ${graded.labs.join(", ").toUpperCase()}`;
+    if (!yes && !(await confirm(`Upload ${what} to "${assignment.title}"?`))) {
+      printer.result("Nothing was uploaded. Answer yes, or add --yes.");
+      return EXIT.unknown;
+    }
+    const outcomes = await uploadMarks(session, plan, results, showProgress("sent"));
+    for (const sentence of outcomeLines(outcomes)) printer.result(sentence);
+    return [...plan, ...outcomes].some(({ kind }) => kind === "held") ? EXIT.unknown : EXIT.pass;
+  });
+}
+
+/** The end of the input counts as no. */
+async function confirm(question: string): Promise<boolean> {
+  printAside(line`${shownLine(question)} (yes/no) `);
+  let answer: string | undefined;
+  for await (answer of createInterface({ input: process.stdin })) break;
+  if (answer === undefined || !process.stdin.isTTY) printAside(line`\n`);
+  return /^y(es)?$/i.test(answer?.trim() ?? "");
+}

@@ -1,0 +1,101 @@
+/** Canvas's REST API: its errors, its pages of results, and its three steps to upload a file. */
+import * as z from "zod";
+import { parsedJson } from "../../base/text/json";
+import { idSchema, Outage, Refusal, Unauthorized } from "../connection";
+import type { Attachment, Connection, Reply, Request } from "../connection";
+import type { RemoteFile } from "../service";
+
+export class NotFound extends Refusal {}
+
+/** An id of another shard can exceed JavaScript's integers. */
+const HEADERS = { accept: "application/json+canvas-string-ids, application/json" };
+
+const uploadTicketSchema = z.object({ upload_url: z.url(), upload_params: z.record(z.string(), z.unknown()) });
+const storedFileSchema = z.object({ id: idSchema });
+
+export class CanvasApi {
+  constructor(
+    private readonly site: URL,
+    private readonly connection: Connection,
+  ) {}
+
+  get<T>(path: string, schema: z.ZodType<T>): Promise<T> {
+    return this.connection.retry(async () => this.connection.parse(await this.send({ url: this.urlOf(path) }), schema));
+  }
+
+  /** Returns the items of all pages. A link to the next page is opaque. */
+  async list<T>(path: string, schema: z.ZodType<T>): Promise<T[]> {
+    const items: T[] = [];
+    const visited = new Set<string>();
+    let next: string | undefined = `${this.urlOf(path).href}${path.includes("?") ? "&" : "?"}per_page=100`;
+    while (next !== undefined) {
+      if (visited.has(next)) throw new Refusal("Canvas's pages of results go in a circle");
+      visited.add(next);
+      const url: URL = new URL(next, this.site);
+      next = await this.connection.retry(async () => {
+        const reply = await this.send({ url });
+        items.push(...this.connection.parse(reply, z.array(schema)));
+        return /<([^>]*)>\s*;\s*rel="?next\b/i.exec(reply.headers.get("link") ?? "")?.[1];
+      });
+    }
+    return items;
+  }
+
+  /** Tries only once, because a request that seems to have failed may have arrived. */
+  async write(method: "PUT" | "DELETE", path: string, fields?: Request["fields"]): Promise<void> {
+    this.connection.parse(await this.send({ url: this.urlOf(path), method, fields }), z.unknown());
+  }
+
+  download({ url, sizeBytes }: RemoteFile): Promise<Uint8Array> {
+    return this.connection.retry(async () => {
+      const { body } = await this.send({ url: new URL(url, this.site), headers: {}, fileBytes: sizeBytes });
+      if (body.length !== sizeBytes) throw new Outage(`Canvas sent ${body.length} of its ${sizeBytes} bytes`);
+      return body;
+    });
+  }
+
+  /** Stores a page, and returns its id. Nobody sees it until a comment has it, so another try does no harm. */
+  upload(path: string, file: Attachment): Promise<string> {
+    const fileBytes = Buffer.byteLength(file.content);
+    const about = Object.entries({ name: file.name, size: String(fileBytes), content_type: "text/html" });
+    return this.connection.retry(async () => {
+      const announced = await this.send({ url: this.urlOf(path), method: "POST", fields: about });
+      const { upload_url, upload_params } = this.connection.parse(announced, uploadTicketSchema);
+      const signed = Object.entries(upload_params).map(([name, value]) => [name, textOf(value)] as const);
+      const url = new URL(upload_url);
+      // The file must come last. The store gets no token, but a redirect back to Canvas needs it.
+      const fields = [...signed.filter(([name]) => name !== "file"), ["file", { ...file, type: "text/html" }] as const];
+      const stored = await this.send({ url, method: "POST", fields, fileBytes });
+      const location = stored.status === 201 && stored.headers.get("location");
+      const confirmed = location ? await this.send({ url: new URL(location, url), fileBytes }) : stored;
+      return this.connection.parse(confirmed, storedFileSchema).id;
+    });
+  }
+
+  private urlOf(path: string): URL {
+    return new URL(`/api/v1/${path}`, this.site);
+  }
+
+  private async send(request: Request): Promise<Reply> {
+    const reply = await this.connection.send({ headers: HEADERS, tokenAs: "bearer", ...request });
+    const { status, headers } = reply;
+    if (status < 300) return reply;
+    const text = reply.body.toString();
+    // Older versions throttle with 403, and refuse an action with 401, but without that header.
+    if (status === 403 && /rate limit exceeded/i.test(text)) throw new Outage("Canvas limits the rate of requests");
+    if (status === 401 && headers.has("www-authenticate"))
+      throw new Unauthorized(this.connection.quote(reasonIn(text)));
+    if (status === 404) throw new NotFound("Canvas can't find it (status 404)");
+    throw new Refusal(`Canvas answered with status ${status}, ${this.connection.quote(reasonIn(text))}`);
+  }
+}
+
+function textOf(value: unknown): string {
+  return typeof value === "string" ? value : value === null ? "" : JSON.stringify(value);
+}
+
+/** Canvas has several forms of error. Each has its text under `message` or `error`. */
+function reasonIn(body: string): string {
+  const [, quoted] = /"(?:message|error)"\s*:\s*("(?:[^"\\]|\\.)*")/.exec(body) ?? [];
+  return quoted === undefined ? "no reason given" : String(parsedJson(quoted));
+}

@@ -1,0 +1,207 @@
+/**
+ * Sends requests for one site, and is the only code that holds the access token.
+ *
+ * It follows redirects itself, because each hop needs its own decision about the token: `fetch` would repeat a form,
+ * with the token in it, to any host.
+ *
+ * The retries are a plain loop. The libraries that know `Retry-After` (ky, got) are ESM only, and would still not know
+ * an error with status 200, or a write that must be read back before it is repeated.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import * as z from "zod";
+import { parsedJson } from "../base/text/json";
+import { UsageError } from "../base/usage-error";
+
+/** The service has refused one request. Others may still work. */
+export class Refusal extends Error {}
+
+/** A failure that another try may not meet. */
+export class Outage extends Error {
+  constructor(
+    message: string,
+    readonly waitMs = 0,
+  ) {
+    super(message);
+  }
+}
+
+/** An outage has outlasted all tries. */
+export class Unavailable extends Error {}
+
+/** The site doesn't accept the token. The message quotes its reason. */
+export class Unauthorized extends Error {}
+
+export interface Request {
+  url: URL;
+  method?: "GET" | "POST" | "PUT" | "DELETE";
+  /** A form. With a file among them, it is sent as multipart. */
+  fields?: readonly (readonly [name: string, value: string | Attachment])[] | undefined;
+  headers?: Readonly<Record<string, string>>;
+  /** Where the site wants the token: as a bearer, or in a field of this name. No other host gets it. */
+  tokenAs?: "bearer" | { field: string };
+  /** Set for a request that carries a file or asks for one. Only those may go to another host. */
+  fileBytes?: number;
+}
+
+export interface Attachment {
+  name: string;
+  content: string | Uint8Array;
+  type?: string;
+}
+
+export interface Reply {
+  status: number;
+  headers: Headers;
+  body: Buffer;
+}
+
+export interface ConnectionOptions {
+  /** Is told why the command waits, if it waits for long. */
+  onWait?: (sentence: string) => void;
+  /** The pause before the second try. It doubles with each further one. */
+  pauseMs?: number;
+}
+
+const TRIES = 8;
+/** Until something has worked, the address itself may be wrong. */
+const FIRST_TRIES = 5;
+const WAIT_MAX_MS = 120_000;
+const LONG_WAIT_MS = 4_000;
+const REDIRECTS_MAX = 10;
+const REPLY_BYTES_MAX = 64 * 2 ** 20;
+const TIMEOUT_MS = 120_000;
+/** A file gets more time, enough for a line that carries only 20 kB a second. */
+const BYTES_PER_MS = 20;
+
+function isLoopback({ hostname }: URL): boolean {
+  return /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
+}
+
+export class Connection {
+  readonly #token: string;
+  private hasWorked = false;
+
+  /** @throws UsageError if the site's address isn't secure */
+  constructor(
+    private readonly site: URL,
+    token: string,
+    private readonly options: ConnectionOptions = {},
+  ) {
+    if (!this.isSecure(site)) throw new UsageError("The address must start with https://, to protect your token.");
+    this.#token = token;
+  }
+
+  /** Repeats `work` while it throws an {@link Outage}, and in the end throws {@link Unavailable}. */
+  async retry<T>(work: () => Promise<T>): Promise<T> {
+    const { pauseMs = 250, onWait } = this.options;
+    for (let tries = 1; ; tries++) {
+      try {
+        const result = await work();
+        this.hasWorked = true;
+        return result;
+      } catch (error) {
+        if (!(error instanceof Outage)) throw error;
+        if (tries >= (this.hasWorked ? TRIES : FIRST_TRIES)) throw new Unavailable(error.message);
+        const waitMs = Math.min(WAIT_MAX_MS, Math.max(error.waitMs, pauseMs * 2 ** (tries - 1)));
+        if (waitMs >= LONG_WAIT_MS) onWait?.(`Waiting ${Math.round(waitMs / 1_000)} s, because ${error.message}.`);
+        await sleep(waitMs);
+      }
+    }
+  }
+
+  /** Sends a request once, and follows its redirects. @throws Outage, Refusal */
+  async send(first: Request): Promise<Reply> {
+    let request = first;
+    for (let hops = 0; hops <= REDIRECTS_MAX; hops++) {
+      const reply = await this.exchange(request);
+      const { status, headers } = reply;
+      if (status === 408 || status === 429 || status >= 500)
+        throw new Outage(`${request.url.host} answered with status ${status}`, waitMsIn(headers));
+      const location = headers.get("location");
+      if (status < 300 || status >= 400 || location === null) return reply;
+      const url = new URL(location, request.url);
+      request = status >= 307 ? { ...request, url } : { ...request, url, method: "GET", fields: undefined };
+    }
+    throw new Refusal(`${first.url.host} redirects without end`);
+  }
+
+  /** Reads a reply as JSON. @throws Outage if it isn't JSON, such as a proxy's page, and Refusal for other JSON */
+  parse<T>({ body }: Reply, schema: z.ZodType<T>): T {
+    const json = parsedJson(body.toString());
+    if (json === undefined) throw new Outage(`${this.site.host} answered with a page in place of data`);
+    const read = schema.safeParse(json);
+    if (read.success) return read.data;
+    throw new Refusal(`${this.site.host} sent data that raftlab can't read (${read.error.issues[0].path.join(".")})`);
+  }
+
+  /** Makes a server's text fit for a message. It may repeat the request. */
+  quote(text: string): string {
+    const safe = [this.#token, encodeURIComponent(this.#token)].reduce((all, each) => all.replaceAll(each, "…"), text);
+    return `"${safe.replace(/\s+/g, " ").trim().slice(0, 200)}"`;
+  }
+
+  /** Only a site on this machine may use plain HTTP, or point to it. */
+  private isSecure(url: URL): boolean {
+    return url.protocol === "https:" || (url.protocol === "http:" && isLoopback(url) && isLoopback(this.site));
+  }
+
+  private async exchange(request: Request): Promise<Reply> {
+    const { url, method = "GET", tokenAs, fileBytes } = request;
+    const isHome = url.origin === this.site.origin;
+    if (!isHome && fileBytes === undefined)
+      throw new Refusal(`${this.site.host} points to ${url.origin}, but your token goes to no other site`);
+    if (!this.isSecure(url)) throw new Refusal(`${this.site.host} points to ${url.host} without HTTPS`);
+    const bearer = isHome && tokenAs === "bearer" && { authorization: `Bearer ${this.#token}` };
+    const secret = isHome && typeof tokenAs === "object" ? [[tokenAs.field, this.#token] as const] : [];
+    try {
+      const response = await fetch(url, {
+        method,
+        headers: { "user-agent": "raftlab", ...request.headers, ...bearer },
+        body: request.fields ? formOf([...secret, ...request.fields]) : null,
+        redirect: "manual",
+        signal: AbortSignal.timeout(TIMEOUT_MS + Math.ceil((fileBytes ?? 0) / BYTES_PER_MS)),
+      });
+      const body = await readBody(response, Math.max(REPLY_BYTES_MAX, fileBytes ?? 0));
+      return { status: response.status, headers: response.headers, body };
+    } catch (error) {
+      if (error instanceof Refusal) throw error;
+      throw new Outage(`the connection to ${url.host} failed (${this.quote(causeOf(error as Error))})`);
+    }
+  }
+}
+
+/** `fetch` wraps the system's error, which may have only a code. */
+function causeOf(error: Error): string {
+  const { code, message } = (error.cause ?? error) as NodeJS.ErrnoException;
+  return message || String(code);
+}
+
+function formOf(fields: NonNullable<Request["fields"]>): FormData | URLSearchParams {
+  if (fields.every(([, value]) => typeof value === "string")) return new URLSearchParams(fields as [string, string][]);
+  const form = new FormData();
+  for (const [name, value] of fields) {
+    if (typeof value === "string") form.append(name, value);
+    else form.append(name, new Blob([Buffer.from(value.content)], { type: value.type ?? "" }), value.name);
+  }
+  return form;
+}
+
+async function readBody({ body }: Response, bytesMax: number): Promise<Buffer> {
+  const pieces: Uint8Array[] = [];
+  let sizeBytes = 0;
+  for await (const piece of (body ?? []) as AsyncIterable<Uint8Array>) {
+    sizeBytes += piece.length;
+    if (sizeBytes > bytesMax) throw new Refusal("the answer is too large");
+    pieces.push(piece);
+  }
+  return Buffer.concat(pieces);
+}
+
+/** `Retry-After` has seconds or a date. */
+function waitMsIn(headers: Headers): number {
+  const text = headers.get("retry-after") ?? "";
+  return (/^\d+$/.test(text) ? 1_000 * Number(text) : Date.parse(text) - Date.parse(headers.get("date") ?? "")) || 0;
+}
+
+/** The platforms write an id as a number or as a string. */
+export const idSchema = z.union([z.string(), z.number()]).transform(String);

@@ -1,0 +1,174 @@
+/**
+ * Brings a class folder up to date with the platform.
+ *
+ * It can be killed at any moment. Outdated folders go first, then the class file lists the files to come as missing,
+ * and then they arrive. So the grader never takes old files for a new attempt, or half a submission for a whole one.
+ */
+import { existsSync, readFileSync, renameSync } from "node:fs";
+import { join } from "node:path";
+import { isFolder, namesIn } from "../base/disk";
+import { groupBy, indexBy } from "../base/group-by";
+import { makeFolder } from "../base/make-folder";
+import { jsonFile } from "../base/text/json";
+import { writeTyped } from "../base/typed-path";
+import { UsageError } from "../base/usage-error";
+import { writeWholeFile } from "../base/whole-file";
+import { CLASS_FILE, parseClassFile, type ClassFile } from "../grade/platforms/downloaded/class-file";
+import { foldName, isSystemFile } from "../submission/file-name";
+import { Failures } from "./failures";
+import { pathsFor, takeFolderName } from "./file-names";
+import { mapInParallel } from "./in-parallel";
+import type { Session } from "./open-service";
+import type { OnProgress, Participant, RemoteFile, Work } from "./service";
+
+/** Keeps the folders that a newer attempt has replaced. The grader ignores a name that starts with a dot. */
+export const EARLIER = ".earlier";
+
+/** As much as the grader holds of one tarball. */
+const SUBMISSION_BYTES_MAX = 128 * 2 ** 20;
+
+interface Submission extends Work {
+  folder: string;
+  /** The files to fetch, by their path in the folder. */
+  wanted: Map<string, RemoteFile>;
+}
+
+export interface DownloadResult {
+  contents: ClassFile;
+  /** The folders that were written. */
+  fetched: string[];
+  /** The folders that were moved to {@link EARLIER}. */
+  replaced: string[];
+  /** Why a file is missing, as a clause, by its path in the class folder. */
+  problems: Map<string, string>;
+}
+
+/** Returns what the last download wrote, if there was one. @throws UsageError if the folder is in other use */
+export function readClassFolder(out: string, url: string): ClassFile | undefined {
+  const file = join(out, CLASS_FILE);
+  const last = existsSync(file) ? parseClassFile(readFileSync(file, "utf8"), file) : undefined;
+  if (last !== undefined && last.url !== url)
+    throw new UsageError(`${out} has another assignment, ${last.url}. Give each assignment its own folder.`);
+  const others = namesIn(out).filter((name) => !name.startsWith(CLASS_FILE) && !isSystemFile(name));
+  if (last === undefined && (others.length > 0 || (existsSync(out) && !isFolder(out))))
+    throw new UsageError(`${out} isn't empty, and raftlab download didn't write it. Choose a new folder.`);
+  return last;
+}
+
+export async function downloadClass(
+  session: Session,
+  out: string,
+  progressOf: (what: string) => OnProgress,
+): Promise<DownloadResult> {
+  const last = readClassFolder(out, session.url)?.submissions ?? [];
+  const participants = await session.service.listParticipants(progressOf("read"));
+  const submissions = planSubmissions(participants, last, out);
+  const current = new Set(submissions.map(({ folder, version }) => `${folder}/${version}`));
+  const outdated = last.filter(({ folder, version }) => !current.has(`${folder}/${version}`));
+  const replaced = outdated.map(({ folder }) => folder).filter((folder) => existsSync(join(out, folder)));
+  const save = (): ClassFile => {
+    const contents = describeClass(session, participants, submissions);
+    writeTyped(out, () => writeWholeFile(join(out, CLASS_FILE), jsonFile(contents)));
+    return contents;
+  };
+  for (const folder of replaced) setAside(out, folder);
+  save();
+  for (const { folder } of submissions) makeFolder(join(out, folder));
+  const pending = submissions.filter(({ wanted }) => wanted.size > 0);
+  const problems = await fetchFiles(session, pending, out, progressOf("fetched"));
+  const fetched = pending.filter(({ wanted }) => wanted.size === 0).map(({ folder }) => folder);
+  return { contents: save(), fetched, replaced, problems };
+}
+
+/** A folder keeps its name for good, even when its owner's name changes or is revealed. */
+function planSubmissions(
+  participants: readonly Participant[],
+  last: ClassFile["submissions"],
+  out: string,
+): Submission[] {
+  const known = indexBy(last, "owner");
+  const taken = new Set([...namesIn(out), ...last.map(({ folder }) => folder)].map(foldName));
+  const authors = participants.filter(({ work }) => work !== undefined);
+  return [...groupBy(authors, ({ work }) => work!.owner).values()].map(([{ work, team, login, name }]) => {
+    const { owner, version, files, isUnclaimed } = work!;
+    const before = known.get(owner);
+    const label = isUnclaimed ? "default group" : team || login.replace(/@.*/, "") || name;
+    const folder = before?.folder ?? takeFolderName(label, taken);
+    const isKept = before?.version === version && isFolder(join(out, folder));
+    const isWanted = (path: string): boolean =>
+      !isKept || (before.missing.includes(path) && !existsSync(join(out, folder, path)));
+    const paths = pathsFor(files.map((file) => file.name));
+    const wanted = paths.map((path, i) => [path, files[i]] as const).filter(([path]) => isWanted(path));
+    return { ...work!, folder, wanted: new Map(wanted) };
+  });
+}
+
+function setAside(out: string, folder: string): void {
+  makeFolder(join(out, EARLIER));
+  const taken = new Set(namesIn(join(out, EARLIER)).map(foldName));
+  renameSync(join(out, folder), join(out, EARLIER, takeFolderName(folder, taken)));
+}
+
+/** Removes each file from `wanted` once it is on the disk. Returns why the others are missing. */
+async function fetchFiles(
+  { service }: Session,
+  submissions: readonly Submission[],
+  out: string,
+  onProgress: OnProgress,
+): Promise<Map<string, string>> {
+  const problems = new Map<string, string>();
+  const failures = new Failures();
+  const fetchAll = async ({ folder, files, wanted }: Submission): Promise<void> => {
+    for (const [path, file] of wanted) {
+      try {
+        if (isOverLimit(file, files)) problems.set(`${folder}/${path}`, TOO_LARGE);
+        else {
+          writeWholeFile(join(out, folder, path), await service.fetchFile(file));
+          wanted.delete(path);
+        }
+      } catch (error) {
+        problems.set(`${folder}/${path}`, failures.explain(error));
+      }
+    }
+  };
+  await mapInParallel(submissions, fetchAll, onProgress);
+  return problems;
+}
+
+const TOO_LARGE = `a submission may have at most ${SUBMISSION_BYTES_MAX / 2 ** 20} MiB`;
+
+/** The smaller files count first, so that a video never keeps the code out. */
+function isOverLimit(file: RemoteFile, files: readonly RemoteFile[]): boolean {
+  const counted = files.filter(({ sizeBytes }) => sizeBytes <= file.sizeBytes);
+  return counted.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) > SUBMISSION_BYTES_MAX;
+}
+
+function describeClass(
+  { platform, url, service: { assignment } }: Session,
+  participants: readonly Participant[],
+  submissions: readonly Submission[],
+): ClassFile {
+  const byOwner = indexBy(submissions, "owner");
+  const timeOf = (ms: number | undefined): string | undefined => (ms === undefined ? ms : new Date(ms).toISOString());
+  return {
+    format: "raftlab/download/1",
+    url,
+    title: assignment.title,
+    maximum: assignment.maximum,
+    due: timeOf(assignment.dueMs),
+    students: participants.map(({ dueMs, work, ...student }) => ({
+      ...student,
+      // A bare number could be another student's id on a roster.
+      id: student.id || `${platform.toLowerCase()}-${student.user}`,
+      due: timeOf(dueMs),
+      folder: work && !work.isUnclaimed ? byOwner.get(work.owner)!.folder : undefined,
+    })),
+    submissions: submissions.map(({ folder, owner, version, submittedAtMs, wanted }) => ({
+      folder,
+      owner,
+      version,
+      submitted: timeOf(submittedAtMs)!,
+      missing: [...wanted.keys()],
+    })),
+  };
+}

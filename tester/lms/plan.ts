@@ -1,0 +1,77 @@
+/** Decides what an upload does for each student. The same rule makes the plan, guards each write, and confirms it. */
+import { groupBy } from "../base/group-by";
+import { uploadedPoints } from "./page-name";
+import type { Assignment, Cell, Mark } from "./service";
+
+/** What the graded folder has for a student. */
+export interface Result {
+  /** Her cell's version at the time of the download. */
+  version: string;
+  /** Absent if she has no grade. */
+  mark?: Mark;
+  /** Set if she has submitted, but has no grade yet. */
+  isWithheld?: boolean;
+}
+
+export type Step = { cell: Cell } & (
+  | { kind: "send"; mark: Mark }
+  | { kind: "same" | "no submission" }
+  /** A student is `left` alone for good, and `held` until the instructor has done something. */
+  | { kind: "left" | "held"; why: string }
+);
+
+/** @param result undefined if she wasn't in the download */
+export function decide(cell: Cell, result: Result | undefined, assignment: Assignment): Step {
+  const { version = "", mark, isWithheld } = result ?? {};
+  const { points } = cell;
+  const keeps = points === undefined ? "" : `, and keeps ${points}`;
+  if (cell.isExcused) return { cell, kind: "left", why: "is excused" };
+  if (cell.version !== version) return { cell, kind: "held", why: `has submitted since the download${keeps}` };
+  if (isWithheld) return { cell, kind: "held", why: `has no grade yet${keeps}` };
+  if (mark !== undefined) return decideOnMark(cell, mark, assignment);
+  const isLost = points !== undefined && points === uploadedPoints(cell.pages);
+  return isLost
+    ? { cell, kind: "held", why: `has lost the grade: remove the ${points} by hand` }
+    : { cell, kind: "no submission" };
+}
+
+function decideOnMark(cell: Cell, mark: Mark, assignment: Assignment): Step {
+  const { points } = cell;
+  if (isDelivered(cell, mark)) return { cell, kind: "same" };
+  if (points !== undefined && points !== mark.points && points !== uploadedPoints(cell.pages))
+    return { cell, kind: "left", why: `has ${points}, entered by hand; raftlab gives ${mark.points}` };
+  if (cell.closed !== undefined) return { cell, kind: "held", why: `doesn't get ${mark.points}: ${cell.closed}` };
+  if (mark.points > assignment.maximum && !assignment.takesBonus)
+    return { cell, kind: "held", why: `doesn't get ${mark.points}: the platform takes no more than the maximum` };
+  return { cell, kind: "send", mark };
+}
+
+function isDelivered({ points, pages, isPenalized }: Cell, mark: Mark): boolean {
+  const hasPageOnce = pages.at(-1) === mark.page.name && pages.at(-2) !== mark.page.name;
+  return points === mark.points && hasPageOnce && !(isPenalized && mark.isFinal);
+}
+
+const ONE_GRADE = 'is in a group whose grades must differ: turn on "Assign Grades to Each Student Individually"';
+
+/** @param results by user */
+export function planUpload(
+  cells: readonly Cell[],
+  results: ReadonlyMap<string, Result>,
+  assignment: Assignment,
+): Step[] {
+  const steps = cells.map((cell) => decide(cell, results.get(cell.user), assignment));
+  const groups = groupBy(steps, ({ cell }) => cell.group);
+  return steps.map((step) => {
+    const { cell } = step;
+    if (step.kind !== "send" || cell.group === undefined) return step;
+    const isSafe = groups.get(cell.group)!.every((other) => mayShare(other, step.mark, cell));
+    return isSafe ? step : { cell, kind: "held", why: ONE_GRADE };
+  });
+}
+
+/** Whether a teammate may get a mark too. An excused one is skipped, but a waived late policy would end her excuse. */
+function mayShare(teammate: Step, mark: Mark, cell: Cell): boolean {
+  if (teammate.cell.isExcused) return !(cell.isPenalized && mark.isFinal);
+  if (teammate.kind === "send") return teammate.mark.points === mark.points;
+  return teammate.kind === "same" && teammate.cell.points === mark.points;
+}

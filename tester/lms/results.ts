@@ -1,0 +1,64 @@
+/** Reads from a graded folder which assignment it is for, and what each of its students should get. */
+import { UsageError } from "../base/usage-error";
+import { gradesFileIn } from "../grade/folder/grades-file";
+import { memoryIn } from "../grade/folder/memory-file";
+import { standalonePage } from "../grade/pages/standalone-page";
+import { originSchema } from "../grade/platforms/downloaded/class-file";
+import { hasTotal, type Grade } from "../grade/result";
+import { handleOf } from "../grade/roster/spellings";
+import { scalePoints, sheetLines, sheetOf } from "../grade/sheet";
+import { gradeFinder, hasLost } from "../grade/students/published";
+import type { Attempt } from "../grade/students/row";
+import { personOf } from "../grade/students/table";
+import { pageName } from "./page-name";
+import type { Result } from "./plan";
+import type { Mark } from "./service";
+
+export interface GradedClass {
+  url: string;
+  /** The lab parts that were graded. */
+  labs: string[];
+  /** Whether the grading had a late penalty. */
+  chargesLateness: boolean;
+  /** Returns the results by user, with points out of `maximum`. */
+  resultsFor(maximum: number): Map<string, Result>;
+}
+
+/** @throws UsageError if the folder has no grades of a download */
+export function readGradedClass(out: string): GradedClass {
+  const { grades, students: rows = [], provenance } = gradesFileIn(out);
+  const { data: origin } = originSchema.safeParse(memoryIn(out)?.assignment);
+  if (origin === undefined)
+    throw new UsageError(
+      `The submissions in ${out} didn't come from raftlab download, so there is nowhere to upload to.`,
+    );
+  const chargesLateness = (provenance?.late?.percentADay ?? 0) > 0;
+  const gradeOf = gradeFinder(grades);
+  const byId = new Map(rows.flatMap((row) => personOf(row).ids.map((id) => [handleOf(id), row] as const)));
+  const byLogin = new Map(rows.flatMap((row) => personOf(row).logins.map((login) => [handleOf(login), row] as const)));
+  const resultOf = ({ id, login, folder, version }: (typeof origin.students)[number], maximum: number): Result => {
+    // The instructor's own roster may know her under other ids.
+    const hasHerWork = ({ name, matchedBy }: Attempt): boolean => name === folder && matchedBy !== "match";
+    const row =
+      byId.get(handleOf(id)) ?? byLogin.get(handleOf(login)) ?? rows.find((each) => each.submissions.some(hasHerWork));
+    const grade = row && gradeOf(row);
+    if (grade && hasTotal(grade)) return { version, mark: markFor(grade, out, maximum, chargesLateness) };
+    if (row === undefined) return { version, isWithheld: version !== "" };
+    return { version, isWithheld: row.submissions.length > 0 || row.isWaiting || row.isMissing || hasLost(row) };
+  };
+  return {
+    url: origin.url,
+    labs: grades.at(0)?.labs.map(({ lab }) => lab) ?? [],
+    chargesLateness,
+    resultsFor: (maximum) => new Map(origin.students.map((student) => [student.user, resultOf(student, maximum)])),
+  };
+}
+
+function markFor(grade: Grade, out: string, maximum: number, isFinal: boolean): Mark {
+  const sheet = sheetOf(grade);
+  const points = scalePoints(sheet, maximum);
+  const read = (): string => standalonePage(out, grade.submission);
+  const scaled = points === sheet.earned ? [] : [`In this gradebook: ${points} of ${maximum} points`];
+  const comment = [...sheetLines(grade, sheet), ...scaled, "Download the attached page to see why."].join("\n");
+  return { points, isFinal, page: { name: pageName(points, read()), read }, comment };
+}

@@ -1,0 +1,184 @@
+import { clearLogs, enrollClass, LATE, pagesOf, writesTo } from "./canvas/class.fixture";
+import { CanvasStandIn, TEACHER, type Student } from "./canvas/stand-in.fixture";
+import { pageName } from "./page-name";
+import { cautionLines, outcomeLines, planLines } from "./plan-text";
+import type { Assignment } from "./service";
+import { download, inWords, pageFor, readSettings, resultsOf, scratchFolders, TOKEN, upload } from "./session.fixture";
+
+const POINTS = { "group-1": 20, s4: 18, s5: 15, s6: 14, s7: 0, s8: 12.34, s9: 22 };
+
+const newFolder = scratchFolders();
+let canvas: CanvasStandIn;
+let out: string;
+
+beforeEach(async () => {
+  canvas = await new CanvasStandIn(TOKEN).start();
+  enrollClass(canvas, 10, () => ({ "raft.ts": "" }));
+  out = newFolder();
+  await download(canvas.url, out);
+});
+afterEach(() => canvas.stop());
+
+const student = (n: number): Student => canvas.students[n - 1];
+const scores = (): unknown[] => canvas.students.map((each) => canvas.scoreOf(each));
+const send = (changes = {}, whileAsking?: () => void): ReturnType<typeof upload> =>
+  upload(canvas.url, resultsOf(out, { ...POINTS, ...changes }), whileAsking);
+const gradeByHand = (n: number, entered?: number): void => void Object.assign(student(n), { entered, grader: TEACHER });
+
+test.each([201, 302] as const)("each student gets her grade and page, if the store answers %d", async (status) => {
+  canvas.confirmsWith = status;
+  const { outcomes } = await send();
+  expect(scores()).toEqual([20, 20, 20, 18, 15, 14, 0, 12.34, 22, undefined]);
+  expect([1, 2, 8, 10].map((n) => pagesOf(student(n)))).toEqual([
+    [pageFor("group-1", 20)],
+    [pageFor("group-1", 20)],
+    [pageFor("s8", 12.34)],
+    [],
+  ]);
+  expect(student(8).comments[0].attempt).toBe(1);
+  expect(outcomeLines(outcomes)).toEqual(["9 of 9 grades uploaded, and read back."]);
+  clearLogs(canvas);
+  await send();
+  expect(writesTo(canvas)).toEqual([]);
+});
+
+test("a regrade sends only what differs, and names those whom it leaves alone", async () => {
+  await send();
+  canvas.submit(student(5), { "raft.ts": "new" }, LATE);
+  gradeByHand(6, 19);
+  student(7).isExcused = true;
+  const { s9: _, ...rest } = POINTS;
+  const { plan } = await upload(canvas.url, resultsOf(out, { ...rest, s5: 1, s6: 1, s7: 1, s8: 13 }));
+  expect(planLines(plan)).toEqual([
+    "1 grade to upload:",
+    "  Student 8 (s8)  12.34 → 13",
+    "Left alone:",
+    "  Student 5 (s5) has submitted since the download, and keeps 15.",
+    "  Student 6 (s6) has 19, entered by hand; raftlab gives 1.",
+    "  Student 7 (s7) is excused.",
+    "  Student 9 (s9) has no grade yet, and keeps 22.",
+    "4 students are up to date.",
+    "1 student has submitted nothing, and gets no grade.",
+  ]);
+  expect(scores().slice(4, 9)).toEqual([15, 19, 0, 13, 22]);
+  expect(canvas.students.map(({ comments }) => comments.length)).toEqual([1, 1, 1, 1, 1, 1, 1, 2, 1, 0]);
+});
+
+test("what changes while the instructor reads the plan is left alone too", async () => {
+  const { outcomes } = await send({}, () => {
+    gradeByHand(6, 19);
+    canvas.submit(student(7), { "raft.ts": "new" }, LATE);
+  });
+  expect(scores().slice(5, 7)).toEqual([19, undefined]);
+  expect(outcomeLines(outcomes).at(-1)).toBe("7 of 9 grades uploaded, and read back.");
+});
+
+test("a cleared grade, and the 0 of the policy for missing work, are nobody's decision", async () => {
+  await send();
+  gradeByHand(6, undefined);
+  Object.assign(student(8), { entered: 0, grader: undefined, comments: [] });
+  await send();
+  expect([6, 8].map((n) => [canvas.scoreOf(student(n)), student(n).comments.length])).toEqual([
+    [14, 1],
+    [12.34, 1],
+  ]);
+});
+
+test("a student can't make a grade that was entered by hand look like ours", async () => {
+  gradeByHand(6, 3);
+  const files = [canvas.keepFile(pageName(3, ""), Buffer.from(""))];
+  student(6).comments.push({ id: 1, author: student(6).id, text: "Look", files });
+  await send();
+  expect(canvas.scoreOf(student(6))).toBe(3);
+});
+
+describe("Canvas's late policy", () => {
+  const cautionsOf = async (plan: Parameters<typeof cautionLines>[0], isFinal: boolean): Promise<string[]> =>
+    cautionLines(plan, (await readSettings(canvas.url)) as Assignment, isFinal);
+
+  test("deducts nothing from a grade that has the course's penalty, even if it is turned on later", async () => {
+    canvas.percentADay = undefined;
+    await send();
+    expect(student(4).lateStatus).toBeUndefined();
+    canvas.percentADay = 25;
+    const { plan } = await send();
+    expect([canvas.scoreOf(student(4)), student(4).comments.length]).toEqual([18, 1]);
+    expect(await cautionsOf(plan, true)).toEqual([expect.stringContaining('1 late student becomes "None"')]);
+  });
+
+  test("deducts once if the course has no penalty, and the command shows that", async () => {
+    const { plan, outcomes } = await upload(canvas.url, resultsOf(out, POINTS, false));
+    expect(canvas.scoreOf(student(4))).toBe(13);
+    expect(await cautionsOf(plan, false)).toEqual([expect.stringContaining("will deduct its own")]);
+    expect(outcomeLines(outcomes)).toContain("  Student 4 (s4)  18 → 13");
+  });
+});
+
+describe("a group that Canvas grades together", () => {
+  test("is left alone if one member's grade was entered by hand", async () => {
+    gradeByHand(2, 5);
+    expect(inWords((await send()).plan).s1).toContain("Each Student Individually");
+    expect(scores().slice(0, 3)).toEqual([undefined, 5, undefined]);
+    canvas.assignment.grade_group_students_individually = true;
+    await send();
+    expect(scores().slice(0, 3)).toEqual([20, 5, 20]);
+  });
+
+  test.each([
+    ["on time", "2026-12-07T20:00:00Z", 20],
+    ["late", LATE, undefined],
+  ])("keeps a member's excuse if it is %s", async (_, time, score) => {
+    canvas.submit(student(1), { "raft.ts": "" }, time);
+    await download(canvas.url, out);
+    student(2).isExcused = true;
+    await send();
+    expect([student(2).isExcused, ...scores().slice(0, 3)]).toEqual([true, score, undefined, score]);
+  });
+});
+
+describe("a write that goes wrong", () => {
+  const isWriteFor = (n: number, method: string, url: URL): boolean =>
+    method === "PUT" && url.pathname.endsWith(`/${student(n).id}`);
+
+  test("isn't called uploaded if the platform only says that it worked", async () => {
+    canvas.site.interfere = ({ method, url }, handle) => (isWriteFor(6, method, url) ? { json: {} } : handle());
+    expect(inWords((await send()).outcomes)).toMatchObject({
+      s6: "failed: 14 was saved, but the platform shows no grade",
+      s7: "same",
+    });
+  });
+
+  test("stops only that student if it is refused", async () => {
+    const refusal = { status: 400, json: { error: "This assignment is in a closed grading period" } };
+    canvas.site.interfere = ({ method, url }, handle) => (isWriteFor(6, method, url) ? refusal : handle());
+    expect(inWords((await send()).outcomes)).toMatchObject({
+      s6: expect.stringContaining("closed grading period") as unknown,
+      s9: "same",
+    });
+  });
+
+  test("leaves no second comment if it arrives after its repetition", async () => {
+    let delayed: (() => Promise<unknown>) | undefined;
+    canvas.site.interfere = ({ method, url }, handle) => {
+      if (delayed !== undefined || !isWriteFor(6, method, url)) return handle();
+      delayed = handle;
+      return { status: 504 };
+    };
+    await send();
+    await delayed!();
+    expect(student(6).comments).toHaveLength(2);
+    await send();
+    expect(pagesOf(student(6))).toEqual([pageFor("s6", 14)]);
+  });
+});
+
+test.each([
+  [{ moderated_grading: true }, "obstacles", "moderated grading"],
+  [{ anonymize_students: true }, "obstacles", "anonymous grading"],
+  [{ grading_type: "pass_fail" }, "obstacles", "Display Grade as"],
+  [{ published: false }, "obstacles", "isn't published"],
+  [{ post_manually: true }, "cautions", "until you post them"],
+] as const)("%j gets a sentence", async (setting, kind, words) => {
+  Object.assign(canvas.assignment, setting);
+  expect((await readSettings(canvas.url))[kind]).toEqual([expect.stringContaining(words)]);
+});
