@@ -3,7 +3,8 @@ import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
-import { withRunReport, type ExplainedResult } from "../../../tester/explain/explain";
+import { withRunReport } from "../../../tester/explain/explain";
+import type { InspectedResult } from "../../../tester/explain/locate/find-code";
 import { briefFailure } from "../../../tester/report/brief-failure";
 import { codeContextOf } from "../../../tester/report/code-context";
 import { paintFor } from "../../../tester/report/terminal/paint";
@@ -14,7 +15,7 @@ import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { versionedBank } from "../../programs/versioned/bank";
 
-function viewOf(result: ExplainedResult) {
+function viewOf(result: InspectedResult) {
   const { site, observed, stuck, tell } = codeContextOf(result);
   const lines = (site?.listing ?? []).map(({ text, outcome, values }) =>
     [text.trim(), outcome ?? [], values.map((each) => `${each.text} = ${each.value}`)].flat().join(" | "),
@@ -28,11 +29,11 @@ async function failureOf(changed: Changed, test: string, role = "kv") {
   const code = await buildProgram(changed, role);
   const states: Inspected[] = [];
   const { outcome, trace } = await runOnce(new LoadedProgram(code), findScenario(lab, name)!, 1, "", { states });
-  return withRunReport({ shown: outcome, trace: trace.jsonlWithin(Infinity), states, code }) as ExplainedResult;
+  return withRunReport({ shown: outcome, trace: trace.jsonlWithin(Infinity), states, code });
 }
 
 async function store(test: string, ...edits: [find: string, replace: string][]) {
-  const changes = edits.map(([find, replace]) => ({ file: "server.ts", find, replace }));
+  const changes = edits.map(([find, replace]) => ({ file: "server.ts" as const, find, replace }));
   return viewOf(await failureOf({ name: "store", changes }, test));
 }
 
@@ -110,7 +111,7 @@ test.each([
 });
 
 test("a screen fits the listing into its rows, and marks no line", async () => {
-  const changes = [{ file: "server.ts", find: RECORD, replace: "" }];
+  const changes = [{ file: "server.ts" as const, find: RECORD, replace: "" }];
   const failure = await failureOf({ name: "store", changes }, "3a/unreliable");
   const options = { impl: "starter", paint: paintFor(false), codeContext: codeContextOf(failure) };
   const rows = briefFailure(failure.runReport!, options, 18).join("\n").split("\n");
@@ -161,7 +162,11 @@ async function goStore(name: string, ...edits: [find: string, replace: string][]
       select { case message := <-applyCh: kv.receive(message)
       default: } }`;
     const loop = "for message := range applyCh {\n\t\t\tkv.receive(message)\n\t\t}";
-    const { says } = await goStore("basic", [loop, polling], ["each.reply <- Reply{each.op == op, value}", "_, _ = each, value"]);
+    const { says } = await goStore(
+      "basic",
+      [loop, polling],
+      ["each.reply <- Reply{each.op == op, value}", "_, _ = each, value"],
+    );
     expect(says).toMatch(/^C0 waits for its append/);
   });
 });

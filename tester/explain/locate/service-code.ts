@@ -4,21 +4,21 @@
  * rule misses most mistakes, because they take effect long before anything looks wrong.
  */
 import { fieldsOf } from "../../engine/trace/json-text";
-import type { NodeId } from "../../engine/trace/event";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { formatResult, isWrite } from "../../engine/trace/operations";
 import type { Violation } from "../../laws/violation";
 import type { StepLine } from "../replay/ran-line";
 import { rarestLines } from "../replay/rarest-lines";
 import type { Recording } from "../replay/recording";
 import type { Delivery, Stretch } from "../replay/service-tasks";
-import { listStepLines } from "../replay/step-lines";
+import { listBranchLines, listStepLines } from "../replay/step-lines";
 import { findFailingRequest } from "../service/failing-request";
 import { describeDivergence, describeReply, findStore } from "../service/reply-facts";
 import { RequestSteps } from "../service/request-steps";
 import type { ServiceOperation, Try } from "../service/service-run";
 import type { Suspect } from "./run-cursor";
 
-/** @param about what the lines ran for, such as `C0's get` */
+/** @param about what the lines ran for, such as `for C0's get` */
 function listing(run: Recording, n: number, lines: StepLine[], about: string): Suspect {
   const turn = run.lines.turnAt(n);
   const rarest = rarestLines(lines, 1).at(-1);
@@ -26,13 +26,33 @@ function listing(run: Recording, n: number, lines: StepLine[], about: string): S
   return { ...run.stepAtLine(turn, rarest), position: -1, isUnmarked: true, listing: { lines, about, n } };
 }
 
+/**
+ * A handler that spins can use up the replay's values. Then only whole turns are known, so this shows the shortest one
+ * among those of some events.
+ */
+function showTurn(run: Recording, events: readonly TraceEvent[]): Suspect {
+  const { tasks } = RequestSteps.of(run);
+  const lists = events.flatMap(({ n }) => {
+    const turn = run.lines.turnAt(n);
+    const branches = turn?.probed.startsWith("?") ? run.lines.branchesOf(turn) : [];
+    const lines = listBranchLines(
+      run,
+      branches.filter((branch) => tasks.isInService(branch)),
+    );
+    return lines.length === 0 ? [] : { n, lines };
+  });
+  const shortest = lists.sort((a, b) => a.lines.length - b.lines.length).at(0);
+  return shortest && listing(run, shortest.n, shortest.lines, "at that moment");
+}
+
 /** Shows what ran for a request, from its arrival to its reply. */
 export function showTry(run: Recording, own: Try | undefined): Suspect {
   if (own === undefined) return undefined;
   const steps = RequestSteps.of(run);
   const ran = steps.ofTry(own);
-  const { n } = own.answer ?? ran.delivery ?? own.arrival;
-  const step = listing(run, n, steps.listTry(ran), steps.service.nameRequest(own));
+  const last = own.answer ?? ran.delivery ?? own.arrival;
+  const step =
+    showTurn(run, [last]) ?? listing(run, last.n, steps.listTry(ran), `for ${steps.service.nameRequest(own)}`);
   return step && { ...step, says: describeReply(steps, own, ran) };
 }
 
@@ -47,13 +67,14 @@ export function showPass(run: Recording, pass: Stretch, about?: string): Suspect
   const place = delivery?.kind === "apply" ? `index ${delivery.index}` : delivery ? "a snapshot" : "its last message";
   const lines = listStepLines(run, RequestSteps.of(run).ofPass(pass));
   const n = delivery !== undefined && pass.turn.effects.includes(delivery) ? delivery.n : pass.turn.n;
-  return listing(run, n, lines, about === undefined ? place : `${about} at ${place}`);
+  return listing(run, n, lines, `for ${about === undefined ? "" : `${about} at `}${place}`);
 }
 
 /** Shows the last pass of a server's apply loop. */
 export function showLastPass(run: Recording, server: NodeId): Suspect {
   const { service } = RequestSteps.of(run);
-  return showDelivery(run, service.eventsOf("apply", server).at(-1));
+  const last = service.eventsOf("apply", server).slice(-1);
+  return showDelivery(run, last.at(0)) ?? showTurn(run, last);
 }
 
 /**
@@ -65,7 +86,7 @@ function showWrite(run: Recording, write: ServiceOperation, index: number, { arr
   const applies = steps.service.eventsOf("apply").filter((each) => each.index === index && each.n < answer!.n);
   const passes = applies.map((entry) => ({ entry, own: steps.ofDelivery(entry) })).filter(({ own }) => own.length > 0);
   const replier = passes.findLast(({ entry }) => entry.server === arrival.server) ?? passes.at(0);
-  if (replier === undefined) return undefined;
+  if (replier === undefined) return showTurn(run, applies);
   const stores = ({ own }: typeof replier): boolean => findStore(steps, own, write) !== undefined;
   const alike = [replier, ...passes].filter((each) => stores(each) === stores(replier));
   const [{ entry }] = alike.sort((a, b) => a.own.length - b.own.length);
@@ -127,7 +148,7 @@ function isDecidedByClerk({ invoke, ok, tries }: ServiceOperation, { send, answe
 function showClerk(run: Recording, operation: ServiceOperation): Suspect {
   const turn = run.lines.turnAt(operation.ok!.n);
   const lines = turn === undefined ? [] : listStepLines(run, run.lines.stepsOf(turn));
-  return listing(run, operation.ok!.n, lines, `the end of its ${operation.invoke.op}`);
+  return listing(run, operation.ok!.n, lines, `as its ${operation.invoke.op} ended`);
 }
 
 /**

@@ -82,7 +82,7 @@ export function siteOf(run: Recording, step: AnnotatedStep): Site | undefined {
     const { lines, about, n } = step.listing;
     const within = { ...place.within, name: undefined };
     const { values } = lines.find(({ file, line }) => file === place.file && line === place.line)!;
-    return { ...place, within, n, when: `${when}: what ran for ${about}`, isUnmarked, values, listing: lines };
+    return { ...place, within, n, when: `${when}: what ran ${about}`, isUnmarked, values, listing: lines };
   }
   const read = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
   const values = read.map((each) => withConstantName(run, step, each));

@@ -87,7 +87,7 @@ export class RunLines {
   }
 
   /** Returns the lines that ran in a turn. Turns that ran the same code share one cached list. */
-  linesOf({ ran, frames }: LoggedTurn): RanLine[] {
+  linesOf({ ran, frames }: Pick<LoggedTurn, "ran" | "frames">): RanLine[] {
     const key = `${ran} ${frames.join()}`;
     return getOrInsert(this.known, key, () => beforeThrow(this.listLines(this.quotableIn(ran)), frames));
   }

@@ -25,6 +25,9 @@ export interface Stretch {
   pass?: { delivery: Delivery | undefined };
 }
 
+/** A service reads its first message within this many turns. */
+const POLLS_MAX = 200;
+
 export function isDelivery(event: TraceEvent): event is Delivery {
   return event.kind === "apply" || event.kind === "applySnapshot";
 }
@@ -132,22 +135,34 @@ export class ServiceTasks {
     return stretches.flatMap((each) => this.withoutCallbacks(each)).filter(({ probe }) => this.isInService(probe));
   }
 
-  /**
-   * When a replica first delivers, the service's first step is that of its apply loop. A lone server may deliver right
-   * after a handler has begun to wait. A service that polls for messages has no such step, and gets no passes.
-   */
+  /** Most servers must agree, because a leader's handlers may also take new steps at that time. */
   private findHead(): Probe | undefined {
-    const { run } = this;
-    const firstIn = (turn: LoggedTurn): Probe | undefined => {
-      const steps = run.lines.stepsOf(turn).filter(({ probe }) => this.isInService(probe));
-      const isOfClient = turn.trigger?.kind === "deliver" && turn.trigger.from >= run.servers;
+    const delivering = [...this.turns.values()].filter((own) => own.some(({ effects }) => effects.some(isDelivery)));
+    const firsts = delivering.flatMap((own) => this.findNewStep(own) ?? []);
+    const [most] = [...groupBy(firsts, (probe) => probe).values()].sort((a, b) => b.length - a.length);
+    return most !== undefined && 2 * most.length >= delivering.length ? most[0] : undefined;
+  }
+
+  /**
+   * Returns the first step that a service takes after its first message, and never took before. A service that polls
+   * takes it some turns later. A lone server may deliver right after a handler has begun to wait.
+   */
+  private findNewStep(turns: readonly LoggedTurn[]): Probe | undefined {
+    const { lines, servers } = this.run;
+    const first = turns.findIndex(({ effects }) => effects.some(isDelivery));
+    const stepsOf = (turn: LoggedTurn): Step[] =>
+      lines.branchesOf(turn).some((branch) => this.isInService(branch))
+        ? lines.stepsOf(turn).filter(({ probe }) => this.isInService(probe))
+        : [];
+    const earlier = new Set(turns.slice(0, first).flatMap((turn) => stepsOf(turn).map(({ probe }) => probe)));
+    for (const turn of turns.slice(first, first + POLLS_MAX)) {
+      const steps = stepsOf(turn);
+      const isOfClient = turn.trigger?.kind === "deliver" && turn.trigger.from >= servers;
       const from = isOfClient ? steps.findIndex((step) => waitId(step, "+") !== undefined) : 0;
-      return steps.slice(from).find(({ probe }) => from >= 0 && probe.kind !== "wait")?.probe;
-    };
-    const delivers = (turn: LoggedTurn): boolean => turn.previous !== undefined && turn.effects.some(isDelivery);
-    const firsts = [...this.turns.values()].flatMap((own) => own.find(delivers) ?? []).map(firstIn);
-    const [most] = [...groupBy(firsts.filter(Boolean), (probe) => probe).values()].sort((a, b) => b.length - a.length);
-    return most !== undefined && 2 * most.length >= firsts.length ? most[0] : undefined;
+      const found = steps.slice(from).find(({ probe }) => from >= 0 && probe.kind !== "wait" && !earlier.has(probe));
+      if (found !== undefined) return found.probe;
+    }
+    return undefined;
   }
 
   private split(turn: LoggedTurn): Stretch[] {

@@ -44,12 +44,11 @@ function isIdle({ structure, lines }: Recording, own: readonly Step[]): boolean 
   return bodies.some((branch) => branch.kind === "block" && branch.test!.isTrue && lines.countOf(branch) === 0);
 }
 
-/** A loop's branches show only that its body ran. Its reports also show that it ended. */
+/** A line shows the values of its last execution, so it also has that one's outcome. */
 function outcomeOf({ outcome }: RanLine, own: readonly Step[]): RanLine["outcome"] {
   const tests = own.filter(({ probe }) => probe.kind === "test");
-  const hasChanged =
-    tests.every(({ probe }) => probe === tests[0].probe) && tests.some(({ result }) => result !== tests[0].result);
-  return outcome !== undefined && hasChanged ? "both" : outcome;
+  const isRepeated = tests.length > 1 && tests.every(({ probe }) => probe === tests[0].probe);
+  return outcome !== undefined && isRepeated ? (tests.at(-1)!.result as "true" | "false") : outcome;
 }
 
 /** What a table holds is the value that a reader can least guess. */
@@ -64,43 +63,45 @@ function turnsOf({ lines }: Recording, { file, line }: RanLine, branches: readon
   return Math.min(...branches.filter(holds).map((branch) => lines.countOf(branch)));
 }
 
-/**
- * Returns the lines in reading order, without prints and locks.
- *
- * @param hasValues whether a step's values may be shown
- */
-export function listStepLines(
+function valuesOf(
   run: Recording,
-  steps: readonly Step[],
+  line: RanLine,
+  own: readonly Step[],
+  hasValues: (step: Step) => boolean,
+): ProbedValue[] {
+  const last = own.findLast(({ probe }) => probe.kind === "read");
+  if (last === undefined || !hasValues(last)) return [];
+  // A loop may go through the requests of all clients.
+  if (own.filter(({ probe, turn }) => probe === last.probe && turn === last.turn).length > 1) return [];
+  const execution = run.lines.executionOf(last).filter((step) => own.includes(step));
+  const values = run.lines.valuesOf(last.turn, line, execution).map((each) => withConstantName(run, last, each));
+  return values.sort((a, b) => isLookup(b) - isLookup(a));
+}
+
+/**
+ * Returns the lines of some branches in reading order, without prints and locks.
+ *
+ * @param steps give the lines their values, if `hasValues` allows it
+ */
+export function listBranchLines(
+  run: Recording,
+  branches: readonly Branch[],
+  steps: readonly Step[] = [],
   hasValues: (step: Step) => boolean = () => true,
 ): StepLine[] {
-  const isInClutter = ({ probe }: Step): boolean => CLUTTER.test(run.structure.functionAround(probe)?.name ?? "");
-  const branches = branchesOf(
-    run,
-    steps.filter((step) => !isInClutter(step)),
-  );
-  const ran = branches.map((branch) => `,${run.code.branches!.indexOf(branch)}`).join("");
-  const all = steps.length === 0 ? [] : run.lines.linesOf({ ...steps[0].turn, ran, frames: [] });
+  const isInClutter = (branch: Branch): boolean => CLUTTER.test(run.structure.functionOf(branch).name ?? "");
+  const numbers = branches.flatMap((branch) => (isInClutter(branch) ? [] : `,${run.code.branches!.indexOf(branch)}`));
   let isInCall = false;
-  return all.flatMap((line): StepLine[] => {
-    const own = steps.filter(({ probe }) => probe.file === line.file && probe.line === line.line);
+  return run.lines.linesOf({ ran: numbers.join(""), frames: [] }).flatMap((line): StepLine[] => {
     isInCall = isClutter(line) || (isInCall && line.part === "continuation");
     if (isInCall) return [];
-    const last = own.findLast(({ probe }) => probe.kind === "read");
-    // A loop may go through the requests of all clients.
-    const isOnce = own.filter(({ probe, turn }) => probe === last?.probe && turn === last.turn).length === 1;
-    const execution =
-      last && isOnce && hasValues(last) ? run.lines.executionOf(last).filter((step) => own.includes(step)) : [];
-    const values = last === undefined ? [] : run.lines.valuesOf(last.turn, line, execution);
-    const named = values.map((each) => withConstantName(run, last!, each)).sort((a, b) => isLookup(b) - isLookup(a));
-    return [
-      {
-        ...line,
-        outcome: outcomeOf(line, own),
-        values: named,
-        turns: turnsOf(run, line, branches),
-        isIdle: isIdle(run, own),
-      },
-    ];
+    const own = steps.filter(({ probe }) => probe.file === line.file && probe.line === line.line);
+    const values = valuesOf(run, line, own, hasValues);
+    const turns = turnsOf(run, line, branches);
+    return [{ ...line, outcome: outcomeOf(line, own), values, turns, isIdle: isIdle(run, own) }];
   });
+}
+
+export function listStepLines(run: Recording, steps: readonly Step[], hasValues?: (step: Step) => boolean): StepLine[] {
+  return listBranchLines(run, branchesOf(run, steps), steps, hasValues);
 }

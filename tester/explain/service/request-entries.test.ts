@@ -25,6 +25,7 @@ test.each([
   ["renamed and nested fields", ['{"key":"a","id":7}', '{"key":"b","id":7}'], '{"op":{"k":"a","who":7}}', 0],
   ["a get and a put of one key", ['{"key":"k"}', '{"key":"k","value":"v"}'], '{"key":"k","value":"v"}', 1],
   ["another spelling of the kind", ['{"op":"get","key":"a","value":""}'], '{"kind":0,"key":"a"}', 0],
+  ["a hint that isn't logged", ['{"key":"k","id":7,"hint":3}', '{"key":"k","id":8,"hint":3}'], '{"k":"k","c":8}', 1],
   ["ids of 64 bits", ['{"id":4611686018427387905}', '{"id":4611686018427387904}'], '{"id":4611686018427387904}', 1],
   ["equal requests of two clerks", ['{"key":"k"}', '{"key":"k"}'], '{"key":"k"}', undefined],
   ["an encoded command", ['{"key":"k"}'], '"eyJrZXkiOiJrIn0="', undefined],

@@ -23,13 +23,19 @@ function scalarsIn(json: string): Scalar[] {
   return all.filter(({ name, text }) => !name.startsWith("$") && !UNTELLING.test(text));
 }
 
-/** Whether a command has all values of a request. A field that has kept its name must have kept its value too. */
-function hasAll(command: readonly Scalar[], request: readonly Scalar[]): boolean {
-  const isText = ({ text }: Scalar): boolean => text.startsWith('"');
-  return request.every((wanted) => {
-    const named = command.filter(({ name }) => name === wanted.name);
-    return (named.length > 0 && !isText(wanted) ? named : command).some(({ text }) => text === wanted.text);
-  });
+/**
+ * Counts the values of a request that a command has, or returns 0 if it is another request's. A server may leave out a
+ * number, such as a hint. But it keeps every string, and the value of each field whose name it keeps.
+ */
+function countShared(command: readonly Scalar[], request: readonly Scalar[]): number {
+  let count = 0;
+  for (const { name, text } of request) {
+    const isText = text.startsWith('"');
+    const named = isText ? [] : command.filter((each) => each.name === name);
+    if ((named.length > 0 ? named : command).some((each) => each.text === text)) count++;
+    else if (isText || named.length > 0) return 0;
+  }
+  return count;
 }
 
 export class RequestEntries {
@@ -42,10 +48,9 @@ export class RequestEntries {
     this.atLeaders = tries.sort((a, b) => a.arrival.n - b.arrival.n);
   }
 
-  /** Whether a message or a command has all values of a try's request. */
+  /** Whether a message or a command has the values of a try's request. */
   isIn(json: string, { send }: Try): boolean {
-    const request = this.scalarsOf(send.args);
-    return request.length > 0 && hasAll(this.scalarsOf(json), request);
+    return countShared(this.scalarsOf(json), this.scalarsOf(send.args)) > 0;
   }
 
   /** Whether an entry holds the request of a try, or an equal one of the same operation. */
@@ -73,12 +78,12 @@ export class RequestEntries {
 
   /**
    * Returns the tries that may have made an entry. A get's values are also those of a put to its key, so the request
-   * with the most values wins. Among equal requests, those of operations that were still open win.
+   * with the most shared values wins. Among equal requests, those of operations that were still open win.
    */
   private triesIn(entry: Entry): Try[] {
     return getOrInsert(this.holders, `${entry.index} ${entry.command}`, () => {
       const first = this.run.events.find((each) => each.kind === "apply" && isSame(each, entry))!;
-      const sizeOf = ({ send }: Try): number => this.scalarsOf(send.args).length;
+      const sizeOf = ({ send }: Try): number => countShared(this.scalarsOf(entry.command), this.scalarsOf(send.args));
       const fitting = this.atLeaders.filter((each) => each.arrival.n < first.n && this.isIn(entry.command, each));
       const most = fitting.reduce((size, each) => Math.max(size, sizeOf(each)), 0);
       const best = fitting.filter((each) => sizeOf(each) === most);

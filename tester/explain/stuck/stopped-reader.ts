@@ -1,7 +1,6 @@
 /** Finds a service that has stopped reading the messages that its replica delivers, and where its reader waits. */
 import type { NodeId } from "../../engine/trace/event";
 import { protocolIn } from "../../protocols/protocols";
-import type { LoggedTurn } from "../replay/logged-turns";
 import { placeOf, type AnnotatedStep, type Recording } from "../replay/recording";
 import type { Delivery, Stretch } from "../replay/service-tasks";
 import { RequestSteps } from "../service/request-steps";
@@ -43,22 +42,12 @@ function findOn(run: Recording, server: NodeId, n: number): StoppedReader | unde
   return { says: `${says} ${since}`, wait: blockingStepAt(activity, wait), lastPass };
 }
 
-/**
- * Without an apply loop, a service may still poll for its messages. It doesn't if it has served no client, and no
- * timer of a follower has ever run its code.
- */
+/** Without an apply loop in the recording, a service that has served no client has read nothing. */
 function isNeverRead(run: Recording): boolean {
   const { tasks, service } = RequestSteps.of(run);
-  if (service.operations.some(({ ok }) => ok !== undefined)) return false;
-  const hasService = (turn: LoggedTurn | undefined): boolean =>
-    turn !== undefined && run.lines.branchesOf(turn).some((branch) => tasks.isInService(branch));
-  const asked = new Set(
-    service.operations.flatMap(({ tries }) => tries.filter((each) => each.isAtLeader).map(({ send }) => send.to)),
-  );
-  const followers = service.ids.filter((id) => !asked.has(id) && service.eventsOf("apply", id).length > 0);
-  const timers = followers.flatMap((id) => service.eventsOf("fire", id));
-  const boots = followers.map((id) => run.lines.turnAt(service.eventsOf("boot", id)[0].n));
-  return boots.some(hasService) && !timers.some(({ n }) => hasService(run.lines.turnAt(n)));
+  const boots = service.eventsOf("boot").flatMap(({ n }) => run.lines.turnAt(n) ?? []);
+  const isRecorded = boots.some((turn) => run.lines.branchesOf(turn).some((branch) => tasks.isInService(branch)));
+  return isRecorded && service.operations.every(({ ok }) => ok === undefined);
 }
 
 /** Looks at the servers in `first` before the others. The run ends with event `n`. */

@@ -86,13 +86,17 @@ export class RequestStory {
     const request = this.service.describeRequest(deciding);
     const arrived = tries.find(({ arrival }) => arrival === turn.trigger || turn.waited.includes(arrival));
     const answered = tries.findLast(({ answer }) => answer !== undefined && turn.effects.includes(answer));
-    const applied = turn.effects.filter((effect) => effect.kind === "apply");
-    const own = applied.filter((entry) => this.entries.holds(entry, deciding));
+    const all = turn.effects.filter((effect) => effect.kind === "apply");
+    const isOwn = (entry: EventOf<"apply">): boolean => this.entries.holds(entry, deciding);
+    const applied = all.filter(({ n }) => n < (answered?.answer!.n ?? Infinity));
+    const own = applied.filter(isOwn);
+    const later = all.slice(applied.length).filter(isOwn);
     const isNamed = arrived !== undefined || (own.length > 0 && own.length === applied.length);
     const clauses = [
       ...(arrived === undefined ? [] : this.tellArrival(turn, arrived, tries)),
       ...(applied.length === 0 ? [] : [`applies ${this.tellEntries(applied, own, arrived ? "it" : request)}`]),
       ...(answered === undefined ? [] : [this.tellReply(turn, answered, isNamed, own.length > 0)]),
+      ...(later.length === 0 ? [] : [`then applies ${this.tellEntries(later, later, "that request")}`]),
     ];
     const fates = [arrived && this.tellSilence(arrived), answered && this.tellLoss(answered)];
     return [`${this.run.name(turn.server)} ${listed(clauses)}.`, ...fates.filter(Boolean)].join(" ");
@@ -103,10 +107,11 @@ export class RequestStory {
     const number = tries.indexOf(own) + 1;
     const what = `${own.arrival.copy > 0 ? "a duplicate of " : ""}${this.service.describeRequest(own)}`;
     const savedBytes = this.run.eventsOf("save", trigger.server, -1, trigger.n).at(-1)?.sizeBytes ?? 0;
-    const isLogged = effects.some((each) =>
-      each.kind === "save" ? each.sizeBytes > savedBytes : each.kind === "send" && this.entries.isIn(each.args, own),
-    );
-    const logs = trigger === own.arrival && isLogged && this.service.hasLog(trigger.server) ? ["logs it"] : [];
+    const save = effects.filter((each) => each.kind === "save").findLast(({ sizeBytes }) => sizeBytes > savedBytes);
+    const sent = effects.flatMap((each) => (each.kind === "send" ? each.args : []));
+    const isLogged = [...sent, save?.state ?? ""].some((text) => this.entries.isIn(text, own));
+    const did = isLogged ? ["logs it"] : save ? ["logs an entry"] : [];
+    const logs = trigger === own.arrival && this.service.hasLog(trigger.server) ? did : [];
     return [`gets ${what}${number > 1 ? ` (try ${number})` : ""}`, ...logs];
   }
 
