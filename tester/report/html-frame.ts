@@ -105,8 +105,7 @@ export function sourceItems(lines: readonly FrameLine[]): string {
   return items.join("\n");
 }
 
-/** @param end HTML for the end of the frame's heading */
-export function frameHtml({ place, when, lines }: Frame, end = ""): string {
-  return `<div class="head"><b>Your code</b> <small><bdi class="place">${escape(place)}</bdi>, ${escape(when)}</small>${end}</div>
+export function frameHtml({ place, when, lines }: Frame): string {
+  return `<div class="head"><b>Your code</b> <small><bdi class="place">${escape(place)}</bdi>, ${escape(when)}</small></div>
 <ol class="src">${sourceItems(lines)}</ol>`;
 }
