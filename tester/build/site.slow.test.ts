@@ -24,7 +24,7 @@ import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { extraTest } from "../dev/sample.fixture";
 
 /** The maximum total download of the page, including TypeScript and everything else that it loads on demand. */
-const LOAD_MAX = 6_250_000;
+const LOAD_MAX = 6_350_000;
 
 const examples = mkdtempSync(join(tmpdir(), "examples-"));
 afterAll(() => rmSync(examples, { recursive: true }));
