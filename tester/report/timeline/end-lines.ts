@@ -1,6 +1,6 @@
 /** Chooses the lines to show at one end of a message, and the pass of a loop whose values they show. */
 import type { Site } from "../../explain/locate/site";
-import type { RanLine, RunLines } from "../../explain/replay/lines-that-ran";
+import type { RunLines } from "../../explain/replay/lines-that-ran";
 import type { Step } from "../../explain/replay/probed";
 import { conditionNote } from "../../explain/replay/ran-line";
 import type { Recording } from "../../explain/replay/recording";
@@ -24,7 +24,7 @@ export function linesAt(recording: Recording, end: MessageEnd, site: Site | unde
   const { turn } = end;
   const isAtSite = site !== undefined && run.turnAt(site.n) === turn;
   const pass = (isAtSite ? passOfSite(run, end, site) : undefined) ?? passOfRequest(run, end);
-  return withoutClutter(isAtSite && !site.listing ? run.linesOf(turn) : withoutEntries(recording, turn)).map((ran) => {
+  return (isAtSite && !site.listing ? run.linesOf(turn) : withoutEntries(recording, turn)).map((ran) => {
     const { file, line, text, within, part } = ran;
     const all = part === "continuation" ? [] : run.executionsOf(turn, ran);
     const inPass = all.filter(([{ position }]) => pass && pass.after < position && position <= pass.until);
@@ -34,11 +34,11 @@ export function linesAt(recording: Recording, end: MessageEnd, site: Site | unde
     const varies = values !== "" && executions.some((each) => valuesIn(each) !== values);
     const outcome = conditionNote(ran)?.replace("this was ", "");
     const note = [varies && "the last of several passes", outcome].filter(Boolean).join("; ");
-    return { file, line, text, within, values, note };
+    return { file, line, text, within, part, values, note };
   });
 }
 
-function withoutClutter(lines: readonly RanLine[]): RanLine[] {
+export function withoutClutter(lines: readonly EndLine[]): EndLine[] {
   let isPrint = false;
   return lines.filter(({ text, part, within: { name = "" } }) => {
     if (part !== "continuation") isPrint = PRINT.test(text);

@@ -7,7 +7,7 @@ import type { Recording } from "../../explain/replay/recording";
 import { RequestSteps } from "../../explain/service/request-steps";
 import { valuesText, type FrameLine } from "../html-frame";
 
-export type EndLine = Pick<RanLine, "file" | "line" | "text" | "within"> & Pick<FrameLine, "values" | "note">;
+export type EndLine = Pick<RanLine, "file" | "line" | "text" | "within" | "part"> & Pick<FrameLine, "values" | "note">;
 
 export function isOfService([run]: readonly TraceEvent[]): boolean {
   return run.kind === "run" && run.role !== "raft";

@@ -6,7 +6,7 @@ import type { Site } from "../../explain/locate/site";
 import type { Recording } from "../../explain/replay/recording";
 import { frameOf, type FrameLine } from "../html-frame";
 import type { StoryStep } from "../story/step";
-import { linesAt } from "./end-lines";
+import { linesAt, withoutClutter } from "./end-lines";
 import { markFocus } from "./code-focus";
 import { linesOfRequest, type EndLine } from "./service-lines";
 import { findEnds, type MessageEnd } from "./step-ends";
@@ -97,7 +97,7 @@ function frameLineOf({ line, text, values, note }: EndLine): FrameLine {
 }
 
 function sectionsOf(lines: readonly EndLine[], time: string | undefined): CodeSection[] {
-  const functions = groupBy(lines.slice(0, LINES_MAX), ({ file, within }) => `${file}:${within.line}`);
+  const functions = groupBy(withoutClutter(lines).slice(0, LINES_MAX), ({ file, within }) => `${file}:${within.line}`);
   return [...functions.values()].map((own) => {
     const [{ file, line, within }] = own;
     return { place: `${file}:${line}`, name: within.name, when: time && `at ${time}`, lines: own.map(frameLineOf) };
