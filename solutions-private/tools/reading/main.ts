@@ -6,6 +6,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Browser } from "playwright-core";
 import { kitRoot } from "../../../tester/base/kit-root";
+import type { Inspected } from "../../../tester/engine/trace/inspected";
+import { fieldsOf } from "../../../tester/engine/trace/json-text";
 import { withRunReport } from "../../../tester/explain/explain";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../../../tester/report/chromium";
 import { pageParts } from "../../../tester/report/page-parts";
@@ -17,10 +19,16 @@ import { ANIMATIONS, svgOf } from "./animations";
 import { ANIMATED, FAILURES, MESSAGES, PAGE, PICTURED, pictureFile, WINDOW } from "./failures";
 import { animationOf, IMPL, messageOf, play } from "./play";
 
+/** A service's fields would show students how the reference solution works. */
+function withoutOwnFields(state: Inspected): Inspected {
+  return { ...state, fields: JSON.stringify({ ...fieldsOf(state.fields), all: undefined }) };
+}
+
 /** Returns a PNG of the run's timeline at the failure's cause. */
 async function screenshotOf({ outcome, trace, states }: RunReply, browser: Browser): Promise<Buffer> {
   const page = await browser.newPage({ viewport: WINDOW, colorScheme: "light" });
-  await page.setContent(pageOfRun(withRunReport({ shown: outcome, trace, states }), IMPL, pageParts("timeline-page"))!);
+  const result = withRunReport({ shown: outcome, trace, states: states?.map(withoutOwnFields) });
+  await page.setContent(pageOfRun(result, IMPL, pageParts("timeline-page"))!);
   await page.waitForSelector("body[data-ready]");
   await page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
   return page.screenshot().finally(() => page.close());
