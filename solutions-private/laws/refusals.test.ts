@@ -36,8 +36,10 @@ function refusal(waitMs: number, others: TimedEventData[], status = "ErrWrongLea
     leads(5_000),
     { kind: "send", server: C0, to: G1, call: 0, method: METHOD, args: "{}", atMs: ASKED_AT_MS - 1 },
     { kind: "deliver", server: G1, from: C0, call: 0, copy: 0, atMs: ASKED_AT_MS },
+    ...others.filter(({ kind }) => kind !== "state"),
     { kind: "answer", server: G1, to: C0, call: 0, reply: JSON.stringify({ status }), atMs: ASKED_AT_MS + waitMs },
-    ...others,
+    // A change of state is the last effect of its turn.
+    ...others.filter(({ kind }) => kind === "state"),
   ];
   return new Script().add(...events.sort((a, b) => a.atMs! - b.atMs!));
 }
@@ -63,6 +65,23 @@ test.each<[string, number, TimedEventData[]]>([
   ["a follower is paused", 900, [applies(6_000), { kind: "pause", server: G2, atMs: 9_999 }]],
 ])("a leader may refuse if %s", (_, waitMs, others) => {
   expect(refusal(waitMs, others).wordsOf(law)).toBeUndefined();
+});
+
+const fires = (atMs: number): TimedEventData => ({ kind: "fire", server: G1, timer: 1, atMs });
+
+test.each<[string, number, number, TimedEventData[], boolean]>([
+  ["at once", 900, 0, [], true],
+  ["at once", 1_100, 0, [], false],
+  ["when it polls", 900, 3, [fires(10_003)], true],
+  ["when it polls and applies", 900, 3, [fires(10_003), applies(10_003)], true],
+  ["when a poll is overdue", 900, 3, [applies(10_003), fires(10_004)], true],
+  ["well before it polls", 900, 3, [applies(10_003), fires(10_005)], false],
+  ["when it polls", 1_100, 3, [fires(10_003)], false],
+  ["as it commits", 5, 3, [applies(10_003)], true],
+  ["as it commits", 40, 3, [applies(10_003)], false],
+])("a leader that refuses %s, %i ms into its term, may be late to notice", (_, ageMs, waitMs, others, isExcused) => {
+  const script = refusal(waitMs, [leads(6_000, false), leads(ASKED_AT_MS - ageMs), ...others]);
+  expect(script.wordsOf(law) === undefined).toBe(isExcused);
 });
 
 test("another error is no refusal", () => expect(refusal(0, [], "ErrWrongGroup").wordsOf(law)).toBeUndefined());

@@ -7,9 +7,18 @@ const CALM_US = SETTLE_MS * 1_000;
 /** The longest time for which an extra run slows down a service, with some slack. */
 const LAG_US = 2_000_000;
 
+/**
+ * How long a service may take to notice that its server leads a new term. MIT's tests give a deposed leader as long, so
+ * no service that passes them polls more slowly.
+ */
+export const NOTICE_MS = SETTLE_MS;
+
 /** One term of one leader. */
 export interface Reign {
   term: number;
+  electedUs: number;
+  /** The last time that one of its timers fired. */
+  firedUs: number;
   /** The last time that one of its messages was lost or late, or that the tester injected a fault. */
   troubleUs: number;
   /** The last time that it applied an entry. */
@@ -18,6 +27,11 @@ export interface Reign {
 
 export function isHealthySince({ troubleUs }: Reign, atUs: number): boolean {
   return troubleUs <= atUs - CALM_US;
+}
+
+/** Whether a service that polls may not know of this term yet. */
+export function isNewAt({ electedUs }: Reign, atUs: number): boolean {
+  return atUs - electedUs <= NOTICE_MS * 1_000;
 }
 
 /** The current leaders, and their troubles. */
@@ -29,10 +43,10 @@ export class Leaders {
   private lagsUntilUs = -Infinity;
 
   readonly handlers = {
-    state: ({ server, term, isLeader }: EventOf<"state">): undefined => {
+    state: ({ server, term, isLeader, atUs }: EventOf<"state">): undefined => {
+      const reign = { term, electedUs: atUs, troubleUs: this.lagsUntilUs, firedUs: -Infinity, appliedUs: -Infinity };
       this.reigns.delete(server);
-      if (isLeader && !this.killed.has(server))
-        this.reigns.set(server, { term, troubleUs: this.lagsUntilUs, appliedUs: -Infinity });
+      if (isLeader && !this.killed.has(server)) this.reigns.set(server, reign);
     },
     apply: ({ server, atUs }: EventOf<"apply">): undefined => {
       const reign = this.reigns.get(server);
@@ -64,6 +78,11 @@ export class Leaders {
 
   arrive({ call, atUs, from, server }: EventOf<"deliver" | "return">): undefined {
     if (atUs - this.sentUs[call] > reliable.maxUs) this.trouble(atUs, from, server);
+  }
+
+  fire({ server, atUs }: EventOf<"fire">): void {
+    const reign = this.reigns.get(server);
+    if (reign !== undefined) reign.firedUs = atUs;
   }
 
   private trouble(atUs: number, ...nodes: NodeId[]): undefined {

@@ -1,13 +1,30 @@
 /**
  * The law that a healthy leader doesn't return ErrWrongLeader. A handler may have a timeout, so the law judges a
  * refusal only if nothing can have held up the request: no fault, no slow link, and no follower that needs repair.
+ *
+ * A service may also poll its server's term, and refuse until it has noticed an election. That doesn't explain a refusal
+ * in response to a commit, which comes as an entry is applied, and without a timer.
  */
 import { AGREE_WITHIN_MS, law, type EventOf, type LawContext, type LawFinding, type NodeId } from "raftlab/kit";
 import { fieldsOf, show } from "./history";
-import { isHealthySince, Leaders, type Reign } from "./leaders";
+import { isHealthySince, isNewAt, Leaders, type Reign } from "./leaders";
 
 /** Any reasonable timeout in a handler is longer than this. A server executes an applied entry within this time. */
 const PROMPT_US = 50_000;
+
+/** A service may learn of a term from its first entry, such as a no-op, which takes a few round trips. */
+const FIRST_ENTRY_US = 20_000;
+
+/** In Go, a timer that is due runs in any turn. The trace then shows it up to this much later. */
+const TIMER_LAG_US = 1_000;
+
+/** A refusal that counts after `atUs`, if its reign lasts that long. */
+interface Refusal {
+  atUs: number;
+  finding: LawFinding;
+  /** Whether a timer that fires until then excuses it. */
+  mayBePoll: boolean;
+}
 
 /** A request that has reached a server, and has no reply yet. */
 interface Arrival {
@@ -21,6 +38,9 @@ interface Arrival {
 
 function mayRefuse({ delivery, wasInStep }: Arrival, reign: Reign, atUs: number): boolean {
   if (!isHealthySince(reign, delivery.atUs)) return true;
+  const answersCommit = reign.appliedUs === atUs && reign.firedUs !== atUs;
+  if (isNewAt(reign, delivery.atUs) && !answersCommit) return true;
+  if (delivery.atUs - reign.electedUs <= FIRST_ENTRY_US) return true;
   const hasCommitted = reign.appliedUs >= delivery.atUs && reign.appliedUs <= atUs - PROMPT_US;
   return !wasInStep && !hasCommitted && atUs - delivery.atUs > PROMPT_US;
 }
@@ -74,7 +94,7 @@ export function leadersDontRefuse(method: string, settings: Partial<Settings> = 
     const requests = new Map<number, EventOf<"send">>();
     const arrivals = new Map<number, Arrival>();
     // The turn of a refusal may also end the reign, so a refusal is reported only after that turn.
-    const refusals = new Map<Reign | undefined, { atUs: number; finding: LawFinding }>();
+    const refusals = new Map<Reign | undefined, Refusal>();
     const refusalBefore = (server: NodeId, atUs: number): LawFinding | undefined => {
       const refusal = refusals.get(leaders.reigns.get(server));
       return refusal !== undefined && refusal.atUs < atUs ? refusal.finding : undefined;
@@ -108,10 +128,18 @@ export function leadersDontRefuse(method: string, settings: Partial<Settings> = 
         arrivals.delete(answer.call);
         const reign = arrival?.reign;
         const refused = reign && refusedBy(answer, arrival!, reign);
-        if (reign !== undefined && refused !== undefined && !refusals.has(reign))
-          refusals.set(reign, { atUs: answer.atUs, finding: findingOf(run, refused, reign, answer) });
+        if (reign === undefined || refused === undefined || refusals.has(reign)) return;
+        const mayBePoll = isNewAt(reign, arrival!.delivery.atUs);
+        const atUs = answer.atUs + (mayBePoll ? TIMER_LAG_US : 0);
+        refusals.set(reign, { atUs, mayBePoll, finding: findingOf(run, refused, reign, answer) });
       },
-      fire: ({ server, atUs }) => refusalBefore(server, atUs),
+      fire(event) {
+        leaders.fire(event);
+        const reign = leaders.reigns.get(event.server);
+        const refusal = refusals.get(reign);
+        if (refusal?.mayBePoll && event.atUs <= refusal.atUs) refusals.delete(reign);
+        return refusalBefore(event.server, event.atUs);
+      },
       end: () => [...leaders.reigns.keys()].map((server) => refusalBefore(server, Infinity)).find(Boolean),
     };
   });
