@@ -123,6 +123,7 @@ const plainTestSchema = z.strictObject({
         file: z.string().optional(),
         line: z.number().optional(),
         law: z.string().optional(),
+        isFailure: z.literal(true).optional(),
         text: z.string(),
         token: z.string(),
       }),

@@ -10,6 +10,21 @@ test("each line is named once, with the first run that showed it", () => {
   ]);
 });
 
+test("warnings come in the order of their harm, and --all shows every one", () => {
+  const token = "2a/initial-election/1+q9.7.stalls";
+  const warnings = [
+    { file: "a.go", line: 1, text: "remark." },
+    { text: "no result.", token },
+    { law: "budget", text: "law.", token },
+    { file: "a.go", line: 1, isFailure: true as const, text: "failure.", token },
+  ];
+  const suite = suiteWith([resultWith([outcomeWith({ warnings })])]);
+  const shownIf = (showsAll: boolean) =>
+    runWarnings(suite, "src", 200, showsAll)[0].match(/(?<=warning: )[^.]+|\d more/g);
+  expect(shownIf(false)).toEqual(["failure", "law", "2 more"]);
+  expect(shownIf(true)).toEqual(["failure", "law", "no result", "remark"]);
+});
+
 test("a lock is reported if a run has reached it and no run has tried it", () => {
   const runs = [
     outcomeWith({ locks: { tried: ["a.go:1"], untried: ["a.go:2", "a.go:3", "a.go:4"] } }),

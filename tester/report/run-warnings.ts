@@ -14,9 +14,12 @@ export function warningsOfSuite({ scenarios }: SuiteResult): SeenWarning[] {
   return warningsIn(scenarios.flatMap(({ runs }) => runs));
 }
 
-/** Returns paragraphs with the build's warnings, and with the runs' first warning for each line and each law. */
-export function runWarnings(suite: SuiteResult, impl: string, width: number): Shown[] {
-  return [...buildParagraph(suite, impl, width), ...warningsParagraph(warningsOfSuite(suite), impl, width)];
+/**
+ * Returns paragraphs with the runs' first warning for each line and each law, the most harmful first, and with the
+ * build's warnings.
+ */
+export function runWarnings(suite: SuiteResult, impl: string, width: number, showsAll = false): Shown[] {
+  return [...warningsParagraph(warningsOfSuite(suite), impl, width, showsAll), ...buildParagraph(suite, impl, width)];
 }
 
 /** A failure has shown these already. Several programs may share a file, so each warning is listed once. */
@@ -26,24 +29,26 @@ function buildParagraph({ buildWarnings, scenarios }: SuiteResult, impl: string,
   return [warningsText([...distinct.values()], impl, width)];
 }
 
-export function warningsParagraph(warnings: readonly SeenWarning[], impl: string, width: number): Shown[] {
+export function warningsParagraph(warnings: readonly SeenWarning[], impl: string, width: number, showsAll = false): Shown[] {
   const first = warnings.map((each) => ({
     ...each,
     text: `warning: ${each.text} (Seen in ${each.token}.)`,
   }));
   if (first.length === 0) return [];
-  const rest = first.length > SHOWN_MAX ? line` Fix these to see ${first.length - SHOWN_MAX} more.` : line``;
+  const count = showsAll ? first.length : SHOWN_MAX;
+  const rest = first.length > count ? line` Fix these to see ${first.length - count} more.` : line``;
   const rule = first.some(({ law }) => law !== undefined) ? [REPEATS_RULE] : [];
   return [
-    paragraph([warningsText(first.slice(0, SHOWN_MAX), impl, width), line`Warnings cost no points.${rest}`, ...rule]),
+    paragraph([warningsText(first.slice(0, count), impl, width), line`Warnings cost no points.${rest}`, ...rule]),
   ];
 }
 
 /** Returns a line with the first few locks before which no thread was stalled, or nothing if all were tried. */
-export function untriedLocks({ scenarios }: SuiteResult): Shown[] {
+export function untriedLocks({ scenarios }: SuiteResult, showsAll = false): Shown[] {
   const places = untriedLocksIn(scenarios.flatMap(({ runs }) => runs));
   if (places.length === 0) return [];
-  const more = places.length > SHOWN_MAX ? [`${places.length - SHOWN_MAX} more`] : [];
-  const where = listed([...places.slice(0, SHOWN_MAX), ...more].map(shown));
+  const count = showsAll ? places.length : SHOWN_MAX;
+  const more = places.length > count ? [`${places.length - count} more`] : [];
+  const where = listed([...places.slice(0, count), ...more].map(shown));
   return [line`Not tried: no ${shown(THREAD)} was delayed before the locks at ${where}.`];
 }

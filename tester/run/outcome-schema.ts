@@ -97,13 +97,15 @@ export const outcomeSchema = z.object({
   prints: count.optional(),
   /**
    * Likely mistakes that a passing run showed, such as leaked threads. They cost no points. `token` names an audit or a
-   * walk that showed it, and `law` is the law that it broke without harm.
+   * walk that showed it, and `law` is the law that it broke without harm. `isFailure` marks a failed audit that the
+   * course doesn't charge for.
    */
   warnings: list(
     z.object({
       file: text(500).optional(),
       line: count.optional(),
       law: text(200).optional(),
+      isFailure: z.literal(true).optional(),
       text: text(500),
       token: text().optional(),
     }),

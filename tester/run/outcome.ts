@@ -55,10 +55,16 @@ export function harmlessWarning({ law, title }: Pick<Violation, "law" | "title">
   return { law, text: `an extra run broke the law "${title}", but the tester saw no harm.`, token };
 }
 
-/** Keeps the first warning about each source line, and about each law. */
+/** A failure does the most harm, then a broken law, then a check without a result, and last a remark on the code. */
+function harmRank({ isFailure, law, token }: SeenWarning): number {
+  return [isFailure === true, law !== undefined, token.includes("+"), true].indexOf(true);
+}
+
+/** Sorts warnings by their harm. Of those with the same harm, it keeps the first about each source line and law. */
 export function distinctWarnings<Warning extends SeenWarning>(all: readonly Warning[]): Warning[] {
-  const keys = all.map(({ file, line, law }) => JSON.stringify([file, line, law]));
-  return all.filter((_, i) => keys.indexOf(keys[i]) === i);
+  const sorted = all.toSorted((a, b) => harmRank(a) - harmRank(b));
+  const keys = sorted.map((each) => JSON.stringify([each.file, each.line, each.law, harmRank(each)]));
+  return sorted.filter((_, i) => keys.indexOf(keys[i]) === i);
 }
 
 export function warningsIn(runs: readonly RunOutcome[]): SeenWarning[] {

@@ -33,7 +33,7 @@ export function withFailedAudit(passed: RunOutcome, { token, violation }: RunOut
   const what = brief(violation.what, WHAT_MAX);
   const place = placeOfLastStall(trace);
   const when = place === undefined ? "a run with extra faults fails" : `a run fails if a ${THREAD} is delayed here`;
-  return withWarning(passed, { ...place, text: `${when}. ${what}`, token });
+  return withWarning(passed, { ...place, isFailure: true, text: `${when}. ${what}`, token });
 }
 
 /** Adds the line of the run's last stall, if it has one. */
