@@ -128,7 +128,7 @@ func (u *lockUser) lockOf(name string) *lock.Lock {
 
 // skipTurns creates the locks of other clients. MakeLock may write its key, so each gets a store of its own.
 func (u *lockUser) skipTurns(count int, name string) {
-	realm.Predecessors(count, func() {
+	realm.Predecessors(count, func(int) {
 		service.Call(lock.MakeLock, &kvtest.TestClerk{IKVClerk: scratchStore{}, Clnt: u.clerk.inner.Clnt}, name)
 	})
 }

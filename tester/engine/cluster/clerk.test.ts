@@ -64,6 +64,7 @@ test("edits omit a clerk and its operations, but never another kind of client", 
   expect(JSON.parse(lone.heardBy(-1, "boot")[0].fields[0])).toMatchObject({
     role: "clerk",
     client: 1,
+    earlier: [],
     serial: 5,
     maxRaftState: -1,
     runs: "admin",

@@ -98,6 +98,8 @@ export class Host implements Nodes {
   readonly stalls: Stalls;
   /** The clerks' ids follow the servers' ids. */
   private readonly clerks: Process[] = [];
+  /** `Boot.earlier` for the next client. */
+  private clientClasses: readonly string[] = [];
   private readonly budgets: Budget[];
   private readonly operations = new Map<number, OpenOperation>();
   private operationNumber = 0;
@@ -197,8 +199,11 @@ export class Host implements Nodes {
   async bootClerk(runs?: string): Promise<NodeId> {
     const clerk = this.addClerk();
     const setup = { role: "clerk", me: -1, client: this.clerks.length - 1, maxRaftState: -1, runs };
-    if (runs !== undefined || !this.options.edits.isAbsent(clerk.id))
-      await this.bootProcess(clerk, setup, this.options.groups?.[0]);
+    if (runs !== undefined || !this.options.edits.isAbsent(clerk.id)) {
+      const earlier = this.clientClasses;
+      this.clientClasses = [...earlier, runs ?? ""];
+      await this.bootProcess(clerk, { ...setup, earlier }, this.options.groups?.[0]);
+    }
     return clerk.id;
   }
 

@@ -25,6 +25,8 @@ export interface Boot {
   group?: { name: string; first: number; size: number } | undefined;
   /** A clerk's number among the clerks. */
   client?: number | undefined;
+  /** The `runs` of each client that has booted before this one, or "" for a clerk. */
+  earlier?: readonly string[] | undefined;
   /** This boot's number among all boots of the run's servers and clerks, from 1. */
   serial?: number | undefined;
   groups?: readonly Group[] | undefined;

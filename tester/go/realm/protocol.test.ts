@@ -39,6 +39,10 @@ test.each([
   expect(nodeOf({ ...boot, groups: GROUPS })).toEqual({ ...place, groups, limit: -1 });
 });
 
+test("a client gets the classes of the clients before it", () => {
+  expect(nodeOf({ me: -1, earlier: ["controller", ""] })).toMatchObject({ earlier: ["Controller", "Clerk"] });
+});
+
 test("in a run without groups, all servers form one group", () => {
   expect(nodeOf({ me: 2 })).toMatchObject({ group: 0, me: 2, groups: [{ class: "Shard", size: 4 }] });
 });

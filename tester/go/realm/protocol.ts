@@ -5,7 +5,7 @@
 import { parametersOf } from "../../engine/trace/method-calls";
 import type { MethodCall } from "../../engine/trace/replica-methods";
 import type { Boot, EventIn } from "../../engine/realm/mailbox";
-import type { ServerClass, ServiceInterface } from "../../engine/realm/entries";
+import type { ExportedClass, ServerClass, ServiceInterface } from "../../engine/realm/entries";
 import type { WireField } from "../../engine/realm/wire";
 
 /** The event kinds, in the same order as in inside/realm/realm.go. */
@@ -71,14 +71,16 @@ export function nodeStep(boot: Boot, service: ServiceInterface): GoStep {
     return { name, class: className, size: servers.length, isPlain };
   });
   const group = all.findIndex(({ servers }) => servers.includes(me));
-  const { className } = me < 0 ? (service.otherClients?.[runs ?? ""] ?? service.clerk) : serverOf(runs);
+  const clientOf = (name = ""): ExportedClass => service.otherClients?.[name] ?? service.clerk;
+  const { className } = me < 0 ? clientOf(runs) : serverOf(runs);
+  const earlier = boot.earlier?.map((name) => clientOf(name).className);
   const node = { class: className, groups, group, me: all[group]?.servers.indexOf(me) ?? -1, limit: maxRaftState };
   return step(
     "node",
     [maxRaftState],
     state,
     snapshot,
-    JSON.stringify({ ...node, client: boot.client, serial: boot.serial }),
+    JSON.stringify({ ...node, client: boot.client, earlier, serial: boot.serial }),
   );
 }
 
@@ -129,7 +131,8 @@ export type RawEffect = [a: number, b: number, c: number, first: string, second:
 
 /**
  * Decoders for the effects, in the same order as in inside/host/host.go. A saved failure holds a compiled module, so a
- * new effect goes at the end. The realm handles `layout`, `receiver`, `goroutines` and `holdTimers` itself.
+ * new effect goes at the end. The realm handles `layout`, `receiver`, `goroutines`, `holdTimers` and `crashDoubt`
+ * itself.
  */
 export const EFFECTS: readonly ((...raw: RawEffect) => WireField[])[] = [
   (call, to, _, method, args) => ["send", call, to, method, args],
@@ -151,6 +154,7 @@ export const EFFECTS: readonly ((...raw: RawEffect) => WireField[])[] = [
   (isHeld) => ["holdTimers", isHeld === 1],
   (_a, _b, _c, text) => ["log", "doubt", text],
   (address, type, _, name) => ["receiver", name, address, type],
+  (_a, _b, _c, text) => ["crashDoubt", text],
 ];
 
 /**

@@ -112,6 +112,8 @@ class GoRealm implements Mailbox, BootState {
   private size = 0;
   private state: WireField[] | undefined;
   private failure: Effect | undefined;
+  /** Why the kit may be the cause if the program crashes now, or "". */
+  private crashDoubt = "";
   /** These two fields buffer the submission's output until a line is complete. */
   private readonly decoder = new StringDecoder();
   private line = "";
@@ -150,6 +152,7 @@ class GoRealm implements Mailbox, BootState {
     } catch (error) {
       this.instance = undefined;
       this.failure = this.failureOf(error);
+      if (this.crashDoubt !== "") this.effects.push(["log", "doubt", this.crashDoubt]);
     }
   }
 
@@ -300,6 +303,7 @@ class GoRealm implements Mailbox, BootState {
     else if (fields[0] === "receiver") this.inspection.addReceiver(fields.slice(1) as Receiver);
     else if (fields[0] === "goroutines") this.failure = deadlockOf(raw[3], DEADLOCK_S, go.loops);
     else if (fields[0] === "holdTimers") this.clock.holdTimers(fields[1] === true);
+    else if (fields[0] === "crashDoubt") this.crashDoubt = raw[3];
     else this.add(fields);
   }
 

@@ -30,6 +30,7 @@ const (
 	HoldTimers
 	Doubt
 	receiver
+	CrashDoubt
 )
 
 //go:wasmimport raftlab effect

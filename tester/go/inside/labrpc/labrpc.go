@@ -62,7 +62,7 @@ func (e *ClientEnd) Call(method string, args any, reply any) bool {
 
 // call takes the position of the Call in the submission, if it is known.
 func (e *ClientEnd) call(file string, line int, method string, args any, reply any) bool {
-	e.rehearsal.Admit()
+	e.rehearsal.Admit(method)
 	request := encoded(reflect.ValueOf(args))
 	method, isListed := toLab(method, e.to)
 	if isListed {

@@ -1,6 +1,10 @@
 package labrpc
 
-import "raftlab/host"
+import (
+	"strings"
+
+	"raftlab/host"
+)
 
 // A Rehearsal is a time in which a node repeats the constructors of other clients (realm/predecessors.go). These copies have the
 // ids of real clients, so the goroutines that they leave behind must not reach a server.
@@ -17,15 +21,16 @@ func Rehearse(construct func()) {
 }
 
 // Admit returns if a connection of this rehearsal may send. A constructor may wait for a reply, so its own calls go through.
-func (r *Rehearsal) Admit() {
-	if r == nil {
-		return
-	}
-	if r.isOver {
+// Only a get is sure to do no harm the second time.
+func (r *Rehearsal) Admit(method string) {
+	switch {
+	case r == nil:
+	case r.isOver:
 		host.Warn("The tester repeats a client's constructor to keep ids unique, and has blocked an RPC of such a copy. " +
 			"That matters only if your clients share a connection through a global.")
 		select {}
+	case !strings.HasSuffix(method, ".Get"):
+		host.WarnOfDoubt("A client's constructor uses a global and sends an RPC. The tester repeats that constructor to keep ids unique, " +
+			"so a server may get its RPC again later. If that causes this failure, send it in the first operation, or tell your instructor.")
 	}
-	host.Warn("A client's constructor uses a global and sends an RPC. The tester repeats that constructor to keep ids unique, " +
-		"so a server may get its RPC again later. If that causes this failure, send it in the first operation, or tell your instructor.")
 }

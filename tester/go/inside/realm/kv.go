@@ -23,7 +23,7 @@ var (
 
 func makeClerk(servers, client, serial int) {
 	counters := FindCounters()
-	Predecessors(client, func() { NewClerk(labrpc.Ends(servers)) })
+	Predecessors(client, func(int) { NewClerk(labrpc.Ends(servers)) })
 	clerk, _ = as[Clerk](NewClerk(labrpc.Ends(servers)))
 	counters.Spread(serial)
 }

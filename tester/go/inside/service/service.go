@@ -23,6 +23,8 @@ type Node struct {
 	Group, Me, Limit int
 	// A client's number among the clients, and this boot's number among all boots of the run.
 	Client, Serial int
+	// The class of each client that has booted before this one.
+	Earlier []string
 }
 
 // Group is a set of consecutive servers of one class.
@@ -50,31 +52,36 @@ func Run(constructors []Constructor, serverArguments func(Node) []any) {
 	realm.Ask = ask
 	realm.BootNode = func(nodeJSON string) any {
 		learn(nodeJSON)
-		at := slices.IndexFunc(constructors, func(each Constructor) bool { return each.Class == Self.Class })
+		construct := constructorOf(Self.Class, constructors)
 		switch {
-		case at < 0:
+		case construct == nil:
 			host.Tell(host.Breach, "this test needs a package that is missing, or that doesn't compile")
 		case Self.Me >= 0:
 			if ServersShareGlobals && !Self.Groups[Self.Group].IsPlain {
 				realm.FindCounters().Spread(Self.Serial)
 			}
-			return offer(Call(constructors[at].Function, serverArguments(Self)...))
+			return offer(Call(construct, serverArguments(Self)...))
 		default:
-			makeClient(constructors[at], constructors)
+			makeClient(constructors)
 		}
 		return nil
 	}
 }
 
-func makeClient(own Constructor, all []Constructor) {
-	counters := realm.FindCounters()
-	// An earlier client may be of any class. Only the constructors of clients have no parameters.
+// constructorOf returns nil if the build has left the class out.
+func constructorOf(class string, all []Constructor) any {
 	for _, each := range all {
-		if reflect.TypeOf(each.Function).NumIn() == 0 {
-			realm.Predecessors(Self.Client, func() { Call(each.Function) })
+		if each.Class == class {
+			return each.Function
 		}
 	}
-	client = reflect.ValueOf(Call(own.Function))
+	return nil
+}
+
+func makeClient(all []Constructor) {
+	counters := realm.FindCounters()
+	realm.Predecessors(len(Self.Earlier), func(i int) { Call(constructorOf(Self.Earlier[i], all)) })
+	client = reflect.ValueOf(Call(constructorOf(Self.Class, all)))
 	counters.Spread(Self.Serial)
 }
 

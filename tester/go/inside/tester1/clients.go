@@ -27,7 +27,7 @@ type TesterClnt struct{}
 
 // Call sends a request to the named server and waits for the reply. It returns false if no reply arrives.
 func (clnt *Clnt) Call(server, method string, args any, reply any) bool {
-	clnt.rehearsal.Admit()
+	clnt.rehearsal.Admit(method)
 	if end := labrpc.EndOf(raftlabPlaceOf(server)); end != nil {
 		isAnswered := end.Call(method, args, reply)
 		if isAnswered {
