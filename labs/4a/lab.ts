@@ -1,6 +1,6 @@
 /** The definition of Lab 4A: its service, laws and tests. */
 import { lab, service, withPoints } from "raftlab/kit";
-import { COUNTER } from "../shared/counter/classes";
+import { COUNTER, COUNTER_WALK } from "../shared/counter/classes";
 import { allGetResults, allReturn, noSubmitIsRefused, oneOrder, ownResults, SUBMIT } from "../shared/counter/laws";
 import { COUNTER_IN_GO } from "../shared/go/counter";
 import { BEYOND, GO_LABS_SERVERS } from "../shared/go-labs";
@@ -25,7 +25,7 @@ const counter = service({
   neverTwice: [SUBMIT],
   tellsLayers: true,
   model: oneOrder,
-  walk: { read: ["look"], write: (unique) => ["increment", unique] },
+  walk: COUNTER_WALK,
   languages: { go: COUNTER_IN_GO },
 });
 

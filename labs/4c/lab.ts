@@ -51,7 +51,11 @@ export default lab({
   },
   laws: [...REPLICATED.laws, oneOrder, ownResults],
   additions: [
-    { ...WITH_COUNTER, scenarios: { restart: withPoints(4, restart), counter } },
+    {
+      ...WITH_COUNTER,
+      walks: { "crashes-around-saves": 7_200, counter: 1_000 },
+      scenarios: { restart: withPoints(4, restart), counter },
+    },
     WITH_PUT_LAWS,
     {
       since: "service-laws",

@@ -117,3 +117,25 @@ withGo("a panic with the words of that warning raises no doubt", async () => {
   expect(violation!.what).toContain("own copy of the global log");
   expect(violation!.isInDoubt).toBeUndefined();
 });
+
+/** The clerk's constructor runs this code only in a copy, which it recognizes by its stack. */
+function inCopies(code: string): GoChange[] {
+  const helpers = `package kvsrv
+    import ("os"; "runtime/debug"; "strings")
+    var clerks int
+    func exit() { os.Exit(1) }
+    func isCopy() bool { clerks++; return strings.Contains(string(debug.Stack()), "runCopies") }`;
+  return [
+    ["kvsrv1/clerks.go", "", helpers],
+    ["kvsrv1/client.go", "return &Clerk{", `if isCopy() { ${code} }\nreturn &Clerk{`],
+  ];
+}
+
+withGo.each(['panic("again")', "select {}"])("a client goes on if a repeated constructor runs %s", async (code) => {
+  expect((await outcomeOf(2025, "1a/race/1", inCopies(code))).verdict).toBe("pass");
+});
+
+withGo("a repeated constructor that exits puts the failure in doubt", async () => {
+  const { violation } = await outcomeOf(2025, "1a/race/1", inCopies("exit()"));
+  expect(violation).toMatchObject({ isInDoubt: true, what: expect.stringContaining("such a copy didn't finish") });
+});

@@ -3,7 +3,8 @@ import { runOnce } from "../../tester/run/run";
 import { STORIES } from "../../tester/stories/library";
 import { loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";
-import { STALL_PROOFS } from "./stall-proofs";
+import { SERVICE_STALL_PROOFS, STALL_PROOFS } from "./stall-proofs";
+import { outcomeOf } from "./versioned/runs.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
 
@@ -28,4 +29,9 @@ withGo.each(Object.entries(STALL_PROOFS))("%s alone fails its program, and only 
     ending = outcome.stalls?.at(-1);
   }
   expect(ending).toMatch(/the run passes\.$/);
+});
+
+withGo.each(Object.entries(SERVICE_STALL_PROOFS))("%s fails its program, and only with stalls", async (key, proof) => {
+  const { stalls } = await outcomeOf(2025, `${proof.test}/1+q200.1.${key.split(" ")[0]}.silence`, proof.changes);
+  expect(stalls?.at(-1)).toMatch(/the run passes\.$/);
 });

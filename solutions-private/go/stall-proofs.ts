@@ -2,6 +2,7 @@
  * The wrong program that proves each story with stalls, as changes to the Go reference. Each is correct unless a
  * goroutine is delayed.
  */
+import { rsm } from "./versioned/form-files";
 import type { GoChange } from "./wrong-forms";
 
 export interface StallProof {
@@ -96,4 +97,28 @@ export const STALL_PROOFS: Readonly<Record<string, StallProof>> = {
     SNAPSHOTS,
     before("raft/snapshot.go", "\tvar reply", "rf.mu.Lock()\nargs.Data = rf.snapshot\nrf.mu.Unlock()"),
   ),
+};
+
+/** The apply loop sends under its lock, to a submit that has left but is still listed. */
+function sendsToLeaver(condition: string): GoChange[] {
+  return [
+    rsm("make(chan any, 1)", "make(chan any)"),
+    rsm(
+      "if done := rsm.removeWaiter(op.Id); done != nil {",
+      `rsm.mu.Lock()
+      defer rsm.mu.Unlock()
+      if _, leads := rsm.rf.GetState(); rsm.waiters[op.Id] != nil && ${condition} {
+        done := rsm.waiters[op.Id]`,
+    ),
+  ];
+}
+
+const SNAPSHOT = "rsm.rf.Snapshot(index, rsm.sm.Snapshot())";
+
+/** The same for the stories that stall only a service, as changes to the reference of Lab 4. */
+export const SERVICE_STALL_PROOFS: Readonly<Record<string, StallProof>> = {
+  "stall-waiters on a follower": proof("4a/basic", ...sendsToLeaver("!leads")),
+  "stall-waiters on a leader": proof("4a/basic", ...sendsToLeaver("leads")),
+  // A goroutine reads the state later than its index.
+  "stall-snapshots": proof("4c/counter", rsm(SNAPSHOT, `go func() { ${SNAPSHOT} }()`)),
 };

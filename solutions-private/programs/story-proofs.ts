@@ -80,6 +80,48 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
   ),
   "old-requests": mutant("3a", "retry-cache-lives-on-the-leader"),
   "echoed-requests": mutant("3a", "only-the-last-request-is-known"),
+  // The apply loop waits for a handler to take its reply. One that has timed out is removed only a moment later.
+  "waiters-leave": changed(
+    "3a",
+    inServer(
+      "      this.apply(msg);",
+      "      const taken = this.waiters.get(msg.index)?.taken;\n      this.apply(msg);\n      await taken;",
+    ),
+    inServer(
+      "  answer(reply: OperationReply): void;",
+      "  answer(reply: OperationReply): void;\n  taken: Promise<void>;",
+    ),
+    inServer(
+      "      this.waiters.set(index, { term, clerk, request, answer });",
+      `      let take = (): void => undefined;
+      const taken = new Promise<void>((resolve) => (take = resolve));
+      const timeout = setTimeout(() => {
+        take = () => undefined;
+        answer({ status: "not leader" });
+        setTimeout(() => this.waiters.get(index)?.taken === taken && this.waiters.delete(index), 0);
+      }, 700);
+      const deliver = (reply: OperationReply): void => {
+        clearTimeout(timeout);
+        take();
+        answer(reply);
+      };
+      this.waiters.set(index, { term, clerk, request, answer: deliver, taken });`,
+    ),
+  ),
+  "untimely-snapshot": {
+    lab: "4c",
+    program: {
+      name: "late-snapshot",
+      elective: "versioned",
+      changes: [
+        {
+          file: "versioned/rsm.ts",
+          find: "this.raft.snapshot(index, this.machine.snapshot());",
+          replace: "void sleep(0).then(() => this.raft.snapshot(index, this.machine.snapshot()));",
+        },
+      ],
+    },
+  },
 
   backlog: changed("2b", {
     find: "      entries: this.entriesFrom(prevLogIndex + 1),",

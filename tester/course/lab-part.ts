@@ -245,13 +245,18 @@ interface ScenarioPlacement extends Pick<Abilities, "stallsCount" | "hasRanges" 
   continuations?: boolean | undefined;
 }
 
-/** Audits use the service's clerk, so a test that replaces the service's server has none. */
+/** A test that replaces the service's server can't answer its clerk, so it has audits only with a `walk` of its own. */
 function isAuditedIn({ isAudited = false, service, scenarios }: LabPart, name: string): boolean {
-  return isAudited && (service?.interface.hasGroups === true || scenarios[name]?.groups === undefined);
+  const { groups, walk } = scenarios[name] ?? {};
+  return isAudited && (service?.interface.hasGroups === true || groups === undefined || walk !== undefined);
 }
 
 function raceIn({ races = {} }: LabPart, name: string): Race | undefined {
   return Object.hasOwn(races, name) ? races[name] : undefined;
+}
+
+function walkIn({ scenarios, service }: LabPart, name: string): Abilities["walk"] {
+  return scenarios[name]?.walk ?? service?.walk;
 }
 
 function abilitiesIn(
@@ -270,7 +275,7 @@ function abilitiesIn(
     walkEvents: Object.hasOwn(walks, name) ? walks[name] : 0,
     servers: scope.servers,
     repeatsRequests: service?.outlastsFaults === true && !scope.walksGoBeyond,
-    walk: service?.walk,
+    walk: walkIn(part, name),
     outlastsFaults: service?.outlastsFaults,
     mayGiveUp: service?.mayGiveUp,
   };

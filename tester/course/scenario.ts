@@ -64,6 +64,8 @@ export interface ScenarioData extends ClusterSetting {
   measuresSpeed?: true;
   /** @internal */
   aroundWalk?: AroundWalk;
+  /** @internal Replaces the service's `walk`, in a test that replaces the service's server. */
+  walk?: Walk;
   /** @internal Each of its walks ends with a rest, after which the logs must be short. */
   restsAfterWalk?: true;
 }

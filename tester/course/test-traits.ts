@@ -22,6 +22,7 @@ export function traitsOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">
   return {
     subject: subjectOf(test),
     servers: groups === undefined ? test.servers : Math.max(...groups.map(({ size }) => size)),
+    isSubstitute: walk?.client !== undefined,
     compacts,
     sendsBareSnapshots: compacts && baseProtocolOf(labProtocol) === "raft",
     forgets: forgetsLog(labProtocol),

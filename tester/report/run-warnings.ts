@@ -29,7 +29,12 @@ function buildParagraph({ buildWarnings, scenarios }: SuiteResult, impl: string,
   return [warningsText([...distinct.values()], impl, width)];
 }
 
-export function warningsParagraph(warnings: readonly SeenWarning[], impl: string, width: number, showsAll = false): Shown[] {
+export function warningsParagraph(
+  warnings: readonly SeenWarning[],
+  impl: string,
+  width: number,
+  showsAll = false,
+): Shown[] {
   const first = warnings.map((each) => ({
     ...each,
     text: `warning: ${each.text} (Seen in ${each.token}.)`,

@@ -65,7 +65,7 @@ export class ClerkWorkload implements Workload {
       if (cluster.server(id).isLeader && !cluster.healthy(this.servers)?.includes(id))
         await this.askAt(id, this.anyCall(kind));
     this.queued = Math.max(this.queued, count);
-    while (this.clerks.length < kind.clerks) this.clerks.push(await cluster.clerk());
+    while (this.clerks.length < kind.clerks) this.clerks.push(await this.newClerk());
     // In a burst, only one clerk writes, because the time to check a history grows quickly with its concurrent writes.
     for (const [i, clerk] of cluster.rng.shuffle(this.clerks).entries())
       this.takeQueued(clerk, i > 0 && this.queued > 2 ? { ...kind, readPpm: ALL_PPM } : kind);
@@ -129,7 +129,7 @@ export class ClerkWorkload implements Workload {
   /** Only the reads overlap, because the time to check a history grows quickly with its concurrent writes. */
   async crowd(count: number, atOnce: number): Promise<void> {
     for (let i = 0; i < count; i++) {
-      this.clerks.unshift(await this.cluster.clerk());
+      this.clerks.unshift(await this.newClerk());
       if (!(await this.attempt(this.write(i)))) return;
     }
     for (let i = 0; i < atOnce; i++) await this.begin(this.anyRead());
@@ -241,11 +241,15 @@ export class ClerkWorkload implements Workload {
     return [this.read!, traits.outlastsFaults ? (keys[variety] ?? `audit ${variety}`) : keys[variety % keys.length]];
   }
 
+  private newClerk(): Promise<Clerk> {
+    return this.cluster.clerk(this.traits.walk?.client);
+  }
+
   /** Starts the operation on an idle clerk and returns that clerk, or undefined if all are busy. */
   private async begin(call: OperationCall | undefined, clerksMax = CLERKS_MAX): Promise<Clerk | undefined> {
     if (call === undefined) return undefined;
     const idle = (): Clerk | undefined => this.clerks.find(({ open }) => open === undefined);
-    if (idle() === undefined && this.clerks.length < clerksMax) this.clerks.push(await this.cluster.clerk());
+    if (idle() === undefined && this.clerks.length < clerksMax) this.clerks.push(await this.newClerk());
     const clerk = idle();
     void clerk?.ask(...call);
     return clerk;

@@ -26,7 +26,7 @@ test.each(["name", "summary"] as const)("each story has its own %s", (field) => 
 test("an audit or a stall plays each story", () => {
   const following = STORIES.flatMap(({ audits = {} }) => Object.values(audits).flat(2)).map(storyNamed);
   const unplayed = STORIES.filter((story) => !(story.audits ?? story.stalls) && !following.includes(story));
-  expect(unplayed.map(({ name }) => name)).toEqual(["stalls", "stall-sweep"]);
+  expect(unplayed.map(({ name }) => name)).toEqual(["stall-snapshots", "stall-waiters", "stalls", "stall-sweep"]);
 });
 
 test("the students' pages list each story that an audit names", () => {

@@ -99,6 +99,19 @@ export class StallInjector {
   }
 
   /**
+   * Stalls every thread that passes one segment of a server's service: the first untried one outside any lock. With a
+   * second segment, it might also stall the thread that has to overtake them.
+   */
+  setInService(server: NodeId): void {
+    let chosen: number | undefined;
+    this.replace([server], ["end"], ({ key, isInReplica, holdsLock }) => {
+      const isEligible = chosen === undefined && !isInReplica && !holdsLock && !this.tried.has(`${key} usual`);
+      if (isEligible && this.noteTried(`${key}`)) chosen = key;
+      return key === chosen;
+    });
+  }
+
+  /**
    * Stalls nothing. Later stall policies spare the segments that this server passes until then, so that it gets far
    * enough to reach others.
    */
@@ -118,8 +131,8 @@ export class StallInjector {
   }
 
   /** Releases all stalled threads. */
-  release(): void {
-    this.cluster.stalls?.releaseAll();
+  release(order?: "earliest first"): void {
+    this.cluster.stalls?.releaseAll(order);
   }
 
   private isChosen(segment: CodeSegment, isTried: boolean, rng: Stream): boolean {

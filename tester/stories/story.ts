@@ -68,7 +68,10 @@ export function fits({ needs = [], serversMin = SERVERS_MIN }: Story, traits: Te
 }
 
 /** Plays a story on a cluster in any state. The messages that it has left in `context.hold` arrive at its end. */
-export async function playStory(context: StoryContext, { keepsFaults, play }: Story): Promise<void> {
+export async function playStory(
+  context: StoryContext,
+  { keepsFaults, play }: Pick<Story, "keepsFaults" | "play">,
+): Promise<void> {
   if (!keepsFaults) await context.endFaults();
   await play(context, keepsFaults ? context.servers[0] : await context.leaderOf());
   context.release();

@@ -13,6 +13,8 @@ export interface Walk {
   write(unique: string): OperationCall;
   /** @internal Returns other operations that a walk may issue as its write number `count`, from 0. */
   others?(unique: string, count: number): OperationCall[];
+  /** @internal The one of the service's `otherClients` that issues these operations, in place of its clerk. */
+  client?: string;
 }
 
 /** @internal Returns a read and a write of a new key. Two clerks issue that write at once. */
@@ -28,6 +30,8 @@ export type Subject = "elections" | "log" | "service" | "groups";
 export type OptionalRequirement = "calm" | "heartbeats" | "kill" | "short-log" | "no-snapshot" | "change";
 
 interface Features {
+  /** Whether the test replaces the service's server and clerk with others, such as a counter. */
+  isSubstitute: boolean;
   /** Whether the servers take snapshots. */
   compacts: boolean;
   /** Whether a snapshot travels alone, as in Raft. Other protocols may send the rest of the log with it. */

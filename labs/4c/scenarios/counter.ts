@@ -1,5 +1,6 @@
 import { scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
+import { COUNTER_WALK } from "../../shared/counter/classes";
 import { countEverywhere, increment } from "../../shared/counter/steps";
 import { MAX_RAFT_STATE, restoredServerServes, smallStateAtRest } from "../../shared/replicated/index";
 
@@ -26,6 +27,13 @@ export default scenario(
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["crash", "restart"],
+    walk: { ...COUNTER_WALK, client: "counter" },
+    // Only a server that has read its snapshot shows what is in it.
+    async aroundWalk(context, walk) {
+      await walk(context.cluster.servers);
+      await restartAll(context.cluster);
+      await countEverywhere(context, await context.clients.other("counter"));
+    },
   },
   async (context) => {
     const { cluster, clients } = context;

@@ -9,3 +9,6 @@ export const COUNTER = {
     look: {},
   },
 };
+
+/** The counter's operations in audits and walks. */
+export const COUNTER_WALK = { read: ["look"], write: (unique: string) => ["increment", unique] as const } as const;

@@ -2,8 +2,8 @@
  * The law that a healthy leader doesn't return ErrWrongLeader. A handler may have a timeout, so the law judges a
  * refusal only if nothing can have held up the request: no fault, no slow link, and no follower that needs repair.
  *
- * A service may also poll its server's term, and refuse until it has noticed an election. That doesn't explain a refusal
- * in response to a commit, which comes as an entry is applied, and without a timer.
+ * A service may also poll its server's term, and refuse until it has noticed an election. That doesn't explain a
+ * refusal in response to a commit, which comes as an entry is applied, and without a timer.
  */
 import { AGREE_WITHIN_MS, law, type EventOf, type LawContext, type LawFinding, type NodeId } from "raftlab/kit";
 import { fieldsOf, show } from "./history";

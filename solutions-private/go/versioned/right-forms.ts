@@ -282,6 +282,55 @@ const CLAIMS_AGAIN: RightForm = {
   ],
 };
 
+const WATCHES_THE_TERM: RightForm = {
+  name: "watcher-ends-all-submits",
+  labs: ["4a", "4b", "4c", "5a"],
+  design:
+    "A goroutine polls the term every 300 ms, and ends all waiting submits when it has changed, also on a leader.",
+  changes: [
+    rsm("\tgo rsm.applyAll()\n", "\tgo rsm.applyAll()\n\tgo rsm.watchTerm()\n"),
+    rsm("case result := <-done:\n", "case result, isOpen := <-done:\nif !isOpen { return rpc.ErrWrongLeader, nil }\n"),
+    rsm(
+      "func (rsm *RSM) applyAll() {",
+      `func (rsm *RSM) watchTerm() {
+        for seen := 0; ; {
+          select {
+          case <-rsm.stopped:
+            return
+          case <-time.After(6 * leadershipCheck):
+          }
+          term, _ := rsm.rf.GetState()
+          rsm.mu.Lock()
+          for id, done := range rsm.waiters {
+            if term != seen {
+              close(done)
+              delete(rsm.waiters, id)
+            }
+          }
+          rsm.mu.Unlock()
+          seen = term
+        }
+      }
+
+      func (rsm *RSM) applyAll() {`,
+    ),
+  ],
+};
+
+const READS_WHEN_MADE: RightForm = {
+  name: "clerk-queries-in-its-constructor",
+  labs: ["5a"],
+  design: "MakeClerk counts the clerks in a global, and needs a configuration to exist.",
+  changes: [
+    ["shardkv1/clerks.go", "", "package shardkv\nvar clerks int"],
+    [
+      "shardkv1/client.go",
+      "return &Clerk{clnt: clnt, sck: sck,",
+      "clerks++\nreturn &Clerk{clnt: clnt, sck: sck, config: sck.Query(),",
+    ],
+  ],
+};
+
 export const RIGHT_FORMS: readonly RightForm[] = [
   EXTRA_RPC,
   OTHER_KEYS,
@@ -292,4 +341,6 @@ export const RIGHT_FORMS: readonly RightForm[] = [
   OWN_ENTRIES,
   GIVES_UP_IN_TIME,
   CLAIMS_AGAIN,
+  WATCHES_THE_TERM,
+  READS_WHEN_MADE,
 ];

@@ -1,6 +1,7 @@
 /** Runs each Go service once. versioned.long.test.ts has the remaining tests. */
 import { HAS_GO } from "../forms.fixture";
 import { controller, importing, replica, rsm, shardClerk } from "./form-files";
+import { RIGHT_FORMS } from "./right-forms";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
 
@@ -28,6 +29,14 @@ withGo.each([
   const { violation } = await outcomeOf(year, caughtBy.token, changes);
   expect(violation?.law).toBe(caughtBy.law);
   expect(violation?.evidence?.join("\n")).toMatch(cause);
+});
+
+withGo.each([
+  ["watcher-ends-all-submits", "4a/restart-submit/1"],
+  ["clerk-queries-in-its-constructor", "5a/join/1"],
+])("the correct form %s passes %s", async (name, token) => {
+  const { verdict, violation } = await outcomeOf(2025, token, RIGHT_FORMS.find((form) => form.name === name)!.changes);
+  expect([verdict, violation]).toEqual(["pass", undefined]);
 });
 
 withGo("a layer that the tester's counter doesn't compile with still runs the store and the lock", async () => {

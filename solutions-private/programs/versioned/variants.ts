@@ -1,5 +1,8 @@
 /** Correct programs for Labs 1, 4 and 5. Each uses a different Raft, and gets any missing files from the reference. */
-import type { Variant } from "../change";
+import type { Change, Variant } from "../change";
+import { inFile } from "./program";
+
+const rsm = (find: string, replace: string): Change => inFile("rsm.ts", find, replace);
 
 const designs: readonly Variant[] = [
   { name: "versioned-reference", way: "The reference itself.", changes: [] },
@@ -31,6 +34,28 @@ const designs: readonly Variant[] = [
     folder: "versioned/in-phases",
     raftOf: "variants/group-commit",
     changes: [],
+  },
+  {
+    name: "polls-slowly",
+    way:
+      "The RSM knows its term and role only from a poll every 850 ms, which is about as slow as MIT's tests allow. " +
+      "It refuses until it has seen that it leads, and ends all waiting submits at each change.",
+    changes: [
+      rsm("LEADERSHIP_CHECK_MS = 50;", "LEADERSHIP_CHECK_MS = 850;"),
+      rsm("private isWatching = false;", "private seen = { term: 0, isLeader: false };"),
+      rsm("void this.applyAll();", "void this.applyAll();\nvoid this.watchLeadership();"),
+      rsm("if (this.isKilled) return Promise", "if (this.isKilled || !this.seen.isLeader) return Promise"),
+      rsm("if (!this.isWatching) void this.watchLeadership();", ""),
+      rsm("this.isWatching = true;\n    while (this.waiters.size > 0) {", "while (!this.isKilled) {"),
+      rsm(
+        "for (const [index, waiter] of this.waiters) {\n        if (!isLeader || waiter.term !== term)",
+        `const hasChanged = term !== this.seen.term || isLeader !== this.seen.isLeader;
+        this.seen = { term, isLeader };
+        for (const index of this.waiters.keys()) {
+          if (hasChanged)`,
+      ),
+      rsm("this.isWatching = false;", ""),
+    ],
   },
 ];
 

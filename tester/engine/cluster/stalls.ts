@@ -200,9 +200,10 @@ export class Stalls {
     }
   }
 
-  /** Releases all threads, the latest first. */
-  releaseAll(): void {
-    for (const stall of [...this.current].reverse()) this.release(stall);
+  /** Releases all threads, by default the latest first. */
+  releaseAll(order?: "earliest first"): void {
+    const all = [...this.current];
+    for (const stall of order === undefined ? all.reverse() : all) this.release(stall);
   }
 
   /** Releases a thread in a turn of its own. On a paused server, that waits for the next turn or {@link releaseAll}. */

@@ -277,7 +277,7 @@ export function isAudit(edit: Edit): edit is Audit | ContinuationAudit {
 }
 
 export function isWithStalls(story: string): boolean {
-  return story === "stalls" || story === "stall-sweep";
+  return story === "stalls" || story.startsWith("stall-");
 }
 
 export function hasStalls(edit: Edit): boolean {

@@ -162,7 +162,9 @@ export class TerminalReport {
     const options = { ...this.options, first: this.first };
     const isAfterFailure = this.isOnlyCounting;
     const summary = suite.scenarios.length === 0 || isAfterFailure ? [] : [summaryText(suite, options)];
-    const warnings = isAfterFailure ? [] : runWarnings(suite, options.impl, this.width, options.printsAll).map(options.paint.doubt);
+    const warnings = isAfterFailure
+      ? []
+      : runWarnings(suite, options.impl, this.width, options.printsAll).map(options.paint.doubt);
     const untried = this.first === undefined ? untriedLocks(suite, options.printsAll) : [];
     const below = [...warnings, ...untried, ...(note === undefined ? [] : [note]), ...summary];
     this.closePart(below);

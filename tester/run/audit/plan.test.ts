@@ -64,6 +64,18 @@ test("a course without continuations plays only stalls", () => {
   expect(stallsOf(findScenario("2b", "basic-agreement")!, 1)).toEqual([["stall-sweep", "silence"]]);
 });
 
+test("a service's handlers leave in its first part and with snapshots, and only the counter gets late snapshots", () => {
+  const hostsOf = (story: string) =>
+    ["2d", "3a", "3b", "4a", "4b", "4c", "5a", "5b"]
+      .flatMap(scenariosOf)
+      .filter((test) => [...chainsOf(test, 1), ...stallsOf(test, 1)].flat().includes(story));
+  for (const story of ["waiters-leave", "stall-waiters"])
+    expect(hostsOf(story).map(({ lab }) => lab)).toEqual(["3a", "3b", "4a", "4b", "4c", "5a"]);
+  const counter = findScenario("4c", "counter")!;
+  expect(["untimely-snapshot", "stall-snapshots"].map(hostsOf)).toEqual([[counter], [counter]]);
+  expect([...chainsOf(counter, 1), ...stallsOf(counter, 1)]).toHaveLength(2);
+});
+
 test("the seeds of a test without goals take turns", () => {
   const host = scenariosOf("5b").find((test) => chainsOf(test, 1).length > 1)!;
   const share = chainsOf(host, 1);

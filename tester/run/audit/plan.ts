@@ -37,6 +37,9 @@ const stallsPlan = (first: string): PlannedAudit[] => [
   { chain: ["stalls", "loss"], servers: 5 },
 ];
 
+/** The further stalls of a service. A lab part skips one if a part that it depends on suits it at least as well. */
+const SERVICE_STALLS = ["stall-waiters", "stall-snapshots"];
+
 /** The audits of a lab part, by the name of the test that plays them. */
 type Deal = ReadonlyMap<string, Chain[]>;
 
@@ -53,9 +56,7 @@ export function chainsOf(test: Scenario, seed: number): Chain[] {
   const key = `${test.role} ${subject} ${rounds}`;
   if (!known.has(key)) {
     const hosts = hostsAmong(own);
-    const alike = hostsAmong(earlier).filter(
-      ({ test: { role }, traits }) => role === test.role && traits.subject === subject,
-    );
+    const alike = hostsLike(test, earlier);
     known.set(key, deal(Array.from({ length: rounds }, () => planFor(subject, hosts, alike)).flat(), hosts));
   }
   return shareOf(test, seed, known.get(key)!, rounds);
@@ -79,8 +80,19 @@ export function plannedFor({ name, audits, sizes }: Story, subject: Subject): Pl
 
 /** Returns the audits with stalls that follow a passing run of this test, if the program has threads. */
 export function stallsOf(test: Scenario, seed: number): Chain[] {
+  const { own, earlier } = test.relatives?.() ?? {};
+  const hosts = hostsAmong(own);
   const plan = stallsPlan(test.abilities?.hasRanges ? "stall-sweep" : "stalls");
-  return shareOf(test, seed, deal(plan, hostsAmong(test.relatives?.().own)), 1);
+  const ofService = (test.service ? SERVICE_STALLS : [])
+    .filter((name) => suitability(storyNamed(name), hostsLike(test, earlier)) < suitability(storyNamed(name), hosts))
+    .map((name) => ({ chain: [name, "silence"], servers: SERVERS_MIN }));
+  return shareOf(test, seed, deal([...plan, ...ofService], hosts), 1);
+}
+
+/** Returns the hosts among these tests that run the same classes as a test, and are about the same subject. */
+function hostsLike(test: Scenario, tests: readonly Scenario[] | undefined): AuditHost[] {
+  const { subject } = traitsOf(test);
+  return hostsAmong(tests).filter(({ test: { role }, traits }) => role === test.role && traits.subject === subject);
 }
 
 /** Returns the test of these that suits an audit best, if any allows it. */
@@ -134,6 +146,8 @@ function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Deal 
 function fitting(hosts: readonly AuditHost[], { chain, servers }: PlannedAudit): AuditHost[] {
   const stories = chain.map(storyNamed);
   const wishes: ((host: AuditHost) => boolean)[] = [
+    // A substitute runs less of the student's code.
+    ({ traits }) => !traits.isSubstitute,
     ({ traits }) => stories.every((story) => fits(story, traits)),
     ({ traits }) => traits.restarts || !stories.some(({ needs }) => needs?.includes("survivesCrashes")),
     ({ traits }) => traits.servers === servers,

@@ -92,8 +92,8 @@ function budgetOf(test: Scenario, tier: WalkOptions["walks"]): number {
 }
 
 function usualSizes(test: Scenario): number[] {
-  const { subject, servers } = traitsOf(test);
-  if (subject === "groups") return [servers];
+  const { subject, servers, isSubstitute } = traitsOf(test);
+  if (subject === "groups" || isSubstitute) return [servers];
   return allowedIn(test, subject === "elections" ? SIZES.without : SIZES.withCommands);
 }
 

@@ -31,8 +31,11 @@ export const GROWTHS: Readonly<Record<DimensionName, Growth>> = {
   delay: { fits: always, play: (schedule, leader) => checkAll(schedule, schedule.context.majorityWith([], leader)) },
 };
 
-/** Returns the dimensions in which a test's walks may be large. A lab with groups states no ranges. */
+/**
+ * Returns the dimensions in which a test's walks may be large. A lab with groups states no ranges, and a lab part's own
+ * service reaches those of a substitute.
+ */
 export function dimensionsOf(traits: TestTraits): DimensionName[] {
-  if (traits.subject === "groups" || traits.servers < SERVERS_MIN) return [];
+  if (traits.subject === "groups" || traits.isSubstitute || traits.servers < SERVERS_MIN) return [];
   return (Object.keys(GROWTHS) as DimensionName[]).filter((name) => GROWTHS[name].fits(traits));
 }

@@ -1,0 +1,145 @@
+/**
+ * The ways in which a service's handler gives up, just before the entry at its index is applied. With stalls, the
+ * handler is held on its way out, before it has cleaned up.
+ *
+ * The server is paused until its handlers' timers are overdue. So they give up at a known instant, whatever their
+ * timeout or their rate of polling, and the wait costs nothing.
+ */
+import type { Hold } from "../../engine/cluster/verbs";
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type StoryContext } from "../kit";
+import { stretch } from "../log-steps";
+import { playStory } from "../story";
+
+/** Longer than the usual timeouts of handlers. */
+const TIMEOUT_MS = 5_100;
+
+/** The longest time that a handler takes to notice that its server has stopped leading. */
+const NOTICE_MS = 1_000;
+
+/** Enough for the turns of one instant, and too short for a new timer. */
+const INSTANT_MS = 0.1;
+
+type Way = Story["play"];
+
+/** Lets a write and a read wait at the leader. Returns a hold of all later requests, so that no retry replaces them. */
+async function addWaiters({ cluster, servers, workload }: StoryContext, leader: NodeId): Promise<Hold> {
+  await workload.offer(leader, 1);
+  await workload.readAt?.(leader);
+  await cluster.sleep(ROUND_TRIP_MS);
+  return cluster.hold({ to: servers, part: "request", where: ({ from }) => from >= cluster.size });
+}
+
+/** A closed hold still catches the messages of its last instant. */
+function admitRequests({ cluster }: StoryContext, retries: Hold): Promise<void> {
+  retries.close();
+  return cluster.waitUpTo(INSTANT_MS, () => false);
+}
+
+/** Resumes a server until a handler replies or is stalled. Returns whether the story is worth finishing. */
+async function letWaitersLeave(context: StoryContext, server: NodeId, withinMs: number): Promise<boolean> {
+  const { cluster, stallInjector } = context;
+  const replies = cluster.capture({ from: server, part: "reply", where: ({ to }) => to >= cluster.size });
+  stallInjector.setInService(server);
+  cluster.resume(server);
+  await cluster.waitUpTo(withinMs, () => replies.seen.length > 0 || cluster.stalls!.servers.length > 0);
+  await cluster.waitUpTo(INSTANT_MS, () => false);
+  replies.close();
+  return stallInjector.remove();
+}
+
+/** The server stays leader, and its followers' answers arrive just after the timeout. */
+const timeOut: Way = async (context, leader) => {
+  const { cluster, servers } = context;
+  const answers = cluster.hold({ from: servers, to: leader, part: "answer" });
+  const retries = await addWaiters(context, leader);
+  const server = cluster.server(leader);
+  const { applied } = server;
+  for (const id of servers) cluster.pause(id);
+  await cluster.sleep(TIMEOUT_MS);
+  await letWaitersLeave(context, leader, 0);
+  cluster.release(answers);
+  await cluster.waitUpTo(HEARTBEAT_MS, () => server.applied > applied);
+  await Promise.all(context.except(leader).map((id) => context.wakeBy(id, leader)));
+  await cluster.sleep(HEARTBEAT_MS);
+  cluster.release(retries);
+};
+
+/** The paused leader, its successor, and the holds of the clients' requests and of the successor's news. */
+interface Deposal {
+  successor: NodeId;
+  retries: Hold;
+  news: Hold;
+}
+
+/** Pauses a leader with waiters, and elects another. When it resumes, it learns of the term, but of no commit. */
+async function depose(context: StoryContext, leader: NodeId, entries: "sent" | "lost"): Promise<Deposal> {
+  const { cluster, rng } = context;
+  const rest = rng.shuffle(context.except(leader));
+  const lost = cluster.hold(
+    entries === "sent" ? { from: rest, to: leader, part: "answer" } : { from: leader, to: rest },
+  );
+  const retries = await addWaiters(context, leader);
+  cluster.pause(leader);
+  lost.drop();
+  await context.triggerElection(rest);
+  const successor = await context.leaderOf(rest);
+  return { successor, retries, news: cluster.hold({ from: rest, to: leader, where: ({ isAnswer }) => !isAnswer }) };
+}
+
+/** The server applies its own entries or their replacements as a follower. With snapshots, one may replace them. */
+function follow(entries: "sent" | "lost"): Way {
+  return async (context, leader) => {
+    const { cluster, traits } = context;
+    const { successor, retries, news } = await depose(context, leader, entries);
+    await admitRequests(context, retries);
+    await (entries === "lost" && traits.compacts ? stretch(context, successor) : context.commit(successor, 2));
+    await cluster.sleep(HEARTBEAT_MS);
+    const { applied } = cluster.server(leader);
+    await letWaitersLeave(context, leader, NOTICE_MS);
+    cluster.release(news);
+    await cluster.waitUpTo(NOTICE_MS, () => cluster.server(leader).applied > applied);
+    await cluster.sleep(ROUND_TRIP_MS);
+    cluster.release(retries);
+  };
+}
+
+/** The server is elected again, and applies its own entries as leader. */
+const leadAgain: Way = async (context, leader) => {
+  const { successor, retries, news } = await depose(context, leader, "sent");
+  const goesOn = await letWaitersLeave(context, leader, NOTICE_MS);
+  news.drop();
+  if (goesOn) await context.electFirst(context.majorityWith([leader], successor));
+  await admitRequests(context, retries);
+  if (goesOn) await context.commit(leader, 1);
+  context.cluster.release(retries);
+};
+
+export const WAYS_TO_LEAVE: readonly Way[] = [timeOut, leadAgain, follow("sent"), follow("lost")];
+
+/** A service that is stuck on a follower looks correct until that server leads. */
+export async function demandServiceOf(context: StoryContext, server: NodeId): Promise<void> {
+  const { cluster, workload } = context;
+  if (!cluster.server(server).isLeader)
+    await context.electFirst(context.majorityWith([server], context.latestLeader()));
+  await context.endFaults();
+  await workload.offer(await context.leaderOf(), 1);
+  await workload.demandAnswers?.();
+}
+
+export const waitersLeave: Story = {
+  name: "waiters-leave",
+  summary: "let handlers give up just before their entries were applied",
+  family: "delays",
+  audits: { service: [["silence"]], groups: [["silence"]] },
+  prefers: "compacts",
+  isBasic: true,
+  async play(context) {
+    for (const way of WAYS_TO_LEAVE)
+      await playStory(context, {
+        async play(_, leader) {
+          await way(context, leader);
+          await demandServiceOf(context, leader);
+        },
+      });
+  },
+};
