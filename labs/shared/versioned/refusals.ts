@@ -2,8 +2,8 @@
  * The law that a healthy leader doesn't return ErrWrongLeader. A handler may have a timeout, so the law judges a
  * refusal only if nothing can have held up the request: no fault, no slow link, and no follower that needs repair.
  *
- * A service may also poll its server's term, and refuse until it has noticed an election. That doesn't explain a
- * refusal in response to a commit, which comes as an entry is applied, and without a timer.
+ * A service may also poll its server's term, and refuse until it has noticed an election. Without a timer, that
+ * explains neither a refusal in response to a commit, nor one after a result in the same term.
  */
 import { AGREE_WITHIN_MS, law, type EventOf, type LawContext, type LawFinding, type NodeId } from "raftlab/kit";
 import { fieldsOf, show } from "./history";
@@ -36,11 +36,15 @@ interface Arrival {
   wasInStep: boolean;
 }
 
+function mayNoticeLate(reign: Reign, arrivedUs: number, atUs: number): boolean {
+  if (!isNewAt(reign, arrivedUs)) return false;
+  if (reign.firedUs === atUs) return true;
+  return reign.appliedUs === atUs ? arrivedUs - reign.electedUs <= FIRST_ENTRY_US : !reign.hasServed;
+}
+
 function mayRefuse({ delivery, wasInStep }: Arrival, reign: Reign, atUs: number): boolean {
   if (!isHealthySince(reign, delivery.atUs)) return true;
-  const answersCommit = reign.appliedUs === atUs && reign.firedUs !== atUs;
-  if (isNewAt(reign, delivery.atUs) && !answersCommit) return true;
-  if (delivery.atUs - reign.electedUs <= FIRST_ENTRY_US) return true;
+  if (mayNoticeLate(reign, delivery.atUs, atUs)) return true;
   const hasCommitted = reign.appliedUs >= delivery.atUs && reign.appliedUs <= atUs - PROMPT_US;
   return !wasInStep && !hasCommitted && atUs - delivery.atUs > PROMPT_US;
 }
@@ -102,6 +106,7 @@ export function leadersDontRefuse(method: string, settings: Partial<Settings> = 
     const refusedBy = (answer: EventOf<"answer">, arrival: Arrival, reign: Reign): Arrival | undefined => {
       const { status } = fieldsOf(JSON.parse(answer.reply));
       if (status === "ErrWrongLeader") return mayRefuse(arrival, reign, answer.atUs) ? undefined : arrival;
+      reign.hasServed ||= status === "OK";
       if (!mustAnswer || answer.atUs - arrival.delivery.atUs > PROMPT_US) return undefined;
       return [...arrivals.values()].find((each) => isForgotten(each, reign, arrival.delivery));
     };
