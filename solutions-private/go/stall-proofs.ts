@@ -99,16 +99,19 @@ export const STALL_PROOFS: Readonly<Record<string, StallProof>> = {
   ),
 };
 
-/** The apply loop sends under its lock, to a submit that has left but is still listed. */
-function sendsToLeaver(condition: string): GoChange[] {
+/** In one role, the apply loop sends under its lock, to a submit that has left but is still listed. */
+function sendsToLeaver(isLeader: boolean): GoChange[] {
   return [
     rsm("make(chan any, 1)", "make(chan any)"),
     rsm(
       "if done := rsm.removeWaiter(op.Id); done != nil {",
       `rsm.mu.Lock()
       defer rsm.mu.Unlock()
-      if _, leads := rsm.rf.GetState(); rsm.waiters[op.Id] != nil && ${condition} {
-        done := rsm.waiters[op.Id]`,
+      if done := rsm.waiters[op.Id]; done != nil {
+        if _, leads := rsm.rf.GetState(); leads != ${isLeader} {
+          go func() { done <- result }()
+          return
+        }`,
     ),
   ];
 }
@@ -117,8 +120,8 @@ const SNAPSHOT = "rsm.rf.Snapshot(index, rsm.sm.Snapshot())";
 
 /** The same for the stories that stall only a service, as changes to the reference of Lab 4. */
 export const SERVICE_STALL_PROOFS: Readonly<Record<string, StallProof>> = {
-  "stall-waiters on a follower": proof("4a/basic", ...sendsToLeaver("!leads")),
-  "stall-waiters on a leader": proof("4a/basic", ...sendsToLeaver("leads")),
+  "stall-waiters on a follower": proof("4a/basic", ...sendsToLeaver(false)),
+  "stall-waiters on a leader": proof("4a/basic", ...sendsToLeaver(true)),
   // A goroutine reads the state later than its index.
   "stall-snapshots": proof("4c/counter", rsm(SNAPSHOT, `go func() { ${SNAPSHOT} }()`)),
 };
