@@ -7,7 +7,7 @@ import type { ListedLine } from "./ran-line";
 export type ProbeFilter = (probe: Probe) => boolean;
 
 /** Matches the same line breaks that source maps count. */
-export const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
+const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
 
 const SHORT_LINES = 4;
 const LOOP = /^[\s}]*(\w+: )?(for|while|do)\b/;
