@@ -4,7 +4,7 @@ import { runReportOf } from "../explain/run-report";
 import type { Violation } from "../laws/violation";
 import { FAILED, VIOLATION } from "../run/result.fixture";
 import { briefFailure, type BriefOptions } from "./brief-failure";
-import { evidenceSection } from "./failure";
+import { evidenceSection, pageLine } from "./failure";
 import { paintFor } from "./terminal/paint";
 
 const PLAIN = { paint: paintFor(false), impl: "starter" };
@@ -31,6 +31,11 @@ test("a server that exited is quoted with its last line, but not one that only s
 
 test("even a small screen names its page and the hint", () => {
   expect(screenOf(4, {}, { page: shown("Timeline"), offers: [shown("Hint")] })).toMatch(/Timeline\nHint$/);
+});
+
+test("if a trace was too long to keep, the screen says how to get the page", () => {
+  expect(pageLine(undefined, { traceExceeds: 1 })).toContain("the replay writes one");
+  expect(pageLine(undefined, {})).toBeUndefined();
 });
 
 test("without a cause, the story's last steps come before further commands", () => {

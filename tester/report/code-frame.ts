@@ -20,7 +20,7 @@ const WRAPPED_REACH = 2;
 /** A comment or a print isn't worth a second row. */
 const ASIDE = /^\s*(\/\/|[\w.]*(print|debug|log)\w*\(.*["`])/i;
 /** The share of a frame's other lines that come before the marked one. If it enters a block, that matters. */
-const SHARE_ABOVE = { usually: 0.6, ofBlock: 0.3 };
+const SHARE_ABOVE = { usually: 0.6, ofBlock: 0.3, ofWindow: 0.85 };
 
 interface FrameOptions {
   /** The submission's folder, as the user typed it. */
@@ -41,10 +41,15 @@ function headingOf(site: Site, { impl, width }: FrameOptions): Shown[] {
   return clipToRows([columnsOf(whole) > width ? short : whole], 2, width);
 }
 
+function shareAbove({ source, line: marked, isTrue, endsWindow }: Site): number {
+  if (endsWindow) return SHARE_ABOVE.ofWindow;
+  return (isTrue ?? /^\s*select \{/.test(source[marked - 1])) ? SHARE_ABOVE.ofBlock : SHARE_ABOVE.usually;
+}
+
 /** Returns the first and last of `count` lines around the marked one, within its function. */
-function windowOf({ source, line: marked, within, isTrue }: Site, count: number): [first: number, last: number] {
-  const share = (isTrue ?? /^\s*select \{/.test(source[marked - 1])) ? SHARE_ABOVE.ofBlock : SHARE_ABOVE.usually;
-  const wanted = marked - Math.round((count - 1) * share);
+function windowOf(site: Site, count: number): [first: number, last: number] {
+  const { line: marked, within } = site;
+  const wanted = marked - Math.round((count - 1) * shareAbove(site));
   const first = Math.max(within.first, Math.min(wanted, within.last - count + 1));
   return [first, Math.min(within.last, first + count - 1)];
 }

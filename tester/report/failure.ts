@@ -1,5 +1,5 @@
 /** Formats a failed run for the terminal. */
-import type { Smaller } from "../run/result";
+import type { ScenarioResult, Smaller } from "../run/result";
 import { fitToWidth } from "./terminal/wrap";
 import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import { secondsOf } from "../engine/trace/event";
@@ -218,9 +218,10 @@ export function replayLine(token: string, impl: string): Shown {
   return line`  Replay:    ${replayCommand(token, impl)}`;
 }
 
-/** Returns the line of a short report that names the page, if there is one. */
-export function pageLine(path: string | undefined): Shown | undefined {
-  return path === undefined ? undefined : line`Timeline: ${shownLine(path)}`;
+/** Returns the line of a short report that says where the page is, if there can be one. */
+export function pageLine(path: string | undefined, { traceExceeds }: Pick<ScenarioResult, "traceExceeds">) {
+  if (path !== undefined) return line`Timeline: ${shownLine(path)}`;
+  return traceExceeds === undefined ? undefined : line`Timeline: this run is long, so only the replay writes one.`;
 }
 
 export function smallerLine({ token }: Smaller, impl: string): Shown {

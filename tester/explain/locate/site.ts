@@ -27,6 +27,8 @@ export interface Site {
   isUnmarked?: boolean | undefined;
   /** Set if the marker is under a wait that holds the node up. */
   isWait?: boolean;
+  /** Set if the code that matters ends at the marked line. */
+  endsWindow?: boolean | undefined;
   isOfCondition?: boolean;
   /** Whether that condition was true. */
   isTrue?: boolean;
@@ -75,7 +77,7 @@ function placeAt({ code: { branches = [] }, structure }: Recording, file: string
 
 /** Returns undefined if the step's file may not be shown. */
 export function siteOf(run: Recording, step: AnnotatedStep): Site | undefined {
-  const { turn, probe, column, isUnmarked } = step;
+  const { turn, probe, column, isUnmarked, endsWindow } = step;
   const place = placeAt(run, probe.file, probe.line);
   const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
   if (place !== undefined && step.listing !== undefined) {
@@ -87,7 +89,7 @@ export function siteOf(run: Recording, step: AnnotatedStep): Site | undefined {
   const read = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
   const values = read.map((each) => withConstantName(run, step, each));
   const isWait = probe.kind === "wait" && !isUnmarked;
-  return place && { ...place, n: turn.n, when, column, values, isUnmarked, isWait, ...noteOf(run, step) };
+  return place && { ...place, n: turn.n, when, column, values, isUnmarked, isWait, endsWindow, ...noteOf(run, step) };
 }
 
 function noteOf(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition" | "isTrue"> {

@@ -18,6 +18,8 @@ export interface AnnotatedStep extends Step {
   says?: string | undefined;
   /** Set if the run has no evidence against the step, which then only says which lines to show. */
   isUnmarked?: boolean;
+  /** Set if the code that matters ends at this step. */
+  endsWindow?: boolean;
   /** The lines to show in place of those around the step, what they ran for (`for C0's get`), and that event. */
   listing?: { lines: readonly StepLine[]; about: string; n: number };
 }

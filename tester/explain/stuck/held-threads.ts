@@ -26,8 +26,10 @@ export function stalledAt(run: Recording, stall: Stall): AnnotatedStep | undefin
     parseFrame(stall.place),
     `the tester delayed a ${THREAD} before this`,
   );
-  const call = held && callAround(run, stall, held);
-  return call === undefined ? held : { ...call, note: `the tester delayed a ${THREAD} in this call` };
+  if (held === undefined) return undefined;
+  const call = callAround(run, stall, held);
+  const step = call === undefined ? held : { ...call, note: `the tester delayed a ${THREAD} in this call` };
+  return { ...step, endsWindow: true };
 }
 
 /** Returns the call that led to a stall, in the innermost function that holds the thread's step before it too. */

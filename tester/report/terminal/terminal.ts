@@ -310,7 +310,7 @@ export class TerminalReport {
   ): void {
     const { timelineOf, draw, rowsTaken, guide, hasTimelineKey } = this.options;
     const options = this.failureOptions(result);
-    const page = hasTimelineKey ? undefined : pageLine(timelineOf?.(result));
+    const page = hasTimelineKey ? undefined : pageLine(timelineOf?.(result), result);
     const offers = guide ? {} : this.offersFor(result);
     const leastRows = guide ? 0 : briefSummaryRows(result, this.options);
     const head = this.head(result);

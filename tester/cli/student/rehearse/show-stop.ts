@@ -58,7 +58,7 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   const problems = signal.aborted ? [] : await typeWarnings(failure.lab, setup);
   const warnings = problems.map((each) => warningsText([each], impl, width));
   const offers = offersHint(result) ? [line`Hint: ${hintCommand()}`] : [];
-  const page = pageLine(writeTimeline({ ...result, warnings: problems }, impl, failureFiles()));
+  const page = pageLine(writeTimeline({ ...result, warnings: problems }, impl, failureFiles()), result);
   const options = { impl, width, warnings, offers, page, paint: paintOfOutput(), codeContext: codeContextOf(result) };
   const rows = Math.min(rowsLeft(), FAILURE_ROWS - OTHER_ROWS - rowsOf([heading, ...ending, ...takeAsides()], width));
   say(paragraph([...briefFailure(result.runReport!, options, rows), ...ending]));
