@@ -169,9 +169,9 @@ describe("a time that doesn't count is reported, also in the class report", () =
     expect(report.includes("7 days late by the gradebook")).toBe(isDisputed);
   });
 
-  test("only a file's name has a date", async () => {
+  test("only a file's name has a date, and no penalty applies", async () => {
     const folder = folderWith({ "Lab 2_ada_attempt_2026-12-14-20-00-00_raft.ts": raftWith("") });
-    const { said, report } = await heard(folder, { roster: rosterWith("login,submitted\nada,\n") });
+    const { said, report } = await heard(folder, { roster: rosterWith("login,submitted\nada,\n"), latePenalty: 0 });
     expect(said).toContain("ada  100  note: counts as on time, but is 7 days late by the download");
     expect(said).not.toContain("so no late days are counted");
     expect(report).toContain("7 days late by the download");

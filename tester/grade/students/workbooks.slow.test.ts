@@ -150,7 +150,7 @@ test.each<Story>([
   [
     "a header that names the lab part counts, whatever else it says",
     [{ ...ANN, "roster.csv": "login,submitted,extension (not 2A)\nann,2026-12-09 10:00,1" }],
-    ["exit 0: ann 1.35", "Ann A (ann)  1.35  1 day late; extension: 1 day"],
+    ["exit 0: ann 1.35", "Ann A (ann)  1.35  1 day late; extension: 1 day", "Bob B (bob)  none  no submission"],
   ],
   [
     "a team for other work in this lab part counts",
