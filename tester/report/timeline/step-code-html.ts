@@ -1,4 +1,4 @@
-/** The card with the code of one step. A page is written with its opening step's, and its script shows the others. */
+/** The card with the code of one step. */
 import { sourceItems } from "../html-frame";
 import { escape } from "../html-text";
 import type { CodeEnd, CodeSection } from "./timeline-data";

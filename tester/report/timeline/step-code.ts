@@ -13,9 +13,6 @@ import { findEnds, type MessageEnd } from "./step-ends";
 import { openingStep } from "./steps";
 import type { CodeEnd, CodeSection } from "./timeline-data";
 
-/** A turn with more lines shows its first ones. The tab "All code" has the others. */
-const LINES_MAX = 150;
-
 /**
  * Returns the ends of each step. The code frame leads one end of the opening step.
  *
@@ -97,7 +94,7 @@ function frameLineOf({ line, text, values, note }: EndLine): FrameLine {
 }
 
 function sectionsOf(lines: readonly EndLine[], time: string | undefined): CodeSection[] {
-  const functions = groupBy(withoutClutter(lines).slice(0, LINES_MAX), ({ file, within }) => `${file}:${within.line}`);
+  const functions = groupBy(withoutClutter(lines), ({ file, within }) => `${file}:${within.line}`);
   return [...functions.values()].map((own) => {
     const [{ file, line, within }] = own;
     return { place: `${file}:${line}`, name: within.name, when: time && `at ${time}`, lines: own.map(frameLineOf) };

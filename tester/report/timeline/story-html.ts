@@ -57,10 +57,12 @@ function notesHtml({ notes }: TimelineReport): string {
   return items && `<ul id="notes" class="finding" aria-label="What the run shows">${items}</ul>`;
 }
 
-/** The card is hidden if no step has code. */
+/** The card is hidden if no step has code. It is written with only the code frame, and the script adds the rest. */
 export function codeCardHtml({ data: { steps, stepCode, listings } }: TimelineReport): string {
   const step = Math.max(0, openingStep(steps));
   const hasCode = stepCode.some((ends) => ends.length > 0);
-  const content = hasCode ? stepCodeHtml(stepCode[step], step, listings !== undefined) : "";
+  const framed = (stepCode.at(step) ?? []).filter(({ sections }) => sections[0].isFrame);
+  const frames = framed.map((end) => ({ ...end, sections: end.sections.slice(0, 1) }));
+  const content = frames.length > 0 ? stepCodeHtml(frames, step, listings !== undefined) : "";
   return `<section id="step-code" class="card" aria-label="The code of the selected step"${hasCode ? "" : " hidden"}>${content}</section>`;
 }
