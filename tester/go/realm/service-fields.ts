@@ -12,8 +12,8 @@ interface Value {
 }
 
 /** A list stops growing once its text is longer than this. Each level of nesting gets half as much. */
-const TEXT_MAX = 400;
-const DEPTH_MAX = 4;
+const TEXT_MAX = 600;
+const DEPTH_MAX = 5;
 const ENTRIES_MAX = 24;
 /** A longer string shows its start and its end, where appends change it. */
 const STRING_BYTES = { start: 12, end: 24 };
@@ -46,7 +46,7 @@ export class ServiceFields {
       const target = own === "persister" ? undefined : this.targetOf(field);
       if (target === undefined || !isShown(target.type) || (target !== field && this.listed.has(target.at))) return [];
       if (target.type.kind !== "struct" || !isOwn(target.type) || depth === DEPTH_MAX)
-        return this.isListOfHidden(target.type) ? [] : [[name, this.format(field, 0)]];
+        return this.isListOfHidden(target.type) ? [] : [[name, this.formatField(field)]];
       this.listed.add(target.at);
       return this.list(name, target, depth + 1);
     });
@@ -77,6 +77,15 @@ export class ServiceFields {
   private isListOfHidden({ kind, elem }: RuntimeType): boolean {
     const item = kind === "slice" || kind === "array" ? this.types.at(elem) : undefined;
     return item !== undefined && !isShown(item.kind === "pointer" ? this.types.at(item.elem) : item);
+  }
+
+  /** An invalid pointer in one field must not hide the others. */
+  private formatField(field: Value): string {
+    try {
+      return this.format(field, 0);
+    } catch {
+      return "…";
+    }
   }
 
   private format(value: Value, depth: number): string {
