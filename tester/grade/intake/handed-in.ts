@@ -169,12 +169,9 @@ export function someNames(names: readonly string[]): string {
 }
 
 /** Reports the entries that aren't graded although nothing is wrong, and those without a known author. */
-
 export function tellLeftOut({ rows, submissions, warnings }: Inventory, listener: Listener): void {
   warnOfAll("The download's zip has unusual entries:", warnings, listener);
-
   const discarded = new Set(submissions.flatMap((each) => each.discarded ?? []));
-
   const entries = (wanted: LedgerRow["state"]): string =>
     someNames(
       rows

@@ -60,20 +60,21 @@ function missingFromPackage(files: readonly SubmittedFile[], older: readonly Sub
 }
 
 /**
- * Returns why the newest attempt can't be graded. If it is the only one and plainly has no source file, it earns 0
- * instead.
+ * Returns why the newest attempt can't be graded, and how to settle that. If it is the only one and plainly has no
+ * source file, it earns 0 instead.
  */
-function objectionTo(newest: Attempt, older: readonly Attempt[]): string | undefined {
-  const { problem, instead, fault } = newest.contents;
+function questionAbout(newest: Attempt, older: readonly Attempt[]): string | undefined {
+  const { problem, instead, fault, doubt } = newest.contents;
   if (fault !== undefined) return undefined;
   // A download may have only the last attempt, so a report that was handed in afterward hides the code.
   if (instead === "documents" && newest.entries.every(isLooseDocument))
-    return "It isn't code, but the platform may have an earlier attempt.";
-  if (older.length === 0) return objectionToOnly(newest.contents);
+    return question(newest, "It isn't code, but the platform may have an earlier attempt.");
+  const objection = older.length === 0 ? objectionToOnly(newest.contents) : (problem ?? doubt);
+  if (objection !== undefined) return question(newest, objection);
   const lacking = older.flatMap((each) => leftBehind(newest, each) ?? []).at(0);
-  return (
-    problem ?? newest.contents.doubt ?? (lacking && `It lacks ${showName(lacking)}, which an earlier attempt has.`)
-  );
+  if (lacking === undefined) return undefined;
+  const asked = question(newest, `It lacks ${showName(lacking)}, which an earlier attempt has.`);
+  return `${asked} To grade it as it is, remove the earlier attempts.`;
 }
 
 /** A folder with this name takes the place of the attempt: it has the same owner and the same position. */
@@ -109,7 +110,7 @@ export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly 
   const all = attemptsOf(entries, labs);
   const [attempt = all[0], ...older] = all.filter(({ contents }) => contents.instead !== "documents");
   const ties = tiesWith(attempt, older);
-  const objection = objectionTo(attempt, older);
+
   const { problem } = attempt.entries[0];
   const skipped = entries.flatMap((entry) => entry.skipped);
   const loss = objectionToSkipped(skipped, { hasCode: attempt.contents.files.length > 0 });
@@ -117,7 +118,7 @@ export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly 
     loss ??
     (ties.length > 0
       ? `${namesOf([attempt, ...ties])}: Nothing says which is newer. To settle this, keep only the attempt that counts.`
-      : (problem ?? (objection && question(attempt, objection))));
+      : (problem ?? questionAbout(attempt, older)));
   const rowOf = (entry: DownloadEntry): Omit<LedgerRow, "entry" | "submission"> => {
     const own = all.find((each) => each.entries.some(({ name }) => name === entry.name));
     if (loss !== undefined && entry.skipped.length > 0) return { state: "open", reason: loss };
