@@ -23,7 +23,7 @@ const NEVER_FOR_GO = new RegExp(
     "^tester/cli/(instructor|live|own|library)/",
     "^tester/course/(added|course|lab-law|service)\\.ts",
     "^tester/engine/realm/(inside|node-modules)/",
-    "^tester/grade/(class/|folder/|formats/gradebook|listener|options|provenance|settings)",
+    "^tester/grade/(class/|commands/|folder/|formats/gradebook|listener|options|provenance|settings)",
     "^tester/grade/pages/sections/",
     "^tester/protocols/raft/dialects/",
     "^tester/run/(own/|debugger/|control/|gate/typecheck)",
