@@ -157,6 +157,22 @@ async function goStore(name: string, ...edits: [find: string, replace: string][]
     expect(site!.source[site!.line - 1]).toBe("<-make(chan bool)");
   });
 
+  test("a reader that takes several entries at once isn't said to have stopped", async () => {
+    const batching = `batch := []raft.ApplyMsg{message}
+      for more := true; more; {
+        select { case next := <-applyCh: batch = append(batch, next)
+        case <-time.After(5 * time.Millisecond): more = false }
+      }
+      for _, each := range batch { kv.receive(each) }`;
+    const silent = "if message.CommandIndex < 9 { each.reply <- Reply{each.op == op, value} }";
+    const { says } = await goStore(
+      "concurrent",
+      ["kv.receive(message)", batching],
+      ["each.reply <- Reply{each.op == op, value}", silent],
+    );
+    expect(says).toMatch(/^C\d waits for its/);
+  });
+
   test("a service that polls for its entries isn't said to have stopped", async () => {
     const polling = `for { time.Sleep(20 * time.Millisecond)
       select { case message := <-applyCh: kv.receive(message)

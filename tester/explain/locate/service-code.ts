@@ -51,8 +51,9 @@ export function showTry(run: Recording, own: Try | undefined): Suspect {
   const steps = RequestSteps.of(run);
   const ran = steps.ofTry(own);
   const last = own.answer ?? ran.delivery ?? own.arrival;
-  const step =
-    showTurn(run, [last]) ?? listing(run, last.n, steps.listTry(ran), `for ${steps.service.nameRequest(own)}`);
+  const entry = ran.isOwn || ran.delivery === undefined ? "" : ` and index ${ran.delivery.index}`;
+  const about = `for ${steps.service.nameRequest(own)}${entry}`;
+  const step = showTurn(run, [last]) ?? listing(run, last.n, steps.listTry(ran), about);
   return step && { ...step, says: describeReply(steps, own, ran) };
 }
 
@@ -111,7 +112,7 @@ function showFaultyWrite(run: Recording, write: ServiceOperation, get: Try): Sus
   const applies = steps.service.eventsOf("apply", get.arrival.server, 0, get.answer!.n);
   const passes = applies
     .filter(({ index }) => entries.some((each) => each.index === index))
-    .map((each) => steps.ofDelivery(each));
+    .map((each) => steps.ofWholePass(each));
   const isSkipped = passes.length > 0 && passes.every((pass) => pass.length > 0 && !findStore(steps, pass, write));
   return isSkipped ? showWrite(run, write, entries[0].index, get) : undefined;
 }
@@ -131,8 +132,8 @@ function showWrongGet(run: Recording, write: ServiceOperation | undefined, get: 
 }
 
 /**
- * Whether a clerk's result is its own decision. It is if no reply has it, and if a write was sent again, because only
- * the clerk knows that an earlier try may have taken effect.
+ * Whether a clerk's result is its own decision. That is so if the reply doesn't have that result. It is also so if a
+ * write was sent again, because only the clerk knows that an earlier try may have taken effect.
  */
 function isDecidedByClerk({ invoke, ok, tries }: ServiceOperation, { send, answer }: Try): boolean {
   if (ok === undefined || invoke.args === undefined) return false;

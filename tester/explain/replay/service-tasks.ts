@@ -42,7 +42,9 @@ export class ServiceTasks {
   readonly head: Probe | undefined;
   private readonly replicaFiles: ReadonlySet<string>;
   private readonly stretches = new Map<LoggedTurn, Stretch[]>();
-  private readonly unread = new Map<LoggedTurn, readonly Delivery[]>();
+  /** After each turn, the range of its node's messages that are unread. */
+  private readonly backlogs = new Map<LoggedTurn, { all: readonly Delivery[]; from: number; to: number }>();
+  private readonly receives = new Set<Probe>();
   private readonly turns: ReadonlyMap<NodeId, LoggedTurn[]>;
 
   constructor(readonly run: Recording) {
@@ -81,24 +83,31 @@ export class ServiceTasks {
     return this.countPasses(turn) > 0;
   }
 
-  /** Returns the messages that are unread after a turn. A turn whose reports are missing has read them all. */
+  /** Returns the messages that are unread after a turn. */
   unreadAfter(turn: LoggedTurn): readonly Delivery[] {
-    if (this.unread.has(turn)) return this.unread.get(turn)!;
-    let waiting: readonly Delivery[] = [];
-    for (const each of this.turns.get(turn.server)!) {
-      const deliveries = each.effects.filter(isDelivery);
-      if (each.previous === undefined) waiting = [];
-      if (deliveries.length > 0) waiting = [...waiting, ...deliveries];
-      const read = waiting.length === 0 ? 0 : this.isUnsure(each) ? waiting.length : this.countPasses(each);
-      this.unread.set(each, (waiting = read === 0 ? waiting : waiting.slice(read)));
-    }
-    return this.unread.get(turn) ?? [];
+    if (!this.backlogs.has(turn)) this.countBacklogs(this.turns.get(turn.server)!);
+    const { all = [], from = 0, to = 0 } = this.backlogs.get(turn) ?? {};
+    return all.slice(from, to);
+  }
+
+  /** Whether a wait is the one at which the apply loop has received its messages. */
+  isReceive(probe: Probe): boolean {
+    return this.receives.has(probe);
+  }
+
+  /** Whether a pass has run to its end, so that a step that it lacks was really left out. */
+  hasEnded(pass: Stretch): boolean {
+    const { stretches, waits } = this.follow(pass);
+    return waits.every(({ probe }) => this.isReceive(probe)) && !stretches.some(({ turn }) => this.isCut(turn));
   }
 
   /** Returns the pass over a message, unless the service never read it or the recording doesn't show which it was. */
   passOver(delivery: Delivery): Stretch | undefined {
     const turn = this.run.lines.turnAt(delivery.n);
-    const reading = turn && this.turnsFrom(turn).find((each) => !this.unreadAfter(each).includes(delivery));
+    if (turn === undefined) return undefined;
+    const isLate = this.unreadAfter(turn).includes(delivery);
+    const later = isLate ? this.turnsFrom(turn).filter((each) => this.hasPass(each)) : [];
+    const reading = isLate ? later.find((each) => !this.unreadAfter(each).includes(delivery)) : turn;
     return reading && this.passesIn(reading).find(({ pass }) => pass!.delivery === delivery);
   }
 
@@ -168,6 +177,8 @@ export class ServiceTasks {
   private split(turn: LoggedTurn): Stretch[] {
     const stretches: Stretch[] = [];
     for (const step of turn.probed.startsWith("?") ? [] : this.run.lines.stepsOf(turn)) {
+      const before = stretches.at(-1)?.steps.at(-1);
+      if (step.probe === this.head && before !== undefined && waitId(before, "-")) this.receives.add(before.probe);
       if (step.probe === this.head) stretches.push({ turn, steps: [], pass: { delivery: undefined } });
       else if (stretches.length === 0 || waitId(step, "-") !== undefined) stretches.push({ turn, steps: [] });
       stretches.at(-1)!.steps.push(step);
@@ -175,23 +186,51 @@ export class ServiceTasks {
     return stretches;
   }
 
+  /** A turn whose reports are missing has read all messages. */
+  private countBacklogs(turns: readonly LoggedTurn[]): void {
+    const all: Delivery[] = [];
+    let from = 0;
+    for (const turn of turns) {
+      if (!this.mayCatchUp(turn)) from = all.length;
+      for (const delivery of turn.effects.filter(isDelivery)) all.push(delivery);
+      const read = from === all.length ? 0 : this.isUnsure(turn) ? Infinity : this.countPasses(turn);
+      from = Math.min(all.length, from + read);
+      this.backlogs.set(turn, { all, from, to: all.length });
+    }
+  }
+
   /**
-   * A service reads its messages in order. A replica may also send messages that the trace doesn't show, so the index
-   * that a pass reads overrules the order. A turn that has used up a probe's reports mixes its last passes.
+   * Whether a turn's passes may be over older messages. A reader that was behind makes more passes than there are new
+   * messages. If it doesn't, it wasn't behind, but takes several messages in one pass.
+   */
+  private mayCatchUp(turn: LoggedTurn): boolean {
+    const deliveries = turn.effects.filter(isDelivery).length;
+    if (deliveries === 0 || turn.previous === undefined) return turn.previous !== undefined;
+    return !this.hasPass(turn) || this.countPasses(turn) > deliveries;
+  }
+
+  /**
+   * A service reads its messages in order. It may also get messages that the trace doesn't show, or take several at
+   * once, so the indices that a pass reads overrule the order. A turn that has used up a probe's reports mixes its last
+   * passes.
    */
   private pairWithDeliveries(turn: LoggedTurn, stretches: Stretch[]): Stretch[] {
     const passes = stretches.filter(({ pass }) => pass !== undefined);
-    const waiting = [...(turn.previous ? this.unreadAfter(turn.previous) : []), ...turn.effects.filter(isDelivery)];
+    if (passes.length === 0) return stretches;
+    const older = this.mayCatchUp(turn) ? this.unreadAfter(turn.previous!) : [];
+    const waiting = [...older, ...turn.effects.filter(isDelivery)];
     const isInOrder = passes.length <= waiting.length || this.isCut(turn);
-    for (const [i, stretch] of passes.slice(0, this.isMixed(turn) ? REPORTS_MAX - 1 : undefined).entries())
-      stretch.pass!.delivery = isInOrder ? waiting.at(i) : waiting.find((each) => this.readsIndexOf(stretch, each));
+    for (const [i, stretch] of passes.slice(0, this.isMixed(turn) ? REPORTS_MAX - 1 : undefined).entries()) {
+      const named = passes.length === waiting.length ? [] : this.namedIn(stretch, waiting);
+      stretch.pass!.delivery = named.length > 1 ? undefined : (named.at(0) ?? (isInOrder ? waiting.at(i) : undefined));
+    }
     return stretches;
   }
 
-  private readsIndexOf({ steps }: Stretch, { index }: Delivery): boolean {
+  private namedIn({ steps }: Stretch, waiting: readonly Delivery[]): Delivery[] {
     const isIndex = (probe: Probe): boolean => /^(command)?index$/i.test(pathOf(probe).at(-1) ?? "");
-    const read = steps.find(({ probe }) => probe.kind === "read" && this.isInService(probe) && isIndex(probe));
-    return read?.result === `${index}`;
+    const reads = steps.filter(({ probe }) => probe.kind === "read" && this.isInService(probe) && isIndex(probe));
+    return waiting.filter(({ index }) => reads.some(({ result }) => result === `${index}`));
   }
 
   private countPasses({ probed }: LoggedTurn): number {

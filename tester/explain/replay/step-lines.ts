@@ -81,7 +81,7 @@ function valuesOf(
 /**
  * Returns the lines of some branches in reading order, without prints and locks.
  *
- * @param steps give the lines their values, if `hasValues` allows it
+ * @param steps give the lines their values and outcomes, if `hasValues` allows it
  */
 export function listBranchLines(
   run: Recording,
@@ -98,7 +98,8 @@ export function listBranchLines(
     const own = steps.filter(({ probe }) => probe.file === line.file && probe.line === line.line);
     const values = valuesOf(run, line, own, hasValues);
     const turns = turnsOf(run, line, branches);
-    return [{ ...line, outcome: outcomeOf(line, own), values, turns, isIdle: isIdle(run, own) }];
+    const outcome = own.length === 0 || own.some(hasValues) ? outcomeOf(line, own) : undefined;
+    return [{ ...line, outcome, values, turns, isIdle: isIdle(run, own) }];
   });
 }
 

@@ -42,7 +42,7 @@ function describeRetry({ service }: RequestSteps, own: Try): string | undefined 
   if (trigger !== arrival || effects.some(({ kind }) => kind === "save" || kind === "send")) return undefined;
   if (first.arrival === arrival || !first.isAtLeader) return undefined;
   const got = `${service.name(send.to)} first got ${service.describeRequest(own)} at ${secondsOf(first.arrival.atUs)}`;
-  return `${got}. It replied to the retry at once, without a new entry.`;
+  return `${got}. It replied to ${arrival.copy > 0 ? "a duplicate" : "the retry"} at once, without a new entry.`;
 }
 
 function describeOtherEntry(
@@ -83,11 +83,12 @@ export function describeDivergence(
   write: ServiceOperation,
 ): string | undefined {
   const { service } = steps;
-  const own = steps.ofDelivery(entry);
+  const own = steps.ofWholePass(entry);
+  if (own.length === 0) return undefined;
   const isStored = findStore(steps, own, write) !== undefined;
   const others = service.eventsOf("apply").filter((each) => each.index === entry.index && each.server !== entry.server);
   for (const other of others) {
-    const pass = steps.ofDelivery(other);
+    const pass = steps.ofWholePass(other);
     if (pass.length === 0 || (findStore(steps, pass, write) !== undefined) === isStored) continue;
     const [executed, skipped] = (isStored ? [entry, other] : [other, entry]).map(({ server }) => service.name(server));
     const did = `${executed} executed index ${entry.index}, but ${skipped} didn't`;

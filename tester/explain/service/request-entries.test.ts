@@ -16,8 +16,12 @@ function clerkOf(requests: string[], command: string): number | undefined {
     trace.record(1, { kind: "deliver", server: 0, from: server, call, copy: 0 });
   }
   trace.record(2, { kind: "apply", server: 0, index: 1, command });
-  const entries = new RequestEntries(new ServiceRun(trace.events));
-  return entries.tryIn(trace.events.at(-1) as EventOf<"apply">)?.send.call;
+  const run = new ServiceRun(trace.events);
+  const entries = new RequestEntries(run);
+  const entry = trace.events.at(-1) as EventOf<"apply">;
+  const holders = run.operations.filter(({ tries }) => entries.holds(entry, tries[0]));
+  expect(holders.map(({ tries }) => tries[0])).toEqual([entries.tryIn(entry) ?? []].flat());
+  return entries.tryIn(entry)?.send.call;
 }
 
 test.each([

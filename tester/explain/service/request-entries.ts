@@ -3,6 +3,7 @@
  * compared by their values. If it encodes its commands, no entry is paired.
  */
 import { getOrInsert } from "../../base/get-or-insert";
+import { groupBy } from "../../base/group-by";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { ServiceRun, Try } from "./service-run";
 
@@ -42,9 +43,11 @@ export class RequestEntries {
   private readonly scalars = new Map<string, Scalar[]>();
   private readonly holders = new Map<string, Try[]>();
   private readonly atLeaders: Try[];
+  private readonly applies: ReadonlyMap<number, Entry[]>;
 
   constructor(private readonly run: ServiceRun) {
     const tries = run.operations.flatMap(({ tries }) => tries.filter(({ isAtLeader }) => isAtLeader));
+    this.applies = groupBy(run.eventsOf("apply"), ({ index }) => index);
     this.atLeaders = tries.sort((a, b) => a.arrival.n - b.arrival.n);
   }
 
@@ -53,10 +56,10 @@ export class RequestEntries {
     return countShared(this.scalarsOf(json), this.scalarsOf(send.args)) > 0;
   }
 
-  /** Whether an entry holds the request of a try, or an equal one of the same operation. */
+  /** Whether an entry surely holds the request of a try, or an equal one of the same operation. */
   holds(entry: Entry, own: Try): boolean {
-    const isEqual = ({ operation, send }: Try): boolean => operation === own.operation && send.args === own.send.args;
-    return this.isIn(entry.command, own) && this.triesIn(entry).some(isEqual);
+    const found = this.isIn(entry.command, own) ? this.tryIn(entry) : undefined;
+    return found?.operation === own.operation && this.triesIn(entry).some(({ send }) => send.args === own.send.args);
   }
 
   /** Returns a try whose request an entry holds, unless requests of several operations fit. */
@@ -82,7 +85,7 @@ export class RequestEntries {
    */
   private triesIn(entry: Entry): Try[] {
     return getOrInsert(this.holders, `${entry.index} ${entry.command}`, () => {
-      const first = this.run.events.find((each) => each.kind === "apply" && isSame(each, entry))!;
+      const first = this.applies.get(entry.index)!.find(({ command }) => command === entry.command)!;
       const sizeOf = ({ send }: Try): number => countShared(this.scalarsOf(entry.command), this.scalarsOf(send.args));
       const fitting = this.atLeaders.filter((each) => each.arrival.n < first.n && this.isIn(entry.command, each));
       const most = fitting.reduce((size, each) => Math.max(size, sizeOf(each)), 0);
@@ -95,8 +98,4 @@ export class RequestEntries {
   private scalarsOf(json: string): Scalar[] {
     return getOrInsert(this.scalars, json, () => scalarsIn(json));
   }
-}
-
-function isSame(a: Entry, b: Entry): boolean {
-  return a.index === b.index && a.command === b.command;
 }

@@ -25,6 +25,10 @@ const SAMPLE = 8;
 
 const known = new WeakMap<Recording, RequestSteps>();
 
+function awaits(handler: readonly Step[], { index }: Delivery): boolean {
+  return handler.some(({ probe, result }) => result === `${index}` && /index$/i.test(pathOf(probe).at(-1) ?? ""));
+}
+
 export class RequestSteps {
   readonly service: ServiceRun;
   readonly entries: RequestEntries;
@@ -47,6 +51,12 @@ export class RequestSteps {
     return pass === undefined ? [] : this.ofPass(pass);
   }
 
+  /** Like {@link ofDelivery}, but without the steps of a pass that hasn't ended. */
+  ofWholePass(delivery: Delivery): Step[] {
+    const pass = this.tasks.passOver(delivery);
+    return pass !== undefined && this.tasks.hasEnded(pass) ? this.ofPass(pass) : [];
+  }
+
   ofPass(pass: Stretch): Step[] {
     return this.tasks.stepsIn(this.tasks.follow(pass).stretches);
   }
@@ -61,7 +71,7 @@ export class RequestSteps {
     const woke = turn && this.wakerOf(own, turn, handler)?.pass!.delivery;
     const delivery = woke ?? entries.appliedBy(arrival.server, own, answer?.n).findLast(({ n }) => n > arrival.n);
     if (delivery !== undefined) {
-      const isOwn = delivery.kind === "apply" && entries.holds(delivery, own);
+      const isOwn = this.isOwn(delivery, own, handler);
       return { handler, delivery, isOwn, others: this.ofDelivery(delivery) };
     }
     const isPrompted = turn !== undefined && turn !== first?.turn && !tasks.hasPass(turn);
@@ -86,20 +96,26 @@ export class RequestSteps {
     return own && this.listTry(this.ofTry(own), this.run.lines.turnAt(event.n));
   }
 
+  /** Several clerks may send equal requests. Then only the index that the handler read tells its entry from theirs. */
+  private isOwn(delivery: Delivery, own: Try, handler: readonly Step[]): boolean {
+    const { entries } = this;
+    if (delivery.kind !== "apply" || !entries.isIn(delivery.command, own)) return false;
+    return entries.holds(delivery, own) || (entries.tryIn(delivery) === undefined && awaits(handler, delivery));
+  }
+
   /** Returns the pass that led to a reply, among those of its turn. */
   private wakerOf(own: Try, turn: LoggedTurn, handler: readonly Step[]): Stretch | undefined {
     const passes = this.tasks.passesIn(turn).filter(({ pass }) => (pass!.delivery?.n ?? Infinity) < own.answer!.n);
     if (turn.effects.filter(isDelivery).length <= 1) return passes.at(0);
     const waking = (this.waking ??= this.learnWaking());
-    const scores = passes.map((pass) => waking.filter((report) => this.reportsOf(pass).includes(report)).length);
+    const scores = passes
+      .map((pass) => this.reportsOf(pass))
+      .map((own) => waking.filter((each) => own.includes(each)).length);
+    const best = scores.reduce((most, score) => Math.max(most, score), 1);
     const stirring = passes.filter((_, i) => scores[i] > 0);
-    const wakers = passes.filter((_, i) => scores[i] > 0 && scores[i] === Math.max(...scores));
-    const isOwn = ({ pass }: Stretch): boolean =>
-      pass!.delivery!.kind === "apply" && this.entries.holds(pass!.delivery!, own);
-    const indices = handler
-      .filter(({ probe }) => /index$/i.test(pathOf(probe).at(-1) ?? ""))
-      .map(({ result }) => result);
-    const isAwaited = ({ pass }: Stretch): boolean => indices.includes(`${pass!.delivery!.index}`);
+    const wakers = passes.filter((_, i) => scores[i] === best);
+    const isOwn = ({ pass }: Stretch): boolean => this.isOwn(pass!.delivery!, own, handler);
+    const isAwaited = ({ pass }: Stretch): boolean => awaits(handler, pass!.delivery!);
     const replies = this.repliesIn(turn);
     const inOrder =
       wakers.length === replies.length || this.tasks.isCut(turn) ? wakers[replies.indexOf(own.answer!)] : undefined;

@@ -1,4 +1,5 @@
 /** A run from the clients' point of view: their operations, the RPCs they sent, and the matching log entries. */
+import { getOrInsert } from "../../base/get-or-insert";
 import { groupBy } from "../../base/group-by";
 import { groupsIn } from "../../engine/trace/groups";
 import { brief } from "../../engine/trace/brief";
@@ -33,8 +34,9 @@ export interface Try {
 export interface ServiceOperation {
   invoke: EventOf<"invoke">;
   ok?: EventOf<"ok">;
+  /** Its requests as the client sent them, including those that were lost. */
   attempts: RpcAttempt[];
-  /** In the order of their arrival. */
+  /** Its requests as the servers got them, including duplicates, in the order of their arrival. */
   tries: Try[];
   /** The attempt whose reply made the operation return. */
   endedBy?: AnsweredAttempt | undefined;
@@ -52,6 +54,8 @@ export class ServiceRun extends TraceIndex {
   private readonly latest = new Map<NodeId, ServiceOperation>();
   private readonly attempts = new Map<number, RpcAttempt>();
   private readonly byCall = new Map<number, ServiceOperation>();
+  /** The tries of each call. */
+  private readonly copies = new Map<number, Try[]>();
   /** The try of each arrival and each reply, by event number. */
   private readonly tries = new Map<number, Try>();
   private readonly writes = new Map<string, ServiceOperation>();
@@ -91,6 +95,10 @@ export class ServiceRun extends TraceIndex {
   /** Returns the operation that sent a request. */
   operationOf({ call }: { call: number }): ServiceOperation | undefined {
     return this.byCall.get(call);
+  }
+
+  triesOf({ call }: { call: number }): readonly Try[] {
+    return this.copies.get(call) ?? [];
   }
 
   /** Returns the try whose reply made an operation return. */
@@ -188,9 +196,10 @@ export class ServiceRun extends TraceIndex {
       const isAtLeader = this.leaders.has(event.server) || !this.hasLog(event.server);
       operation.tries.push({ operation, send, arrival: event, isAtLeader });
       this.tries.set(event.n, operation.tries.at(-1)!);
+      getOrInsert(this.copies, send.call, () => []).push(operation.tries.at(-1)!);
     }
     if (event.kind !== "answer") return;
-    const open = operation.tries.filter((each) => each.send === send && each.answer === undefined);
+    const open = this.copies.get(send.call)?.filter(({ answer }) => answer === undefined) ?? [];
     const own = open.find(({ arrival }) => arrival === this.turnOf(event)?.trigger) ?? open.at(0);
     if (own !== undefined) this.tries.set(event.n, Object.assign(own, { answer: event }));
   }

@@ -7,7 +7,7 @@ import { RequestSteps } from "../service/request-steps";
 import { NodeActivity } from "./node-activity";
 import { blockingStepAt } from "./waits";
 
-/** The tester may slow a service down, but not for this long. */
+/** The tester may slow down a running service, but not for this long. */
 const PATIENCE_US = 2_000_000;
 
 export interface StoppedReader {
@@ -25,19 +25,29 @@ function describeUnread(run: Recording, name: string, unread: readonly Delivery[
   return `${title} delivered ${entries} on ${name}, but the service never executed ${isOne ? "it" : "them"}.${stopped}`;
 }
 
-function findOn(run: Recording, server: NodeId, n: number): StoppedReader | undefined {
+/** Returns the messages that a running server's service has left unread for long. */
+function findUnread({ run, node, to, lifeTurns }: NodeActivity): readonly Delivery[] {
   const { tasks, service } = RequestSteps.of(run);
+  const { kind } = service.last(node, "boot", "resume", "pause", "crash", "kill") ?? {};
+  const unread = (kind === "boot" || kind === "resume") && lifeTurns.length > 0 ? tasks.unreadAfter(lifeTurns[0]) : [];
+  const heldUs = service.last(node, "resume", "stall", "unstall")?.atUs ?? 0;
+  return unread.length > 0 && run.events[to].atUs - Math.max(unread[0].atUs, heldUs) >= PATIENCE_US ? unread : [];
+}
+
+function findOn(run: Recording, server: NodeId, n: number): StoppedReader | undefined {
+  const { tasks } = RequestSteps.of(run);
   const activity = new NodeActivity(run, server, n, n);
-  const { kind } = service.last(server, "boot", "resume", "pause", "crash", "kill") ?? {};
-  if ((kind !== "boot" && kind !== "resume") || activity.lifeTurns.length === 0) return undefined;
-  const unread = tasks.unreadAfter(activity.lifeTurns[0]);
-  if (unread.length === 0 || run.events[n].atUs - unread[0].atUs < PATIENCE_US) return undefined;
+  const unread = findUnread(activity);
+  if (unread.length === 0) return undefined;
   const turn = activity.lifeTurns.find((each) => tasks.hasPass(each));
   const lastPass = turn && tasks.passesIn(turn).at(-1);
   const says = describeUnread(run, activity.name, unread, lastPass?.pass!.delivery);
-  const own = lastPass && tasks.follow(lastPass, n).waits.find(({ probe }) => tasks.isInService(probe));
-  const wait = own && activity.openWaits().find(({ id }) => id === parseInt(own.result));
-  if (wait === undefined) return { says, lastPass };
+  if (lastPass === undefined) return { says };
+  const own = tasks.follow(lastPass, n).waits.filter(({ probe }) => tasks.isInService(probe));
+  // A reader that waits for its next message has taken several in one pass.
+  if (own.some(({ probe }) => tasks.isReceive(probe))) return undefined;
+  const wait = activity.openWaits().find(({ id }) => own.some(({ result }) => parseInt(result) === id));
+  if (wait === undefined) return lastPass.turn.effects.includes(unread.at(-1)!) ? undefined : { says, lastPass };
   const since = `Since ${run.timeOf(wait.turn)}, its reader has waited at ${placeOf(wait.probe)}.`;
   return { says: `${says} ${since}`, wait: blockingStepAt(activity, wait), lastPass };
 }

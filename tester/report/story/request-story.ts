@@ -50,12 +50,13 @@ export class RequestStory {
 
   /** Whether an event belongs to a request that reached no leader, or is a reply after which its clerk goes on. */
   isDetour(event: TraceEvent): boolean {
-    const operation = "call" in event ? this.service.operationOf(event) : undefined;
-    if (operation === undefined || !("call" in event)) return false;
+    if (!("call" in event)) return false;
+    const operation = this.service.operationOf(event);
+    if (operation === undefined) return false;
     if (event.kind === "return") return !this.run.turnOf(event)?.effects.some(({ kind }) => kind === "ok");
     const send = this.run.sendOf(event);
     if (operation === this.unserved || !this.service.hasLog(send.to)) return false;
-    return !operation.tries.some((each) => each.send === send && each.isAtLeader);
+    return !this.service.triesOf(send).some(({ isAtLeader }) => isAtLeader);
   }
 
   /** Returns the steps of a request, those of its deciding try first. */
@@ -142,8 +143,11 @@ export class RequestStory {
   }
 
   private tellSilence({ arrival, answer }: Try): string | undefined {
+    if (answer !== undefined) return undefined;
+    const end = this.run.between(arrival.server, arrival.n).find(({ kind }) => kind === "crash" || kind === "kill");
+    if (end !== undefined) return `It ${end.kind === "crash" ? "crashes" : "is killed"} before it replies.`;
     const isOverdue = this.run.events.at(-1)!.atUs - arrival.atUs > UNDER_WAY_US;
-    return answer === undefined && isOverdue ? "It never replies." : undefined;
+    return isOverdue && !this.run.isPausedAtEnd(arrival.server) ? "It never replies." : undefined;
   }
 
   private tellLoss({ send }: Try): string | undefined {
