@@ -25,8 +25,8 @@ export function planLines(plan: readonly Step[]): string[] {
     [countOf(plan, "same"), "is up to date", "are up to date"],
     [
       countOf(plan, "no submission"),
-      "has submitted nothing, and gets no grade",
-      "have submitted nothing, and get no grade",
+      "has no submission, and gets no grade",
+      "have no submission, and get no grade",
     ],
   ] as const;
   return [

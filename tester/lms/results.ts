@@ -8,7 +8,7 @@ import { hasTotal, type Grade } from "../grade/result";
 import { handleOf } from "../grade/roster/spellings";
 import { scalePoints, sheetLines, sheetOf } from "../grade/sheet";
 import { gradeFinder, hasLost } from "../grade/students/published";
-import type { Attempt } from "../grade/students/row";
+import type { Attempt, StudentRow } from "../grade/students/row";
 import { personOf } from "../grade/students/table";
 import { pageName } from "./page-name";
 import type { Result } from "./plan";
@@ -33,6 +33,7 @@ export function readGradedClass(out: string): GradedClass {
       `The submissions in ${out} didn't come from raftlab download, so there is nowhere to upload to.`,
     );
   const chargesLateness = (provenance?.late?.percentADay ?? 0) > 0;
+  const hasUnmatched = grades.some(({ students = [], isForNobody }) => students.length === 0 && !isForNobody);
   const gradeOf = gradeFinder(grades);
   const byId = new Map(rows.flatMap((row) => personOf(row).ids.map((id) => [handleOf(id), row] as const)));
   const byLogin = new Map(rows.flatMap((row) => personOf(row).logins.map((login) => [handleOf(login), row] as const)));
@@ -43,8 +44,8 @@ export function readGradedClass(out: string): GradedClass {
       byId.get(handleOf(id)) ?? byLogin.get(handleOf(login)) ?? rows.find((each) => each.submissions.some(hasHerWork));
     const grade = row && gradeOf(row);
     if (grade && hasTotal(grade)) return { version, mark: markFor(grade, out, maximum, chargesLateness) };
-    if (row === undefined) return { version, isWithheld: version !== "" };
-    return { version, isWithheld: row.submissions.length > 0 || row.isWaiting || row.isMissing || hasLost(row) };
+    const mayBeUnmatched = version !== "" && (row === undefined || hasUnmatched);
+    return { version, isWithheld: mayBeUnmatched || (row !== undefined && awaitsGrade(row)) };
   };
   return {
     url: origin.url,
@@ -52,6 +53,10 @@ export function readGradedClass(out: string): GradedClass {
     chargesLateness,
     resultsFor: (maximum) => new Map(origin.students.map((student) => [student.user, resultOf(student, maximum)])),
   };
+}
+
+function awaitsGrade(row: StudentRow): boolean {
+  return row.submissions.length > 0 || row.isWaiting || row.isMissing || hasLost(row);
 }
 
 function markFor(grade: Grade, out: string, maximum: number, isFinal: boolean): Mark {

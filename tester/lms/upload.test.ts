@@ -58,7 +58,7 @@ test("a regrade sends only what differs, and names those whom it leaves alone", 
     "  Student 7 (s7) is excused.",
     "  Student 9 (s9) has no grade yet, and keeps 22.",
     "4 students are up to date.",
-    "1 student has submitted nothing, and gets no grade.",
+    "1 student has no submission, and gets no grade.",
   ]);
   expect(scores().slice(4, 9)).toEqual([15, 19, 0, 13, 22]);
   expect(canvas.students.map(({ comments }) => comments.length)).toEqual([1, 1, 1, 1, 1, 1, 1, 2, 1, 0]);
