@@ -178,7 +178,6 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "platforms/downloaded/class-file",
     "roster/roster",
     "roster/roster-options",
-    "roster/spellings",
     "roster/table/person",
     "roster/table/times",
     "students/adjustments/class-list",

@@ -127,6 +127,15 @@ test("no name leaves its folder or replaces another file", async () => {
   expect(readdirSync(join(out, ".."))).toEqual(["class"]);
 });
 
+test("a login that two students share identifies neither", async () => {
+  canvas.students[7].login = "S7";
+  await download(canvas.url, out);
+  expect(classIn(out).students.slice(6, 8)).toMatchObject([
+    { login: "", folder: "s7" },
+    { login: "", folder: "s7-2" },
+  ]);
+});
+
 test("a folder in other use is refused", async () => {
   await download(canvas.url, out);
   writeFileSync(join(out, CLASS_FILE), read(CLASS_FILE).replace("assignments/34", "assignments/35"));

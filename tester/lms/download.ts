@@ -149,6 +149,13 @@ function describeClass(
   submissions: readonly Submission[],
 ): ClassFile {
   const byOwner = indexBy(submissions, "owner");
+  // Moodle allows two users the same id or email address, which then identifies neither.
+  const holders = groupBy(
+    participants.flatMap(({ id, login }) => [`id ${id}`, `login ${login}`]),
+    foldName,
+  );
+  const ifOwn = (kind: string, text: string): string =>
+    holders.get(foldName(`${kind} ${text}`))!.length > 1 ? "" : text;
   const timeOf = (ms: number | undefined): string | undefined => (ms === undefined ? ms : new Date(ms).toISOString());
   return {
     format: "raftlab/download/1",
@@ -159,7 +166,8 @@ function describeClass(
     students: participants.map(({ dueMs, work, ...student }) => ({
       ...student,
       // A bare number could be another student's id on a roster.
-      id: student.id || `${platform.toLowerCase()}-${student.user}`,
+      id: ifOwn("id", student.id) || `${platform.toLowerCase()}-${student.user}`,
+      login: ifOwn("login", student.login),
       due: timeOf(dueMs),
       folder: work && !work.isUnclaimed ? byOwner.get(work.owner)!.folder : undefined,
     })),

@@ -23,11 +23,7 @@ export function planLines(plan: readonly Step[]): string[] {
   const heading = changes.length === 0 ? "Nothing to upload" : `${counted(changes.length, "grade")} to upload`;
   const rest = [
     [countOf(plan, "same"), "is up to date", "are up to date"],
-    [
-      countOf(plan, "no submission"),
-      "has no submission, and gets no grade",
-      "have no submission, and get no grade",
-    ],
+    [countOf(plan, "no submission"), "has no submission, and gets no grade", "have no submission, and get no grade"],
   ] as const;
   return [
     ...changeLines({ isFirst: false, heading, shared: [], changes }),

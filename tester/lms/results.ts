@@ -5,10 +5,9 @@ import { memoryIn } from "../grade/folder/memory-file";
 import { standalonePage } from "../grade/pages/standalone-page";
 import { originSchema } from "../grade/platforms/downloaded/class-file";
 import { hasTotal, type Grade } from "../grade/result";
-import { handleOf } from "../grade/roster/spellings";
 import { scalePoints, sheetLines, sheetOf } from "../grade/sheet";
 import { gradeFinder, hasLost } from "../grade/students/published";
-import type { Attempt, StudentRow } from "../grade/students/row";
+import type { StudentRow } from "../grade/students/row";
 import { personOf } from "../grade/students/table";
 import { pageName } from "./page-name";
 import type { Result } from "./plan";
@@ -35,13 +34,9 @@ export function readGradedClass(out: string): GradedClass {
   const chargesLateness = (provenance?.late?.percentADay ?? 0) > 0;
   const hasUnmatched = grades.some(({ students = [], isForNobody }) => students.length === 0 && !isForNobody);
   const gradeOf = gradeFinder(grades);
-  const byId = new Map(rows.flatMap((row) => personOf(row).ids.map((id) => [handleOf(id), row] as const)));
-  const byLogin = new Map(rows.flatMap((row) => personOf(row).logins.map((login) => [handleOf(login), row] as const)));
-  const resultOf = ({ id, login, folder, version }: (typeof origin.students)[number], maximum: number): Result => {
-    // The instructor's own roster may know her under other ids.
-    const hasHerWork = ({ name, matchedBy }: Attempt): boolean => name === folder && matchedBy !== "match";
-    const row =
-      byId.get(handleOf(id)) ?? byLogin.get(handleOf(login)) ?? rows.find((each) => each.submissions.some(hasHerWork));
+  const byUser = new Map(rows.map((row) => [personOf(row).canvasId, row]));
+  const resultOf = ({ user, version }: (typeof origin.students)[number], maximum: number): Result => {
+    const row = byUser.get(user);
     const grade = row && gradeOf(row);
     if (grade && hasTotal(grade)) return { version, mark: markFor(grade, out, maximum, chargesLateness) };
     const mayBeUnmatched = version !== "" && (row === undefined || hasUnmatched);

@@ -185,7 +185,7 @@ export class Publication {
     const hasChanged =
       !this.changes.isFirst &&
       this.changes.changes.some(({ after, inputs }) => after !== undefined && inputs.length > 0);
-    if (hasChanged && !this.feedback)
+    if (hasChanged && !this.feedback && this.memory.assignment === undefined)
       this.listener.result(`Send the listed students their pages again: ${join(out, "students")}`);
     this.tellGradebook();
     this.tellStepsBack();

@@ -77,6 +77,8 @@ export interface ListedSubmission {
 }
 
 export interface ListedPerson extends Submitter {
+  /** The user's number, which never changes. The table of students stores it as `canvasId`. */
+  user?: string;
   section?: string | undefined;
   team?: string | undefined;
   /** The student's own deadline. */

@@ -22,7 +22,7 @@ import { linksBy } from "../students/join/links";
 import type { StudentRow } from "../students/row";
 import { noticing, type Noticed } from "../notices";
 import { withRestOfClass } from "../students/exceptions";
-import { withOwnDeadlines } from "../students/own-deadlines";
+import { withListedFacts } from "../students/listed-facts";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */
@@ -49,7 +49,7 @@ export function buildLedger(download: Download, asked: LedgerOptions): Noticed<L
   const whole = roster && book && withRestOfClass(roster, book, reading);
   return noticing("class", (listener) => {
     if (whole) listener.note("Everybody on the roster is late or has an extension, so the gradebook lists the class.");
-    const listed = roster && withOwnDeadlines(whole ?? roster, download.manifest.people);
+    const listed = roster && withListedFacts(whole ?? roster, download.manifest.people);
     return accountFor(download, { ...asked, roster: listed }, listener);
   });
 }

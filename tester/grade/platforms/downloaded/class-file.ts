@@ -57,5 +57,5 @@ export function parseClassFile(text: string, file: string): ClassFile {
 /** What a graded folder keeps of it for `upload`. */
 export const originSchema = z.object({
   url: z.string(),
-  students: z.array(studentSchema.pick({ user: true, id: true, login: true, folder: true, version: true })),
+  students: z.array(studentSchema.pick({ user: true, version: true })),
 });

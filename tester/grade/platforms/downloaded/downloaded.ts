@@ -34,10 +34,10 @@ function readClassFile(text: string, file: string): Manifest {
   // An extension never makes a deadline earlier, so the class's deadline is the earliest of the students'.
   const deadlines = contents.students.flatMap(({ due }) => deadlineAt(due) ?? []);
   const dueMs = deadlines.length === 0 ? undefined : Math.min(...deadlines);
-  const people = contents.students.map(({ name, id, login, section, team, due, folder = "" }) => {
+  const people = contents.students.map(({ user, name, id, login, section, team, due, folder = "" }) => {
     // A student without a deadline is on time.
     const ownMs = deadlineAt(due) ?? submissions.get(folder)?.submittedAtMs ?? 0;
-    return { name, id, login, section, team, dueMs: dueMs !== undefined && ownMs > dueMs ? ownMs : undefined };
+    return { user, name, id, login, section, team, dueMs: dueMs !== undefined && ownMs > dueMs ? ownMs : undefined };
   });
   return { submissions, people, assignment: { ...originSchema.parse(contents), dueMs, maximum: contents.maximum } };
 }

@@ -1,0 +1,27 @@
+/** A download may know each student's account and deadline. These also count beside the instructor's own roster. */
+import { groupBy } from "../../base/group-by";
+import type { ListedPerson } from "../platforms/platform";
+import type { Enrolled, RosterFacts } from "../roster/roster";
+import { Directory } from "./match/directory";
+import { isExact } from "./match/match";
+import { sameStudent } from "./match/same-student";
+
+/** An extension on the roster comes first. A student whom several people may be gets nobody's facts. */
+export function withListedFacts(roster: RosterFacts, people: readonly ListedPerson[] | undefined): RosterFacts {
+  if (people === undefined) return roster;
+  const directory = new Directory(roster.students);
+  const matches = people.map((person) => {
+    const { name, id, login } = person;
+    return { person, match: sameStudent(directory, { name, id, login }) };
+  });
+  const claims = groupBy(matches, ({ match: { owners } }) => (owners.length === 1 ? owners[0] : undefined));
+  const withFacts = (student: Enrolled): Enrolled => {
+    const all = claims.get(student) ?? [];
+    const best = all.length > 1 ? all.filter(({ match }) => isExact(match)) : all;
+    if (best.length !== 1) return student;
+    const { user = student.canvasId, dueMs } = best[0].person;
+    const extension = student.extension || (dueMs === undefined ? "" : new Date(dueMs).toISOString());
+    return { ...student, canvasId: user, extension };
+  };
+  return { students: roster.students.map(withFacts), grouping: roster.grouping };
+}
