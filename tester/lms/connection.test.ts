@@ -23,6 +23,7 @@ function hasSeenToken({ log }: Server): boolean {
 }
 
 test.each([
+  ["https://c.example/courses/12/assignments/34/submissions/56", "https://c.example/courses/12/assignments/34"],
   ["https://c.example/courses/12/assignments/34?module_item_id=5#x", "https://c.example/courses/12/assignments/34"],
   [
     "https://c.example/courses/12/gradebook/speed_grader?assignment_id=34",
