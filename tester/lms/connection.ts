@@ -137,7 +137,7 @@ export class Connection {
   /** Makes a server's text fit for a message. It may repeat the request. */
   quote(text: string): string {
     const safe = [this.#token, encodeURIComponent(this.#token)].reduce((all, each) => all.replaceAll(each, "…"), text);
-    return `"${safe.replace(/\s+/g, " ").trim().slice(0, 200)}"`;
+    return `"${safe.replace(/\s+/g, " ").trim().replace(/\.$/, "").slice(0, 200)}"`;
   }
 
   /** Only a site on this machine may use plain HTTP, or point to it. */

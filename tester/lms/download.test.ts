@@ -103,6 +103,15 @@ test("a file above the limit isn't fetched, and withholds the grade only if it m
   ]);
 });
 
+test("a submission of text or a link gets no grade until its code is there", async () => {
+  canvas.submit(canvas.students[6], {}, ON_TIME);
+  await download(canvas.url, out);
+  expect(asTheGraderSeesIt().submissions.get("s7")?.problem).toContain("typed text or a link");
+  writeFileSync(join(out, "s7/raft.ts"), "");
+  await download(canvas.url, out);
+  expect(asTheGraderSeesIt().submissions.get("s7")?.problem).toBeUndefined();
+});
+
 test("no name leaves its folder or replaces another file", async () => {
   const names = [
     "../../up.ts",

@@ -51,7 +51,9 @@ export async function withService<T>(
     return await work({ platform: platform.name, url: address.href, service, retry: (each) => connection.retry(each) });
   } catch (error) {
     if (error instanceof Unauthorized)
-      throw new UsageError(`${address.host} doesn't accept the token in ${ACCESS_TOKEN}: ${error.message}. With a valid one, the same command resumes. ${advice}`);
+      throw new UsageError(
+        `${address.host} doesn't accept the token in ${ACCESS_TOKEN}: ${error.message}. With a valid one, the same command resumes. ${advice}`,
+      );
     if (error instanceof Refusal)
       throw new UsageError(
         `Can't read ${address.href}: ${error.message}. The token must be that of one of its teachers.`,

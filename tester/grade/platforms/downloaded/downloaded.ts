@@ -1,6 +1,7 @@
 /** A class folder that `raftlab download` wrote. Its class file has the students, their teams, times and deadlines. */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { isFolder, namesIn } from "../../../base/disk";
 import { groupBy } from "../../../base/group-by";
 import { isDocument } from "../../../submission/file-name";
 import type { ListedSubmission, Manifest, Platform } from "../platform";
@@ -45,5 +46,10 @@ function readClassFile(text: string, file: string): Manifest {
 /** A missing report or video changes no grade. */
 function whyIncomplete(folder: string, missing: readonly string[]): string | undefined {
   const path = missing.find((each) => !isDocument(each) && !existsSync(join(folder, each)));
-  return path && `The download lacks its file "${path}". Run raftlab download again, or put that file there yourself.`;
+  if (path !== undefined)
+    return `The download lacks its file "${path}". Run raftlab download again, or put that file there yourself.`;
+  const isEmpty = isFolder(folder) && namesIn(folder).length === 0;
+  return isEmpty
+    ? "It has no file, so it may be typed text or a link. Look on the platform, and put its code into its folder."
+    : undefined;
 }
