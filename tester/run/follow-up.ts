@@ -2,8 +2,8 @@
  * The follow-ups of a passing run: its audits and, in some tests, walks.
  *
  * They happen inside the request for one seed, so they depend on neither the order of runs nor the number of jobs. Each
- * has its own limits on time and memory. A failed one is repeated from its token before it is reported, unless that is
- * how it was played. So the report shows exactly what a replay will.
+ * has its own limits on time and memory. A failed one is repeated from its token before it is reported, so the report
+ * shows exactly what a replay will. Only a long one that was played from that very token isn't.
  */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";

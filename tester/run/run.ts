@@ -18,6 +18,7 @@ import { lawsOf, protocolOf } from "../protocols/protocols";
 import { UNCHECKED } from "../score/families";
 import type { Language } from "../submission/language";
 import { languageOf } from "../submission/languages";
+import { LONG_EVENTS } from "./limits";
 import type { RunOutcome, RunStats } from "./outcome";
 import { Execution, type RunOptions } from "./execution";
 import { withUnfinishedAudit } from "./audit/stall-warnings";
@@ -218,7 +219,7 @@ const NOT_REPEATED = "An extra run didn't pass at first, but passed when it was 
 /**
  * Returns a failed run as its token plays it. If that passes, the verdict is `unknown`.
  *
- * @param played the execution that failed. If it had fresh realms and the same edits, it isn't repeated.
+ * @param played the execution that failed. A long one may be returned as it is, with no CPU time of its own.
  * @throws Error if the rerun passes and the failure was in shared realms
  */
 export async function confirmFailure(
@@ -226,7 +227,7 @@ export async function confirmFailure(
   played?: Execution,
 ): Promise<Run> {
   const asked: Parameters<typeof runOnce> = [loaded, scenario, seed, edits, { ...options, skipsHash: false }];
-  if (played !== undefined && isSameAsReplay(played, edits, options))
+  if (played !== undefined && standsForReplay(played, edits, options))
     return finishRun({ first: played, last: played }, cpuMs(), asked);
   // Two traces of a heavy load may not fit in memory.
   if (played !== undefined) discard(played.trace.events);
@@ -236,9 +237,13 @@ export async function confirmFailure(
   return { ...run, outcome: { ...run.outcome, verdict: "unknown", reason: NOT_REPEATED } };
 }
 
-/** An audit with a power cut starts from another run's events, whereas its replay plays them too. */
-function isSameAsReplay({ edited }: Execution, edits: string, options: RunOptions | undefined): boolean {
-  return !options?.isShared && edited.last("powerCut") === undefined && printEdits(edited.all) === edits;
+/**
+ * Whether a failed execution can stand for its replay, which would take seconds. An error is always repeated, because a
+ * stack overflow depends on the process. An audit with a power cut starts from another run's events.
+ */
+function standsForReplay({ edited, trace, failure }: Execution, edits: string, options?: RunOptions): boolean {
+  if (options?.isShared || trace.events.length <= LONG_EVENTS || failure?.law === submissionErrors.name) return false;
+  return edited.last("powerCut") === undefined && printEdits(edited.all) === edits;
 }
 
 function outputBefore(

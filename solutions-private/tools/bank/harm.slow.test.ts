@@ -180,7 +180,7 @@ describe("a flood in every walk", () => {
     return { outcome, begun };
   }
 
-  test("costs points in the third, and none is played twice in fresh realms", async () => {
+  test("costs points in the third, and none is played twice", async () => {
     const { outcome, begun } = await follow(floodsAt(200), 1_000_000);
     expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "budget" }, harm: "repeated" });
     expect(begun.slice(2)).toEqual([outcome.edits]);
@@ -192,6 +192,12 @@ describe("a flood in every walk", () => {
     const { outcome, begun } = await follow(BURSTS_AND_THROWS, 1_000_000, { audits: "all", walks: "quick" });
     expect(outcome.harm).toBe("wrong result");
     expect(new Set(begun).size).toBe(1);
+  });
+
+  test("is an exception: a walk that throws is repeated", async () => {
+    const throws = after("    this.readPersist();", 'setTimeout(() => { throw new Error("no"); }, 200);');
+    const { outcome, begun } = await follow(throws, 1);
+    expect(begun).toEqual([outcome.edits, outcome.edits]);
   });
 
   test("is a warning if there is only one walk", async () => {
