@@ -25,14 +25,8 @@ const (
 //go:noescape
 func note(kind, number, goroutine int32, address unsafe.Pointer)
 
-// The goroutine of the latest note.
-var running int32
-
 func tell(kind, number int32, address unsafe.Pointer) {
-	if current := int32(goroutine.Current()); current != running {
-		running, repeats = current, 0
-	}
-	note(kind, number, running, address)
+	note(kind, number, int32(goroutine.Current()), address)
 }
 
 // Ran begins a branch.

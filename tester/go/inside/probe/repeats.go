@@ -3,11 +3,12 @@ package probe
 import (
 	"unsafe"
 
+	"raftlab/goroutine"
 	"raftlab/realm"
 )
 
 // A loop that spins takes the same branches and reads the same values in each pass, millions of times in a run. So after
-// repeatsMax such notes in a row, the rest are left out, until one differs. Each probe's latest value is still the right one.
+// repeatsMax such notes in a row, the rest are left out, until one differs. A change behind a pointer isn't noticed.
 const repeatsMax = 32
 
 // latestNote is the latest note of a probe or a branch.
@@ -21,14 +22,16 @@ var (
 	latest [1 << 12]latestNote
 	// How many notes in a row have repeated their probe's or branch's latest one in this event.
 	repeats int
+	// The goroutine of those notes.
+	running uintptr
 )
 
 // isLeftOut records a note of a probe or a branch, and reports whether the host can do without it.
 func isLeftOut(kind, number int32, fingerprint uint64) bool {
 	key := 2*number + kind
 	now, before := latestNote{key, int32(realm.Event()), fingerprint}, &latest[key&int32(len(latest)-1)]
-	if *before != now {
-		*before, repeats = now, 0
+	if current := goroutine.Current(); *before != now || current != running {
+		*before, repeats, running = now, 0, current
 		return false
 	}
 	repeats++
