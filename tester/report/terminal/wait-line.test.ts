@@ -6,8 +6,8 @@ const FLOOD = { kind: "flood", node: 0, servers: 3, rate: 830 } as const;
 
 test.each<[Partial<Wait>, string]>([
   [{}, "Waiting 4 s for 2b/backup"],
-  [{ isStuck: true }, "Waiting 4 s for 2b/backup: your code may be in an endless loop"],
-  [{ stage: "extra run", busy: FLOOD }, "Waiting 4 s for an extra run of 2b/backup: S0 floods, 830 RPCs a second"],
+  [{ isStuck: true }, "Waiting 4 s for 2b/backup: no progress, maybe an endless loop"],
+  [{ stage: "extra run", busy: FLOOD }, "Waiting 4 s for extra runs of 2b/backup: S0 floods, 830 RPCs a second"],
   [
     { stage: "recording", scenario: "disconnected-follower", busy: { ...FLOOD, kind: "spin", node: 1 } },
     "Waiting 4 s for a replay of 2b/disconnected-follower: S1 spins or polls",

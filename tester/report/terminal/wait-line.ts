@@ -6,13 +6,13 @@ import { clipToRows } from "./rows";
 
 const STAGES: Readonly<Record<Wait["stage"], Shown>> = {
   "ordinary run": line``,
-  "extra run": line`an extra run of `,
+  "extra run": line`extra runs of `,
   recording: line`a replay of `,
 };
 
 /** Returns the reason for the wait in full, and in brief. */
 function reasonsOf({ busy, isStuck }: Wait): [Shown, Shown] {
-  if (isStuck) return [line`: your code may be in an endless loop`, line`: maybe an endless loop`];
+  if (isStuck) return [line`: no progress, maybe an endless loop`, line`: no progress`];
   if (busy === undefined) return [line``, line``];
   const node = shownLine(nameOf(busy.node, busy.servers));
   if (busy.kind === "flood") return [line`: ${node} floods, ${busy.rate} RPCs a second`, line`: ${node} floods`];

@@ -103,7 +103,7 @@ export type Notice =
   | { kind: "follow-up"; edits: string }
   /** The current run has done enough work to get more CPU time (limits.ts). */
   | { kind: "progress" }
-  /** The request is taking a while, and its current run is getting on. */
+  /** The request is taking a while, and its current run makes progress. */
   | { kind: "busy"; busy?: BusyNode | undefined };
 
 /** The two-way pipe for messages, one line of JSON each. */

@@ -33,6 +33,7 @@ if (mode === "self-test") process.exit();
 const watch = mode === "watched" ? new Watch() : mode === "announced" ? new Announcer() : undefined;
 let loaded: Bootable | { unloadable: string } | undefined;
 const passed = new PassedRuns();
+let scopeOfPassed: string | undefined;
 
 function notify(notice: Notice): void {
   if (notice.kind === "progress") passed.makeRoom();
@@ -43,6 +44,8 @@ async function answer({ request, scope, own }: ToChild & { kind: "run" }): Promi
   if (loaded === undefined) return { kind: "fault", text: "a run was requested before a program was loaded" };
   if ("unloadable" in loaded) return { kind: "unloadable", text: loaded.unloadable };
   useScope(scope);
+  if (scope !== scopeOfPassed) passed.clear();
+  scopeOfPassed = scope;
   try {
     // A mistake in a student's own scenario is located by its stack, which a shared realm's stack writer would drop.
     const asked = own === undefined ? request : { ...request, isShared: undefined };

@@ -10,7 +10,7 @@ export interface Wait {
   /** The wall time so far. */
   waitedMs: number;
   busy?: BusyNode | undefined;
-  /** Whether the run has used seconds of CPU time without getting on. */
+  /** Whether the run has used seconds of CPU time without any progress. */
   isStuck: boolean;
 }
 

@@ -7,12 +7,12 @@ import { sumBy } from "../../base/sum";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { HeldRun, RunHolder } from "../perform";
 
-/** The estimated memory of all held traces. A lab part of a correct program needs less than a fifth of it. */
-const BYTES_MAX = 64 * 1_048_576;
+/** The share of the heap's limit that held traces may take. Most of it goes to the logs that servers have saved. */
+const HELD_SHARE_MAX = 0.35;
 const BYTES_AN_EVENT = 120;
 
 /** The share of the heap's limit above which a growing run gets that memory back. */
-const HEAP_SHARE_MAX = 0.5;
+const HEAP_SHARE_MAX = 0.6;
 
 function textLengthOf(event: TraceEvent): number {
   if (event.kind === "save") return event.sizeBytes + (event.snapshotBytes ?? 0);
@@ -21,11 +21,12 @@ function textLengthOf(event: TraceEvent): number {
 
 export class PassedRuns implements RunHolder {
   private readonly runs = new Map<string, HeldRun & { bytes: number }>();
+  private readonly bytesMax = getHeapStatistics().heap_size_limit * HELD_SHARE_MAX;
 
   hold(key: string, held: HeldRun): void {
     const { events } = held.run.whole ?? held.run.trace;
     const bytes = sumBy(events, (event) => BYTES_AN_EVENT + textLengthOf(event));
-    if (bytes + sumBy([...this.runs.values()], (each) => each.bytes) <= BYTES_MAX)
+    if (bytes + sumBy([...this.runs.values()], (each) => each.bytes) <= this.bytesMax)
       this.runs.set(key, { ...held, bytes });
   }
 

@@ -42,8 +42,8 @@ export interface Searched {
 type LeadTest = Omit<Candidates, "others"> & { tally: Tally };
 
 /** A twin's run that breaks only unchecked laws still gets its audits and walks, which may fail in a worse way. */
-function isFailed({ original }: Tally, { verdict, shown }: ScenarioResult): boolean {
-  return verdict === "fail" && (original === undefined || !isFailedFollowUp(shown!));
+function isFailed({ isTwin }: Tally, { verdict, shown }: ScenarioResult): boolean {
+  return verdict === "fail" && (!isTwin || !isFailedFollowUp(shown!));
 }
 
 /** The choice doesn't depend on the order in which runs finish. */
@@ -109,17 +109,18 @@ export class FirstFailure {
   private leadOfTest(tally: Tally): LeadTest | undefined {
     const result = tally.result();
     if (isFailed(tally, result)) return { tally, failure: result, isRepeated: false };
-    if (result.shown !== undefined && isFailedFollowUp(result.shown) && tally.original !== undefined) return undefined;
+    if (tally.isTwin && result.shown !== undefined && isFailedFollowUp(result.shown)) return undefined;
     const isUnwritten = result.verdict === "not-started" && !isFailedFollowUp(result.shown!);
     if (isUnwritten || this.suite.endsAfter(result)) this.end();
     return undefined;
   }
 
+  /** Yields the ordinary runs of the lab part's tests that come after the failure in its round. */
   private async *others({ tally: own, failure }: LeadTest): AsyncGenerator<ScenarioResult> {
     const { suite, open } = this;
     if (suite.endsAfter(failure)) return;
     for (const twin of twinsIn(suite.rounds)) {
-      const isOpen = open.includes(own.original === undefined ? twin.original! : twin);
+      const isOpen = open.includes(own.isTwin ? twin : twin.original!);
       if (!isOpen || twin.scenario === own.scenario || twin.scenario.lab !== failure.lab) continue;
       for (const seed of twin.firstSeeds(AUDITED_QUICK_SEEDS)) {
         const reply = await suite.run(twin, seed);

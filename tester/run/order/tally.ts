@@ -101,6 +101,11 @@ export class Tally {
     this.takesSpares = options.takesSpares ?? false;
   }
 
+  /** Whether this tally only has a test's ordinary runs (run-order.ts). */
+  get isTwin(): boolean {
+    return this.original !== undefined;
+  }
+
   /** The number of runs needed, based on the results so far. */
   get total(): number {
     return this.last + 1;

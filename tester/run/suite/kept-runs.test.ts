@@ -22,14 +22,20 @@ function outcomeOf({ scenario, seed, edits }: RunRequest, ordinary: Readonly<Rec
  * Returns the tokens of the failures that are reported, and of the runs before the first of them.
  *
  * @param ordinary the law that each failing test breaks
+ * @param stop is aborted during the first run
  */
-async function suiteWithKept(kept: { seed: number; edits: string }, ordinary: Readonly<Record<string, string>>) {
+async function suiteWithKept(
+  kept: { seed: number; edits: string },
+  ordinary: Readonly<Record<string, string>>,
+  stop?: AbortController,
+) {
   const shown: string[] = [];
   const before: string[] = [];
   const runner: Runner = {
     run: (request) => {
       const outcome = outcomeOf(request, ordinary);
       if (shown.length === 0) before.push(outcome.token);
+      stop?.abort();
       return Promise.resolve({ outcome });
     },
     beside: () => runner,
@@ -43,6 +49,7 @@ async function suiteWithKept(kept: { seed: number; edits: string }, ordinary: Re
       base: 1,
       jobs: 1,
       keepGoing: false,
+      ...(stop && { signal: stop.signal }),
       gated: {} as Program,
       newRunner: () => runner,
       kept: [{ lab: "2a", scenario: "initial-election", ...kept }],
@@ -79,6 +86,11 @@ test.each([
 ])("if a counterexample's own test breaks the law %j, the first failure is %s", async (law, first) => {
   const { shown } = await suiteWithKept({ seed: 1, edits: LIST }, { "initial-election": law });
   expect(shown[0]).toBe(first);
+});
+
+test("a kept walk doesn't start after Ctrl-C", async () => {
+  const { before } = await suiteWithKept({ seed: 1, edits: WALK }, {}, new AbortController());
+  expect(before).not.toContain(`initial-election/1${WALK}`);
 });
 
 test("a kept seed comes before the tests", async () => {

@@ -172,7 +172,7 @@ export class RoleSuite {
   }
 
   private async playKeptFirst({ kept, reports, runs }: StartedSuite): Promise<KeptResults | undefined> {
-    if ((this.options.kept ?? []).length === 0) return undefined;
+    if (!this.options.kept?.length) return undefined;
     if (this.options.chooseFirst === undefined) return reports.playKept((runner) => kept.playRest(runner));
     return reports.playKept((runner) => kept.playOrdinary(runner, (run) => this.breaksLawOf(run, runs)));
   }
@@ -193,7 +193,7 @@ export class RoleSuite {
     first: FirstFailure,
     lab: string,
   ): Promise<void> {
-    if (first.isOver || this.isOver || (this.options.kept ?? []).length === 0) return;
+    if (first.isOver || this.isOver || this.options.signal?.aborted || !this.options.kept?.length) return;
     const results = await reports.playKept((runner) => kept.playRest(runner, lab));
     if (results === undefined) return;
     await this.typechecked.promise;

@@ -26,11 +26,12 @@ export class SeedRuns {
 
   /** Executes one seed. Returns undefined if the suite was canceled. */
   run(tally: Tally, seed: number): Promise<RunReply | undefined> {
-    if (tally.original === undefined) return this.runInFull(tally, seed);
+    if (!tally.isTwin) return this.runInFull(tally, seed);
     const runs = getOrInsert(this.ordinary, tally.scenario, () => new Map());
     return getOrInsert(runs, seed, () => this.runOrdinary(tally.original!, seed));
   }
 
+  /** @param tally the twin's original. It shapes the request and counts the time, since it takes over the run. */
   private async runOrdinary(tally: Tally, seed: number): Promise<RunReply | undefined> {
     const request = { ...this.requestOf(tally, seed), followUpPlan: undefined, awaitsFollowUps: true } as const;
     const reply = await this.execute(tally, request);

@@ -6,7 +6,7 @@ import { getOrInsert } from "../../base/get-or-insert";
 import type { EarlyStep } from "../order/early-runs";
 import type { RunReply } from "../child/child-messages";
 import type { FirstFailure } from "../order/first-failure";
-import { twinsIn, type Round } from "../order/run-order";
+import type { Round } from "../order/run-order";
 import { longTestsBefore } from "../order/long-runs";
 import { addSpareSeeds, totalOf, type Tally } from "../order/tally";
 import type { RoleJob } from "./options";
@@ -127,7 +127,7 @@ export class Workers {
 
   /** A twin's seeds are needed only during the search for the first failure. */
   private take(tally: Tally, position: number): ReturnType<Tally["take"]> {
-    return tally.original !== undefined && this.work.first.isOver ? undefined : tally.take(position);
+    return tally.isTwin && this.work.first.isOver ? undefined : tally.take(position);
   }
 
   private async runSteps(worker: number, steps: Steps): Promise<void> {
@@ -150,15 +150,19 @@ export class Workers {
     if (early !== undefined && !isRetried) Object.assign(early, { isDone: true, reply: answer });
     if (answer === undefined) return undefined;
     if (early !== undefined && this.options.endsAfter?.(tally.resultOf(answer))) this.isEarlyCut = true;
-    if (tally.original === undefined) this.forgoSparesIfLast(tally);
-    else this.doneByTwins++;
-    this.reportProgress(++this.done);
+    if (tally.isTwin) this.doneByTwins++;
+    else {
+      this.done++;
+      this.forgoSparesIfLast(tally);
+    }
+    this.reportProgress();
     return needsMore ? { tally, ...tally.take()!, early: isRetried ? early : undefined } : undefined;
   }
 
-  private reportProgress(done: number): void {
-    const { tallies, rounds, first } = this.work;
-    const total = totalOf(tallies) + (first.isOver ? this.doneByTwins : totalOf(twinsIn(rounds)));
+  /** A seed is half done when its twin has played it. */
+  private reportProgress(): void {
+    const total = totalOf(this.work.tallies);
+    const done = Math.max(this.done, Math.floor((this.done + this.doneByTwins) / 2));
     this.work.progress(Math.min(done, total), total);
   }
 
