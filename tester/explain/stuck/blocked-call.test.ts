@@ -20,6 +20,7 @@ test("the tester's blocked call is named, and comes first", () => {
 
 test.each([
   ["the tester waits for a lock", ["a goroutine waits for a lock at Raft.GetState (raft/raft.go:1)", ...START]],
+  ["the method belongs to another type", ["a goroutine waits for a condition at replicator.Start (raft/raft.go:7)"]],
   ["a service has made the call", [...START, "  called by KVServer.Get (kvraft/server.go:4)"]],
 ])("the report stays as it is if %s", (_, frames) => {
   const violation = deadlockOf(LEFTOVER, ...frames);

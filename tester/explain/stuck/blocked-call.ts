@@ -4,7 +4,8 @@ import { parseFrame } from "../../engine/trace/stack-frame";
 import type { Violation } from "../../laws/violation";
 
 /** The functions that the tester calls and waits for, in all editions of the course. */
-const TESTER_CALLS = /(?:^|\.)(Start|PutCommand|GetState|Kill|Stop|Make|NewPeer|StartKVServer)$/;
+const TESTER_CALLS =
+  /^(?:Raft\.(?:Start|PutCommand|GetState|Snapshot|Kill|Stop)|\w*Server\.Kill|Make|MakeRSM|NewPeer|StartKVServer)$/;
 
 interface Thread {
   /** Its innermost frame, and then the callers. */
@@ -25,7 +26,7 @@ function threadsIn(lines: readonly string[]): Thread[] {
     .map((text) => {
       const frames = text.split("\n");
       const outermost = parseFrame(frames.at(-1))?.name?.split(" ").at(-1) ?? "";
-      return { frames, call: TESTER_CALLS.exec(outermost)?.[1] };
+      return { frames, call: TESTER_CALLS.exec(outermost)?.[0].split(".").at(-1) };
     });
 }
 

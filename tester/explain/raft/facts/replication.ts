@@ -24,11 +24,16 @@ interface FollowerCalls {
   lately: readonly ObservedCall[];
 }
 
-/** If no follower has ever applied an entry, the first fact begins with that. */
+/** The facts that say that a follower is behind what its leader has applied. */
+const FOLLOWER_BEHIND = ["not-offered", "commit-not-told", "not-applied", "follower-waits"];
+
+/** If no follower has ever applied an entry, a fact about one that is behind begins with that. */
 export function replicationFacts(end: Ending): Fact[] {
-  const isNever = end.eventsOf("apply").length > 0 && end.servers > 1 && !hasFollowerApplied(end.events);
+  const isNever = !hasFollowerApplied(end.events);
   return stuckStep(end).map((each, i) =>
-    isNever && i === 0 ? { ...each, text: `No follower has ever applied an entry. ${each.text}` } : each,
+    isNever && i === 0 && FOLLOWER_BEHIND.includes(each.kind)
+      ? { ...each, text: `No follower has ever applied an entry. ${each.text}` }
+      : each,
   );
 }
 
