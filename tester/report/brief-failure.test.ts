@@ -51,6 +51,9 @@ test("without a cause, the story's last steps come before further commands", () 
   }));
   const options = { codeContext: { tell: () => ({ steps, lanes: [] }) }, shrinkOffer: shown("Counterexample") };
   expect(screenOf(8, {}, options)).toMatch(/What led to this:\n +2\. 0.000 s {2}S1 votes.\n +3\. .*S2 wins.$/);
+  expect(screenOf(20, {}, { codeContext: { tell: () => ({ steps: steps.slice(2), lanes: [] }) } })).not.toContain(
+    "wins",
+  );
   expect(screenOf(20, {}, options)).toMatch(/1\. .*S0 wins[^]*Counterexample$/);
   expect(screenOf(20, { frames: ["at f (raft.ts:1:1)"], law: "submission" }, options)).not.toMatch(/wins|Counterex/);
 });

@@ -75,7 +75,10 @@ function lastStepsPart({ violation }: Failure, { codeContext, width = WIDTH }: B
     const all = codeContext?.tell?.().steps ?? [];
     // The end of a wait only repeats the law.
     const steps = all.filter(({ text }) => text !== violation.what);
-    const versions = steps.map((_, skipped) => [line`  What led to this:`, ...stepLines(steps, width, skipped)]);
+    // One step alone either repeats the failure, or seems to be its cause.
+    const versions = steps
+      .slice(0, -1)
+      .map((_, skipped) => [line`  What led to this:`, ...stepLines(steps, width, skipped)]);
     return versions.find((lines) => rowsOf(lines, width) <= rows) ?? [];
   };
 }
