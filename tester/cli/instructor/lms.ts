@@ -58,6 +58,11 @@ function downloadLines({ contents, fetched, replaced, problems }: DownloadResult
   const { students, submissions } = contents;
   const unclaimed = submissions.filter(({ folder }) => !students.some((student) => student.folder === folder));
   const absent = students.filter(({ version }) => version === "").map(({ name }) => name);
+  const teamless = students.filter(({ version, folder }) => version !== "" && folder === undefined);
+  const candidates = few(
+    teamless.map(({ name, login, id }) => `${name} (${login || id})`),
+    NAMED_MAX,
+  ).join(", ");
   const listed = (heading: string, names: readonly string[]): string[] =>
     names.length === 0 ? [] : [`${heading}: ${few(names, NAMED_MAX).join(", ")}.`];
   return [
@@ -66,7 +71,7 @@ function downloadLines({ contents, fetched, replaced, problems }: DownloadResult
     ...listed(`Older files were moved to ${join(out, EARLIER)}`, replaced),
     ...unclaimed.map(
       ({ folder }) =>
-        `All students without a team share ${folder}. Find out who wrote it, and add --match ${folder}=LOGIN when you grade.`,
+        `The students without a team share ${folder}: ${candidates}. Find out who wrote it, and add --match ${folder}=LOGIN when you grade.`,
     ),
     ...[...problems].map(([path, why]) => `${join(out, path)} is missing: ${why}.`),
   ];

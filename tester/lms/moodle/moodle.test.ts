@@ -91,7 +91,7 @@ test("a team has one folder, and the default group's work is nobody's", async ()
 
 test("an anonymous student's grade is read back, although the gradebook stays empty", async () => {
   const { url, out } = await downloaded("blind: first");
-  expect(JSON.stringify(classIn(out))).not.toMatch(/Lovelace|@/);
+  expect(JSON.stringify(classIn(out))).not.toMatch(/Lovelace|@|moodle-/);
   const { outcomes } = await upload(url, resultsOf(out, { "participant-46": 80 }));
   expect(outcomes).toMatchObject([{ kind: "same", cell: { points: 80, counted: undefined } }]);
   expect((await readSettings(url)).cautions).toEqual([expect.stringContaining("Reveal student identities")]);

@@ -17,6 +17,8 @@ const userSchema = z.object({
   username: z.string().nullish(),
   email: z.string().nullish(),
   groups: z.array(z.object({ id: z.number(), name: z.string() })).default([]),
+  /** Her number among the anonymous participants. */
+  recordid: z.number().optional(),
   groupid: z.number().optional(),
   groupname: z.string().optional(),
 });
@@ -148,7 +150,7 @@ class MoodleService implements Service {
     return {
       user: user.id,
       name: user.fullname,
-      id: user.idnumber ?? "",
+      id: isBlind(this.settings) ? `participant-${user.recordid}` : (user.idnumber ?? ""),
       login: user.username ?? user.email ?? "",
       section: sections.join(", "),
       team: group ? withoutEntities(user.groupname ?? `Group ${group}`) : "",

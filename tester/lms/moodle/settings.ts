@@ -70,7 +70,7 @@ export function describeAssignment(settings: Settings): Assignment {
   ];
   const cautions = [
     reopensAttempts(settings) &&
-      `Saving a grade can open the student's next attempt, and her page is then under "Previous attempts". To avoid that, ${GRANT_MANUALLY}.`,
+      `Saving a grade can open the student's next attempt, which moves her page to "Previous attempts" and blocks a later correction. To avoid that, ${GRANT_MANUALLY}.`,
     isBlind(settings) &&
       'Submissions are anonymous, so the gradebook stays empty until you choose "Reveal student identities".',
     settings.visible === 0 && "The assignment is hidden, so students see no page until you show it.",
