@@ -118,7 +118,8 @@ export function attribute(
 }
 
 /** If a platform flags each late upload, the others need no time. */
-function isUntimed({ platform, timing }: Owned & { timing: Timing }): boolean {
+function isUntimed({ platform, timing, open }: Owned & { timing: Timing }): boolean {
+  if (open !== undefined) return false;
   const { submittedAtMs, isFlagged, dispute, problems } = timing;
   return (
     submittedAtMs === undefined && !platform?.names?.flagsLateWork && !isFlagged && !dispute && problems.length === 0

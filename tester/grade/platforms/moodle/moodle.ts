@@ -45,8 +45,7 @@ export const MOODLE: Platform = {
     accountIn: (table, row) => ({ ...NO_ACCOUNT, participant: table.text(row, participantsIn(table)) }),
     statusIn,
     extension: DATE,
-    zoneNote:
-      "Moodle writes the worksheet's times in the zone of your profile. If that is another one, add --time-zone.",
+    zoneNote: "Moodle writes the worksheet's times in the zone of your profile, which --time-zone must name.",
     hasOtherDates: true,
   },
   gradebook: { open: (table, column) => (table.platform === MOODLE ? openWorksheet(table, column) : undefined) },
@@ -55,7 +54,7 @@ export const MOODLE: Platform = {
     ...(gradebook === undefined
       ? []
       : [
-          `In the assignment's submissions, choose "Upload grading worksheet", and ${gradebook}. Tick "Allow updating records that have been modified more recently", or Moodle may skip students who have a grade.`,
+          `In the assignment's submissions, choose "Upload grading worksheet", and ${gradebook}. Tick "Allow updating records that have been modified more recently", or Moodle may skip students who have a grade. If attempts are granted automatically, each grade uses one up.`,
         ]),
     ...(feedback === undefined ? [] : [`Choose "Upload feedback files in a zip", and ${feedback}.`]),
     ...(pages === undefined ? [] : [`Attach each student's own page from ${pages} as a feedback file.`]),
