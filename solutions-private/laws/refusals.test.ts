@@ -70,6 +70,7 @@ test.each<[string, number, TimedEventData[]]>([
 const served: TimedEventData[] = [
   { kind: "send", server: C0, to: G1, call: 1, method: METHOD, args: "{}", atMs: 9_500 },
   { kind: "deliver", server: G1, from: C0, call: 1, copy: 0, atMs: 9_501 },
+  applies(9_505),
   { kind: "answer", server: G1, to: C0, call: 1, reply: '{"status":"OK"}', atMs: 9_505 },
 ];
 const fires = (atMs: number): TimedEventData => ({ kind: "fire", server: G1, timer: 1, atMs });
@@ -78,6 +79,7 @@ test.each<[string, number, number, TimedEventData[], boolean]>([
   ["at once", 900, 0, [], true],
   ["at once", 1_100, 0, [], false],
   ["at once, after a result", 900, 0, served, false],
+  ["at once, after a result from its table", 900, 0, served.filter(({ kind }) => kind !== "apply"), true],
   ["when it polls, after a result", 900, 3, [...served, fires(10_003)], true],
   ["when it polls", 900, 3, [fires(10_003)], true],
   ["when it polls and applies", 900, 3, [fires(10_003), applies(10_003)], true],

@@ -1,6 +1,7 @@
 /** The wrong program that proves each story of faults: the story fails it, although its test's own run passes. */
 import { allMutants, bankOf, REFERENCE } from "./bank";
 import type { Change, Changed } from "./change";
+import { replicatedMutants } from "./versioned/replicated-mutants";
 
 export interface Proof {
   /** The lab part whose audits of the story fail the program. */
@@ -17,6 +18,8 @@ function mutant(lab: string, name: string): Proof {
 function changed(lab: string, ...changes: Change[]): Proof {
   return { lab, program: { ...(lab.startsWith("vr") ? VR : REFERENCE), changes } };
 }
+
+const REFUSES_FIRST = replicatedMutants.find(({ name }) => name === "first-submit-of-a-term-is-refused")!;
 
 const ON_SUCCESS = "} else if (reply.success) {";
 
@@ -108,6 +111,21 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
       this.waiters.set(index, { term, clerk, request, answer: deliver, taken });`,
     ),
   ),
+  // A term's first submit is refused in a timer's turn, as a layer that polls would refuse it.
+  "well-rested-leader": {
+    lab: "4a",
+    program: {
+      ...REFUSES_FIRST,
+      changes: [
+        ...REFUSES_FIRST.changes,
+        {
+          file: "versioned/rsm.ts",
+          find: "this.waiters.get(index)?.resolve(submitted);",
+          replace: "const waiter = this.waiters.get(index);\nvoid sleep(1).then(() => waiter?.resolve(submitted));",
+        },
+      ],
+    },
+  },
   "untimely-snapshot": {
     lab: "4c",
     program: {

@@ -7,6 +7,7 @@ export { echoedRequests, oldRequests } from "./clients/old-requests";
 export { waitersLeave } from "./clients/waiters-leave";
 export { lateRefusal, lateRival } from "./leaders/late-rival";
 export { secondCandidacy, secondReign } from "./leaders/second-reign";
+export { wellRestedLeader } from "./leaders/well-rested-leader";
 export { bareSnapshot } from "./outages/bare-snapshot";
 export { caughtUp, halfCaughtUp } from "./outages/caught-up";
 export { longOutage } from "./outages/long-outage";

@@ -17,7 +17,10 @@ export const NOTICE_MS = SETTLE_MS;
 export interface Reign {
   term: number;
   electedUs: number;
-  /** Whether its service has returned OK, and so knows that it leads. The law that reads the replies sets this. */
+  /**
+   * Whether its service has committed a request and returned OK, and so knows that it leads. The law that reads the
+   * replies sets this.
+   */
   hasServed?: boolean;
   /** The last time that one of its timers fired. */
   firedUs: number;

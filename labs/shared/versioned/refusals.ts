@@ -2,8 +2,8 @@
  * The law that a healthy leader doesn't return ErrWrongLeader. A handler may have a timeout, so the law judges a
  * refusal only if nothing can have held up the request: no fault, no slow link, and no follower that needs repair.
  *
- * A service may also poll its server's term, and refuse until it has noticed an election. Without a timer, that
- * explains neither a refusal in response to a commit, nor one after a result in the same term.
+ * A service may also poll its server's term, and refuse until it has noticed an election. A refusal in a turn without a
+ * timer isn't excused if it answers a commit, or if it follows a result in the same term.
  */
 import { AGREE_WITHIN_MS, law, type EventOf, type LawContext, type LawFinding, type NodeId } from "raftlab/kit";
 import { fieldsOf, show } from "./history";
@@ -106,7 +106,7 @@ export function leadersDontRefuse(method: string, settings: Partial<Settings> = 
     const refusedBy = (answer: EventOf<"answer">, arrival: Arrival, reign: Reign): Arrival | undefined => {
       const { status } = fieldsOf(JSON.parse(answer.reply));
       if (status === "ErrWrongLeader") return mayRefuse(arrival, reign, answer.atUs) ? undefined : arrival;
-      reign.hasServed ||= status === "OK";
+      reign.hasServed ||= status === "OK" && reign.appliedUs >= arrival.delivery.atUs;
       if (!mustAnswer || answer.atUs - arrival.delivery.atUs > PROMPT_US) return undefined;
       return [...arrivals.values()].find((each) => isForgotten(each, reign, arrival.delivery));
     };

@@ -203,7 +203,7 @@ export class Stalls {
   /** Releases all threads, by default the latest first. */
   releaseAll(order?: "earliest first"): void {
     const all = [...this.current];
-    for (const stall of order === undefined ? all.reverse() : all) this.release(stall);
+    for (const stall of order === "earliest first" ? all : all.reverse()) this.release(stall);
   }
 
   /** Releases a thread in a turn of its own. On a paused server, that waits for the next turn or {@link releaseAll}. */

@@ -5,6 +5,7 @@
  * The server is paused until its handlers' timers are overdue. So they give up at a known instant, whatever their
  * timeout or their rate of polling, and the wait costs nothing.
  */
+import { SETTLE_MS } from "../../engine/cluster/bounds";
 import type { Hold } from "../../engine/cluster/verbs";
 import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type StoryContext } from "../kit";
 import { stretch } from "../log-steps";
@@ -12,9 +13,6 @@ import { playStory } from "../story";
 
 /** Longer than the usual timeouts of handlers. */
 const TIMEOUT_MS = 5_100;
-
-/** The longest time that a handler takes to notice that its server has stopped leading. */
-const NOTICE_MS = 1_000;
 
 /** Enough for the turns of one instant, and too short for a new timer. */
 const INSTANT_MS = 0.1;
@@ -95,9 +93,9 @@ function follow(entries: "sent" | "lost"): Way {
     await (entries === "lost" && traits.compacts ? stretch(context, successor) : context.commit(successor, 2));
     await cluster.sleep(HEARTBEAT_MS);
     const { applied } = cluster.server(leader);
-    await letWaitersLeave(context, leader, NOTICE_MS);
+    await letWaitersLeave(context, leader, SETTLE_MS);
     cluster.release(news);
-    await cluster.waitUpTo(NOTICE_MS, () => cluster.server(leader).applied > applied);
+    await cluster.waitUpTo(SETTLE_MS, () => cluster.server(leader).applied > applied);
     await cluster.sleep(ROUND_TRIP_MS);
     cluster.release(retries);
   };
@@ -106,7 +104,7 @@ function follow(entries: "sent" | "lost"): Way {
 /** The server is elected again, and applies its own entries as leader. */
 const leadAgain: Way = async (context, leader) => {
   const { successor, retries, news } = await depose(context, leader, "sent");
-  const goesOn = await letWaitersLeave(context, leader, NOTICE_MS);
+  const goesOn = await letWaitersLeave(context, leader, SETTLE_MS);
   news.drop();
   if (goesOn) await context.electFirst(context.majorityWith([leader], successor));
   await admitRequests(context, retries);

@@ -32,8 +32,8 @@ export const GROWTHS: Readonly<Record<DimensionName, Growth>> = {
 };
 
 /**
- * Returns the dimensions in which a test's walks may be large. A lab with groups states no ranges, and a lab part's own
- * service reaches those of a substitute.
+ * Returns the dimensions in which a test's walks may be large. A lab with groups states no ranges. A substitute's walks
+ * stay small, because the lab part's other walks test the ranges.
  */
 export function dimensionsOf(traits: TestTraits): DimensionName[] {
   if (traits.subject === "groups" || traits.isSubstitute || traits.servers < SERVERS_MIN) return [];

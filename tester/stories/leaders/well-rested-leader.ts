@@ -1,0 +1,18 @@
+/** A new leader gets its first request only when even a service that polls must have noticed the election. */
+import { SETTLE_MS } from "../../engine/cluster/bounds";
+import { HEARTBEAT_MS, type Story } from "../kit";
+
+export const wellRestedLeader: Story = {
+  name: "well-rested-leader",
+  summary: "sent a new leader its first request after more than a second",
+  family: "outages",
+  audits: { service: [[]] },
+  isBasic: true,
+  async play(context, leader) {
+    await context.untilIdle();
+    await context.elect(context.majorityWith([], leader));
+    await context.endFaults();
+    await context.cluster.sleep(SETTLE_MS + 2 * HEARTBEAT_MS);
+    await context.workload.demandProgress();
+  },
+};
