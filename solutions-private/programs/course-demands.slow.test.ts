@@ -45,8 +45,8 @@ const RESULTS = "a-leader-gives-each-submit-its-result";
 test.each([
   ["snapshot-index-one-too-low", "4c/counter/1", ORDER, ORDER],
   ["snapshot-index-one-too-low", "4c/counter-under-faults/1", ORDER, "no such test"],
-  ["first-submit-of-a-term-is-refused", "4a/basic/1", RESULTS, "pass"],
-  ["first-submit-of-a-term-is-refused", "4b/speed/1", "a-healthy-leader-doesn-t-refuse", "pass"],
+  ["first-submit-of-a-term-is-refused", "4a/basic/3", RESULTS, "pass"],
+  ["first-submit-of-a-term-is-refused", "4b/one-partition/1", "a-healthy-leader-doesn-t-refuse", "pass"],
   ["every-tenth-submit-is-forgotten", "4a/concurrent/1", RESULTS, RESULTS],
   ["submit-waits-at-a-candidate", "4a/followers-refuse/1", RESULTS, "pass"],
   ["equal-requests-are-executed-once", "4a/identical-requests/1", OWN_RESULT, "no such test"],

@@ -10,6 +10,8 @@ export const wellRestedLeader: Story = {
   isBasic: true,
   async play(context, leader) {
     await context.untilIdle();
+    // The request must also be the first entry that the new leader applies.
+    await context.untilCaughtUp(context.servers, leader, 2 * HEARTBEAT_MS);
     await context.elect(context.majorityWith([], leader));
     await context.endFaults();
     await context.cluster.sleep(SETTLE_MS + 2 * HEARTBEAT_MS);
