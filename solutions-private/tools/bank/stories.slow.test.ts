@@ -35,6 +35,7 @@ import { shareOf } from "../../../tester/dev/sample.fixture";
 // Under later defaults, walks replace some of the stories.
 const COURSE = { ...currentCourse(), defaults: "0.7" as const };
 useCourse(() => COURSE);
+afterEach(() => useCourse(() => COURSE));
 
 const VR = bankOf("vr").variants[0];
 const VERSIONED: Changed = { name: "versioned", elective: "versioned", changes: [] };
@@ -85,7 +86,9 @@ async function firstFailure(play: () => Promise<Run>): Promise<Run> {
 const PLAIN = STORIES.filter(({ name, audits, stalls }) => !isWithStalls(name) && (audits ?? !stalls));
 
 test.each(PLAIN.map(({ name }) => name))("%s exposes a bug that its test misses", async (name) => {
-  const { lab, program: source } = PROOFS[name];
+  const { lab, program: source, defaults } = PROOFS[name];
+  const course = defaults === undefined ? COURSE : { ...COURSE, defaults };
+  useCourse(() => course);
   const program = new LoadedProgram(await buildProgram(source, labPart(lab).role));
   expect((await tryStory(program, lab, storyNamed(name), 24)).failure).toBeDefined();
   // The story must do the harm itself, and not only the one that follows it.
