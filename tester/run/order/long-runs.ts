@@ -4,6 +4,7 @@
  */
 import { findScenario } from "../../course/registry";
 import { walkEventsOf } from "../search/walks";
+import type { Round } from "./run-order";
 import type { Tally } from "./tally";
 
 function searches({ scenario: { lab, name } }: Tally): boolean {
@@ -13,8 +14,10 @@ function searches({ scenario: { lab, name } }: Tally): boolean {
 /**
  * Returns the long tests whose first seed should start just before the test `next`. With two child processes, they
  * start halfway through the lab part, and with more they start earlier. With only one, the order doesn't change.
+ * If the ordinary runs are over, little else is left, so they start at once.
  */
-export function longTestsBefore(next: Tally, tallies: readonly Tally[], jobs: number): Tally[] {
+export function longTestsBefore(next: Tally, { tallies, isOrdinary, follows }: Round, jobs: number): Tally[] {
+  if (isOrdinary || jobs === 1) return [];
   const part = tallies.filter(({ scenario }) => scenario.lab === next.scenario.lab);
-  return part[Math.floor(part.length / jobs)] === next ? part.filter(searches) : [];
+  return part[follows === undefined ? Math.floor(part.length / jobs) : 0] === next ? part.filter(searches) : [];
 }

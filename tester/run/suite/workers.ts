@@ -95,9 +95,9 @@ export class Workers {
   }
 
   /** Yields the wanted seeds that nobody has taken. */
-  private *steps({ tallies, isOrdinary }: Round, isWanted: (tally: Tally, position: number) => boolean): Steps {
-    for (const tally of tallies) {
-      for (const long of isOrdinary ? [] : longTestsBefore(tally, tallies, this.options.jobs)) {
+  private *steps(round: Round, isWanted: (tally: Tally, position: number) => boolean): Steps {
+    for (const tally of round.tallies) {
+      for (const long of longTestsBefore(tally, round, this.options.jobs)) {
         const first = isWanted(long, 0) ? long.take(0) : undefined;
         if (first !== undefined) yield { tally: long, ...first };
       }
