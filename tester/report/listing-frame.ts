@@ -9,6 +9,7 @@ import { columnsOf, cutTo, wrapLine } from "./terminal/wrap";
 /** In fewer rows than this, a shortened listing says too little. */
 const ROWS_MIN = 8;
 const COMPARISON = / ([<>]=?|[!=]==?) /;
+const LOOKUP = /\.get\(|\w\[/;
 const MARGIN = "    ";
 
 interface Layout {
@@ -48,7 +49,9 @@ function lineRows(
   const outcome = conditionNote(line)?.replace(/^this was /, "");
   const notes = outcome === undefined ? [] : [outcome];
   const values = line.values.map((read) => `${read.text} = ${read.value}`).filter((value) => !shown.has(value));
-  const needed = [...notes, ...(isRoomy && COMPARISON.test(code) ? values.slice(0, 2) : [])];
+  // A lookup that decides a condition is often the whole mistake.
+  const isTelling = outcome !== undefined && LOOKUP.test(code);
+  const needed = [...notes, ...((isRoomy || isTelling) && COMPARISON.test(code) ? values.slice(0, 2) : [])];
   if (needed.length > 0 && !fits(needed)) rows.push(blank.padEnd(hanging - 2));
   for (const value of values) {
     if (!fits([...notes, value])) continue;

@@ -185,7 +185,10 @@ class Search {
   private whereReaderStopped(nodes: readonly NodeId[]): Located | undefined {
     const { run, violation } = this;
     const isUnmet = run.events.at(violation.n)?.kind === "unmet" && !this.isCertain && this.hasClients;
-    const reader = isUnmet ? findStoppedReader(run, [...nodes, ...violation.servers], violation.n) : undefined;
+    // A replica that falls behind is held up only by its own service.
+    const others = isAboutReplicas(run.events, violation) ? [] : [...Array(run.servers).keys()];
+    const servers = [...nodes, ...violation.servers, ...others];
+    const reader = isUnmet ? findStoppedReader(run, servers, violation.n) : undefined;
     if (reader === undefined) return undefined;
     const step = reader.wait ?? (reader.lastPass && showPass(run, reader.lastPass));
     return { step, stuck: [reader.says], isLocked: true };

@@ -3,6 +3,8 @@ import { protocolIn } from "../../protocols/protocols";
 import type { Recording } from "./recording";
 
 const IMPORT = /^(?!\s*import type\b).*\bfrom\s*["'](\.[^"']*?)(?:\.[jt]s)?["']/;
+/** A line that imports a whole package. Its path ends with the package's folder. */
+const PACKAGE_IMPORT = /^\s*(?:import\s+)?(?:[\w.]+\s+)?"([^"]+\/[^"]+)"\s*(?:\/\/.*)?$/;
 
 function resolve(from: string, relative: string): string {
   const parts = from.split("/").slice(0, -1);
@@ -31,7 +33,10 @@ export function findReplicaFiles(run: Recording): ReadonlySet<string> {
   for (const file of files) {
     const paths = texts.get(file)!.flatMap((line) => IMPORT.exec(line)?.[1] ?? []);
     const imported = paths.map((path) => resolve(file, path)).flatMap((path) => [`${path}.ts`, `${path}/index.ts`]);
-    for (const each of imported) if (texts.has(each) && !handlers.has(each)) files.add(each);
+    const packages = texts.get(file)!.flatMap((line) => PACKAGE_IMPORT.exec(line)?.[1] ?? []);
+    const isInPackage = (each: string): boolean => packages.some((path) => path.endsWith(`/${resolve(each, ".")}`));
+    for (const each of [...imported, ...[...texts.keys()].filter(isInPackage)])
+      if (texts.has(each) && !handlers.has(each)) files.add(each);
   }
   return files;
 }

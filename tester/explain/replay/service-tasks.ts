@@ -149,7 +149,7 @@ export class ServiceTasks {
     const delivering = [...this.turns.values()].filter((own) => own.some(({ effects }) => effects.some(isDelivery)));
     const firsts = delivering.flatMap((own) => this.findNewStep(own) ?? []);
     const [most] = [...groupBy(firsts, (probe) => probe).values()].sort((a, b) => b.length - a.length);
-    return most !== undefined && 2 * most.length >= delivering.length ? most[0] : undefined;
+    return most !== undefined && 2 * most.length > delivering.length ? most[0] : undefined;
   }
 
   /**

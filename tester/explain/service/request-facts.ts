@@ -33,7 +33,7 @@ function labelOf({ invoke: { op, key, value } }: ServiceOperation, { send }: Rpc
 }
 
 function formatLabel(label: readonly [string, unknown][]): string {
-  return brief(label.map(([name, field]) => `${name}: ${brief(JSON.stringify(field), 14)}`).join(", "), 60);
+  return brief(label.map(([name, field]) => `${name}: ${brief(JSON.stringify(field), 21)}`).join(", "), 60);
 }
 
 function isSame(a: unknown, b: unknown): boolean {

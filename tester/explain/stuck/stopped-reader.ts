@@ -60,11 +60,11 @@ function isNeverRead(run: Recording): boolean {
   return isRecorded && service.operations.every(({ ok }) => ok === undefined);
 }
 
-/** Looks at the servers in `first` before the others. The run ends with event `n`. */
-export function findStoppedReader(run: Recording, first: readonly NodeId[], n: number): StoppedReader | undefined {
-  const { tasks, service } = RequestSteps.of(run);
+/** Looks at the servers among some nodes, in order. The run ends with event `n`. */
+export function findStoppedReader(run: Recording, nodes: readonly NodeId[], n: number): StoppedReader | undefined {
+  const { tasks } = RequestSteps.of(run);
   if (tasks.head === undefined && !isNeverRead(run)) return undefined;
-  for (const server of new Set([...first.filter((id) => id < run.servers), ...service.ids])) {
+  for (const server of new Set(nodes.filter((id) => id < run.servers))) {
     const found = findOn(run, server, n);
     if (found !== undefined) return found;
   }
