@@ -160,31 +160,3 @@ withGo("a lock's holder is named although no call of the tester hangs, and the d
     expect(codeContextOf(withRunReport(result)).stuck).toEqual([expect.stringMatching(/to send on unread\.$/)]);
   }),
 );
-
-const SPINNER = `package raft
-import "time"
-func spinUntil(limit time.Duration) {
-	for began := time.Now(); ; {
-		if isLate := time.Since(began) > limit; isLate {
-			return
-		}
-	}
-}
-`;
-
-withGo("a spin reports only its first passes in a turn, and the pass that ends it", () =>
-  inScratchFolder(async (folder) => {
-    writeForm(adding(SPINNER, "spinUntil(100 * time.Millisecond)"), folder);
-    const compiled = await compileIn({ kind: "none" }, folder, "raft", { isInstrumented: true });
-    if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
-    const states: Inspected[] = [];
-    await runOnce(await loadProgram(compiled.program), SCENARIO, 1, "", { states });
-    const turns = states
-      .filter(({ server }) => server === 0)
-      .map(({ probed = "" }) => reportsIn(probed, compiled.program.probes!))
-      .map((reports) => reports.filter(({ probe }) => probe.kind === "test" && probe.text === "isLate"))
-      .filter((tests) => tests.length > 0);
-    expect(Math.max(...turns.slice(1).map((tests) => tests.length))).toBeLessThan(20);
-    expect(turns.slice(-2).map((tests) => tests.at(-1)!.result)).toEqual(["false", "true"]);
-  }),
-);

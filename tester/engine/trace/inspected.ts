@@ -37,8 +37,6 @@ export interface Inspected {
    *   If these change, the `+` line is repeated with its id.
    * - The line `stall 2` stands where the tester's stall 2 stopped the running thread.
    *
-   * In Go, a spin leaves out the reports that only repeat each probe's latest one (go/inside/probe/repeats.go).
-   *
    * A busy turn or a long run may leave out other reports, but never waits. A turn that has lost all reports of a probe
    * starts with a line that lists those probes: `?12,14`.
    */

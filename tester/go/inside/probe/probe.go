@@ -4,7 +4,6 @@
 package probe
 
 import (
-	"time"
 	"unsafe"
 
 	"raftlab/goroutine"
@@ -31,29 +30,18 @@ func tell(kind, number int32, address unsafe.Pointer) {
 
 // Ran begins a branch.
 func Ran(branch int32) {
-	if !isLeftOut(ran, branch, 0) {
-		tell(ran, branch, nil)
-	}
+	tell(ran, branch, nil)
 }
 
 // Read returns its argument, after the host has read it from memory.
 func Read[T any](probe int32, value T) T {
-	fingerprint := fingerprintOf(unsafe.Pointer(&value), unsafe.Sizeof(value))
-	// Each read of the clock advances it by a nanosecond, which no report shows.
-	if duration, is := any(value).(time.Duration); is {
-		fingerprint = uint64(duration / time.Microsecond)
-	}
-	if !isLeftOut(read, probe, fingerprint) {
-		tell(read, probe, unsafe.Pointer(&value))
-	}
+	tell(read, probe, unsafe.Pointer(&value))
 	return value
 }
 
 // Step reports a probe that has no value. It returns true, so that it can be part of a condition.
 func Step(probe int32) bool {
-	if !isLeftOut(read, probe, 0) {
-		tell(read, probe, nil)
-	}
+	tell(read, probe, nil)
 	return true
 }
 

@@ -37,11 +37,6 @@ type Loop struct {
 	hasWaited    bool
 }
 
-// Event returns the number of the current event.
-func Event() int {
-	return events
-}
-
 // Turn counts one loop iteration, and ends the run if the event has too many.
 func Turn() {
 	if turns++; turns == turnsMax {
