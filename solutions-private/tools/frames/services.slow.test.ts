@@ -94,6 +94,12 @@ test("a retry that is answered from memory shows only its handler", async () => 
   expect(steps).toContainEqual(expect.stringMatching(/\(try \d+\) and replies .* at once, without a new entry\./));
 });
 
+test("a get that returns nothing shows the code that replied to it", async () => {
+  const { site, lines } = await store("3a/any-key-and-value", ['this.store.get(key) ?? ""', "this.store.get(key)!"]);
+  expect(site!.when).toMatch(/what ran for C\d's get$/);
+  expect(lines).toContain("this.execute(operation) = undefined");
+});
+
 test("a server that takes no snapshot shows where its last pass ended", async () => {
   const answer = "this.answer(msg.index, operation, value);";
   const { lines } = await store("3b/snapshot-size", [answer, `if (!this.waiters.has(msg.index)) return;\n${answer}`]);
@@ -123,6 +129,7 @@ test("a screen fits the listing into its rows, and marks no line", async () => {
 
 test.each([
   ["ids-from-a-counter", "4a/followers-refuse", /from before S\d restarted at .* the same id, /, /waiter\.id === id/],
+  ["kill-forgets-the-submits", "4a/shutdown", /^$/, /this\.waiters\.set\(/],
   ["any-version-creates", "1a/one-clerk", /^$/, /this\.byKey\.set\(/],
   ["no-refusal-is-a-doubt", "1a/lost-reply", /^$/, /return reply\.status; \| true/],
   ["frozen-shard-is-read", "5a/frozen-shard", /^$/, /=== "frozen"\).* \| true/],

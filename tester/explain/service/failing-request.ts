@@ -1,6 +1,10 @@
 /** Finds the request that a service's failure is about, and the write that a wrong get contradicts. */
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import type { ServiceOperation, ServiceRun, Try } from "./service-run";
+
+/** No healthy request waits this long. */
+const WAITING_US = 1_000_000;
 
 export interface FailingRequest {
   operation: ServiceOperation;
@@ -17,17 +21,36 @@ function citedOperation(run: ServiceRun, { servers, evidenceAt = [] }: Violation
   return run.operations.find(({ ok }) => ok !== undefined && evidenceAt.includes(ok.n) && servers.includes(ok.server));
 }
 
-export function findFailingRequest(run: ServiceRun, violation: Violation): FailingRequest | undefined {
-  const { n, evidenceAt = [], writeAt } = violation;
-  const kind = run.events.at(n)?.kind;
+/** Returns the oldest request that a server has left without a reply for long. */
+function waitingTry(run: ServiceRun, server: NodeId | undefined, { atUs }: TraceEvent): Try | undefined {
+  const boot = server === undefined ? undefined : run.last(server, "boot");
+  const tries = boot ? run.eventsOf("deliver", server, boot.n).flatMap(({ n }) => run.tryAt(n) ?? []) : [];
+  return tries.find(({ answer, arrival }) => answer === undefined && atUs - arrival.atUs >= WAITING_US);
+}
+
+/** Returns the try that a violation is about, unless an operation's result or a demand shows it. */
+function citedTry(run: ServiceRun, { evidenceAt = [], servers }: Violation, end: TraceEvent): Try | undefined {
+  if (["ok", "unmet", "overrun"].includes(end.kind)) return undefined;
+  if (end.kind === "throw") {
+    // A clerk that returns a value of the wrong type has usually passed on a reply.
+    const open = run.operations.findLast(({ invoke, ok }) => invoke.server === end.server && ok === undefined);
+    return run.tryAt(open?.endedBy?.answer.n);
+  }
   // A law may report a request some time after its reply, and then cites its arrival.
   const arrival = evidenceAt.find((at) => run.tryAt(at)?.arrival.n === at);
-  const cited = kind === "ok" || kind === "unmet" ? undefined : (run.tryAt(arrival) ?? run.tryAt(n));
-  const returned = kind === "ok" ? citedOperation(run, violation) : undefined;
+  const cited = run.tryAt(arrival) ?? (end.kind === "answer" ? run.tryAt(end.n) : undefined);
+  return cited ?? (evidenceAt.length === 0 ? waitingTry(run, servers.at(0), end) : undefined);
+}
+
+export function findFailingRequest(run: ServiceRun, violation: Violation): FailingRequest | undefined {
+  const end = run.events.at(violation.n);
+  const cited = end && citedTry(run, violation, end);
+  const isOfResult = end?.kind === "ok";
+  const returned = isOfResult ? citedOperation(run, violation) : undefined;
   const operation = cited?.operation ?? returned ?? run.subjectOf(violation);
   if (operation === undefined) return undefined;
   const atLeader = operation.tries.findLast(({ isAtLeader }) => isAtLeader);
   const last = cited ?? run.decidingTry(operation) ?? atLeader;
-  const write = run.operations.find(({ invoke }) => invoke.n === writeAt) ?? run.missedBy(operation);
-  return { operation, last, write: write === operation ? undefined : write, isOfResult: kind === "ok" };
+  const write = run.operations.find(({ invoke }) => invoke.n === violation.writeAt) ?? run.missedBy(operation);
+  return { operation, last, write: write === operation ? undefined : write, isOfResult };
 }
