@@ -9,7 +9,7 @@ test("long names keep both ends, and stay distinct", () => {
 });
 
 test("a name that Windows forbids changes only there, and doesn't become a source file's", () => {
-  expect(storableName("a:b.ts", "linux")).toBe("a:b.ts");
-  expect(storableName("a:b.ts", "win32")).not.toContain(":");
-  expect(isPortable(storableName("a:b.ts", "win32"))).toBe(false);
+  expect(storableName("a:b.ts", "Linux")).toBe("a:b.ts");
+  expect(storableName("a:b.ts", "Windows")).not.toContain(":");
+  expect(isPortable(storableName("a:b.ts", "Windows"))).toBe(false);
 });

@@ -6,6 +6,7 @@ import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { sep } from "node:path";
+import { system } from "../base/platform/system";
 import { decodeText } from "../base/text/decode";
 
 /** The limit of common file systems. */
@@ -17,8 +18,8 @@ const END_BYTES = 90;
  * Returns a name that the system can store. A long name loses its middle, and a checksum keeps it distinct. A forbidden
  * character becomes the replacement character, which no source file may have either.
  */
-export function storableName(name: string, system = process.platform): string {
-  const allowed = name.replace(system === "win32" ? /[<>:"|?*\p{Cc}]/gu : /\0/g, "\ufffd");
+export function storableName(name: string, systemName = system.name): string {
+  const allowed = name.replace(systemName === "Windows" ? /[<>:"|?*\p{Cc}]/gu : /\0/g, "\ufffd");
   const bytes = Buffer.from(allowed);
   if (bytes.length <= NAME_BYTES_MAX) return allowed;
   const checksum = createHash("sha256").update(name).digest("hex").slice(0, 8);
