@@ -19,8 +19,10 @@ const WINDOW_EVENTS = 2_000;
 const COUNT_MIN = 100;
 /** A burst of commands explains this many RPCs for each. */
 const RPCS_A_COMMAND = 20;
-/** A loop in Go that never sleeps wakes up 200 times a second. Few correct programs poll as often. */
+/** A thread whose loop never sleeps wakes up 200 times a second. Few correct programs poll as often. */
 const SPIN_PER_SECOND = 150;
+/** A spin lasts at least this long. A burst of requests may make as many timeouts fire within less. */
+const SPIN_MIN_US = 250_000;
 /** A flood may take no virtual time at all. */
 const SPAN_MIN_US = 1_000;
 
@@ -41,5 +43,5 @@ export function busyNodeIn(events: readonly TraceEvent[]): BusyNode | undefined 
   const flood = busiest("flood", "send", Math.max(COUNT_MIN, RPCS_A_COMMAND * commands));
   if (flood !== undefined && flood.rate >= STORM_PER_SECOND) return flood;
   const spin = busiest("spin", "fire", COUNT_MIN);
-  return spin !== undefined && spin.rate >= SPIN_PER_SECOND ? spin : undefined;
+  return spin !== undefined && spin.rate >= SPIN_PER_SECOND && spanUs >= SPIN_MIN_US ? spin : undefined;
 }
