@@ -123,7 +123,7 @@ test("a screen fits the listing into its rows, and marks no line", async () => {
   const rows = briefFailure(failure.runReport!, options, 18).join("\n").split("\n");
   expect(rows.length).toBeLessThanOrEqual(18);
   expect(rows.filter((row) => row.length > 80)).toEqual([]);
-  expect(rows.join("\n")).toMatch(/ \| +if \(request > .*\/\/ true/);
+  expect(rows.join("\n")).toMatch(/ \| +if \(request > .*\n +\| +\/\/ true, .*\(clerk\) = undefined/);
   expect(rows.join("\n")).not.toMatch(/^ {2}> |\^\^/m);
 });
 
