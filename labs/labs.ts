@@ -1,6 +1,6 @@
 /**
  * The list of lab parts, for the type checker only. The build replaces it with the lab parts that it finds in labs/
- * (tester/build/course/lab-list.ts), so you don't need to edit it.
+ * (tester/build/course-sources/lab-list.ts), so you don't need to edit it.
  */
 export { default as "1a" } from "./1a/lab";
 export { default as "1b" } from "./1b/lab";

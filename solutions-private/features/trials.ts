@@ -11,7 +11,7 @@ import { scenariosOf } from "../../tester/course/registry";
 import type { Feature } from "./table";
 import { randomnessOf } from "../../tester/engine/sim/random";
 import { printEdits } from "../../tester/engine/trace/edit";
-import { drawWalk, walkEventsOf } from "../../tester/run/search/walks";
+import { drawWalk, walkEventsOf } from "../../tester/run/search-loop/walks";
 import type { Subject } from "./subjects";
 
 /** Whether a feature worked, and the output that shows why. */

@@ -1,7 +1,7 @@
 /** Builds a Go program for a lab part, and loads it into this process. */
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { labPart } from "../../tester/course/registry";
-import type { Bootable } from "../../tester/engine/realm/mailbox";
+import type { Bootable } from "../../tester/engine/runtime/mailbox";
 import { stageFiles } from "../../tester/grade/candidate/candidates";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { loadProgram } from "../../tester/submission/load";

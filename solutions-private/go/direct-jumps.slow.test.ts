@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
-import { withDirectJumps } from "../../tester/go/realm/direct-jumps";
-import { TARGET } from "../../tester/go/build/toolchain";
+import { withDirectJumps } from "../../tester/go/wasm/direct-jumps";
+import { TARGET } from "../../tester/go/toolchain/toolchain";
 import { HAS_GO } from "./forms.fixture";
 
 const PROGRAM = `package main

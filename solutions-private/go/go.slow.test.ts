@@ -5,7 +5,7 @@ import { raftlab } from "../../tester/cli/command.fixture";
 import { findScenario, inScope, labPart } from "../../tester/course/registry";
 import { recordedVersion } from "../../tester/go/recorded-version";
 import { loadProgram } from "../../tester/submission/load";
-import type { Bootable } from "../../tester/engine/realm/mailbox";
+import type { Bootable } from "../../tester/engine/runtime/mailbox";
 import type { Inspected } from "../../tester/engine/trace/inspected";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce, type Run } from "../../tester/run/run";

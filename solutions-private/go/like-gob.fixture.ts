@@ -6,8 +6,8 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
-import { gobSize } from "../../tester/go/realm/gob-size";
-import { TARGET } from "../../tester/go/build/toolchain";
+import { gobSize } from "../../tester/go/wasm/gob-size";
+import { TARGET } from "../../tester/go/toolchain/toolchain";
 import { GO_REFERENCE } from "./forms.fixture";
 
 const OK = 0;

@@ -4,7 +4,7 @@ import { promisify } from "node:util";
 import { kitRoot } from "../../tester/base/kit-root";
 import { builtPath } from "../../tester/base/outputs";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
-import type { Program } from "../../tester/engine/realm/program";
+import type { Program } from "../../tester/engine/runtime/program";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { HAS_GO, writeForm } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";

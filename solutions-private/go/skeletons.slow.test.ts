@@ -8,7 +8,7 @@ import { roleInterface } from "../../tester/course/roles";
 import { interfaceOf } from "../../tester/run/gate/compile";
 import { SandboxedToolRunner } from "../../tester/run/gate/tool-runner";
 import { runOnce, type Run } from "../../tester/run/run";
-import { buildGo } from "../../tester/go/build/build";
+import { buildGo } from "../../tester/go/toolchain/build";
 import { FolderTree } from "../../tester/submission/folder-tree";
 import { go } from "../../tester/go/index";
 import { loadProgram } from "../../tester/submission/load";

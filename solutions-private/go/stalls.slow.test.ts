@@ -1,5 +1,5 @@
 import { findScenario } from "../../tester/course/registry";
-import type { GoProgram } from "../../tester/go/realm/program";
+import type { GoProgram } from "../../tester/go/wasm/program";
 import { Trace } from "../../tester/engine/trace/trace";
 import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
 import { followUp } from "../../tester/run/follow-up";

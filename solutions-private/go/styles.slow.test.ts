@@ -1,7 +1,7 @@
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { findScenario } from "../../tester/course/registry";
 import { sampleOf } from "../../tester/dev/sample.fixture";
-import type { GoProgram } from "../../tester/go/realm/program";
+import type { GoProgram } from "../../tester/go/wasm/program";
 import { brokenRules, diagnose } from "../../tester/explain/raft/diagnose";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce, type Run } from "../../tester/run/run";

@@ -1,6 +1,6 @@
 /** Tests that no fake passes a further test when a course leaves some laws unchecked. */
 import { labPart, scenariosOf } from "../../tester/course/registry";
-import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { runOnce } from "../../tester/run/run";
 import { breaksOnlyUnchecked } from "../../tester/score/run";
 import { UNCHECKED_AT_MIT } from "../../tester/go/skeletons/skeleton";

@@ -3,8 +3,8 @@
  * forms of the TypeScript reference, which is cheap to build, with the list of the Go skeletons.
  */
 import { findScenario } from "../../tester/course/registry";
-import type { Program } from "../../tester/engine/realm/program";
-import { LoadedProgram } from "../../tester/engine/realm/realm";
+import type { Program } from "../../tester/engine/runtime/program";
+import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
 import { workOf, type RunOutcome } from "../../tester/run/outcome";
 import { perform } from "../../tester/run/perform";

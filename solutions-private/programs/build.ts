@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import type { Role } from "../../tester/submission/compiler/compile";
-import type { Program } from "../../tester/engine/realm/program";
+import type { Program } from "../../tester/engine/runtime/program";
 import { compile } from "../../tester/run/gate/compile";
 import { showProblem } from "../../tester/submission/compiler/problem";
 import { sourcesOf } from "./bank";

@@ -6,7 +6,7 @@ import { faultsIn } from "../../tester/engine/faults/fault-counts.fixture";
 import type { FaultKind } from "../../tester/engine/faults/fault-kind";
 import type { Role } from "../../tester/submission/compiler/compile";
 import { compile } from "../../tester/run/gate/compile";
-import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { labNames, scenariosOf } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
 import { labPart } from "../../tester/course/registry";

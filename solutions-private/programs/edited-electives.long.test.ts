@@ -1,6 +1,6 @@
 /** No edit makes an elective's reference fail, so a shrunk run shows the student's mistake, not the test's. */
 import { electiveLabs, labPart, scenariosOf } from "../../tester/course/registry";
-import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { runOnce } from "../../tester/run/run";
 import { drawEdits } from "../tools/bank/edited-runs.fixture";
 import { buildProgram } from "./build";

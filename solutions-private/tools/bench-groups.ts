@@ -1,8 +1,8 @@
 /** Measures whether an event costs more in a run with more groups. */
 import { findScenario } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
-import type { Mailbox } from "../../tester/engine/realm/mailbox";
-import { LoadedProgram } from "../../tester/engine/realm/realm";
+import type { Mailbox } from "../../tester/engine/runtime/mailbox";
+import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { EXIT } from "../../tester/run/outcome";
 import { runOnce } from "../../tester/run/run";
 import { buildProgram } from "../programs/build";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { findScenario } from "../../tester/course/registry";
-import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { hasChromium } from "../../tester/report/chromium";
 import { REFERENCE } from "../programs/bank";
 import { buildProgram } from "../programs/build";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { findScenario } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
-import type { LoadedProgram } from "../../tester/engine/realm/realm";
+import type { LoadedProgram } from "../../tester/engine/runtime/realm";
 import type { Inspected } from "../../tester/engine/trace/inspected";
 import { runReportOf } from "../../tester/explain/run-report";
 import { readHistory } from "../../tester/history/read/history";

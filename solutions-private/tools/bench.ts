@@ -13,7 +13,7 @@ import { writeJson } from "../../tester/cli/output";
 import { chooseScenarios } from "../../tester/course/choose-tests";
 import { labPart } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
-import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { medianOf } from "../../tester/grade/pages/distribution";
 import { compile } from "../../tester/run/gate/compile";
 import { EXIT, type RunOutcome } from "../../tester/run/outcome";

@@ -10,7 +10,7 @@ import { kitRoot } from "../../tester/base/kit-root";
 import { BUILT } from "../../tester/base/outputs";
 import { sha256 } from "../../tester/base/platform/sha256";
 import { findScenario, labPart } from "../../tester/course/registry";
-import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { Randomness } from "../../tester/engine/sim/random";
 import { sampleOf } from "../../tester/grade/execute/grader";
 import { kitIdentity } from "../../tester/run/kit-identity";

@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
-import { folderWith } from "../../tester/build/course/course.fixture";
+import { folderWith } from "../../tester/build/course-sources/course.fixture";
 import { KitCopy } from "../../tester/dev/docs/kit-copy";
 
 const read = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");

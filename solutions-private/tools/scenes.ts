@@ -6,7 +6,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { findScenario } from "../../tester/course/registry";
-import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import type { TraceEvent } from "../../tester/engine/trace/event";
 import { movesIn } from "../../tester/engine/trace/moves";
 import { Drive } from "../../tester/playground/hand/drive";

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { cpus } from "node:os";
 import { builtPath } from "../../tester/base/outputs";
 import type { Scenario } from "../../tester/course/scenario";
-import type { LoadedProgram } from "../../tester/engine/realm/realm";
+import type { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { medianOf } from "../../tester/grade/pages/distribution";
 import type { RunOutcome } from "../../tester/run/outcome";
 import { runOnce } from "../../tester/run/run";

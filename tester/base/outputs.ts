@@ -47,8 +47,12 @@ const TABLE = {
   },
   "compile-child.js": { entry: "tester/submission/compiler/compile-child.ts", runner: "node", shippedIn: EVERYWHERE },
   "live-child.js": { entry: "tester/live/node/child.ts", runner: "node", shippedIn: FOR_STUDENTS },
-  "inside.js": { entry: "tester/engine/realm/inside/main.ts", runner: "realm", shippedIn: EVERYWHERE },
-  "node-modules.js": { entry: "tester/engine/realm/node-modules/main.ts", runner: "submission", shippedIn: EVERYWHERE },
+  "inside.js": { entry: "tester/engine/runtime/inside/main.ts", runner: "realm", shippedIn: EVERYWHERE },
+  "node-modules.js": {
+    entry: "tester/engine/runtime/node-modules/main.ts",
+    runner: "submission",
+    shippedIn: EVERYWHERE,
+  },
   "hashes.json": { entry: "tester/build/kit-hashes.ts", runner: "build", shippedIn: EVERYWHERE },
   // The licenses of the packages that are bundled into the other outputs.
   "THIRD-PARTY-LICENSES.txt": {
@@ -69,8 +73,8 @@ const TABLE = {
   "kit.js": { entry: "tester/cli/library/kit-entry.ts", runner: "node", shippedIn: ["kit"] },
   "library.js": { entry: "tester/cli/library/library.ts", runner: "node", shippedIn: ["kit"] },
   // Pages.
-  "history-page.js": { entry: "tester/history/report/page/main.ts", runner: "page", shippedIn: FOR_STUDENTS },
-  "history-page.css": { entry: "tester/history/report/page/page.css", runner: "page", shippedIn: FOR_STUDENTS },
+  "history-page.js": { entry: "tester/history/views/page/main.ts", runner: "page", shippedIn: FOR_STUDENTS },
+  "history-page.css": { entry: "tester/history/views/page/page.css", runner: "page", shippedIn: FOR_STUDENTS },
   "timeline-page.js": { entry: "tester/report/timeline/page/main.ts", runner: "page", shippedIn: FOR_STUDENTS },
   "timeline-page.css": { entry: "tester/report/timeline/page/page.css", runner: "page", shippedIn: FOR_STUDENTS },
   "live-page.js": { entry: "tester/live/page/main.ts", runner: "page", shippedIn: FOR_STUDENTS },

@@ -1,6 +1,6 @@
 import { rmSync, utimesSync } from "node:fs";
 import { join } from "node:path";
-import { folderWith } from "./course/course.fixture";
+import { folderWith } from "./course-sources/course.fixture";
 import { isStale, markBuilt, sourceState } from "./build-stamp.cjs";
 
 const FILES = { "tester/run/run.ts": "a", "labs/2a/lab.ts": "b", "raftlab.config.ts": "c", ".raftlab/cli.js": "" };
@@ -32,7 +32,7 @@ test.each(["course/index.ts", "course/points.ts", "course/due.json"])(
   (file) => {
     const kit = folderWith({
       ...FILES,
-      "raftlab.config.ts": 'export { tests } from "./course";\nimport "./missing";',
+      "raftlab.config.ts": 'export { tests } from "./course-sources";\nimport "./missing";',
       "course/index.ts": 'import due from "./due.json";\nexport * from "./points.js";',
       "course/points.ts": 'import "../raftlab.config";',
       "course/due.json": "{}",

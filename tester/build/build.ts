@@ -6,7 +6,7 @@
  */
 import { join } from "node:path";
 import { buildOutputs } from "./bundling";
-import { notesOnLabs } from "./course/lab-files";
+import { notesOnLabs } from "./course-sources/lab-files";
 import { markBuilt, sourceState } from "./build-stamp.cjs";
 import { keepUnpacked } from "./installed/unpacked";
 import { OUTPUTS, outputsOf, type OutputName, type Distribution } from "../base/outputs";

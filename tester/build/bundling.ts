@@ -3,13 +3,13 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type OutputFile, type Plugin } from "esbuild";
 import { BUILT, builtPath, EXTERNALS, OUTPUTS, outputsOf, type OutputName, type OutputRuntime } from "../base/outputs";
-import { NODE_BUNDLE } from "../engine/realm/node-modules/names";
-import { findLabs, type LabFiles } from "./course/lab-files";
-import { withLabs } from "./course/lab-list";
+import { NODE_BUNDLE } from "../engine/runtime/node-modules/names";
+import { findLabs, type LabFiles } from "./course-sources/lab-files";
+import { withLabs } from "./course-sources/lab-list";
 import { hashKit } from "./kit-hashes";
 import { LICENSES, Licenses } from "./licenses";
 import { jsonFile } from "../base/text/json";
-import { withOldPaths } from "./course/old-paths";
+import { withOldPaths } from "./course-sources/old-paths";
 
 const BUNDLING = {
   node: { bundle: true, platform: "node", format: "cjs", target: "node20", external: Object.keys(EXTERNALS) },

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { builtPath } from "../base/outputs";
 import { runNode } from "../cli/command.fixture";
 import { KitCopy } from "../dev/docs/kit-copy";
-import { folderWith } from "./course/course.fixture";
+import { folderWith } from "./course-sources/course.fixture";
 import { LAUNCHER } from "./lab-scripts";
 
 const copy = new KitCopy();

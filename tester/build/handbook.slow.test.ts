@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { kitRoot } from "../base/kit-root";
-import { releaseOf } from "./course/release";
+import { releaseOf } from "./course-sources/release";
 import { handbookPages, standalone } from "./handbook";
 import { readingsOf } from "./handout/readings";
 

@@ -68,7 +68,7 @@ test("comments, formatting, line endings, moved files and a deadline don't chang
   for (const path of [LAW, "tester/api.ts", "tester/run/control/program.ts"]) edit(path, /\r?\n/g, "\r\n");
   renameSync(join(kit, "tester/engine/sim/queue.ts"), join(kit, "tester/base/heap.ts"));
   edit("tester/engine/sim/simulator.ts", '"./queue"', '"../../base/heap"');
-  edit("tester/engine/realm/event-loop.ts", '"../sim/queue"', '"../../base/heap"');
+  edit("tester/engine/runtime/event-loop.ts", '"../sim/queue"', '"../../base/heap"');
   edit("raftlab.config.ts", /percentADay: \d+/, "percentADay: 17");
   expect(await listChangedHashes()).toEqual([]);
 });
@@ -76,7 +76,7 @@ test("comments, formatting, line endings, moved files and a deadline don't chang
 test("code that doesn't affect grades changes no verdict hash", async () => {
   edit("tester/course/explored.ts", "ACTIVE_MS = 800", "ACTIVE_MS = 900");
   const warnings = ["submission/type-check/promise-warnings", "submission/type-check/call-warnings"];
-  for (const path of ["course/by-hand", "run/own/own-test", ...warnings])
+  for (const path of ["course/by-hand", "run/own-scenarios/own-test", ...warnings])
     edit(`tester/${path}.ts`, /$/, "export const more = 1;");
   const { ungraded } = before;
   expect((await listChangedHashes()).filter((name) => name !== "explanations")).toEqual([]);

@@ -24,7 +24,7 @@ import type { Bounds, TestSettings } from "../settings";
 import { LANGUAGES } from "../submission/language-list";
 import { DECLARATIONS } from "../submission/type-check/declarations";
 import { CodeHasher, hashOf, tokensOf } from "./code-hash";
-import { findLabs, type LabFiles } from "./course/lab-files";
+import { findLabs, type LabFiles } from "./course-sources/lab-files";
 import { insideFiles } from "./inside-files";
 import { readUnixText } from "../base/read-text";
 
@@ -48,7 +48,7 @@ const NOT_AFFECTING_GRADES = [
 ];
 
 function isJudging(path: string): boolean {
-  const isOwnTest = path.startsWith("tester/run/own/");
+  const isOwnTest = path.startsWith("tester/run/own-scenarios/");
   const isLanguage = LANGUAGES.some(({ id }) => path.startsWith(`tester/${id}/`));
   return (
     (JUDGING.test(path) || isLanguage) && !isOwnTest && !LEFT_OUT.includes(path) && !NOT_AFFECTING_GRADES.includes(path)

@@ -5,7 +5,7 @@
  * `labs/`, and a test fails if they are outdated.
  */
 import { wholeLabOf } from "../base/whole-lab";
-import { findLabs } from "./course/lab-files";
+import { findLabs } from "./course-sources/lab-files";
 
 export type NpmScripts = Readonly<Record<string, string>>;
 

@@ -1,4 +1,4 @@
-import { folderWith } from "./course/course.fixture";
+import { folderWith } from "./course-sources/course.fixture";
 
 const { hasAllPackages } = jest.requireActual("./packages.cjs");
 

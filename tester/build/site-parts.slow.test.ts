@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { OUTPUTS, outputsOf } from "../base/outputs";
-import { folderWith } from "./course/course.fixture";
+import { folderWith } from "./course-sources/course.fixture";
 import { siteParts } from "./site-parts";
 
 const PAGE = OUTPUTS["playground.js"].entry;
@@ -23,7 +23,7 @@ function toyCheckout(): string {
     "package.json": JSON.stringify({ files: ["tester"] }),
     "package-lock.json": "{}",
     "raftlab.config.ts": "export const scope = 1;",
-    "tester/playground/node/globals.ts": "",
+    "tester/playground/node-shims/globals.ts": "",
     ...Object.fromEntries(outputsOf("site").map((name) => [OUTPUTS[name].entry, ""])),
     [PAGE]: 'import { value } from "editor"; console.log("first", value);',
     ...packageWith("editor", "index.js"),

@@ -13,7 +13,7 @@ import { linkedIn } from "../playground/link";
 import { KitCopy } from "../dev/docs/kit-copy";
 import { builtPath } from "../base/outputs";
 import { kitRoot } from "../base/kit-root";
-import { LoadedProgram } from "../engine/realm/realm";
+import { LoadedProgram } from "../engine/runtime/realm";
 import { graveFaults } from "../report/accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM, UNOPTIMIZED } from "../report/chromium";
 import { unpackTimeline } from "../report/timeline/packing";

@@ -22,7 +22,7 @@ import { readJson, readText } from "../base/read-text";
 import { UsageError } from "../base/usage-error";
 import type { FolderContents } from "../base/written-folder";
 import { bundleInMemory } from "./bundling";
-import { labsFrom, releaseOf, type Release } from "./course/release";
+import { labsFrom, releaseOf, type Release } from "./course-sources/release";
 import { readingsOf } from "./handout/readings";
 import { starterOf } from "./handout/starter";
 import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";

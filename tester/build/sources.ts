@@ -4,7 +4,7 @@ import { join, posix } from "node:path";
 import ts from "typescript";
 import { isFile } from "../base/disk";
 import { UsageError } from "../base/usage-error";
-import { isSecret, secretImport } from "./course/lab-files";
+import { isSecret, secretImport } from "./course-sources/lab-files";
 import { readText } from "../base/read-text";
 
 /** Caches the imports of each scanned source, because building a handout scans most files twice. */

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import type { TransformOptions } from "@jest/transform";
 import { counted } from "../base/text/counted";
-import { folderWith } from "./course/course.fixture";
-import { LAB_LIST } from "./course/lab-list";
+import { folderWith } from "./course-sources/course.fixture";
+import { LAB_LIST } from "./course-sources/lab-list";
 import transformer from "./transformer";
 
 jest.mock("../base/text/counted", () => ({ counted: () => "mocked" }));

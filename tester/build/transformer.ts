@@ -13,9 +13,9 @@ import type { SyncTransformer, TransformedSource, TransformOptions as JestOption
 import { transformSync, version, type TransformOptions } from "esbuild";
 import { sha256 } from "../base/platform/sha256";
 import { readText } from "../base/read-text";
-import { filesAt, findLabs } from "./course/lab-files";
-import { LAB_LIST, labList } from "./course/lab-list";
-import { CODE } from "./course/lab-source";
+import { filesAt, findLabs } from "./course-sources/lab-files";
+import { LAB_LIST, labList } from "./course-sources/lab-list";
+import { CODE } from "./course-sources/lab-source";
 
 const OPTIONS = {
   loader: "ts",

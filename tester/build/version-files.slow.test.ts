@@ -4,7 +4,7 @@ import { kitRoot } from "../base/kit-root";
 import { inScratchFolder } from "../base/platform/scratch-folder";
 import { versionDifference } from "../submission/course-version";
 import { go } from "../go/index";
-import { releaseOf } from "./course/release";
+import { releaseOf } from "./course-sources/release";
 import { readableFilesOf } from "./handout/contents";
 import { newCourse } from "./installed/new-course";
 import { devContainerOf, versionFiles } from "./version-files";

@@ -1,4 +1,4 @@
-/** Lets the kit's sources run in a web worker, by replacing Node's modules with those in tester/playground/node/. */
+/** Lets the kit's sources run in a web worker, by replacing Node's modules with those in tester/playground/node-shims/. */
 import { existsSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
@@ -34,14 +34,16 @@ export function withoutNode(kit: string, typescript?: "with TypeScript") {
       }));
       // Use CommonJS, so that the stub doesn't have to export names that are imported but never used.
       build.onLoad({ filter: /.*/, namespace: NODES }, ({ path }) => {
-        const exports = existsSync(join(playground, "node", `${path}.ts`)) ? `require("./node/${path}")` : "{}";
+        const exports = existsSync(join(playground, "node-shims", `${path}.ts`))
+          ? `require("./node-shims/${path}")`
+          : "{}";
         return { contents: `module.exports = ${exports};`, resolveDir: playground };
       });
     },
   };
   return {
     plugins: [plugin],
-    inject: [join(playground, "node", "globals.ts")],
+    inject: [join(playground, "node-shims", "globals.ts")],
     // The kit derives its root folder from __dirname.
     define: { __dirname: '"/"' },
   } satisfies BuildOptions;

@@ -1,4 +1,4 @@
-import type { Program } from "../engine/realm/program";
+import type { Program } from "../engine/runtime/program";
 import { problemsText } from "../report/problems";
 import { compileIn } from "../run/gate/compile-in-child";
 import { labPart } from "../course/registry";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { scenariosOf } from "../course/registry";
-import { programOf, raftWith, withFolder } from "../engine/realm/lone-server.fixture";
+import { programOf, raftWith, withFolder } from "../engine/runtime/lone-server.fixture";
 import { noCoverage } from "../run/coverage";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { keepCoverage } from "./kept-coverage";

@@ -7,7 +7,7 @@ import { projectRoot } from "../base/kit-root";
 import { unlessRefused } from "../base/machine-error";
 import { sha256 } from "../base/platform/sha256";
 import { writeWholeFile } from "../base/whole-file";
-import type { Program } from "../engine/realm/program";
+import type { Program } from "../engine/runtime/program";
 import { FAILURES } from "../report/run-commands";
 import { fileNameOf, filePrefixOf } from "./failure-files";
 import type { ScenarioResult, SuiteResult } from "../run/result";

@@ -24,7 +24,7 @@ import {
 import { isInEdition, numbersIn } from "../course/editions";
 import { showSeeds, type SeedChoice } from "../course/tiers";
 import { paintOfOutput, print, rowsLeft, sayAside, takeAsides, widthOfOutput } from "./say";
-import { firstGapIn } from "./order/unwritten";
+import { firstGapIn } from "./student-suite/unwritten";
 import type { CourseEdition } from "../submission/language";
 import { editionAt } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";

@@ -8,7 +8,7 @@ import { chooseRun } from "./choose";
 import { chooseScenarios } from "../course/choose-tests";
 import { runAgain } from "./rerun";
 import { raftlab } from "./command.fixture";
-import { shrinkShown } from "./order/shrink-shown";
+import { shrinkShown } from "./student-suite/shrink-shown";
 import { explain, withRunReport } from "../explain/explain";
 import { SHRINK_WITHIN_S } from "../run/limits";
 

@@ -1,13 +1,13 @@
 /** Reruns the run that a token names. */
 import { runSuite } from "../run/suite-in-children";
 import type { ChooseDelivery } from "../run/debugger/in-process";
-import type { Program } from "../engine/realm/program";
+import type { Program } from "../engine/runtime/program";
 import type { Problem, ScenarioResult, SuiteResult } from "../run/result";
 import type { SeedChoice } from "../course/tiers";
 import type { ChosenRun } from "./choose";
 import { interruptSignal } from "./interrupt";
 import { keepFailure } from "./kept-failure";
-import { keepRun } from "./order/kept-tokens";
+import { keepRun } from "./student-suite/kept-tokens";
 
 export interface Rerun extends SuiteResult {
   /** The type check's warnings. */

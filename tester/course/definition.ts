@@ -3,7 +3,7 @@
  * check.
  */
 import { UsageError } from "../base/usage-error";
-import { didYouMean } from "../engine/realm/near-name";
+import { didYouMean } from "../engine/runtime/near-name";
 
 /** A check on one field's value. `wanted` describes a valid value, for error messages. */
 export interface FieldRule {

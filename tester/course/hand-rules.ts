@@ -2,7 +2,7 @@
  * The name and the allowed moves of the by-hand scenario. The playground's page imports this file without the
  * simulator.
  */
-import type { OperationSignature } from "../engine/realm/entries";
+import type { OperationSignature } from "../engine/runtime/entries";
 import type { Move } from "../engine/trace/moves";
 import { acceptsArguments } from "../engine/cluster/clerk";
 

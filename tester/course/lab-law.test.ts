@@ -1,7 +1,7 @@
 /** Tests a lab part's own laws, and the errors for invalid definitions. */
 import { lab, law, reliable, scenario } from "raftlab/kit";
-import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
-import { LoadedProgram } from "../engine/realm/realm";
+import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
+import { LoadedProgram } from "../engine/runtime/realm";
 import type { Law } from "../laws/law";
 import type { RunOutcome } from "../run/outcome";
 import { runOnce } from "../run/run";

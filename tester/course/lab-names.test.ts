@@ -1,7 +1,7 @@
 /** Differences between lab parts belong in their definitions, so no code in the tester may compare lab names. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { filesOf } from "../engine/realm/entries";
+import { filesOf } from "../engine/runtime/entries";
 import { electiveLabs, labNames, labPart } from "./registry";
 
 /** Test data that imitates a submission's output. */

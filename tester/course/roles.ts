@@ -1,6 +1,6 @@
 /** Looks up the interface that a submission must implement for a role. */
 import { UsageError } from "../base/usage-error";
-import { filesOf, type RoleInterface, type ServiceInterface } from "../engine/realm/entries";
+import { filesOf, type RoleInterface, type ServiceInterface } from "../engine/runtime/entries";
 import type { Role } from "../engine/trace/event";
 import { labNames, labPart } from "./registry";
 

@@ -23,7 +23,7 @@ import {
 } from "./definition";
 import { renamedField, withBothNames } from "./renamed-fields";
 import type { OptionalRequirement, Race, Walk } from "../stories/test-traits";
-import type { ServiceInterface } from "../engine/realm/entries";
+import type { ServiceInterface } from "../engine/runtime/entries";
 import type { StepList } from "../engine/trace/steps";
 
 /** The settings of a scenario. Test lists and score sheets are generated from them. */

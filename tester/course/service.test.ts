@@ -1,8 +1,8 @@
 /** Tests services that are defined only through raftlab/kit, with names that the tester doesn't know. */
 import { lab, reliable, scenario, service } from "raftlab/kit";
 import { kitRoot } from "../base/kit-root";
-import { DEMANDING, raftWith } from "../engine/realm/lone-server.fixture";
-import { LoadedProgram } from "../engine/realm/realm";
+import { DEMANDING, raftWith } from "../engine/runtime/lone-server.fixture";
+import { LoadedProgram } from "../engine/runtime/realm";
 import { Trace } from "../engine/trace/trace";
 import { violationIn, type TimedEventData } from "../laws/made-trace.fixture";
 import { runOnce } from "../run/run";

@@ -12,7 +12,7 @@ import type {
   OperationSignature,
   ServerClass,
   ServiceInterface,
-} from "../engine/realm/entries";
+} from "../engine/runtime/entries";
 import type { Law } from "../laws/law";
 import { linearizableAs, type ServiceModel } from "../laws/service-model";
 import type { ServiceTables } from "../submission/language-list";

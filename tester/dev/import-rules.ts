@@ -70,7 +70,7 @@ const ENTRIES = Object.values(OUTPUTS).map(({ entry }) => entry);
 
 /** Matches files that also run in a browser. They use Node only through base/platform/. */
 const IN_BROWSER =
-  /^(labs\/|tester\/(api\.ts|base\/text\/|engine\/(sim|trace|net|cluster|faults|realm\/inside)\/|(laws|protocols|stories|explain|report\/(timeline|cluster-view))\/|(.*\/)?page\/))/;
+  /^(labs\/|tester\/(api\.ts|base\/text\/|engine\/(sim|trace|net|cluster|faults|runtime\/inside)\/|(laws|protocols|stories|explain|report\/(timeline|cluster-view))\/|(.*\/)?page\/))/;
 
 /** Matches the core: the code that decides a verdict. Its modules mostly import each other's files directly. */
 const CORE = /^tester\/((base|score|engine|submission|laws|protocols|stories|course|run)\/|kit\.ts|load-)/;
@@ -121,7 +121,7 @@ const LOADS_FOREIGN: Readonly<Record<string, string>> = {
   "tester/cli/jest/hand-over.ts": "jest's list of its options",
   "tester/grade/settings.ts": "the course's settings",
   "tester/run/library.ts": "loads the built raftlab/kit if a script imported the TypeScript source instead",
-  "tester/run/own/script.ts": "the Node modules that a student's scenario imports",
+  "tester/run/own-scenarios/script.ts": "the Node modules that a student's scenario imports",
 };
 
 /** The placeholder for an import whose target isn't a string literal. */

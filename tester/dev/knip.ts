@@ -9,7 +9,7 @@ export default {
     "solutions-private/tools/judge/plugin.ts",
     "tester/released/{programs/*,write-samples.fixture}.ts",
     // without-node.ts substitutes these for Node's modules.
-    "tester/playground/node/*.ts",
+    "tester/playground/node-shims/*.ts",
     // The build finds these by their folders.
     "labs/*/{lab.ts,{scenarios,hidden,laws}/*.ts}",
     "{labs,tester,solutions-private}/**/*.test.ts",

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
-import { folderWith } from "../build/course/course.fixture";
+import { folderWith } from "../build/course-sources/course.fixture";
 
 const VIOLATIONS = {
   spread: ["raftlab(no-literal-spread)", "f({ ...{ a } });", "f(...[a]);", "f(...([a] as const));"],
@@ -44,7 +44,7 @@ const EXPECTED: Record<string, ViolationKind[]> = {
   "tester/cli/a.test.ts": [...KIT, "chance"],
   "tester/cli/say.ts": PRODUCT,
   "tester/course/a.ts": [...PRODUCT, "wait"],
-  "tester/engine/realm/a.ts": [...KIT, "size", "promise"],
+  "tester/engine/runtime/a.ts": [...KIT, "size", "promise"],
   "tester/explain/a.ts": [...PRODUCT, "output", "node"],
   "tester/explain/raft/a.ts": [...PRODUCT, "node"],
   "tester/grade/page/a.ts": [...KIT, "chance", "size", "output", "node"],

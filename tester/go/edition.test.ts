@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gapOfEdition } from "../course/editions";
-import type { RoleInterface } from "../engine/realm/entries";
+import type { RoleInterface } from "../engine/runtime/entries";
 import { noteEditions, noteOpenScope } from "../grade/class/language-notes";
 import type { Candidate } from "../grade/candidate/candidate";
 import { stageFiles } from "../grade/candidate/candidates";

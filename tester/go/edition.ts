@@ -1,7 +1,7 @@
 /** Detects which skeleton a submission was written for, and which lab parts the kit can test with it. */
 import { posix } from "node:path";
-import type { RoleInterface } from "../engine/realm/entries";
-import type { GoProgram, GoFeature } from "./realm/program";
+import type { RoleInterface } from "../engine/runtime/entries";
+import type { GoProgram, GoFeature } from "./wasm/program";
 import type { CourseEdition, TestNeeds } from "../submission/language";
 import type { GoService } from "../submission/language-list";
 import type { SubmittedFile } from "../submission/file-selection";

@@ -21,7 +21,7 @@ export function isCoursePackage(folder: string): boolean {
 }
 
 /**
- * Why there is no grade after a warning about a global whose ids may repeat (inside/realm/counters.go). It goes into
+ * Why there is no grade after a warning about a global whose ids may repeat (inside/guest/counters.go). It goes into
  * the platforms' files, so it quotes nothing of the run, which may have had a hidden seed.
  */
 export const DOUBT = gapSentence(

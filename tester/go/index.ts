@@ -1,11 +1,11 @@
 /** The entry of Go's support: the kit's `Language` interface, implemented for Go. */
-import type { GoProgram } from "./realm/program";
-import { LoadedGo } from "./realm/realm";
-import { spelledInGo, withGoNames, withGoWarnings } from "./realm/warnings";
+import type { GoProgram } from "./wasm/program";
+import { LoadedGo } from "./wasm/realm";
+import { spelledInGo, withGoNames, withGoWarnings } from "./wasm/warnings";
 import { GO } from "../submission/language-list";
 import type { Language } from "../submission/language";
-import { buildGo } from "./build/build";
-import { toolchain } from "./build/toolchain";
+import { buildGo } from "./toolchain/build";
+import { toolchain } from "./toolchain/toolchain";
 import { GO_CONTROL_FILES } from "./control";
 import { courseEditionOf, gapInProgram } from "./edition";
 import { findGo, moduleAround } from "./find";

@@ -28,23 +28,23 @@ function serverFile(skeleton: Skeleton, folders: ImportedFolders, server: string
   const own = Object.entries(folders).flatMap(([alias, folder]) => (folder ? `${alias} "submission/${folder}"` : []));
   const { make, start, message, index } = skeleton.names;
   const init = `_, _, _ = raft.${make}, labrpc.Ends, codec.Encode
-realm.Skeleton.Start, realm.Skeleton.Message, realm.Skeleton.Index = "${start}", "${message}", "${index}"
-realm.Skeleton.AllowsNegativeTerms = ${skeleton.allows.includes("negative-terms")}
-realm.Skeleton.InstallsAtOnce = ${skeleton.installsAtOnce === true}
-realm.NewServer = func(boot realm.Boot) any { return ${server} }
+guest.Skeleton.Start, guest.Skeleton.Message, guest.Skeleton.Index = "${start}", "${message}", "${index}"
+guest.Skeleton.AllowsNegativeTerms = ${skeleton.allows.includes("negative-terms")}
+guest.Skeleton.InstallsAtOnce = ${skeleton.installsAtOnce === true}
+guest.NewServer = func(boot guest.Boot) any { return ${server} }
 ${statement}`;
-  return mainFile(['"raftlab/codec"', '"raftlab/labrpc"', '"raftlab/realm"', ...own], init, skeleton.adapter);
+  return mainFile(['"raftlab/codec"', '"raftlab/labrpc"', '"raftlab/guest"', ...own], init, skeleton.adapter);
 }
 
 /** Returns the main file of Lab 2, given the files of the Raft package. */
 export function raftFile(skeleton: Skeleton, folders: ImportedFolders, raft: readonly GoFileSummary[]): SubmittedFile {
   const { make } = skeleton.names;
   const isVariadic = raft.some(({ functions }) => functions.some((each) => each.name === make && each.isVariadic));
-  const own = isVariadic ? `realm.Variadic(raft.${make})` : `raft.${make}`;
+  const own = isVariadic ? `guest.Variadic(raft.${make})` : `raft.${make}`;
   const persister = folders.disk === undefined ? "struct{}{}" : "disk.RaftlabPersister()";
   const needsInts =
     skeleton.allows.includes("int-commands") && raft.some(({ text }) => codeOf(text).includes(".(int)"));
-  const server = `realm.Raft(${skeleton.adapter === undefined ? own : "adapted"}, ${persister}, boot)`;
+  const server = `guest.Raft(${skeleton.adapter === undefined ? own : "adapted"}, ${persister}, boot)`;
   const calls = raftCalls(`${skeleton.adapter === undefined ? `raft.${make}` : "adapted"}(nil, 0, ${persister}, nil)`);
   return serverFile(skeleton, folders, server, `codec.NumbersCommands = ${needsInts}\n${calls}`);
 }
@@ -66,8 +66,8 @@ const CLERK_CALLS = `_ = func(text string) string {
 
 /** Returns the main file of Lab 3. */
 export function storeFile(skeleton: Skeleton, folders: ImportedFolders): SubmittedFile {
-  const server = "realm.KVServer(kvraft.StartKVServer(boot.Peers, boot.Me, disk.RaftlabPersister(), boot.Limit))";
-  const clerk = "realm.NewClerk = func(ends []*labrpc.ClientEnd) any { return kvraft.MakeClerk(ends) }";
+  const server = "guest.KVServer(kvraft.StartKVServer(boot.Peers, boot.Me, disk.RaftlabPersister(), boot.Limit))";
+  const clerk = "guest.NewClerk = func(ends []*labrpc.ClientEnd) any { return kvraft.MakeClerk(ends) }";
   return serverFile(skeleton, folders, server, `${clerk}\n${CLERK_CALLS}`);
 }
 

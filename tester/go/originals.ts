@@ -5,7 +5,7 @@
  * its value, and a function by its operators, values, branches and library calls.
  */
 import { posix } from "node:path";
-import type { BuildWarning } from "../engine/realm/program";
+import type { BuildWarning } from "../engine/runtime/program";
 import type { SubmittedFile } from "../submission/file-selection";
 import type { Mention } from "./file-summary";
 import { GIVEN_FILES, PERSISTER_FILE, TESTER_FOLDER } from "./packages";

@@ -1,6 +1,6 @@
 /** Plans the build of a Go submission: its packages in dependency order, with the files that the kit adds. */
 import { posix } from "node:path";
-import type { BuildWarning } from "../engine/realm/program";
+import type { BuildWarning } from "../engine/runtime/program";
 import type { GoService } from "../submission/language-list";
 import type { Problem } from "../submission/compiler/problem";
 import type { SubmittedFile } from "../submission/file-selection";

@@ -8,7 +8,7 @@ import { noListener } from "../grade/listener";
 import type { GradingPlan } from "../grade/plan";
 import { asSubstitute, isSubstitute } from "../submission/substitute-file";
 import { filesIn } from "../submission/sources";
-import { gapAmong } from "./build/blame";
+import { gapAmong } from "./toolchain/blame";
 
 // The real module would load the TypeScript compiler.
 jest.mock("../grade/class/public-members", () => ({ publicMembers: () => [] }));

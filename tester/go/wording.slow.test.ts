@@ -4,7 +4,7 @@ import { join } from "node:path";
 import ts from "typescript";
 import { kitRoot } from "../base/kit-root";
 import { sourcesUnder } from "../dev/import-rules";
-import { withGoNames, withGoWarnings } from "./realm/warnings";
+import { withGoNames, withGoWarnings } from "./wasm/warnings";
 import type { EventData, EventOf, TraceEvent } from "../engine/trace/event";
 import { violationIn } from "../laws/made-trace.fixture";
 import type { Violation } from "../laws/violation";
@@ -22,11 +22,11 @@ const NEVER_FOR_GO = new RegExp(
     "^tester/(build|dev|released|playground|live|history|realm)/",
     "^tester/cli/(instructor|live|own|library)/",
     "^tester/course/(added|course|lab-law|service)\\.ts",
-    "^tester/engine/realm/(inside|node-modules)/",
+    "^tester/engine/runtime/(inside|node-modules)/",
     "^tester/grade/(class/|commands/|folder/|formats/gradebook|listener|options|provenance|settings)",
     "^tester/grade/pages/sections/",
     "^tester/protocols/raft/dialects/",
-    "^tester/run/(own/|debugger/|control/|gate/typecheck)",
+    "^tester/run/(own-scenarios/|debugger/|control/|gate/typecheck)",
     "^tester/submission/(compiler/|type-check/|import-advice|place|plain-javascript|take)",
   ].join("|"),
 );

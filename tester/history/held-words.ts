@@ -1,7 +1,7 @@
 import { textHeld, spellHeld, TEXT_MARK } from "./read/held";
 import type { ParsedHistory } from "./read/history";
 import type { KeyValueInput } from "../laws/linearizability/model-operations";
-import { shorten } from "./report/words";
+import { shorten } from "./views/words";
 import type { AnyOperation } from "./judged-part";
 
 /** The maximum length of a displayed state or bar label. Longer text would crowd out everything else. */

@@ -7,7 +7,7 @@ import { check, type HistoryVerdict, type Spent } from "../laws/linearizability/
 import type { CheckBudget } from "../laws/linearizability/budget";
 import type { KeyValueInput, KeyValueOutput } from "../laws/linearizability/model-operations";
 import type { Operation } from "../laws/linearizability/operation";
-import { clientName } from "./report/words";
+import { clientName } from "./views/words";
 
 export type AnyOperation = Operation<unknown, unknown>;
 

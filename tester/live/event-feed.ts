@@ -2,7 +2,7 @@
  * Collects a running cluster's activity as trace events, only for the live page to animate. The laws don't use these
  * events.
  */
-import type { Effect, EventIn } from "../engine/realm/mailbox";
+import type { Effect, EventIn } from "../engine/runtime/mailbox";
 import { brief } from "../engine/trace/brief";
 import type { EventData, NodeId, TraceEvent } from "../engine/trace/event";
 import { condense } from "../report/cluster-view/condense";

@@ -1,5 +1,5 @@
 /** The TCP protocol between a cluster's processes and the switchboard: one line of JSON per message. */
-import type { Boot, Effect, EventIn } from "../engine/realm/mailbox";
+import type { Boot, Effect, EventIn } from "../engine/runtime/mailbox";
 import type { NodeId } from "../engine/trace/event";
 
 /** A process's first message: the ID of its launch, and the secret that it was started with. */

@@ -2,7 +2,7 @@
 import { Server } from "../engine/cluster/server";
 import type { Calls } from "../engine/net/calls";
 import type { Disk } from "../engine/cluster/disk";
-import type { Effect } from "../engine/realm/mailbox";
+import type { Effect } from "../engine/runtime/mailbox";
 import type { Hosting, HostOptions, Started } from "../engine/cluster/host";
 import type { ClerkRequest } from "../engine/trace/operations";
 import type { JsonText, NodeId } from "../engine/trace/event";

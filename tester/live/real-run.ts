@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
-import type { Program } from "../engine/realm/program";
+import type { Program } from "../engine/runtime/program";
 import { protocolOf } from "../protocols/protocols";
 import { machineSentence } from "../base/machine-error";
 import { play } from "../run/play";

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import type { Server } from "node:http";
 import { isUsageError } from "../base/usage-error";
-import type { Effect } from "../engine/realm/mailbox";
+import type { Effect } from "../engine/runtime/mailbox";
 import type { NodeId } from "../engine/trace/event";
 import { Clerks, LogClient } from "./clients";
 import { answer, keyValueHandler, logHandler, serveHttp, type HttpHandler } from "./http-service";

@@ -9,7 +9,7 @@
  * when the controlling machine does. Their data stays.
  */
 import { Calls, type Nodes } from "../engine/net/calls";
-import type { Effect, EventIn } from "../engine/realm/mailbox";
+import type { Effect, EventIn } from "../engine/runtime/mailbox";
 import type { NetworkProfile } from "../engine/net/profile";
 import type { Randomness } from "../engine/sim/random";
 import { Edits } from "../engine/trace/edits";

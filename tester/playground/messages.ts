@@ -1,6 +1,6 @@
 /** The messages between the page and its workers. */
 import type { Role } from "../submission/compiler/compile";
-import type { Program } from "../engine/realm/program";
+import type { Program } from "../engine/runtime/program";
 import type { Inspected } from "../engine/trace/inspected";
 import type { Move } from "../engine/trace/moves";
 import type { TraceEvent } from "../engine/trace/event";

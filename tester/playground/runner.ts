@@ -5,7 +5,7 @@
  * own realm would take about half the CPU time. But they would then share `Math`, `Date` and every prototype, and the
  * kit replaces parts of those for each server.
  */
-import { QuickJSProgram } from "../engine/realm/quickjs";
+import { QuickJSProgram } from "../engine/runtime/quickjs";
 import { perform } from "../run/perform";
 import type { RunRequest } from "../run/child/child-messages";
 import type { FromRunner, ToRunner } from "./messages";

@@ -1,6 +1,6 @@
 /** The playground's `Runner`, which uses web workers instead of child processes. */
 import pLimit from "p-limit";
-import type { Program } from "../engine/realm/program";
+import type { Program } from "../engine/runtime/program";
 import { GivenUp, KitFault } from "../base/fault";
 import type { Runner } from "../run/runner";
 import type { RunReply, RunRequest } from "../run/child/child-messages";

@@ -1,6 +1,6 @@
 import type { Law } from "../laws/law";
 import type { Differences } from "../engine/cluster/protocol-differences";
-import type { ProtocolInterface } from "../engine/realm/entries";
+import type { ProtocolInterface } from "../engine/runtime/entries";
 import type { MessageWords } from "../engine/trace/event-describer";
 import type { Voting } from "../engine/trace/majority";
 

@@ -1,6 +1,6 @@
 /** Upgrades a release's handout in mid-term, and follows the manual in a student's clone of it. */
 import { kitRoot } from "../base/kit-root";
-import { folderWith } from "../build/course/course.fixture";
+import { folderWith } from "../build/course-sources/course.fixture";
 import { attempt, cloneOf, commandsBelow, commit, read, type } from "../build/handout/desk.fixture";
 import { raftlab } from "../cli/command.fixture";
 import handout10 from "./files/0.10/handout.json";

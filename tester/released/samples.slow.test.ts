@@ -2,7 +2,7 @@
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
-import { folderWith } from "../build/course/course.fixture";
+import { folderWith } from "../build/course-sources/course.fixture";
 import { raftlab } from "../cli/command.fixture";
 import { gradesFileIn } from "../grade/folder/grades-file";
 import { kitIdentity } from "../run/kit-identity";

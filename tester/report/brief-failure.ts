@@ -21,8 +21,8 @@ import {
   type FailureOptions,
 } from "./failure";
 import { harmNote } from "./harm-note";
-import { isListed } from "./story/listed-run";
-import { stepLines, storyLines } from "./story/story-text";
+import { isListed } from "./narrative/listed-run";
+import { stepLines, storyLines } from "./narrative/story-text";
 import { clipToRows, leadingPart, rowsOf, sentencesPart, shareRows, wholePart, type ReportPart } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 import { testNote } from "./test-note";

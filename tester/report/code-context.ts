@@ -3,9 +3,9 @@
  */
 import { findCode, type FoundCode, type InspectedResult } from "../explain/locate/find-code";
 import { traceOf } from "../explain/parsed-trace";
-import { isListed } from "./story/listed-run";
-import { runStoryOf, type RunStory } from "./story/run-story";
-import { storyIn, type Story } from "./story/story";
+import { isListed } from "./narrative/listed-run";
+import { runStoryOf, type RunStory } from "./narrative/run-story";
+import { storyIn, type Story } from "./narrative/story";
 
 export interface CodeContext extends FoundCode {
   /** The whole run in sentences. It is set only for a counterexample, even one that wasn't inspected. */

@@ -10,7 +10,7 @@ import { codeFrame } from "./code-frame";
 import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
 import { harmNote } from "./harm-note";
-import { stepLines, storyLines } from "./story/story-text";
+import { stepLines, storyLines } from "./narrative/story-text";
 import type { Paint } from "./terminal/paint";
 import { clipToRows, rowsOf } from "./terminal/rows";
 import { frameIn, quotedFrame } from "./source-lines";

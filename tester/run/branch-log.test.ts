@@ -1,4 +1,4 @@
-import type { Mailbox } from "../engine/realm/mailbox";
+import type { Mailbox } from "../engine/runtime/mailbox";
 import { BranchLog } from "./branch-log";
 import { PROGRAM } from "./child/stub.fixture";
 

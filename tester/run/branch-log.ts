@@ -1,5 +1,5 @@
 /** Collects a program's branch coverage. */
-import type { Bootable, Mailbox } from "../engine/realm/mailbox";
+import type { Bootable, Mailbox } from "../engine/runtime/mailbox";
 
 /** The virtual time in µs at which each branch first ran, or {@link NEVER}, indexed by branch number. */
 export type BranchTimes = number[];

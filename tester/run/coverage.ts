@@ -1,5 +1,5 @@
 /** Counts the runs that reached each branch of a submission. */
-import type { Branch, Program } from "../engine/realm/program";
+import type { Branch, Program } from "../engine/runtime/program";
 import { NEVER, type BranchTimes } from "./branch-log";
 
 /** The coverage of one program, which is a submission compiled for one role. */

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { compile } from "./gate/compile";
 import { kitRoot } from "../base/kit-root";
-import { LoadedProgram } from "../engine/realm/realm";
+import { LoadedProgram } from "../engine/runtime/realm";
 import { findScenario } from "../course/registry";
 import {
   differenceBetween,

@@ -5,7 +5,7 @@ import { RUN_BUDGETS } from "../engine/cluster/budget";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import { layoutOf } from "../engine/cluster/layout";
 import { crashesAfter, durableStateOf, type DurableState } from "../engine/cluster/durable-state";
-import type { Bootable, Mailbox, RunWarning } from "../engine/realm/mailbox";
+import type { Bootable, Mailbox, RunWarning } from "../engine/runtime/mailbox";
 import { ofKind, parseEdits, type Audit, type ContinuationAudit } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
 import {

@@ -7,7 +7,7 @@
  */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
-import type { Bootable } from "../engine/realm/mailbox";
+import type { Bootable } from "../engine/runtime/mailbox";
 import { isAudit, printEdits } from "../engine/trace/edit";
 import { locksOf } from "../engine/trace/stalls";
 import { languageOf } from "../submission/languages";
@@ -20,7 +20,7 @@ import type { FollowUpPlan } from "./child/child-messages";
 import type { RunOutcome } from "./outcome";
 import type { RunOptions } from "./execution";
 import { runOnce, type Run } from "./run";
-import { searchByWalks, walkEventsOf } from "./search/walks";
+import { searchByWalks, walkEventsOf } from "./search-loop/walks";
 import { Suspicions } from "./suspicions";
 import { worstOf } from "./worst";
 

@@ -1,5 +1,5 @@
 /** Executes runs in a process that has none of the history of those that ran the tests. */
-import type { Program } from "../engine/realm/program";
+import type { Program } from "../engine/runtime/program";
 import type { RunRequest } from "./child/child-messages";
 import type { RunOutcome } from "./outcome";
 import type { SpareChildren } from "./child/spare-children";

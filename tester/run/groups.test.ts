@@ -3,7 +3,7 @@ import { scenario, type ScenarioContext, type ScenarioData } from "../course/sce
 import { fieldsFromPart, lab } from "../course/lab-part";
 import { service } from "../course/service";
 import { duplicating, reliable } from "../engine/net/profile";
-import { LoadedProgram } from "../engine/realm/realm";
+import { LoadedProgram } from "../engine/runtime/realm";
 import { Trace } from "../engine/trace/trace";
 import { protocolOf } from "../protocols/protocols";
 import { compile } from "../submission/compiler/compile";

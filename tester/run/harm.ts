@@ -8,7 +8,7 @@
  */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
-import type { Bootable } from "../engine/realm/mailbox";
+import type { Bootable } from "../engine/runtime/mailbox";
 import type { TraceEvent } from "../engine/trace/event";
 import { classOfCheck } from "../laws/check-kinds";
 import type { Law } from "../laws/law";

@@ -1,5 +1,5 @@
-import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
-import { LoadedProgram } from "../engine/realm/realm";
+import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
+import { LoadedProgram } from "../engine/runtime/realm";
 import { findScenario } from "../course/registry";
 import type { Inspected } from "../engine/trace/inspected";
 import { firstDifference } from "../engine/trace/trace";

@@ -1,5 +1,5 @@
 /** Executes a request in a child process or a worker: the run itself, its harm, and its audits and walks. */
-import type { Bootable } from "../engine/realm/mailbox";
+import type { Bootable } from "../engine/runtime/mailbox";
 import type { Inspected } from "../engine/trace/inspected";
 import { BranchLog } from "./branch-log";
 import { busyNodeIn } from "./busy-node";

@@ -4,11 +4,11 @@ import { compile } from "./gate/compile";
 import { findScenario, labPart } from "../course/registry";
 import { runOnce } from "./run";
 import { firstDifference } from "../engine/trace/trace";
-import type { Program } from "../engine/realm/program";
+import type { Program } from "../engine/runtime/program";
 import { kitRoot } from "../base/kit-root";
-import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
+import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
 import { inQuickJS } from "./quickjs";
-import { LoadedProgram } from "../engine/realm/realm";
+import { LoadedProgram } from "../engine/runtime/realm";
 import { longTest } from "../dev/sample.fixture";
 
 async function inBoth(program: Program, lab: string, name: string, seed = 1) {

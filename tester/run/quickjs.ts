@@ -1,7 +1,7 @@
 /** Loads a program into QuickJS under Node. */
 import { readFileSync } from "node:fs";
-import type { Program } from "../engine/realm/program";
-import { QuickJSProgram } from "../engine/realm/quickjs";
+import type { Program } from "../engine/runtime/program";
+import { QuickJSProgram } from "../engine/runtime/quickjs";
 import { builtFile } from "./kit-identity";
 
 export function inQuickJS(program: Program): Promise<QuickJSProgram> {

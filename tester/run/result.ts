@@ -1,6 +1,6 @@
 /** The types of a suite's results: one result per scenario, and the kit that produced them. */
 import type { Problem } from "../submission/compiler/problem";
-import type { Code } from "../engine/realm/program";
+import type { Code } from "../engine/runtime/program";
 import type { Inspected } from "../engine/trace/inspected";
 import type { Coverage } from "./coverage";
 import type { RunOutcome, Verdict } from "./outcome";

@@ -3,7 +3,7 @@ import { getOrInsert } from "../base/get-or-insert";
 import { cpuMs } from "../base/platform/cpu-clock";
 import { tokenIn, type Scenario } from "../course/scenario";
 import type { ClusterEngine } from "../engine/cluster/cluster";
-import type { Bootable } from "../engine/realm/mailbox";
+import type { Bootable } from "../engine/runtime/mailbox";
 import { editsOf, printEdits } from "../engine/trace/edit";
 import { serverOf } from "../engine/trace/event";
 import type { Edits } from "../engine/trace/edits";

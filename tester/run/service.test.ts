@@ -2,9 +2,9 @@
  * Tests the interface of clerks, key/value servers and snapshots (docs/students/interface.md) with real submissions.
  */
 import { reliable } from "../engine/net/profile";
-import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
+import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
 import type { Role } from "../submission/compiler/compile";
-import { LoadedProgram } from "../engine/realm/realm";
+import { LoadedProgram } from "../engine/runtime/realm";
 import { fieldsFromPart } from "../course/lab-part";
 import { labPart } from "../course/registry";
 import { scenario, type Scenario, type ScenarioData } from "../course/scenario";

@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { defer } from "../base/deferred";
-import type { Program } from "../engine/realm/program";
+import type { Program } from "../engine/runtime/program";
 import { loadProgram } from "../submission/load";
 import { perform } from "./perform";
 import type { Runner } from "./runner";

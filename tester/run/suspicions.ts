@@ -10,7 +10,7 @@
  */
 import { getOrInsert } from "../base/get-or-insert";
 import type { Scenario } from "../course/scenario";
-import type { Bootable } from "../engine/realm/mailbox";
+import type { Bootable } from "../engine/runtime/mailbox";
 import { ofKind, parseEdits, printEdits } from "../engine/trace/edit";
 import { budgets } from "../laws/budgets";
 import { atLastStall } from "./audit/stall-warnings";

@@ -1,8 +1,8 @@
 /** A protocol's custom definition of a majority must apply to the laws, the demands, the audits and the diagnosis. */
 import { scenario, type Scenario } from "../course/scenario";
 import { reliable } from "../engine/net/profile";
-import { programOf } from "../engine/realm/lone-server.fixture";
-import { LoadedProgram } from "../engine/realm/realm";
+import { programOf } from "../engine/runtime/lone-server.fixture";
+import { LoadedProgram } from "../engine/runtime/realm";
 import { Randomness } from "../engine/sim/random";
 import type { Voting } from "../engine/trace/majority";
 import { brokenRules } from "../explain/explainers";

@@ -2,7 +2,7 @@ import { GivenUp } from "../base/fault";
 import type { Choice } from "../run/choices";
 import type { RunReply, RunRequest } from "../run/child/child-messages";
 import { outcomeWith, VIOLATION } from "../run/result.fixture";
-import { search } from "../run/search/search";
+import { search } from "../run/search-loop/search";
 import { Explorer, type SearchSpace, type ExploredRuns } from "./explorer";
 
 const BOUNDS: SearchSpace = { lab: "2b", servers: 3, seed: 1, deviations: 2, within: 10, random: 0, depth: 3 };

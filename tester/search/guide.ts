@@ -7,7 +7,7 @@ import { isWalkable } from "../course/walks";
 import { scenariosOf, scopeIn } from "../course/registry";
 import { traitsOf } from "../course/test-traits";
 import type { RunName } from "../course/run-name";
-import { drawWalk, walkEventsOf } from "../run/search/walks";
+import { drawWalk, walkEventsOf } from "../run/search-loop/walks";
 import { thoroughnessOf, type Thoroughness } from "../run/thoroughness";
 import type { AbstractState } from "../run/abstract-states";
 import type { Stream } from "../engine/sim/random";

@@ -1,5 +1,5 @@
-import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
-import { LoadedProgram } from "../engine/realm/realm";
+import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
+import { LoadedProgram } from "../engine/runtime/realm";
 import { Tally } from "../run/order/tally";
 import { perform } from "../run/perform";
 import { outcomeWith, resultWith, VIOLATION } from "../run/result.fixture";

@@ -3,11 +3,11 @@ import { shrinkBudget, shrinkRun, WORK_A_SECOND } from "./shrink/counterexample"
 import { GivenUp } from "../base/fault";
 import { SHRINK_TRACE_MAX, SHRINK_WITHIN_S } from "../run/limits";
 import { isStuck } from "../run/order/early-stop";
-import { SearchBudget } from "../run/search/budget";
+import { SearchBudget } from "../run/search-loop/budget";
 import type { ScenarioResult, Smaller } from "../run/result";
 import type { FailureShrinker } from "../run/suite/options";
 import type { Runner } from "../run/runner";
-import type { SearchPlan } from "../run/search/search";
+import type { SearchPlan } from "../run/search-loop/search";
 import { parseToken } from "../course/token";
 import type { RunName } from "../course/run-name";
 

@@ -2,7 +2,7 @@
  * Tracks client operations by reading the trace, because the scenario's clerk objects stop working once an audit takes
  * over.
  */
-import type { ServiceInterface } from "../engine/realm/entries";
+import type { ServiceInterface } from "../engine/runtime/entries";
 import { isWrite } from "../engine/trace/operations";
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 

@@ -14,7 +14,7 @@
  */
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { StallPolicy, Until } from "../engine/cluster/stalls";
-import type { CodeSegment } from "../engine/realm/mailbox";
+import type { CodeSegment } from "../engine/runtime/mailbox";
 import type { Stream } from "../engine/sim/random";
 import type { NodeId } from "../engine/trace/event";
 

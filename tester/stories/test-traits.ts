@@ -1,5 +1,5 @@
 /** What a test's settings allow a story to do. */
-import type { ServiceInterface } from "../engine/realm/entries";
+import type { ServiceInterface } from "../engine/runtime/entries";
 import type { Json } from "../engine/trace/json-value";
 
 /** The name of an operation, followed by its arguments: `["put", "x", "1"]`. */

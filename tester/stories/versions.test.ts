@@ -2,8 +2,8 @@ import { findScenario } from "../course/registry";
 import { parseToken } from "../course/token";
 import { runOnce } from "../run/run";
 import { toyRaft } from "../run/toy.fixture";
-import { LoadedProgram } from "../engine/realm/realm";
-import { programOf } from "../engine/realm/lone-server.fixture";
+import { LoadedProgram } from "../engine/runtime/realm";
+import { programOf } from "../engine/runtime/lone-server.fixture";
 import { WALK_VERSION, RETIRED } from "./versions";
 import { STORIES } from "./library";
 

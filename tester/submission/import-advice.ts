@@ -2,7 +2,7 @@
  * Says what to write in place of an import that a submission can't have. The compiler and the type check both use these
  * words.
  */
-import { NODE_MODULES, withoutPrefix } from "../engine/realm/node-modules/names";
+import { NODE_MODULES, withoutPrefix } from "../engine/runtime/node-modules/names";
 
 export const IMPORT_RULE = `a submission may import only "raftlab", its own files, and Node's ${NODE_MODULES.slice(0, -1).join(", ")} and ${NODE_MODULES.at(-1)}`;
 

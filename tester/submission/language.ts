@@ -7,9 +7,9 @@
  * Another language would also need changes in two places: `raftlab merge` must compare each language's version, and
  * Gradescope's shell scripts set up each language by name.
  */
-import type { ProtocolInterface, RoleInterface } from "../engine/realm/entries";
-import type { Bootable } from "../engine/realm/mailbox";
-import type { Program } from "../engine/realm/program";
+import type { ProtocolInterface, RoleInterface } from "../engine/runtime/entries";
+import type { Bootable } from "../engine/runtime/mailbox";
+import type { Program } from "../engine/runtime/program";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Scope } from "../settings";
 import type { Compiled, Problem } from "./compiler/problem";

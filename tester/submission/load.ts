@@ -1,6 +1,6 @@
-import type { Bootable } from "../engine/realm/mailbox";
-import type { Program } from "../engine/realm/program";
-import { LoadedProgram } from "../engine/realm/realm";
+import type { Bootable } from "../engine/runtime/mailbox";
+import type { Program } from "../engine/runtime/program";
+import { LoadedProgram } from "../engine/runtime/realm";
 import { languageOf } from "./languages";
 
 /**

@@ -1,7 +1,7 @@
 import "../load-course";
 import { readText } from "../base/read-text";
 import { kitRoot } from "../base/kit-root";
-import { folderWith } from "../build/course/course.fixture";
+import { folderWith } from "../build/course-sources/course.fixture";
 import { gate } from "../run/gate/gate";
 import { showProblem } from "./compiler/problem";
 import { MemoryTree } from "./memory-tree";

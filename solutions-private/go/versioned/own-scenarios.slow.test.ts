@@ -1,6 +1,6 @@
 /** Tests the scenarios that treat a program with its own messages differently. It uses TypeScript, so Go isn't needed. */
 import { findScenario, labPart } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { RunOutcome } from "../../../tester/run/outcome";
 import { runOnce } from "../../../tester/run/run";
 import { buildProgram } from "../../programs/build";

@@ -4,7 +4,7 @@
  */
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { findScenario } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { withPool } from "../../../tester/run/child/with-pool";
 import { Execution } from "../../../tester/run/execution";

@@ -1,5 +1,5 @@
 /** Tests who gets Lab 6. */
-import { labsFrom } from "../../../tester/build/course/release";
+import { labsFrom } from "../../../tester/build/course-sources/release";
 import { labNames, scenariosOf } from "../../../tester/course/registry";
 import { canBeReal } from "../../../tester/course/scenario";
 import { gapInLab } from "../../../tester/run/gate/gate";

@@ -5,7 +5,7 @@ import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { raftlab } from "../../../tester/cli/command.fixture";
 import { lab } from "../../../tester/course/lab-part";
 import { findScenario, scenariosOf } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { brokenRules, diagnose } from "../../../tester/explain/explainers";
 import { momentOf } from "../../../tester/report/cluster-view/moment";
 import { RunAnimation } from "../../../tester/report/cluster-view/run-animation";

@@ -1,12 +1,12 @@
 /** Tests the walks and the counterexamples of runs whose voters change. */
 import { findScenario } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { explain } from "../../../tester/explain/explain";
 import { withPool } from "../../../tester/run/child/with-pool";
 import { perform } from "../../../tester/run/perform";
 import { runOnce } from "../../../tester/run/run";
-import { SearchBudget } from "../../../tester/run/search/budget";
-import { searchByWalks } from "../../../tester/run/search/walks";
+import { SearchBudget } from "../../../tester/run/search-loop/budget";
+import { searchByWalks } from "../../../tester/run/search-loop/walks";
 import { Suspicions } from "../../../tester/run/suspicions";
 import { shrinkBudget, shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { buildProgram } from "../build";

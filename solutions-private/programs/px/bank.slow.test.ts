@@ -2,7 +2,7 @@
 import { buildProgram } from "../build";
 import { testWholeBank } from "../whole-bank.fixture";
 import { findScenario } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { runOnce } from "../../../tester/run/run";
 import { px } from "./bank";
 

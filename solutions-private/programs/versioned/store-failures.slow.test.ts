@@ -1,7 +1,7 @@
 /** Tests that each law of Labs 1 and 4 catches a mutant and explains what happened. */
 import { currentCourse, useCourse } from "../../../tester/course/course";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { explain } from "../../../tester/explain/explain";
 import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";

@@ -1,7 +1,7 @@
 /** Tests that the buggy and correct Viewstamped Replication programs are all distinct and compile. */
 import { buildProgram } from "../build";
 import { testWholeBank } from "../whole-bank.fixture";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { findScenario } from "../../../tester/course/registry";
 import { runOnce } from "../../../tester/run/run";
 import { vr } from "./bank";

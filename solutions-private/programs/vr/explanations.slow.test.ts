@@ -1,6 +1,6 @@
 /** Tests the explanation that a student gets when one replica blocks the others. */
 import { findScenario } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { explain } from "../../../tester/explain/explain";
 import { runOnce } from "../../../tester/run/run";
 import { buildProgram } from "../build";

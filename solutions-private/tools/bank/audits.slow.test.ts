@@ -2,7 +2,7 @@
  * Tests audits with whole programs: an audit exposes a bug that a passing run missed, and replays like any other run.
  */
 import { findScenario, labPart } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
 import { diagnose } from "../../../tester/explain/explainers";
 import { auditNote } from "../../../tester/report/audit-note";
@@ -10,7 +10,7 @@ import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { perform } from "../../../tester/run/perform";
 import { Execution } from "../../../tester/run/execution";
 import { runOnce } from "../../../tester/run/run";
-import { SearchBudget } from "../../../tester/run/search/budget";
+import { SearchBudget } from "../../../tester/run/search-loop/budget";
 import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { parseToken } from "../../../tester/course/token";
 import { allMutants, allVariants, bankOf, REFERENCE } from "../../programs/bank";

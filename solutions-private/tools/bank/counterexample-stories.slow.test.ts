@@ -7,8 +7,8 @@ import type { ScenarioDefinition } from "../../../tester/course/scenario";
 import { listIn } from "../../../tester/engine/trace/step-text";
 import type { Step } from "../../../tester/engine/trace/steps";
 import { Trace } from "../../../tester/engine/trace/trace";
-import { drawingOf } from "../../../tester/report/story/drawing";
-import { storyIn, storyOf } from "../../../tester/report/story/story";
+import { drawingOf } from "../../../tester/report/narrative/drawing";
+import { storyIn, storyOf } from "../../../tester/report/narrative/story";
 import { traceOf } from "../../../tester/run/rerun.fixture";
 import { ToyFolders, toyRaft } from "../../../tester/run/toy.fixture";
 

@@ -2,7 +2,7 @@
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
 import { shareOf } from "../../../tester/dev/sample.fixture";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { randomnessOf } from "../../../tester/engine/sim/random";
 import { editsOf } from "../../../tester/engine/trace/edit";
 import type { TraceEvent } from "../../../tester/engine/trace/event";

@@ -1,6 +1,6 @@
 /** A correct server may start an election just as another one wins. Its vote requests then aren't old messages. */
 import { findScenario } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { runOnce } from "../../../tester/run/run";
 import { buildProgram } from "../../programs/build";
 

@@ -1,6 +1,6 @@
 /** Regression tests for runs in which a test once wrongly failed a correct program. */
 import { findScenario, labPart } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { runOnce } from "../../../tester/run/run";
 import { allVariants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";

@@ -1,7 +1,7 @@
 /** Tests, with whole programs, that an audit or a walk costs points only for harm. */
 import { findScenario } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { CheckKind, Law } from "../../../tester/laws/law";
 import { QUICK_FOLLOW_UPS, type FollowUpPlan, type RunRequest } from "../../../tester/run/child/child-messages";
 import { followUp } from "../../../tester/run/follow-up";

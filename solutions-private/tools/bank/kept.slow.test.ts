@@ -3,9 +3,9 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { readText } from "../../../tester/base/read-text";
-import { folderWith } from "../../../tester/build/course/course.fixture";
+import { folderWith } from "../../../tester/build/course-sources/course.fixture";
 import { raftlab } from "../../../tester/cli/command.fixture";
-import { keepRun, keptFileOf } from "../../../tester/cli/order/kept-tokens";
+import { keepRun, keptFileOf } from "../../../tester/cli/student-suite/kept-tokens";
 import { REFERENCE, sourcesOf } from "../../programs/bank";
 
 /** The test has one server, but this list has three. */

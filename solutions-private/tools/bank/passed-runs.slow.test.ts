@@ -1,6 +1,6 @@
 /** Tests that putting off a run's audits changes nothing, and doesn't play the run twice. */
 import "../../../tester/load-course";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../../tester/run/child/child-messages";
 import { PassedRuns } from "../../../tester/run/child/passed-runs";
 import { perform } from "../../../tester/run/perform";

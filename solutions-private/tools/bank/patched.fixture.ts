@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { checkEdit } from "../../../tester/search/fixed/with-programs";
 import type { FixVerdict } from "../../../tester/search/fixed/fix-check";
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
-import type { Program } from "../../../tester/engine/realm/program";
+import type { Program } from "../../../tester/engine/runtime/program";
 import { compile } from "../../../tester/run/gate/compile";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { Pool } from "../../../tester/run/child/pool";

@@ -1,11 +1,11 @@
 /** Tests what walks demand beside progress, and their shapes and sizes. */
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { DEMANDS } from "../../../tester/laws/demands";
 import { perform } from "../../../tester/run/perform";
 import { runOnce } from "../../../tester/run/run";
-import { SearchBudget } from "../../../tester/run/search/budget";
-import { walkEventsOf } from "../../../tester/run/search/walks";
+import { SearchBudget } from "../../../tester/run/search-loop/budget";
+import { walkEventsOf } from "../../../tester/run/search-loop/walks";
 import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { REQUIREMENTS } from "../../../tester/stories/requirements/list";
 import { parseToken } from "../../../tester/course/token";

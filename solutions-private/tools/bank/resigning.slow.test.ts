@@ -1,7 +1,7 @@
 /** A correct leader that resigns at random moments gets no safety verdict in any test, audit or walk. */
 import { everyTestOf, labPart } from "../../../tester/course/registry";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { perform } from "../../../tester/run/perform";
 import { buildProgram } from "../../programs/build";

@@ -1,4 +1,4 @@
-import { folderWith } from "../../../tester/build/course/course.fixture";
+import { folderWith } from "../../../tester/build/course-sources/course.fixture";
 import { raftlab } from "../../../tester/cli/command.fixture";
 import { allMutants, sourcesOf } from "../../programs/bank";
 

@@ -1,6 +1,6 @@
 /** The steps that many tests share must work with every correct design in the bank. */
 import { reliable } from "../../../tester/engine/net/profile";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { runOnce } from "../../../tester/run/run";
 import { pieces, SNAPSHOT_EVERY, snapshots, twoSnapshots } from "../../../labs/shared/compaction";
 import { Duel } from "../../../labs/shared/duel";

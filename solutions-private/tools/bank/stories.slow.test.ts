@@ -5,7 +5,7 @@
 import { currentCourse, useCourse } from "../../../tester/course/course";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { Randomness } from "../../../tester/engine/sim/random";
 import { printEdits, type ContinuationAudit } from "../../../tester/engine/trace/edit";
 import { reaches } from "../../../tester/laws/goals/goal";
@@ -17,7 +17,7 @@ import { continuationAuditOf } from "../../../tester/run/audit/place";
 import { begunIn } from "../../../tester/run/audit/takeover";
 import { perform } from "../../../tester/run/perform";
 import { runOnce, type Run } from "../../../tester/run/run";
-import { SearchBudget } from "../../../tester/run/search/budget";
+import { SearchBudget } from "../../../tester/run/search-loop/budget";
 import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { allMutants, bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";

@@ -1,6 +1,6 @@
 /** Reruns one run of a bank program to record its trace. */
 import { KitFault } from "../../../tester/base/fault";
-import type { Program } from "../../../tester/engine/realm/program";
+import type { Program } from "../../../tester/engine/runtime/program";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { ChildRunner } from "../../../tester/run/child/child-runner";
 import { RUN_CPU_LIMIT_MS } from "../../../tester/run/limits";

@@ -1,4 +1,4 @@
-import type { Program } from "../../../tester/engine/realm/program";
+import type { Program } from "../../../tester/engine/runtime/program";
 import type { RunRequest } from "../../../tester/run/child/child-messages";
 import { ChildRunner, type ChildEnding } from "../../../tester/run/child/child-runner";
 

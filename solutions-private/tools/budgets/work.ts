@@ -1,6 +1,6 @@
 /** Counts the work of a grade. The counts are the same on every machine. */
 import { labPart, protocolOfLab, scenariosOf } from "../../../tester/course/registry";
-import type { Bootable, Mailbox } from "../../../tester/engine/realm/mailbox";
+import type { Bootable, Mailbox } from "../../../tester/engine/runtime/mailbox";
 import { compile } from "../../../tester/run/gate/compile";
 import { perform } from "../../../tester/run/perform";
 import type { Runner } from "../../../tester/run/runner";

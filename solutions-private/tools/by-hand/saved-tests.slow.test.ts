@@ -7,14 +7,14 @@ import { byHandIn, handRulesOf, handSetupOf } from "../../../tester/course/by-ha
 import { allowedMoves, byHandName } from "../../../tester/course/hand-rules";
 import { findScenario, labPart, protocolOfLab } from "../../../tester/course/registry";
 import { longTest } from "../../../tester/dev/sample.fixture";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { Randomness } from "../../../tester/engine/sim/random";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
 import { movesIn, textOfMoves, type Move } from "../../../tester/engine/trace/moves";
 import { testFile } from "../../../tester/playground/hand/test-file";
 import { protocolOf } from "../../../tester/protocols/protocols";
 import { compile } from "../../../tester/run/gate/compile";
-import { loadOwnTest } from "../../../tester/run/own/own-test";
+import { loadOwnTest } from "../../../tester/run/own-scenarios/own-test";
 import { runOnce } from "../../../tester/run/run";
 import { allMutants, bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";

@@ -1,7 +1,7 @@
 /** A student's everyday task, through make: see a test fail, replay the failure, and pass after the fix. */
 import { spawnSync } from "node:child_process";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { folderWith } from "../../../tester/build/course/course.fixture";
+import { folderWith } from "../../../tester/build/course-sources/course.fixture";
 import { demoClass } from "./demo-class";
 
 const [right, wrong] = demoClass();

@@ -8,7 +8,7 @@ import { text as textOf } from "node:stream/consumers";
 import { stripVTControlCharacters } from "node:util";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { builtPath, outputsOf } from "../../../tester/base/outputs";
-import { folderWith } from "../../../tester/build/course/course.fixture";
+import { folderWith } from "../../../tester/build/course-sources/course.fixture";
 import { demoClass } from "./demo-class";
 
 const [RIGHT, VOTES_TWICE] = demoClass().map(({ sources }) => sources["raft.ts"]);

@@ -1,7 +1,7 @@
 /** Checks the screen and the story of a service's failure, for mistakes made in the references. */
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { findScenario } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
 import { withRunReport } from "../../../tester/explain/explain";
 import type { InspectedResult } from "../../../tester/explain/locate/find-code";

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { findScenario } from "../../../tester/course/registry";
-import { programOf } from "../../../tester/engine/realm/lone-server.fixture";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { programOf } from "../../../tester/engine/runtime/lone-server.fixture";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
 import { recordingOf } from "../../../tester/explain/replay/recording";

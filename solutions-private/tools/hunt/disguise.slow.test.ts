@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { HUNT_FILE } from "../../../tester/engine/realm/entries";
+import { HUNT_FILE } from "../../../tester/engine/runtime/entries";
 import { runInProcess } from "../../../tester/run/debugger/in-process";
 import type { ScenarioResult } from "../../../tester/run/result";
 import { findScenario } from "../../../tester/course/registry";

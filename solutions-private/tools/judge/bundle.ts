@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, buildSync, type Plugin } from "esbuild";
-import { findLabs } from "../../../tester/build/course/lab-files";
-import { withLabs } from "../../../tester/build/course/lab-list";
+import { findLabs } from "../../../tester/build/course-sources/lab-files";
+import { withLabs } from "../../../tester/build/course-sources/lab-list";
 
 /** The bundle's path in Stryker's copy of the kit. */
 export const BUNDLE = ".raftlab/judge-suites.js";

@@ -7,7 +7,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { labPart } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { perform } from "../../../tester/run/perform";
 import { bankOfLab } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";

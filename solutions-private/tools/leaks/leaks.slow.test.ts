@@ -6,7 +6,7 @@ import { getOrInsert } from "../../../tester/base/get-or-insert";
 import { OUTPUTS } from "../../../tester/base/outputs";
 import { readingsOf } from "../../../tester/build/handout/readings";
 import { kitOf } from "../../../tester/build/site";
-import { releaseOf } from "../../../tester/build/course/release";
+import { releaseOf } from "../../../tester/build/course-sources/release";
 import { closureOf } from "../../../tester/build/sources";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { readableFilesOf } from "../../../tester/build/handout/contents";

@@ -4,7 +4,7 @@
  */
 import { UsageError } from "../../../tester/base/usage-error";
 import { findScenario, labPart } from "../../../tester/course/registry";
-import type { Branch, Program } from "../../../tester/engine/realm/program";
+import type { Branch, Program } from "../../../tester/engine/runtime/program";
 import { NEVER, type BranchTimes } from "../../../tester/run/branch-log";
 import type { RunRequest } from "../../../tester/run/child/child-messages";
 import type { Mutant } from "./mutations";

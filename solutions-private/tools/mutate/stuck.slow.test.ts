@@ -1,6 +1,6 @@
 /** Checks what a stuck run says, and which line it frames, for mistakes made in the reference. */
 import { findScenario } from "../../../tester/course/registry";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
 import { explain, withRunReport } from "../../../tester/explain/explain";
 import { codeContextOf } from "../../../tester/report/code-context";

@@ -4,7 +4,7 @@ import * as ts from "typescript";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { UsageError } from "../../../tester/base/usage-error";
 import { roleInterface, serviceFiles } from "../../../tester/course/roles";
-import type { Program } from "../../../tester/engine/realm/program";
+import type { Program } from "../../../tester/engine/runtime/program";
 import { compile, interfaceOf } from "../../../tester/run/gate/compile";
 import { showProblem } from "../../../tester/submission/compiler/problem";
 import { MemoryTree } from "../../../tester/submission/memory-tree";

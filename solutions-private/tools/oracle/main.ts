@@ -1,7 +1,7 @@
 /** Compares the laws with the specification on runs of the bank's programs, and prints the disagreements. */
 import { EXIT } from "../../../tester/run/outcome";
 import { sampleOf } from "../../../tester/grade/execute/grader";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { runOnce } from "../../../tester/run/run";
 import type { Scenario } from "../../../tester/course/scenario";

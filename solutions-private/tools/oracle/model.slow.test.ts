@@ -1,5 +1,5 @@
 import { sampleOf } from "../../../tester/grade/execute/grader";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { runOnce } from "../../../tester/run/run";
 import { allMutants, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";

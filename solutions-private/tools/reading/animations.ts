@@ -4,7 +4,7 @@
  */
 import { findScenario } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
-import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { EventOf, TraceEvent } from "../../../tester/engine/trace/event";
 import { animatedSvg } from "../../../tester/report/cluster-view/animated-svg";
 import { RunAnimation } from "../../../tester/report/cluster-view/run-animation";

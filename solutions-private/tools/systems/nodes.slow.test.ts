@@ -61,7 +61,7 @@ test.each(sampleOf(["win32", "darwin"], 2))("the code paths for %s give the same
 (existsSync(otherNode(20)) ? test : test.skip)(
   "the code that makes up for Node 20's gaps passes its tests there",
   async () => {
-    const suites = ["tester/engine/realm/inside/es2024.test.ts", "tester/base/text/decode.slow.test.ts"];
+    const suites = ["tester/engine/runtime/inside/es2024.test.ts", "tester/base/text/decode.slow.test.ts"];
     const args = ["node_modules/jest/bin/jest.js", "--runInBand", "--json", ...suites];
     const { stdout } = await promisify(execFile)(otherNode(20), args, { cwd: kitRoot() });
     expect(JSON.parse(stdout)).toMatchObject({ success: true, numPassedTestSuites: suites.length });

@@ -2,7 +2,7 @@
 import { sumBy } from "../../../tester/base/sum";
 import { counted } from "../../../tester/base/text/counted";
 import { labNames, labsAbout, scenariosOf } from "../../../tester/course/registry";
-import { walkEventsOf } from "../../../tester/run/search/walks";
+import { walkEventsOf } from "../../../tester/run/search-loop/walks";
 import { thousands } from "../bank/markdown";
 import { upperBound } from "./bound";
 import type { Evidence, Origin, WalksEvidence } from "./evidence";

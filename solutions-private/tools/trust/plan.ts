@@ -5,7 +5,7 @@ import { tokensOf } from "../../../tester/build/code-hash";
 import { findScenario } from "../../../tester/course/registry";
 import type { SpareChildren } from "../../../tester/run/child/spare-children";
 import { builtFile, builtFilePath, kitIdentity, RUN_FILES } from "../../../tester/run/kit-identity";
-import { walkEventsOf } from "../../../tester/run/search/walks";
+import { walkEventsOf } from "../../../tester/run/search-loop/walks";
 import { allProtocols, bankOf, electiveBank, electiveFakes, sourcesOf } from "../../programs/bank";
 import type { Changed, Variant } from "../../programs/change";
 import { fakes as coreFakes } from "../../programs/fakes/fakes";

@@ -5,7 +5,7 @@ import { sumBy } from "../../../tester/base/sum";
 import { labPart } from "../../../tester/course/registry";
 import type { RunName } from "../../../tester/course/run-name";
 import { tokenOf } from "../../../tester/course/token";
-import type { Program } from "../../../tester/engine/realm/program";
+import type { Program } from "../../../tester/engine/runtime/program";
 import { parseEdits } from "../../../tester/engine/trace/edit";
 import type { RunRequest } from "../../../tester/run/child/child-messages";
 import { warningsIn } from "../../../tester/run/outcome";

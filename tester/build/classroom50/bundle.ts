@@ -12,7 +12,7 @@ import { readUnixText } from "../../base/read-text";
 import { kitVersion } from "../../run/kit-identity";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { bundleInMemory, shippedPath } from "../bundling";
-import type { Release } from "../course/release";
+import type { Release } from "../course-sources/release";
 import { insideFiles } from "../inside-files";
 import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
 import { versionFiles } from "../version-files";

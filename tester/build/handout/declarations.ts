@@ -2,7 +2,7 @@
 import { join, posix } from "node:path";
 import ts from "typescript";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
-import type { Release } from "../course/release";
+import type { Release } from "../course-sources/release";
 import { closureOf, importsOf } from "../sources";
 
 const ENTRIES = ["tester/kit.ts", "tester/cli/own/testing.ts"];

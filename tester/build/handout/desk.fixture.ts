@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { devNull } from "node:os";
 import { join } from "node:path";
-import { folderWith } from "../course/course.fixture";
+import { folderWith } from "../course-sources/course.fixture";
 
 /** npm and make pass their own settings to the tests, and those must not reach a student's commands. */
 const OUTER = /^(npm_|MAKE|MFLAGS|GIT_|JEST_|CI$|FORCE_COLOR)/;

@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { updateFolder } from "../../base/written-folder";
 import { currentCourse, useCourse } from "../../course/course";
-import { usuallyReleased } from "../course/release";
-import { folderWith } from "../course/course.fixture";
+import { usuallyReleased } from "../course-sources/release";
+import { folderWith } from "../course-sources/course.fixture";
 import { withEarlier } from "./earlier";
 
 function handoutWith(files: Record<string, string>): string {

@@ -7,7 +7,7 @@ import { SUMS } from "../../base/written-folder";
 import { UsageError } from "../../base/usage-error";
 import { currentCourse } from "../../course/course";
 import { labNames } from "../../course/registry";
-import { labsFrom } from "../course/release";
+import { labsFrom } from "../course-sources/release";
 
 export interface HandoutOptions {
   labs?: string;

@@ -6,7 +6,7 @@ import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
 import { jsonFile } from "../../base/text/json";
 import { labNames } from "../../course/registry";
-import type { Release } from "../course/release";
+import type { Release } from "../course-sources/release";
 import { labScripts, LAUNCHER } from "../lab-scripts";
 import { lockFor } from "../lock-part";
 import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-lock";

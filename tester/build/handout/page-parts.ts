@@ -1,6 +1,6 @@
 /** Adapts a page's references to lab parts to those that a handout has. */
 import { posix } from "node:path";
-import { isSecret } from "../course/lab-files";
+import { isSecret } from "../course-sources/lab-files";
 
 /** Matches a comment such as `<!-- needs 3a -->`, and the section or the paragraph after it. */
 const CONDITIONAL = /^<!-- needs ([\w -]+) -->\n\n(#+ [^]*?(?=^#+ |^<!-- needs |(?![^]))|[^]*?(?:\n\n|(?![^])))/gm;

@@ -1,5 +1,5 @@
 import { kitRoot } from "../../base/kit-root";
-import { releaseOf, type Release } from "../course/release";
+import { releaseOf, type Release } from "../course-sources/release";
 import { readableFilesOf } from "./contents";
 import { readmeOf } from "./readings";
 

@@ -2,9 +2,9 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { defaultProtocol, labNames, labPart, labsAbout, mainProtocol, protocolOfLab } from "../../course/registry";
-import { filesAt, isSecret } from "../course/lab-files";
-import { CODE } from "../course/lab-source";
-import { titleOfProtocol, type Release } from "../course/release";
+import { filesAt, isSecret } from "../course-sources/lab-files";
+import { CODE } from "../course-sources/lab-source";
+import { titleOfProtocol, type Release } from "../course-sources/release";
 import { forCourse } from "./course-text";
 import { codeOn, servicePageOn } from "./on-protocol";
 import { partsLinkedIn, withExample, withOwnTestsIn, withoutDeadLinks, withoutOtherParts } from "./page-parts";

@@ -10,9 +10,9 @@ import { kitRoot, projectRoot } from "../../base/kit-root";
 import { readText } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
 import { labNames, labPart, mainProtocol, partsBelow, protocolOfLab, runsOnAnyReplica } from "../../course/registry";
-import { filesAt } from "../course/lab-files";
-import type { Release } from "../course/release";
-import { WHERE_THEY_BELONG } from "../course/unused-files";
+import { filesAt } from "../course-sources/lab-files";
+import type { Release } from "../course-sources/release";
+import { WHERE_THEY_BELONG } from "../course-sources/unused-files";
 import { isStray } from "../installed/stray-files";
 import { closureOf } from "../sources";
 

@@ -3,7 +3,7 @@ import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { raftlab } from "../../cli/command.fixture";
-import { folderWith } from "../course/course.fixture";
+import { folderWith } from "../course-sources/course.fixture";
 import { attempt, cloneOf, commandsBelow, commit, read, type } from "./desk.fixture";
 import { editorErrors } from "./editor.fixture";
 

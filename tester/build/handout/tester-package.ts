@@ -12,7 +12,7 @@ import { outputsOf, packagesFor } from "../../base/outputs";
 import { readFiles } from "../../base/read-text";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { bundleInMemory, shippedPath } from "../bundling";
-import type { Release } from "../course/release";
+import type { Release } from "../course-sources/release";
 import { insideFiles } from "../inside-files";
 import { LAUNCHER } from "../lab-scripts";
 import { kitLock, kitManifest, versionsOf } from "../runtime-lock";

@@ -3,7 +3,7 @@ import { cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
 import { HANDOUT_PACKAGE, kitRoot } from "../../base/kit-root";
 import { updateFolder } from "../../base/written-folder";
-import { folderWith } from "../course/course.fixture";
+import { folderWith } from "../course-sources/course.fixture";
 import { attempt, cloneOf, commandsBelow, commit, read, type } from "./desk.fixture";
 import { installerOf } from "./installer";
 

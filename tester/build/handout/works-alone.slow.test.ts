@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { labNames, labPart } from "../../course/registry";
-import { releaseOf, type Release } from "../course/release";
+import { releaseOf, type Release } from "../course-sources/release";
 import { anchorOf } from "../handbook";
 import { missingParts, readingsOf, readmeOf } from "./readings";
 import { starterOf } from "./starter";

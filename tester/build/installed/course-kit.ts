@@ -13,7 +13,7 @@ import { makeFolder } from "../../base/make-folder";
 import { shownLine } from "../../base/text/shown";
 import { systemCode } from "../../base/machine-error";
 import { UsageError } from "../../base/usage-error";
-import { notesOnLabs } from "../course/lab-files";
+import { notesOnLabs } from "../course-sources/lab-files";
 import { Overlay } from "./overlay";
 import { notesOnStrays } from "./stray-files";
 

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { folderWith } from "../course/course.fixture";
+import { folderWith } from "../course-sources/course.fixture";
 import { findCourse } from "./find-course";
 
 const DEPENDS = JSON.stringify({ dependencies: { raftlab: "1" } });

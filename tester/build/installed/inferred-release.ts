@@ -6,7 +6,7 @@ import { readTextOrEmpty } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { LAST_UNRECORDED } from "../../course/defaults";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
-import { filesAt } from "../course/lab-files";
+import { filesAt } from "../course-sources/lab-files";
 
 /** Phrases that only version 0.3 of `raftlab init` wrote. There are several, because instructors edit these files. */
 const WRITTEN_BY_0_3: readonly (readonly [path: string, phrase: string])[] = [

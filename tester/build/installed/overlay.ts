@@ -8,7 +8,7 @@ import { packageFolder } from "../../base/packages";
 import { readFiles } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
-import { filesAt } from "../course/lab-files";
+import { filesAt } from "../course-sources/lab-files";
 import { packedFiles } from "./packed-files";
 import { manifestIn, wantedBy } from "./find-course";
 import { unpackedFiles } from "./unpacked";

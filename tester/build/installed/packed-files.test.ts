@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath, OUTPUTS } from "../../base/outputs";
-import { folderWith } from "../course/course.fixture";
+import { folderWith } from "../course-sources/course.fixture";
 import { FORWARDER, NAMING_TESTER, TAKEN } from "../handout/selection";
 import { LAUNCHER } from "../lab-scripts";
 import { kitManifest } from "../runtime-lock";

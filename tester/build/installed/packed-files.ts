@@ -1,5 +1,5 @@
 /** Lists the files of the package as npm does, so that a linked checkout gives a course the same files as a tarball. */
-import { filesAt } from "../course/lab-files";
+import { filesAt } from "../course-sources/lab-files";
 import { manifestIn } from "./find-course";
 
 /**

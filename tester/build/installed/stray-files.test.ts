@@ -1,4 +1,4 @@
-import { folderWith } from "../course/course.fixture";
+import { folderWith } from "../course-sources/course.fixture";
 import { notesOnStrays } from "./stray-files";
 
 const TEST = 'import { scenario } from "raftlab/kit";\nexport default scenario("x", {}, async () => {});\n';

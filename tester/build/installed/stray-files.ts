@@ -2,8 +2,8 @@
 import { readdirSync, type Dirent } from "node:fs";
 import { join, posix } from "node:path";
 import { readText } from "../../base/read-text";
-import { CODE, KIT, LabSource } from "../course/lab-source";
-import { isLikeHidden, WHERE_THEY_BELONG } from "../course/unused-files";
+import { CODE, KIT, LabSource } from "../course-sources/lab-source";
+import { isLikeHidden, WHERE_THEY_BELONG } from "../course-sources/unused-files";
 
 /** The search depth. It is enough to reach the subfolders of a misplaced folder such as `lab/2a/hidden/`. */
 const DEPTH_MAX = 4;

@@ -3,7 +3,7 @@ import { kitRoot } from "../../base/kit-root";
 import { exportsOfSource } from "../../grade/course-code";
 import course3 from "../../released/files/0.3/course.json";
 import course4 from "../../released/files/0.4/course.json";
-import { folderWith } from "../course/course.fixture";
+import { folderWith } from "../course-sources/course.fixture";
 import { newCourse } from "./new-course";
 import { wholeSettings } from "./whole-settings";
 

@@ -10,7 +10,7 @@ import type { UsageError } from "../../base/usage-error";
 import { exportsOfSource } from "../../grade/course-code";
 import type { Settings } from "../../grade/settings";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
-import { SETTING_NAMES, settingsText } from "../course/settings-text";
+import { SETTING_NAMES, settingsText } from "../course-sources/settings-text";
 import { inferredRelease } from "./inferred-release";
 import { resolveDefaults } from "../../course/defaults";
 

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { readText } from "../../base/read-text";
 import { runNode } from "../../cli/command.fixture";
-import { folderWith } from "../course/course.fixture";
-import { filesAt } from "../course/lab-files";
+import { folderWith } from "../course-sources/course.fixture";
+import { filesAt } from "../course-sources/lab-files";
 import { LAUNCHER } from "../lab-scripts";
 import { withoutYieldingLab } from "./yielding-lab";
 

@@ -6,7 +6,7 @@ import { readJson, readUnixText } from "../../base/read-text";
 import { sha256 } from "../../base/platform/sha256";
 import { builtGrader } from "../bundling";
 import { publicImageFiles } from "../classroom50/bundle";
-import { titleOfProtocol, type Release } from "../course/release";
+import { titleOfProtocol, type Release } from "../course-sources/release";
 import { zipOf, type BundleFiles } from "../gradescope/bundle";
 
 const RECIPES = "docs/instructors/recipes";

@@ -13,7 +13,7 @@ import { classroom50Files } from "../../build/classroom50/bundle";
 import { droppedOptions } from "../../build/earlier-bundle";
 import { gradescopeBundle, zipOf } from "../../build/gradescope/bundle";
 import { prairielearnFiles } from "../../build/prairielearn/bundle";
-import { releaseOf } from "../../build/course/release";
+import { releaseOf } from "../../build/course-sources/release";
 import { EXIT } from "../../run/outcome";
 import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
 import { argumentsOf, choicesIn, namesWith, type Choices, type ChoiceTexts } from "../../grade/options";

@@ -4,7 +4,7 @@ import { gunzipSync } from "node:zlib";
 import { parseTar } from "nanotar";
 import { kitRoot } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
-import { folderWith } from "../../build/course/course.fixture";
+import { folderWith } from "../../build/course-sources/course.fixture";
 import { manifestIn } from "../../build/installed/find-course";
 import { vendoredKit } from "../../build/installed/vendored-kit";
 import { NO_FETCH, newCourse } from "../../build/installed/new-course";

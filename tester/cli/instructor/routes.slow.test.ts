@@ -48,7 +48,7 @@ jest.mock("../../grade/pages/reports", () => ({
   reportFiles: () => new Map(),
 }));
 jest.mock("../../grade/class/draw-timelines", () => ({ drawTimelines: async () => 0 }));
-jest.mock("../../build/course/release", () => ({ releaseOf() {} }));
+jest.mock("../../build/course-sources/release", () => ({ releaseOf() {} }));
 jest.mock("../../build/classroom50/bundle", () => ({
   classroom50Files: (_: unknown, args: string[]) => mockPacked(args),
 }));

@@ -9,7 +9,7 @@ import { endOf } from "../../run/order/early-stop";
 import { beyondIn, chooseScope } from "../choose-scope";
 import { variablesIn } from "../make-variables";
 import { checkImpl } from "../submission";
-import type { StudentSuite } from "../order/student-suite";
+import type { StudentSuite } from "../student-suite/student-suite";
 
 export interface LabOptions extends Omit<StudentSuite, "keepGoing"> {
   scenarios: ListedScenario[];

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { build } from "esbuild";
 import { kitRoot } from "../../base/kit-root";
 import { BUILT } from "../../base/outputs";
-import { folderWith } from "../../build/course/course.fixture";
+import { folderWith } from "../../build/course-sources/course.fixture";
 import { toyRaft } from "../../run/toy.fixture";
 import { runNode } from "../command.fixture";
 

@@ -19,7 +19,7 @@ import { UsageError } from "../../base/usage-error";
 import pLimit from "p-limit";
 import { testReal, together } from "../../live/real-test";
 import type { Role } from "../../submission/compiler/compile";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { labName } from "../../report/terminal/test-lines";
 import { progressOn } from "../../report/terminal/progress";
 import { chooseJobs } from "../../run/jobs";

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { LiveFacts } from "../../live/record/record";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { addressesIn, prepare, type LiveAsked } from "./options";
 
 const folder = mkdtempSync(join(tmpdir(), "live-options-"));

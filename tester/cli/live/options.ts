@@ -11,7 +11,7 @@ import { RemoteProcess, type RemoteServer } from "../../live/remote/remote-proce
 import { SECRET } from "../../live/node-messages";
 import { startedWith, type LiveFacts } from "../../live/record/record";
 import type { DiskKind } from "../../live/live-process";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { compile } from "../../run/gate/compile";
 import { checkLab } from "../../course/choose-tests";
 import { labPart } from "../../course/registry";

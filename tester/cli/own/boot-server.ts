@@ -16,7 +16,7 @@ import {
 } from "../../course/definition";
 import { checkLab } from "../../course/choose-tests";
 import { defaultLabs, labPart, protocolOfLab } from "../../course/registry";
-import { LoadedProgram } from "../../engine/realm/realm";
+import { LoadedProgram } from "../../engine/runtime/realm";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { compile } from "../../run/gate/compile";
 import { debuggable } from "../../run/debugger/in-process";

@@ -8,8 +8,8 @@
 import { parse, type ExpressionStatement, type Node } from "acorn";
 import { mistakeIn } from "../../base/mistake";
 import type { OwnScript } from "../../course/scenario";
-import { STEPS_MAX } from "../../engine/realm/wire";
-import { BUSY, DROPPED } from "../../run/own/script";
+import { STEPS_MAX } from "../../engine/runtime/wire";
+import { BUSY, DROPPED } from "../../run/own-scenarios/script";
 import { childrenOf, withInsertions, type Insertion } from "../../submission/compiler/insertions";
 import { stepCounts } from "../../submission/compiler/step-count";
 

@@ -2,11 +2,11 @@
 import { join } from "node:path";
 import type { ApplyMsg, Json, Peer, RaftState, StartResult } from "../../api";
 import { Disk } from "../../engine/cluster/disk";
-import { EFFECT_COUNT_MAX } from "../../engine/realm/wire";
-import { EventLoop } from "../../engine/realm/event-loop";
+import { EFFECT_COUNT_MAX } from "../../engine/runtime/wire";
+import { EventLoop } from "../../engine/runtime/event-loop";
 import { Randomness } from "../../engine/sim/random";
-import { thrownOf } from "../../engine/realm/thrown";
-import type { Boot, Bootable, Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
+import { thrownOf } from "../../engine/runtime/thrown";
+import type { Boot, Bootable, Effect, EventIn, Mailbox } from "../../engine/runtime/mailbox";
 import { todoText, type Thrown } from "../../engine/trace/event";
 import { SteppedClock } from "./stepped-clock";
 import type { OneServer, Received, Saved, SentCall, ServerSurroundings } from "./testing";

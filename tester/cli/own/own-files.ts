@@ -9,7 +9,7 @@ import { everyTestOf, isLab, labNames } from "../../course/registry";
 import { NAME } from "../../course/definition";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import { loadOwnTest } from "../../run/own/own-test";
+import { loadOwnTest } from "../../run/own-scenarios/own-test";
 import { isTestFile } from "../../submission/file-name";
 import { compileOwn } from "./compile-own";
 

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { BUDGET } from "../../laws/linearizability/budget";
 import { keyValueWorkload, simulate } from "../../laws/linearizability/simulated.fixture";
 import { kitRoot } from "../../base/kit-root";
-import { historySchema } from "../../history/report/json";
+import { historySchema } from "../../history/views/json";
 import { raftlab } from "../command.fixture";
 import { longTest } from "../../dev/sample.fixture";
 

@@ -25,7 +25,7 @@ import { protocolFor } from "../choose-protocol";
 import { editionAt } from "../course-numbers";
 import { checkImpl, starterFor } from "../submission";
 import { latestResults, storedScore } from "../latest-results";
-import { CurrentPrograms } from "../order/current-programs";
+import { CurrentPrograms } from "../student-suite/current-programs";
 import { rehearsalOffer } from "../rehearsal-offer";
 import { paintOfOutput, say, sayWrapped } from "../say";
 import { isRounding } from "../../score/scale";

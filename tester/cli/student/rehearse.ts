@@ -4,7 +4,7 @@ import { line, type Shown } from "../../base/text/shown";
 import { partsNamed } from "../../course/choose-tests";
 import { isInEdition } from "../../course/editions";
 import { labPart, pointsElsewhere } from "../../course/registry";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { planHash } from "../../grade/plan";
 import { warningsOfSuite, warningsParagraph } from "../../report/run-warnings";
 import { progressOn } from "../../report/terminal/progress";

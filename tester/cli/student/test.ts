@@ -16,8 +16,8 @@ import { filterScenarios, labsIn, type ListedScenario } from "../../course/choos
 import { isInEdition } from "../../course/editions";
 import { chooseTests, isMine } from "../own/own-files";
 import { testMine } from "../own/test-mine";
-import { keptRuns } from "../order/kept-tokens";
-import { runForStudent, type StudentSuite } from "../order/student-suite";
+import { keptRuns } from "../student-suite/kept-tokens";
+import { runForStudent, type StudentSuite } from "../student-suite/student-suite";
 import { confinementFrom } from "../../run/sandbox/choose-confinement";
 import { interruptSignal } from "../interrupt";
 import { printMarks, terminalReport, writeAsked, writeResults } from "../output";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import * as ts from "typescript";
 import { kitRoot } from "../../base/kit-root";
 import { pagesOf } from "./links.fixture";
-import { DEMANDING } from "../../engine/realm/lone-server.fixture";
+import { DEMANDING } from "../../engine/runtime/lone-server.fixture";
 import { MemoryTree } from "../../submission/memory-tree";
 import { Sources } from "../../submission/sources";
 import { findTypeErrors } from "../../submission/type-check/type-errors";

@@ -2,9 +2,9 @@
  * Fuzzes the effects that a realm returns to the host, as if a submission forged effects or corrupted the real ones.
  */
 import fc from "fast-check";
-import type { Mailbox } from "../../engine/realm/mailbox";
-import type { Realm } from "../../engine/realm/realm";
-import type { WireField } from "../../engine/realm/wire";
+import type { Mailbox } from "../../engine/runtime/mailbox";
+import type { Realm } from "../../engine/runtime/realm";
+import type { WireField } from "../../engine/runtime/wire";
 import type { Boundary } from "./boundary";
 import { anyEdits, anyTrickyText, mangle, type TextEdit } from "./mangle";
 import { play, SHORT } from "./play";

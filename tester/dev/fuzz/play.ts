@@ -6,7 +6,7 @@ import { print, say } from "../../cli/say";
 import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
 import { line, shown } from "../../base/text/shown";
-import { LoadedProgram } from "../../engine/realm/realm";
+import { LoadedProgram } from "../../engine/runtime/realm";
 import { logText } from "../../report/log";
 import { paintFor } from "../../report/terminal/paint";
 import { compile } from "../../run/gate/compile";

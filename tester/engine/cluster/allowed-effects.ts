@@ -1,6 +1,6 @@
 /** Checks that a server or a clerk causes only the effects that the interface allows. */
 import type { Calls } from "../net/calls";
-import type { Effect, EventIn } from "../realm/mailbox";
+import type { Effect, EventIn } from "../runtime/mailbox";
 import type { NodeId } from "../trace/event";
 import type { Process } from "./process";
 

@@ -1,4 +1,4 @@
-import { EFFECT_COUNT_MAX } from "../realm/wire";
+import { EFFECT_COUNT_MAX } from "../runtime/wire";
 import type { NodeId } from "../trace/event";
 import type { Recorder } from "../trace/trace";
 

@@ -1,7 +1,7 @@
 /** A scenario's handle to one clerk, and the encoding of its operations and their results. */
 import type { Json } from "../trace/json-value";
-import type { OperationSignature, ServiceInterface } from "../realm/entries";
-import type { EventIn } from "../realm/mailbox";
+import type { OperationSignature, ServiceInterface } from "../runtime/entries";
+import type { EventIn } from "../runtime/mailbox";
 import type { NodeId } from "../trace/event";
 import { isJson } from "../trace/json-text";
 import { resultOf, formatCall, type ClerkAnswer, type ClerkRequest } from "../trace/operations";

@@ -1,7 +1,7 @@
 import { Edits } from "../trace/edits";
 import { reliable, unreliable } from "../net/profile";
-import { programOf, raftWith } from "../realm/lone-server.fixture";
-import { LoadedProgram } from "../realm/realm";
+import { programOf, raftWith } from "../runtime/lone-server.fixture";
+import { LoadedProgram } from "../runtime/realm";
 import { Trace } from "../trace/trace";
 import { ClusterEngine } from "./cluster";
 import {

@@ -1,12 +1,12 @@
 import { wordsOf, type Message, type Selector } from "../net/message";
 import type { HeldMessages, Network } from "../net/network";
-import type { Leniency } from "../realm/program";
+import type { Leniency } from "../runtime/program";
 import { canonical } from "../trace/canonical";
 import { recordedFault } from "../trace/fault-text";
 import type { Edits } from "../trace/edits";
 import type { NetworkProfile } from "../net/profile";
 import { endOfEvent } from "../../base/platform/end-of-event";
-import type { Mailbox } from "../realm/mailbox";
+import type { Mailbox } from "../runtime/mailbox";
 import { randomnessOf, type Randomness, type Stream } from "../sim/random";
 import { Simulator, type RunClock } from "../sim/simulator";
 import type { DemandName, EventOf, Fault, Group, JsonText, NodeId, Role, TraceEvent } from "../trace/event";
@@ -30,7 +30,7 @@ import type { Stalls } from "./stalls";
 import type { Storm } from "./busy-server";
 import type { Capture, Cluster, Hold, Redelivery } from "./verbs";
 import { Waiting } from "./waiting";
-import type { ServiceInterface } from "../realm/entries";
+import type { ServiceInterface } from "../runtime/entries";
 import type { ClerkRequest } from "../trace/operations";
 
 /**

@@ -1,5 +1,5 @@
 /** The interface of a small service that has groups, a server without a replica, and a second kind of client. */
-import type { ServiceInterface } from "../realm/entries";
+import type { ServiceInterface } from "../runtime/entries";
 
 export const COUNTER: ServiceInterface = {
   name: "counter",

@@ -1,4 +1,4 @@
-import type { Boot } from "../realm/mailbox";
+import type { Boot } from "../runtime/mailbox";
 import { Simulator } from "../sim/simulator";
 import { Host, type HostOptions } from "./host";
 import {

@@ -1,4 +1,4 @@
-import type { ServiceInterface } from "../realm/entries";
+import type { ServiceInterface } from "../runtime/entries";
 import type { Group } from "../trace/event";
 
 /** A scenario's settings for one group. Its servers are numbered after those of the previous group. */

@@ -2,9 +2,9 @@
 import { parseEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
 import { even, reliable } from "../net/profile";
-import type { Boot, Effect as RealEffect, EventIn, Mailbox } from "../realm/mailbox";
+import type { Boot, Effect as RealEffect, EventIn, Mailbox } from "../runtime/mailbox";
 import type { EventOf, EventData, NodeId, TraceEvent } from "../trace/event";
-import { EffectChecker } from "../realm/effects";
+import { EffectChecker } from "../runtime/effects";
 import { Trace } from "../trace/trace";
 import { ClusterEngine, type ClusterOptions } from "./cluster";
 import { Host } from "./host";

@@ -7,9 +7,9 @@
 import { execFileSync } from "node:child_process";
 import fc from "fast-check";
 import { reliable } from "../net/profile";
-import { programOf, raftWith } from "../realm/lone-server.fixture";
-import type { Bootable } from "../realm/mailbox";
-import { LoadedProgram } from "../realm/realm";
+import { programOf, raftWith } from "../runtime/lone-server.fixture";
+import type { Bootable } from "../runtime/mailbox";
+import { LoadedProgram } from "../runtime/realm";
 import { parseEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
 import { anyProgram, INTERPRETER, type ProgramStep } from "./async-programs.fixture";

@@ -1,9 +1,9 @@
 /** One process of a cluster: a server or a clerk, with its realm. */
-import type { Effect, EventIn, Mailbox } from "../realm/mailbox";
-import type { EventLoop } from "../realm/event-loop";
+import type { Effect, EventIn, Mailbox } from "../runtime/mailbox";
+import type { EventLoop } from "../runtime/event-loop";
 import type { NodeId } from "../trace/event";
 
-export type { Effect } from "../realm/mailbox";
+export type { Effect } from "../runtime/mailbox";
 
 /** The result of `start`, as the server returned it. */
 export interface Started {

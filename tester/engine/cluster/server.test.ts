@@ -1,4 +1,4 @@
-import { EventLoop } from "../realm/event-loop";
+import { EventLoop } from "../runtime/event-loop";
 import { Simulator } from "../sim/simulator";
 import { Server } from "./server";
 

@@ -2,7 +2,7 @@
  * Stalls: a thread is held at a scheduling point while the rest of its server keeps running
  * (docs/internals/search.md#stalls). This file decides which threads are held, and when they are released.
  */
-import type { Effect, EventIn, CodeSegment } from "../realm/mailbox";
+import type { Effect, EventIn, CodeSegment } from "../runtime/mailbox";
 import type { Stream } from "../sim/random";
 import type { RunClock } from "../sim/simulator";
 import type { NodeId } from "../trace/event";

@@ -1,6 +1,6 @@
 import type { Message, Selector } from "../net/message";
 import type { NetworkProfile } from "../net/profile";
-import type { Leniency } from "../realm/program";
+import type { Leniency } from "../runtime/program";
 import type { NodeId } from "../trace/event";
 import type { CrashPlan } from "./process";
 

@@ -7,7 +7,7 @@
  */
 import type { CrashPlan, Effect } from "../cluster/process";
 import type { ScenarioRng } from "../cluster/verbs";
-import { isVisibleEffect } from "../realm/mailbox";
+import { isVisibleEffect } from "../runtime/mailbox";
 
 /** Crashes in the next event that saves, just before the save. */
 export const beforeSave: CrashPlan = (effects) => {

@@ -1,4 +1,4 @@
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import type { Recording } from "../replay/recording";
 import { APPENDS, ASKS_FOR_VOTES, type Action } from "./actions";
 import { Vocabulary } from "./vocabulary";

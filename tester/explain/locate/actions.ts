@@ -2,7 +2,7 @@
  * Recognizes the steps that concern a part of Raft. It looks only at single names. How a line is written, and in which
  * file or function it stands, doesn't matter.
  */
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import { builtField, changedField, isMessage, pathOf } from "../replay/names";
 import { setsTimer } from "../stuck/timers";
 import type { Part, StatePart, Vocabulary } from "./vocabulary";

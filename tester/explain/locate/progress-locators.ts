@@ -1,5 +1,5 @@
 /** Says which step to suspect for each fact about elections and replication that make no progress. */
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import { chooserOf, inputsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";
 import { timerOf } from "../stuck/timers";

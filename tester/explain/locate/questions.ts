@@ -1,6 +1,6 @@
 /** Asks why something didn't happen, and follows the answer back to the field that stood in the way. */
 import { listed } from "../../base/text/shown";
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import { methodName, type NodeId } from "../../engine/trace/event";
 import { callerOf, callersOf, fieldsBehind, readsOf, writerOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";

@@ -1,6 +1,6 @@
 /** A place in a run from which to search for steps: a node and an event, given by a finding, a fact or a violation. */
-import { REPORTS_MAX } from "../../engine/realm/wire";
-import type { Probe } from "../../engine/realm/program";
+import { REPORTS_MAX } from "../../engine/runtime/wire";
+import type { Probe } from "../../engine/runtime/program";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Subcase } from "../diagnosis";
 import { chooserOf, conditionsOf, deciderOf, inputsOf, useOf } from "../replay/flow";

@@ -1,5 +1,5 @@
 /** The place in a submission that a code frame shows. */
-import type { Branch } from "../../engine/realm/program";
+import type { Branch } from "../../engine/runtime/program";
 import { withConstantName } from "../replay/constant-names";
 import type { ProbedValue } from "../replay/probed";
 import { conditionNote, type StepLine } from "../replay/ran-line";

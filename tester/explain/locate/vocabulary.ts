@@ -3,7 +3,7 @@
  * shows which field plays which part: the term, say, is the field whose value `getState` reports.
  */
 import { groupBy } from "../../base/group-by";
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { fieldsIn, inputsOf, readsOf } from "../replay/flow";

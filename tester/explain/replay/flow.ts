@@ -2,8 +2,8 @@
  * Follows a step backward: to the steps that produced its values, the conditions that let it run, and the call that led
  * to it. It pairs a read with a write by their last name and their value, so it needs no identities of objects.
  */
-import { REPORTS_MAX } from "../../engine/realm/wire";
-import type { Probe } from "../../engine/realm/program";
+import { REPORTS_MAX } from "../../engine/runtime/wire";
+import type { Probe } from "../../engine/runtime/program";
 import { languageOfFile } from "../../submission/languages";
 import { builtField, isMessage, pathOf, targetOf } from "./names";
 import type { Step } from "./probed";

@@ -1,5 +1,5 @@
-import { HUNT_FILE } from "../../engine/realm/entries";
-import { raftWith } from "../../engine/realm/lone-server.fixture";
+import { HUNT_FILE } from "../../engine/runtime/entries";
+import { raftWith } from "../../engine/runtime/lone-server.fixture";
 import type { EventData, TraceEvent } from "../../engine/trace/event";
 import { withSubstitute } from "../../submission/substitute-file";
 import { listingsOf } from "../../report/timeline/listings";

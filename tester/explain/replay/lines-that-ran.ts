@@ -2,7 +2,7 @@
  * Finds which of the submission's lines ran during a given event, using the branches logged during an inspected run.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import type { Branch, Code } from "../../engine/realm/program";
+import type { Branch, Code } from "../../engine/runtime/program";
 import { type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { loggedTurns, type LoggedTurn } from "./logged-turns";

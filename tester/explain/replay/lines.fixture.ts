@@ -1,7 +1,7 @@
 /** Test helpers that run small programs with inspection on. */
 import { findScenario } from "../../course/registry";
-import { programOf, raftWith } from "../../engine/realm/lone-server.fixture";
-import { LoadedProgram } from "../../engine/realm/realm";
+import { programOf, raftWith } from "../../engine/runtime/lone-server.fixture";
+import { LoadedProgram } from "../../engine/runtime/realm";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { withRunReport, type ExplainedResult } from "../explain";

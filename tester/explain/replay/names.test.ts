@@ -1,4 +1,4 @@
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import { changedField } from "./names";
 
 test.each([

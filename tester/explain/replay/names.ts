@@ -1,5 +1,5 @@
 /** Reads the names in a probe's expression, and tells which of them it writes. */
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 
 /** The methods that change the object they are called on. */
 const MUTATOR = /^(push|pop|splice|(un)?shift|set|add|delete|clear|fill|append|truncate\w*|reset|send)$/i;

@@ -1,5 +1,5 @@
 import { findScenario } from "../../course/registry";
-import { LoadedProgram } from "../../engine/realm/realm";
+import { LoadedProgram } from "../../engine/runtime/realm";
 import { runOnce } from "../../run/run";
 import { RunLines } from "./lines-that-ran";
 import { inspectLines } from "./lines.fixture";

@@ -1,6 +1,6 @@
 /** Reads what the probes of an inspected run reported. */
-import { EPOCH_MS } from "../../engine/realm/wire";
-import type { Probe } from "../../engine/realm/program";
+import { EPOCH_MS } from "../../engine/runtime/wire";
+import type { Probe } from "../../engine/runtime/program";
 import type { LoggedTurn } from "./logged-turns";
 
 /** One evaluation of a probe. `Inspected.probed` describes the result. */

@@ -1,6 +1,6 @@
 /** A program's structure, as its branches and probes show it: what encloses a step, and what calls a function. */
 import { groupBy } from "../../base/group-by";
-import type { Branch, Code, Probe } from "../../engine/realm/program";
+import type { Branch, Code, Probe } from "../../engine/runtime/program";
 import { changedField, pathOf } from "./names";
 import type { ListedLine } from "./ran-line";
 

@@ -1,5 +1,5 @@
 /** An inspected run as a sequence of steps: each read, write, call, test and wait of the submission. */
-import type { Code, Probe } from "../../engine/realm/program";
+import type { Code, Probe } from "../../engine/runtime/program";
 import { nameOf, secondsOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type SourceLine } from "./lines-that-ran";

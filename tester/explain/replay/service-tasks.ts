@@ -5,8 +5,8 @@
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import { groupBy } from "../../base/group-by";
-import type { Probe } from "../../engine/realm/program";
-import { REPORTS_MAX } from "../../engine/realm/wire";
+import type { Probe } from "../../engine/runtime/program";
+import { REPORTS_MAX } from "../../engine/runtime/wire";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
 import type { LoggedTurn } from "./logged-turns";

@@ -4,7 +4,7 @@
  * paths says much.
  */
 import { groupBy } from "../../base/group-by";
-import type { Branch } from "../../engine/realm/program";
+import type { Branch } from "../../engine/runtime/program";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { RunLines } from "./lines-that-ran";
 

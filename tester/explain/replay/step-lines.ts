@@ -1,5 +1,5 @@
 /** Lists the lines that some steps ran, with their values, where a whole turn's lines would mix several tasks. */
-import type { Branch } from "../../engine/realm/program";
+import type { Branch } from "../../engine/runtime/program";
 import { withConstantName } from "./constant-names";
 import type { RanLine } from "./lines-that-ran";
 import type { ProbedValue, Step } from "./probed";

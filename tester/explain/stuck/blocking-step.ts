@@ -3,7 +3,7 @@
  * way.
  */
 import { addIfNew } from "../../base/add-if-new";
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import type { NodeId } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { conditionBefore } from "./conditions";

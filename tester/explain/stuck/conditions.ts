@@ -1,5 +1,5 @@
 /** Finds the condition that turned a node away from a step. */
-import type { Branch, Probe } from "../../engine/realm/program";
+import type { Branch, Probe } from "../../engine/runtime/program";
 import { readsOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";

@@ -3,7 +3,7 @@
  *
  * The readers of an `RWMutex` aren't known.
  */
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import { secondsOf, serverOf, type NodeId } from "../../engine/trace/event";
 import { THREAD } from "../../engine/trace/stalls";
 import { languageOfFile } from "../../submission/languages";

@@ -1,5 +1,5 @@
 /** What one node did during a part of an inspected run: its turns, and the waits that they left open. */
-import type { Branch, Probe } from "../../engine/realm/program";
+import type { Branch, Probe } from "../../engine/runtime/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import type { ProgramStructure } from "../replay/program-structure";

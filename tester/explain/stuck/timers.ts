@@ -1,5 +1,5 @@
 /** Connects timers with the steps that set them. */
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
 import type { ProgramStructure } from "../replay/program-structure";

@@ -1,4 +1,4 @@
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import type { NodeActivity, Wait } from "./node-activity";
 import { isOtherPeersPause, waitBefore, withPeersValues, type BlockingStep } from "./waits";
 

@@ -1,6 +1,6 @@
 /** Finds the wait that holds up a step, and says what it waits for. */
 import { addIfNew } from "../../base/add-if-new";
-import type { Probe } from "../../engine/realm/program";
+import type { Probe } from "../../engine/runtime/program";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
 import { placeOf, type AnnotatedStep } from "../replay/recording";

@@ -7,8 +7,8 @@
  * The laws work unchanged for every skeleton. If Raft may wrap a snapshot, the trace has the service's text from inside
  * it. If Raft asserts that a command is an int, it gets a number, and the trace has the command's text.
  */
-import type { GoFeature } from "../realm/program";
-import type { Leniency, UncheckedLaws } from "../../engine/realm/program";
+import type { GoFeature } from "../wasm/program";
+import type { Leniency, UncheckedLaws } from "../../engine/runtime/program";
 
 /** What a submission's files show of their skeleton. */
 export interface SkeletonClues {

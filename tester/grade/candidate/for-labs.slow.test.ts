@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { readFiles, readText } from "../../base/read-text";
-import { folderWith } from "../../build/course/course.fixture";
-import { filesAt } from "../../build/course/lab-files";
+import { folderWith } from "../../build/course-sources/course.fixture";
+import { filesAt } from "../../build/course-sources/lab-files";
 import { protocolFor } from "../../cli/choose-protocol";
 import { raftlab } from "../../cli/command.fixture";
 import { currentCourse, useCourse } from "../../course/course";

@@ -10,7 +10,7 @@
  * protocol.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import { filesOf } from "../../engine/realm/entries";
+import { filesOf } from "../../engine/runtime/entries";
 import {
   defaultProtocol,
   labNames,

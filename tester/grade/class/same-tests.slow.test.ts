@@ -1,6 +1,6 @@
 /** A student's command, a handout and the grader must choose the same tests, with the same points, in each language. */
 import { kitRoot } from "../../base/kit-root";
-import { releaseOf } from "../../build/course/release";
+import { releaseOf } from "../../build/course-sources/release";
 import { withAdded } from "../../course/added";
 import { currentCourse, useCourse, type Course } from "../../course/course";
 import { inScope, scenariosOf } from "../../course/registry";

@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { currentCourse } from "../../course/course";
 import { tokenOf } from "../../course/token";
-import { programOf, raftWith } from "../../engine/realm/lone-server.fixture";
+import { programOf, raftWith } from "../../engine/runtime/lone-server.fixture";
 import type { RunRequest } from "../../run/child/child-messages";
 import type { RunOutcome } from "../../run/outcome";
 import { outcomeWith, VIOLATION } from "../../run/result.fixture";

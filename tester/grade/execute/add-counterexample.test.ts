@@ -1,4 +1,4 @@
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { RunRequest } from "../../run/child/child-messages";
 import { FAILED } from "../../run/result.fixture";
 import type { ShrinkPlan } from "../../search/shrink/trials";
@@ -13,7 +13,7 @@ const withPool = jest.fn((_program: Program, _options: object, use: (run: unknow
 jest.doMock("../../run/child/with-pool", () => ({ withPool }));
 jest.doMock("../../engine/trace/trace", () => ({ Trace: { parse: () => ({ events: [] }) } }));
 jest.doMock("../../explain/explain", () => ({ explain: () => ({ failure: { origin: { n: 42 } } }) }));
-jest.doMock("../../report/story/story", () => ({ storyOf }));
+jest.doMock("../../report/narrative/story", () => ({ storyOf }));
 jest.doMock("../../search/shrink/counterexample", () => ({
   shrinkBudget: () => ({ isSpent: false }),
   shrinkRun: (name: RunRequest, plan: ShrinkPlan) => plan.run(name).then(found),

@@ -11,10 +11,10 @@
 import { GivenUp } from "../../base/fault";
 import { cutShown, shownLine } from "../../base/text/shown";
 import { parseToken } from "../../course/token";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { Trace } from "../../engine/trace/trace";
 import { explain } from "../../explain/explain";
-import { storyOf } from "../../report/story/story";
+import { storyOf } from "../../report/narrative/story";
 import { withPool } from "../../run/child/with-pool";
 import { GRADED_TRACE_MAX } from "../../run/limits";
 import type { Runner } from "../../run/runner";

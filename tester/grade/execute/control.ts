@@ -26,7 +26,7 @@ import { roleInterface } from "../../course/roles";
 import { fillSandboxCache } from "../../run/sandbox/sandbox-cache";
 import { runCommand } from "../../run/sandbox/child-command";
 import type { Confinement } from "../../run/sandbox/sandbox";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { Language } from "../../submission/language";
 import { stageFiles } from "../candidate/candidates";
 import { collectSubmission, hashOf } from "../candidate/submission";

@@ -5,7 +5,7 @@
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import type { CodeContext } from "../../report/code-context";
 import { failureText } from "../../report/failure";
-import { runStoryOf } from "../../report/story/run-story";
+import { runStoryOf } from "../../report/narrative/run-story";
 import { fitToWidth } from "../../report/terminal/wrap";
 import { redactedText } from "../../report/redaction";
 import { paintFor } from "../../report/terminal/paint";

@@ -1,5 +1,5 @@
 import { MachineFault } from "../../base/fault";
-import { folderWith } from "../../build/course/course.fixture";
+import { folderWith } from "../../build/course-sources/course.fixture";
 import { go } from "../../go/index";
 import { withVersions } from "./language-versions";
 

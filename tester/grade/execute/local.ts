@@ -9,7 +9,7 @@ import { faultText } from "../../run/suite/suite";
 import { gapInLab, gate, type Gated } from "../../run/gate/gate";
 import { WarmChecker } from "../../run/gate/warm-checker";
 import { hasSpareMemory } from "../../run/limits";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { testsToShrink } from "../counterexamples";
 import { addCounterexample } from "./add-counterexample";
 import type { Done } from "./grader";

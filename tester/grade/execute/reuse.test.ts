@@ -1,4 +1,4 @@
-import type { GoProgram } from "../../go/realm/program";
+import type { GoProgram } from "../../go/wasm/program";
 import { FAILED_TEST, labWith, testWith } from "../grade.fixture";
 import { planLabs } from "../plan";
 import { programOf, reuseFor, withRest, type EarlierResult } from "./reuse";

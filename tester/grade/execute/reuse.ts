@@ -8,7 +8,7 @@
  * - Under the scale, a failed lab part is kept whole or not at all, because its spare seeds depend on all its tests.
  * - If the sources differ and a passing run printed a source position, its whole lab part runs again.
  */
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { compiledHash } from "../../run/gate/compiled-hash";
 import { testsToShrink } from "../counterexamples";
 import type { LabPlan } from "../plan";

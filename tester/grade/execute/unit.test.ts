@@ -1,5 +1,5 @@
 import { KitFault } from "../../base/fault";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { violationIn } from "../../laws/made-trace.fixture";
 import type { FreshRuns } from "../../run/fresh-runs";
 import type { SuiteResult } from "../../run/result";

@@ -10,7 +10,7 @@ import { thoroughnessOfTests } from "../../run/thoroughness";
 import type { SuiteOptions } from "../../run/suite/options";
 import type { SuiteResult } from "../../run/result";
 import type { Confinement } from "../../run/sandbox/sandbox";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { languageOf } from "../../submission/languages";
 import { failureOf, failureInThread, withFirstTraces } from "./failure";
 import { suiteOptionsOf, type LabPlan } from "../plan";

@@ -1,4 +1,4 @@
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { ChildRunner } from "../../run/child/child-runner";
 import type { Pool } from "../../run/child/pool";
 import { REQUEST } from "../../run/child/stub.fixture";

@@ -1,4 +1,4 @@
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { Pool } from "../../run/child/pool";
 import { SpareChildren } from "../../run/child/spare-children";
 import { hasSpareMemory } from "../../run/limits";

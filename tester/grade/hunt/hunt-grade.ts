@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { buildSync, transformSync, type BuildOptions } from "esbuild";
 import { labName } from "../../report/terminal/test-lines";
 import { HUNT_FILE } from "../../run/gate/compile";
-import { NODE_SPECIFIERS } from "../../engine/realm/node-modules/names";
+import { NODE_SPECIFIERS } from "../../engine/runtime/node-modules/names";
 import { lookupAmong, withExactImports } from "../../submission/imports";
 import { Sources } from "../../submission/sources";
 import { type Exercise, exercisesOf, huntOf, rosterOf, huntKeyIn } from "./hunt-key";

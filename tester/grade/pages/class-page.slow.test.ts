@@ -9,7 +9,7 @@ import { distributionOf, medianOf } from "./distribution";
 import { classDataOf, columnsOf } from "./test-column";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
 import { visibleName } from "./markup";
-import { visibleLines } from "./student/visible-text.fixture";
+import { visibleLines } from "./feedback/visible-text.fixture";
 import { sheetOf } from "../sheet";
 
 const CLASS = sampleGrades(300);

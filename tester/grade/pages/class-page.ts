@@ -15,7 +15,7 @@ import { warningsSection } from "./sections/warnings-section";
 import { labPointsSection, pointsSection } from "./sections/points-section";
 import { classDataOf, columnsOf } from "./test-column";
 import { INSTRUCTOR_TAG } from "./markup";
-import { labsInWords } from "./student/words";
+import { labsInWords } from "./feedback/words";
 import { thoroughnessSection } from "./sections/thoroughness-section";
 import { nextSection, type FolderFacts } from "./sections/next-section";
 import { medianOf } from "./distribution";

@@ -8,7 +8,7 @@ import type { Grade, TestGrade } from "../result";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
 import { parseExcerpt, type Excerpt } from "./excerpt";
 import { studentPage } from "./student-page";
-import { visibleLines } from "./student/visible-text.fixture";
+import { visibleLines } from "./feedback/visible-text.fixture";
 
 const CLASS = sampleGrades(60);
 const failedTests = ({ labs }: Grade): TestGrade[] =>

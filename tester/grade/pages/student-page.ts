@@ -8,13 +8,13 @@ import { hasTotal, isOneOfSeveral, noGradeWords, testsOf, type Grade } from "../
 import { severalSubmissionsInWords } from "../student";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { INSTRUCTOR_TAG, nameMarkup, section, visibleName } from "./markup";
-import type { FailedTestOptions } from "./student/failed-tests";
-import { allTests } from "./student/all-tests";
-import { changeNotice, type DatedChange } from "./student/change-notice";
-import { labsInWords } from "./student/words";
-import { lossCards, warningsSection } from "./student/losses-section";
-import { noGradeSection } from "./student/no-grade-section";
-import { pointsTable, correctionsToList } from "./student/points-table";
+import type { FailedTestOptions } from "./feedback/failed-tests";
+import { allTests } from "./feedback/all-tests";
+import { changeNotice, type DatedChange } from "./feedback/change-notice";
+import { labsInWords } from "./feedback/words";
+import { lossCards, warningsSection } from "./feedback/losses-section";
+import { noGradeSection } from "./feedback/no-grade-section";
+import { pointsTable, correctionsToList } from "./feedback/points-table";
 import { fullLabelOf } from "../students/match/match";
 
 interface StudentPageOptions extends Omit<FailedTestOptions, "impl" | "folder"> {

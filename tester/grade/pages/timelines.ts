@@ -21,7 +21,7 @@ import { excerptOf, parseExcerpt, type Excerpt } from "./excerpt";
 import { bestExplained } from "./best-explained";
 import { parseToken } from "../../course/token";
 import { sheetOf } from "../sheet";
-import { lossesOf } from "./student/losses";
+import { lossesOf } from "./feedback/losses";
 
 type TimelineChoice = Grading["pages"]["timelines"];
 

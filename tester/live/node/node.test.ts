@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { programOf, raftWith, withFolder } from "../../engine/realm/lone-server.fixture";
-import type { Boot } from "../../engine/realm/mailbox";
-import { LoadedProgram } from "../../engine/realm/realm";
+import { programOf, raftWith, withFolder } from "../../engine/runtime/lone-server.fixture";
+import type { Boot } from "../../engine/runtime/mailbox";
+import { LoadedProgram } from "../../engine/runtime/realm";
 import { Randomness } from "../../engine/sim/random";
 import { readRecord, RecordWriter } from "../record/record";
 import { replayRecord } from "../record/replay";

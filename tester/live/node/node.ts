@@ -1,7 +1,7 @@
 /** One server or clerk inside a live cluster's process: its sandbox (realm), its timers and its disk. */
 import { endOfEvent } from "../../base/platform/end-of-event";
-import { EventLoop, type LoopClock } from "../../engine/realm/event-loop";
-import type { Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
+import { EventLoop, type LoopClock } from "../../engine/runtime/event-loop";
+import type { Effect, EventIn, Mailbox } from "../../engine/runtime/mailbox";
 import type { NodeId } from "../../engine/trace/event";
 import type { FromNode, KillTrap } from "../node-messages";
 import type { RecordedTurn, RecordWriter } from "../record/record";

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Effect, EventIn } from "../../engine/realm/mailbox";
+import type { Effect, EventIn } from "../../engine/runtime/mailbox";
 import { LawWatch } from "./law-watch";
 import { RecordWriter, type RecordedHead } from "./record";
 

@@ -1,5 +1,5 @@
 /** The program in a record from version 0.2 doesn't name its service. */
-import { KEY_VALUE, LoneServer, programOf } from "../../engine/realm/lone-server.fixture";
+import { KEY_VALUE, LoneServer, programOf } from "../../engine/runtime/lone-server.fixture";
 import { withService } from "./replay";
 
 test("an older program's clerk runs as a key/value clerk", async () => {

@@ -1,4 +1,4 @@
-import { thrownOf } from "../../engine/realm/thrown";
+import { thrownOf } from "../../engine/runtime/thrown";
 import { upgradedAction, upgradedEffect } from "./older-records";
 
 test.each([

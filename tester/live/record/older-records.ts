@@ -2,7 +2,7 @@
  * Records of versions up to 0.4 state some facts only in words. These functions add the fields that hold those facts
  * now.
  */
-import type { Effect, ThrownHow } from "../../engine/realm/mailbox";
+import type { Effect, ThrownHow } from "../../engine/runtime/mailbox";
 import type { EventData } from "../../engine/trace/event";
 
 const CODES: readonly { how: ThrownHow; start: string; code: ThrownHow }[] = [

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Effect } from "../../engine/realm/mailbox";
+import type { Effect } from "../../engine/runtime/mailbox";
 import { completeRecord, readRecord, RecordWriter, type RecordedTurn } from "./record";
 
 let folder: string;

@@ -1,9 +1,9 @@
 /** Replays a record: each node gets the same events again, and must produce the same effects, byte for byte. */
 import { endOfEvent } from "../../base/platform/end-of-event";
-import { IMMEDIATE_US, TIMER_MIN_US } from "../../engine/realm/wire";
-import { LoadedProgram, type Realm } from "../../engine/realm/realm";
-import type { Effect } from "../../engine/realm/mailbox";
-import type { Program } from "../../engine/realm/program";
+import { IMMEDIATE_US, TIMER_MIN_US } from "../../engine/runtime/wire";
+import { LoadedProgram, type Realm } from "../../engine/runtime/realm";
+import type { Effect } from "../../engine/runtime/mailbox";
+import type { Program } from "../../engine/runtime/program";
 import type { NodeId } from "../../engine/trace/event";
 import { DamagedRecord, readRecord, type RecordedTurn } from "./record";
 import { roleInterface } from "../../course/roles";

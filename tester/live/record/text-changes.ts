@@ -3,7 +3,7 @@
  * differ.
  */
 import { ChangingText, type TextChange } from "../../base/text/changing-text";
-import type { Effect } from "../../engine/realm/mailbox";
+import type { Effect } from "../../engine/runtime/mailbox";
 
 export class TextChanges {
   private readonly state = new ChangingText();

@@ -1,8 +1,8 @@
 /** Converts the record of a real run to the events of a simulator trace. */
 import { utf8Bytes } from "../../base/platform/utf8";
 import { answerOf } from "../../engine/cluster/clerk";
-import { thrownOf } from "../../engine/realm/thrown";
-import type { Effect } from "../../engine/realm/mailbox";
+import { thrownOf } from "../../engine/runtime/thrown";
+import type { Effect } from "../../engine/runtime/mailbox";
 import { recordOf } from "../../engine/trace/method-calls";
 import type { ClerkRequest } from "../../engine/trace/operations";
 import type { EventData, NodeId } from "../../engine/trace/event";

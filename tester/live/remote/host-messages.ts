@@ -2,7 +2,7 @@
  * The TCP protocol between a cluster and `raftlab live host`: one line of JSON per message, one connection per server.
  */
 import { randomBytes } from "node:crypto";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { FromNode, ToNode } from "../node-messages";
 import type { DiskKind } from "../live-process";
 

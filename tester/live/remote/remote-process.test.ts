@@ -1,6 +1,6 @@
 import { createServer } from "node:net";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { listen } from "../sockets";
 import { RemoteProcess } from "./remote-process";
 

@@ -4,7 +4,7 @@ import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import { defer } from "../../base/deferred";
 import { UsageError } from "../../base/usage-error";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { kitIdentity } from "../../run/kit-identity";
 import { onJson, sendJson } from "../sockets";
 import type { FromHost, ToHost } from "./host-messages";

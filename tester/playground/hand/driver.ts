@@ -9,7 +9,7 @@ import { allowedMoves, byHandName } from "../../course/hand-rules";
 import { byHandIn, handRulesOf, handSetupOf } from "../../course/by-hand";
 import { inheritedFields, labPart, protocolOfLab } from "../../course/registry";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
-import { QuickJSProgram } from "../../engine/realm/quickjs";
+import { QuickJSProgram } from "../../engine/runtime/quickjs";
 import { printEdits } from "../../engine/trace/edit";
 import type { Inspected } from "../../engine/trace/inspected";
 import { protocolOf } from "../../protocols/protocols";

@@ -1,7 +1,7 @@
 /**
  * The contents of `declarations.json`: the types that the editor's TypeScript needs. tester/build/site.ts writes it.
  */
-import type { ReplicaClass, ServiceInterface } from "../../engine/realm/entries";
+import type { ReplicaClass, ServiceInterface } from "../../engine/runtime/entries";
 
 export interface Declarations {
   /** The declaration files of the standard library and of the kit, by path. */

@@ -1,7 +1,7 @@
 /** The editor's TypeScript service: completions, type information and errors for a submission. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
-import { entriesOf, type ReplicaClass } from "../../engine/realm/entries";
+import { entriesOf, type ReplicaClass } from "../../engine/runtime/entries";
 import { engineLint } from "../../submission/compiler/engine-lint";
 import { findTypeErrors, optionsFor } from "../../submission/type-check/type-errors";
 import { MemoryTree } from "../../submission/memory-tree";

@@ -1,5 +1,5 @@
 /** The class that a Multi-Paxos submission must export, and the fields that diagrams show. */
-import type { ReplicaClass } from "../../engine/realm/entries";
+import type { ReplicaClass } from "../../engine/runtime/entries";
 
 export const replica: ReplicaClass = {
   file: "replica.ts",

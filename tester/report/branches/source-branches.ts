@@ -2,7 +2,7 @@
  * Merges branch coverage across programs. A file that several programs load, such as raft.ts under a service, counts
  * once.
  */
-import type { Branch } from "../../engine/realm/program";
+import type { Branch } from "../../engine/runtime/program";
 import type { Coverage } from "../../run/coverage";
 
 export interface SourceBranch extends Omit<Branch, "within"> {

@@ -7,7 +7,7 @@ import type { ExplainedResult } from "../../explain/explain";
 import { isStuck } from "../../run/order/early-stop";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { replayCommand, testCommand } from "../run-commands";
-import { isListed } from "../story/listed-run";
+import { isListed } from "../narrative/listed-run";
 import { fitToWidth } from "./wrap";
 import { notExercisedLines } from "./marks";
 import { lossesOf } from "./losses";

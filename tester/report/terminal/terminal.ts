@@ -13,7 +13,7 @@ import { codeContextOf } from "../code-context";
 import { briefFailure, type BriefOptions } from "../brief-failure";
 import { failureText, logSection, pageLine, smallerLine, type FailureOptions } from "../failure";
 import { hintCommand, shortToken, shrinkCommand } from "../run-commands";
-import { isListed, skippedNote } from "../story/listed-run";
+import { isListed, skippedNote } from "../narrative/listed-run";
 import { testNote } from "../test-note";
 import { gapReminder, notStartedText, type ReachedGap } from "./not-started";
 import { paintFor } from "./paint";

@@ -10,7 +10,7 @@ import { fitToWidth } from "./wrap";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
 import type { ExplainedResult } from "../../explain/explain";
-import { skippedNote } from "../story/listed-run";
+import { skippedNote } from "../narrative/listed-run";
 import { parseFrame } from "../../engine/trace/stack-frame";
 
 /** Test titles in the table are truncated to this width, so that a line fits in 80 columns. */

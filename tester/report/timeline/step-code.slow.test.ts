@@ -1,7 +1,7 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { inspectLines } from "../../explain/replay/lines.fixture";
 import { recordingOf } from "../../explain/replay/recording";
-import type { StoryStep } from "../story/step";
+import type { StoryStep } from "../narrative/step";
 import { GREETER } from "./greeter.fixture";
 import { timelineReport } from "./page-content";
 import { collectStepCode } from "./step-code";

@@ -5,7 +5,7 @@ import { secondsOf, serverOf, type NodeId, type TraceEvent } from "../../engine/
 import type { Site } from "../../explain/locate/site";
 import type { Recording } from "../../explain/replay/recording";
 import { frameOf, type FrameLine } from "../html-frame";
-import type { StoryStep } from "../story/step";
+import type { StoryStep } from "../narrative/step";
 import { linesAt, withoutClutter } from "./end-lines";
 import { markFocus } from "./code-focus";
 import { linesOfRequest, type EndLine } from "./service-lines";

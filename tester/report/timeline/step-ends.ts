@@ -2,7 +2,7 @@
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import type { Recording } from "../../explain/replay/recording";
-import type { StoryStep } from "../story/step";
+import type { StoryStep } from "../narrative/step";
 import { isOfService } from "./service-lines";
 
 export interface MessageEnd {

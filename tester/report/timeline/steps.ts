@@ -1,6 +1,6 @@
 /** Turns the steps of a run's story into those that the cluster view plays. */
 import type { PlayerStep } from "../cluster-view/player";
-import type { StoryStep } from "../story/step";
+import type { StoryStep } from "../narrative/step";
 import { isBad, type TimelineData } from "./timeline-data";
 
 /** A caption stands alone, so it begins with the faults before its step, and says what is wrong. */

@@ -3,7 +3,7 @@ import { nameOf, secondsOf } from "../../engine/trace/event";
 import type { Numbers } from "../../engine/trace/numbers";
 import { STEP_NAMES } from "../cluster-view/captions";
 import { escape } from "../html-text";
-import type { StoryRow, StoryStep } from "../story/step";
+import type { StoryRow, StoryStep } from "../narrative/step";
 import { stepCodeHtml } from "./step-code-html";
 import { openingStep } from "./steps";
 import type { TimelineReport } from "./timeline-data";

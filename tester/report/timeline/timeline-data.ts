@@ -2,8 +2,8 @@
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { FrameLine } from "../html-frame";
-import type { RunStory } from "../story/run-story";
-import type { StoryStep } from "../story/step";
+import type { RunStory } from "../narrative/run-story";
+import type { StoryStep } from "../narrative/step";
 
 /** Whether a step is the cause or the violation. */
 export function isBad({ kind }: Pick<StoryStep, "kind">): boolean {

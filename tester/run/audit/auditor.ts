@@ -1,7 +1,7 @@
 /** Audits a passing run: continues it from a few of its events with extra faults. */
 import { tokenIn, type Scenario } from "../../course/scenario";
 import type { ReachedLock } from "../../engine/trace/stalls";
-import type { Bootable } from "../../engine/realm/mailbox";
+import type { Bootable } from "../../engine/runtime/mailbox";
 import { randomnessOf, type Stream } from "../../engine/sim/random";
 import {
   hasStalls,

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { programOf, raftWith } from "../../engine/realm/lone-server.fixture";
-import { LoadedProgram } from "../../engine/realm/realm";
+import { programOf, raftWith } from "../../engine/runtime/lone-server.fixture";
+import { LoadedProgram } from "../../engine/runtime/realm";
 import { findScenario } from "../../course/registry";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "./child-messages";
 import { runOnce } from "../run";

@@ -1,4 +1,4 @@
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { BranchTimes } from "../branch-log";
 import type { BusyNode } from "../busy-node";
 import type { RunChoices } from "../choices";

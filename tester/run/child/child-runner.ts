@@ -1,5 +1,5 @@
 import type { Duplex, Readable } from "node:stream";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { kitRoot } from "../../base/kit-root";
 import { currentScope } from "../../course/registry";
 import { ownTest } from "../../course/own-scenario";

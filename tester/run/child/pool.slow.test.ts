@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { compile } from "../gate/compile";
 import { GivenUp, KitFault } from "../../base/fault";
 import type { RunRequest } from "./child-messages";

@@ -6,10 +6,10 @@
  * cause, so the seed starts over without them. If it is then stopped once and passes once, its verdict is `unknown`.
  */
 import pLimit from "p-limit";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { hasStalls, parseEdits } from "../../engine/trace/edit";
 import { kitRoot } from "../../base/kit-root";
-import { Positions } from "../../engine/realm/source-map";
+import { Positions } from "../../engine/runtime/source-map";
 import { languageOf } from "../../submission/languages";
 import { tokenOf } from "../../course/token";
 import { familyOf } from "../audit/family";

@@ -1,4 +1,4 @@
-import { Positions } from "../../engine/realm/source-map";
+import { Positions } from "../../engine/runtime/source-map";
 import { limitsOf } from "../limits";
 import { runawayOutcome, unknownOutcome } from "./runaway";
 import { outcomeWith } from "../result.fixture";

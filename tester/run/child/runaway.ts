@@ -1,5 +1,5 @@
 import { ENDLESS_EVENT } from "../../laws/endless-event";
-import type { Positions } from "../../engine/realm/source-map";
+import type { Positions } from "../../engine/runtime/source-map";
 import type { Language } from "../../submission/language";
 import { RUN_CPU_LIMIT_MS, type Limits } from "../limits";
 import type { RunRequest, PositionReport } from "./child-messages";

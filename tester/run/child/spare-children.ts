@@ -1,7 +1,7 @@
 /**
  * Idle child processes. They start before the submission is compiled and outlive a pool, so runs don't wait for them.
  */
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { Confinement } from "../sandbox/sandbox";
 import { ChildRunner } from "./child-runner";
 

@@ -1,5 +1,5 @@
 /** An empty program and a request, for tests whose child process is a stub. */
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { interfaceOf } from "../gate/compile";
 import type { RunRequest } from "./child-messages";
 import { LONE } from "../toy.fixture";

@@ -1,5 +1,5 @@
 /** Runs a task with a pool of child processes, and closes the pool afterward. */
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { Runner } from "../runner";
 import type { Confinement } from "../sandbox/sandbox";
 import { Pool } from "./pool";

@@ -1,4 +1,4 @@
-import type { Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
+import type { Effect, EventIn, Mailbox } from "../../engine/runtime/mailbox";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { perMethod } from "../../engine/trace/method-calls";
 import type { Trace } from "../../engine/trace/trace";

@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Program } from "../../engine/realm/program";
-import { OWN_SOURCE } from "../../engine/realm/entries";
-import { LoadedProgram } from "../../engine/realm/realm";
+import type { Program } from "../../engine/runtime/program";
+import { OWN_SOURCE } from "../../engine/runtime/entries";
+import { LoadedProgram } from "../../engine/runtime/realm";
 import { findScenario, labPart, protocolOfLab, courseRules } from "../../course/registry";
 import type { Scenario } from "../../course/scenario";
 import type { Inspected } from "../../engine/trace/inspected";

@@ -10,7 +10,7 @@ import { compileCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
 import { verifiedAnswer, verifyChecksum } from "./checksum";
 import { roleInterface } from "../../course/roles";
-import type { RoleInterface } from "../../engine/realm/entries";
+import type { RoleInterface } from "../../engine/runtime/entries";
 import { SandboxedToolRunner } from "./tool-runner";
 import { currentCourse } from "../../course/course";
 

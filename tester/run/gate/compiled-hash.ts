@@ -1,6 +1,6 @@
 import { getOrInsert } from "../../base/get-or-insert";
 import { sha256 } from "../../base/platform/sha256";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { languageOf } from "../../submission/languages";
 
 /** A grade asks for a program's hash three times in each lab part, and a program may have several megabytes. */

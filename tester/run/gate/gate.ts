@@ -1,7 +1,7 @@
 /** Decides whether a submission's code may run: it must compile, and pass the type check. */
 import { scenariosOf } from "../../course/registry";
 import { baseProtocolOf } from "../../protocols/base-protocol";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { Role } from "../../submission/compiler/compile";
 import type { NotCompiled } from "../../submission/compiler/problem";
 import { languageOf } from "../../submission/languages";

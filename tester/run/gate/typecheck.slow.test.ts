@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import "../../load-course";
 import { kitRoot } from "../../base/kit-root";
-import { folderWith } from "../../build/course/course.fixture";
+import { folderWith } from "../../build/course-sources/course.fixture";
 import { acceptanceOf } from "../../cli/student/submit-check/acceptance";
 import { checksumOf } from "../../submission/compiler/checksum";
 import { confinementFrom } from "../sandbox/choose-confinement";

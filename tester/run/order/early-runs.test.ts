@@ -1,6 +1,6 @@
 import "../../load-course";
 import fc from "fast-check";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { EarlyRun } from "./early-runs";
 import type { Chooser } from "./first-failure";
 import { outcomeWith } from "../result.fixture";

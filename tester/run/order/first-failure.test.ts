@@ -1,6 +1,6 @@
 import "../../load-course";
 import { GivenUp } from "../../base/fault";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { firstAmong } from "../../explain/first-to-fix";
 import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";

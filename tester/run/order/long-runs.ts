@@ -3,7 +3,7 @@
  * last.
  */
 import { findScenario } from "../../course/registry";
-import { walkEventsOf } from "../search/walks";
+import { walkEventsOf } from "../search-loop/walks";
 import type { Round } from "./run-order";
 import type { Tally } from "./tally";
 

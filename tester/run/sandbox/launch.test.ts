@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { folderWith } from "../../build/course/course.fixture";
+import { folderWith } from "../../build/course-sources/course.fixture";
 import { typecheckCommand } from "./child-command";
 import { launchOf } from "./launch";
 

@@ -6,7 +6,7 @@
  * hash, or if both runs overflow the stack. Another language needs a second build (instrumented.ts).
  */
 import { GivenUp, MachineFault, throwsHiddenErrors } from "../../base/fault";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { Runner } from "../runner";

@@ -1,5 +1,5 @@
 import { KitFault } from "../../base/fault";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { compileIn } from "../gate/compile-in-child";
 import { buildInstrumented } from "./instrumented";
 

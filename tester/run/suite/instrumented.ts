@@ -1,5 +1,5 @@
 import { KitFault } from "../../base/fault";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { Role } from "../../submission/compiler/compile";
 import { languageOf } from "../../submission/languages";
 import { compileIn } from "../gate/compile-in-child";

@@ -1,5 +1,5 @@
 import "../../load-course";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import { FAILED, outcomeWith, VIOLATION } from "../result.fixture";

@@ -1,7 +1,7 @@
 /** What a suite is asked to do, and how it reports its progress. */
 import type { RunName } from "../../course/run-name";
 import type { SeedSchedule, SeedChoice } from "../../course/tiers";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { PartRules } from "../../score/rules";
 import type { Wait } from "../child/long-wait";
 import type { TypecheckOptions } from "../gate/typecheck";

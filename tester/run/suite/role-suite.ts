@@ -3,7 +3,7 @@ import { defer } from "../../base/deferred";
 import { KitFault } from "../../base/fault";
 import { courseRules } from "../../course/registry";
 import { AUDITED_QUICK_SEEDS, scheduleFor } from "../../course/tiers";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import type { Role } from "../../submission/compiler/compile";
 import { languageOf } from "../../submission/languages";
 import type { Coverage } from "../coverage";

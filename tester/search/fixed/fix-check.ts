@@ -8,7 +8,7 @@ import type { RunName } from "../../course/run-name";
 import { isAudit, stepListIn, ofKind, parseEdits, printEdits } from "../../engine/trace/edit";
 import { explain } from "../../explain/explain";
 import type { RunReport } from "../../explain/run-report";
-import { batchesOf } from "../../run/search/search";
+import { batchesOf } from "../../run/search-loop/search";
 import { isStuck } from "../../run/order/early-stop";
 import { isExtraRun, isHarmless, warningsIn, workOf, type RunOutcome } from "../../run/outcome";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../run/child/child-messages";

@@ -6,7 +6,7 @@ import { protocolOfLab, scenariosOf } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import type { SeedChoice } from "../../course/tiers";
 import { parseToken } from "../../course/token";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { stepListIn, ofKind, parseEdits } from "../../engine/trace/edit";
 import { Pool } from "../../run/child/pool";
 import type { RunOutcome } from "../../run/outcome";

@@ -19,7 +19,7 @@ import { isDelivery, type StepList } from "../../engine/trace/steps";
 import { Trace } from "../../engine/trace/trace";
 import type { RunReply } from "../../run/child/child-messages";
 import { workOf } from "../../run/outcome";
-import { SearchBudget } from "../../run/search/budget";
+import { SearchBudget } from "../../run/search-loop/budget";
 import { firstLists, isListable, isStuck, type FailedRun } from "./first-lists";
 import type { Pacing } from "./recorder";
 import { PUBLIC_SEEDS, Shrinker, type Failing } from "./shrinker";

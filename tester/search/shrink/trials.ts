@@ -5,7 +5,7 @@ import { isPlayable, listIn } from "../../engine/trace/step-text";
 import type { StepList } from "../../engine/trace/steps";
 import type { Violation } from "../../laws/violation";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
-import type { SearchPlan } from "../../run/search/search";
+import type { SearchPlan } from "../../run/search-loop/search";
 import { Trace } from "../../engine/trace/trace";
 
 export interface ShrinkPlan extends Pick<SearchPlan, "run" | "budgets" | "progress"> {

@@ -1,6 +1,6 @@
 /** Holds the threads that a list of steps names. */
 import type { Stalls } from "../../engine/cluster/stalls";
-import type { CodeSegment } from "../../engine/realm/mailbox";
+import type { CodeSegment } from "../../engine/runtime/mailbox";
 import type { NodeId } from "../../engine/trace/event";
 import { segmentHash } from "../../engine/trace/stalls";
 import type { StepOf } from "../../engine/trace/steps";

@@ -1,6 +1,6 @@
 import { endOfEvent } from "../../base/platform/end-of-event";
-import { programOf, raftWith, serverWith, throwsIn, worthOf } from "../../engine/realm/lone-server.fixture";
-import { LoadedProgram } from "../../engine/realm/realm";
+import { programOf, raftWith, serverWith, throwsIn, worthOf } from "../../engine/runtime/lone-server.fixture";
+import { LoadedProgram } from "../../engine/runtime/realm";
 import { Randomness } from "../../engine/sim/random";
 import { BranchLog, NEVER } from "../../run/branch-log";
 

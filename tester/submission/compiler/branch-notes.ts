@@ -11,8 +11,8 @@
  * slow all runs. So after a caught exception, the lines up to the next note count as run.
  */
 import type { AnyNode, Function as FunctionNode, Identifier, IfStatement, Node, SwitchCase, TryStatement } from "acorn";
-import type { Branch } from "../../engine/realm/program";
-import type { Positions } from "../../engine/realm/source-map";
+import type { Branch } from "../../engine/runtime/program";
+import type { Positions } from "../../engine/runtime/source-map";
 import { childrenOf, type Insertion } from "./insertions";
 import { isExportList, isQuoted } from "./syntax";
 

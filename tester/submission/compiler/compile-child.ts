@@ -5,8 +5,8 @@
 import "../../load-languages";
 import { transform } from "esbuild";
 import { compile } from "./compile";
-import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
-import { endIfOrphaned } from "../../engine/realm/orphan";
+import type { ProtocolInterface, RoleInterface } from "../../engine/runtime/entries";
+import { endIfOrphaned } from "../../engine/runtime/orphan";
 import { checksumFromArg, withVerifiedFiles } from "./checksum";
 
 endIfOrphaned();

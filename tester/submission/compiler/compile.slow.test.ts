@@ -1,7 +1,7 @@
 import { symlinkSync } from "node:fs";
 import { compile } from "./compile";
-import { compileFiles, DEMANDING, programOf, raftWith, withFolder } from "../../engine/realm/lone-server.fixture";
-import type { Program } from "../../engine/realm/program";
+import { compileFiles, DEMANDING, programOf, raftWith, withFolder } from "../../engine/runtime/lone-server.fixture";
+import type { Program } from "../../engine/runtime/program";
 import { showProblem } from "./problem";
 import { kitRoot } from "../../base/kit-root";
 import { MemoryTree } from "../memory-tree";

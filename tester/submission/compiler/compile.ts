@@ -21,19 +21,19 @@ import {
   type ReplicaClass,
   type RoleInterface,
   type ServiceInterface,
-} from "../../engine/realm/entries";
-import { NODE_BUNDLE, NODE_SPECIFIERS, withoutPrefix } from "../../engine/realm/node-modules/names";
+} from "../../engine/runtime/entries";
+import { NODE_BUNDLE, NODE_SPECIFIERS, withoutPrefix } from "../../engine/runtime/node-modules/names";
 import { builtPath } from "../../base/outputs";
 import { sha256 } from "../../base/platform/sha256";
 import { kitRoot } from "../../base/kit-root";
 import type { Compiled, NotCompiled, Problem } from "./problem";
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 import { withoutComments, type Mapped } from "./comments";
 import { instrument, instrumentForDebugger } from "./instrument";
 import { EXPORTS_NAME } from "./stateless";
 
 export type { Origin } from "../sources";
-export type { Role } from "../../engine/realm/entries";
+export type { Role } from "../../engine/runtime/entries";
 export type { Compiled } from "./problem";
 
 type CompiledScript = Pick<Program, "script" | "map" | "inspected" | "branches" | "probes">;

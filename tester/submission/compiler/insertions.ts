@@ -1,6 +1,6 @@
 /** Inserts text into a compiled script, and reports how far the insertions shift the code after them. */
 import type { Node } from "acorn";
-import type { Shifts } from "../../engine/realm/source-map";
+import type { Shifts } from "../../engine/runtime/source-map";
 
 /** A single line of text that replaces the range between two offsets of the script. */
 export interface Insertion {

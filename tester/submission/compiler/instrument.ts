@@ -3,8 +3,8 @@
  * probes.
  */
 import { parse } from "acorn";
-import type { Branch, Probe } from "../../engine/realm/program";
-import { Positions, withShifts } from "../../engine/realm/source-map";
+import type { Branch, Probe } from "../../engine/runtime/program";
+import { Positions, withShifts } from "../../engine/runtime/source-map";
 import { BranchNotes } from "./branch-notes";
 import type { Mapped } from "./comments";
 import { withInsertions, type Insertion } from "./insertions";

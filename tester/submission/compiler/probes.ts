@@ -6,8 +6,8 @@
  * The probes need a second copy of the script. V8's debugger would need none, but browsers don't offer it.
  */
 import type { AnyNode, Node, ObjectExpression } from "acorn";
-import type { Probe } from "../../engine/realm/program";
-import type { Positions } from "../../engine/realm/source-map";
+import type { Probe } from "../../engine/runtime/program";
+import type { Positions } from "../../engine/runtime/source-map";
 import { childrenOf, type Insertion } from "./insertions";
 import { isExportList, isQuoted } from "./syntax";
 

@@ -1,5 +1,5 @@
 /** The result of a compilation: a program, or problems. */
-import type { Program } from "../../engine/realm/program";
+import type { Program } from "../../engine/runtime/program";
 
 export type Compiled = CompiledProgram | NotCompiled;
 

@@ -1,5 +1,5 @@
 import { findScenario } from "../../course/registry";
-import { LoadedProgram } from "../../engine/realm/realm";
+import { LoadedProgram } from "../../engine/runtime/realm";
 import { Execution } from "../../run/execution";
 import { compile } from "../../run/gate/compile";
 import { toyRaft } from "../../run/toy.fixture";

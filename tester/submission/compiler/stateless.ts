@@ -8,7 +8,7 @@
  * If it misses one, the write fails like a write to a built-in, and the program gets fresh realms.
  */
 import type { AnyNode, MemberExpression, Program } from "acorn";
-import { NODE_BUNDLE } from "../../engine/realm/node-modules/names";
+import { NODE_BUNDLE } from "../../engine/runtime/node-modules/names";
 import { childrenOf, type Insertion } from "./insertions";
 import { topLevelOf, type TopLevel } from "./top-level";
 

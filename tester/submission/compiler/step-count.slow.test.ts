@@ -1,5 +1,5 @@
-import { effectsInChild } from "../../engine/realm/child-realm.fixture";
-import { serverWith, throwsIn, worthOf } from "../../engine/realm/lone-server.fixture";
+import { effectsInChild } from "../../engine/runtime/child-realm.fixture";
+import { serverWith, throwsIn, worthOf } from "../../engine/runtime/lone-server.fixture";
 
 /** Endless loops, each with the header that the error message shows. */
 const ENDLESS: readonly [code: string, header: string][] = [

@@ -9,7 +9,7 @@
  * one event of a correct program takes a hundredth of it.
  */
 import type { Node } from "acorn";
-import { STEPS_MAX } from "../../engine/realm/wire";
+import { STEPS_MAX } from "../../engine/runtime/wire";
 import { childrenOf, type Insertion } from "./insertions";
 
 /** The maximum number of characters of a loop header that a message shows. */

@@ -1,5 +1,5 @@
 import { kitRoot } from "../../base/kit-root";
-import { DEMANDING } from "../../engine/realm/lone-server.fixture";
+import { DEMANDING } from "../../engine/runtime/lone-server.fixture";
 import { MemoryTree } from "../memory-tree";
 import { Sources } from "../sources";
 import { findTypeErrors } from "./type-errors";

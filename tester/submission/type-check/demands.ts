@@ -1,5 +1,5 @@
 /** Lists the classes that a submission must export for each role. */
-import { clientsOf, serversOf, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
+import { clientsOf, serversOf, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
 import { REPLICA_METHODS } from "../../engine/trace/replica-methods";
 
 /** A required class. `type` names its type in required-classes.ts or in {@link interfacesSource}. */

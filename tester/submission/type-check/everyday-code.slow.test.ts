@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { DEMANDING } from "../../engine/realm/lone-server.fixture";
+import { DEMANDING } from "../../engine/runtime/lone-server.fixture";
 import { MemoryTree } from "../memory-tree";
 import { Sources } from "../sources";
 import { findTypeErrors } from "./type-errors";

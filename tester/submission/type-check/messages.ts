@@ -1,5 +1,5 @@
 /** The messages between the tester and the process that checks types. */
-import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
+import type { ProtocolInterface, RoleInterface } from "../../engine/runtime/entries";
 import type { TypeErrors } from "./typecheck";
 
 /** The result of the type check, or the error with which the compiler crashed on the submission. */

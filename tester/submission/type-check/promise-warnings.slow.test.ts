@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { DEMANDING, KEY_VALUE, withFolder } from "../../engine/realm/lone-server.fixture";
+import { DEMANDING, KEY_VALUE, withFolder } from "../../engine/runtime/lone-server.fixture";
 import { findTypeErrors } from "./type-errors";
 
 const RAFT = readFileSync(join(__dirname, "..", "..", "..", "starter", "raft.ts"), "utf8");

@@ -6,7 +6,7 @@
  * learn to ignore it. This check reuses the program that TypeScript has read, so handouts need no linter.
  */
 import * as ts from "typescript";
-import type { RoleInterface } from "../../engine/realm/entries";
+import type { RoleInterface } from "../../engine/runtime/entries";
 
 export interface CodeWarning {
   at: ts.Node;

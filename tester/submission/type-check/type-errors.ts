@@ -7,7 +7,7 @@ import * as ts from "typescript";
 import { isAmbient } from "../ambient";
 import { withJavaScriptFirst } from "../plain-javascript";
 import { Sources } from "../sources";
-import { entriesOf, presentPart, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
+import { entriesOf, presentPart, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
 import { callWarnings } from "./call-warnings";
 import { demandsOf, interfacesSource, type DemandedClass, type RequiredExport } from "./demands";
 import { changeDeclarations, EARLIER_DECLARATIONS } from "./earlier-declarations";

@@ -5,7 +5,7 @@
 import { realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as ts from "typescript";
-import { NODE_SPECIFIERS } from "../../engine/realm/node-modules/names";
+import { NODE_SPECIFIERS } from "../../engine/runtime/node-modules/names";
 import { ownPath } from "../imports";
 import type { Sources } from "../sources";
 import { parseOnce } from "./parsed-once";

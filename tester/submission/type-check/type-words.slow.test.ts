@@ -2,7 +2,7 @@ import * as ts from "typescript";
 import { MemoryTree } from "../memory-tree";
 import { Sources } from "../sources";
 import { kitRoot } from "../../base/kit-root";
-import { DEMANDING } from "../../engine/realm/lone-server.fixture";
+import { DEMANDING } from "../../engine/runtime/lone-server.fixture";
 import { findTypeErrors } from "./type-errors";
 import { forStudents } from "./type-words";
 

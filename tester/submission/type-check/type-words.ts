@@ -1,11 +1,11 @@
 /**
  * Rewrites TypeScript's messages for students, who can change neither the compiler options nor the installed packages.
  */
-import { NODE_SPECIFIERS, withoutPrefix } from "../../engine/realm/node-modules/names";
+import { NODE_SPECIFIERS, withoutPrefix } from "../../engine/runtime/node-modules/names";
 import { refusedImport, refusedMember } from "../import-advice";
 import { LANGUAGE } from "./lib";
-import { didYouMean } from "../../engine/realm/near-name";
-import { KILL_IS_NO_RPC } from "../../engine/realm/wire";
+import { didYouMean } from "../../engine/runtime/near-name";
+import { KILL_IS_NO_RPC } from "../../engine/runtime/wire";
 
 /** Matches an unavailable name for which tsc suggests installing types. That advice wouldn't help a student. */
 const NAME_ADVICE = /^(?:Cannot find name )?'([\w:/$]+)'[^.]*\. Do you need to /;

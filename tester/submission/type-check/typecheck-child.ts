@@ -7,8 +7,8 @@
  */
 import "../../load-languages";
 import { createInterface } from "node:readline";
-import { entriesOf, type ProtocolInterface, type RoleInterface } from "../../engine/realm/entries";
-import { endIfOrphaned } from "../../engine/realm/orphan";
+import { entriesOf, type ProtocolInterface, type RoleInterface } from "../../engine/runtime/entries";
+import { endIfOrphaned } from "../../engine/runtime/orphan";
 import { checksumFromArg, withVerifiedFiles } from "../compiler/checksum";
 import { MemoryTree } from "../memory-tree";
 import { Sources } from "../sources";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { parseConfigFileTextToJson } from "typescript";
 import { kitRoot } from "../../base/kit-root";
 import { COMPILER_OPTIONS } from "./lib";
-import { DEMANDING, KEY_VALUE, withFolder } from "../../engine/realm/lone-server.fixture";
+import { DEMANDING, KEY_VALUE, withFolder } from "../../engine/runtime/lone-server.fixture";
 import { showProblem } from "../compiler/problem";
 import { findTypeErrors } from "./type-errors";
 import { typecheck } from "./typecheck";

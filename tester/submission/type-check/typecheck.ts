@@ -13,7 +13,7 @@ import { BUILT, builtPath } from "../../base/outputs";
 import { sha256 } from "../../base/platform/sha256";
 import { writeWholeFile } from "../../base/whole-file";
 import { Sources } from "../sources";
-import { entriesOf, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
+import { entriesOf, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
 import { kitRoot, projectRoot } from "../../base/kit-root";
 import type { TypeErrors } from "./type-errors";
 import { DECLARATIONS } from "./declarations";

@@ -1,6 +1,6 @@
 /** Runs many programs in parallel, and resumes from a journal. */
 import type { Role } from "../../../../tester/submission/compiler/compile";
-import type { Program } from "../../../../tester/engine/realm/program";
+import type { Program } from "../../../../tester/engine/runtime/program";
 import { buildProgram } from "../../../programs/build";
 import { runCampaign } from "../../campaign";
 import { nameOfCell } from "./cell";

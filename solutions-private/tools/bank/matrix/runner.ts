@@ -1,5 +1,5 @@
 /** Executes a program's runs in a child process, and counts the kills. */
-import type { Program } from "../../../../tester/engine/realm/program";
+import type { Program } from "../../../../tester/engine/runtime/program";
 import { QUICK_FOLLOW_UPS } from "../../../../tester/run/child/child-messages";
 import type { RunOutcome } from "../../../../tester/run/outcome";
 import { hasOpenGoal } from "../../../../tester/run/order/schedule";

@@ -7,7 +7,7 @@ import { UsageError } from "../../../../tester/base/usage-error";
 import { chooseScenarios } from "../../../../tester/course/choose-tests";
 import { labPart, protocolOfLab } from "../../../../tester/course/registry";
 import type { Scenario } from "../../../../tester/course/scenario";
-import type { Program } from "../../../../tester/engine/realm/program";
+import type { Program } from "../../../../tester/engine/runtime/program";
 import { planLabs, scheduleOf } from "../../../../tester/grade/plan";
 import { compile } from "../../../../tester/run/gate/compile";
 import { Tally } from "../../../../tester/run/order/tally";

@@ -5,7 +5,7 @@ import * as replication from "../../../../labs/shared/goals/replication";
 import { findScenario } from "../../../../tester/course/registry";
 import type { Scenario } from "../../../../tester/course/scenario";
 import { elect } from "../../../../tester/engine/faults/steering";
-import { LoadedProgram } from "../../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../../tester/engine/runtime/realm";
 import { runOnce } from "../../../../tester/run/run";
 import { bankOf } from "../../../programs/bank";
 import { buildProgram } from "../../../programs/build";

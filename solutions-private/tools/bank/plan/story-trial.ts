@@ -3,7 +3,7 @@ import { cpuMs } from "../../../../tester/base/platform/cpu-clock";
 import { scenariosOf } from "../../../../tester/course/registry";
 import { tokenIn } from "../../../../tester/course/scenario";
 import { traitsOf } from "../../../../tester/course/test-traits";
-import type { Bootable } from "../../../../tester/engine/realm/mailbox";
+import type { Bootable } from "../../../../tester/engine/runtime/mailbox";
 import { Randomness } from "../../../../tester/engine/sim/random";
 import { printEdits } from "../../../../tester/engine/trace/edit";
 import { continuationAuditOf } from "../../../../tester/run/audit/place";

@@ -5,7 +5,7 @@
 import { anotherLeaderCommits, anotherServes } from "../../../../labs/shared/cluster-steps";
 import { findScenario, labPart, protocolOfLab } from "../../../../tester/course/registry";
 import type { ScenarioContext } from "../../../../tester/course/scenario";
-import { LoadedProgram } from "../../../../tester/engine/realm/realm";
+import { LoadedProgram } from "../../../../tester/engine/runtime/realm";
 import { runOnce } from "../../../../tester/run/run";
 import { bankOf } from "../../../programs/bank";
 import { buildProgram } from "../../../programs/build";

@@ -5,7 +5,7 @@ import type { RunName } from "../../../course/run-name";
 import { shortToken } from "../../../report/run-commands";
 import { progressOn } from "../../../report/terminal/progress";
 import type { Runner } from "../../../run/runner";
-import { SearchBudget } from "../../../run/search/budget";
+import { SearchBudget } from "../../../run/search-loop/budget";
 import { shrinkBudget, shrinkRun, WORK_A_SECOND, type Shrunk } from "../../../search/shrink/counterexample";
 import { sayAside } from "../../say";
 

@@ -1,6 +1,6 @@
 import { checkEdit, type FixPlan } from "../../../search/fixed/with-programs";
 import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
-import type { Program } from "../../../engine/realm/program";
+import type { Program } from "../../../engine/runtime/program";
 import { problemsText } from "../../../report/problems";
 import { progressOn } from "../../../report/terminal/progress";
 import { chooseJobs } from "../../../run/jobs";
@@ -12,7 +12,7 @@ import { interruptSignal } from "../../interrupt";
 import { answerText, whyNoAnswer } from "./fixed-answer";
 import { chooseFailure, keepLastShown, type FailureAsked } from "./last-shown";
 import { failuresFolder, keepFailure, keptFailure } from "../../kept-failure";
-import { keepRun } from "../../order/kept-tokens";
+import { keepRun } from "../../student-suite/kept-tokens";
 import { writeJson } from "../../output";
 import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import { submissionFolder } from "../../submission";

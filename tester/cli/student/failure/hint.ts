@@ -17,7 +17,7 @@ import { chooseFailure, type FailureAsked } from "./last-shown";
 import { followingPrints } from "./moved-audits";
 import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import { submissionFolder } from "../../submission";
-import { HUNT_FILE } from "../../../engine/realm/entries";
+import { HUNT_FILE } from "../../../engine/runtime/entries";
 import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
 import { languageIn } from "../../../submission/sources";
 import { withRunReport } from "../../../explain/explain";

@@ -4,7 +4,7 @@
  */
 import { line, shownLine } from "../../../base/text/shown";
 import { tokenOf } from "../../../course/token";
-import type { Program } from "../../../engine/realm/program";
+import type { Program } from "../../../engine/runtime/program";
 import { isAudit, parseEdits, printEdits, type Edit } from "../../../engine/trace/edit";
 import { Trace } from "../../../engine/trace/trace";
 import type { TraceEvent } from "../../../engine/trace/event";

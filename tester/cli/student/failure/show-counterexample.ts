@@ -1,18 +1,18 @@
 /** Prints and saves the counterexample that `raftlab shrink` has found. */
 import { counted } from "../../../base/text/counted";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
-import type { Program } from "../../../engine/realm/program";
+import type { Program } from "../../../engine/runtime/program";
 import { withRunReport, type ExplainedResult } from "../../../explain/explain";
 import { replayLine } from "../../../report/failure";
 import { fixedCommand, ownTestCommand } from "../../../report/run-commands";
-import { BEST_EVIDENCE, counterexampleLines, evidenceIn } from "../../../report/story/counterexample";
+import { BEST_EVIDENCE, counterexampleLines, evidenceIn } from "../../../report/narrative/counterexample";
 import type { RunReply } from "../../../run/child/child-messages";
 import { isHarmless } from "../../../run/outcome";
 import type { Inspector } from "../../../run/suite/inspector";
 import { resultOfFailure } from "../../../run/suite/kept-runs";
 import { writeTimeline } from "../../failure-files";
 import { keepFailure } from "../../kept-failure";
-import { keepRun } from "../../order/kept-tokens";
+import { keepRun } from "../../student-suite/kept-tokens";
 import { failureFiles } from "../../output";
 import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import type { Searched } from "./find-counterexample";

@@ -3,7 +3,7 @@ import { line } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import { labPart } from "../../../course/registry";
 import type { RunName } from "../../../course/run-name";
-import type { Program } from "../../../engine/realm/program";
+import type { Program } from "../../../engine/runtime/program";
 import { replayLine } from "../../../report/failure";
 import type { RunReply } from "../../../run/child/child-messages";
 import { Pool } from "../../../run/child/pool";

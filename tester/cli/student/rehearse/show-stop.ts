@@ -20,7 +20,7 @@ import { UNCONFINED } from "../../../run/sandbox/sandbox";
 import { chooseRun } from "../../choose";
 import { keepToken, writeTimeline } from "../../failure-files";
 import { failuresFolder, keepFailure } from "../../kept-failure";
-import { keepRun } from "../../order/kept-tokens";
+import { keepRun } from "../../student-suite/kept-tokens";
 import { failureFiles, offersHint, printRuns } from "../../output";
 import { runAgain } from "../../rerun";
 import { paintOfOutput, rowsLeft, say, takeAsides, widthOfOutput } from "../../say";

@@ -10,7 +10,7 @@
 import { UsageError } from "../../../base/usage-error";
 import { chooseScenarios } from "../../../course/choose-tests";
 import { courseRules } from "../../../course/registry";
-import type { Program } from "../../../engine/realm/program";
+import type { Program } from "../../../engine/runtime/program";
 import { planLabs, suiteOptionsOf, type LabPlan } from "../../../grade/plan";
 import { noProgress, type Progress } from "../../../report/terminal/progress";
 import { labName } from "../../../report/terminal/test-lines";

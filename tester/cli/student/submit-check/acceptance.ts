@@ -11,7 +11,7 @@ import { gapInLab } from "../../../run/gate/gate";
 import { Typecheck } from "../../../run/gate/typecheck";
 import { labPart } from "../../../course/registry";
 import { gapsIn, type RemainingGap } from "../../../submission/gaps";
-import type { Program } from "../../../engine/realm/program";
+import type { Program } from "../../../engine/runtime/program";
 
 export interface PartAcceptance {
   lab: string;

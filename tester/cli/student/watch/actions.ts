@@ -4,7 +4,7 @@ import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown
 import type { ExplainedResult } from "../../../explain/explain";
 import { codeContextOf } from "../../../report/code-context";
 import { failureWithoutCommands, indentLines } from "../../../report/failure";
-import { isListed } from "../../../report/story/listed-run";
+import { isListed } from "../../../report/narrative/listed-run";
 import { testNote } from "../../../report/test-note";
 import { SHRINK_BUDGET_S } from "../../../run/limits";
 import { timelinePath } from "../../failure-files";
@@ -18,7 +18,7 @@ import { headingOf } from "../failure/show-counterexample";
 import { whyNoCounterexample } from "../failure/find-counterexample";
 import { chooseRepeatableRun } from "../../choose";
 import { compiledFor } from "../../compiled-program";
-import { counterexampleLines } from "../../../report/story/counterexample";
+import { counterexampleLines } from "../../../report/narrative/counterexample";
 import { fitToWidth } from "../../../report/terminal/wrap";
 import { serveTimeline } from "./timeline-server";
 

@@ -10,7 +10,7 @@ import type { ScenarioResult } from "../../../run/result";
 import type { WarmProcesses } from "../../../run/suite-in-children";
 import { exitCodeOf } from "../../../run/verdict";
 import { keepLatest } from "../../latest-results";
-import { runForStudent, type StudentSuite } from "../../order/student-suite";
+import { runForStudent, type StudentSuite } from "../../student-suite/student-suite";
 import { terminalReport } from "../../output";
 import { widthOfOutput } from "../../say";
 import { suiteAskedFor, type TestOptions } from "../test";

@@ -2,10 +2,10 @@ import { fullName } from "../../../course/choose-tests";
 import { scenariosOf } from "../../../course/registry";
 import { latestResults } from "../../latest-results";
 import { currentPart, partsToRecheck, partsToWatch } from "./parts";
-import { keptRuns } from "../../order/kept-tokens";
+import { keptRuns } from "../../student-suite/kept-tokens";
 
 jest.mock("../../latest-results");
-jest.mock("../../order/kept-tokens");
+jest.mock("../../student-suite/kept-tokens");
 beforeEach(() => void jest.mocked(keptRuns).mockReturnValue([]));
 
 const OPTIONS = { impl: "starter", base: "1", sandbox: "none" };

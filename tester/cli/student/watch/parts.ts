@@ -4,12 +4,12 @@ import { allLabsAbout, defaultLabs, defaultProtocol, labNames, labPart, partsBel
 import { chooseProtocol, labsFor } from "../../choose";
 import { protocolFor } from "../../choose-protocol";
 import { latestResults, type LatestResult } from "../../latest-results";
-import { CurrentPrograms } from "../../order/current-programs";
+import { CurrentPrograms } from "../../student-suite/current-programs";
 import { submissionFolder } from "../../submission";
 import { testsAskedFor, type TestOptions } from "../test";
 import { editionAt } from "../../course-numbers";
 import { isInEdition } from "../../../course/editions";
-import { isList, keptRuns } from "../../order/kept-tokens";
+import { isList, keptRuns } from "../../student-suite/kept-tokens";
 import type { RunName } from "../../../course/run-name";
 
 export interface WatchedPart {

@@ -1,5 +1,5 @@
 // The adapter reads a submission's Go files, and rewrites them for the simulator. It never runs them.
-// tester/go/build/adapter.ts builds it for the host's machine, and calls it:
+// tester/go/toolchain/adapter.ts builds it for the host's machine, and calls it:
 //
 //	adapter summarize|rewrite REQUEST.json ANSWER.json
 package main

@@ -6,8 +6,8 @@ import (
 	raftlabSync "sync"
 	raftlabTime "time"
 
-	raftlabCourse "raftlab/course"
 	raftlabRPC "raftlab/labrpc"
+	raftlabRandom "raftlab/random"
 )
 
 const (
@@ -21,10 +21,10 @@ var (
 	t0        = raftlabTime.Now()
 )
 
-func randstring(length int) string          { return raftlabCourse.RandomText(length) }
-func makeSeed() int64                       { return raftlabCourse.RandomSeed() }
+func randstring(length int) string          { return raftlabRandom.RandomText(length) }
+func makeSeed() int64                       { return raftlabRandom.RandomSeed() }
 func NextValue(before, added string) string { return before + added }
 
 func random_handles(ends []*raftlabRPC.ClientEnd) []*raftlabRPC.ClientEnd {
-	return raftlabCourse.Shuffled(ends)
+	return raftlabRandom.Shuffled(ends)
 }

@@ -6,7 +6,7 @@ import (
 	raftlabSync "sync"
 	raftlabTime "time"
 
-	raftlabCourse "raftlab/course"
+	raftlabRandom "raftlab/random"
 )
 
 const (
@@ -21,8 +21,8 @@ var (
 )
 
 func clone(bytes []byte) []byte    { return append([]byte{}, bytes...)[:len(bytes):len(bytes)] }
-func randstring(length int) string { return raftlabCourse.RandomText(length) }
-func makeSeed() int64              { return raftlabCourse.RandomSeed() }
+func randstring(length int) string { return raftlabRandom.RandomText(length) }
+func makeSeed() int64              { return raftlabRandom.RandomSeed() }
 
 // The 2026 tester calls GetState and Start through RPCs with these types.
 type (

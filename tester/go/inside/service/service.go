@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strconv"
 
+	"raftlab/guest"
 	"raftlab/host"
 	"raftlab/labrpc"
-	"raftlab/realm"
 )
 
 // Node holds the startup parameters of a server or a client. ../../protocol.ts creates it.
@@ -49,8 +49,8 @@ type Constructor struct {
 
 // Run registers these classes with the realm. A server's constructor gets the matching values from serverArguments.
 func Run(constructors []Constructor, serverArguments func(Node) []any) {
-	realm.Ask = ask
-	realm.BootNode = func(nodeJSON string) any {
+	guest.Ask = ask
+	guest.BootNode = func(nodeJSON string) any {
 		learn(nodeJSON)
 		construct := constructorOf(Self.Class, constructors)
 		switch {
@@ -58,7 +58,7 @@ func Run(constructors []Constructor, serverArguments func(Node) []any) {
 			host.Tell(host.Breach, "this test needs a package that is missing, or that doesn't compile")
 		case Self.Me >= 0:
 			if ServersShareGlobals && !Self.Groups[Self.Group].IsPlain {
-				realm.FindCounters().Spread(Self.Serial)
+				guest.FindCounters().Spread(Self.Serial)
 			}
 			return offer(Call(construct, serverArguments(Self)...))
 		default:
@@ -79,8 +79,8 @@ func constructorOf(class string, all []Constructor) any {
 }
 
 func makeClient(all []Constructor) {
-	counters := realm.FindCounters()
-	realm.Predecessors(len(Self.Earlier), func(i int) { Call(constructorOf(Self.Earlier[i], all)) })
+	counters := guest.FindCounters()
+	guest.Predecessors(len(Self.Earlier), func(i int) { Call(constructorOf(Self.Earlier[i], all)) })
 	client = reflect.ValueOf(Call(constructorOf(Self.Class, all)))
 	counters.Spread(Self.Serial)
 }
@@ -149,7 +149,7 @@ func offer(made any) any {
 	for _, each := range elementsOf(made) {
 		name := reflect.Indirect(reflect.ValueOf(each)).Type().Name()
 		labrpc.Offer(name, each)
-		if realm.IsRaft(each) && (raft == nil || name == "Raft") {
+		if guest.IsRaft(each) && (raft == nil || name == "Raft") {
 			raft = each
 		}
 		if part, is := each.(interface{ Kill() }); is {
@@ -157,7 +157,7 @@ func offer(made any) any {
 		}
 	}
 	if !Self.Groups[Self.Group].IsPlain {
-		realm.Hold(raft)
+		guest.Hold(raft)
 	}
 	// Starting in 2026, the course kills a server by terminating its process.
 	if _, is := raft.(interface{ Kill() }); !is {

@@ -3,7 +3,7 @@ package tester
 import (
 	"fmt"
 
-	"raftlab/course"
+	"raftlab/random"
 )
 
 // Tgid is the number of a group of servers.
@@ -25,4 +25,4 @@ var (
 func ServerName(group Tgid, server int) string { return fmt.Sprintf("server-%d-%d", group, server) }
 
 // Randstring returns a random string of the given length.
-func Randstring(length int) string { return course.RandomText(length) }
+func Randstring(length int) string { return random.RandomText(length) }

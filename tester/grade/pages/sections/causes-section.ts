@@ -6,7 +6,7 @@ import type { FailureCluster, TestCluster } from "../failure-clusters";
 import { testMarkup } from "./tests-section";
 import { nameOfTest } from "../test-column";
 import { nameLink, pageLink, replayMarkup, section } from "../markup";
-import { testAnchor } from "../student/words";
+import { testAnchor } from "../feedback/words";
 
 /** The number of names shown before an "and N more" button. */
 const NAMES_SHOWN = 4;

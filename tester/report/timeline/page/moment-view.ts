@@ -6,7 +6,7 @@ import { hueOf } from "../../cluster-view/colours";
 import { sidesOf } from "../../cluster-view/cuts";
 import { troubleOf, type LogRow, type Moment, type ServerLook } from "../../cluster-view/moment";
 import { escape } from "../../html-text";
-import type { StoryStep } from "../../story/step";
+import type { StoryStep } from "../../narrative/step";
 import type { PageRun } from "./run";
 
 export interface StepSelection {

@@ -4,7 +4,7 @@ import { DARK, hueOf, LIGHT } from "../../cluster-view/colours";
 import { isApart } from "../../cluster-view/cuts";
 import type { ServerLook } from "../../cluster-view/moment";
 import { escape } from "../../html-text";
-import type { Arrow, Drawing, Sign } from "../../story/step";
+import type { Arrow, Drawing, Sign } from "../../narrative/step";
 
 export interface LaneRow extends Drawing {
   /** The servers above and below the row's event. */

@@ -3,7 +3,7 @@ import type { NodeId } from "../../../engine/trace/event";
 import { momentOf, type Moment } from "../../cluster-view/moment";
 import { find } from "../../element";
 import { escape } from "../../html-text";
-import type { StoryRow, StoryStep } from "../../story/step";
+import type { StoryRow, StoryStep } from "../../narrative/step";
 import { fitFindings } from "./fit-findings";
 import { momentHtml, type StepSelection } from "./moment-view";
 import { SIGNS } from "./remarks";

@@ -84,7 +84,7 @@ func (f *flow) sizes() map[types.Object]bool {
 	}, used...)
 }
 
-// narrow lists the types whose ranges are too small for realm.Count to recognize.
+// narrow lists the types whose ranges are too small for guest.Count to recognize.
 var narrow = []types.BasicKind{types.Int8, types.Uint8, types.Int16, types.Uint16}
 
 // sizesIn returns the operands of a node that would have another effect if they were in a node's range.

@@ -10,7 +10,7 @@ import (
 	"adapter/syntax"
 )
 
-// Branch is a part of the code that may or may not run. realm/program.ts documents the fields.
+// Branch is a part of the code that may or may not run. wasm/program.ts documents the fields.
 type Branch struct {
 	Place
 	Kind      string `json:"kind"`

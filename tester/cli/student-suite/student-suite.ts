@@ -1,0 +1,100 @@
+/** Runs a suite interactively, and reports each result as soon as it is known. */
+import type { Program } from "../../engine/runtime/program";
+import { firstAmong } from "../../explain/first-to-fix";
+import { compiledHash } from "../../run/gate/compiled-hash";
+import { runSuite, type WarmProcesses } from "../../run/suite-in-children";
+import type { Chooser } from "../../run/order/first-failure";
+import type { ScenarioResult } from "../../run/result";
+import type { SuiteListener, SuiteOptions } from "../../run/suite/options";
+import { shrinkShown } from "./shrink-shown";
+import { keepFailure } from "../kept-failure";
+import type { StudentResult } from "../latest-results";
+import type { SuiteOutput } from "../suite-output";
+import { forgetRuns, keepRun } from "./kept-tokens";
+import { keepLastFailures, lastFailures } from "./last-failures";
+import { firstGapIn } from "./unwritten";
+
+export type StudentOutput = Pick<
+  SuiteOutput,
+  "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "reportSmaller"
+> &
+  Partial<Pick<SuiteOutput, "firstToFix" | "kept" | "rebuilding" | "waiting">>;
+
+export interface StudentSuite extends SuiteOptions {
+  /** Look for a smaller run after a failure. */
+  shrinks: boolean;
+  /** Start with the runs that failed last time, and show a failure before the other tests have ended. */
+  startsWithLastFailure?: boolean;
+}
+
+/** Runs the suite and saves its failures for later commands. Never rejects. */
+export async function runForStudent(
+  options: StudentSuite,
+  output: StudentOutput,
+  warm?: WarmProcesses,
+): Promise<StudentResult> {
+  const { impl, shrinks, isOneScreen = false, startsWithLastFailure = isOneScreen } = options;
+  const compiled = new Map<string, string>();
+  const early = startsWithLastFailure ? lastFailures(impl) : [];
+  const shrink = shrinks && !isOneScreen ? shrinkShown(() => output.firstToFix) : undefined;
+  const needsOnlyScore = (): boolean => isOneScreen && output.firstToFix !== undefined;
+  const chooseFirst = startsWithLastFailure ? chooserFor(options, output) : undefined;
+  const asked = {
+    ...options,
+    early,
+    chooseFirst,
+    shrink,
+    needsOnlyScore,
+    inspects: "failed",
+    notesBranches: true,
+  } as const;
+  const suite = await runSuite(asked, listenerFor(options, output, compiled), warm);
+  keepLastFailures(impl, suite.scenarios, output.firstToFix);
+  return { ...suite, compiled };
+}
+
+/**
+ * If the lab part still has a `todo`, the report waits for its first test, whose result decides whether to mention
+ * that.
+ */
+function chooserFor({ impl, protocol }: StudentSuite, output: StudentOutput): Chooser {
+  return async (candidates) => {
+    const waits = output.firstToFix !== undefined || firstGapIn(impl, candidates.failure.lab, protocol) !== undefined;
+    return waits ? undefined : firstAmong(candidates);
+  };
+}
+
+/** @param compiled receives the hash of each lab part's program */
+function listenerFor(
+  { impl, scenarios, endsAfter, signal }: SuiteOptions,
+  output: StudentOutput,
+  compiled: Map<string, string>,
+): SuiteListener {
+  const endsPart = (result: ScenarioResult): boolean =>
+    scenarios.filter(({ lab }) => lab === result.lab).at(-1)!.name === result.scenario || endsAfter?.(result) === true;
+  const keeping = (tell: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
+    if (!compiled.has(result.lab)) compiled.set(result.lab, compiledHash(program));
+    keepFailure(impl, result, program);
+    if (result.smaller !== undefined) keepRun(impl, result.smaller.token);
+    tell(result);
+  };
+  return {
+    problems: (problems) => output.problems(problems),
+    warnings: (warnings) => output.warnings(warnings),
+    progress: (done, total) => output.progress(done, total),
+    rebuilding: (run) => output.rebuilding?.(run),
+    waiting: (wait) => output.waiting?.(wait),
+    kept: ({ failure, spent }, program) => {
+      forgetRuns(impl, spent);
+      if (failure === undefined) return;
+      keepFailure(impl, failure, program);
+      output.kept?.(failure);
+    },
+    early: keeping((result) => output.early(result)),
+    scenario: keeping((result) => {
+      output.scenario(result);
+      if (endsPart(result) && !signal?.aborted) output.endPart();
+    }),
+    shrunk: keeping((result) => output.reportSmaller(result)),
+  };
+}

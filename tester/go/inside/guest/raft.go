@@ -1,0 +1,177 @@
+package guest
+
+import (
+	"reflect"
+	"strconv"
+	"strings"
+	"time"
+
+	"raftlab/codec"
+	"raftlab/host"
+	"raftlab/labrpc"
+)
+
+// peer holds the methods that a Raft has in every edition of the course.
+type peer interface {
+	Start(command any) (int, int, bool)
+	GetState() (int, bool)
+}
+
+type state struct {
+	term     int
+	isLeader bool
+}
+
+var (
+	raft peer
+	// The same Raft with its own type, which may have further methods.
+	ownRaft any
+	// The latest result of GetState, and the latest result reported to the host.
+	latest, reported = state{term: -1}, state{term: -1}
+	// The number of the pending call to GetState, or 0.
+	asking int32
+	asks   = make(chan struct{}, 1)
+)
+
+func adopt(made any) {
+	ownRaft = made
+	raft, _ = as[peer](made)
+	if adapter, is := made.(interface{ RaftlabAdapts() any }); is {
+		made = adapter.RaftlabAdapts()
+	}
+	labrpc.Offer("Raft", made)
+	reportLayout(made)
+	if reflect.TypeOf(made).Kind() == reflect.Pointer {
+		findLocks(reflect.ValueOf(made), lockDepth)
+	}
+	go func() {
+		for range asks {
+			Pass(testerCalls)
+			before := latest
+			term, isLeader := raft.GetState()
+			if term < 0 && Skeleton.AllowsNegativeTerms {
+				term = 0
+			} else if term < 0 {
+				host.Tell(host.Breach, "GetState's term must be at least 0, but is "+strconv.Itoa(term))
+			}
+			// If the call was blocked, a peek may have seen a later term in the meantime.
+			if latest == before || term >= latest.term {
+				latest = state{term, isLeader}
+			}
+			end(asking)
+			asking = 0
+		}
+	}()
+}
+
+// asksMax is the maximum number of calls to GetState after one event. Reading the clock advances it, so a timer may fire during a
+// call. If that causes effects, the result may be stale, and GetState is called again.
+const asksMax = 4
+
+// reportState calls GetState after an event, and reports the result if it has changed.
+func reportState(mayBeReleased bool) {
+	if mayBeReleased && asking == 0 {
+		// The laws must see the result of a stalled call. It may be outdated, so this timer causes another event and another call.
+		time.AfterFunc(time.Millisecond, func() {})
+		host.Idle()
+	} else {
+		askForState()
+	}
+	if latest != reported {
+		reported = latest
+		host.Emit(host.State, latest.term, flag(latest.isLeader), 0, "", "")
+	}
+}
+
+func askForState() {
+	for tries, emitted := 0, -1; asking == 0 && emitted != host.Emitted && tries < asksMax; tries++ {
+		emitted, asking = host.Emitted, begin()
+		asks <- struct{}{}
+		host.Idle()
+	}
+	// A stalled goroutine may be anywhere in its critical section, so a peek could see any state.
+	if asking != 0 && len(stalled) == 0 {
+		mayStall = false
+		peek()
+	}
+}
+
+// startCommand calls Start. The host waits for the result before it submits the next command.
+func startCommand(json string) {
+	spawn(func() {
+		<-ready
+		Pass(testerCalls)
+		index, term, isLeader := raft.Start(codec.Numbered(commandOf(json)))
+		if isLeader && index < 1 {
+			host.Tell(host.Breach, Skeleton.Start+"'s index must be at least 1, but is "+strconv.Itoa(index))
+		}
+		host.Emit(host.Started, max(index, -1), max(term, -1), flag(isLeader), "", "")
+	})
+}
+
+// callMethod calls a Raft method that has no result. The event's strings are the method's name and the JSON of each argument.
+func callMethod(count int) {
+	name, texts := host.Text(0), make([]string, count)
+	for i := range texts {
+		texts[i] = host.Text(i + 1)
+	}
+	spawn(func() {
+		<-ready
+		found := reflect.ValueOf(ownRaft).MethodByName(name)
+		if args, fit := argumentsFor(found, texts); fit {
+			found.Call(args)
+		} else {
+			host.Tell(host.Breach, "Raft has no method "+name+" that takes ("+strings.Join(texts, ", ")+")")
+		}
+	})
+}
+
+func argumentsFor(function reflect.Value, texts []string) (args []reflect.Value, fit bool) {
+	if !function.IsValid() || function.Type().NumIn() != len(texts) {
+		return nil, false
+	}
+	for i, json := range texts {
+		arg := reflect.New(function.Type().In(i))
+		if codec.Decode(json, "", arg) != nil {
+			return nil, false
+		}
+		args = append(args, arg.Elem())
+	}
+	return args, true
+}
+
+// The course's commands are ints and strings. Any other JSON value is passed as a string with this prefix.
+const otherJSON = "json:"
+
+func commandOf(json string) any {
+	var command any
+	if codec.Decode(json, "", reflect.ValueOf(&command)) != nil || command == nil {
+		return otherJSON + json
+	}
+	// In a field of type int, the codec would take an empty string for a zero.
+	text, is := codec.Unnumbered(command).(string)
+	if is && (strings.HasPrefix(text, otherJSON) || jsonOf(text) != json || text == "" && codec.NumbersCommands) {
+		return otherJSON + json
+	}
+	return command
+}
+
+func jsonOf(command any) string {
+	command = codec.Unnumbered(command)
+	if text, is := command.(string); is && NewClerk == nil && Ask == nil && strings.HasPrefix(text, otherJSON) {
+		return text[len(otherJSON):]
+	}
+	json, err := codec.EncodeAny(nil, command)
+	if err != nil {
+		host.Warn("A command can't be sent or saved: " + err.Error() + ". Register its type with labgob.Register.")
+		return string(codec.Quote(nil, reflect.TypeOf(command).String()))
+	}
+	return host.View(json)
+}
+
+func flag(is bool) int {
+	if is {
+		return 1
+	}
+	return 0
+}

@@ -1,0 +1,133 @@
+package guest
+
+import (
+	"reflect"
+	"strings"
+
+	"raftlab/codec"
+)
+
+// watcher reports the messages on applyCh to the host in Lab 3. In that lab, Raft and the service may define their own messages,
+// and in 2020 they had to for snapshots. So the watcher reports commands, and treats a gap between two commands as a snapshot if
+// a snapshot may have been delivered in between. It ignores a stale snapshot and the entries that are repeated after it, because
+// the clerks' results show how the service handled them.
+type watcher struct {
+	fields reader
+	// The latest message since the last command that could have been a snapshot.
+	unplaced *applyMsg
+	// Whether a stale snapshot has been delivered since the last new command.
+	isRolledBack bool
+	// The indexes of the empty messages after the last command, which may be no-ops.
+	skipped map[int]bool
+}
+
+func (w *watcher) watch(message reflect.Value) {
+	m := w.fields.read(message)
+	switch {
+	case isCommand(m, message):
+		w.command(m)
+	case (m.isSnapshot || len(m.snapshot) > 0) && m.snapshotIndex > 0:
+		w.isRolledBack = w.isRolledBack || m.snapshotIndex < applied
+		if m.snapshotIndex > applied {
+			reportSnapshot(m)
+		}
+		if !w.fields.hasSnapshots() {
+			w.unplaced = &m
+		}
+	case m.command == nil && m.index > 0 && !hasMark(message, true) && (w.fields.hasSnapshots() || disk.reportedSnapshot == ""):
+		w.skipped[m.index] = true
+	case hasLimit:
+		w.unplaced = &m
+	}
+}
+
+func (w *watcher) command(m applyMsg) {
+	if 0 < m.index && (m.index <= restored || m.index <= applied && w.isRepeating()) {
+		return
+	}
+	first := m.index
+	for first-1 > applied && w.skipped[first-1] {
+		first--
+	}
+	// In 2020, a snapshot may reach the service without going through applyCh. After a boot from a snapshot, the host trusts the
+	// first applied index.
+	mayBeUnseen := !w.fields.hasSnapshots() && disk.reportedSnapshot != "" && (applied > 0 || disk.bootSnapshot == "")
+	if first-1 > applied && (w.unplaced != nil || mayBeUnseen) {
+		reportSnapshot(applyMsg{snapshotIndex: first - 1, snapshot: w.snapshot()})
+	}
+	for index := first; index < m.index; index++ {
+		reportCommand(applyMsg{index: index})
+	}
+	w.unplaced, w.isRolledBack = nil, false
+	clear(w.skipped)
+	reportCommand(m)
+}
+
+// isRepeating reports whether a snapshot may have rolled the service back, so that it needs entries again.
+func (w *watcher) isRepeating() bool {
+	return w.isRolledBack || w.unplaced != nil && !w.fields.hasSnapshots()
+}
+
+func (w *watcher) snapshot() []byte {
+	if w.unplaced != nil && len(w.unplaced.snapshot) > 0 {
+		return w.unplaced.snapshot
+	}
+	return []byte(disk.reportedSnapshot)
+}
+
+// isCommand reports whether a message is a command. It excludes snapshots that have CommandValid set.
+func isCommand(m applyMsg, message reflect.Value) bool {
+	if m.isSnapshot || !m.isCommand || !hasLimit {
+		return m.isCommand && !m.isSnapshot
+	}
+	typ := reflect.TypeOf(m.command)
+	switch {
+	case typ == nil:
+		// A leader's no-op has the next index and no other content.
+		return !hasMark(message, true) && (m.index == applied+1 || applied == 0 && disk.bootSnapshot != "" && m.index > 0)
+	case !codec.WasHeld(typ):
+		// This isn't a command: the type of every log command has already been encoded or decoded in a save or an RPC.
+		return false
+	case typ.Kind() == reflect.String || isBytes(typ):
+		// A service may encode its commands itself, in which case a snapshot can have the same type.
+		return !hasMark(message, false) && !isSaved(reflect.ValueOf(m.command))
+	}
+	return true
+}
+
+func isSaved(command reflect.Value) bool {
+	return command.Kind() == reflect.Slice && command.Len() > 0 && string(command.Bytes()) == disk.reportedSnapshot
+}
+
+// hasMark reports whether a field other than the command marks the message as a snapshot.
+// A numeric message kind can't be interpreted without its constants, so it counts only if the message has no command.
+func hasMark(message reflect.Value, isEmpty bool) bool {
+	for i := range message.NumField() {
+		field, name := message.Field(i), strings.ToLower(message.Type().Field(i).Name)
+		isMark := false
+		switch {
+		case name == "command" || field.IsZero():
+		case field.Kind() == reflect.String:
+			isMark = mentions(strings.ToLower(field.String()), "snap", "install")
+		case field.CanInt() || field.CanUint():
+			isMark = isEmpty && disk.reportedSnapshot != "" && mentions(name, "type", "kind")
+		case isBytes(field.Type()):
+			isMark = field.Len() > 0
+		default:
+			isMark = mentions(name, "snap", "install") && !mentions(name, "need", "should", "take", "want")
+		}
+		if isMark {
+			return true
+		}
+	}
+	return false
+}
+
+func mentions(text string, words ...string) bool {
+	for _, word := range words {
+		if strings.Contains(text, word) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,98 @@
+/**
+ * Runs the adapter, the kit's Go program that reads and rewrites a submission with go/parser and go/types
+ * (inside/adapter/).
+ *
+ * With these packages, a rewrite depends on what a name means and not on its spelling. The adapter edits the text,
+ * because printing a syntax tree would move lines.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { MachineFault } from "../../base/fault";
+import type { InstrumentedPoint } from "../wasm/points";
+import type { GoProbe } from "../wasm/program";
+import type { Branch } from "../../engine/runtime/program";
+import { asSubstitute, isSubstitute } from "../../submission/substitute-file";
+import type { SubmittedFile } from "../../submission/file-selection";
+import { courseNamesIn, MISSING_NAMES } from "../course-names";
+import { headerOf } from "../header";
+import type { GoFileSummary } from "../file-summary";
+import { originalOf } from "../originals";
+import { isCourseFile } from "../packages";
+import type { GoPlan } from "../plan";
+import { runTool, type BuildSite } from "./site";
+import { builtAdapter, kitFile } from "./toolchain";
+
+interface AdapterLine {
+  file: string;
+  line: number;
+}
+
+export interface Rewritten {
+  /** The new text of each file, by name. A file that the build doesn't need is absent. */
+  texts: Record<string, string>;
+  loops: AdapterLine[];
+  points: InstrumentedPoint[];
+  /** The lines on which code for the course's tester has a mistake of its own. */
+  mistakes: AdapterLine[];
+  /** Only an instrumented rewrite has these two. */
+  branches?: Branch[];
+  probes?: GoProbe[];
+  /** The names that this Go's standard library lacks, each with the members that its package or type does have. */
+  unknown: (AdapterLine & { name: string; known: string[] })[];
+}
+
+export async function summarizeFiles(files: readonly SubmittedFile[], site: BuildSite): Promise<GoFileSummary[]> {
+  const sources = files
+    .filter(({ name }) => name.endsWith(".go"))
+    .map((file) => ({
+      name: file.name,
+      text: file.text.replace(/^\ufeff/, ""),
+      course: isCourseFile(file) ? courseNamesIn(headerOf(file.text).package) : undefined,
+      original: isSubstitute(file.text) ? undefined : originalOf(file, kitFile),
+    }));
+  const summaries = await ask<GoFileSummary[]>("summarize", sources, site);
+  // A file that is reduced to its additions loses its comments, but must stay secret if it is a substitute.
+  const substitute = new Set(files.filter(({ text }) => isSubstitute(text)).map(({ name }) => name));
+  return summaries.map((each) =>
+    substitute.has(each.name) && !isSubstitute(each.text) ? { ...each, text: asSubstitute(each.text) } : each,
+  );
+}
+
+/**
+ * @param compiled the import configuration of the packages that are already compiled
+ * @param how a `plain` rewrite only redirects imports and drops test code. If it compiles and the `full` one doesn't,
+ *   the kit is at fault. An `instrumented` one is a full one in which the student's own files report what they do.
+ */
+export function rewrite(
+  plan: GoPlan,
+  compiled: string,
+  how: "plain" | "full" | "instrumented",
+  site: BuildSite,
+): Promise<Rewritten> {
+  const { packages, isService } = plan;
+  // A student can copy the marker. A course supplies only the Raft under a service, so the marker exempts no other file
+  // from stalls.
+  const replaceable = packages.flatMap(({ isRaft, files }) => (isService && isRaft ? files : []));
+  const substitute = replaceable.filter(({ text }) => isSubstitute(text)).map(({ name }) => name);
+  const own =
+    how === "instrumented" ? plan.sources.filter((file) => !isSubstitute(file.text) && !isCourseFile(file)) : [];
+  const noted = own.map(({ name }) => name);
+  const testerNames = [...MISSING_NAMES, ...plan.testerNames];
+  return ask(
+    "rewrite",
+    { packages, substitute, noted, testerNames, compiled, isService, isPlain: how === "plain" },
+    site,
+  );
+}
+
+/** @throws MachineFault if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */
+async function ask<Answer>(command: string, request: object, site: BuildSite): Promise<Answer> {
+  const [from, to] = ["request.json", "answer.json"].map((name) => join(site.scratch, name));
+  writeFileSync(from, JSON.stringify(request));
+  const failure = await runTool(site, await builtAdapter(site.go), [command, from, to]);
+  if (failure === undefined) return JSON.parse(readFileSync(to, "utf8")) as Answer;
+  const [reason] = failure.trim().split("\n");
+  throw new MachineFault(
+    `raftlab couldn't read this Go code (${reason}), so there is no grade yet. If it fails again, tell your instructor.`,
+  );
+}

@@ -1,0 +1,373 @@
+/**
+ * Builds a Go submission into a WebAssembly module. Calls Go's compiler and linker directly, so a submission can't use
+ * the network, cgo, `go generate` or another module.
+ *
+ * The sandbox therefore only needs to read Go's cache. The build compiles a rewritten copy of the source, in which
+ * imports are redirected and loop iterations are counted, but no line or column has moved. `go vet` runs beside the
+ * linker, except in a grading.
+ */
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join, posix } from "node:path";
+import { inScratchFolder } from "../../base/platform/scratch-folder";
+import { KitGap, MachineFault } from "../../base/fault";
+import { withClockNotes } from "../wasm/clock-notes";
+import { withDirectJumps } from "../wasm/direct-jumps";
+import type { GoProgram } from "../wasm/program";
+import { byName } from "../../submission/tree";
+import { checksumOf } from "../../submission/compiler/checksum";
+import { isSubstitute } from "../../submission/substitute-file";
+import { showProblem, type Compiled, type Problem } from "../../submission/compiler/problem";
+import type { BuildRequest, ToolRunner } from "../../submission/language";
+import type { SubmittedFile } from "../../submission/file-selection";
+import { isIncluded, MINOR_MIN } from "../constraints";
+import { ADDED } from "../course-files";
+import { cluesIn, targetOf, type GoTarget } from "../edition";
+import { gapSentence } from "../gaps";
+import { hasCourseFields, type GoFileSummary } from "../file-summary";
+import { planOf, type GoPackage, type GoPlan, type GoWorld, type Use } from "../plan";
+import { recordedVersion } from "../recorded-version";
+import { optionalClassesOf, withoutClasses } from "../service-table";
+import { hasRaft, unknownSkeleton } from "../unknown-skeleton";
+import { summarizeFiles, rewrite, type Rewritten } from "./adapter";
+import { errorsIn, gapAmong, plainText, problemsAmong, type FailedBuild } from "./blame";
+import { keepModule, keptModule, type BuiltModule } from "./kept-modules";
+import { mayBecomeStandard, mayBeNewer, newerSyntaxIn, notInThisGo, unknownSyntaxIn } from "./newer-names";
+import { archiveOf, OverLimit, runTool, sourcesOf, type BuildSite } from "./site";
+import { compiledPackages, isOnLinux, isStandard, kitFile, toolchain, type Toolchain } from "./toolchain";
+import { asWarnings, vet } from "./vet";
+
+/** A module needs no source map, because Go's runtime tracks line numbers itself. */
+const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
+
+/** Since Go 1.23, a timer's channel never holds a stale value. */
+const FRESH_TIMERS = 23;
+/** Go 1.27 removes the setting that restores the old timers. */
+const ONLY_FRESH_TIMERS = 27;
+
+/** Probes are generic functions. Go 1.21 has those, and is the last version in which older code keeps its meaning. */
+const FOR_PROBES = 21;
+
+/** The maximum number of characters that a message quotes from a loop. */
+const LOOP_MAX = 100;
+
+/**
+ * Pins the Go version of the course's Raft, so that a student's go.mod can't change its behavior. It keeps the line
+ * numbers.
+ */
+const SUBSTITUTE_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
+
+/**
+ * The latest program that was built from the user's own code, and all that it was built from. Watch mode tests one save
+ * several times, and a child that gets the same program again keeps the code that V8 has optimized.
+ */
+let latest: { inputs: string; compiled: Compiled } | undefined;
+
+/**
+ * @throws KitGap if the kit doesn't support something that the student's course allows
+ * @throws KitFault if Go is missing, or the machine prevents the build
+ */
+export async function buildGo(
+  submittedFiles: readonly SubmittedFile[],
+  order: BuildRequest,
+  runner: ToolRunner,
+): Promise<Compiled> {
+  if (!runner.isOwn || order.isInstrumented) return buildAnew(submittedFiles, order, runner);
+  const inputs = JSON.stringify([submittedFiles, order]);
+  if (latest?.inputs === inputs) return latest.compiled;
+  const compiled = await buildAnew(submittedFiles, order, runner);
+  if (compiled.ok && compiled.lint !== undefined) latest = { inputs, compiled };
+  return compiled;
+}
+
+async function buildAnew(
+  submittedFiles: readonly SubmittedFile[],
+  order: BuildRequest,
+  runner: ToolRunner,
+): Promise<Compiled> {
+  if (order.protocol.replica.className !== "Raft") throw new KitGap(gapSentence("supports Go only in the Raft labs"));
+  const go = await toolchain();
+  const files = submittedFiles.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
+  const found = targetOf(order.role, files);
+  if ("gap" in found) throw new KitGap(found.gap);
+  try {
+    return await inScratchFolder((scratch) => buildTarget(files, found.target, order, { go, scratch, runner }));
+  } catch (error) {
+    if (error instanceof OverLimit) return { ok: false, problems: [error.problem] };
+    throw error;
+  }
+}
+
+/** Builds the whole target if possible, and otherwise without one or all of its optional classes. */
+async function buildTarget(
+  files: readonly SubmittedFile[],
+  target: GoTarget,
+  order: BuildRequest,
+  site: BuildSite,
+): Promise<Compiled> {
+  const sources = await summarizeFiles(files, site);
+  const build = (each: GoTarget): Promise<Compiled> =>
+    buildPlan(planOf(files, sources, each, worldOf(site.go, order)), each, order, site);
+  const optional = typeof target === "string" ? [] : optionalClassesOf(target);
+  if (typeof target === "string" || optional.length === 0) return build(target);
+  const tryWithout = (...names: string[]): Promise<Compiled | undefined> =>
+    ifBuilt(build(withoutClasses(target, names)));
+  let best = await tryWithout();
+  if (best !== undefined) return best;
+  const least = await build(withoutClasses(target, optional));
+  if (least.ok && optional.length > 1) for (const name of optional) best ??= await tryWithout(name);
+  return best ?? least;
+}
+
+async function ifBuilt(building: Promise<Compiled>): Promise<Compiled | undefined> {
+  const compiled = await building.catch((error: unknown) => {
+    if (!(error instanceof KitGap)) throw error;
+  });
+  return compiled?.ok ? compiled : undefined;
+}
+
+async function buildPlan(
+  plan: GoPlan,
+  target: GoTarget,
+  { role: demanded, protocol: { name, replica }, environment, isInstrumented, listsUnchecked }: BuildRequest,
+  site: BuildSite,
+): Promise<Compiled> {
+  const { go } = site;
+  if (plan.gap !== undefined) throw new KitGap(gapSentence(plan.gap));
+  if (plan.problems.length > 0) return { ok: false, problems: plan.problems };
+  const packages = await compiledPackages(go, plan.standard);
+  const rewritten = await rewrite(plan, packages, "full", site);
+  const module = await moduleOf(plan, rewritten, packages, site);
+  // The student's code may need a change that the build has undone.
+  if (Array.isArray(module)) return { ok: false, problems: [...module, ...plan.warnings] };
+  const instrumentedSources = isInstrumented ? await rewrite(plan, packages, "instrumented", site) : undefined;
+  const instrumented = instrumentedSources && (await moduleOf(plan, instrumentedSources, packages, site));
+  if (Array.isArray(instrumented)) return { ok: false, problems: instrumented };
+  const own = plan.sources.filter(({ text }) => !isSubstitute(text));
+  const inGo = {
+    version: go.version,
+    loops: quotedLoops(rewritten, own),
+    points: rewritten.points,
+    skeleton: { title: plan.skeleton.title, parts: plan.skeleton.parts },
+    environment,
+    instrumented: instrumented && withClockNotes(instrumented.bytes).toString("base64"),
+  };
+  const texts = Object.fromEntries(own.map(({ name, text }) => [name, text]));
+  const script = (instrumented === undefined ? module.bytes : withClockNotes(module.bytes)).toString("base64");
+  const code = {
+    script,
+    map: NO_MAP,
+    texts,
+    branches: instrumentedSources?.branches,
+    probes: instrumentedSources?.probes,
+    go: inGo,
+  };
+  const service = demanded === "raft" ? undefined : demanded;
+  const serving = { role: service?.name ?? "raft", service, hasOwnMessages: typeof target === "object" || undefined };
+  const program: GoProgram = {
+    ...serving,
+    protocol: name,
+    replica: { ...replica, showsAllFields: own.length === plan.sources.length },
+    ...leniencyOf(plan, listsUnchecked),
+    ...code,
+    ...identityOf(plan),
+    warnings: plan.warnings,
+  };
+  return { ok: true, program, lint: asWarnings(module.lint) };
+}
+
+function leniencyOf({ skeleton }: GoPlan, listsUnchecked = false): Pick<GoProgram, "leniencies" | "unchecked"> {
+  return { leniencies: skeleton.allows, unchecked: listsUnchecked ? skeleton.unchecked : undefined };
+}
+
+/** Builds the module, unless it is in the cache. */
+async function moduleOf(
+  plan: GoPlan,
+  rewritten: Rewritten,
+  packages: string,
+  site: BuildSite,
+): Promise<BuiltModule | Problem[]> {
+  const { go, runner } = site;
+  const key = checksumOf([
+    { name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language, rewritten]) },
+  ]);
+  const cachedModule = runner.isOwn ? keptModule(key) : undefined;
+  const module = cachedModule ?? (await compileAndLink(plan, rewritten, packages, site));
+  if (runner.isOwn && cachedModule === undefined && !Array.isArray(module)) keepModule(key, module);
+  return module;
+}
+
+/** Returns the first line of each loop in these files, keyed by `file:line`. */
+function quotedLoops({ loops }: Rewritten, files: readonly GoFileSummary[]): Record<string, string> {
+  const lines = new Map(files.map(({ name, text }) => [name, text.split("\n")]));
+  const quoted: Record<string, string> = {};
+  for (const { file, line } of loops)
+    if (lines.has(file)) quoted[`${file}:${line}`] = lines.get(file)![line - 1].trim().slice(0, LOOP_MAX);
+  return quoted;
+}
+
+function worldOf(go: Toolchain, { holdsToSkeleton }: BuildRequest): GoWorld {
+  return {
+    kitFile,
+    holdsToSkeleton,
+    isStandard: (path) => isStandard(go, path),
+    mayBecomeStandard: (path) => mayBecomeStandard(go, path),
+  };
+}
+
+function identityOf(plan: GoPlan): { files: string[]; hash: string } {
+  const used = [...plan.sources, ...plan.data].sort(byName);
+  return {
+    files: used.map(({ name }) => name),
+    hash: checksumOf(used.map(({ name, text }) => ({ name, contents: text }))),
+  };
+}
+
+/** Returns the module, or the problems of the first package that fails to compile. */
+async function compileAndLink(
+  plan: GoPlan,
+  rewritten: Rewritten,
+  packages: string,
+  site: BuildSite,
+): Promise<BuiltModule | Problem[]> {
+  const all = await compileAll(plan, rewritten, packages, site);
+  if (all.length === 0) return finishModule(plan, rewritten, packages, site);
+  const newer = [...plan.unknown, ...rewritten.unknown.filter(mayBeNewer)].filter((use) =>
+    all.some((error) => isAbout(error, use)),
+  );
+  const isCertain = (error: Problem): boolean =>
+    error.text !== "too many errors" && !newer.some((use) => isAbout(error, use) || mayFollowFrom(error, use));
+  const errors = ownErrors(all.filter(isCertain), rewritten, plan, site.go);
+  const problems = problemsAmong(errors);
+  const unknown =
+    errors.length === 0
+      ? newer[0]
+      : (newerSyntaxIn(errors, plan.sources, site.go) ?? unknownSyntaxIn(problems, plan.language, site.go));
+  if (unknown !== undefined) throw notInThisGo(unknown, site.go, recordedVersion());
+  const plain = await rewrite(plan, packages, "plain", site);
+  if ((await compileAll(plan, plain, packages, site)).some(isCertain)) {
+    blameSkeleton(errors, plan);
+    return problems;
+  }
+  throw new KitGap(gapSentence(`broke this code while adapting it to the simulator (${showProblem(problems[0])})`));
+}
+
+/** @throws KitGap if a Raft or its store compiles, but the kit can't call it */
+function blameSkeleton(errors: readonly Problem[], { skeleton, sources }: GoPlan): void {
+  const clues = cluesIn(sources);
+  if (errors.some(({ file }) => file !== ADDED) || !hasRaft(clues)) return;
+  throw new KitGap(unknownSkeleton(skeleton, clues, `the types differ (${plainText(errors[0])})`));
+}
+
+/**
+ * Returns the student's errors. Code for the course's tester stays in the build only to reveal its own mistakes. So an
+ * error there doesn't count if it is about a name that the kit lacks.
+ *
+ * @throws KitGap if the kit may have caused one of the errors
+ */
+function ownErrors(errors: Problem[], { mistakes }: Rewritten, plan: GoPlan, go: Toolchain): Problem[] {
+  const build: FailedBuild = {
+    files: plan.sources,
+    testerNames: plan.testerNames,
+    hasOwnPersister: plan.sources.some(hasCourseFields),
+    isOnLinux: (name) => isOnLinux(go, name),
+  };
+  const own = errors.filter(
+    (error) =>
+      mistakes.some(({ file, line }) => error.file === file && error.line === line) && !gapAmong([error], build),
+  );
+  if (own.length > 0) return own;
+  const gap = gapAmong(errors, build);
+  if (gap !== undefined) throw new KitGap(gap);
+  return errors;
+}
+
+function isAbout(error: Problem, { file, line, name }: Use): boolean {
+  return error.file === file && error.line === line && error.text.includes(name.split(/[. ]/).at(-1)!);
+}
+
+/**
+ * Whether an error may only be a consequence of a name that this Go lacks. The compiler skips a missing type's
+ * arguments, so their imports seem unused. It also takes `v2` for the name of a missing package such as
+ * `encoding/json/v2`.
+ */
+function mayFollowFrom({ file, text }: Problem, use: Use): boolean {
+  const versioned = /(\w+)\/v\d+$/.exec(use.name);
+  const isItsName = versioned !== null && text === `undefined: ${versioned[1]}`;
+  return file === use.file && (isItsName || / imported (as \S+ )?and not used/.test(text));
+}
+
+/** Compiles the packages in order, and returns the errors of the first that fails. */
+async function compileAll(
+  plan: GoPlan,
+  { texts, branches }: Rewritten,
+  compiled: string,
+  site: BuildSite,
+): Promise<Problem[]> {
+  const { scratch, go } = site;
+  const sources = sourcesOf(site);
+  const own = plan.packages.map(({ path }, i) => `packagefile ${path}=${archiveOf(site, i)}\n`);
+  const list = writeText(join(scratch, "packages"), compiled + own.join(""));
+  const language = `-lang=go1.${Math.min(Math.max(plan.language ?? go.minor, branches ? FOR_PROBES : 0), go.minor)}`;
+  const options = [language, "-complete", "-nolocalimports", "-pack", "-dwarf=false", "-trimpath", sources];
+  for (const [i, each] of plan.packages.entries()) {
+    const paths = each.files
+      .filter(({ name }) => name in texts)
+      .map(({ name, text }) =>
+        writeText(join(sources, name), (isSubstitute(text) ? SUBSTITUTE_HEAD : "") + texts[name]),
+      );
+    const embeds = writeText(join(scratch, "embeds"), embedsOf(each, sources));
+    const places = ["-importcfg", list, "-embedcfg", embeds, "-p", each.path, "-o", archiveOf(site, i)];
+    const failure = await runTool(site, join(go.tools, "compile"), [...options, ...places, ...paths]);
+    if (failure !== undefined) return errorsIn(failure.replaceAll(sources, ""));
+  }
+  return [];
+}
+
+/** Writes the files that a package embeds, and returns the compiler's `-embedcfg` configuration for them. */
+function embedsOf({ files, embedded = [] }: GoPackage, sources: string): string {
+  const inPackage = ({ name }: SubmittedFile): string => posix.relative(posix.dirname(files[0].name), name);
+  const all = embedded.flatMap(([, found]) => found);
+  return JSON.stringify({
+    Patterns: Object.fromEntries(embedded.map(([pattern, found]) => [pattern, found.map(inPackage)])),
+    Files: Object.fromEntries(all.map((file) => [inPackage(file), writeText(join(sources, file.name), file.text)])),
+  });
+}
+
+/** Links the compiled packages. The user's own code is vetted meanwhile, which takes less time. */
+async function finishModule(
+  plan: GoPlan,
+  rewritten: Rewritten,
+  packages: string,
+  site: BuildSite,
+): Promise<BuiltModule> {
+  // An instrumented copy plays one run, which wouldn't repay the direct jumps.
+  if (rewritten.branches) return { bytes: await linkModule(plan, site), lint: [] };
+  const linking = linkModule(plan, site);
+  const vetting = site.runner.isOwn ? vet(plan, rewritten, packages, site) : [];
+  // Windows can't delete the build's folder while either tool still runs.
+  await Promise.allSettled([linking, vetting]);
+  const [bytes, lint] = await Promise.all([linking, vetting]);
+  return { bytes: withDirectJumps(bytes), lint };
+}
+
+/** @throws MachineFault if the linker rejects code that compiled */
+async function linkModule({ language = Infinity, packages }: GoPlan, site: BuildSite): Promise<Buffer> {
+  const [list, module] = ["packages", "module.wasm"].map((name) => join(site.scratch, name));
+  const hasOldTimers = language < FRESH_TIMERS && site.go.minor < ONLY_FRESH_TIMERS;
+  // Make rand.Seed a no-op: servers that pass it the same number would get the same timeouts.
+  const defaults = `-X=runtime.godebugDefault=adaptivestackstart=0,randseednop=1${hasOldTimers ? ",asynctimerchan=1" : ""}`;
+  const options = ["-buildmode=c-shared", "-w", "-checklinkname=0", defaults, "-importcfg", list, "-o", module];
+  const failure = await runTool(site, join(site.go.tools, "link"), [...options, archiveOf(site, packages.length - 1)]);
+  if (failure === undefined) return readFileSync(module);
+  // The cause may be a full disk, so another attempt may help.
+  const [reason] = failure.trim().split("\n");
+  throw new MachineFault(
+    `The Go linker failed (${reason}), so there is no grade yet. If it fails again, tell your instructor.`,
+  );
+}
+
+function writeText(path: string, text: string): string {
+  mkdirSync(dirname(path), { recursive: true });
+  writeFileSync(path, text);
+  return path;
+}

@@ -1,0 +1,277 @@
+/**
+ * Reads a Go server's fields from its memory, for the visualization of a run. No Go code executes, so the run isn't
+ * affected.
+ */
+import type { ReplicaClass } from "../../engine/runtime/entries";
+import { ServiceFields, type Receiver } from "./service-fields";
+import { valueText, type ValueShape } from "./values";
+
+/** A Go type, as described by inside/guest/layout.go. */
+interface GoType {
+  kind: string;
+  size: number;
+  elem?: GoType;
+  fields?: [name: string, offset: number, shape: GoType][];
+}
+
+/**
+ * A Raft's address, the type pointers that tag a string and an int in a Go interface value, and the Raft's `GoType`.
+ */
+export type MemoryLayout = [address: number, stringType: number, intType: number, shape: string];
+
+/** A value in memory. */
+interface MemoryValue {
+  at: number;
+  shape: GoType;
+}
+
+type NamedValue = [name: string, place: MemoryValue];
+
+/** A field that is shown as text. `shape` is undefined for a map, which shows only its size. */
+interface TextField {
+  name: string;
+  at: number;
+  shape: ValueShape | undefined;
+}
+
+/** The locations of a Raft's fields and log, and the pointers that were followed to find them. */
+interface Places {
+  fields: NamedValue[];
+  log: MemoryValue | undefined;
+  all: TextField[];
+  pointers: [at: number, target: number][];
+}
+
+/** The maximum reported length of a string. */
+const TEXT_MAX = 120;
+/** The maximum reported length of a list in a field or an entry. */
+const ITEMS_MAX = 64;
+/** The maximum reported length of the log. */
+const ENTRIES_MAX = 100_000;
+
+/**
+ * The number of values that the inspection may read initially. This budget keeps it much cheaper than the run. When the
+ * budget runs out, the inspection skips events, and reports the accumulated changes later.
+ */
+const VALUES_AT_FIRST = 20_000;
+/** The number of values that each event adds to the budget. */
+const VALUES_AN_EVENT = 80;
+
+/**
+ * The number of trailing entries to reread on every event if entries are pointers, because they may be modified in
+ * place.
+ */
+const REREAD = 2;
+
+const LOG = /^(raft)?(logs?|(log)?entries)$/i;
+
+const INTEGER = /^u?int\d*$/;
+
+const STRING: GoType = { kind: "string", size: 16 };
+const INT: GoType = { kind: "int", size: 8 };
+
+/**
+ * Converts a type for `valueText`. Returns undefined for a type that can't be shown, such as a mutex, a channel or a
+ * peer.
+ */
+function valueShapeOf({ kind, size, elem, fields }: GoType): ValueShape | undefined {
+  if (INTEGER.test(kind)) return { kind: kind.startsWith("u") ? "uint" : "int", size };
+  if (kind === "bool" || kind === "string" || kind === "interface") return { kind, size };
+  if (kind === "float64") return { kind: "float", size };
+  if (kind === "slice" || kind === "pointer") {
+    const target = elem && valueShapeOf(elem);
+    return target && { kind, size, elem: target };
+  }
+  const shown = (fields ?? []).flatMap(([name, offset, field]): NonNullable<ValueShape["fields"]> => {
+    const shape = valueShapeOf(field);
+    return shape === undefined ? [] : [[name, offset, shape]];
+  });
+  return shown.length === 0 ? undefined : { kind: "struct", size, fields: shown };
+}
+
+export class GoInspection {
+  /** It stays undefined on a node without a Raft. */
+  layout: MemoryLayout | undefined;
+  private readonly receivers = new Map<string, Receiver>();
+  private readonly service = new ServiceFields();
+  private readonly reported = new Map<string, string>();
+  private texts = new Map<string, string>();
+  private reportedLog: string[] | undefined;
+  private bytes: Buffer = Buffer.alloc(0);
+  /** A copy of the log's array from the last read. */
+  private logBytes: Buffer = Buffer.alloc(0);
+  private valuesLeft = VALUES_AT_FIRST;
+  private known: Places | undefined;
+
+  constructor(private readonly replica: ReplicaClass) {}
+
+  addReceiver(receiver: Receiver): void {
+    if (this.replica.showsAllFields) this.receivers.set(receiver[0], receiver);
+  }
+
+  /** Returns what has changed, in the form of `Mailbox.inspect`. */
+  changes(bytes: Buffer): string {
+    this.bytes = bytes;
+    this.valuesLeft += VALUES_AN_EVENT;
+    if (this.valuesLeft < 0) return "";
+    try {
+      const { fields, log, all } = this.places();
+      const changed = [...this.changedFields(fields), ...this.changedLog(log), ...this.changedTexts(all)];
+      return changed.length === 0 ? "" : `{${changed.join(",")}}`;
+    } catch {
+      // The submission controls the layout and the memory, so they may be invalid.
+      return "";
+    }
+  }
+
+  /** Returns the locations of the fields, which are cached until a pointer on the path to them changes. */
+  private places(): Places {
+    if (this.layout === undefined) return { fields: [], log: undefined, all: [], pointers: [] };
+    if (this.known?.pointers.every(([at, target]) => this.word(at) === target)) return this.known;
+    const pointers: Places["pointers"] = [];
+    const raft = { at: this.layout[0], shape: JSON.parse(this.layout[3]) as GoType };
+    const all = this.fieldsOf(raft, pointers);
+    const fields = this.replica.fields.flatMap((name): NamedValue[] => {
+      const found = all.find(([own]) => own.toLowerCase() === name.toLowerCase());
+      return found === undefined ? [] : [[name, found[1]]];
+    });
+    const log = all.find(([name, { shape }]) => LOG.test(name) && shape.kind === "slice")?.[1];
+    this.known = { fields, log, pointers, all: this.replica.showsAllFields ? this.shownIn("Raft", raft) : [] };
+    return this.known;
+  }
+
+  /**
+   * Lists the fields to show as text. Those of a nested struct are listed one by one, and a sync/atomic type as its
+   * value.
+   */
+  private shownIn(name: string, { at, shape }: MemoryValue): TextField[] {
+    const { kind, elem, fields } = shape;
+    if (kind === "pointer" && elem?.fields !== undefined && this.word(at) !== 0)
+      return this.shownIn(name, { at: this.word(at), shape: elem });
+    if (fields === undefined)
+      return kind === "map" || valueShapeOf(shape) ? [{ name, at, shape: valueShapeOf(shape) }] : [];
+    const isAtomic = fields[0]?.[0] === "_";
+    return fields
+      .filter(([own]) => own !== "persister")
+      .flatMap(([own, offset, of]) => this.shownIn(isAtomic ? name : `${name}.${own}`, { at: at + offset, shape: of }));
+  }
+
+  /** Returns the member `all` of `Inspected.fields`, if a field's text has changed. */
+  private changedTexts(all: readonly TextField[]): string[] {
+    const texts = new Map(
+      all.map(({ name, at, shape }) => [name, (shape ? valueText(this.bytes, at, shape) : this.mapText(at)) ?? ""]),
+    );
+    for (const [name, text] of this.service.read(this.bytes, [...this.receivers.values()], this.layout?.[0]))
+      texts.set(name, text);
+    const gone = [...this.texts.keys()].filter((name) => !texts.has(name)).map((name) => [name, ""]);
+    const changed = [...gone, ...[...texts].filter(([name, text]) => text !== (this.texts.get(name) ?? ""))];
+    this.texts = texts;
+    return changed.length === 0 ? [] : [`"all":${JSON.stringify(changed)}`];
+  }
+
+  /** The layout of a map depends on the version of Go, but it always starts with the number of entries. */
+  private mapText(at: number): string {
+    return this.word(at) === 0 ? "nil" : `map of size ${this.word(this.word(at))}`;
+  }
+
+  private changedFields(fields: readonly NamedValue[]): string[] {
+    return fields.flatMap(([name, place]) => {
+      const json = JSON.stringify(this.valueAt(place)) as string | undefined;
+      if (json === undefined || this.reported.get(name) === json) return [];
+      this.reported.set(name, json);
+      return [`"${name}":${json}`];
+    });
+  }
+
+  /** Decodes only the entries whose bytes have changed, because comparing bytes is much faster than decoding them. */
+  private changedLog(log: MemoryValue | undefined): string[] {
+    const elem = log?.shape.elem;
+    if (log === undefined || elem === undefined || elem.size === 0) return [];
+    const first = this.word(log.at);
+    const length = Math.min(this.word(log.at + 8), ENTRIES_MAX);
+    const bytes = this.bytes.subarray(first, first + length * elem.size);
+    const sameBytes = commonLength(bytes, this.logBytes);
+    const same = Math.max(0, Math.floor(sameBytes / elem.size) - (elem.kind === "pointer" ? REREAD : 0));
+    const later = Array.from({ length: length - same }, (_, i) =>
+      JSON.stringify(this.valueAt({ at: first + (same + i) * elem.size, shape: elem }) ?? null),
+    );
+    if (sameBytes < Math.max(bytes.length, this.logBytes.length)) this.logBytes = Buffer.from(bytes);
+    return this.logChange(same, later);
+  }
+
+  /** Reports the change to the log, given that its first `same` entries are unchanged and `later` follows them. */
+  private logChange(same: number, later: readonly string[]): string[] {
+    const isFirst = this.reportedLog === undefined;
+    const reported = (this.reportedLog ??= []);
+    let kept = same;
+    while (kept < same + later.length && later[kept - same] === reported[kept]) kept++;
+    const added = later.slice(kept - same);
+    if (added.length === 0 && kept === reported.length && !isFirst) return [];
+    reported.length = kept;
+    for (const entry of added) reported.push(entry);
+    return [`"${this.replica.log}":[${[kept, ...added].join(",")}]`];
+  }
+
+  /**
+   * Returns a struct's fields, followed by those of nested structs. Records in `pointers` each pointer that it follows.
+   */
+  private fieldsOf({ at, shape }: MemoryValue, pointers: Places["pointers"]): NamedValue[] {
+    if (shape.kind === "pointer" && shape.elem?.fields !== undefined) {
+      pointers.push([at, this.word(at)]);
+      return this.word(at) === 0 ? [] : this.fieldsOf({ at: this.word(at), shape: shape.elem }, pointers);
+    }
+    const own = (shape.fields ?? []).map(([name, offset, of]): NamedValue => [name, { at: at + offset, shape: of }]);
+    return [...own, ...own.flatMap(([, place]) => this.fieldsOf(place, pointers))];
+  }
+
+  private word(at: number): number {
+    return this.bytes.readUInt32LE(at);
+  }
+
+  /** Decodes a value, or returns undefined if its type can't be shown. */
+  private valueAt({ at, shape: { kind, size, elem, fields } }: MemoryValue): unknown {
+    this.valuesLeft--;
+    if (kind === "bool") return this.bytes[at] !== 0;
+    if (INTEGER.test(kind)) return size === 8 ? Number(this.bytes.readBigInt64LE(at)) : this.bytes.readIntLE(at, size);
+    if (kind === "string") return this.textAt(this.word(at), this.word(at + 8));
+    if (kind === "interface") return this.heldAt(at);
+    if (fields !== undefined) return this.structAt(at, fields);
+    if (elem === undefined) return undefined;
+    const first = this.word(at);
+    if (kind === "pointer") return first === 0 ? null : this.valueAt({ at: first, shape: elem });
+    const length = Math.min(this.word(at + 8), ITEMS_MAX);
+    return Array.from({ length }, (_, i) => this.valueAt({ at: first + i * elem.size, shape: elem }));
+  }
+
+  private textAt(at: number, length: number): string {
+    return this.bytes.toString("utf8", at, at + Math.min(length, TEXT_MAX)) + (length > TEXT_MAX ? "…" : "");
+  }
+
+  private heldAt(at: number): unknown {
+    const [, stringType, intType] = this.layout!;
+    const shape = { [stringType]: STRING, [intType]: INT }[this.word(at)] as GoType | undefined;
+    return shape && this.valueAt({ at: this.word(at + 8), shape });
+  }
+
+  /**
+   * Decodes a struct, lowercasing the first letter of each name for the viewer. A sync/atomic type is shown as its
+   * value.
+   */
+  private structAt(at: number, fields: NonNullable<GoType["fields"]>): unknown {
+    const values = fields.map(([name, offset, shape]) => {
+      return [name[0].toLowerCase() + name.slice(1), this.valueAt({ at: at + offset, shape })] as const;
+    });
+    return fields[0]?.[0] === "_" ? values.at(-1)![1] : Object.fromEntries(values);
+  }
+}
+
+/** Returns the length of the common prefix of two buffers. */
+function commonLength(a: Buffer, b: Buffer): number {
+  let same = 0;
+  let most = Math.min(a.length, b.length);
+  for (let end = most; same < most; end = Math.ceil((same + most) / 2)) {
+    if (a.compare(b, same, end, same, end) === 0) same = end;
+    else most = end - 1;
+  }
+  return same;
+}

@@ -1,0 +1,58 @@
+/** Finds leaked goroutines in the dump of a server that has come to rest. */
+import { groupBy } from "../../base/group-by";
+import type { RunWarning } from "../../engine/runtime/mailbox";
+import { goroutinesIn, type Goroutine } from "./stacks";
+
+/** Fewer goroutines at one line may be a few for each peer or each term. */
+export const LEAKED_MIN = 25;
+
+const WAITS: Readonly<Record<string, string | undefined>> = {
+  "chan send": "to send on a channel",
+  "chan receive": "to receive from a channel",
+  "sync.Cond.Wait": "for a condition",
+  "sync.WaitGroup.Wait": "for a WaitGroup",
+  select: "in a select",
+  sleep: "in time.Sleep",
+};
+
+/** A goroutine in one of these waits may still be counting its attempts. */
+const TIMED: readonly string[] = ["select", "sleep"];
+
+const IN_RPC = /^raftlab\/labrpc\./m;
+
+/**
+ * Returns a warning for each line at which goroutines have piled up.
+ *
+ * @param laterDump lets many more timeouts expire, and returns another dump. It is called at most once.
+ */
+export function leaksIn(dump: string, laterDump: () => string): RunWarning[] {
+  let later: Set<number> | undefined;
+  const lasts = (each: Goroutine): boolean =>
+    !TIMED.includes(each.status) || (later ??= new Set(blockedIn(goroutinesIn(laterDump())).map(idOf))).has(idOf(each));
+  const all = goroutinesIn(dump);
+  // Each unfinished call or handler may have a helper that waits for it.
+  const excused = all.filter(({ text }) => IN_RPC.test(text)).length;
+  const isMany = (pile: readonly Goroutine[]): boolean => batchesAmong(pile) - excused >= LEAKED_MIN;
+  return [...groupBy(blockedIn(all), ({ frames }) => frames[0])].flatMap(([frame, pile]) => {
+    if (!isMany(pile) || !isMany(pile.filter(lasts))) return [];
+    const [, file, line] = /\((.*):(\d+)\)$/.exec(frame)!;
+    const text =
+      `goroutines pile up here. After the test, ${pile.length} were still waiting ${WAITS[pile[0].status]}. ` +
+      "Make sure that each one can end when it is no longer needed.";
+    return [{ file, line: Number(line), text }];
+  });
+}
+
+function blockedIn(all: readonly Goroutine[]): Goroutine[] {
+  return all.filter(({ status, text, frames }) => WAITS[status] && frames.length > 0 && !IN_RPC.test(text));
+}
+
+function idOf({ text }: Goroutine): number {
+  return Number(/\d+/.exec(text)![0]);
+}
+
+/** Counts the occasions on which goroutines were started. A pool of workers has consecutive ids, so it counts once. */
+function batchesAmong(pile: readonly Goroutine[]): number {
+  const ids = new Set(pile.map(idOf));
+  return [...ids].filter((id) => !ids.has(id - 1)).length;
+}

@@ -1,0 +1,80 @@
+/**
+ * Collects the notes of an instrumented Go module (inside/probe/), in the form of `Inspected.ran` and
+ * `Inspected.probed`.
+ */
+import type { GoProbe } from "./program";
+import { valueText } from "./values";
+import { Waits } from "./waits";
+
+// The kinds of note, in the same order as in inside/probe/probe.go.
+const RAN = 0;
+const READ = 1;
+const WAIT = 2;
+const WOKE = 3;
+const ENTER = 4;
+const EXIT = 5;
+const LEAVE = 6;
+
+/** The arguments of a note. Its number is that of a branch, a probe or a line. */
+export type NoteArguments = [kind: number, number: number, goroutine: number, address: number];
+
+/** The maximum number of lines in one turn, after which values are left out. */
+const TURN_MAX = 2_000;
+
+export class GoRecorder {
+  /** True while the kit calls the submission with its locks opened (inside/guest/peek.go). */
+  isMuted = false;
+  readonly waits: Waits;
+  private readonly branches = new Set<number>();
+  private lines: string[] = [];
+  /** The probes whose latest value in this turn was left out. Their earlier values would mislead. */
+  private readonly outdated = new Set<number>();
+  private goroutine = 0;
+
+  constructor(private readonly probes: readonly (GoProbe | undefined)[]) {
+    this.waits = new Waits(probes, (line) => this.lines.push(line));
+  }
+
+  note([kind, number, goroutine, address]: NoteArguments, bytes: Buffer, nowUs: number): void {
+    if (this.isMuted) return;
+    if (goroutine !== this.goroutine) this.waits.block();
+    this.goroutine = goroutine;
+    if (kind === RAN) this.branches.add(number);
+    else if (kind === READ) this.read(number, bytes, address);
+    else if (kind === WAIT) this.waits.begin(goroutine, number, address);
+    else if (kind === WOKE) this.waits.end(goroutine, number, nowUs);
+    else if (kind === ENTER) this.waits.enter(goroutine);
+    else if (kind === EXIT) this.waits.exit(goroutine, number);
+    else if (kind === LEAVE) this.waits.leave(goroutine);
+  }
+
+  /** Marks the place at which the tester stops the running goroutine. */
+  stall(number: number): void {
+    this.lines.push(`stall ${number}`);
+  }
+
+  ran(): string {
+    const ran = this.branches.size === 0 ? "" : `,${[...this.branches].join()}`;
+    this.branches.clear();
+    return ran;
+  }
+
+  probed(): string {
+    this.waits.endTurn();
+    const { lines, outdated } = this;
+    const kept = outdated.size === 0 ? lines : lines.filter((line) => !outdated.has(parseInt(line)));
+    const mark = outdated.size === 0 ? "" : `?${[...outdated].join()}\n`;
+    this.lines = [];
+    outdated.clear();
+    return mark + kept.map((line) => `${line}\n`).join("");
+  }
+
+  private read(probe: number, bytes: Buffer, address: number): void {
+    const shape = this.probes[probe]?.shape;
+    if (this.lines.length >= TURN_MAX) {
+      this.outdated.add(probe);
+      return;
+    }
+    this.lines.push(`${probe} ${(shape && valueText(bytes, address, shape)) ?? ""}`);
+  }
+}

@@ -1,0 +1,154 @@
+/**
+ * The search that counts toward a grade: short walks after a test's run has passed. Its
+ * budget is counted in events, so it is a pure function of submission, test, seed and scope.
+ */
+import type { Scenario } from "../../course/scenario";
+import { traitsOf } from "../../course/test-traits";
+import type { Bootable } from "../../engine/runtime/mailbox";
+import { percent, randomnessOf, type Stream } from "../../engine/sim/random";
+import { printEdits, type EditOf } from "../../engine/trace/edit";
+import type { TraceEvent } from "../../engine/trace/event";
+import { withoutTimers } from "../../engine/trace/timers";
+import { walkVersionOf } from "../../stories/versions";
+import { languageOf } from "../../submission/languages";
+import { Auditor, type AuditorOptions } from "../audit/auditor";
+import { Execution } from "../execution";
+import type { FollowUpPlan } from "../child/child-messages";
+import type { Run } from "../run";
+import { walkDimensionsOf, walkedEndsOf } from "../../course/walks";
+import { DIMENSIONS, type DimensionName, type Extent } from "../../engine/trace/dimensions";
+import { STORIES } from "../../stories/library";
+
+/**
+ * The cluster sizes to pick from. Three servers find the most bugs per event, but some election bugs need more servers.
+ */
+const SIZES = { withCommands: [3, 3, 3, 3, 3, 4, 5, 5], without: [3, 4, 5, 5] };
+
+/** The ends of the range of cluster sizes. They are walked last, outside the budget. */
+const ENDS = [1, 2, 7];
+
+/**
+ * An event costs 1 unless it is listed here. Timers and logs are free, so that polling or printing doesn't mean fewer
+ * walks.
+ */
+const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 30, log: 0 };
+
+/** Saving or sending this many bytes costs as much as an event. */
+const BYTES_A_UNIT = 2_000;
+
+/** The grader multiplies a test's budget by this number. */
+const GRADED_TIMES = 10;
+
+/** So much of that pays for the walks at the ends of the ranges. */
+const TIMES_FOR_ENDS = 2;
+
+/** The share of the random walks that are large in one dimension, and how often the end of its range may be halved. */
+const LARGE_PPM = percent(10);
+const HALVINGS_MAX = 4;
+
+const DRAW_MAX = 999_999;
+
+export type WalkOptions = AuditorOptions & Pick<FollowUpPlan, "walks" | "checksWarnings">;
+
+export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
+  return abilities?.walkEvents ?? 0;
+}
+
+/** Returns a random walk that the course and the test's scope allow. */
+export function drawWalk(test: Scenario, rng: Stream): EditOf<"walk"> {
+  const walk = drawSmallWalk(test, rng, usualSizes(test));
+  const dimensions = walkDimensionsOf(test);
+  if (dimensions.length === 0 || !rng.chance(LARGE_PPM)) return walk;
+  return { ...walk, extent: drawExtent(rng.pick(dimensions), rng) };
+}
+
+function drawSmallWalk({ abilities }: Scenario, rng: Stream, sizes: readonly number[]): EditOf<"walk"> {
+  const version = walkVersionOf(abilities ?? {});
+  return { kind: "walk", servers: rng.pick(sizes), draw: rng.int(1, DRAW_MAX), version };
+}
+
+/** Draws a size on a logarithmic scale, with integers only, so that every engine gets the same. */
+function drawExtent(dimension: DimensionName, rng: Stream): Extent {
+  const most = Math.max(2, DIMENSIONS[dimension].end >> rng.int(0, HALVINGS_MAX));
+  return { dimension, size: rng.int((most >> 1) + 1, most) };
+}
+
+/**
+ * Returns a walk at the end of each range, on the cheapest cluster, since random sizes rarely get there. The quick tier
+ * has only those that replace a story, and the slowest links, which cost little.
+ */
+function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): EditOf<"walk">[] {
+  const quick = ["delay", ...STORIES.flatMap(({ replacedBy = [] }) => replacedBy)];
+  const all = walkedEndsOf(test).map((dimension) => ({
+    ...drawSmallWalk(test, rng, usualSizes(test).slice(0, 1)),
+    extent: { dimension, size: DIMENSIONS[dimension].end },
+  }));
+  return all.filter(({ extent }) => tier === "grade" || quick.includes(extent.dimension));
+}
+
+function budgetOf(test: Scenario, tier: WalkOptions["walks"]): number {
+  if (tier !== "grade") return walkEventsOf(test);
+  return walkEventsOf(test) * (GRADED_TIMES - (walkedEndsOf(test).length > 0 ? TIMES_FOR_ENDS : 0));
+}
+
+function usualSizes(test: Scenario): number[] {
+  const { subject, servers, isSubstitute } = traitsOf(test);
+  if (subject === "groups" || isSubstitute) return [servers];
+  return allowedIn(test, subject === "elections" ? SIZES.without : SIZES.withCommands);
+}
+
+function endSizes(test: Scenario): number[] {
+  return allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? ENDS : []);
+}
+
+function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] {
+  return sizes.filter((size) => abilities?.servers?.includes(size) ?? true);
+}
+
+/** Returns what a walk costs of the budget, without its audits. */
+function costOf({ trace, cluster }: Execution): number {
+  return withoutTimers(trace.events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), cluster.volume / BYTES_A_UNIT);
+}
+
+/**
+ * Runs walks and audits their suspicious events. Returns the first run that counts, if any, the number of runs,
+ * and the token of a walk that ended early.
+ */
+export async function searchByWalks(
+  loaded: Bootable,
+  test: Scenario,
+  seed: number,
+  options: WalkOptions,
+): Promise<{ failed: Run | undefined; runs: number; unfinished: string | undefined }> {
+  const { suspicions, walks, checksWarnings } = options;
+  const auditor = new Auditor(loaded, test, seed, options, 0);
+  const weight = languageOf(loaded.program)?.eventWeight ?? 1;
+  /** The cost of each walk so far, by its edits. */
+  const costs = new Map<string, number>();
+  let failed: Run | undefined;
+  const run = async (edit: EditOf<"walk">): Promise<number> => {
+    // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
+    const edits = printEdits([edit]);
+    if (costs.has(edits)) return costs.get(edits)!;
+    const walk = new Execution(loaded, test, seed, edits, options);
+    await walk.fromTheStart();
+    const cost = costOf(walk) * weight;
+    const audits = auditor.count;
+    auditor.noteEnd(walk, edits);
+    if (walk.failure !== undefined) failed = await suspicions.suspect(edits, walk);
+    else if (test.abilities?.isAudited) failed = await auditor.audit(walk.trace.events, [edit]);
+    // An audit costs about half a walk.
+    costs.set(edits, cost * (1 + (auditor.count - audits) / 2));
+    return costs.get(edits)!;
+  };
+  const search = async (tier: WalkOptions["walks"]): Promise<void> => {
+    const rng = randomnessOf(seed).stream("search");
+    for (let left = budgetOf(test, tier); left > 0 && failed === undefined;) left -= await run(drawWalk(test, rng));
+    for (const size of endSizes(test))
+      if (failed === undefined) await run(drawSmallWalk(test, rng.restart(size), [size]));
+    for (const edit of largestWalks(test, rng.restart(0, 1), tier)) if (failed === undefined) await run(edit);
+  };
+  await search(walks);
+  if (failed === undefined && checksWarnings && suspicions.count > 0) await search("grade");
+  return { failed, runs: costs.size + auditor.count, unfinished: auditor.unfinished };
+}
