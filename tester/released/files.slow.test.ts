@@ -16,7 +16,7 @@ import { GradeJournal } from "../grade/execute/journal";
 import { sheetOf } from "../grade/sheet";
 import { seedsOfGrade } from "../grade/plan";
 import { judgeRecord } from "../live/record/judged-record";
-import { historySchema } from "../history/report/json";
+import { historySchema } from "../history/views/json";
 import { findScenario } from "../course/registry";
 import { Trace } from "../engine/trace/trace";
 import { noListener } from "../grade/listener";

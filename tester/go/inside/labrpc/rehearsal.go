@@ -6,7 +6,7 @@ import (
 	"raftlab/host"
 )
 
-// A Rehearsal is a time in which a node repeats the constructors of other clients (realm/predecessors.go). These copies have the
+// A Rehearsal is a time in which a node repeats the constructors of other clients (guest/predecessors.go). These copies have the
 // ids of real clients, so the goroutines that they leave behind must not reach a server.
 type Rehearsal struct{ isOver bool }
 

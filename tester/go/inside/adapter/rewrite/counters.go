@@ -12,7 +12,7 @@ import (
 )
 
 // A counter is a number that only moves in one direction, in constant steps, unless it is reset, and that never serves as a size.
-// So it can start at any value. announceCounters tells the realm where they are (realm/counters.go).
+// So it can start at any value. announceCounters tells the realm where they are (guest/counters.go).
 func (p *program) announceCounters() {
 	f := p.flow()
 	sizes, captured := f.sizes(), p.captured()

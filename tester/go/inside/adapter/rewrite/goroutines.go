@@ -2,7 +2,7 @@ package rewrite
 
 import "go/ast"
 
-// shuffleGoroutines lets each function that a go statement starts yield first (realm/order.go).
+// shuffleGoroutines lets each function that a go statement starts yield first (guest/order.go).
 func (p *program) shuffleGoroutines() {
 	var functions []ast.Expr
 	for _, statement := range all[*ast.GoStmt](p) {

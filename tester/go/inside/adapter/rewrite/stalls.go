@@ -30,7 +30,7 @@ type marker struct {
 	points   []Point
 }
 
-// markPoints lets the host stall a goroutine at each scheduling point (realm/stalls.go). A substitute file gets none: its lines are
+// markPoints lets the host stall a goroutine at each scheduling point (guest/stalls.go). A substitute file gets none: its lines are
 // secret, and its bugs aren't the student's. This must be the first rewrite, because others may wrap the start of a statement.
 func (p *program) markPoints(substitute []string) []Point {
 	m := marker{sharing: p.sharing(), started: p.startedBodies(), points: []Point{}}
