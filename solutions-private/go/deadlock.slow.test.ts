@@ -1,7 +1,7 @@
 /** Tests that the types of go-deadlock work as those of sync. */
 import { findScenario } from "../../tester/course/registry";
 import type { RunOutcome } from "../../tester/run/outcome";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";

@@ -10,7 +10,7 @@ import { Recording } from "../../tester/explain/replay/recording";
 import { stalledAt } from "../../tester/explain/stuck/held-threads";
 import { codeContextOf } from "../../tester/report/code-context";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { runSuite } from "../../tester/run/suite-in-children";
 import { loadProgram } from "../../tester/submission/load";
 import { HAS_GO, writeForm } from "./forms.fixture";

@@ -8,7 +8,7 @@ import { loadProgram } from "../../tester/submission/load";
 import type { Bootable } from "../../tester/engine/runtime/mailbox";
 import type { Inspected } from "../../tester/engine/trace/inspected";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
-import { runOnce, type Run } from "../../tester/run/run";
+import { runOnce, type Run } from "../../tester/run/run-once";
 import { changedReference, GO_REFERENCE, HAS_GO, writeEdition, writeForm } from "./forms.fixture";
 import { WRONG_FORMS, type GoChange } from "./wrong-forms";
 import { shareOf } from "../../tester/dev/sample.fixture";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { findScenario, labPart } from "../../tester/course/registry";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { loadProgram } from "../../tester/submission/load";
 import { HAS_GO, writeEdition } from "./forms.fixture";
 import { printsOf } from "./laptop.fixture";

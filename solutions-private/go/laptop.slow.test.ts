@@ -6,7 +6,7 @@ import { findScenario } from "../../tester/course/registry";
 import { loadProgram } from "../../tester/submission/load";
 import { stageFiles } from "../../tester/grade/candidate/candidates";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { changedReference, HAS_GO, writeEdition, writeForm } from "./forms.fixture";
 import { printsOf, writeLaptop } from "./laptop.fixture";
 import type { GoChange } from "./wrong-forms";

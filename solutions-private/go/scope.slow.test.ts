@@ -8,7 +8,7 @@ import { gradesFileIn } from "../../tester/grade/folder/grades-file";
 import type { LabGrade } from "../../tester/grade/result";
 import { loadProgram } from "../../tester/submission/load";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { HAS_GO, writeForm } from "./forms.fixture";
 
 const withGo = HAS_GO ? test : test.skip;

@@ -1,7 +1,7 @@
 /** Tests that a Go service's fields are read from its memory. */
 import { findScenario } from "../../tester/course/registry";
 import type { Inspected } from "../../tester/engine/trace/inspected";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { built } from "./built.fixture";
 import { HAS_GO, writeForm } from "./forms.fixture";
 

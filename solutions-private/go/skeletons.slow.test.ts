@@ -7,7 +7,7 @@ import { findScenario, labPart } from "../../tester/course/registry";
 import { roleInterface } from "../../tester/course/roles";
 import { interfaceOf } from "../../tester/run/gate/compile";
 import { SandboxedToolRunner } from "../../tester/run/gate/tool-runner";
-import { runOnce, type Run } from "../../tester/run/run";
+import { runOnce, type Run } from "../../tester/run/run-once";
 import { buildGo } from "../../tester/go/toolchain/build";
 import { FolderTree } from "../../tester/submission/folder-tree";
 import { go } from "../../tester/go/index";

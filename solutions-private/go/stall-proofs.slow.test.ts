@@ -1,5 +1,5 @@
 import { findScenario } from "../../tester/course/registry";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { STORIES } from "../../tester/stories/library";
 import { loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";

@@ -3,7 +3,7 @@ import type { GoProgram } from "../../tester/go/wasm/program";
 import { Trace } from "../../tester/engine/trace/trace";
 import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
 import { followUp } from "../../tester/run/follow-up";
-import { runOnce, type Run } from "../../tester/run/run";
+import { runOnce, type Run } from "../../tester/run/run-once";
 import { asSubstitute } from "../../tester/submission/substitute-file";
 import { built, loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";

@@ -9,7 +9,7 @@ import type { Program } from "../../tester/engine/runtime/program";
 import { brokenRules, diagnose } from "../../tester/explain/raft/diagnose";
 import { OWN_INDICES } from "../../tester/explain/raft/own-indices";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
-import { runOnce, type Run } from "../../tester/run/run";
+import { runOnce, type Run } from "../../tester/run/run-once";
 import { HAS_GO, writeEdition, writeForm } from "./forms.fixture";
 import { comparedWithGob } from "./like-gob.fixture";
 import { checks, HIDES_A_NO_OP, HOME_MADE_SNAPSHOTS, OF_2024, OF_2025 } from "./right-forms.fixture";

@@ -4,7 +4,7 @@ import { sampleOf } from "../../tester/dev/sample.fixture";
 import type { GoProgram } from "../../tester/go/wasm/program";
 import { brokenRules, diagnose } from "../../tester/explain/raft/diagnose";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
-import { runOnce, type Run } from "../../tester/run/run";
+import { runOnce, type Run } from "../../tester/run/run-once";
 import { loadProgram } from "../../tester/submission/load";
 import { HAS_GO, writeForm } from "./forms.fixture";
 import { IN_STYLES, STYLES } from "./styles.fixture";

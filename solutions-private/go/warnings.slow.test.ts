@@ -2,7 +2,7 @@ import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { raftlab } from "../../tester/cli/command.fixture";
 import { findScenario } from "../../tester/course/registry";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { loadProgram } from "../../tester/submission/load";
 import { changedReference, HAS_GO, writeForm } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";

@@ -1,7 +1,7 @@
 /** Tests that no fake passes a further test when a course leaves some laws unchecked. */
 import { labPart, scenariosOf } from "../../tester/course/registry";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { breaksOnlyUnchecked } from "../../tester/score/run";
 import { UNCHECKED_AT_MIT } from "../../tester/go/skeletons/skeleton";
 import { buildProgram } from "../programs/build";

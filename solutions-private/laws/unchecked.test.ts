@@ -7,8 +7,8 @@ import type { Program } from "../../tester/engine/runtime/program";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
 import { workOf, type RunOutcome } from "../../tester/run/outcome";
-import { perform } from "../../tester/run/perform";
-import { runOnce } from "../../tester/run/run";
+import { handleRequest } from "../../tester/run/handle-request";
+import { runOnce } from "../../tester/run/run-once";
 import { scorePart } from "../../tester/score/part-score";
 import { partRulesOf } from "../../tester/score/rules";
 import { scoreTest } from "../../tester/score/test-score";
@@ -86,7 +86,7 @@ async function outcomeOf(program: Program, test: string, followsUp?: true): Prom
     trace: "never",
     followUpPlan: followsUp && QUICK_FOLLOW_UPS,
   } as const;
-  return (await perform(new LoadedProgram(program), request)).outcome;
+  return (await handleRequest(new LoadedProgram(program), request)).outcome;
 }
 
 /** Returns the score of a lab part whose only test has this run. */

@@ -3,7 +3,7 @@ import { currentCourse, useCourse } from "../../tester/course/course";
 import { findScenario, labPart } from "../../tester/course/registry";
 import { parseToken } from "../../tester/course/token";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { allVariants, electiveBank, REFERENCE } from "./bank";
 import { buildProgram } from "./build";
 import type { Changed } from "./change";

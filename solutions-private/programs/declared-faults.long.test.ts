@@ -10,7 +10,7 @@ import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { labNames, scenariosOf } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
 import { labPart } from "../../tester/course/registry";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { seedsFor } from "../../tester/course/tiers";
 import { referenceOf } from "./references";
 

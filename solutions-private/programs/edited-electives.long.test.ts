@@ -1,7 +1,7 @@
 /** No edit makes an elective's reference fail, so a shrunk run shows the student's mistake, not the test's. */
 import { electiveLabs, labPart, scenariosOf } from "../../tester/course/registry";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { drawEdits } from "../tools/bank/edited-runs.fixture";
 import { buildProgram } from "./build";
 import { bankOfLab } from "./bank";

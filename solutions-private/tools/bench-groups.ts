@@ -4,7 +4,7 @@ import type { Scenario } from "../../tester/course/scenario";
 import type { Mailbox } from "../../tester/engine/runtime/mailbox";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { EXIT } from "../../tester/run/outcome";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { buildProgram } from "../programs/build";
 import { variants } from "../programs/versioned/variants";
 import { say } from "./commands";

@@ -18,7 +18,7 @@ import { hasChromium, launchChromium } from "../../tester/report/chromium";
 import { pageParts } from "../../tester/report/page-parts";
 import { pageOfRun } from "../../tester/report/timeline/run-page";
 import type { RunOutcome } from "../../tester/run/outcome";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { spreadOf, startTimer, timeRuns } from "./timer";
 
 function workload(body: Scenario["body"]): Scenario {

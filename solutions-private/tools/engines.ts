@@ -16,7 +16,7 @@ import { sampleOf } from "../../tester/grade/execute/grader";
 import { kitIdentity } from "../../tester/run/kit-identity";
 import { EXIT } from "../../tester/run/outcome";
 import { inQuickJS } from "../../tester/run/quickjs";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { bankOf } from "../programs/bank";
 import { buildProgram } from "../programs/build";
 import type { Mutant, Variant } from "../programs/change";

@@ -13,7 +13,7 @@ import { Drive } from "../../tester/playground/hand/drive";
 import { SCENES, type DemoScene } from "../../tester/playground/scenes/scene";
 import { RunAnimation } from "../../tester/report/cluster-view/run-animation";
 import { EXIT } from "../../tester/run/outcome";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 import { REFERENCE } from "../programs/bank";
 import { buildProgram } from "../programs/build";
 

@@ -7,7 +7,7 @@ import type { Scenario } from "../../tester/course/scenario";
 import type { LoadedProgram } from "../../tester/engine/runtime/realm";
 import { medianOf } from "../../tester/grade/pages/distribution";
 import type { RunOutcome } from "../../tester/run/outcome";
-import { runOnce } from "../../tester/run/run";
+import { runOnce } from "../../tester/run/run-once";
 
 /** Returns a function that reads the wall time since this call, in ms. */
 export function startTimer(): () => number {

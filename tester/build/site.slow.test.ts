@@ -19,7 +19,7 @@ import { hasChromium, launchChromium, NO_CHROMIUM, UNOPTIMIZED } from "../report
 import { unpackTimeline } from "../report/timeline/packing";
 import { compile } from "../run/gate/compile";
 import { findScenario, labNames, labPart, scenariosOf } from "../course/registry";
-import { runOnce } from "../run/run";
+import { runOnce } from "../run/run-once";
 import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { extraTest } from "../dev/sample.fixture";
 

@@ -4,7 +4,7 @@ import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
 import { LoadedProgram } from "../engine/runtime/realm";
 import type { Law } from "../laws/law";
 import type { RunOutcome } from "../run/outcome";
-import { runOnce } from "../run/run";
+import { runOnce } from "../run/run-once";
 import { withAdded } from "./added";
 import { fieldsFromPart } from "./lab-part";
 

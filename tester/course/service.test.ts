@@ -5,7 +5,7 @@ import { DEMANDING, raftWith } from "../engine/runtime/lone-server.fixture";
 import { LoadedProgram } from "../engine/runtime/realm";
 import { Trace } from "../engine/trace/trace";
 import { violationIn, type TimedEventData } from "../laws/made-trace.fixture";
-import { runOnce } from "../run/run";
+import { runOnce } from "../run/run-once";
 import { compile } from "../submission/compiler/compile";
 import { MemoryTree } from "../submission/memory-tree";
 import { Sources } from "../submission/sources";

@@ -10,7 +10,7 @@ function violationsOf(texts: Readonly<Record<string, string>>): string[] {
 }
 
 test("the kit follows the import rules", () => {
-  expect(imports.get("tester/run/suite/suite.ts")).toContain("tester/run/suite/role-suite.ts");
+  expect(imports.get("tester/run/suite/suite.ts")).toContain("tester/run/suite/workers.ts");
   expect(RUNS.filter((file) => !imports.has(file))).toEqual([]);
   expect(violationsIn(imports)).toEqual([]);
 });
@@ -62,7 +62,7 @@ test.each([
   ["tester/course/x.ts", "../../labs/labs", "from the registry"],
   ["tester/cli/x.ts", "../../raftlab.config", "from the registry"],
   ["tester/cli/x.ts", "../load-course", "only entry points"],
-  ["labs/2a/lab.ts", "../../tester/run/run", 'only "raftlab/kit"'],
+  ["labs/2a/lab.ts", "../../tester/run/run-once", 'only "raftlab/kit"'],
   ["labs/2a/lab.ts", "zod", 'only "raftlab/kit"'],
   ["tester/run/x.test.ts", "../../solutions-private/reference/raft", "nothing may import solutions-private"],
   ["labs/2a/x.test.ts", "../../solutions-private/reference/raft", "nothing may import solutions-private"],
@@ -109,7 +109,7 @@ test("loading a built file by path counts as importing its entry point", () => {
 
 test("a run may not reach the registry, even through another file", () => {
   const texts = {
-    "tester/run/run.ts": 'import "./a";',
+    "tester/run/run-once.ts": 'import "./a";',
     "tester/run/a.ts": 'import "../course/registry";',
     "tester/course/registry.ts": 'import "./course";',
   };

@@ -63,7 +63,7 @@ const BOUNDS = "tester/engine/cluster/bounds.ts";
 const CURRENT_COURSE = "tester/course/course.ts";
 
 /** The files that execute a run and its follow-up runs. */
-export const RUNS = ["tester/run/run.ts", "tester/run/follow-up.ts"];
+export const RUNS = ["tester/run/run-once.ts", "tester/run/follow-up.ts"];
 
 /** The entry points of all bundles. */
 const ENTRIES = Object.values(OUTPUTS).map(({ entry }) => entry);

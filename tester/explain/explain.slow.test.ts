@@ -2,7 +2,7 @@ import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
 import { LoadedProgram } from "../engine/runtime/realm";
 import { failureText } from "../report/failure";
 import { paintFor } from "../report/terminal/paint";
-import { perform } from "../run/perform";
+import { handleRequest } from "../run/handle-request";
 import { FAILED } from "../run/result.fixture";
 import { explain } from "./explain";
 
@@ -14,7 +14,7 @@ async function textWithLimit(traceMax: number): Promise<string> {
   const files = { "raft.ts": raftWith("getState() { return { term: 0, isLeader: false }; }") };
   const run = { lab: "2a", scenario: "initial-election", seed: 1, edits: "" };
   const program = new LoadedProgram(await programOf(files));
-  const { outcome, ...traced } = await perform(program, { ...run, trace: "unless passed", traceMax });
+  const { outcome, ...traced } = await handleRequest(program, { ...run, trace: "unless passed", traceMax });
   expect(outcome.verdict).toBe("fail");
   return explanationText({ shown: outcome, ...traced });
 }
@@ -43,7 +43,7 @@ test("a clerk that retries forever is named although the trace is too large", as
   };
   const program = new LoadedProgram(await programOf(files, "kv"));
   const run = { lab: "3a", scenario: "basic", seed: 1, edits: "", trace: "unless passed", traceMax: 100 } as const;
-  const { outcome, ...traced } = await perform(program, run);
+  const { outcome, ...traced } = await handleRequest(program, run);
   expect(explanationText({ shown: outcome, ...traced })).toMatch(
     /too large[^]*C0 has waited for its \w+ .* to S1\. S1 last replied/,
   );
@@ -54,8 +54,8 @@ test("a stuck run whose trace is too large is diagnosed from its beginning", asy
     getState() { return { term: 0, isLeader: false }; }`;
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith(members) }));
   const run = { lab: "2a", scenario: "initial-election", seed: 1, edits: "", trace: "unless passed" } as const;
-  const whole = await perform(program, run);
-  const { outcome, ...traced } = await perform(program, { ...run, traceMax: whole.trace!.length - 1 });
+  const whole = await handleRequest(program, run);
+  const { outcome, ...traced } = await handleRequest(program, { ...run, traceMax: whole.trace!.length - 1 });
   expect([traced.trace, outcome.traceHash]).toEqual([undefined, whole.outcome.traceHash]);
   expect(explanationText({ shown: outcome, ...traced })).toMatch(
     /No server ever asked for a vote.*\n.*these facts are from its first 3\.\d+ s/,

@@ -18,7 +18,7 @@ import type { NetworkProfile } from "../engine/net/profile";
 import type { Program } from "../engine/runtime/program";
 import type { Started } from "../engine/cluster/host";
 import { withFile } from "../base/machine-error";
-import { unreachableMaxMs } from "../run/execution";
+import { unreachableMaxMs } from "../run/simulation";
 import { Majority } from "../engine/trace/majority";
 import { nameOf, type EventData, type Fault, type JsonText, type NodeId } from "../engine/trace/event";
 import { recordedFault } from "../engine/trace/fault-text";

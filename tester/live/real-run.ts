@@ -5,8 +5,8 @@ import { reliable } from "../engine/net/profile";
 import type { Program } from "../engine/runtime/program";
 import { protocolOf } from "../protocols/protocols";
 import { machineSentence } from "../base/machine-error";
-import { play } from "../run/play";
-import { unreachableMaxMs } from "../run/execution";
+import { driveScenario } from "../run/drive-scenario";
+import { unreachableMaxMs } from "../run/simulation";
 import type { Scenario } from "../course/scenario";
 import { Edits } from "../engine/trace/edits";
 import type { EventData } from "../engine/trace/event";
@@ -75,7 +75,7 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
   let scenarioError: string | undefined;
   try {
     await live.open();
-    await play(cluster, scenario, record, () => isBroken);
+    await driveScenario(cluster, scenario, record, () => isBroken);
   } catch (error) {
     if (machineSentence(error) !== undefined) throw error;
     scenarioError = (error as Error).message;

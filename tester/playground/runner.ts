@@ -6,7 +6,7 @@
  * kit replaces parts of those for each server.
  */
 import { QuickJSProgram } from "../engine/runtime/quickjs";
-import { perform } from "../run/perform";
+import { handleRequest } from "../run/handle-request";
 import type { RunRequest } from "../run/child/child-messages";
 import type { FromRunner, ToRunner } from "./messages";
 
@@ -24,7 +24,7 @@ async function answerTo(request: RunRequest): Promise<FromRunner> {
   let loaded: QuickJSProgram | undefined;
   try {
     loaded = await (request.inspects ? withProbes() : plain);
-    return { kind: "reply", reply: await perform(loaded, request), residentMb: 0 };
+    return { kind: "reply", reply: await handleRequest(loaded, request), residentMb: 0 };
   } catch (error) {
     return { kind: "fault", text: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   } finally {

@@ -38,7 +38,7 @@ import { rosterFrom } from "../grade/roster/roster-options";
 import { zoneNamed } from "../grade/time/zone";
 import { objectionToShape } from "../grade/settings";
 import { loadOwnTest } from "../run/own-scenarios/own-test";
-import { runOnce } from "../run/run";
+import { runOnce } from "../run/run-once";
 import { toyRaft } from "../run/toy.fixture";
 import { parseToken } from "../course/token";
 

@@ -28,7 +28,7 @@ import { objectionToShape } from "../grade/settings";
 import { sheetOf } from "../grade/sheet";
 import { resultsSchema, type Results } from "../report/results-schema";
 import { loadOwnTest } from "../run/own-scenarios/own-test";
-import { runOnce } from "../run/run";
+import { runOnce } from "../run/run-once";
 
 const FAILURE = "2a/initial-election/1";
 

@@ -3,16 +3,16 @@ import { cpuMs } from "../base/platform/cpu-clock";
 import { tokenIn } from "../course/scenario";
 import { textOfList } from "../engine/trace/step-text";
 import type { RunReply } from "./child/child-messages";
-import { Execution } from "./execution";
-import { statsOf } from "./run";
+import { Simulation } from "./simulation";
+import { statsOf } from "./build-outcome";
 import { verdictOfLawResult } from "./verdict";
 
-export async function playCandidate(...run: ConstructorParameters<typeof Execution>): Promise<RunReply> {
+export async function playCandidate(...run: ConstructorParameters<typeof Simulation>): Promise<RunReply> {
   const [{ program }, scenario, seed, edits] = run;
   const before = cpuMs();
-  const execution = new Execution(...run);
-  await execution.fromTheStart();
-  const { failure, cluster, trace, playback } = execution;
+  const simulation = new Simulation(...run);
+  await simulation.runFromStart();
+  const { failure, cluster, trace, playback } = simulation;
   const verdict = verdictOfLawResult(failure);
   return {
     outcome: {

@@ -21,7 +21,7 @@ import {
   type Hashes,
 } from "./rerun.fixture";
 import { labPart } from "../course/registry";
-import { runOnce } from "./run";
+import { runOnce } from "./run-once";
 import { parseToken } from "../course/token";
 import { extraTest, sampleOf, shareOf } from "../dev/sample.fixture";
 

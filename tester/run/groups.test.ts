@@ -8,7 +8,7 @@ import { Trace } from "../engine/trace/trace";
 import { protocolOf } from "../protocols/protocols";
 import { compile } from "../submission/compiler/compile";
 import { MemoryTree } from "../submission/memory-tree";
-import { runOnce, type Run } from "./run";
+import { runOnce, type Run } from "./run-once";
 
 const toy = service({
   name: "toy",

@@ -14,9 +14,9 @@ import { classOfCheck } from "../laws/check-kinds";
 import type { Law } from "../laws/law";
 import type { Violation } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
-import type { Execution, RunOptions } from "./execution";
+import type { Simulation, RunOptions } from "./simulation";
 import type { Harm } from "./outcome";
-import { playRun, type Run } from "./run";
+import { simulateRun, type Run } from "./run-once";
 import { withoutTimers } from "../engine/trace/timers";
 
 /** Two longer traces wouldn't fit in memory, so such a run counts as cut short at its violation. */
@@ -36,7 +36,7 @@ export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, o
   // The second run needs CPU time of its own.
   options.advances?.();
   // An error in shared realms would prove nothing.
-  const { last } = await playRun(loaded, scenario, seed, edits, {
+  const { last } = await simulateRun(loaded, scenario, seed, edits, {
     ...options,
     isShared: false,
     goesOnAtUs: violation!.atUs,
@@ -47,7 +47,7 @@ export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, o
 
 /** @param first the violation that the run went on from */
 function harmIn(
-  { failure, isCutShort, trace }: Pick<Execution, "failure" | "isCutShort" | "trace">,
+  { failure, isCutShort, trace }: Pick<Simulation, "failure" | "isCutShort" | "trace">,
   first: Violation,
   laws: readonly Law[],
 ): Harm {

@@ -4,9 +4,9 @@ import { findScenario } from "../course/registry";
 import type { Inspected } from "../engine/trace/inspected";
 import { firstDifference } from "../engine/trace/trace";
 import type { Candidates } from "./order/first-failure";
-import { perform } from "./perform";
+import { handleRequest } from "./handle-request";
 import type { ScenarioResult } from "./result";
-import { runOnce } from "./run";
+import { runOnce } from "./run-once";
 import type { Runner } from "./runner";
 import { runSuiteWith } from "./suite/suite";
 
@@ -58,7 +58,7 @@ async function failing(isSameRun: boolean): Promise<{ reported: ScenarioResult[]
   const runner: Runner = {
     run(request) {
       if (request.inspects) inspections++;
-      return perform(loaded, request.inspects && !isSameRun ? { ...request, seed: 2 } : request);
+      return handleRequest(loaded, request.inspects && !isSameRun ? { ...request, seed: 2 } : request);
     },
     beside: () => runner,
     close: () => undefined,

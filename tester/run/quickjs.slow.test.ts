@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { compile } from "./gate/compile";
 import { findScenario, labPart } from "../course/registry";
-import { runOnce } from "./run";
+import { runOnce } from "./run-once";
 import { firstDifference } from "../engine/trace/trace";
 import type { Program } from "../engine/runtime/program";
 import { kitRoot } from "../base/kit-root";

@@ -9,7 +9,7 @@ import { fieldsFromPart } from "../course/lab-part";
 import { labPart } from "../course/registry";
 import { scenario, type Scenario, type ScenarioData } from "../course/scenario";
 import type { EventOf, EventData } from "../engine/trace/event";
-import { runOnce } from "./run";
+import { runOnce } from "./run-once";
 
 /** Builds an ad hoc scenario, with one server by default. */
 const makeScenario = (

@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { defer } from "../base/deferred";
 import type { Program } from "../engine/runtime/program";
 import { loadProgram } from "../submission/load";
-import { perform } from "./perform";
+import { handleRequest } from "./handle-request";
 import type { Runner } from "./runner";
 import { runSuiteWith } from "./suite/suite";
 import type { Problem, ScenarioResult } from "./result";
@@ -137,7 +137,7 @@ test("a run that ends after its suite reports no progress", async () => {
   const newRunner = (program: Program): Runner => {
     const run: Runner["run"] = async (request) => {
       if (request.scenario === LONE.name) await late.promise;
-      const reply = perform(loadProgram(program), request);
+      const reply = handleRequest(loadProgram(program), request);
       runs.push(reply);
       return reply;
     };

@@ -14,10 +14,10 @@ import type { Bootable } from "../engine/runtime/mailbox";
 import { ofKind, parseEdits, printEdits } from "../engine/trace/edit";
 import { budgets } from "../laws/budgets";
 import { atLastStall } from "./audit/stall-warnings";
-import type { Execution, RunOptions } from "./execution";
+import type { Simulation, RunOptions } from "./simulation";
 import { withHarm } from "./harm";
 import { harmlessWarning, isHarmless, REPEATS_MIN, type OutcomeWarning } from "./outcome";
-import { confirmFailure, type Run } from "./run";
+import { confirmFailure, type Run } from "./run-once";
 
 /** The harmless violations of one law. */
 interface Suspicion {
@@ -64,9 +64,9 @@ export class Suspicions {
    * Like {@link charge}, but may only add a flood to {@link floods} until floods have recurred. Playing one on costs
    * several times as much as finding the next, which may make its harm irrelevant.
    *
-   * @param played the execution that failed, whose trace this may discard
+   * @param played the simulation that failed, whose trace this may discard
    */
-  async suspect(edits: string, played: Execution): Promise<Run | undefined> {
+  async suspect(edits: string, played: Simulation): Promise<Run | undefined> {
     if (played.failure!.law !== budgets.name || !this.defersFloods) return this.charge(edits, played);
     this.count++;
     if (this.floodOrigins.add(originOf(edits)).size >= REPEATS_MIN)
@@ -76,7 +76,7 @@ export class Suspicions {
   }
 
   /** Returns a failed audit or walk as its edits play it, unless it is only worth a warning. */
-  async charge(edits: string, played?: Execution): Promise<Run | undefined> {
+  async charge(edits: string, played?: Simulation): Promise<Run | undefined> {
     const run = await withHarm(this.loaded, this.scenario, await this.confirm(edits, played), this.options);
     if (!isHarmless(run.outcome)) return run;
     const { violation, token } = run.outcome;
@@ -87,7 +87,7 @@ export class Suspicions {
     return origins.size < REPEATS_MIN ? undefined : asRepeated(run);
   }
 
-  private confirm(edits: string, played?: Execution): Promise<Run> {
+  private confirm(edits: string, played?: Simulation): Promise<Run> {
     return confirmFailure([this.loaded, this.scenario, this.seed, edits, this.options], played);
   }
 }

@@ -8,7 +8,7 @@ import type { Voting } from "../engine/trace/majority";
 import { brokenRules } from "../explain/explainers";
 import { raft } from "../protocols/raft/raft";
 import { auditsOf } from "./audit/choose";
-import { runOnce, type Run } from "./run";
+import { runOnce, type Run } from "./run-once";
 
 const UNANIMOUS: Voting = { needed: (allVotes) => allVotes };
 /** With three servers, S0 alone is a majority. */

@@ -1,7 +1,7 @@
 import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
 import { LoadedProgram } from "../engine/runtime/realm";
 import { Tally } from "../run/order/tally";
-import { perform } from "../run/perform";
+import { handleRequest } from "../run/handle-request";
 import { outcomeWith, resultWith, VIOLATION } from "../run/result.fixture";
 import type { Runner } from "../run/runner";
 import { firstFailureShrinker } from "./shrink-first";
@@ -18,7 +18,7 @@ async function runsWithin(cpuMs: number): Promise<number> {
   const runner: Runner = {
     async run(request) {
       runs++;
-      const reply = await perform(program, request);
+      const reply = await handleRequest(program, request);
       return { ...reply, outcome: { ...reply.outcome, cpuMs: RUN_MS } };
     },
     beside: () => runner,

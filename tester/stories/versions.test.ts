@@ -1,6 +1,6 @@
 import { findScenario } from "../course/registry";
 import { parseToken } from "../course/token";
-import { runOnce } from "../run/run";
+import { runOnce } from "../run/run-once";
 import { toyRaft } from "../run/toy.fixture";
 import { LoadedProgram } from "../engine/runtime/realm";
 import { programOf } from "../engine/runtime/lone-server.fixture";

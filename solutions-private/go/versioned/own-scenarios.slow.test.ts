@@ -2,7 +2,7 @@
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { RunOutcome } from "../../../tester/run/outcome";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { buildProgram } from "../../programs/build";
 import type { Change } from "../../programs/change";
 import { versionedBank } from "../../programs/versioned/bank";

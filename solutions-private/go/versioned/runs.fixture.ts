@@ -3,7 +3,7 @@ import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { compileIn } from "../../../tester/run/gate/compile-in-child";
 import type { RunOutcome } from "../../../tester/run/outcome";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { loadProgram } from "../../../tester/submission/load";
 import type { GoChange } from "../wrong-forms";
 import { writeRepository, type Year } from "./forms.fixture";

@@ -7,8 +7,8 @@ import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { withPool } from "../../../tester/run/child/with-pool";
-import { Execution } from "../../../tester/run/execution";
-import { runOnce } from "../../../tester/run/run";
+import { Simulation } from "../../../tester/run/simulation";
+import { runOnce } from "../../../tester/run/run-once";
 import { compile } from "../../../tester/run/gate/compile";
 import { buildProgram, writeProgram } from "../build";
 import type { Change } from "../change";
@@ -122,8 +122,8 @@ const STASHES = {
 /** Plays a test in shared realms only, even if it fails there. */
 async function playShared(program: LoadedProgram, test: string) {
   const [lab, name] = test.split("/");
-  const played = new Execution(program, findScenario(lab, name)!, 1, "", { isShared: true });
-  await played.fromTheStart();
+  const played = new Simulation(program, findScenario(lab, name)!, 1, "", { isShared: true });
+  await played.runFromStart();
   return played;
 }
 

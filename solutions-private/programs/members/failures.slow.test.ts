@@ -9,7 +9,7 @@ import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { brokenRules, diagnose } from "../../../tester/explain/explainers";
 import { momentOf } from "../../../tester/report/cluster-view/moment";
 import { RunAnimation } from "../../../tester/report/cluster-view/run-animation";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { buildProgram, writeProgram } from "../build";
 import { membersBank, membersFakes } from "./bank";
 

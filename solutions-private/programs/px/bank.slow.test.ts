@@ -3,7 +3,7 @@ import { buildProgram } from "../build";
 import { testWholeBank } from "../whole-bank.fixture";
 import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { px } from "./bank";
 
 testWholeBank(px);

@@ -13,7 +13,7 @@ import { noListener } from "../../../tester/grade/listener";
 import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";
 import { compile } from "../../../tester/run/gate/compile";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import type { Program } from "../../../tester/engine/runtime/program";
 import { buildProgram, writeProgram } from "../build";
 import { versionedBank } from "./bank";

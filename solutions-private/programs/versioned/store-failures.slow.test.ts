@@ -5,7 +5,7 @@ import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { explain } from "../../../tester/explain/explain";
 import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { buildProgram } from "../build";
 import type { Changed } from "../change";
 import { versionedBank, versionedFakes } from "./bank";

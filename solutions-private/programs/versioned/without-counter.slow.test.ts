@@ -2,7 +2,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { findScenario } from "../../../tester/course/registry";
 import { roleInterface, serviceFiles } from "../../../tester/course/roles";
 import { interfaceOf } from "../../../tester/run/gate/compile";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { compile } from "../../../tester/submission/compiler/compile";
 import { loadProgram } from "../../../tester/submission/load";
 import { MemoryTree } from "../../../tester/submission/memory-tree";

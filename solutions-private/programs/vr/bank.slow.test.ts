@@ -3,7 +3,7 @@ import { buildProgram } from "../build";
 import { testWholeBank } from "../whole-bank.fixture";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { findScenario } from "../../../tester/course/registry";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { vr } from "./bank";
 
 testWholeBank(vr);

@@ -7,9 +7,9 @@ import type { TraceEvent } from "../../../tester/engine/trace/event";
 import { diagnose } from "../../../tester/explain/explainers";
 import { auditNote } from "../../../tester/report/audit-note";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
-import { perform } from "../../../tester/run/perform";
-import { Execution } from "../../../tester/run/execution";
-import { runOnce } from "../../../tester/run/run";
+import { handleRequest } from "../../../tester/run/handle-request";
+import { Simulation } from "../../../tester/run/simulation";
+import { runOnce } from "../../../tester/run/run-once";
 import { SearchBudget } from "../../../tester/run/search-loop/budget";
 import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { parseToken } from "../../../tester/course/token";
@@ -25,8 +25,8 @@ const load = async (changed: Changed, lab: string) => new LoadedProgram(await bu
 
 test("an audit fails a passing run, and its token replays and is diagnosed", async () => {
   const program = await load(LATE_SAVE, "2c");
-  expect((await perform(program, RESTART)).outcome.verdict).toBe("pass");
-  const { outcome } = await perform(program, { ...RESTART, followUpPlan: QUICK_FOLLOW_UPS });
+  expect((await handleRequest(program, RESTART)).outcome.verdict).toBe("pass");
+  const { outcome } = await handleRequest(program, { ...RESTART, followUpPlan: QUICK_FOLLOW_UPS });
   expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "same-command-same-index" } });
   expect(outcome.token).toMatch(/^2c\/servers-restart\/1\+a\d+\.\d-\d$/);
   const again = await runOnce(program, findScenario("2c", "servers-restart")!, 1, outcome.edits);
@@ -42,7 +42,7 @@ test("the bug is also found when the saved state can't be parsed", async () => {
     { find: "this.persister.save(state,", replace: `this.persister.save(${backwards("state")},` },
     { find: "JSON.parse(state)", replace: `JSON.parse(${backwards("state")})` },
   ];
-  const { outcome } = await perform(await load({ ...LATE_SAVE, changes }, "2c"), {
+  const { outcome } = await handleRequest(await load({ ...LATE_SAVE, changes }, "2c"), {
     ...RESTART,
     followUpPlan: QUICK_FOLLOW_UPS,
   });
@@ -51,18 +51,18 @@ test("the bug is also found when the saved state can't be parsed", async () => {
 
 test("an audit shrinks to a smaller one that fails the same way", async () => {
   const program = await load(LATE_SAVE, "2c");
-  const { outcome } = await perform(program, {
+  const { outcome } = await handleRequest(program, {
     ...RESTART,
     scenario: "reliable-churn",
     followUpPlan: QUICK_FOLLOW_UPS,
   });
   const budgets = [new SearchBudget(40, { costOf: () => 1 })];
   const { original, counterexample } = await shrinkRun(outcome, {
-    run: (request) => perform(program, request),
+    run: (request) => handleRequest(program, request),
     budgets,
   });
   expect(counterexample!.messages).toBeLessThan(original.runSize!.delivered / 2);
-  const again = await perform(program, { ...parseToken(counterexample!.reply.outcome.token)!, trace: "never" });
+  const again = await handleRequest(program, { ...parseToken(counterexample!.reply.outcome.token)!, trace: "never" });
   expect(again.outcome.violation?.law).toBe("same-command-same-index");
 });
 
@@ -74,8 +74,8 @@ test.each([
   const scenario = findScenario(lab, name)!;
   const { events } = (await runOnce(program, scenario, 1, "")).trace;
   const { n } = lastApply(events);
-  const quick = new Execution(program, scenario, 1, `a${n}.2-0`, {});
-  await quick.afterPowerCut(events);
+  const quick = new Simulation(program, scenario, 1, `a${n}.2-0`, {});
+  await quick.runAfterPowerCut(events);
   const { outcome, trace } = await runOnce(program, scenario, 1, `a${n}.2-0`);
   expect(outcome).toMatchObject({ verdict: "pass", traceHash: quick.trace.hash() });
   expect(trace.events.slice(1, n + 1)).toEqual(events.slice(1, n + 1));
@@ -108,7 +108,7 @@ test("follow-ups can stop before one of them, and keep the earlier failures", as
   const followedUp = async (stopsBefore?: number) => {
     const begun: string[] = [];
     const request = { ...RESTART, followUpPlan: { audits: "all", walks: "quick", stopsBefore } } as const;
-    const { outcome } = await perform(program, request, undefined, (notice) => {
+    const { outcome } = await handleRequest(program, request, undefined, (notice) => {
       if (notice.kind === "follow-up") begun.push(notice.edits);
     });
     return { outcome, begun };

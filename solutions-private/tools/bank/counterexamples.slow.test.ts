@@ -9,7 +9,7 @@ import type { TraceEvent } from "../../../tester/engine/trace/event";
 import { FINAL_CHECK } from "../../../tester/engine/trace/steps";
 import { Trace } from "../../../tester/engine/trace/trace";
 import { withPool } from "../../../tester/run/child/with-pool";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { shrinkBudget, shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { isListable } from "../../../tester/search/shrink/first-lists";
 import { record } from "../../../tester/search/shrink/recorder";

@@ -1,7 +1,7 @@
 /** A correct server may start an election just as another one wins. Its vote requests then aren't old messages. */
 import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { buildProgram } from "../../programs/build";
 
 const ANSWER = "    return { term: this.currentTerm, voteGranted };";

@@ -1,7 +1,7 @@
 /** Regression tests for runs in which a test once wrongly failed a correct program. */
 import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { allVariants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 

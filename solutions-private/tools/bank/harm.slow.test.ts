@@ -5,8 +5,8 @@ import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { CheckKind, Law } from "../../../tester/laws/law";
 import { QUICK_FOLLOW_UPS, type FollowUpPlan, type RunRequest } from "../../../tester/run/child/child-messages";
 import { followUp } from "../../../tester/run/follow-up";
-import { perform } from "../../../tester/run/perform";
-import { runOnce } from "../../../tester/run/run";
+import { handleRequest } from "../../../tester/run/handle-request";
+import { runOnce } from "../../../tester/run/run-once";
 import type { Runner } from "../../../tester/run/runner";
 import { KeptRuns } from "../../../tester/run/suite/kept-runs";
 import { bankOf, REFERENCE } from "../../programs/bank";
@@ -59,7 +59,7 @@ const FLOODS_FOR_GOOD = after(
 );
 
 const play = async (program: LoadedProgram, token: string, followUpPlan?: FollowUpPlan) =>
-  (await perform(program, { ...parseToken(token)!, trace: "never", isShared: true, followUpPlan })).outcome;
+  (await handleRequest(program, { ...parseToken(token)!, trace: "never", isShared: true, followUpPlan })).outcome;
 
 const ELECTIONS = "2a/random-faults/1+g3.1v9";
 const COMMANDS = "2b/random-faults/1+g3.1v9";
@@ -118,7 +118,7 @@ test("a test's own run fails on a late leader", async () => {
 
 test("a kept run that is only worth a warning doesn't fail the tests", async () => {
   const program = await load([electsAfter(45_000)]);
-  const runner = { run: (request: RunRequest) => perform(program, request) } as Runner;
+  const runner = { run: (request: RunRequest) => handleRequest(program, request) } as Runner;
   expect(await new KeptRuns([parseToken(ELECTIONS)!]).playRest(runner)).toEqual({ spent: [parseToken(ELECTIONS)] });
 });
 

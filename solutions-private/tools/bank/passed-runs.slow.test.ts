@@ -3,7 +3,7 @@ import "../../../tester/load-course";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../../tester/run/child/child-messages";
 import { PassedRuns } from "../../../tester/run/child/passed-runs";
-import { perform } from "../../../tester/run/perform";
+import { handleRequest } from "../../../tester/run/handle-request";
 import { REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 
@@ -15,13 +15,13 @@ const withoutTime = (reply: RunReply): RunReply => ({ ...reply, outcome: { ...re
 test("a run that a child holds gets the same audits, and boots no more servers in all", async () => {
   const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
   const realms = jest.spyOn(program, "realm");
-  const atOnce = await perform(program, IN_FULL);
+  const atOnce = await handleRequest(program, IN_FULL);
   const boots = realms.mock.calls.length;
   expect(atOnce.outcome.followUps).toBeGreaterThan(0);
 
   const passed = new PassedRuns();
-  await perform(program, { ...RUN, awaitsFollowUps: true }, undefined, undefined, passed);
-  const later = await perform(program, IN_FULL, undefined, undefined, passed);
+  await handleRequest(program, { ...RUN, awaitsFollowUps: true }, undefined, undefined, passed);
+  const later = await handleRequest(program, IN_FULL, undefined, undefined, passed);
   expect(withoutTime(later)).toEqual(withoutTime(atOnce));
   expect(realms.mock.calls.length).toBe(2 * boots);
 });

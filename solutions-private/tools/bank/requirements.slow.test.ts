@@ -2,8 +2,8 @@
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { DEMANDS } from "../../../tester/laws/demands";
-import { perform } from "../../../tester/run/perform";
-import { runOnce } from "../../../tester/run/run";
+import { handleRequest } from "../../../tester/run/handle-request";
+import { runOnce } from "../../../tester/run/run-once";
 import { SearchBudget } from "../../../tester/run/search-loop/budget";
 import { walkEventsOf } from "../../../tester/run/search-loop/walks";
 import { shrinkRun } from "../../../tester/search/shrink/counterexample";
@@ -116,7 +116,7 @@ test.each([
     const { program, outcome } = (await walk(source, lab, ending, 30))!;
     expect(outcome.violation?.law).toBe(law);
     const budgets = [new SearchBudget(6, { costOf: () => 1 })];
-    const { counterexample } = await shrinkRun(outcome, { run: (request) => perform(program, request), budgets });
+    const { counterexample } = await shrinkRun(outcome, { run: (request) => handleRequest(program, request), budgets });
     expect(counterexample?.list.steps.at(-1)).toMatchObject({ kind: "check", demand });
   },
 );

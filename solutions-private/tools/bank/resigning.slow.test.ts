@@ -3,7 +3,7 @@ import { everyTestOf, labPart } from "../../../tester/course/registry";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
-import { perform } from "../../../tester/run/perform";
+import { handleRequest } from "../../../tester/run/handle-request";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { labsOfProgram } from "../../programs/references";
@@ -14,7 +14,7 @@ async function accusations(changed: Changed, lab: string, scenario: string, seed
   const found: string[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
     // The demand for calm would end many runs at the first resignation, before their later steps.
-    const { outcome } = await perform(program, {
+    const { outcome } = await handleRequest(program, {
       lab,
       scenario,
       seed,

@@ -1,7 +1,7 @@
 /** The steps that many tests share must work with every correct design in the bank. */
 import { reliable } from "../../../tester/engine/net/profile";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { pieces, SNAPSHOT_EVERY, snapshots, twoSnapshots } from "../../../labs/shared/compaction";
 import { Duel } from "../../../labs/shared/duel";
 import { scenario, type ScenarioContext } from "../../../tester/course/scenario";

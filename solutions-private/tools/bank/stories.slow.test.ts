@@ -15,8 +15,8 @@ import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { Auditor } from "../../../tester/run/audit/auditor";
 import { continuationAuditOf } from "../../../tester/run/audit/place";
 import { begunIn } from "../../../tester/run/audit/takeover";
-import { perform } from "../../../tester/run/perform";
-import { runOnce, type Run } from "../../../tester/run/run";
+import { handleRequest } from "../../../tester/run/handle-request";
+import { runOnce, type Run } from "../../../tester/run/run-once";
 import { SearchBudget } from "../../../tester/run/search-loop/budget";
 import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { allMutants, bankOf, REFERENCE } from "../../programs/bank";
@@ -29,7 +29,7 @@ import { STORIES, storyNamed } from "../../../tester/stories/library";
 import { PROOFS } from "../../programs/story-proofs";
 import { tryStory } from "./plan/story-trial";
 import { chainsOf } from "../../../tester/run/audit/plan";
-import { Execution } from "../../../tester/run/execution";
+import { Simulation } from "../../../tester/run/simulation";
 import { shareOf } from "../../../tester/dev/sample.fixture";
 
 // Under later defaults, walks replace some of the stories.
@@ -139,7 +139,7 @@ test("a test reports the goals of its audits", async () => {
     trace: "never",
     followUpPlan: QUICK_FOLLOW_UPS,
   } as const;
-  const { auditGoals } = (await perform(program, run)).outcome;
+  const { auditGoals } = (await handleRequest(program, run)).outcome;
   expect(auditGoals).toContainEqual({
     name: "the leader changes twice in a row",
     isReached: true,
@@ -231,15 +231,15 @@ test("a failure says what the tester did, and its token replays and shrinks", as
   const { outcome } = await firstFailure(() => play(["caught-up", "silence"]));
   expect(outcome.token).toMatch(/^2b\/basic-agreement\/1\+q\d+\.\d+\.caught-up(\.silence)?$/);
   expect(auditNote(outcome)).toMatch(/the tester cut one server off and then let it start an election/);
-  const again = await perform(program, { ...parseToken(outcome.token)!, trace: "never" });
+  const again = await handleRequest(program, { ...parseToken(outcome.token)!, trace: "never" });
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
   const budgets = [new SearchBudget(9, { costOf: () => 1 })];
   const { original, counterexample } = await shrinkRun(outcome, {
-    run: (request) => perform(program, request),
+    run: (request) => handleRequest(program, request),
     budgets,
   });
   expect(counterexample!.messages).toBeLessThan(original.runSize!.delivered);
-  const smaller = await perform(program, { ...parseToken(counterexample!.reply.outcome.token)!, trace: "never" });
+  const smaller = await handleRequest(program, { ...parseToken(counterexample!.reply.outcome.token)!, trace: "never" });
   expect(smaller.outcome.violation?.law).toBe("agreement");
 });
 
@@ -260,12 +260,12 @@ test("a test plays continuations unless the course switches them off", async () 
     followUpPlan: QUICK_FOLLOW_UPS,
   } as const;
   let seed = 1;
-  while ((await perform(program, { ...run, seed })).outcome.verdict === "pass") expect(++seed).toBeLessThan(3);
-  const failed = await perform(program, { ...run, seed });
+  while ((await handleRequest(program, { ...run, seed })).outcome.verdict === "pass") expect(++seed).toBeLessThan(3);
+  const failed = await handleRequest(program, { ...run, seed });
   expect(failed.outcome.edits).toMatch(/^q/);
   const course = currentCourse();
   useCourse(() => ({ ...course, continuations: false }));
-  const { outcome } = await perform(program, { ...run, seed }).finally(() => useCourse(() => course));
+  const { outcome } = await handleRequest(program, { ...run, seed }).finally(() => useCourse(() => course));
   expect(outcome.verdict).toBe("pass");
 });
 
@@ -284,7 +284,7 @@ test("a program gets the same audits if it prints", async () => {
       trace: "never",
       followUpPlan: QUICK_FOLLOW_UPS,
     } as const;
-    await perform(new LoadedProgram(await buildProgram(program, "raft")), request);
+    await handleRequest(new LoadedProgram(await buildProgram(program, "raft")), request);
     const audits = play.mock.calls.map(([audit]) => ({ ...audit, n: 0 }));
     play.mockRestore();
     return audits;
@@ -309,7 +309,7 @@ test("a correct program that exceeds the budget for calls under a heavy load onl
     trace: "never",
     followUpPlan: QUICK_FOLLOW_UPS,
   } as const;
-  const { verdict, warnings } = (await perform(program, run)).outcome;
+  const { verdict, warnings } = (await handleRequest(program, run)).outcome;
   expect([verdict, warnings?.[0].text]).toEqual(["pass", expect.stringContaining("many commands exceeded a limit")]);
 });
 
@@ -320,8 +320,8 @@ test("a backlog stops growing for a program that sends its whole log", async () 
   });
   const { program } = await passing(wasteful, "2b/basic-agreement");
   const test = findScenario("2b", "basic-agreement")!;
-  const played = new Execution(program, test, 1, "q150.7.backlog.silence", {});
-  await played.fromTheStart();
+  const played = new Simulation(program, test, 1, "q150.7.backlog.silence", {});
+  await played.runFromStart();
   expect([played.violation, played.isCutShort]).toEqual([undefined, false]);
   expect(played.cluster.accepted).toBeLessThan(1_000);
 });
@@ -344,7 +344,7 @@ test("a run earns CPU time by the size of its requests", async () => {
   const earnedBy = async (source: Changed) => {
     const advances = jest.fn();
     const program = new LoadedProgram(await buildProgram(source, "raft"));
-    await new Execution(program, findScenario("2b", "basic-agreement")!, 1, "", { advances }).fromTheStart();
+    await new Simulation(program, findScenario("2b", "basic-agreement")!, 1, "", { advances }).runFromStart();
     return advances.mock.calls.length > 0;
   };
   expect([await earnedBy(REFERENCE), await earnedBy(padded)]).toEqual([false, true]);

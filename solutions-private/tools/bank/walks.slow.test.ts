@@ -2,7 +2,7 @@
 import { Pool } from "../../../tester/run/child/pool";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { NEVER } from "../../../tester/run/branch-log";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { SearchBudget } from "../../../tester/run/search-loop/budget";
 import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { bankOf, REFERENCE } from "../../programs/bank";

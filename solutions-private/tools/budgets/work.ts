@@ -2,7 +2,7 @@
 import { labPart, protocolOfLab, scenariosOf } from "../../../tester/course/registry";
 import type { Bootable, Mailbox } from "../../../tester/engine/runtime/mailbox";
 import { compile } from "../../../tester/run/gate/compile";
-import { perform } from "../../../tester/run/perform";
+import { handleRequest } from "../../../tester/run/handle-request";
 import type { Runner } from "../../../tester/run/runner";
 import { runSuiteWith } from "../../../tester/run/suite/suite";
 import { loadProgram } from "../../../tester/submission/load";
@@ -39,7 +39,7 @@ export async function workOf(impl: string, lab: string): Promise<Work> {
   const work = { turns: 0, boots: 0 };
   const program = counting(loadProgram(compiled.program), work);
   const runner: Runner = {
-    run: (request) => perform(program, { ...request, isShared: true }),
+    run: (request) => handleRequest(program, { ...request, isShared: true }),
     beside: () => runner,
     close: () => undefined,
   };

@@ -15,7 +15,7 @@ import { testFile } from "../../../tester/playground/hand/test-file";
 import { protocolOf } from "../../../tester/protocols/protocols";
 import { compile } from "../../../tester/run/gate/compile";
 import { loadOwnTest } from "../../../tester/run/own-scenarios/own-test";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { allMutants, bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";

@@ -8,7 +8,7 @@ import type { InspectedResult } from "../../../tester/explain/locate/find-code";
 import { briefFailure } from "../../../tester/report/brief-failure";
 import { codeContextOf } from "../../../tester/report/code-context";
 import { paintFor } from "../../../tester/report/terminal/paint";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { runSuite } from "../../../tester/run/suite-in-children";
 import { HAS_GO, writeForm } from "../../go/forms.fixture";
 import { buildProgram } from "../../programs/build";

@@ -8,7 +8,7 @@ import type { TraceEvent } from "../../../tester/engine/trace/event";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
 import { recordingOf } from "../../../tester/explain/replay/recording";
 import { collectStepCode } from "../../../tester/report/timeline/step-code";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { namesIn } from "../../../tester/base/disk";
 
 const REFERENCE = join(__dirname, "..", "..", "reference");

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { labPart } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
-import { perform } from "../../../tester/run/perform";
+import { handleRequest } from "../../../tester/run/handle-request";
 import { bankOfLab } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import { referenceOf } from "../../programs/references";
@@ -28,7 +28,7 @@ async function referenceFor(lab: string) {
 
 test.each(Object.keys(golden))("%s keeps its trace (make golden accepts a change)", async (token) => {
   const run = parseToken(token)!;
-  const { outcome } = await perform(await referenceFor(run.lab), { ...run, trace: "never" });
+  const { outcome } = await handleRequest(await referenceFor(run.lab), { ...run, trace: "never" });
   expect(outcome.verdict).toBe("pass");
   if (isWriting) hashes[token] = outcome.traceHash;
   expect(outcome.traceHash).toBe(hashes[token]);

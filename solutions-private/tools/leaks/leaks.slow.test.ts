@@ -75,7 +75,7 @@ function leaksIn(files: readonly FileText[]): Leak[] {
 
 /** Returns the kinds of leak that are found when `text` is added to a page for students. */
 function planted(text: string): Leak["kind"][] {
-  const page = handout.find(({ path }) => path === "tester/run/execution.ts")!;
+  const page = handout.find(({ path }) => path === "tester/run/simulation.ts")!;
   return [...new Set(search.find([{ path: page.path, text: `${page.text}\n${text}\n` }]).map(({ kind }) => kind))];
 }
 

@@ -4,7 +4,7 @@ import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
 import { explain, withRunReport } from "../../../tester/explain/explain";
 import { codeContextOf } from "../../../tester/report/code-context";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { buildProgram } from "../../programs/build";
 
 type Change = Parameters<typeof buildProgram>[0]["changes"][number];

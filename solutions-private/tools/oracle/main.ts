@@ -3,7 +3,7 @@ import { EXIT } from "../../../tester/run/outcome";
 import { sampleOf } from "../../../tester/grade/execute/grader";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { findScenario, labPart } from "../../../tester/course/registry";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import type { Scenario } from "../../../tester/course/scenario";
 import { bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";

@@ -1,6 +1,6 @@
 import { sampleOf } from "../../../tester/grade/execute/grader";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { allMutants, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";

@@ -9,7 +9,7 @@ import type { EventOf, TraceEvent } from "../../../tester/engine/trace/event";
 import { animatedSvg } from "../../../tester/report/cluster-view/animated-svg";
 import { RunAnimation } from "../../../tester/report/cluster-view/run-animation";
 import type { PlayerStep } from "../../../tester/report/cluster-view/player";
-import { runOnce } from "../../../tester/run/run";
+import { runOnce } from "../../../tester/run/run-once";
 import { REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 

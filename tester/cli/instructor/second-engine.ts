@@ -5,7 +5,7 @@ import { warningsText } from "../../report/problems";
 import { compile } from "../../run/gate/compile";
 import { EXIT } from "../../run/outcome";
 import { inQuickJS } from "../../run/quickjs";
-import { runOnce } from "../../run/run";
+import { runOnce } from "../../run/run-once";
 import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { firstDifference, type Trace } from "../../engine/trace/trace";
 import { runAgain } from "../rerun";

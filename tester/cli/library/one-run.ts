@@ -10,7 +10,7 @@ import { lab, type LabPart } from "../../course/lab-part";
 import { parseToken } from "../../course/token";
 import { buildInOtherLanguage } from "../../run/gate/compile-in-child";
 import { interfaceOf } from "../../run/gate/compile";
-import { runOnce } from "../../run/run";
+import { runOnce } from "../../run/run-once";
 import type { Library, RunResult } from "../../run/library";
 import { compile } from "../../submission/compiler/compile";
 import { loadProgram } from "../../submission/load";

@@ -12,9 +12,9 @@ import { myScenario } from "../../kit";
 import { QUICK_FOLLOW_UPS } from "../../run/child/child-messages";
 import { compile } from "../../run/gate/compile";
 import type { RunOutcome } from "../../run/outcome";
-import { performOwn } from "../../run/own-scenarios/own-test";
-import { perform } from "../../run/perform";
-import { runOnce } from "../../run/run";
+import { handleOwnRequest } from "../../run/own-scenarios/own-test";
+import { handleRequest } from "../../run/handle-request";
+import { runOnce } from "../../run/run-once";
 import { ownJestFiles, ownScenarios, testNamed } from "./own-files";
 
 const scratch = mkdtempSync(join(tmpdir(), "own-"));
@@ -56,7 +56,7 @@ async function outcomeOf(text: string, others = {}): Promise<RunOutcome> {
     trace: "never",
     followUpPlan: QUICK_FOLLOW_UPS,
   } as const;
-  return (await performOwn(script!, request, () => perform(reference, request))).outcome;
+  return (await handleOwnRequest(script!, request, () => handleRequest(reference, request))).outcome;
 }
 
 test("a scenario file gives the same trace as the inline scenario, and its variables reset on each run", async () => {
@@ -117,7 +117,9 @@ test("a scenario may crash a clerk", async () => {
   const compiled = await compile(join(kitRoot(), "solutions-private", "reference"), "kv");
   if (!compiled.ok) throw new Error("the reference doesn't compile");
   const request = { lab: "3a", scenario: "my-x", seed: 7, edits: "", trace: "always" } as const;
-  const reply = await performOwn(script!, request, () => perform(new LoadedProgram(compiled.program), request));
+  const reply = await handleOwnRequest(script!, request, () =>
+    handleRequest(new LoadedProgram(compiled.program), request),
+  );
   expect([reply.outcome.verdict, reply.outcome.reason]).toEqual(["pass", undefined]);
   expect(reply.trace).toContain('"kind":"crash","server":3');
 });

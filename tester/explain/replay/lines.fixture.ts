@@ -5,7 +5,7 @@ import { LoadedProgram } from "../../engine/runtime/realm";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { withRunReport, type ExplainedResult } from "../explain";
-import { runOnce } from "../../run/run";
+import { runOnce } from "../../run/run-once";
 
 /** A Raft whose term decreases at its third tick, so the cause is certain. This code starts at line 13 of raft.ts. */
 export const FORGETFUL = `begin() {

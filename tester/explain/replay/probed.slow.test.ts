@@ -1,6 +1,6 @@
 import { findScenario } from "../../course/registry";
 import { LoadedProgram } from "../../engine/runtime/realm";
-import { runOnce } from "../../run/run";
+import { runOnce } from "../../run/run-once";
 import { RunLines } from "./lines-that-ran";
 import { inspectLines } from "./lines.fixture";
 

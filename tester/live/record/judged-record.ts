@@ -4,7 +4,7 @@ import { protocolOf } from "../../protocols/protocols";
 import { showsItsPoint } from "../../laws/shows-its-point";
 import type { LawResult } from "../../laws/violation";
 import { reliable } from "../../engine/net/profile";
-import { firstEvent } from "../../run/execution";
+import { firstEvent } from "../../run/simulation";
 import { printedBefore, describeLastEvents } from "../../run/last-events";
 import { verdictOfLawResult } from "../../run/verdict";
 import type { DeliveredEvent } from "../../run/debugger/deliveries";

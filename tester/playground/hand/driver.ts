@@ -15,7 +15,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { protocolOf } from "../../protocols/protocols";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { compile } from "../../run/gate/compile";
-import { runOnce } from "../../run/run";
+import { runOnce } from "../../run/run-once";
 import { MemoryTree } from "../../submission/memory-tree";
 import { showProblem } from "../../submission/compiler/problem";
 import type { Assets, DriveResult, DriveRequest } from "../messages";

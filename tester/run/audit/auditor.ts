@@ -20,8 +20,8 @@ import { begunIn } from "./takeover";
 import { goalsOfAudit } from "./goals";
 import { continuationAuditOf } from "./place";
 import { chainsOf, stallsOf, type Chain } from "./plan";
-import { Execution, type RunOptions } from "../execution";
-import type { Run } from "../run";
+import { Simulation, type RunOptions } from "../simulation";
+import type { Run } from "../run-once";
 import type { Suspicions } from "../suspicions";
 import { auditsOf, lengthWithoutPrints, type AuditOptions } from "./choose";
 import { withFewestStalls } from "./fewest-stalls";
@@ -192,24 +192,24 @@ export class Auditor {
     return this.judge(await this.play(audit, base), audit, base);
   }
 
-  private async play(audit: AnyAudit, { events, edits: before }: Base): Promise<Execution> {
+  private async play(audit: AnyAudit, { events, edits: before }: Base): Promise<Simulation> {
     const { loaded, scenario, seed, options } = this;
     const edits = printEdits([...before, audit]);
-    const played = new Execution(loaded, scenario, seed, edits, options);
+    const played = new Simulation(loaded, scenario, seed, edits, options);
     this.count++;
-    await (audit.kind === "powerCut" ? played.afterPowerCut(events) : played.fromTheStart());
+    await (audit.kind === "powerCut" ? played.runAfterPowerCut(events) : played.runFromStart());
     this.noteEnd(played, edits);
     return played;
   }
 
   /** Remembers the token of a run that was cut short. */
-  noteEnd({ isCutShort }: Execution, edits: string): void {
+  noteEnd({ isCutShort }: Simulation, edits: string): void {
     const { loaded, scenario, seed } = this;
     if (isCutShort) this.unfinished = tokenIn(scenario, { protocol: loaded.program.protocol, seed, edits });
   }
 
   /** Returns the audit's run if it has failed, or else a power cut within it that fails. */
-  private async judge(played: Execution, audit: AnyAudit, base: Base): Promise<Run | undefined> {
+  private async judge(played: Simulation, audit: AnyAudit, base: Base): Promise<Run | undefined> {
     // The token and the failure must name only the continuations that actually started.
     const editsUpTo = (n: number): Edit[] => [
       ...base.edits,

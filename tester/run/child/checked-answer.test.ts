@@ -3,7 +3,7 @@ import { programOf, raftWith } from "../../engine/runtime/lone-server.fixture";
 import { LoadedProgram } from "../../engine/runtime/realm";
 import { findScenario } from "../../course/registry";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "./child-messages";
-import { runOnce } from "../run";
+import { runOnce } from "../run-once";
 import { InvalidMessage, messageFrom } from "./checked-answer";
 
 const REQUEST: RunRequest = { lab: "2a", scenario: "lone-server", seed: 3, edits: "", trace: "always" };

@@ -28,7 +28,7 @@ export interface FollowUpPlan {
 /** The follow-ups of a student's usual command. */
 export const QUICK_FOLLOW_UPS: FollowUpPlan = { audits: "until one fails", walks: "quick", checksWarnings: true };
 
-/** A run, and the data that its reply should have. `resolveRequest` in perform.ts fills in the defaults. */
+/** A run, and the data that its reply should have. `resolveRequest` in handle-request.ts fills in the defaults. */
 export interface RunRequest extends RunName {
   trace: TracePolicy;
   /** The maximum length of the trace, in characters. A longer trace is omitted. */

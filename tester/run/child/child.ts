@@ -21,8 +21,8 @@ import type { Bootable } from "../../engine/runtime/mailbox";
 import { Announcer } from "./announcer";
 import { linesOf, writeLine } from "./blocking-pipe";
 import { MESSAGE_FD, type Notice, type FromChild, type Mode, type ToChild } from "./child-messages";
-import { performOwn } from "../own-scenarios/own-test";
-import { perform } from "../perform";
+import { handleOwnRequest } from "../own-scenarios/own-test";
+import { handleRequest } from "../handle-request";
 import { PassedRuns } from "./passed-runs";
 import { Watch } from "./watch";
 
@@ -49,8 +49,8 @@ async function answer({ request, scope, own }: ToChild & { kind: "run" }): Promi
   try {
     // A mistake in a student's own scenario is located by its stack, which a shared realm's stack writer would drop.
     const asked = own === undefined ? request : { ...request, isShared: undefined };
-    const run = perform.bind(undefined, loaded, asked, watch, notify, own === undefined ? passed : undefined);
-    const reply = await (own === undefined ? run() : performOwn(own, request, run));
+    const run = handleRequest.bind(undefined, loaded, asked, watch, notify, own === undefined ? passed : undefined);
+    const reply = await (own === undefined ? run() : handleOwnRequest(own, request, run));
     return { kind: "reply", reply, residentMb: process.memoryUsage.rss() / 1_048_576 };
   } catch (error) {
     takeStackWriterBack();

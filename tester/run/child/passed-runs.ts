@@ -5,7 +5,7 @@
 import { getHeapStatistics } from "node:v8";
 import { sumBy } from "../../base/sum";
 import type { TraceEvent } from "../../engine/trace/event";
-import type { HeldRun, RunHolder } from "../perform";
+import type { HeldRun, RunHolder } from "../handle-request";
 
 /** The share of the heap's limit that held traces may take. Most of it goes to the logs that servers have saved. */
 const HELD_SHARE_MAX = 0.35;

@@ -72,7 +72,7 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, notice
  * Executes a student's scenario in a child process. A broken law takes precedence over a later exception in the
  * scenario.
  */
-export async function performOwn(
+export async function handleOwnRequest(
   script: OwnScript,
   request: RunRequest,
   perform: () => Promise<RunReply>,

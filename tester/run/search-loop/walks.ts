@@ -12,9 +12,9 @@ import { withoutTimers } from "../../engine/trace/timers";
 import { walkVersionOf } from "../../stories/versions";
 import { languageOf } from "../../submission/languages";
 import { Auditor, type AuditorOptions } from "../audit/auditor";
-import { Execution } from "../execution";
+import { Simulation } from "../simulation";
 import type { FollowUpPlan } from "../child/child-messages";
-import type { Run } from "../run";
+import type { Run } from "../run-once";
 import { walkDimensionsOf, walkedEndsOf } from "../../course/walks";
 import { DIMENSIONS, type DimensionName, type Extent } from "../../engine/trace/dimensions";
 import { STORIES } from "../../stories/library";
@@ -106,7 +106,7 @@ function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] 
 }
 
 /** Returns what a walk costs of the budget, without its audits. */
-function costOf({ trace, cluster }: Execution): number {
+function costOf({ trace, cluster }: Simulation): number {
   return withoutTimers(trace.events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), cluster.volume / BYTES_A_UNIT);
 }
 
@@ -130,8 +130,8 @@ export async function searchByWalks(
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const edits = printEdits([edit]);
     if (costs.has(edits)) return costs.get(edits)!;
-    const walk = new Execution(loaded, test, seed, edits, options);
-    await walk.fromTheStart();
+    const walk = new Simulation(loaded, test, seed, edits, options);
+    await walk.runFromStart();
     const cost = costOf(walk) * weight;
     const audits = auditor.count;
     auditor.noteEnd(walk, edits);

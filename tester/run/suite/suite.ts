@@ -1,12 +1,34 @@
-/** Runs scenarios on many seeds and aggregates the results. */
+/**
+ * Runs a suite: the tests of one command, each on its seeds. A submission compiles to one program for each role (Raft
+ * alone, or a service on top of it) and protocol. Each program is compiled and then tested, while its type check is
+ * under way.
+ */
+import { defer } from "../../base/deferred";
 import { KitFault, KitGap } from "../../base/fault";
 import { machineSentence } from "../../base/machine-error";
-import { labPart, protocolOfLab } from "../../course/registry";
+import { courseRules, labPart, protocolOfLab } from "../../course/registry";
+import { AUDITED_QUICK_SEEDS, scheduleFor } from "../../course/tiers";
+import type { Program } from "../../engine/runtime/program";
 import type { Role } from "../../submission/compiler/compile";
-import type { PlannedScenario } from "../order/tally";
-import type { SuiteResult } from "../result";
-import type { SuiteJob, SuiteListener, SuiteOptions } from "./options";
-import { RoleSuite } from "./role-suite";
+import { languageOf } from "../../submission/languages";
+import type { Coverage } from "../coverage";
+import { compileIn } from "../gate/compile-in-child";
+import { gapInLab, preferTscErrors } from "../gate/gate";
+import { Typecheck } from "../gate/typecheck";
+import { Inspector, type Runnable } from "./inspector";
+import { buildInstrumented } from "./instrumented";
+import { FirstFailure } from "../order/first-failure";
+import { inOneRound, ordinaryRunsFirst, twinsIn, type Round } from "../order/run-order";
+import { failsItself } from "../order/spare-seeds";
+import { Tally, totalOf, type PlannedScenario } from "../order/tally";
+import type { RunOutcome } from "../outcome";
+import type { Problem, ScenarioResult, SuiteResult } from "../result";
+import { UNCONFINED } from "../sandbox/sandbox";
+import { KeptRuns, type KeptResults } from "./kept-runs";
+import type { RoleJob, SuiteJob, SuiteListener, SuiteOptions } from "./options";
+import { Reports } from "./reports";
+import { SeedRuns } from "./seed-runs";
+import { Workers, workersAtFirst, type Work } from "./workers";
 
 /**
  * Runs scenarios on seeds, and notifies the listener as results arrive.
@@ -82,4 +104,215 @@ export function faultText(error: unknown): string {
   const sentence = machineSentence(error);
   if (sentence !== undefined) return sentence;
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
+}
+
+function roleJobOf(job: SuiteJob): RoleJob {
+  const { rules = courseRules(), seeds } = job;
+  return { ...job, rules, takesSpares: rules.safetyCap === "scale" && seeds.kind === "tier" && seeds.tier === "grade" };
+}
+
+function tallyOf(scenario: PlannedScenario, options: RoleJob): Tally {
+  const { rules, seeds, base, scheduleOf, keepGoing, notesAbstractStates } = options;
+  return new Tally(scenario, scheduleOf?.(scenario) ?? scheduleFor(seeds, base, scenario), {
+    rules,
+    // A user who chooses the seeds is looking for a failure, so a failed audit ends the test too.
+    stopsAt: keepGoing ? "nothing" : seeds.kind === "tier" ? "lost points" : "any failure",
+    notesAbstractStates,
+    takesSpares: options.takesSpares && scenario.points > 0,
+    showsSimplest: scheduleOf === undefined && !options.takesSpares,
+  });
+}
+
+function roundsOf(tallies: readonly Tally[], { chooseFirst, early = [], seeds }: RoleJob): Round[] {
+  return chooseFirst === undefined
+    ? inOneRound(tallies, early)
+    : ordinaryRunsFirst(tallies, early, seeds.kind === "tier");
+}
+
+/** The parts of a suite that need its compiled program. */
+interface StartedSuite {
+  runnable: Runnable;
+  inspector: Inspector;
+  runs: SeedRuns;
+  reports: Reports;
+  kept: KeptRuns;
+}
+
+/** The part of a suite that tests one program. */
+class RoleSuite {
+  private readonly options: RoleJob;
+  private readonly tallies: Tally[];
+  private readonly rounds: Round[];
+  private readonly typechecked = defer<void>();
+  private started: StartedSuite | undefined;
+  /** A run that is no longer needed may end after the suite, and must not draw a progress bar below the report. */
+  private isOver = false;
+  hash: string | undefined;
+  buildWarnings: readonly Problem[] = [];
+
+  constructor(
+    private readonly role: Role,
+    scenarios: readonly PlannedScenario[],
+    job: SuiteJob,
+    private readonly listener: SuiteListener,
+  ) {
+    this.options = roleJobOf(job);
+    this.tallies = scenarios.map((each) => tallyOf(each, this.options));
+    this.rounds = roundsOf(this.tallies, this.options);
+  }
+
+  get results(): readonly ScenarioResult[] {
+    return this.started?.reports.results ?? [];
+  }
+
+  get hasTakenLong(): boolean {
+    return this.started?.reports.hasTakenLong ?? false;
+  }
+
+  get coverage(): Coverage | undefined {
+    return this.started?.runs.coverage;
+  }
+
+  /** Runs the scenarios. Returns the submission's compile errors, in which case there are no results. */
+  async run(): Promise<Problem[]> {
+    const { gated, impl, protocol, checker, confinement = UNCONFINED } = this.options;
+    this.options.prepare?.(Math.min(totalOf(this.tallies), workersAtFirst(this.options.jobs, this.rounds)));
+    const typecheck =
+      gated === undefined ? new Typecheck(impl, this.role, confinement.sandbox, { protocol, checker }) : undefined;
+    const stop = () => {
+      typecheck?.stop();
+      this.started?.inspector.close();
+      this.started?.runnable.runner.close();
+    };
+    this.options.signal?.addEventListener("abort", stop);
+    let isDone = false;
+    try {
+      const problems = await this.runDuringTypecheck(typecheck);
+      isDone = true;
+      return problems;
+    } catch (error) {
+      if (error instanceof KitFault && this.options.signal?.aborted) return [];
+      throw error;
+    } finally {
+      this.isOver = true;
+      this.started?.inspector.close();
+      if (!isDone || this.options.runner === undefined) stop();
+      this.options.signal?.removeEventListener("abort", stop);
+    }
+  }
+
+  private async runDuringTypecheck(typecheck: Typecheck | undefined): Promise<Problem[]> {
+    const { gated, impl, protocol, signal, environment, confinement = UNCONFINED } = this.options;
+    const compiled =
+      gated === undefined
+        ? await compileIn(confinement.sandbox, impl, this.role, { protocol, signal, environment })
+        : ({ ok: true, program: gated, lint: undefined } as const);
+    if (!compiled.ok) return preferTscErrors(compiled, typecheck);
+    const { program, lint = [] } = compiled;
+    this.hash = program.hash;
+    this.buildWarnings = [...(program.warnings ?? []), ...lint];
+    if (signal?.aborted) return [];
+    const started = this.start({
+      program,
+      runner: this.options.runner ?? this.options.newRunner(program, confinement),
+    });
+    const kept = await this.playKeptFirst(started);
+    const first = this.firstFailure(started);
+    const work = this.workers(started, first).runAll(typecheck?.problems);
+    // Avoid an unhandled rejection if it fails before it is awaited below.
+    void Promise.allSettled([work]);
+    const problems = (await typecheck?.problems) ?? [];
+    if (problems.length > 0) return problems;
+    await this.reportBeforeTests(typecheck, kept, program);
+    this.typechecked.resolve();
+    // If the workers fail, no test ends, so each wait also ends with them.
+    await started.reports.reportAll(this.tallies, async (tally) => {
+      await Promise.race([tally.ended, work]);
+      await Promise.race([first.waitUntilSettled(), work]);
+    });
+    return [];
+  }
+
+  private async reportBeforeTests(
+    typecheck: Typecheck | undefined,
+    kept: KeptResults | undefined,
+    program: Program,
+  ): Promise<void> {
+    const warnings = [...this.buildWarnings, ...((await typecheck?.warnings()) ?? [])];
+    if (warnings.length > 0) this.listener.warnings?.(warnings);
+    this.reportKept(kept, program);
+  }
+
+  private reportKept(kept: KeptResults | undefined, program: Program): void {
+    if (kept !== undefined && !this.options.signal?.aborted) this.listener.kept?.(kept, program);
+  }
+
+  private keptRunsOf(program: Program): KeptRuns {
+    const isTested = (lab: string): boolean =>
+      this.tallies.some(({ scenario }) => scenario.lab === lab) && gapInLab(program, lab) === undefined;
+    return new KeptRuns((this.options.kept ?? []).filter(({ lab }) => isTested(lab)));
+  }
+
+  private async playKeptFirst({ kept, reports, runs }: StartedSuite): Promise<KeptResults | undefined> {
+    if (!this.options.kept?.length) return undefined;
+    if (this.options.chooseFirst === undefined) return reports.playKept((runner) => kept.playRest(runner));
+    return reports.playKept((runner) => kept.playOrdinary(runner, (run) => this.breaksLawOf(run, runs)));
+  }
+
+  /** Whether the first ordinary run of a kept run's test that fails breaks the same law. */
+  private async breaksLawOf({ lab, scenario: name, violation }: RunOutcome, runs: SeedRuns): Promise<boolean> {
+    const twin = twinsIn(this.rounds).find(({ scenario }) => scenario.lab === lab && scenario.name === name);
+    for (const seed of twin?.firstSeeds(AUDITED_QUICK_SEEDS) ?? []) {
+      const { outcome } = (await runs.run(twin!, seed)) ?? {};
+      if (outcome !== undefined && failsItself(outcome)) return outcome.violation!.law === violation!.law;
+    }
+    return false;
+  }
+
+  /** Plays a lab part's kept extra runs, unless there is a failure to show already. */
+  private async playKeptRest(
+    { kept, reports, runnable }: StartedSuite,
+    first: FirstFailure,
+    lab: string,
+  ): Promise<void> {
+    if (first.isOver || this.isOver || this.options.signal?.aborted || !this.options.kept?.length) return;
+    const results = await reports.playKept((runner) => kept.playRest(runner, lab));
+    if (results === undefined) return;
+    await this.typechecked.promise;
+    this.reportKept(results, runnable.program);
+  }
+
+  private start(runnable: Runnable): StartedSuite {
+    const inspector = new Inspector(runnable, () => buildInstrumented(runnable.program, this.role, this.options));
+    const reports = new Reports(runnable, inspector, this.options, this.listener);
+    const runs = new SeedRuns(runnable, this.options, (lab) => reports.isCapped(lab));
+    this.started = { runnable, inspector, runs, reports, kept: this.keptRunsOf(runnable.program) };
+    return this.started;
+  }
+
+  private firstFailure({ runs, reports }: StartedSuite): FirstFailure {
+    const { chooseFirst, endsAfter = () => false } = this.options;
+    return new FirstFailure({
+      rounds: this.rounds,
+      choose: chooseFirst,
+      run: (twin, seed) => runs.run(twin, seed),
+      endsAfter,
+      report: (failure) => reports.reportEarly(failure, this.typechecked.promise),
+    });
+  }
+
+  private workers(started: StartedSuite, first: FirstFailure): Workers {
+    const work: Work = {
+      tallies: this.tallies,
+      rounds: this.rounds,
+      first,
+      eventWeight: languageOf(started.runnable.program)?.eventWeight,
+      run: (tally, seed) => started.runs.run(tally, seed),
+      afterOrdinaryRuns: (lab) => this.playKeptRest(started, first, lab),
+      progress: (done, total) => {
+        if (!this.isOver) this.listener.progress?.(done, total);
+      },
+    };
+    return new Workers(work, this.options);
+  }
 }

@@ -6,7 +6,7 @@ import { findScenario } from "../../../../tester/course/registry";
 import type { Scenario } from "../../../../tester/course/scenario";
 import { elect } from "../../../../tester/engine/faults/steering";
 import { LoadedProgram } from "../../../../tester/engine/runtime/realm";
-import { runOnce } from "../../../../tester/run/run";
+import { runOnce } from "../../../../tester/run/run-once";
 import { bankOf } from "../../../programs/bank";
 import { buildProgram } from "../../../programs/build";
 

@@ -8,7 +8,7 @@ import { Randomness } from "../../../../tester/engine/sim/random";
 import { printEdits } from "../../../../tester/engine/trace/edit";
 import { continuationAuditOf } from "../../../../tester/run/audit/place";
 import { bestHost, plannedFor, type PlannedAudit } from "../../../../tester/run/audit/plan";
-import { Execution } from "../../../../tester/run/execution";
+import { Simulation } from "../../../../tester/run/simulation";
 import type { Story } from "../../../../tester/stories/story";
 
 export interface StoryTrial {
@@ -33,13 +33,13 @@ export async function tryStory(program: Bootable, lab: string, story: Story, dra
   const timesMs: number[] = [];
   for (const audit of auditsOf(story, lab)) {
     const test = bestHost(scenariosOf(lab), audit);
-    const plain = test && new Execution(program, test, 1, "", {});
-    await plain?.fromTheStart();
+    const plain = test && new Simulation(program, test, 1, "", {});
+    await plain?.runFromStart();
     for (let draw = 0; test && plain && !plain.violation && draw < draws; draw++) {
       const edits = printEdits([continuationAuditOf(plain.trace.events, test, rng, audit.chain)!]);
       const before = cpuMs();
-      const played = new Execution(program, test, 1, edits, {});
-      await played.fromTheStart();
+      const played = new Simulation(program, test, 1, edits, {});
+      await played.runFromStart();
       const law = played.violation?.law;
       if (law !== undefined) return { failure: { token: tokenIn(test, { seed: 1, edits }), law }, timesMs };
       timesMs.push(cpuMs() - before);

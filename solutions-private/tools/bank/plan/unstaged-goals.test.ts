@@ -6,7 +6,7 @@ import { anotherLeaderCommits, anotherServes } from "../../../../labs/shared/clu
 import { findScenario, labPart, protocolOfLab } from "../../../../tester/course/registry";
 import type { ScenarioContext } from "../../../../tester/course/scenario";
 import { LoadedProgram } from "../../../../tester/engine/runtime/realm";
-import { runOnce } from "../../../../tester/run/run";
+import { runOnce } from "../../../../tester/run/run-once";
 import { bankOf } from "../../../programs/bank";
 import { buildProgram } from "../../../programs/build";
 

@@ -38,7 +38,7 @@ function cloneFiles(marker: string): Record<string, string> {
   return {
     "starter/raft.ts": readFileSync(RAFT, "utf8"),
     "tester/cli.ts": bad,
-    "tester/run/run.ts": bad,
+    "tester/run/run-once.ts": bad,
     [builtPath("cli.js")]: bad,
     [builtPath("child.js")]: bad,
     "node_modules/raftlab/index.js": bad,

@@ -11,7 +11,7 @@ import { blameProgram } from "./scenario-error";
 const RUN_LIMIT_MS = 3_600_000;
 
 /** Runs the cluster and the scenario until the scenario finishes or throws, or a law is violated. */
-export async function play(
+export async function driveScenario(
   cluster: ClusterEngine,
   scenario: Scenario,
   record: (event: EventData) => void,

@@ -12,8 +12,8 @@ import { tokenOf } from "../course/token";
 import { followUp } from "./follow-up";
 import { withHarm } from "./harm";
 import { isExtraRun } from "./outcome";
-import type { RunOptions } from "./execution";
-import { runOnce, type Run } from "./run";
+import type { RunOptions } from "./simulation";
+import { runOnce, type Run } from "./run-once";
 import { passesChecked } from "../score/run";
 import { abstractStatesIn } from "./abstract-states";
 import { REPLAY_TRACE_MAX, TRACE_MAX } from "./limits";
@@ -60,7 +60,7 @@ function resolveRequest(request: RunRequest, { sharedRealm }: Bootable): Resolve
  *
  * @param notify tells the watchdog of progress, and of each audit and walk that follows the run
  */
-export async function perform(
+export async function handleRequest(
   program: Bootable,
   asked: RunRequest,
   watch?: RunMonitor,

@@ -28,7 +28,7 @@ import { playAudit } from "./audit/takeover";
 import { walkedTest, whyUnwalkable } from "../course/walks";
 import { whyUnrepeatable } from "../stories/versions";
 import { InspectionLog } from "./inspection-log";
-import { play } from "./play";
+import { driveScenario } from "./drive-scenario";
 import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX, OVERTIME_EVENTS_MAX } from "./limits";
 import { storyNamed } from "../stories/library";
 import { listedTest, whyUnplayable } from "../course/listed";
@@ -80,7 +80,7 @@ export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
  */
 export interface RunOptions {
   watch?: HandledEvent | undefined;
-  /** Whether to use the program's shared realms, which it must have. run.ts says when a failure counts there. */
+  /** Whether to use the program's shared realms, which it must have. run-once.ts says when a failure counts there. */
   isShared?: boolean | undefined;
   /** Whether a passing run's outcome may have an empty `traceHash`. */
   skipsHash?: boolean | undefined;
@@ -159,8 +159,8 @@ function uncheckedIn(
   return unchecked?.[role !== "raft" ? "service" : snapshotEvery === undefined ? "log" : "snapshots"] ?? [];
 }
 
-/** Each instance plays once, through either {@link fromTheStart} or {@link afterPowerCut}. */
-export class Execution {
+/** Each instance plays once, through either {@link runFromStart} or {@link runAfterPowerCut}. */
+export class Simulation {
   readonly trace = new Trace();
   readonly edited: Edits;
   private readonly token: string;
@@ -228,7 +228,7 @@ export class Execution {
    * Plays the scenario. If the edits include a power cut, stops once the server running at that point finishes its
    * event.
    */
-  async fromTheStart(): Promise<void> {
+  async runFromStart(): Promise<void> {
     const { scenario, edited } = this;
     const powerCut = edited.last("powerCut");
     // These audits replace the rest of the scenario while the servers keep running. A power cut may follow them.
@@ -244,8 +244,8 @@ export class Execution {
       return;
     }
     if (powerCut !== undefined) this.triggers.push({ n: powerCut.n, act: () => this.cluster.sim.stop() });
-    if (takeover === undefined) return this.play(scenario.body);
-    return this.play((context) => Promise.race([scenario.body(context), this.takeOver(takeover)]));
+    if (takeover === undefined) return this.drive(scenario.body);
+    return this.drive((context) => Promise.race([scenario.body(context), this.takeOver(takeover)]));
   }
 
   /**
@@ -253,7 +253,7 @@ export class Execution {
    *
    * @param events the events of the same run without the power cut
    */
-  async afterPowerCut(events: readonly TraceEvent[]): Promise<void> {
+  async runAfterPowerCut(events: readonly TraceEvent[]): Promise<void> {
     const { trace, servers } = this;
     const audit = this.edited.last("powerCut")!;
     for (let n = 1; n <= audit.n && n < events.length && !isLast(events[n]); n++) {
@@ -266,11 +266,11 @@ export class Execution {
     this.cluster = this.newCluster(ofNodes, durableStateOf(trace.events, servers));
     this.auditedAtUs = this.cluster.nowUs;
     for (const crash of crashesAfter(events, trace.events.length - 1, servers)) this.record(crash);
-    if (!this.isOver) await this.play(() => playAudit(this.cluster, this.scenario, audit));
+    if (!this.isOver) await this.drive(() => playAudit(this.cluster, this.scenario, audit));
   }
 
-  private async play(body: (context: ScenarioContext) => Promise<unknown>): Promise<void> {
-    await play(
+  private async drive(body: (context: ScenarioContext) => Promise<unknown>): Promise<void> {
+    await driveScenario(
       this.cluster,
       { ...this.scenario, body: body as Scenario["body"] },
       this.record,

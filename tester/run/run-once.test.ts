@@ -9,7 +9,7 @@ import { LoadedProgram } from "../engine/runtime/realm";
 import { findScenario } from "../course/registry";
 import { scenario, type Scenario } from "../course/scenario";
 import { firstDifference, Trace } from "../engine/trace/trace";
-import { runOnce } from "./run";
+import { runOnce } from "./run-once";
 
 const loadRaft = async (members: string, top = ""): Promise<LoadedProgram> =>
   new LoadedProgram(await programOf({ "raft.ts": raftWith(members, top) }));

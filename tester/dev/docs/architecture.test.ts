@@ -1,0 +1,45 @@
+/** Keeps the paths in architecture.md, and the names of the folders, true to the code. */
+import { readFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { groupBy } from "../../base/group-by";
+import { kitRoot } from "../../base/kit-root";
+import { importsIn } from "../import-rules";
+
+const read = (file: string) => readFileSync(join(kitRoot(), file), "utf8");
+const imports = importsIn(kitRoot());
+
+const paths = read("docs/internals/architecture.md")
+  .split("\n\n")
+  .filter((block) => /^\| file +\| start at/.test(block))
+  .map((table) =>
+    [...table.matchAll(/^\| `(\S+)` +\| `(\w+)`/gm)].map(([, file, name]) => ({ file: `tester/${file}`, name })),
+  );
+
+test("architecture.md has the paths of the parent, the child and a grade", () => {
+  expect(paths.map(([{ name }]) => name)).toEqual(["test", "serve", "grade"]);
+});
+
+test.each(paths.flat())("$file defines $name", ({ file, name }) => {
+  expect(read(file)).toMatch(new RegExp(`(function|class|async) ${name}\\b`));
+});
+
+test.each(paths.flatMap((path) => path.slice(1).map((row, i) => ({ ...row, earlier: path.slice(0, i + 1) }))))(
+  "an earlier file of its path uses $name",
+  ({ file, name, earlier }) => {
+    const importers = earlier.filter((row) => imports.get(row.file)!.includes(file));
+    expect(importers.map((row) => read(row.file)).join("\n")).toMatch(new RegExp(`\\b${name}\\(`));
+  },
+);
+
+/** Folders with one job wherever they are: a page's script, golden files, laws, and the code inside a realm. */
+const SAME_JOB = ["page", "golden", "laws", "inside"];
+/** A module's folder for one protocol, platform or command has the name of that subject. */
+const SUBJECTS = ["raft", "vr", "px", "plain", "canvas", "moodle", "gradescope", "classroom50", "live", "grade"];
+
+test("no two folders of different jobs share a name", () => {
+  const folders = new Set(
+    [...imports.keys()].filter((file) => file.startsWith("tester/")).map((file) => dirname(file)),
+  );
+  const shared = [...groupBy([...folders], (folder) => basename(folder))].filter(([, all]) => all.length > 1);
+  expect(shared.filter(([name]) => ![...SAME_JOB, ...SUBJECTS].includes(name))).toEqual([]);
+});

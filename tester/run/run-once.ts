@@ -1,0 +1,169 @@
+/** Simulates one run and returns its outcome. A failure that may have another cause is confirmed by a second simulation. */
+import { getOrInsert } from "../base/get-or-insert";
+import { cpuMs } from "../base/platform/cpu-clock";
+import type { Scenario } from "../course/scenario";
+import type { Bootable } from "../engine/runtime/mailbox";
+import { editsOf, printEdits } from "../engine/trace/edit";
+import type { Edits } from "../engine/trace/edits";
+import { roundsOf } from "../engine/trace/stalls";
+import { keepSteps } from "../engine/trace/steps";
+import { discard } from "../engine/trace/timers";
+import type { Trace } from "../engine/trace/trace";
+import { submissionErrors } from "../laws/submission-errors";
+import { describeStalls, suspectStalls } from "./audit/stall-report";
+import { withUnfinishedAudit } from "./audit/stall-warnings";
+import { buildOutcome, type Simulations, type RunArguments } from "./build-outcome";
+import { Simulation, type RunOptions } from "./simulation";
+import { LONG_EVENTS } from "./limits";
+import type { RunOutcome } from "./outcome";
+
+/** A finished run. `edited` holds its edits, and those that could be applied next. */
+export interface Run {
+  outcome: RunOutcome;
+  trace: Trace;
+  edited: Edits;
+  /** Set if the run broke only unchecked laws. `trace` then ends at the first violation, and this is all of it. */
+  whole?: Trace | undefined;
+}
+
+export async function simulateRun(...run: ConstructorParameters<typeof Simulation>): Promise<Simulations> {
+  const [, , , , { states }] = run;
+  const first = new Simulation(...run);
+  await first.runFromStart();
+  const powerCut = first.edited.last("powerCut");
+  if (powerCut === undefined || (first.violation !== undefined && first.trace.events.length - 1 <= powerCut.n))
+    return { first, last: first };
+  while ((states?.at(-1)?.n ?? 0) > powerCut.n) states!.pop();
+  const last = new Simulation(...run);
+  await last.runAfterPowerCut(first.trace.events);
+  return { first, last };
+}
+
+const confirmedLaws = new WeakMap<Bootable["program"], Set<string>>();
+
+/** Returns the laws that a program has broken with the same trace in shared and in fresh realms. */
+function confirmedLawsOf({ program }: Bootable): Set<string> {
+  return getOrInsert(confirmedLaws, program, () => new Set());
+}
+
+/**
+ * Whether a run in shared realms must be repeated, which costs three times as much as the run. An error may come from a
+ * frozen built-in, whatever caused the earlier ones.
+ */
+function needsFreshRealms(loaded: Bootable, { violation }: Simulation): boolean {
+  if (violation === undefined) return false;
+  return violation.law === submissionErrors.name || !confirmedLawsOf(loaded).has(violation.law);
+}
+
+/** Repeats a run that failed in shared realms. @throws Error unless it fails again, with the same trace */
+async function inFreshRealms(
+  { first, last }: Simulations,
+  [loaded, scenario, seed, edits, options]: RunArguments,
+): Promise<Run> {
+  const sharedHash = last.trace.hash();
+  for (const { trace } of [first, last]) discard(trace.events);
+  const run = await runOnce(loaded, scenario, seed, edits, { ...options, isShared: false });
+  const { verdict, violation, traceHash, token } = run.outcome;
+  if (verdict === "pass") throw new Error(`${token} fails only in shared realms`);
+  if (traceHash !== sharedHash) throw new Error(`${token} fails in another way in shared realms`);
+  if (violation !== undefined) confirmedLawsOf(loaded).add(violation.law);
+  return run;
+}
+
+/**
+ * Executes one run. Except for its CPU time, the result is a pure function of submission, scenario, seed and edits.
+ *
+ * @throws Error if the kit or the scenario is at fault, or if fresh realms don't repeat a failure in shared ones
+ */
+export async function runOnce(
+  loaded: Bootable,
+  scenario: Scenario,
+  seed: number,
+  edits: string,
+  options: RunOptions = {},
+): Promise<Run> {
+  const before = cpuMs();
+  const played = await simulateRun(loaded, scenario, seed, edits, options);
+  return finishRun(played, before, [loaded, scenario, seed, edits, options]);
+}
+
+/** @param before the CPU time at which the run began, in ms */
+async function finishRun(
+  { first, last }: Simulations,
+  before: number,
+  [loaded, scenario, seed, edits, options = {}]: RunArguments,
+): Promise<Run> {
+  if (options.isShared && needsFreshRealms(loaded, last)) {
+    const run = await inFreshRealms({ first, last }, [loaded, scenario, seed, edits, options]);
+    return { ...run, outcome: { ...run.outcome, cpuMs: cpuMs() - before } };
+  }
+  const { trace, whole } = cutAtFailure(last, options);
+  const outcome = buildOutcome({ first, last }, trace, before, [loaded, scenario, seed, edits, options]);
+  if (last.isCutShort && last.failure === undefined)
+    return { outcome: withUnfinishedAudit(outcome, outcome.token), trace, edited: first.edited };
+  if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
+    const plainly = { ...options, states: undefined, around: undefined, ignoresUnchecked: whole === undefined };
+    const control = await runOnce(loaded, scenario, seed, withoutStalls(first), plainly);
+    Object.assign(outcome, stallsToBlame(trace, control));
+    outcome.cpuMs += control.outcome.cpuMs;
+  }
+  return { outcome, trace, whole, edited: first.edited };
+}
+
+/** Returns the edits of the same run without its stalls. */
+function withoutStalls({ playback, cluster, edited }: Simulation): string {
+  if (playback !== undefined)
+    return editsOf({ ...playback.list, steps: keepSteps(playback.list.steps, ({ kind }) => kind !== "stall") });
+  const only = roundsOf(cluster.stalls!.played);
+  return printEdits(edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only } : edit)));
+}
+
+/** Reports expect a failed run's trace and states to end at the violation, even if the run went on. */
+function cutAtFailure(
+  { violation, unchecked, trace }: Simulation,
+  { states = [] }: RunOptions,
+): Pick<Run, "trace" | "whole"> {
+  if (violation !== undefined || unchecked === undefined) return { trace };
+  const last = states.findIndex(({ n }) => n >= unchecked.n);
+  if (last >= 0) states.splice(last, Infinity, { ...states[last], n: unchecked.n });
+  return { trace: trace.upTo(unchecked.n), whole: trace };
+}
+
+/** @param control the same run without stalls. If it doesn't pass either, the stalls aren't the cause. */
+function stallsToBlame({ events }: Trace, control: Run): Pick<RunOutcome, "stalls" | "stallAt"> {
+  if (control.outcome.verdict !== "pass") return {};
+  const stallAt = suspectStalls(events, control.trace.events).at(-1)?.stall.n;
+  return { stalls: describeStalls(events, control.trace.events), stallAt };
+}
+
+const NOT_REPEATED = "An extra run didn't pass at first, but passed when it was replayed.";
+
+/**
+ * Returns a failed run as its token plays it. If that passes, the verdict is `unknown`.
+ *
+ * @param played the simulation that failed. A long one may be returned as it is, with no CPU time of its own.
+ * @throws Error if the rerun passes and the failure was in shared realms
+ */
+export async function confirmFailure(
+  [loaded, scenario, seed, edits, options]: RunArguments,
+  played?: Simulation,
+): Promise<Run> {
+  const asked: RunArguments = [loaded, scenario, seed, edits, { ...options, skipsHash: false }];
+  if (played !== undefined && standsForReplay(played, edits, options))
+    return finishRun({ first: played, last: played }, cpuMs(), asked);
+  // Two traces of a heavy load may not fit in memory.
+  if (played !== undefined) discard(played.trace.events);
+  const run = await runOnce(...asked);
+  if (run.outcome.verdict !== "pass") return run;
+  if (options?.isShared) throw new Error(`${run.outcome.token} fails only in shared realms`);
+  return { ...run, outcome: { ...run.outcome, verdict: "unknown", reason: NOT_REPEATED } };
+}
+
+/**
+ * Whether a failed simulation can stand for its replay, which would take seconds. An error is always repeated, because
+ * a stack overflow depends on the process. An audit with a power cut starts from another run's events.
+ */
+function standsForReplay({ edited, trace, failure }: Simulation, edits: string, options?: RunOptions): boolean {
+  if (options?.isShared || trace.events.length <= LONG_EVENTS || failure?.law === submissionErrors.name) return false;
+  return edited.last("powerCut") === undefined && printEdits(edited.all) === edits;
+}
