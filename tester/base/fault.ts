@@ -1,3 +1,5 @@
+/** The errors that end a command without a verdict, through no fault of the submission. */
+
 /** An error in the kit or the machine, not in the submission. There is no verdict, and the exit code is 3. */
 export class KitFault extends Error {
   override readonly name: string = "KitFault";
@@ -17,7 +19,7 @@ export class MachineFault extends KitFault {
  */
 export class KitGap extends KitFault {}
 
-/** Follows a {@link KitGap}'s message in the commands for students. */
+/** The advice that the students' commands print after a {@link KitGap}'s message. */
 export const GAP_ADVICE = "If you can't resolve this, ask your instructor.";
 
 /** The run was canceled, because the user pressed Ctrl-C or its result is no longer needed. */
@@ -32,7 +34,10 @@ export class GivenUp extends Error {
 /** The kit's own suites set this variable, for themselves and for the commands that they start. */
 export const THROW_HIDDEN_ERRORS = "RAFTLAB_THROW_HIDDEN_ERRORS";
 
-/** Whether to throw an error that would only cost a user a detail of a report. A browser has no `process`. */
+/**
+ * Whether to rethrow an error that is normally swallowed, because it would only cost the user one detail of a report.
+ * The kit's own tests turn this on to find such bugs. A browser has no `process`.
+ */
 export function throwsHiddenErrors(): boolean {
   return typeof process !== "undefined" && process.env[THROW_HIDDEN_ERRORS] === "1";
 }

@@ -1,4 +1,7 @@
-/** Returns the index of the first value that is at least `wanted`, in an ascending list. */
+/**
+ * Binary search: returns the index of the first value that is at least `target` in an ascending list, or the list's
+ * length if there is none.
+ */
 export function firstFrom(sorted: ArrayLike<number>, wanted: number): number {
   let low = 0;
   let high = sorted.length;

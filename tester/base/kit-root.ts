@@ -1,3 +1,4 @@
+/** Finds the folder in which the kit is installed, and the project folder that its output goes to. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { BUILT } from "./outputs";

@@ -4,7 +4,7 @@ import type { Readable } from "node:stream";
 const NEW_LINE = 10;
 
 /**
- * Reads lines from an untrusted sender. A line longer than `maxBytes` closes the stream and calls `tooLong`, so the
+ * Reads lines from an untrusted sender. A line longer than `maxBytes` closes the stream and calls `onTooLong`, so the
  * sender can't exhaust the reader's memory.
  */
 export function readLines(from: Readable, maxBytes: number, line: (text: string) => void, tooLong: () => void): void {

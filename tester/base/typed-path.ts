@@ -1,3 +1,4 @@
+/** Reads and writes paths that the user typed, and reports a bad path as a usage error. */
 import { readTextFile } from "./platform/text-file";
 import { systemCode } from "./machine-error";
 import { UsageError } from "./usage-error";

@@ -1,3 +1,5 @@
+/** The error for invalid input from the user, and helpers that find the name to suggest after a typo. */
+
 /** Marks a UsageError. `instanceof` isn't enough, because each bundle has its own copy of the class. */
 const MARK = Symbol.for("raftlab.UsageError");
 
@@ -31,7 +33,7 @@ export function distance(a: string, b: string): number {
 /** Longer input is truncated before the comparison, which takes quadratic time. No valid name is this long. */
 const COMPARED_MAX = 100;
 
-/** Returns the name with the smallest edit distance from `wanted`. The first one wins a tie. */
+/** Returns the name with the smallest edit distance from `requested`. The first one wins a tie. */
 export function nearest(wanted: string, names: readonly string[]): string | undefined {
   const typed = wanted.slice(0, COMPARED_MAX);
   let best: string | undefined;

@@ -101,6 +101,10 @@ class Update {
     }
   }
 
+  /**
+   * Leaves the user's version of a file alone. If the kit's version has changed too, writes it next to it as
+   * `PATH.new`.
+   */
   private keep(path: string): KeptFile {
     const bytes = this.contents.get(path);
     if (bytes === undefined || sha256([bytes]) === this.before.get(path)) return { path };

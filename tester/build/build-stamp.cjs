@@ -22,7 +22,7 @@ const ENDINGS = ["", ".ts", ".js", ".json", "/index.ts", "/index.js"];
 const FILES = [
   "tsconfig.json",
   "package.json",
-  // The build keeps copies of these three for a package (installed/unpacked.ts).
+  // The build saves copies of these three files for the npm package (installed/unpacked.ts).
   "package-lock.json",
   ".gitignore",
   ".npmrc",

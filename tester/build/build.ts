@@ -1,6 +1,6 @@
 /**
- * The build script: `ts-node --transpile-only tester/build/build.ts WHAT...`. WHAT is a distribution or one output
- * file.
+ * The build script: `ts-node --transpile-only tester/build/build.ts WHAT...`. WHAT is a distribution (`kit`, `package`
+ * or `gradescope`) or one output file of base/outputs.ts.
  *
  * It isn't type-checked here, so that it starts quickly.
  */
@@ -20,7 +20,7 @@ function namesFor(word: string): OutputName[] {
 }
 
 async function build(kit: string, words: readonly string[]): Promise<void> {
-  // Taken first, so that an edit during the build leaves it stale.
+  // Read the state of the sources first, so that an edit during the build leaves the build stale.
   const state = sourceState(kit);
   await buildOutputs(kit, words.flatMap(namesFor), { sourcemap: "linked", sourcesContent: false });
   if (!words.includes("kit")) return;

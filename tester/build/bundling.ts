@@ -46,7 +46,7 @@ function replace({ path, contents }: OutputFile): void {
 /**
  * Builds these outputs in memory, without writing them. esbuild prints any errors in the sources.
  *
- * @param more extra esbuild options; any plugins in it run before the plugin that finds the labs
+ * @param extraOptions more esbuild options; any plugins in it run before the plugin that finds the labs
  * @param parts the lab parts to include
  * @throws Error if an output can't be built
  * @throws UsageError if a file in labs/ can't be added to its lab part

@@ -1,5 +1,6 @@
 /**
- * Hashes code while ignoring comments, formatting, line endings, types and file paths.
+ * Hashes the kit's code while ignoring comments, formatting, line endings, types and file paths. The hash tells whether
+ * stored results are still valid.
  *
  * A hash of the built files would regrade a class after every changed hint, comment or path, and would never match
  * between a handout and a course. Hashing a minified bundle would be simpler than hashing each source, but esbuild
@@ -52,7 +53,7 @@ export class CodeHasher {
   /**
    * Hashes `roots` and all their direct and indirect imports. A package is represented by its version.
    *
-   * @param counts whether to include an imported file; the imports of an excluded file aren't followed
+   * @param shouldInclude whether to include an imported file; the imports of an excluded file aren't followed
    */
   async hash(roots: readonly string[], counts: (file: string) => boolean): Promise<{ code: string; hints: string[] }> {
     const reached = new Map<string, HashedModule>();

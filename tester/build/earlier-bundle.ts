@@ -1,7 +1,11 @@
-/** Compares an autograder with the one that it replaces. A forgotten option, such as the salt, would change grades. */
+/**
+ * Compares the options of a new autograder zip with those of the one that it replaces. A forgotten option, such as the
+ * salt (the secret behind hidden seeds), would change grades.
+ */
 import { strFromU8, unzipSync } from "fflate";
 import { LANGUAGES } from "../submission/language-list";
 
+/** The files in which the bundles of the various platforms record their options. */
 const RECORDS = ["options", "autograder.py", "serverFilesCourse/raftlab/prairielearn-run.sh", "salt"];
 
 /** Returns a bundle's options with their values. A file that isn't a bundle has none. */

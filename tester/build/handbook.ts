@@ -1,6 +1,6 @@
 /**
- * Renders the students' pages as HTML. They keep their paths (`labs/2a/README.md` becomes `labs/2a/README.html`), so
- * their relative links and images still work.
+ * Renders the students' Markdown pages as HTML, for the handbook on the course's static site. They keep their paths
+ * (`labs/2a/README.md` becomes `labs/2a/README.html`), so their relative links and images still work.
  *
  * The site must work under any path that a university offers, and request nothing after a page has loaded. VitePress
  * needs the site's path at build time, and brings Vue and Vite. Eleventy has no search. Both would need our links and
@@ -52,7 +52,7 @@ export function handbookPages(readings: FolderContents): HandbookPage[] {
         .render(withoutFetching(text))
         .replace(/(<a href="(?!\w+:)[^"#]*)\.md(?=["#])/g, "$1.html")
         .replace(/<p>(<img src="([^"]+)" alt="([^"]*)">)<\/p>/g, (whole, image: string, link: string, alt: string) =>
-          // An image has no pause button, so an animation waits in a fold until the reader asks for it.
+          // An image has no pause button, so an animation stays collapsed until the reader opens it.
           readings.get(posix.join(posix.dirname(path), link))?.includes("@keyframes")
             ? `<details><summary>${alt}</summary>${image}</details>`
             : whole,

@@ -1,5 +1,6 @@
 /**
- * Computes the kit's hashes, once per build. docs/internals/architecture.md explains what they cover.
+ * Computes the kit's hashes, once per build. They identify the code and settings that a verdict depends on, so that a
+ * stored result is reused only while they are the same. docs/internals/architecture.md explains what they cover.
  *
  * The hashes of the lab parts and of the kit share a base:
  *
@@ -38,7 +39,7 @@ const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts"];
 /** Scenarios that no graded test uses: those for `explore`, the playground and students' own tests. */
 const UNGRADED_SCENARIOS = ["tester/course/explored.ts", "tester/course/by-hand.ts", "tester/course/own-scenario.ts"];
 
-/** Files that match JUDGING but don't affect grades. Anything that only they import is excluded too. */
+/** Files that match `VERDICT_MODULES` but don't affect grades. Anything that only they import is excluded too. */
 const NOT_AFFECTING_GRADES = [
   ...UNGRADED_SCENARIOS,
   "tester/run/coverage.ts",
@@ -174,7 +175,10 @@ function seedsOf(kit: string, parts: readonly LabFiles[], tests: VerdictSettings
     .sort();
 }
 
-/** Returns a lab part's tests that the settings give 0 points. Under older defaults, others play their audits. */
+/**
+ * Returns a lab part's tests that the settings give 0 points. They count for the hash because, under older defaults,
+ * other tests then take over their audits (extra runs with injected faults).
+ */
 function droppedIn(lab: string, tests: VerdictSettings["tests"] = {}): string[] {
   return Object.keys(tests)
     .filter((test) => test.startsWith(`${lab}/`) && tests[test]?.points === 0)

@@ -1,9 +1,9 @@
 /**
- * Derives the lock file of a handout or a bundle from the kit's, so that they install the tested versions.
+ * Derives the lock file of a handout or a grading bundle from the kit's package-lock.json, so that they install the
+ * tested versions. This needs no network.
  *
- * Writing it needs no network. A handout's has all of jest's dependencies,
- * including Babel, which only coverage and inline snapshots load. Leaving those out would save a third of the packages,
- * but breaks `jest --coverage` and `npm ls`.
+ * A handout's lock file has all of jest's dependencies, including Babel, which only coverage and inline snapshots load.
+ * Leaving those out would save a third of the packages, but breaks `jest --coverage` and `npm ls`.
  */
 
 /** npm's lock file, version 3. */
@@ -26,7 +26,7 @@ interface LockedPackage {
   peerDependenciesMeta?: Readonly<Record<string, { optional?: boolean }>>;
 }
 
-/** Returns the members of a record for which `isKept` is true. */
+/** Returns the members of a record whose key passes the test. */
 export function only<T>(record: Readonly<Record<string, T>>, isKept: (name: string) => boolean): Record<string, T> {
   return Object.fromEntries(Object.entries(record).filter(([name]) => isKept(name)));
 }
@@ -39,7 +39,7 @@ function pathOf(name: string, from: string, packages: LockFile["packages"]): str
   return pathOf(name, from.slice(0, Math.max(0, from.lastIndexOf("/node_modules/"))), packages);
 }
 
-/** Drops a package's `dev` flags, since it is now needed at run time. */
+/** Drops a package's `dev` flags, since the derived manifest needs it at run time. */
 function forRuntime({ dev: _, devOptional: __, ...locked }: LockedPackage): LockedPackage {
   return locked;
 }

@@ -1,4 +1,4 @@
-/** Chooses the protocol in which a command tests a submission. */
+/** Chooses the consensus protocol (Raft, one of its dialects, or another) under which a command tests a submission. */
 import { existsSync, realpathSync } from "node:fs";
 import { UsageError } from "../base/usage-error";
 import { defaultProtocol, protocolOfLab, runsOnAnyReplica } from "../course/registry";

@@ -1,4 +1,7 @@
-/** Parses the arguments that select runs: tokens, seeds and protocols. */
+/**
+ * Parses and checks the command-line arguments that select runs: seeds, protocols, and tokens (the text that replays a
+ * run, such as `2a/initial-election/7`).
+ */
 import { existsSync, lstatSync } from "node:fs";
 import { join } from "node:path";
 import { isReadableArchive } from "../submission/file-name";

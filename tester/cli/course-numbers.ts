@@ -1,6 +1,6 @@
 /**
- * Handles submissions in another language, written for a course that numbers its labs differently and lacks some of
- * ours.
+ * Supports submissions in another language, such as Go, that were written for another course. Each edition of that
+ * course may number its labs differently (its Lab 3A may be our 2A), and may lack some of ours.
  */
 import { existsSync, realpathSync } from "node:fs";
 import { KitGap } from "../base/fault";

@@ -10,7 +10,7 @@ import { widthOf } from "../report/terminal/width";
 import { EXIT } from "../run/outcome";
 import { sayAside, whenPrinted } from "./say";
 
-/** Prints the error and returns its exit code. */
+/** Prints an error as a short message, and returns the exit code for it. */
 export function explain(error: unknown): number {
   // Commander has already printed its message. For --help and --version, the exit code is 0.
   if (error instanceof CommanderError) return error.exitCode;
@@ -45,7 +45,8 @@ function onlyLists([command = "help", ...rest]: readonly string[]): boolean {
 }
 
 /**
- * Handles a closed standard output (`| head`). The command exits, unless `continues` says that it has files to write.
+ * Handles a closed standard output (`| head`). The command exits, unless `shouldContinue` says that it has files to
+ * write.
  */
 export function watchOutput(continues: () => boolean): void {
   // If standard error is closed, there is nowhere to report that.

@@ -26,10 +26,14 @@ const LOGGED_MAX = 5_000_000;
 /** Matches the path of a live run's recording, which can be given instead of a token. Captures the base name. */
 const RECORD = /^.*?([^/\\]+)\.jsonl$/;
 
-/** Turns a token into a file name, without an extension. The name is also valid on Windows. */
+/**
+ * Turns a token (the text that replays a run) into a file name, without an extension. The name is also valid on
+ * Windows.
+ */
 export function fileNameOf(token: string): string {
   const name = token.replace(RECORD, "$1").replace(/[^\w.+=-]/g, "-");
-  // A counterexample's steps would say nothing in a name.
+  // Leave out a counterexample's encoded steps (the `+y` part), which mean nothing in a file name. The hash keeps the
+  // name unique.
   const start = name.replace(/\+y.*/, "+y").slice(0, NAME_MAX);
   return start === name ? name : `${start}-${sha256([token]).slice(0, 8)}`;
 }

@@ -1,3 +1,4 @@
+/** Handles Ctrl-C for long commands, so that they can stop their work and still print partial results. */
 import { EXIT } from "../run/outcome";
 
 /**

@@ -1,4 +1,7 @@
-/** Saves the program behind a failed run, so that it can be compared with the code after an edit. */
+/**
+ * Saves the compiled program behind a failed run, so that it can be compared with the code after the student edits it.
+ * Also prunes the folder of failures.
+ */
 import { readFileSync, rmSync, statSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
@@ -20,7 +23,7 @@ export interface KeptFailure {
   program: Program;
 }
 
-/** The extension of the file that lists a submission's kept runs. */
+/** The extension of the file that lists a submission's saved runs. */
 export const KEPT_TOKENS = ".kept";
 
 export function failuresFolder(): string {
@@ -72,7 +75,8 @@ export function keepFailure(impl: string, { verdict, shown, smaller }: FailedRun
 }
 
 /**
- * The maximum number of files to keep. It applies separately to programs, to pages plus logs, and to kept runs.
+ * The maximum number of files to retain. It applies separately to programs, to pages plus logs, and to lists of saved
+ * runs.
  */
 const KEPT_MAX = 100;
 const PAGE = /\.(html|log)$/;
@@ -90,7 +94,7 @@ function oldest(folder: string, names: readonly string[]): string[] {
 
 /**
  * Deletes the pages and logs of seeds that now pass, including their edited runs. The files of other failures stay,
- * even if they weren't rerun, except for the oldest ones beyond `KEPT_MAX`. Disk errors are ignored.
+ * even if they weren't rerun, except for the oldest ones beyond `FILES_MAX`. Disk errors are ignored.
  *
  * @param failing the token of a run that still fails, even if its seed passes
  */

@@ -19,7 +19,7 @@ import type { PenalizedRun, TestScore } from "../score/test-score";
 
 export interface LatestResult {
   verdict: Verdict;
-  /** The hash of the sources when the test ran; see {@link codeIn}. */
+  /** The hash of the sources when the test ran; see {@link hashSources}. */
   code: string;
   /** The hash of the compiled program that ran. It is missing from files written by older versions. */
   compiled?: string | undefined;
@@ -33,6 +33,7 @@ export interface LatestResult {
    * next.
    */
   share?: number;
+  /** What the result still lacks before its score is final, such as more runs or audits. */
   lacks?: TestScore["lacks"];
   /** The seed that failed, if any. */
   failedSeed?: number | undefined;
@@ -67,8 +68,8 @@ export function latestResults(impl: string, project = projectRoot()): Readonly<R
 }
 
 /**
- * The scale's spare seeds depend on all tests of a lab part, so a suite with only some of them can't settle a test's
- * share.
+ * Returns what a test's score still lacks. Under the scoring scale, a test's spare seeds depend on all tests of its lab
+ * part, so a suite with only some of them can't settle the test's share.
  */
 function lacksOf({ lab, lacks, verdict }: ScenarioResult, suite: readonly ScenarioResult[]): TestScore["lacks"] {
   const hasRun = (name: string): boolean => suite.some((each) => each.lab === lab && each.scenario === name);

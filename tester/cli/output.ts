@@ -1,3 +1,7 @@
+/**
+ * Sets up the output of the commands that run tests: the terminal report with everything that it needs to know about
+ * the course, and the files that options such as `--json` request.
+ */
 import { writeFileSync } from "node:fs";
 import { marksText } from "../report/terminal/marks";
 import { pageParts } from "../report/page-parts";
@@ -45,7 +49,7 @@ export interface Screen {
   footer?: Shown | undefined;
   /** The number of lab parts that run. Each part after the first needs one more row, for its points. */
   parts: number;
-  /** Whether kept runs are played. One that fails needs a row that says so. */
+  /** Whether saved runs from earlier failures are replayed. One that fails needs a row that says so. */
   hasKept?: boolean;
   /** The protocol that runs. A `todo` in its files may be mentioned above the failure. */
   protocol: string;

@@ -1,4 +1,7 @@
-/** Tells a student that a pass at home isn't her grade, and how to rehearse that and check her files. */
+/**
+ * Writes the advice that follows a passed lab part. A local pass isn't a grade, because the grader may use other seeds,
+ * so it offers `rehearse`, which tries some, and `submit-check`, which checks the files to submit.
+ */
 import { line, type Shown } from "../base/text/shown";
 import { defaultLabs, protocolOfLab } from "../course/registry";
 import { rehearseCommand, submitCheckCommand } from "../report/run-commands";

@@ -1,4 +1,7 @@
-/** Reminds a student of what the kit can't check in her language, once for each lab part, when it first passes. */
+/**
+ * Reminds a student of what the kit can't check in the submission's language. The reminder appears once for each lab
+ * part, when that part first passes.
+ */
 import { join } from "node:path";
 import { projectRoot } from "../base/kit-root";
 import { unlessRefused } from "../base/machine-error";

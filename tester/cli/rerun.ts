@@ -1,4 +1,7 @@
-/** Reruns the run that a token names. */
+/**
+ * Reruns the run that a token (its replay text, such as `2a/initial-election/7`) names, for commands such as `replay`
+ * and `hint`.
+ */
 import { runSuite } from "../run/suite-in-children";
 import type { ChooseDelivery } from "../run/debugger/in-process";
 import type { Program } from "../engine/runtime/program";
@@ -18,7 +21,7 @@ export function seedsOf({ run }: ChosenRun): SeedChoice {
   return { kind: "range", first: run.seed, last: run.seed };
 }
 
-/** Reruns a token's run in a monitored child process, and keeps its trace even if it passes. */
+/** Reruns a token's run in a monitored child process, and retains its trace even if it passes. */
 export async function runAgain(
   chosen: ChosenRun,
   impl: string,

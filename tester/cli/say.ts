@@ -23,11 +23,15 @@ export function endPage(): Shown | undefined {
   return rest;
 }
 
-/** A report can fit itself into these rows, so that its best parts are on the first page. */
+/**
+ * Returns the rows that are left on the current page. A report can fit itself into them, so that its best parts are on
+ * the first page.
+ */
 export function rowsLeft(): number {
   return page?.rowsLeft ?? Infinity;
 }
 
+/** Prints a line to standard output. */
 export function say(text: Shown): void {
   print(line`${text}\n`);
 }
@@ -37,7 +41,7 @@ export function sayWrapped(text: Shown): void {
   say(fitToWidth(text, widthOfOutput()));
 }
 
-/** Prints a line to standard error, and remembers it for {@link takeAsides}. */
+/** Prints a line to standard error, and remembers it for {@link takeStderrLines}. */
 export function sayAside(text: Shown): void {
   asides = [...asides, text].slice(-SCREEN_ROWS);
   printAside(line`${text}\n`);

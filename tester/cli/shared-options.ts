@@ -14,6 +14,7 @@ export function jobsOf(what: string): Flag {
   return ["--jobs <n>", `number of ${what} in parallel (default: one per core, at most ${JOBS_DEFAULT_MAX})`];
 }
 
+/** Commander's parser for a repeatable option. It gathers the values in a list. */
 export function collect(value: string, before: string[] = []): string[] {
   return [...before, value];
 }

@@ -41,7 +41,10 @@ export class SuiteOutput extends TerminalReport {
     });
   }
 
-  /** Names the broken law at once, in a row that the failure's report replaces. */
+  /**
+   * Called when a failure's report must wait for a second build of the program. Names the broken law at once, in a row
+   * that the report later replaces.
+   */
   rebuilding({ lab, scenario, violation }: RunOutcome): void {
     if (this.firstToFix !== undefined || violation === undefined) return;
     const text = line`Broken law: ${shownLine(violation.title)}, in ${shownLine(lab)}/${shownLine(scenario)} …`;
@@ -63,7 +66,10 @@ export class SuiteOutput extends TerminalReport {
     super.early(withRunReport(failure));
   }
 
-  /** On one screen, a kept failure is shown at once. In a long report it comes last, where it won't scroll away. */
+  /**
+   * Receives a saved run from an earlier command that still fails. In a one-screen report it is shown at once. In a
+   * long report it comes last, where it won't scroll away.
+   */
   kept(failure: ScenarioResult): void {
     if (this.keptFailure !== undefined || this.firstToFix !== undefined) return;
     this.keptFailure = failure;

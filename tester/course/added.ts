@@ -66,7 +66,7 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
       part[field],
       openNames,
     );
-  // An error in the kit's own law isn't the course's.
+  // Guard only the course's own laws, since an error in the kit's law must not be blamed on the course.
   const listed = (law: Law): Law => (law === keyValueLaw ? law : guardLaw(law, `labs/${found.lab}/lab.ts`));
   return {
     ...part,
@@ -96,7 +96,7 @@ function apportion(weights: readonly number[], total: number): number[] {
  * give points but drop no test, and neither an added test nor a scope changes the list, nothing is rescaled.
  *
  * @param isScoped whether a scope has changed the list of tests
- * @param elsewhere the points of the hidden tests, if a handout leaves some out
+ * @param omittedPoints the points of the hidden tests, if a handout leaves some out
  */
 export function withSharedPoints<T extends ScenarioDefinition>(
   tests: readonly T[],

@@ -62,8 +62,8 @@ export function handSetupOf(part: LabPart, servers: number): ClusterSetting {
 }
 
 /**
- * Returns the by-hand scenario with this name, if any. It plays the moves in the run's edits, or `given` if there are
- * none.
+ * Returns the by-hand scenario with this name, if any. It plays the moves in the run's edits, or `defaultMoves` if
+ * there are none.
  */
 export function byHandIn(part: LabPart, name: string, given: readonly Move[] = []): ScenarioDefinition | undefined {
   const servers = serversByHand(name);

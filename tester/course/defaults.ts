@@ -1,7 +1,7 @@
 /**
- * The defaults that each release changed. A course names a release in its setting `defaults`, and doesn't get the
- * changes of later ones. This file resolves that name into plain settings, and no other code compares releases. A new
- * demand or a new way to score needs a row here. The correction of a false verdict doesn't.
+ * The defaults that each release of the kit changed. A course names a release in its setting `defaults`, and doesn't
+ * get the changes of later ones. This file resolves that name into plain settings, and no other code compares releases.
+ * A new demand or a new way to score needs a row in `NEW_DEFAULTS`. The correction of a false verdict doesn't.
  *
  * An upgrade must not add demands that a running course's handout doesn't state. A switch for each demand would pile
  * up, so a course has one number, like a Rust crate's edition. The kit's hash covers it. It holds back only defaults,
@@ -64,7 +64,7 @@ export function resolveDefaults({ defaults = LAST_UNRECORDED, scope = "auto", ..
     scope,
     continuations,
     safetyCap,
-    /** The rows that the course doesn't get. A lab part leaves out its additions for them. */
+    /** The rows of `NEW_DEFAULTS` that the course doesn't get. A lab part leaves out its additions for them. */
     laterRows,
     /** The scope of grades and handouts. With `auto`, the submission's language decides. */
     gradedScope: scope === "auto" && !has("same-tests") ? "all" : scope,
@@ -86,7 +86,7 @@ export function resolveDefaults({ defaults = LAST_UNRECORDED, scope = "auto", ..
     pinsCompilers: has("same-tests"),
     /** Whether a law that the course's own tests don't check costs a lab part only once. */
     listsUnchecked: has("unchecked-laws"),
-    /** Whether walks demand every requirement, in every healthy shape and at every size. */
+    /** Whether walks check every requirement of the README, under every kind of healthy network and at every size. */
     hasWideWalks: has("wide-walks") && continuations,
   } as const;
 }

@@ -1,4 +1,7 @@
-/** Checks which lab parts are available to a submission that was written for another course's skeleton. */
+/**
+ * Checks which lab parts are available to a submission that was written for another course's skeleton. An edition
+ * describes one version of such a skeleton.
+ */
 import type { CourseEdition } from "../submission/language";
 import { labNames, labPart, scenariosOf } from "./registry";
 import { roleInterface } from "./roles";

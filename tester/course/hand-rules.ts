@@ -1,6 +1,6 @@
 /**
- * The name and the allowed moves of the by-hand scenario. The playground's page imports this file without the
- * simulator.
+ * The name and the allowed moves of the by-hand scenario, in which a user of the playground injects each fault and
+ * command with a click. The playground's page imports this file without the simulator.
  */
 import type { OperationSignature } from "../engine/runtime/entries";
 import type { Move } from "../engine/trace/moves";

@@ -1,4 +1,7 @@
-/** Builds a law from a lab's event handlers. */
+/**
+ * Builds a law, an invariant that is checked against every event of a run, from the event handlers that a lab's author
+ * writes.
+ */
 import { isUsageError, UsageError } from "../base/usage-error";
 import { nameOf, type Group, type EventData, type NodeId } from "../engine/trace/event";
 import { groupsIn } from "../engine/trace/groups";

@@ -73,7 +73,10 @@ export interface LabDefinition {
   walks?: Readonly<Record<string, number>>;
   /** @deprecated The old name of `walks`. */
   searched?: Readonly<Record<string, number>>;
-  /** How many times the part plays its continuations, each time with other random choices. The default is 1. */
+  /**
+   * How many times the part plays its continuations (audits with scripted faults), each time with other random choices.
+   * The default is 1.
+   */
   continuationRounds?: number;
   /** @deprecated The old name of `continuationRounds`. */
   sequels?: number;
@@ -88,11 +91,17 @@ export interface LabDefinition {
    * number.
    */
   teaches?: Readonly<Record<string, "build" | number>>;
-  /** @internal The tests whose lone server gets an audit with stalls, each with the operations for that. */
+  /**
+   * @internal The tests whose lone server gets an audit that delays single threads, each with the client operations
+   * that race in it.
+   */
   races?: Readonly<Record<string, Race>>;
   /** @internal What its README requires after any faults, beside progress. Its walks demand that too. */
   requires?: readonly OptionalRequirement[];
-  /** @internal What a row of defaults.ts changes in this part. A course with older defaults doesn't get it. */
+  /**
+   * @internal What later releases change in this part, by row of defaults.ts. A course with older defaults doesn't get
+   * it.
+   */
   additions?: readonly Addition[];
 }
 
@@ -101,7 +110,7 @@ export interface LabDefinition {
  *   law or a test replaces one of the same name.
  */
 export interface Addition extends Pick<LabDefinition, "service" | "scenarios" | "walks" | "laws" | "requires"> {
-  /** The row's name. */
+  /** The name of the row in defaults.ts that introduced it. */
   since: string;
 }
 
@@ -134,7 +143,10 @@ export interface LabPart
   races?: Readonly<Record<string, Race>>;
   /** @internal */
   requires?: readonly OptionalRequirement[];
-  /** @internal The tests of its steps that must be files. A copy of this part may drop any of the others. */
+  /**
+   * @internal The tests that its lab steps name but its definition doesn't list, each with its step's number. They must
+   * exist as files. A copy of this part may drop any of the others.
+   */
   unlistedInSteps?: Readonly<Record<string, number>>;
   /** The name of its service, or `raft` if it has none. */
   role: Role;

@@ -1,4 +1,4 @@
-/** Defines a step of a lab part's order of work. */
+/** Defines a lab step: one stage in the order in which a student should work through a lab part. */
 import { UsageError } from "../base/usage-error";
 import { checkDefinition, NAME, optional, TEXT, TITLE, type FieldRule } from "./definition";
 

@@ -1,4 +1,7 @@
-/** Applies the token edit `y`, which replaces a test's steps with a list. The test gives its settings and its laws. */
+/**
+ * Turns a test into one that plays an explicit list of steps, such as a counterexample, instead of its own script. The
+ * list comes from the edit `y` in the run's token. The test still supplies its settings and its laws.
+ */
 import { counted } from "../base/text/counted";
 import { engineOf } from "../engine/cluster/cluster";
 import { layoutOf } from "../engine/cluster/layout";
@@ -11,7 +14,7 @@ import { traitsOf } from "./test-traits";
 import { isWalkable, walkDimensionsOf, WITH_CLERKS } from "./walks";
 import { SERVERS_MAX } from "../engine/trace/edit";
 
-/** A list may do what the test does, or a walk or an audit of it. */
+/** Returns the steps that a list may take: whatever the test does, or a walk or an audit of it. */
 function rulesOf(test: Scenario): StepRules {
   const { abilities, service, hasWalks } = { ...test, ...test.walkable };
   const faults = faultsOf(test);
@@ -55,7 +58,10 @@ export function listedTest(test: Scenario, playback: Playback): Scenario {
   };
 }
 
-/** Returns a sentence if {@link listedTest} has refused the list's size. With another size, its steps prove nothing. */
+/**
+ * Returns a sentence if {@link withStepList} has refused the list's cluster size. With another size, its steps prove
+ * nothing.
+ */
 export function whyUnplayable({ list, servers }: Scenario): string | undefined {
   if (list === undefined || list.servers === servers) return undefined;
   return `This counterexample has ${counted(list.servers, "server")}, which this course doesn't allow in this test.`;

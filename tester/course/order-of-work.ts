@@ -1,4 +1,7 @@
-/** Looks up the steps of the current course's lab parts, and sorts tests by them. */
+/**
+ * Looks up the lab steps of the current course, the stages in which a student should work through each lab part, and
+ * sorts tests by them.
+ */
 import { labsIn } from "./choose-tests";
 import type { LabStep } from "./lab-step";
 import { isLab, labPart, scenariosOf } from "./registry";

@@ -1,4 +1,7 @@
-/** Looks up the lab parts and the tests of the current course by name. */
+/**
+ * Looks up the lab parts and the tests of the current course by name. It applies the course's settings and its scope,
+ * which limits the tests to what a known course requires.
+ */
 import { getOrInsert } from "../base/get-or-insert";
 import { baseProtocolOf } from "../protocols/base-protocol";
 import type { TestSettings } from "../settings";
@@ -32,7 +35,8 @@ export function isLab(name: string): boolean {
 }
 
 /**
- * Applies an addition if the course has its default. The course's own tests stay last, and win if a name is the same.
+ * Applies what a later release added to a lab part, unless the course keeps older defaults. The course's own tests stay
+ * last, and win if a name is the same.
  */
 function withAddition(part: LabPart, addition: Addition): LabPart {
   const { since, service = part.service, walks, scenarios, laws, requires } = addition;
@@ -134,7 +138,9 @@ export function useScope(name: string | undefined): void {
   chosenScope = name;
 }
 
-/** @param usual the scope of the usual course of a submission's language, which applies if the language decides */
+/**
+ * @param languageScope the scope of the usual course of a submission's language, which applies if the setting is `auto`
+ */
 export function currentScope(usual = "all"): string {
   const { scope, gradedScope } = currentCourse();
   return chosenScope ?? (gradedScope === "auto" ? usual : scope);
@@ -177,6 +183,7 @@ export function inheritedFields(lab: string, name: string, part = labPart(lab)) 
 /** The tests of a lab part under one scope. Only those in `counted` are worth points. */
 interface Tests {
   counted: readonly Scenario[];
+  /** The tests that require more than the scope allows. */
   beyond: readonly Scenario[];
   /** The tests that exist only under another scope. Their tokens still replay. */
   foreign: readonly Scenario[];

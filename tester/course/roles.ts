@@ -1,4 +1,7 @@
-/** Looks up the interface that a submission must implement for a role. */
+/**
+ * Looks up the interface that a submission must implement for a role. A role is `raft`, or the name of a service that
+ * runs on Raft, such as `kv`.
+ */
 import { UsageError } from "../base/usage-error";
 import { filesOf, type RoleInterface, type ServiceInterface } from "../engine/runtime/entries";
 import type { Role } from "../engine/trace/event";

@@ -1,5 +1,5 @@
 /**
- * The parts of a token, which identify one run of one scenario.
+ * The parts of a token, the text that replays one run of one scenario, such as `2a/initial-election/7`.
  *
  * A run that shrinking or searching has found must replay like any other, so its token carries its edits. For example,
  * `f3` skips the third fault, and `m0-1.17` exempts message 17 from S0 to S1. No character in an edit is special to a

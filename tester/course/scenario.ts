@@ -1,4 +1,4 @@
-/** Defines a scenario: the settings and steps of one test. */
+/** Defines a scenario: the settings and the script of one test. */
 import type { Goal } from "../laws/goals/goal";
 import type { Law } from "../laws/law";
 import { BEHAVIORS, type Behavior } from "../laws/behaviors";
@@ -99,7 +99,7 @@ export interface ScenarioContext {
 export interface ScenarioDefinition extends ScenarioData {
   /** The title that students see: `initial election`. */
   title: string;
-  /** The test's steps. */
+  /** The test's script. */
   body: (context: ScenarioContext) => Promise<void>;
   /** @internal A counterexample, which is played instead of `body`. */
   list?: StepList;
@@ -109,22 +109,28 @@ export interface ScenarioDefinition extends ScenarioData {
   isHidden?: true;
 }
 
-/** The actions that generated runs, such as audits and walks, may take in a lab part. */
+/**
+ * The actions that extra runs may take in a lab part. An extra run is an audit, which injects faults into a replay of a
+ * passing run, or a walk, which injects random faults from the start.
+ */
 export interface Abilities {
   isAudited: boolean;
   mayStart: boolean;
   mayCrash: boolean;
-  /** How many times the lab part plays its continuations, or 0 if the course disables them. */
+  /**
+   * How many times the lab part plays its continuations (audits with scripted faults), or 0 if the course disables
+   * them.
+   */
   continuationRounds: number;
-  /** @internal Whether the ends of the READMEs' ranges are tested, and whether that includes heavy loads. */
+  /** @internal Whether the ends of the READMEs' ranges are tested. */
   hasRanges?: boolean | undefined;
-  /** @internal */
+  /** @internal Whether runs may put heavy loads on the servers. */
   hasLoads?: boolean | undefined;
   /** @internal Whether new walks draw requirements, shapes and sizes. A token's own version decides what it plays. */
   hasWideWalks?: boolean | undefined;
-  /** @internal */
+  /** @internal What the lab part's README requires after any faults, besides progress. */
   requires?: readonly OptionalRequirement[] | undefined;
-  /** Whether a failed audit with stalls counts. If not, it is only reported. */
+  /** Whether a failed audit with stalls (delays of single threads) counts. If not, it is only reported. */
   stallsCount?: boolean | undefined;
   /** @internal Set if the test's lone server gets an audit with stalls. */
   race?: Race | undefined;

@@ -12,7 +12,7 @@ export interface LabScope {
   /** The cluster sizes that random walks and shrunk runs may use. By default any size is allowed. */
   servers?: readonly number[];
   /**
-   * Whether a client's repeated request requires more than the course does. Audits then repeat none, and `raftlab
+   * Whether repeating a client's request would require more than the course does. Audits then repeat none, and `raftlab
    * search` plays walks only with the settings of a test that has them.
    */
   walksGoBeyond?: boolean;

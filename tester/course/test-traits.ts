@@ -1,4 +1,7 @@
-/** Derives from a test's settings what a story may do in it. */
+/**
+ * Derives a test's traits from its settings. They tell a story (a scripted sequence of faults that follows the test in
+ * an extra run) what it may do there, such as crash servers or repeat requests.
+ */
 import { baseProtocolOf } from "../protocols/base-protocol";
 import { protocolOf } from "../protocols/protocols";
 import type { Subject, TestTraits } from "../stories/test-traits";

@@ -12,7 +12,9 @@ export const AUDITED_QUICK_SEEDS = 3;
 /** The number of seeds on which a test tries to reach its goals. */
 export const ATTEMPTS = 4;
 
-/** The most seeds that a test runs under the scale (run/order/spare-seeds.ts). */
+/**
+ * The most seeds that a test runs when its points are proportional to the seeds that pass (run/order/spare-seeds.ts).
+ */
 export const SEEDS_MAX = 24;
 
 /**
@@ -48,7 +50,7 @@ export interface SeedSchedule {
    * A public seed that runs only after a hidden one has failed, in the hope of a failure that the student can replay.
    */
   afterFailure?: number | undefined;
-  /** Under the scale, the test takes further seeds from this list, in order. It skips those that have run. */
+  /** With proportional scoring, the test takes further seeds from this list, in order. It skips those that have run. */
   spares?: readonly number[] | undefined;
 }
 

@@ -1,3 +1,4 @@
+/** Formats and parses tokens. A token is the text that replays a run. */
 import { protocolOfLab } from "./registry";
 import type { RunName } from "./run-name";
 import { tokenIn } from "./scenario";

@@ -1,6 +1,9 @@
 /**
- * Applies the token edit `g`, which replaces a test's steps with a walk: a run from the generator, with the test's
- * settings.
+ * Turns a test into a walk: an extra run that keeps the test's settings, but replaces its script with random faults.
+ * The edit `g` in a run's token asks for this.
+ *
+ * A walk may be large in one dimension, such as the length of the log or of an outage, up to the end of that
+ * dimension's allowed range.
  */
 import { counted } from "../base/text/counted";
 import { engineOf } from "../engine/cluster/cluster";
@@ -21,12 +24,12 @@ import type { Schedule } from "../stories/generator/moves";
 /** What a walk with clerks may do. The network itself refuses to repeat a request where the test forbids it. */
 export const WITH_CLERKS = { survivesCrashes: true, outlastsFaults: true } as const;
 
-/** The size of the tester's snapshots in every other walk. Some programs send them in pieces. */
+/** The size of the tester's snapshots in half of the walks. Some programs send them in pieces. */
 const LARGE_SNAPSHOT_BYTES = 2_500;
 
 const walkAlone: AroundWalk = ({ cluster }, walk) => walk(cluster.servers);
 
-/** Whether a walk can replace this test's steps. Only the lab knows how to start a service with groups. */
+/** Whether a walk can replace this test's script. Only the lab knows how to start a service with groups. */
 export function isWalkable({ walkable, groups, aroundWalk }: Scenario): boolean {
   return groups === undefined ? walkable?.hasWalks === true : aroundWalk !== undefined;
 }
@@ -41,8 +44,8 @@ export function walkDimensionsOf(test: Scenario): DimensionName[] {
 }
 
 /**
- * Returns those whose ends every grade reaches. Under a service, stories reach the heavy ends for less. With snapshots,
- * the log never gets long, and an outage is as in the parts before.
+ * Returns the dimensions that every grade walks to the end of their range. Under a service, stories reach the heavy
+ * ends more cheaply. With snapshots, the log never gets long, and earlier lab parts have tested long outages.
  */
 export function walkedEndsOf(test: Scenario): DimensionName[] {
   const skipped: DimensionName[] = traitsOf(test).compacts ? ["log", "outage"] : [];

@@ -23,7 +23,8 @@ module.exports = class KitSequencer extends LabSequencer {
   }
 
   /**
-   * jest starts with the suites that failed or took longest last time. A fresh clone has no last time.
+   * jest starts with the suites that failed or took longest in its previous run. A fresh clone has no previous run, so
+   * it uses the stored times.
    *
    * @param {Test[]} tests
    */

@@ -1,4 +1,7 @@
-/** Plans a run from the stored times of the suites. It is plain JavaScript, because jest loads it untransformed. */
+/**
+ * Orders the kit's jest suites and splits them into shards, by their stored run times. It is plain JavaScript, because
+ * jest loads it untransformed.
+ */
 const { join, relative } = require("node:path");
 
 const KIT = join(__dirname, "..", "..");

@@ -1,9 +1,13 @@
-/** Names the servers that the tester had taken out of the cluster at some event. */
+/**
+ * Tells a failure report which servers the tester's faults had taken out of the cluster (crashed, paused or cut off) at
+ * a given event of the trace.
+ */
 import { groupBy } from "../base/group-by";
 import { listed } from "../base/text/shown";
 import { Links } from "../engine/net/links";
 import { nameIn, nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 
+/** How a server is absent after each kind of event. `""` means that it is running. */
 const STATES: Partial<Record<TraceEvent["kind"], string>> = {
   boot: "",
   resume: "",
@@ -57,7 +61,10 @@ export function absentAmong(servers: readonly NodeId[], events: readonly TraceEv
   );
 }
 
-/** A history is checked when the run ends, which may be long after the time of its violation. */
+/**
+ * Returns the number of the last event at or before a violation's time. That isn't always `n`: the clients' history is
+ * checked when the run ends, which may be long after the violation.
+ */
 export function eventOfViolation(events: readonly TraceEvent[], { n, atUs }: { n: number; atUs: number }): number {
   return events.findLastIndex((event) => event.n <= n && event.atUs <= atUs);
 }

@@ -1,3 +1,8 @@
+/**
+ * The types of a diagnosis: what the trace of a failed run shows about its cause. A law is an invariant that the tester
+ * checks, and it decides the verdict. A diagnosis only explains that verdict, by naming the protocol rules that a
+ * server broke and by listing facts and key events.
+ */
 import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import type { Violation } from "../laws/violation";
@@ -8,7 +13,7 @@ export interface Rule {
   words: string;
   /** The section of the paper that states the rule. */
   source: string;
-  /** The method that `words`, or a finding of this rule, names by a bare word. */
+  /** The method that `words`, or a finding of this rule, names by a bare word such as `start`. */
   method?: Violation["method"];
 }
 
@@ -60,7 +65,7 @@ export interface Fact {
   kind: string;
   /** A whole sentence: `No server ever asked for a vote.` */
   text: string;
-  /** The nodes whose code a frame may show. The first is the one that acted. */
+  /** The nodes whose source code the report may show. The first is the one that acted. */
   nodes?: NodeId[] | undefined;
   /**
    * The events that it is about, most relevant first. If something has stopped, they are the end and the last time it
@@ -77,6 +82,7 @@ export interface Fact {
 /** A fact without its kind, or a clause of a finding. */
 export type Observation = Omit<Fact, "kind">;
 
+/** One line of the report's narrative: an event that led to the violation, described in `text`. */
 export interface KeyEvent {
   n: number;
   atUs: number;
@@ -118,12 +124,13 @@ export interface Explanation {
   /** A sentence for each part of the submission's messages or saved state that the tester can't read. */
   hidden: string[];
   /**
-   * For a layered service: a sentence that says whether the replica or the service is at fault, or `""` if that is
-   * unknown.
+   * For a service built on top of replicas, such as a key/value store: a sentence that says whether the replica or the
+   * service is at fault, or `""` if that is unknown.
    */
   layer?: string | undefined;
 }
 
+/** An explanation, plus advice on what to read or run next. */
 export interface Diagnosis extends Explanation {
   /** The README section to read, such as `labs/2a/README.md, "Hints", 7`, or `""` for none. */
   readAgain: string;
@@ -133,7 +140,10 @@ export interface Diagnosis extends Explanation {
 
 /** A protocol's diagnosis. Both functions are pure, so they also work on a trace that was read from a file. */
 export interface Explainer {
-  /** Explains a failed run. The trace ends at the violation. `states` comes from an inspected replay of that run. */
+  /**
+   * Explains a failed run. The trace ends at the violation. `states` holds the servers' fields, as recorded by an
+   * inspected replay of that run.
+   */
   diagnose(events: readonly TraceEvent[], violation: Violation, states?: readonly Inspected[]): Explanation;
   /** Lists the rules that a run certainly broke, whatever its verdict. A correct program breaks none. */
   brokenRules(events: readonly TraceEvent[], states?: readonly Inspected[]): Broken[];

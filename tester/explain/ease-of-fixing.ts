@@ -1,7 +1,10 @@
 /** Orders failures by how easy they are to fix, for the terminal and for a student's page alike. */
 import type { Failure } from "./run-report";
 
-/** How much a report says, from the least to the most. A cause is a proven rule, or a line that threw. */
+/**
+ * How much a report says about a failure, from the least to the most: only the law that was violated, a clue, or the
+ * cause. A cause is a rule that was certainly broken, or a line that threw.
+ */
 export const CLARITIES = ["law", "clue", "cause"] as const;
 export type Clarity = (typeof CLARITIES)[number];
 
@@ -12,12 +15,17 @@ export function clarityOf(failure: Failure | undefined): Clarity {
   return (origin ?? storm ?? facts.at(0)) === undefined ? "law" : "clue";
 }
 
-/** What makes a failure easy or hard to fix, the weightiest first. The optional fields matter only in a grade. */
+/**
+ * What makes a failure easy or hard to fix, the most important trait first. The optional fields matter only in a grade.
+ */
 export interface FailureTraits {
   hasNoPoints?: boolean;
   cannotReplay?: boolean;
   isExtraRun: boolean;
-  /** The terminal gets to seed 1 first anyway. */
+  /**
+   * Set if the run's seed isn't 1. A failure on seed 1 is preferred, because the student's terminal runs that seed
+   * first.
+   */
   isLaterSeed?: boolean;
   isOwnError: boolean;
   clarity: Clarity;

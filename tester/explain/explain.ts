@@ -1,6 +1,6 @@
 /**
- * The commands' only entry point to the diagnosis. They explain a result here, and then pass it to report/ for
- * printing.
+ * Builds the report on a run, including the diagnosis of why it failed. This is the commands' only entry point to the
+ * diagnosis: they explain a result here, and then pass it to report/ for printing.
  */
 import { line, shown } from "../base/text/shown";
 import { secondsOf, type TraceEvent } from "../engine/trace/event";
@@ -27,7 +27,9 @@ export interface ExplainedSuite extends SuiteResult {
   scenarios: ExplainedResult[];
 }
 
-/** A run is diagnosed once from its trace, and once more if a replay adds its servers' fields. */
+/**
+ * Caches of the reports. A run is diagnosed once from its trace, and once more if a replay adds its servers' fields.
+ */
 const fromTraces = new WeakMap<RunOutcome, RunReport>();
 const fromReplays = new WeakMap<RunOutcome, RunReport>();
 
@@ -68,7 +70,7 @@ function reportOn({ shown: run, trace, traceExceeds, beginning, states }: Traced
   return { ...report, failure: { ...failure, facts, causeAt: startOfWait(events)?.n ?? violation.writeAt } };
 }
 
-/** Says which servers are absent. The stored diagnosis stays as it is. */
+/** Adds which servers were down, paused or cut off to the report's failure. The stored diagnosis stays as it is. */
 function withAbsentServers(report: RunReport, events: readonly TraceEvent[], violation: Violation): RunReport {
   const failure = report.failure!;
   const { origin, facts } = failure;

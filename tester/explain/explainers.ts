@@ -33,7 +33,10 @@ const PLAIN: Explainer = {
   brokenRules: () => [],
 };
 
-/** Wraps an explainer so that it leaves out the rules that a dialect doesn't have. */
+/**
+ * Wraps an explainer so that it leaves out the rules that a dialect (a variant of Raft with changed rules) doesn't
+ * have.
+ */
 function inDialect(explainer: Explainer, { changed, without }: Dialect): Explainer {
   const isOwed = ({ rule }: Broken): boolean => !without.includes(rule);
   return {
@@ -48,8 +51,9 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
 }
 
 /**
- * Keeps the findings that stalls can't have misled, and the rule that compares a reply with the disk. The facts about a
- * stuck run still hold, because no deadline runs during a stall.
+ * Wraps an explainer for a run with stalls (delays of single threads), which can mislead the detectors. It keeps only
+ * the findings that the stalls can't have affected, and those of the rule that compares a reply with the disk. The
+ * facts about a stuck run still hold, because no deadline runs during a stall.
  */
 function despiteStalls(explainer: Explainer): Explainer {
   const holding = (found: readonly Broken[], events: readonly TraceEvent[]): Broken[] => {

@@ -1,3 +1,7 @@
+/**
+ * Collects findings for the diagnosis of a failed run. A finding says that a server broke one rule of its protocol at
+ * one event. Detectors report findings as they read the trace, and ranking.ts picks the likely cause.
+ */
 import { nameIn, type Naming, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Broken, Rule as RuleWords } from "./diagnosis";
 import type { NodeEvent } from "./trace-index";
@@ -60,8 +64,8 @@ export class Findings<Rule extends string = string> {
   }
 
   /**
-   * Records that the server of an event broke a rule. `did` continues a sentence that starts with the server's name,
-   * and `peer` is another server that was involved.
+   * Records that the server of an event broke a rule. `predicate` continues a sentence that starts with the server's
+   * name, and `peer` is another server that was involved.
    */
   blame(rule: Rule, at: NodeEvent, did: string, { peer, ...more }: Details & { peer?: NodeId } = {}): void {
     const what = `${this.name(at.server)}${/^\w/.test(did) ? " " : ""}${did}`;

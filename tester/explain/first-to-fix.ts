@@ -1,7 +1,9 @@
 /**
  * Chooses the failure that a student reads first: the easiest one of her earliest unfinished step.
  *
- * In this file, a step is one of the steps in which a lab part is meant to be written (course/order-of-work.ts).
+ * In this file, a step is a lab step, one of the stages in which a lab part is meant to be written
+ * (course/order-of-work.ts). An extra run is one that the tester adds after a test's own run has passed, with new
+ * faults.
  */
 import { bySimplicity, isOwnError } from "../run/order/simplicity";
 import { isStuck } from "../run/order/early-stop";
@@ -44,7 +46,7 @@ function earliestOf(unfinished: readonly ExplainedResult[]): ExplainedResult[] {
  * the step's first unfinished test hit a `todo`, it returns that test instead.
  *
  * @param results the results of one lab part, in the order of work
- * @param isAll whether all results are in. If not, returns undefined while later results are worth waiting for.
+ * @param isComplete whether all results are in. If not, returns undefined while later results are worth waiting for.
  */
 export function firstToFix(results: readonly ExplainedResult[], isAll = true): ExplainedResult | undefined {
   const earliest = earliestOf(results.filter(isFailure));

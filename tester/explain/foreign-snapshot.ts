@@ -1,3 +1,8 @@
+/**
+ * Finds the sender behind a snapshot that no service ever made, for the diagnosis of a failed run. For example, a
+ * leader that doesn't restore its snapshot after a restart may send a wrong one. The violation then shows only on the
+ * receiver.
+ */
 import { brief } from "../engine/trace/brief";
 import { secondsOf } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";

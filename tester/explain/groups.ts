@@ -7,7 +7,7 @@ import type { Broken, Fact } from "./diagnosis";
 export interface GroupTrace {
   view: GroupView;
   events: TraceEvent[];
-  /** The number that each event has in the whole run. */
+  /** For each item of `events`, the number that it has in the whole run. */
   places: number[];
   /** The group's part of an inspected replay. */
   states: Inspected[];

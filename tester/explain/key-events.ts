@@ -1,3 +1,7 @@
+/**
+ * Selects the key events of a failed run: the few events of the trace that led to the violation. They form the
+ * narrative that the report prints under "What led to this".
+ */
 import type { Violation } from "../laws/violation";
 import { EventDescriber, isIdle, type MessageWords } from "../engine/trace/event-describer";
 import type { NodeId } from "../engine/trace/event";
@@ -62,7 +66,7 @@ class KeyEventSelector {
     this.marks.set(n, Math.min(weight, this.marks.get(n) ?? weight));
   }
 
-  /** Marks the chain of messages that caused an event, going back at most `STEPS_MAX` steps. */
+  /** Marks the chain of messages that caused an event, going back at most `HOPS_MAX` messages. */
   walk(from: number, weight: number): void {
     let n: number | undefined = from;
     for (let step = 0; n !== undefined && step < STEPS_MAX; step++) {

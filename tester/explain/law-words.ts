@@ -1,3 +1,7 @@
+/**
+ * Looks up the text that describes a law (an invariant checked against the trace) or a demand (progress that a scenario
+ * requires in time) by its name: the title, the source, and what often causes a violation.
+ */
 import { fieldsFromPart } from "../course/lab-part";
 import { labNames, labPart } from "../course/registry";
 import { DEMANDS } from "../laws/demands";
@@ -25,7 +29,7 @@ const WORDS = new Map<string, Described>([...Object.entries(PROGRAM_LAWS), ...Ob
 
 const UNNAMED: LawWords = { title: "A law was broken", source: "" };
 
-/** Finds a law defined by a lab part. If two parts have a law with this name, the title in `said` picks one. */
+/** Finds a law defined by a lab part. If two parts have a law with this name, the title in `reported` picks one. */
 function lawOfLab(name: string, said?: Partial<LawWords>): Law | undefined {
   const named = labNames()
     .flatMap((lab) => fieldsFromPart(labPart(lab)).laws ?? [])
@@ -39,7 +43,7 @@ function lawNamed(name: string, said?: Partial<LawWords>): Described {
   return (ofLab?.title === said?.title ? ofLab : undefined) ?? ofKit ?? ofLab ?? UNNAMED;
 }
 
-/** Returns the `isSafety` of the law or demand with this name. See {@link wordsOfLaw} for `said`. */
+/** Returns the `isSafety` of the law or demand with this name. See {@link wordsOfLaw} for `reported`. */
 export function isSafetyLaw(name: string, said?: Partial<LawWords>): boolean {
   return lawNamed(name, said).isSafety !== false;
 }
@@ -47,7 +51,7 @@ export function isSafetyLaw(name: string, said?: Partial<LawWords>): boolean {
 /**
  * Returns the kit's own text for a law or a scenario's demand. The result never contains text that came from a run.
  *
- * @param said the text that the run reported, used only to choose among laws with the same name
+ * @param reported the text that the run reported, used only to choose among laws with the same name
  */
 export function wordsOfLaw(name: string, said?: LawWords): LawWords & { often: string } {
   const { title, source, often = "" } = lawNamed(name, said);

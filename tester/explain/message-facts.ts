@@ -1,4 +1,7 @@
-/** Counts the messages at the end of a stuck VR or Paxos run. */
+/**
+ * Finds facts about the messages at the end of a stuck Viewstamped Replication or Paxos run, for its failure report:
+ * what the servers sent recently, or when a follower last heard from its leader.
+ */
 import { groupBy } from "../base/group-by";
 import { listed } from "../base/text/shown";
 import { counted } from "../base/text/counted";

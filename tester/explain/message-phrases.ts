@@ -1,4 +1,7 @@
-/** Names a run's messages in the protocol's own words where they can be read, and otherwise by their methods. */
+/**
+ * Describes a run's messages for the report's narrative. It uses the protocol's own words where the messages can be
+ * parsed (`vote request for term 3`), and otherwise their method names.
+ */
 import { throwsHiddenErrors } from "../base/fault";
 import { brief } from "../engine/trace/brief";
 import { type EventOf, type TraceEvent } from "../engine/trace/event";

@@ -1,5 +1,6 @@
 /**
- * Gives the methods in a failure's texts the names that they have in the submission's language.
+ * Rewrites the method names in a failure's texts for the submission's language, such as `GetState` in Go for
+ * `getState`.
  *
  * It finds `getState` and `kill()` in the finished text, so that a course's own laws need no markup. A method that is
  * written as a bare word must be named in the violation's field `method`.

@@ -1,4 +1,7 @@
-/** Defines the words that a protocol gives to a story for its messages and its elections. */
+/**
+ * The interface through which each protocol words its messages and elections for the report's narrative, the numbered
+ * account of a failed run.
+ */
 import { brief } from "../engine/trace/brief";
 import { methodName, type EventOf, type TraceEvent } from "../engine/trace/event";
 import type { TraceIndex } from "./trace-index";
@@ -7,7 +10,10 @@ export interface RequestPhrase {
   /** It follows the sender's name: `S0's entries 1 to 3`. */
   text: string;
   term?: number | undefined;
-  /** Its part in the election of that term. `support` counts like a granted vote. */
+  /**
+   * Its part in the election of that term: `ask` requests a vote, `probe` is a pre-vote request, and `support` counts
+   * like a granted vote.
+   */
   election?: "ask" | "probe" | "support" | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Defines how a protocol's runs are drawn: which server state is shown, and how messages are labeled. */
+/**
+ * Defines a protocol's picture, which tells the timeline page how to draw its runs: which server state is shown, and
+ * how messages are labeled.
+ */
 import { abridge } from "../base/text/abridge";
 import { methodName, type JsonText, type NodeId, type RpcPart } from "../engine/trace/event";
 import type { Numbers } from "../engine/trace/numbers";

@@ -1,6 +1,7 @@
 /**
- * The picture of each protocol. This list is separate from protocols.ts because every timeline page bundles it, and the
- * laws and the diagnosis would make that bundle several times larger.
+ * The picture of each protocol, which says how the timeline page draws its servers and messages. This list is separate
+ * from protocols.ts because every timeline page bundles it, and the laws and the diagnosis would make that bundle
+ * several times larger.
  */
 import { baseProtocolOf } from "../protocols/base-protocol";
 import type { Picture } from "./picture";

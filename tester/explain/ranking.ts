@@ -1,4 +1,7 @@
-/** Decides which findings a diagnosis shows, and in what order. */
+/**
+ * Decides which findings a diagnosis shows, and in what order. A finding says that a server broke a rule of its
+ * protocol, and a hint is a finding that is only a guess.
+ */
 import { addIfNew } from "../base/add-if-new";
 import { budgets } from "../laws/budgets";
 import { endlessEvent } from "../laws/endless-event";

@@ -1,4 +1,7 @@
-/** Points from a broken rule to the lab part that teaches it. */
+/**
+ * Adds advice to a diagnosis: which passage of which lab part's README teaches the broken rule, and which earlier lab
+ * part's tests can show the mistake.
+ */
 import { wholeLabOf } from "../base/whole-lab";
 import { defaultProtocol, labPart, labsAbout } from "../course/registry";
 import type { TraceEvent } from "../engine/trace/event";

@@ -12,7 +12,7 @@ import type { RunOutcome } from "../run/outcome";
 import type { Violation } from "../run/result";
 import { nameOf, secondsOf } from "../engine/trace/event";
 
-/** The first rule that was broken, or that may have been. */
+/** The first rule of the protocol that was broken, or that may have been. */
 interface FirstBrokenRule {
   /** False if the events only suggest that the rule was broken, and don't prove it. */
   isCertain: boolean;
@@ -190,7 +190,7 @@ function layerAndRule(origin: FirstBrokenRule | undefined, { layer, broken }: Di
   );
 }
 
-/** A guessed rule is never named. Only its event is a fact. */
+/** Formats the line that names the rule. A guessed rule is never named, because only its event is a fact. */
 function ruleOf({ isCertain, isNews }: FirstBrokenRule, { words, source }: Diagnosis["broken"][number]): Shown {
   if (isCertain) return line`Broken first: ${withSource(shown(words), shown(source))}`;
   return line`${isNews ? "Observed:" : ""}`;

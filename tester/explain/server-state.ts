@@ -1,4 +1,4 @@
-/** The protocol-independent state that a picture shows for one server at one point in time. */
+/** The protocol-independent state that the timeline page shows for one server at one point in time. */
 import type { JsonText } from "../engine/trace/event";
 
 /** Each protocol maps its own roles to these three. */

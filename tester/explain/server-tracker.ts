@@ -1,6 +1,6 @@
 /**
- * Replays a run's events and tracks each server's state as the interface shows it. A protocol's subclass can track
- * more.
+ * Replays a run's events and tracks each server's state as the lab's interface shows it, for the timeline page. A
+ * protocol's subclass can track more.
  */
 import { fieldsOf } from "../engine/trace/json-text";
 import type { Fault, NodeId, TraceEvent } from "../engine/trace/event";

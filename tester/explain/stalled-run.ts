@@ -1,5 +1,6 @@
 /**
- * Decides whether a run's stalls are its cause, and explains it if they are.
+ * Decides whether a failed run's stalls are its cause, and explains the run if they are. A stall is a delay that the
+ * tester imposes on one thread, to expose a race.
  *
  * A stall is named only if the run passes without stalls, and a slow network couldn't have had the same effect
  * (run/audit/stall-report.ts).
@@ -38,9 +39,9 @@ export function findingsBeforeStalls(explainer: Explainer, events: readonly Trac
 }
 
 /**
- * Whether the diagnosis explains more than the stall in event `stallAt`. A rule that was broken before it does. A stall
- * can lead servers into an exchange, but can't keep them there. And if a server is stuck only after many stalls, they
- * have probably just shifted the schedule.
+ * Whether the diagnosis explains more than the stall in event `stallAt`. That is so if a rule was broken before the
+ * stall. It is so if servers repeat a useless exchange, since a stall can start one but can't sustain it. And if a
+ * server is stuck only after many stalls, they have probably just shifted the schedule.
  */
 export function outlastsStalls(
   { broken, facts = [] }: Explanation,

@@ -1,4 +1,7 @@
-/** A protocol-independent view of a trace: the servers' turns, and the request and reply of each RPC. */
+/**
+ * A protocol-independent index of a trace, on which every diagnosis builds. It has the servers' turns (each the
+ * handling of one event), and the request and reply of each RPC.
+ */
 import { countBefore } from "../engine/trace/count-before";
 import { isTurn, turnsOf, type Turn } from "../engine/trace/turns";
 import { nameIn, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";

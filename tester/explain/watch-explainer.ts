@@ -1,6 +1,6 @@
 /**
- * Builds the explainer for a protocol, such as VR or Paxos, that has one class to check all of its rules event by
- * event.
+ * Builds the explainer, which diagnoses failed runs, for a protocol such as VR or Paxos. Such a protocol supplies one
+ * class, its watch, that reads the trace event by event and checks all of its rules.
  */
 import type { EventOf, Naming, NodeId, TraceEvent } from "../engine/trace/event";
 import type { MessageWords } from "../engine/trace/event-describer";

@@ -1,6 +1,6 @@
 /**
- * The Go control program, which checks that a machine can grade. Its servers count each other's requests. Its trace
- * depends on the Go version.
+ * The Go control program: a tiny stand-in for a submission, which the kit runs to check that a machine can grade Go. It
+ * isn't a real Raft: its servers only count each other's requests. Its trace depends on the Go version.
  */
 
 const SERVER = `package raft

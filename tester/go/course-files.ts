@@ -12,8 +12,9 @@ export const ADDED = "raftlab.go";
 
 export interface PlannedFile extends SubmittedFile {
   /**
-   * Only the submission's files are instrumented. A `fallback` keeps the declarations that the submission lacks, and an
-   * `on-demand` file those that it lacks and uses.
+   * Where the file comes from. Only the submission's files are instrumented. Of a `fallback` file, the build uses the
+   * declarations that the submission lacks. Of an `on-demand` file, it uses those that the submission lacks and refers
+   * to.
    */
   origin: "submission" | "kit" | "fallback" | "on-demand";
   /** If set, a `fallback` supplies only these methods, in place of the submission's own with the same signature. */

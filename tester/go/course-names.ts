@@ -1,13 +1,14 @@
 /**
- * The names that the course's own files declare in any edition from 2020 to 2026. A student's code can use any of them.
+ * Lists, by package, the names that the files of MIT's Go labs declare in any edition from 2020 to 2026. A student's
+ * code can use any of them, so a compile error about one is the kit's fault.
  */
 
 const PERSISTER = `Persister MakePersister Persister.Copy Persister.Checkpoint Persister.Save Persister.SaveRaftState
   Persister.SaveSnapshot Persister.SaveStateAndSnapshot Persister.ReadRaftState Persister.ReadSnapshot Persister.RaftStateSize Persister.SnapshotSize`;
 
 /**
- * The kit declares the `provided` names too. The `missing` ones belong to the course's tester, and no server needs
- * them.
+ * The kit declares the `provided` names too. It lacks the `missing` ones, which belong to the course's tester and which
+ * no server needs.
  */
 const NAMES: Readonly<Record<string, { provided: string; missing: string }>> = {
   raft: {
@@ -93,7 +94,7 @@ export function isCourseName(pkg: string, name: string): boolean {
   return provided.includes(name) || missing.includes(name);
 }
 
-/** The missing names of all packages. A member is written without its type. */
+/** The course's names that the kit doesn't declare, from all packages. A member is written without its type. */
 export const MISSING_NAMES: readonly string[] = Object.values(NAMES).flatMap(
   ({ missing }) => missing.match(/\w+(?!\S)/g) ?? [],
 );

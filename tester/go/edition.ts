@@ -1,4 +1,8 @@
-/** Detects which skeleton a submission was written for, and which lab parts the kit can test with it. */
+/**
+ * Detects which skeleton a Go submission was written for, and which lab parts the kit can test with it. A skeleton is
+ * the starter code of one edition of a course. A gap is a reason why the kit can't grade the submission, which then
+ * gets no grade instead of a zero.
+ */
 import { posix } from "node:path";
 import type { RoleInterface } from "../engine/runtime/entries";
 import type { GoProgram, GoFeature } from "./wasm/program";
@@ -17,7 +21,7 @@ export type GoTarget = "raft" | "kv" | GoService;
 
 type TargetOrGap = { target: GoTarget } | { gap: string };
 
-/** A submission's files, and the skeleton that they show. */
+/** A submission's files, and the skeleton that they were written for. */
 interface Edition {
   files: readonly SubmittedFile[];
   clues: SkeletonClues;
@@ -43,6 +47,7 @@ export function raftFolderIn(files: readonly SubmittedFile[]): string {
   return usual ?? rafts[0] ?? posix.join(posix.dirname(service ?? older ?? ""), RAFT_FOLDERS[older ? 1 : 0]);
 }
 
+/** Gathers the source text in which each skeleton looks for its characteristic names. */
 export function cluesIn(files: readonly SubmittedFile[]): SkeletonClues {
   const folder = raftFolderIn(files);
   const own = files.filter((file) => file.name.endsWith(".go") && !isCourseFile(file));

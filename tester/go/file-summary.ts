@@ -1,6 +1,10 @@
-/** What Go's parser finds in a submission's files. inside/adapter/summary/ has the same types. */
+/**
+ * The summary of a submitted Go file: its package, imports and declarations, as Go's own parser finds them. The adapter
+ * (inside/adapter/summary/) writes it as JSON, and the build is planned from it.
+ */
 import type { SubmittedFile } from "../submission/file-selection";
 
+/** A name or a path in a source file, with its line. */
 export interface Mention {
   text: string;
   line: number;
@@ -22,8 +26,8 @@ export interface GoFileSummary extends SubmittedFile {
    */
   functions: { name: string; isVariadic: boolean; request: string }[];
   /**
-   * The course's declarations that the student has changed (originals.ts). The text has the course's constants and
-   * functions again, but the student's methods.
+   * The course's declarations that the student has changed (originals.ts). In `text`, changed constants and functions
+   * have been restored to the course's version, but changed methods are still the student's.
    */
   changed: Mention[];
 }

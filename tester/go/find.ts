@@ -26,6 +26,7 @@ const COMPARED_MAX = 20;
  */
 const NAMES_MAX = 50_000;
 
+/** Where a submission's Go packages are in its tree of folders. */
 export interface GoPlace {
   /** The folder of the module, or the folder that contains the packages. */
   root: Path;

@@ -16,13 +16,15 @@ export function gapSentence(what: string): string {
   return `raftlab ${what}, so there is no grade. This is a limitation of raftlab.`;
 }
 
+/** Whether this is one of the course's packages that the kit lacks. */
 export function isCoursePackage(folder: string): boolean {
   return OTHER_PACKAGES.test(folder);
 }
 
 /**
- * Why there is no grade after a warning about a global whose ids may repeat (inside/guest/counters.go). It goes into
- * the platforms' files, so it quotes nothing of the run, which may have had a hidden seed.
+ * The reason for giving no grade when a test fails after a warning that IDs taken from a global variable may repeat
+ * (inside/realm/counters.go). The text goes into the grading platforms' files, so it quotes nothing from the run, whose
+ * seed may be hidden.
  */
 export const DOUBT = gapSentence(
   "gives each client and server its own copy of the global variables. A test failed, which would be unfair if IDs come from a global",

@@ -1,4 +1,8 @@
-/** Generates the declarations through which a package's rewritten files reach the realm (inside/adapter/rewrite/). */
+/**
+ * Generates the Go file that the build adds to each of a submission's packages. The rewritten source
+ * (inside/adapter/rewrite/) calls helpers such as `raftlabPass`, and this file forwards them to the package
+ * raftlab/realm, the kit's runtime inside each server's Go instance.
+ */
 
 const HELPERS = `type raftlabLoop = raftlabGuest.Loop
 func raftlabExpect(values ...any) { raftlabGuest.Expect(values) }

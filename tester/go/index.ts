@@ -1,4 +1,7 @@
-/** The entry of Go's support: the kit's `Language` interface, implemented for Go. */
+/**
+ * The entry point of the kit's support for Go: it implements the `Language` interface (submission/language.ts), which
+ * documents each member.
+ */
 import type { GoProgram } from "./wasm/program";
 import { LoadedGo } from "./wasm/realm";
 import { spelledInGo, withGoNames, withGoWarnings } from "./wasm/warnings";
@@ -62,7 +65,7 @@ export const go: Language<"go"> = {
   // Events are slower in Go, and a program that polls has ten times as many events.
   cpuFactor: 12,
   eventWeight: 5,
-  // One seed is enough, because its audits and walks add many runs.
+  // One seed is enough, because each run of it is followed by many extra runs with injected faults (audits and walks).
   quickSeeds: 1,
   shrinkingShare: 0.25,
   // Explaining a trace needs many times its size in memory.

@@ -1,4 +1,7 @@
-/** Generates package main, which connects a submission's constructors to the simulator. */
+/**
+ * Generates the Go source of package main for a submission's WebAssembly module. That package passes the submission's
+ * constructors, such as `raft.Make`, to the kit's runtime (inside/realm/).
+ */
 import type { GoClass, GoService } from "../submission/language-list";
 import type { SubmittedFile } from "../submission/file-selection";
 import { ADDED } from "./course-files";

@@ -1,5 +1,6 @@
 /**
- * The declarations in the course's own files that the tests rely on, and that a student may have changed.
+ * Lists the declarations in the course's handed-out Go files that the tests rely on. If a student has changed one, the
+ * build restores the original and warns.
  *
  * The editions differ, so a file's text doesn't show whether a student has changed it. The build compares a constant by
  * its value, and a function by its operators, values, branches and library calls.

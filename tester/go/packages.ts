@@ -1,4 +1,7 @@
-/** Classifies an import in a Go submission as its own package, one of the kit's stand-ins, or a standard package. */
+/**
+ * Knows the folders and packages of MIT's Go labs, and classifies an import in a submission: as its own package, a
+ * stand-in (the kit's replacement for a package such as labrpc), a standard package, or an outside module.
+ */
 import { posix } from "node:path";
 import type { SubmittedFile } from "../submission/file-selection";
 import { isTestName } from "./constraints";

@@ -64,7 +64,10 @@ export interface GoPlan {
   warnings: BuildWarning[];
   /** The imports that this Go's standard library lacks, but that a newer one may have. */
   unknown: Use[];
-  /** The names in the submitted tester and test files, and the imported packages of the course that are missing. */
+  /**
+   * The names that `go test` would find but the build lacks: those declared in the submitted tester and test files, and
+   * the import paths of missing course packages.
+   */
   testerNames: string[];
   /** Why the kit can't build this submission. It completes the sentence "raftlab …". */
   gap?: string;
@@ -234,7 +237,10 @@ class Planner {
     this.plan.packages.push({ path: `submission/${folder}`, files, isRaft, hasPersister, embedded });
   }
 
-  /** A changed method is restored only if one of the `planned` files replaces it. */
+  /**
+   * Warns about each changed declaration of the course that the build restores. A method is restored only if one of the
+   * `planned` files replaces it.
+   */
   private noteRestored(own: readonly GoFileSummary[], planned: readonly PlannedFile[]): void {
     const methods = planned.flatMap(({ replaces = [] }) => replaces);
     const isRestored = ({ text }: Mention): boolean => !text.includes(".") || methods.includes(text);
@@ -273,18 +279,19 @@ class Planner {
   }
 
   /**
-   * Returns the kit's persister, or the course's methods for the student's own. The courses grade with their original
-   * file.
+   * Returns the kit's persister, or the course's original methods to replace those in the student's own, because the
+   * courses grade with their original file.
    */
   private persister(into: CoursePackage): PlannedFile[] {
     const { saves, copies } = this.plan.skeleton.persister!;
     const own = this.filesIn(into.folder).find((file) => declares([file], "Persister"));
     if (own === undefined) return [this.course.persister(into, copies)];
     if (!this.world.holdsToSkeleton || !hasCourseFields(own)) return [];
-    // Under another module name, MIT's edition of 2023 may pass for an older one.
+    // Under another module name, MIT's edition of 2023 may be mistaken for an older one.
     const hasSaves = saves.some((method) => own.declared.includes(`Persister.${method}`));
     const replaces = [...(hasSaves ? saves : ["Save"]), ...PERSISTER_READS].map((method) => `Persister.${method}`);
-    // Other courses mix MIT's editions, so the file itself shows best whether its original copies.
+    // Other courses mix MIT's editions, so the submitted file is the best clue to whether its original copies the
+    // slices.
     return [{ ...this.course.persister(into, /\breturn clone\(/.test(own.text)), replaces }];
   }
 

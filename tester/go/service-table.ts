@@ -1,9 +1,9 @@
 /**
- * Adapts a lab's table of its service in Go to one submission.
+ * Adapts a lab's table of its Go service to one submission.
  *
- * The laws of Labs 1, 4 and 5 read the messages of our starter, but MIT's handouts use other names. So each service has
- * a table of its Go constructors, methods and fields, in labs/shared/go/. `labrpc` translates the listed names, so
- * scenarios can hold and repeat messages as they do for TypeScript.
+ * The checks of Labs 1, 4 and 5 expect the message names of the kit's TypeScript starter, but MIT's handouts use other
+ * names. So each service has a table of its Go constructors, methods and fields, in labs/shared/go/. `labrpc`
+ * translates the listed names, so scenarios can hold and repeat messages as they do for TypeScript.
  *
  * The clients that drive a test are Go source in that table, so they are bundled and hashed with the lab. Constructors
  * get their arguments by type, because the editions differ in their order and number.
@@ -11,7 +11,11 @@
 import type { GoService } from "../submission/language-list";
 import type { GoFileSummary } from "./file-summary";
 
-/** Returns the table with the submission's own names for its steps, or what the kit lacks, to complete "raftlab …". */
+/**
+ * Returns the table with the submission's own names for the RPCs in `table.steps`, which students may rename. Each is
+ * found by a keyword in a handler's name or request type. If one isn't found, returns the reason instead, which
+ * completes the sentence "raftlab …".
+ */
 export function withOwnMethods(
   table: GoService,
   filesIn: (folder: string) => readonly GoFileSummary[],

@@ -1,4 +1,7 @@
-/** Reads the course's own Go Raft, and substitutes it for the student's package in a submission. */
+/**
+ * Implements `--replica` for Go: reads the course's own Raft, and substitutes it for the student's package in a
+ * submission, so that a service can be graded on a Raft that works.
+ */
 import { posix } from "node:path";
 import { isFolder } from "../base/disk";
 import { typedText } from "../base/typed-path";

@@ -1,4 +1,7 @@
-/** Reads lines of Go for the search for the line that caused a failure. */
+/**
+ * Recognizes conditions and `go` statements in a line of Go source. The tester needs them when it searches for the line
+ * that caused a failure.
+ */
 import type { Syntax } from "../submission/language";
 
 /** A condition has no parentheses, and may follow a statement. */

@@ -1,9 +1,9 @@
 /**
  * Selects the files of a Go submission: the Raft package, the service packages, and everything they import or embed.
  *
- * Neither this file nor edition.ts can use the adapter. They run before any sandbox exists, and on machines without Go,
- * such as one that only fills a grading queue. They also decide a submission's hash, which must not depend on the
- * toolchain.
+ * This file and edition.ts read Go with regular expressions, and can't use the kit's real parser (inside/adapter/).
+ * They run before any sandbox exists, and on machines without Go, such as one that only fills a grading queue. They
+ * also decide a submission's hash, which must not depend on the toolchain.
  */
 import { posix } from "node:path";
 import { byName, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../submission/tree";
@@ -179,7 +179,8 @@ class GoFileSelector {
   }
 
   /**
-   * Adds the embedded files in the subfolder `inner` of the package at `found`, and names them relative to `folder`.
+   * Adds the embedded files in the subfolder `inner` of the package at `packagePath`, and names them relative to
+   * `folder`.
    */
   private takeEmbedded(found: Path, inner: Path, folder: string, patterns: readonly string[]): void {
     for (const { name, kind } of this.items([...found, ...inner])) {

@@ -1,6 +1,6 @@
 /**
- * Detects code that may have been written for a skeleton that the kit doesn't know. It gets no grade, rather than a
- * zero.
+ * Detects Go code that may have been written for a skeleton (a course's starter code) that the kit doesn't know. It
+ * gets no grade, rather than a zero.
  */
 import { few } from "../base/text/few";
 import { wordsOfStruct, type SkeletonClues, type Skeleton } from "./skeletons/skeleton";

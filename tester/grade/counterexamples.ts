@@ -1,9 +1,10 @@
 /**
- * Decides which failures of a grade get a counterexample, and words it for the student.
+ * Decides which failures of a grade get a counterexample (a short run that fails in the same way, which the student can
+ * replay), and formats it for the student.
  *
  * A lab part gets one if it fails only in runs that the student's usual command may never play: runs with hidden seeds,
- * walks, and audits of a seed other than 1. GitHub shows it in the summary, but not in the annotations. The
- * instructor's pages always show it.
+ * walks (random faults from the start), and audits (new faults injected into a passing run) of a seed other than 1.
+ * GitHub shows it in the summary, but not in the annotations. The instructor's pages always show it.
  */
 import { line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import { parseToken } from "../course/token";
@@ -19,7 +20,10 @@ import {
   type TestGrade,
 } from "./result";
 
-/** The most failures of a lab part that are tried. Some can't be written as a list, such as a missed bound on speed. */
+/**
+ * How many failures of a lab part are tried at most. Some can't be written as a list of steps, such as a missed bound
+ * on speed.
+ */
 const TRIED_MAX = 3;
 
 /** Returns the tests to try, the shortest failure first. It returns none if the student's own runs show a failure. */
@@ -33,7 +37,10 @@ export function testsToShrink(lab: LabGrade): string[] {
     .map(({ scenario }) => scenario);
 }
 
-/** A student's usual command plays the audits of seed 1, but only a tenth of its walks. */
+/**
+ * Whether the student's usual command may miss this failure. It plays the audits of seed 1, but only a tenth of its
+ * walks.
+ */
 function failsOnlyInGrade(test: TestGrade): boolean {
   if (failedOnHiddenSeed(test)) return true;
   const { seed, edits = "" } = parseToken(test.failure!.token) ?? {};
@@ -49,7 +56,7 @@ export function withoutCounterexamples(grade: Grade): Grade {
 export const COUNTEREXAMPLE_WORDS =
   "Your code also fails in this simplified run, in which other messages are late or lost:";
 
-/** The command has the whole token, because the student doesn't get the file in which a long one is usually kept. */
+/** The command has the whole token, because the student doesn't get the file in which a long one is usually saved. */
 export function counterexampleCommand({ token }: GradedCounterexample, impl = DEFAULT_IMPL): Shown {
   return line`npx --no-install raftlab replay ${quoteArgument(token)}${implOption(impl)}`;
 }

@@ -27,8 +27,8 @@ function placeIn(stack: string, code: string): { file: string; line: number } | 
 }
 
 /**
- * Runs a bundle as if it were in the build output folder of `root`, and returns its exports. Build it with
- * {@link MAPPED}.
+ * Runs a bundle as if it were in the build output folder of `root`, and returns its exports. Build it with {@link
+ * SOURCE_MAP_OPTIONS}.
  *
  * @throws UsageError if the course's code throws
  */

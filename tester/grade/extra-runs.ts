@@ -1,4 +1,7 @@
-/** What the pages and the platforms call an audit or a walk that failed. */
+/**
+ * The wording that pages and platforms use for a failed extra run. An extra run is an audit, which replays a passing
+ * run and then injects new faults, or a walk, which has random faults from the start.
+ */
 import { WALKS } from "../score/families";
 import { breaksOnlyUnchecked } from "../score/run";
 import { familyOfFailure } from "./hidden";

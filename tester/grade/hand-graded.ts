@@ -1,6 +1,6 @@
 /**
- * An adjusted total settles a submission that is open, or that the kit can't test, because the missing results no
- * longer matter.
+ * Grading by hand: the instructor enters a total in the adjustments for a submission that the kit can't test, or that
+ * is open (waiting for her decision). That settles it, because the missing test results then don't matter.
  */
 import { awaitedIn, type LedgerRow, whyOpen, type Grade, type GradesFile, type LabGrade } from "./result";
 
@@ -27,7 +27,7 @@ export function hasSetTotal({ adjustments = [] }: Grade): boolean {
 
 /** Settles each open submission that has a total, and reopens one whose total was withdrawn. */
 export function withHandGrades(file: GradesFile): GradesFile {
-  // A total doesn't say whose the submission is.
+  // A total doesn't settle a submission whose owner is unknown.
   const unclaimed = awaitedIn(file);
   const changes = new Map<string, Pick<LedgerRow, "state" | "reason">>();
   const grades = file.grades.map((grade): Grade => {

@@ -1,6 +1,6 @@
 /**
- * Limits what students see. A run with a hidden seed, which is derived from the salt, shows only a redacted text. A
- * hidden test shows only its number, verdict and points.
+ * Limits what students see of a grade. A run with a hidden seed, which is derived from the course's secret salt, shows
+ * only a redacted text. A hidden test shows only its number, verdict and points.
  */
 import { redactViolation } from "../report/redaction";
 import { parseToken } from "../course/token";
@@ -10,7 +10,10 @@ import { wordsOfLaw } from "../explain/law-words";
 import type { Family } from "../score/families";
 import type { Grade, TestGrade, LabGrade } from "./result";
 
-/** A withheld failure has no token to tell its `family`. That field is never stored. */
+/**
+ * A failure, with the `family` (kind) of its extra run, which a redacted failure can't derive from its token. That
+ * field is never stored.
+ */
 type GradedFailure = NonNullable<TestGrade["failure"]> & { family?: Family | undefined };
 
 /** The placeholder for a withheld token. It can't be replayed. */
@@ -84,7 +87,10 @@ export function familyOfFailure({ token, family }: GradedFailure): Family | unde
   return edits ? familyOf(edits) : family;
 }
 
-/** The counterexample stays, because it is another run, with a public seed. */
+/**
+ * Returns the failure without anything that could reveal its seed. The counterexample stays, because it is another run,
+ * with a public seed.
+ */
 function withheld(failure: GradedFailure): GradedFailure {
   const { violation, outline, cause, counterexample, isRepeated } = failure;
   const left = redactViolation(violation);

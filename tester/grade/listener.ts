@@ -11,9 +11,9 @@ export interface Listener {
   result: (sentence: string) => void;
   /** Reports a minor detail, such as what was read, ignored or replaced. */
   note: (sentence: string) => void;
-  /** If set, it takes each notice whole, in place of its lines. Use it through {@link tell}. */
+  /** If set, it receives each notice as an object, instead of its lines. Use it through {@link emitNotice}. */
   take?: (notice: Notice) => void;
-  /** Called when a long step starts. The step reports its progress to the returned object. */
+  /** Called when a long task starts. The task reports its progress to the returned object. */
   progress(what: "lab parts" | "previews" | "timelines"): Progress;
   /** Called when a lab part has been graded. `done` includes the parts that were already in the journal. */
   graded(unit: Unit, done: number, total: number): void;
@@ -26,7 +26,7 @@ export const noListener: Listener = {
   graded: () => undefined,
 };
 
-/** Something to tell the instructor. */
+/** A message for the instructor. */
 export interface Notice {
   stream: "result" | "note";
   text: string;
@@ -34,9 +34,9 @@ export interface Notice {
   details?: readonly string[];
   /** Set if it also appears in the class report. */
   isWarning?: boolean;
-  /** Stands for the text when a later command looks for repeats, if the text has a path. */
+  /** Used instead of the text to recognize the same notice in a later command. Set it if the text contains a path. */
   key?: string;
-  /** Stands for it above the details, if it has a count that doesn't make them new. */
+  /** Used instead of the key to recognize repeated details. Set it if the text contains a count that may change. */
   topic?: string;
 }
 
@@ -49,7 +49,7 @@ export function tell(notice: Notice, listener: Listener): void {
   for (const line of [text, ...details.map((detail) => `  ${detail}`)]) listener[stream](line);
 }
 
-/** Returns a listener that passes all it is told to `take`, and its progress to `base`. */
+/** Returns a listener that passes every message to `take`, and its progress to `base`. */
 export function listenerFor(take: (notice: Notice) => void, base: Listener = noListener): Listener {
   return {
     ...base,
@@ -59,7 +59,7 @@ export function listenerFor(take: (notice: Notice) => void, base: Listener = noL
   };
 }
 
-/** Returns a listener for warnings: whatever it is told also appears in the class report. */
+/** Returns a listener for warnings: its messages also appear in the class report. */
 export function warning(listener: Listener): Listener {
   return listenerFor((notice) => tell({ ...notice, isWarning: true }, listener), listener);
 }
@@ -79,7 +79,10 @@ export function tellSummary(notice: Omit<Notice, "stream">, listener: Listener):
   if (notice.details?.length) tell({ ...notice, stream: "note" }, listener);
 }
 
-/** A course with defaults before 0.6 keeps its numbers, even where two routes differ. Each such place says so. */
+/**
+ * Notes a difference between two ways of grading, such as `grade` and `grade-one`. A course with defaults before 0.6
+ * keeps such differences, so that its scores don't change.
+ */
 export function noteOlderDefaults(difference: string, listener: Listener): void {
   listener.note(`${difference} With defaults = "0.6" in raftlab.config.ts, they agree.`);
 }

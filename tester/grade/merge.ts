@@ -1,3 +1,7 @@
+/**
+ * Merges the grades of shards, the slices of a class that separate machines graded, after checking that they were
+ * graded in the same way. It also splits a class into shards.
+ */
 import { withoutCounterexamples } from "./counterexamples";
 import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";

@@ -1,9 +1,12 @@
-/** Collects what the stages of a grading have to tell, and decides where it goes. */
+/**
+ * Collects the messages (notices) that the stages of a grading have for the instructor, and decides which are printed
+ * and which warnings go into the class report.
+ */
 import { listenerFor, tell, type Caution, type Listener, type Notice } from "./listener";
 
 /**
  * What a notice is about. A lasting warning stays in the report until the class is graded again, and any other until
- * the next command. A remark is printed only if the folder's last command didn't make it.
+ * the next command. A remark is printed only if the folder's previous command didn't print it too.
  */
 const SUBJECTS = {
   /** The options, the tests, and what still needs a decision. */
@@ -17,12 +20,13 @@ const SUBJECTS = {
 
 export type Subject = keyof typeof SUBJECTS;
 
+/** A stage's result, with the notices that it produced. */
 export interface Noticed<T> {
   value: T;
   notices: (Notice & { subject: Subject })[];
 }
 
-/** Runs a stage, and returns its value with all that it has told. */
+/** Runs a stage, and returns its value with all the notices that it produced. */
 export function noticing<T>(subject: Subject, stage: (listener: Listener) => T): Noticed<T> {
   const notices: Noticed<T>["notices"] = [];
   return { value: stage(listenerFor((notice) => void notices.push({ ...notice, subject }))), notices };
@@ -31,6 +35,7 @@ export function noticing<T>(subject: Subject, stage: (listener: Listener) => T):
 /** The notices of one command. */
 export class NoticeLog {
   readonly lasting: Caution[] = [];
+  /** The warnings that stay in the report only until the next command. */
   readonly passing: Caution[] = [];
   /** The keys of its remarks, for the next command. */
   readonly remarks = new Set<string>();

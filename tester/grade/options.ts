@@ -1,7 +1,7 @@
 /**
- * The table of the grading options that a graded folder saves, called choices. Their types, their flags, their text
- * form in grading.json and the rules for reusing them all come from it. A new option needs a row, and the code that
- * uses its value.
+ * The table of the options of `raftlab grade` that an output folder saves for later commands, called choices. Their
+ * types, their flags, their text form in grading.json and the rules for reusing them all come from it. A new option
+ * needs a row, and the code that uses its value.
  */
 import * as z from "zod";
 import { FLAG, listField, TEXT, type FieldRule } from "../course/definition";
@@ -11,11 +11,14 @@ import { VISIBILITIES } from "./formats/gradescope";
 import { UsageError } from "../base/usage-error";
 
 type Trait =
-  /** It decides a grade. Every command that grades has it, `--compare` takes it over, and a bundle passes it on. */
+  /**
+   * It decides a grade. Every command that grades has it, `--compare` inherits it, and an autograder bundle passes it
+   * on.
+   */
   | "rule"
   /** raftlab.config.ts can give this rule. A folder keeps it when the settings move on to the next lab. */
   | "setting"
-  /** It is no rule, but it can change a total, so `--compare` takes it over. */
+  /** It isn't a rule, but it can change a total, so `--compare` inherits it. */
   | "inherited"
   /** It is chosen for one assignment, so it doesn't pass to another one in the same folder. */
   | "assignment"
@@ -41,7 +44,7 @@ const plain = z.string();
 const list = z.array(z.string());
 const flag = z.boolean();
 
-/** Returns a reader of text that refuses whatever `parse` returns no value for. */
+/** Returns a schema that parses text, and rejects it if `parse` returns false or undefined. */
 function reader<const T>(wanted: string, parse: (typed: string) => T | false | undefined) {
   return plain.transform((typed, context) => {
     const value = parse(typed);
@@ -241,7 +244,7 @@ export function namesWith<T extends Trait>(trait: T): NameWith<T>[] {
   return CHOICES.filter((name) => OPTIONS[name].traits?.includes(trait)) as NameWith<T>[];
 }
 
-/** Returns the options among `wanted` that have a value. */
+/** Returns the options among `names` that have a value. */
 export function choicesIn(options: { [K in ChoiceName]?: Choices[K] | undefined }, wanted = CHOICES): Choices {
   return Object.fromEntries(wanted.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])));
 }
@@ -280,7 +283,7 @@ export function withValues<T extends ChoiceTexts>(options: T): Omit<T, ChoiceNam
   return Object.fromEntries(read) as Omit<T, ChoiceName> & Choices;
 }
 
-/** The inverse of {@link withValues}. An empty list of formats has no text form, so it is left out. */
+/** The inverse of {@link parseChoices}. An empty list of formats has no text form, so it is left out. */
 export function textsOf({ shard, format, ...choices }: Choices): ChoiceTexts {
   const values = { ...choices, shard: shard && `${shard.number}/${shard.of}`, format: format?.join() || undefined };
   const texts = CHOICES.filter((name) => values[name] !== undefined).map((name) => [

@@ -1,5 +1,6 @@
 /**
- * Renders a stored failure for one student's folder. Equal programs share their stored texts, which use starter/.
+ * Rewrites the paths and replay commands in a stored failure message for one student's folder. Stored messages always
+ * say starter/, so that identical programs can share them.
  *
  * Paths and commands, on the student's page and on the platforms, name the folder that holds the files in her
  * repository. Loose TypeScript files count as being in starter/, even if a zip wraps them in a folder. In a language

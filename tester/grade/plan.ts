@@ -1,4 +1,7 @@
-/** The grading plan: the tests, seeds and points for every submission of a class. */
+/**
+ * The grading plan: the tests, seeds and points for every submission of a class. Public seeds are 1, 2, 3 and so on.
+ * Hidden seeds are derived from the course's secret salt, so that students can't tune their code to them.
+ */
 import { createHash, createHmac } from "node:crypto";
 import { ATTEMPTS, endsAtGoals, scheduleFor, seedCountOf, SEEDS_MAX, type SeedSchedule } from "../course/tiers";
 import { currentScope, defaultProtocol, inScope, labPart, protocolOfLab } from "../course/registry";
@@ -18,14 +21,17 @@ export interface PlannedTest extends PlannedScenario {
   /** True if students never receive this test. This is separate from hidden seeds, which any test may have. */
   isHidden?: true;
   seeds: readonly number[];
-  /** Which of the seeds run, if the test's goals decide that. Otherwise all of them run, in order. */
+  /**
+   * Which of the seeds run, if the test ends once it has reached its goals (the situations that it must exercise).
+   * Otherwise all of them run, in order.
+   */
   schedule?: SeedSchedule;
 }
 
 export interface LabPlan extends PartRules {
   lab: string;
   tests: readonly PlannedTest[];
-  /** The tests of the languages that have a scope of their own. */
+  /** The tests for each language whose scope (its selection of tests) differs from the course's. */
   testsIn?: ByLanguage<readonly PlannedTest[]>;
   /** The submission's protocol, if it differs from the lab part's default. */
   protocol?: string | undefined;
@@ -58,8 +64,8 @@ interface Prerequisite {
 const PREREQUISITE_SHARE = 0.5;
 
 /**
- * Returns the fraction of its points that counts for the parts that depend on a lab part. The scale's deductions don't
- * block them.
+ * Returns the fraction of its points that counts for the parts that depend on a lab part. With `safetyCap: "scale"`,
+ * deductions are ignored here.
  */
 export function shareOfPrerequisite({ points, earned, tests }: Prerequisite, { safetyCap }: PartRules): number {
   return points === 0
@@ -121,7 +127,10 @@ function seedList(scenario: PlannedScenario, { key, phrase }: SeedPlan, all: num
 
 type PlannedSeeds = Pick<PlannedTest, "seeds" | "schedule">;
 
-/** Adds the scale's spare seeds to a test that ends at its goals. With a salt, all but the first are hidden. */
+/**
+ * Adds spare seeds, which `safetyCap: "scale"` runs after a failure to estimate the share that passes. With a salt, all
+ * but the first are hidden.
+ */
 function withSpares(scenario: PlannedScenario, plan: SeedPlan, { schedule }: Required<PlannedSeeds>): PlannedSeeds {
   const seeds = seedList(scenario, plan, SEEDS_MAX, 1);
   return { seeds, schedule: { ...schedule, spares: seeds } };

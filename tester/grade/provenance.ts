@@ -74,7 +74,7 @@ export function provenanceOf(
     salt,
     runsAll,
     labs: labs.map(labOf),
-    // Grades record no zone.
+    // Drop the time zone, which grades don't record.
     late: late && lateRuleSchema.strip().parse(late),
     settings,
     shard,
@@ -114,7 +114,7 @@ export function waysToDiffer(one: Provenance, other: Provenance): string[] {
   return differences(one, other).map(([what, first, second]) => `${what} (${first} vs. ${second})`);
 }
 
-/** Like {@link waysToDiffer}, but worded as changes from an earlier grading to a later one. */
+/** Like {@link describeDifferences}, but worded as changes from an earlier grading to a later one. */
 export function waysChanged(before: Provenance, now: Provenance): string[] {
   return differences(before, now).map(([what, was, is]) => `${what}: ${is} instead of ${was}`);
 }
@@ -174,7 +174,10 @@ function hashOfSettings(settings: unknown): string {
 
 type Listed = Provenance["submissions"];
 
-/** Returns the names of the submissions in which a class differs from an earlier one. */
+/**
+ * Returns the names of the submissions in which a class differs from an earlier one. `moved` has those with another
+ * dialect.
+ */
 export function compareClasses(before: Listed, now: Listed): Record<"added" | "changed" | "moved" | "gone", string[]> {
   const [was, is] = [before, now].map((all) => indexBy(all, "name"));
   const differing = (field: "hash" | "dialect"): string[] =>

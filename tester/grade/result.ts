@@ -1,6 +1,11 @@
 /**
- * The data model of a grade. The journal stores it, and every report and format is derived from it. All fields except
- * `cost` and `program` are the same on every machine.
+ * The data model of a grade, as stored in grades.json and in the journal of finished lab parts. A `Grade` is one
+ * submission's result, with a `LabGrade` for each lab part and a `TestGrade` for each test. Every report and format is
+ * derived from it. All fields except `cost` and `program` are the same on every machine.
+ *
+ * A submission is open if it gets no grade until the instructor settles a question, such as which files count. An extra
+ * run is an audit, which replays a passing run and then injects new faults, or a walk, which has random faults from the
+ * start.
  */
 import * as z from "zod";
 import { CLARITIES } from "../explain/ease-of-fixing";
@@ -29,6 +34,7 @@ export const adjustmentSchema = z.object({
 
 const count = z.number().int().nonnegative();
 
+/** A row of the ledger, which says what became of one file or folder of the download. */
 export const ledgerRowSchema = z.strictObject({
   entry: z.string(),
   /** An open entry withholds a grade until the instructor settles it. */
@@ -47,7 +53,7 @@ export const latenessSchema = z.object({
 }) satisfies z.ZodType<Lateness>;
 
 const counterexampleSchema = z.strictObject({
-  /** It has a public seed and a list of steps. */
+  /** The text that replays the run. It has a public seed and a list of steps. */
   token: z.string(),
   /** What happens in that run, in sentences. */
   story: z.array(z.string()),
@@ -83,8 +89,8 @@ const plainTestSchema = z.strictObject({
   verdict: z.enum(["pass", "fail", "unknown", "not-started", "not-run"]),
   seedsPlanned: count,
   /**
-   * Set if the test's goals and spare seeds decided `seedsPlanned`, which then depends on the program. It is the most
-   * that it could be.
+   * The most that `seedsPlanned` could be. Set if that number depends on the program, because the test ends once it has
+   * reached its goals, or runs spare seeds after a failure.
    */
   seedsMax: count.optional(),
   /** The goals that no run of a passing test reached. They cost no points. */
@@ -94,8 +100,8 @@ const plainTestSchema = z.strictObject({
    */
   seedsRun: count,
   /**
-   * With a cap or the scale, this includes seeds whose run passed but whose audit or walk failed. The verdict is still
-   * `fail`.
+   * With a `safetyCap` (a maximum or "scale"), this includes seeds whose run passed but whose audit or walk failed. The
+   * verdict is still `fail`.
    */
   seedsPassed: count,
   /**
@@ -104,7 +110,7 @@ const plainTestSchema = z.strictObject({
   openSeeds: z.strictObject({ planned: count, passed: count }).optional(),
   /** The test's first run that caps or scales the lab part. Scores call it `penalizedBy`. */
   cappedBy: z.strictObject({ token: z.string(), because: z.enum(["safety", "follow-up"]) }).optional(),
-  /** Under the scale, the families of the audits and walks that failed. */
+  /** With `safetyCap: "scale"`, the families (kinds) of the audits and walks that failed. */
   failedFamilies: z.array(z.enum(FAMILIES)).optional(),
   /** Why the verdict is unknown, in one sentence. */
   reason: z.string().optional(),
@@ -185,10 +191,7 @@ const plainLabSchema = z.strictObject({
    * seed.
    */
   isInDoubt: z.literal(true).optional(),
-  /**
-   * Set on a fault if the submission is open in the ledger. `because` is for the instructor, and may name other
-   * students.
-   */
+  /** Set on a fault if the submission is open. `because` is for the instructor, and may name other students. */
   isOpen: z.literal(true).optional(),
   /** Set with `isOpen`. Absent in older grades. */
   openKind: z.enum(OPEN_KINDS).optional(),
@@ -348,7 +351,7 @@ export function isLabGraded({ status, tests }: LabGrade): boolean {
   return status !== "fault" && !tests.some(isAwaited);
 }
 
-/** Whether the grade waits for this test. It has then lost nothing yet. */
+/** Whether the grade waits for this test's verdict. The test has then lost nothing yet. */
 export function isAwaited({ verdict, points }: TestGrade): boolean {
   return verdict === "unknown" && points > 0;
 }
@@ -371,8 +374,9 @@ export function isOneOfSeveral({ students = [] }: Pick<Grade, "students">): bool
   return students.some(({ submissions }) => submissions !== undefined);
 }
 
+/** Whether an unsettled doubt withholds the total. */
 export function isWithheld({ doubts = [] }: Pick<Grade, "doubts">): boolean {
-  // In version 0.9, that kind was only a warning.
+  // A doubt about "same files", which version 0.9 wrote, is only a warning.
   return doubts.some(({ about, isSettled }) => !isSettled && about !== "same files");
 }
 

@@ -1,4 +1,7 @@
-/** Completes the rules of a grading from the settings, and puts them in a form that a folder or a bundle can store. */
+/**
+ * Completes the options that decide a grade (lab parts, credit, deadline, late penalty) from the course's settings, and
+ * puts them in a form that a grades folder or an autograder bundle can store.
+ */
 import type { Zone } from "luxon";
 import { type Choices, OptionError, choicesIn, type Rules } from "./options";
 import { lateInWords, type LateRule } from "./time/deadline";

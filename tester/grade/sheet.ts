@@ -1,4 +1,7 @@
-/** The score sheet of a stored grade, and its sum in words. */
+/**
+ * Builds a stored grade's score sheet, which leads from the tests' points through weights, late penalty and adjustments
+ * to the total, and formats it as text.
+ */
 import { capDeductions, type Deduction, type NamedTestScore } from "../score/part-score";
 import { roundPoints } from "../score/round-points";
 import { LAB_POINTS } from "../score/rules";
@@ -11,9 +14,7 @@ export type LabSheet = PartSheet<TestGrade>;
 
 type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments" | "students" | "doubts">;
 
-/**
- * Adds the rest of the sum to the results of the tests: the lateness, and the weights that differ from the usual one.
- */
+/** Adds to a grade its lateness, and the weights of the lab parts that differ from the usual one. */
 export function withCircumstances(
   grade: Grade,
   lateness: Lateness | undefined,
@@ -77,7 +78,10 @@ export function scalePoints(total: Pick<GradeSheet, "earned" | "points" | "share
   return share <= 1 ? Math.min(value, maximum) : value;
 }
 
-/** Returns whether a test failed only in an audit or a walk, and therefore keeps its points. */
+/**
+ * Returns whether a test failed only in an extra run (an audit or a walk, which adds faults), and therefore keeps its
+ * points.
+ */
 export function keepsPoints({ verdict, earned, points }: Pick<TestGrade, "verdict" | "earned" | "points">): boolean {
   return verdict !== "pass" && verdict !== "unknown" && earned > 0 && earned === points;
 }

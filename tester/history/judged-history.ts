@@ -1,3 +1,7 @@
+/**
+ * The core of `raftlab check-history`: checks a history of client operations for linearizability, and builds the report
+ * with its verdict and the data for its chart. A part is one key or register, which is checked by itself.
+ */
 import { counted } from "../base/text/counted";
 import { listed } from "../base/text/shown";
 import type { ParsedHistory } from "./read/history";

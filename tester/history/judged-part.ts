@@ -1,4 +1,7 @@
-/** Checks each key or register of a history for linearizability. */
+/**
+ * Checks each part of a history, meaning each key or register, for linearizability. `raftlab check-history` builds its
+ * report from the results.
+ */
 import { groupBy } from "../base/group-by";
 import type { ParsedHistory } from "./read/history";
 import { plainTexts } from "./read/key-value";

@@ -117,7 +117,10 @@ class Agreements {
   private readonly commands = new Map<NodeId, string>();
   /** The latest term in which a leader accepted each command at each index. */
   private readonly terms = new Map<string, number>();
-  /** The term of each server that leads. A course may let a run go on after `start` has returned another. */
+  /**
+   * The term of each server that leads, according to `getState`. Some courses let a run continue after `start` has
+   * returned a different term.
+   */
   private readonly led = new Map<NodeId, number | undefined>();
   private readonly appliers = new Map<string, Set<NodeId>>();
 

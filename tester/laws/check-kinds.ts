@@ -1,4 +1,7 @@
-/** Looks up what the violation of a law or a demand proves. */
+/**
+ * Classifies a failed check, which is a law (an invariant) or a demand (progress in time): what kind of evidence it is,
+ * and whether it concerns safety. Scoring depends on both.
+ */
 import type { DemandName } from "../engine/trace/event";
 import { DEMANDS } from "./demands";
 import type { CheckKind, Law } from "./law";

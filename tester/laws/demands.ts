@@ -1,3 +1,7 @@
+/**
+ * The failure message for each kind of demand, which is progress that a scenario requires in time
+ * (engine/cluster/demands.ts). It also has the law that turns an unmet demand into a violation.
+ */
 import { expectedText } from "../engine/trace/event-describer";
 import type { DemandName, TrafficLimit } from "../engine/trace/event";
 import type { CheckKind, Law } from "./law";
@@ -26,7 +30,7 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
     title: "Every server learns the leader's term",
     source: "Raft §5.1, §5.2",
     what: "A leader was elected, but some healthy servers are in another term.",
-    // One more election breaks it too, and no wait would help then.
+    // Not a deadline: one more election also breaks this demand, and waiting longer wouldn't help then.
     kind: "other",
     isSafety: false,
   },

@@ -1,3 +1,7 @@
+/**
+ * Defines a law, an invariant that is checked against each event of a run's trace, and combines many laws into one
+ * checker.
+ */
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import type { Voting } from "../engine/trace/majority";
 import { votersOf, type Voters } from "../engine/trace/voters";

@@ -94,6 +94,7 @@ export const startKeepsItsPromise: Law = {
 
 type LawFold = ReturnType<Law["fold"]>;
 
+/** Uses `check` until the tester first stalls a thread, and only the weaker check of `claims` from then on. */
 function untilStall(afterward: Claims, check: LawFold): LawFold {
   let hasStalls = false;
   return (event) => {

@@ -1,15 +1,17 @@
 /**
- * The schema of a violated law or an unmet demand. Laws, reports, files and child processes all use it.
+ * The schema of a violation: a broken law (an invariant), or an unmet demand (progress in time). Laws, reports, files
+ * and child processes all use it.
  *
- * Nothing may depend on the wording of a message. Whatever code needs is a field, such as `traffic`, `error` or
- * `isInDoubt`. If such a field starts in an event, the stored trace omits it, so that hashes stay the same. Only the
- * readers of stored files parse a sentence, and only a stall's wording is part of a token.
+ * No code may depend on the wording of a message. Whatever code needs is a field, such as `traffic`, `error` or
+ * `isInDoubt`. If such a field comes from an event, the stored trace omits it, so that trace hashes stay the same.
+ * There are two exceptions: the readers of stored files parse sentences, and a stall's wording is part of a replay
+ * token.
  *
- * Servers and places are values too. A report names absent servers from the trace and a finding's `servers`, and takes
- * paths only from a stack's frames (engine/trace/stack-frame.ts).
+ * Servers and source positions aren't parsed from text either. A report finds absent servers from the trace and a
+ * finding's `servers`, and takes paths only from a stack's frames (engine/trace/stack-frame.ts).
  *
- * Three renderers respell finished text, and decide nothing: explain/own-names.ts, grade/own-paths.ts, and the
- * pictures, which add a client's kind to its name.
+ * Three renderers replace names in finished text, but base no decision on it: explain/own-names.ts, grade/own-paths.ts,
+ * and the diagrams, which add a client's kind to its name.
  */
 import * as z from "zod";
 import { count, list, text, texts } from "../engine/trace/bounded";

@@ -1,4 +1,7 @@
-/** Counts each node's boots in a file, so that the numbering continues when the whole cluster restarts. */
+/**
+ * Counts the boots of each node (server or clerk) of a live cluster in a file, so that the numbering continues when the
+ * whole cluster restarts.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { writeWholeFile } from "../base/whole-file";
 import type { NodeId } from "../engine/trace/event";

@@ -1,4 +1,7 @@
-/** The clients of a live cluster: clerks for the key/value service, or direct callers of `start` for a plain log. */
+/**
+ * The clients of a live cluster (one of real processes): clerks for the key/value service, or direct callers of `start`
+ * for a plain log.
+ */
 import type { Effect } from "../engine/runtime/mailbox";
 import type { ClerkRequest } from "../engine/trace/operations";
 import type { JsonText, NodeId } from "../engine/trace/event";

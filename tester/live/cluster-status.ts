@@ -46,5 +46,6 @@ export interface ClusterStatus {
   cut: string[];
   /** The changes in server status since the last update. */
   moments: StatusMoment[];
+  /** The messages for the page's list "What happened" since the last update. */
   news: string[];
 }

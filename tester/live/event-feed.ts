@@ -9,7 +9,8 @@ import { condense } from "../report/cluster-view/condense";
 import { openEnvelope, type FromNode } from "./node-messages";
 
 /**
- * This many of the latest events are always kept. An older event is kept only if it still affects what the page shows.
+ * This many of the latest events are always retained. An older event is retained only if it still affects what the page
+ * shows.
  */
 const WHOLE = 2_000;
 /** A message longer than this is shown without its fields, and a longer value is truncated. */
@@ -18,7 +19,7 @@ const VALUE_MAX = 200;
 
 export class EventFeed {
   private events: TraceEvent[] = [];
-  /** The number of the next event. No event from number `wholeFrom` onward has been dropped. */
+  /** `count` is the number of the next event. No event from the number in the next field onward has been dropped. */
   private count = 0;
   private wholeFrom = 0;
   private readonly timers = new Map<NodeId, Set<number>>();
@@ -43,6 +44,7 @@ export class EventFeed {
     this.wholeFrom = this.count - WHOLE;
   }
 
+  /** Adds an event whose RPC arguments or reply are still wrapped in an `Envelope`. */
   addEnveloped(event: EventData): void {
     const content = (text: string): string => (text.length > MESSAGE_MAX ? "{}" : openEnvelope(text).json);
     if (event.kind === "send") this.add({ ...event, args: content(event.args) });

@@ -1,6 +1,6 @@
 /**
- * Measures how much a busy machine delayed a real run, so that the program isn't blamed for the resulting late
- * heartbeats.
+ * Measures how late timers and messages were in a run on real processes. If a busy machine delayed them, the program
+ * isn't blamed for the resulting late heartbeats.
  */
 import type { NetworkProfile } from "../engine/net/profile";
 import type { EventData, NodeId } from "../engine/trace/event";
@@ -22,6 +22,7 @@ export class TimerLateness {
     this.transitUs = maxUs + longUs;
   }
 
+  /** Takes the run's next event, and updates `worstUs` if it is a timer or a message that came late. */
   see(atUs: number, event: EventData): void {
     switch (event.kind) {
       case "pause":

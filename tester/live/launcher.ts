@@ -1,4 +1,7 @@
-/** Starts a cluster's processes, and accepts their connections. */
+/**
+ * Starts the child processes of a live cluster on this machine, and accepts the TCP connection that each opens back to
+ * the tester.
+ */
 import { createServer, type Server as Listener, type Socket } from "node:net";
 import type { FromNode, Hello } from "./node-messages";
 import { LiveProcess, type JoinOptions } from "./live-process";

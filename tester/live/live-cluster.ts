@@ -1,9 +1,10 @@
 /**
- * A cluster of real processes on the wall clock, with methods that start, kill, pause and partition them.
+ * A live cluster: a student's servers as real processes on the wall clock, with methods that start, kill, pause and
+ * partition them. All their messages pass through the switchboard in this process, which injects network faults.
  *
- * The clock, the disk and the network differ in every real run. So each process runs one of the simulator's realms, and
- * records each event with all its effects before it performs any of them. A replay must produce the same effects, and
- * the laws and the reports read the record as a trace.
+ * The clock, the disk and the network differ in every real run. So each process runs the student's code in the
+ * simulator's sandbox (a realm), and records each event with all its effects before it performs any of them. A replay
+ * must produce the same effects, and the invariant checks and the reports read the record as a trace.
  *
  * The simulator's budgets don't apply here, because they count work per virtual second.
  */
@@ -41,6 +42,7 @@ import { protocolOf } from "../protocols/protocols";
 export interface LiveOptions {
   program: Program;
   facts: LiveFacts;
+  /** The folder for the cluster's disks and records. */
   data: string;
   network: NetworkProfile;
   disk: DiskKind;
@@ -248,6 +250,7 @@ export class LiveCluster {
     return node;
   }
 
+  /** Sends an event, such as a call of `start`, to a node's process. */
   give(node: NodeId, event: EventIn): void {
     this.feed.addGiven(node, event);
     this.switchboard.give(node, event);

@@ -14,7 +14,7 @@ import { ProcessGroup } from "../run/sandbox/process-group";
 import { SECRET, type ToNode } from "./node-messages";
 import { sendJson } from "./sockets";
 
-/** The number of characters kept from the end of a process's standard error. */
+/** The number of characters retained from the end of a process's standard error. */
 const PRINTED_MAX = 4_096;
 
 export interface JoinOptions {

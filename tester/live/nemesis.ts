@@ -1,4 +1,7 @@
-/** Injects random faults into a live cluster: it kills and pauses processes, and cuts links. */
+/**
+ * The nemesis, as in Jepsen: it injects random faults into a live cluster of real processes. It kills and pauses
+ * servers, and cuts links.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Selector } from "../engine/net/message";
 import { percent, type Stream } from "../engine/sim/random";

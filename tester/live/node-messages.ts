@@ -1,4 +1,7 @@
-/** The TCP protocol between a cluster's processes and the switchboard: one line of JSON per message. */
+/**
+ * The TCP protocol between a live cluster's processes and the switchboard, which routes their messages inside the
+ * tester's process. Each message is one line of JSON. A node is a server or a clerk.
+ */
 import type { Boot, Effect, EventIn } from "../engine/runtime/mailbox";
 import type { NodeId } from "../engine/trace/event";
 

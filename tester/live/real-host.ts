@@ -1,4 +1,7 @@
-/** Runs a scenario's servers and clerks as real processes. It is the counterpart of the simulator's host. */
+/**
+ * Runs a scenario's servers and clerks as real processes. It implements `Hosting`, the interface through which a
+ * scenario's cluster boots, crashes and calls its nodes, in place of the simulator.
+ */
 import { Server } from "../engine/cluster/server";
 import type { Calls } from "../engine/net/calls";
 import type { Disk } from "../engine/cluster/disk";

@@ -25,8 +25,8 @@ export interface RealRun {
 }
 
 /**
- * Runs the scenario. If it stops early because the cluster wasn't in the state that a step needed, returns the error
- * message.
+ * Runs the scenario. If it stops early because the cluster wasn't in the state that one of its phases needed, returns
+ * the error message.
  */
 export async function runReal({ program, scenario, seed, file, signal }: RealRun): Promise<string | undefined> {
   const data = `${file}.d`;

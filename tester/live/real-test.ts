@@ -9,7 +9,7 @@ import { runReal, type RealRun } from "./real-run";
 /** The maximum number of attempts. A run is retried if it has no verdict, which can happen on a busy machine. */
 const TRIES = 3;
 
-/** Executes one run, and retries it while its verdict is unknown. The record is kept unless the run passes. */
+/** Executes one run, and retries it while its verdict is unknown. The record stays on disk unless the run passes. */
 export async function testReal(run: RealRun): Promise<ScenarioResult> {
   const { file, signal } = run;
   for (let tries = 1; ; tries++) {

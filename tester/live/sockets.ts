@@ -18,7 +18,8 @@ export function sendJson(to: Writable, message: unknown): void {
 }
 
 /**
- * Calls `take` with each parsed line, or with undefined if it isn't JSON. It stops reading at a line that is too long.
+ * Calls `onMessage` with each parsed line, or with undefined if it isn't JSON. It stops reading at a line that is too
+ * long.
  */
 export function onJson<Message>(
   from: Readable,

@@ -33,6 +33,7 @@ export interface SwitchboardOptions {
   unreachableMaxUs: number;
   /** Called when a message is lost. `call` is the ID of the message's RPC. */
   lost: (event: EventData, call: string) => void;
+  /** Called for every network event, such as a send, a delivery or a loss. */
   seen: (event: EventData) => void;
 }
 

@@ -1,5 +1,5 @@
 /**
- * Sends requests for one site, and is the only code that holds the access token.
+ * Sends the HTTP requests to one Canvas or Moodle site, with retries, and is the only code that holds the access token.
  *
  * It follows redirects itself, because each hop needs its own decision about the token: `fetch` would repeat a form,
  * with the token in it, to any host.
@@ -15,7 +15,7 @@ import { UsageError } from "../base/usage-error";
 /** The service has refused one request. Others may still work. */
 export class Refusal extends Error {}
 
-/** A failure that another try may not meet. */
+/** A temporary failure, so another try may succeed. */
 export class Outage extends Error {
   constructor(
     message: string,
@@ -56,14 +56,14 @@ export interface Reply {
 }
 
 export interface ConnectionOptions {
-  /** Is told why the command waits, if it waits for long. */
+  /** Called with the reason for a long wait between tries. */
   onWait?: (sentence: string) => void;
   /** The pause before the second try. It doubles with each further one. */
   pauseMs?: number;
 }
 
 const TRIES = 8;
-/** Until something has worked, the address itself may be wrong. */
+/** The number of tries until a first request has succeeded. It is lower, because the address itself may be wrong. */
 const FIRST_TRIES = 5;
 const WAIT_MAX_MS = 120_000;
 const LONG_WAIT_MS = 4_000;
@@ -134,7 +134,7 @@ export class Connection {
     throw new Refusal(`${this.site.host} sent data that raftlab can't read (${read.error.issues[0].path.join(".")})`);
   }
 
-  /** Makes a server's text fit for a message. It may repeat the request. */
+  /** Quotes a server's text for an error message. It removes the token, because the text may repeat the request. */
   quote(text: string): string {
     const safe = [this.#token, encodeURIComponent(this.#token)].reduce((all, each) => all.replaceAll(each, "…"), text);
     return `"${safe.replace(/\s+/g, " ").trim().replace(/\.$/, "").slice(0, 200)}"`;

@@ -1,8 +1,10 @@
 /**
- * Brings a class folder up to date with the platform.
+ * The work of `raftlab download`: brings a class folder, which has a subfolder for each submission, up to date with
+ * Canvas or Moodle.
  *
- * It can be killed at any moment. Outdated folders go first, then the class file lists the files to come as missing,
- * and then they arrive. So the grader never takes old files for a new attempt, or half a submission for a whole one.
+ * It can be killed at any moment. Outdated folders go first, then the class file (the folder's index) lists the files
+ * to come as missing, and then they arrive. So the grader never takes old files for a new attempt, or half a submission
+ * for a whole one.
  */
 import { existsSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
@@ -21,10 +23,13 @@ import { mapInParallel } from "./in-parallel";
 import type { Session } from "./open-service";
 import type { OnProgress, Participant, RemoteFile, Work } from "./service";
 
-/** Keeps the folders that a newer attempt has replaced. The grader ignores a name that starts with a dot. */
+/**
+ * The subfolder for the submissions that a newer attempt has replaced. The grader ignores a name that starts with a
+ * dot.
+ */
 export const EARLIER = ".earlier";
 
-/** As much as the grader holds of one tarball. */
+/** The same limit that the grader has for one tarball. */
 const SUBMISSION_BYTES_MAX = 128 * 2 ** 20;
 
 interface Submission extends Work {
@@ -37,7 +42,7 @@ export interface DownloadResult {
   contents: ClassFile;
   /** The folders that were written. */
   fetched: string[];
-  /** The folders that were moved to {@link EARLIER}. */
+  /** The folders that were moved to {@link EARLIER_FOLDER}. */
   replaced: string[];
   /** Why a file is missing, as a clause, by its path in the class folder. */
   problems: Map<string, string>;
@@ -109,7 +114,10 @@ function setAside(out: string, folder: string): void {
   renameSync(join(out, folder), join(out, EARLIER, takeFolderName(folder, taken)));
 }
 
-/** Removes each file from `wanted` once it is on the disk. Returns why the others are missing. */
+/**
+ * Fetches the pending files, and removes each from its submission's list once it is on the disk. Returns why the others
+ * are missing.
+ */
 async function fetchFiles(
   { service }: Session,
   submissions: readonly Submission[],

@@ -1,7 +1,10 @@
-/** Keeps one student's failure from stopping the class, unless the service is down for all. */
+/**
+ * During a download from or an upload to Canvas or Moodle, keeps one student's failed request from stopping the whole
+ * class, unless the service is down for all.
+ */
 import { Refusal, Unavailable } from "./connection";
 
-/** Each of them has taken half a minute of tries. */
+/** The command gives up at this many outages. Each has already taken half a minute of retries. */
 const OUTAGES_MAX = 4;
 
 export class Failures {

@@ -1,4 +1,4 @@
-/** Works through a class, a few students at a time. */
+/** Runs the requests to Canvas or Moodle for a whole class, a few students at a time. */
 import pLimit from "p-limit";
 import type { OnProgress } from "./service";
 

@@ -1,4 +1,7 @@
-/** Connects to the assignment at an address, and turns the service's errors into sentences. */
+/**
+ * Connects to the Canvas or Moodle assignment at a web address, for `raftlab download` and `raftlab upload`, and turns
+ * the service's errors into messages for the instructor.
+ */
 import { ACCESS_TOKEN } from "../base/access-token";
 import { MachineFault } from "../base/fault";
 import { UsageError } from "../base/usage-error";

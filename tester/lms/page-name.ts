@@ -1,5 +1,7 @@
 /**
- * The file name of an uploaded page, which is also the record of that upload: it has the points and the page's hash.
+ * Names the page (a student's HTML grade report) that `raftlab upload` attaches in Canvas or Moodle, such as
+ * `raftlab-87.5-points-1a2b3c4d.html`. The name is also the record of that upload: it has the points and the page's
+ * hash.
  *
  * So the platform alone shows what was sent, and whether a person has since changed the points. A record on our side
  * could disagree with it after a crash, and would be missing on a colleague's machine.

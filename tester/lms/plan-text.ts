@@ -1,4 +1,7 @@
-/** Puts an upload's plan and its outcome into words. */
+/**
+ * Formats what `raftlab upload` prints: its plan for each student's grade, the cautions before the instructor agrees,
+ * and the outcome.
+ */
 import { counted } from "../base/text/counted";
 import { changeLines } from "../grade/changes/change-text";
 import type { Step } from "./plan";

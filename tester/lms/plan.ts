@@ -1,4 +1,8 @@
-/** Decides what an upload does for each student. The same rule makes the plan, guards each write, and confirms it. */
+/**
+ * Decides what `raftlab upload` does for each student, by comparing her cell (her current state in Canvas or Moodle)
+ * with her mark (the points and report page that she should get). The same rule makes the plan, guards each write, and
+ * confirms it.
+ */
 import { groupBy } from "../base/group-by";
 import { uploadedPoints } from "./page-name";
 import type { Assignment, Cell, Mark } from "./service";
@@ -13,6 +17,7 @@ export interface Result {
   isWithheld?: boolean;
 }
 
+/** What the upload does for one student. `same` means that the platform already has her mark. */
 export type Step = { cell: Cell } & (
   | { kind: "send"; mark: Mark }
   | { kind: "same" | "no submission" }

@@ -1,4 +1,7 @@
-/** Reads from a graded folder which assignment it is for, and what each of its students should get. */
+/**
+ * For `raftlab upload`, reads from a graded folder which Canvas or Moodle assignment it is for, and what each of its
+ * students should get.
+ */
 import { UsageError } from "../base/usage-error";
 import { gradesFileIn } from "../grade/folder/grades-file";
 import { memoryIn } from "../grade/folder/memory-file";

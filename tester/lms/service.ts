@@ -1,4 +1,7 @@
-/** What `download` and `upload` need from a learning platform's web service, in words that fit every platform. */
+/**
+ * The interface that `raftlab download` and `raftlab upload` need from a learning platform's web service. canvas/ and
+ * moodle/ implement it.
+ */
 import type { Connection } from "./connection";
 
 export interface Assignment {
@@ -50,7 +53,7 @@ export interface Participant {
   work: Work | undefined;
 }
 
-/** A student's place in the assignment, as the platform has it now. */
+/** A student's entry in the assignment's gradebook column, as the platform has it now. */
 export interface Cell {
   user: string;
   name: string;
@@ -60,10 +63,10 @@ export interface Cell {
   points: number | undefined;
   /** The points in the gradebook, after the platform's own deductions. */
   counted: number | undefined;
-  /** The file names of the pages that `upload` has attached, oldest first. */
+  /** The file names of the pages (HTML grade reports) that `upload` has attached, oldest first. */
   pages: string[];
   isExcused?: boolean;
-  /** Why else she takes no grade, as a clause. */
+  /** Set if the platform can't take a grade for her for another reason, which this gives as a clause. */
   closed?: string | undefined;
   /** Whether the gradebook hides her grade from her. */
   isHidden?: boolean;
@@ -78,7 +81,7 @@ export function labelOf(name: string, login: string | null | undefined): string 
   return login ? `${name} (${login.replace(/@.*/, "")})` : name;
 }
 
-/** What a student should get. */
+/** What a student should get: her points, her report page and a comment. */
 export interface Mark {
   points: number;
   /** Whether the points already follow the course's late rule, so that the platform must deduct nothing. */

@@ -1,4 +1,7 @@
-/** Carries out a plan. Each student's cell is read just before it is written, and again afterward. */
+/**
+ * Carries out the plan of `raftlab upload`, which sends grades and report pages to Canvas or Moodle. Each student's
+ * cell (her entry in the gradebook) is read just before it is written, and again afterward.
+ */
 import { groupBy } from "../base/group-by";
 import { Failures } from "./failures";
 import { mapInParallel } from "./in-parallel";

@@ -1,4 +1,7 @@
-/** Reads the files that a user opens in the playground. It uses the grader's checks and messages. */
+/**
+ * Reads the source files or zips that a user opens in the playground, the kit's in-browser editor and tester. It uses
+ * the grader's checks and messages.
+ */
 import { isTestFile, isZip } from "../submission/file-name";
 import { placeOf } from "../submission/place";
 import { Refusal, Unreadable } from "../submission/tree";

@@ -1,4 +1,4 @@
-/** Finds the `todo` calls in the editor's files. */
+/** Finds the gaps in the playground editor's files: the `todo` calls that mark what the student still has to write. */
 import { gapsOf } from "../submission/gaps";
 
 export interface EditorGap {

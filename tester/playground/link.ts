@@ -1,4 +1,7 @@
-/** Encodes a submission and one of its runs in a URL fragment. Browsers never send the fragment to a server. */
+/**
+ * Encodes a submission and the token that replays one of its runs in a URL fragment, for the playground's shareable
+ * links. Browsers never send the fragment to a server.
+ */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
 import { whyNotName } from "../submission/take";
 import { base64Of, bytesOf } from "../base/text/base64";
@@ -15,7 +18,7 @@ export function fragmentOf({ token, files }: Linked): string {
   return `#run=${encodeURIComponent(token).replaceAll("%2F", "/")}&code=${forAddresses}`;
 }
 
-/** Parses the output of {@link fragmentOf}. Returns undefined for any other text, including a truncated link. */
+/** Parses the output of {@link encodeFragment}. Returns undefined for any other text, including a truncated link. */
 export function linkedIn(fragment: string): Linked | undefined {
   const [, token, code] = /^#run=([^&]+)&code=([\w-]+)$/.exec(fragment) ?? [];
   if (token === undefined || code === undefined) return undefined;

@@ -1,4 +1,8 @@
-/** The messages between the page and its workers. */
+/**
+ * The messages between the playground's page and its web workers. The suite worker compiles the code and runs tests or
+ * hand-driven runs. It starts runner workers, which execute single runs. A test's "page" here is the HTML timeline of
+ * its run.
+ */
 import type { Role } from "../submission/compiler/compile";
 import type { Program } from "../engine/runtime/program";
 import type { Inspected } from "../engine/trace/inspected";
@@ -56,7 +60,7 @@ export interface ListedTest {
   title: string;
 }
 
-/** `title` is the name of the failed run, if that isn't the test's own. */
+/** One test's line in the results. `title` is the name of the failed run, if that isn't the test's own. */
 export interface TestRow extends ListedTest {
   verdict: Verdict | "not-run";
   /** What the tests of one group have in common, such as the rule that they break. It is "" for a pass. */

@@ -1,9 +1,10 @@
 /**
- * The runner worker, the browser's counterpart of child.ts. Each server runs in its own QuickJS instance.
+ * The playground's runner worker, which executes one run at a time. It is the browser's counterpart of a child process
+ * (child.ts). Each server runs in its own QuickJS instance.
  *
- * A browser can create a fresh realm only as an iframe, which a worker can't have. Running all servers in the worker's
- * own realm would take about half the CPU time. But they would then share `Math`, `Date` and every prototype, and the
- * kit replaces parts of those for each server.
+ * A browser can create a fresh JavaScript context only as an iframe, which a worker can't have. Running all servers in
+ * the worker's own context would take about half the CPU time. But they would then share `Math`, `Date` and every
+ * prototype, and the kit replaces parts of those for each server.
  */
 import { QuickJSProgram } from "../engine/runtime/quickjs";
 import { handleRequest } from "../run/handle-request";
@@ -11,7 +12,10 @@ import type { RunRequest } from "../run/child/child-messages";
 import type { FromRunner, ToRunner } from "./messages";
 
 let plain: Promise<QuickJSProgram>;
-/** Returns the build with probes, which a code frame needs. Only a worker that inspects a run loads it. */
+/**
+ * Returns the instrumented build, which a report needs to show the failing code with its values. Only a worker that
+ * inspects a run loads it.
+ */
 let withProbes: () => Promise<QuickJSProgram>;
 
 function load({ program, inside, quickjs }: Extract<ToRunner, { kind: "load" }>): void {

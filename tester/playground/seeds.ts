@@ -1,8 +1,12 @@
+/** Parses the playground's Seeds field, which selects the runs of a test. */
 import { parseSeeds } from "../course/tiers";
 import { parseEdits } from "../engine/trace/edit";
 import type { TestRequest } from "./messages";
 
-/** Parses seeds in the format of `--seeds`, or one seed with edits (`7+f3`). Returns undefined for anything else. */
+/**
+ * Parses seeds in the format of `--seeds`, or one seed with edits to its run (`7+f3`). Returns undefined for anything
+ * else.
+ */
 export function seedsIn(text: string): Pick<TestRequest, "seeds" | "edits"> | undefined {
   const [, seed, edits = ""] = /^(\d+)\+(\S+)$/.exec(text) ?? [];
   const seeds = parseSeeds(seed === undefined ? text : `${seed}..${seed}`);

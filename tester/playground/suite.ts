@@ -1,6 +1,6 @@
 /**
- * The suite worker. It compiles the submission, distributes the runs to runner workers, and sends the results to the
- * page.
+ * The playground's suite worker. It compiles the submission, distributes the runs to runner workers, and sends the
+ * results to the page.
  */
 import { rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
@@ -69,7 +69,7 @@ function progressSender(): (done: number, total: number) => void {
   };
 }
 
-/** Sends each result to the page, and the page of the test that the student should fix first. */
+/** Sends each result to the web page, and also the timeline of the test that the student should fix first. */
 class ResultSender {
   private readonly results: ExplainedResult[] = [];
   private first: ExplainedResult | undefined;
@@ -78,7 +78,8 @@ class ResultSender {
 
   add(result: ExplainedResult): void {
     this.results.push(result);
-    // A test that fails only in an extra run counts as passed, and that run is listed as a failure of its own.
+    // A test that fails only in an extra run (one with more injected faults) counts as passed, and that run is listed
+    // as a failure of its own.
     const { scenario: name, title, verdict } = result;
     if (verdict === "fail" && ownVerdict(result) === "pass")
       send({ kind: "result", row: { name, title, verdict: "pass", cause: "", note: "", report: "" } });
@@ -86,7 +87,7 @@ class ResultSender {
     this.choose(firstToFix(this.results, false));
   }
 
-  /** @param isWatched whether the user selected a single test */
+  /** @param isSingleTest whether the user selected a single test */
   end(isWatched: boolean): void {
     this.choose(firstToFix(this.results) ?? (isWatched ? this.results[0] : undefined));
   }

@@ -1,4 +1,4 @@
-/** Turns a test's result into a row of the page's list of tests. */
+/** Turns a test's result into a row of the playground's list of tests. */
 import { counted } from "../base/text/counted";
 import { paragraph } from "../base/text/shown";
 import { traceOf } from "../explain/parsed-trace";

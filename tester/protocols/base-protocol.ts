@@ -1,4 +1,7 @@
-/** Returns the name of a dialect's base protocol: `raft` for `raft-by-threes`. Any other name is returned unchanged. */
+/**
+ * Returns the protocol of which a dialect (a variant with one changed rule) is a variant: `raft` for `raft-by-threes`.
+ * Any other name is returned unchanged.
+ */
 export function baseProtocolOf(protocol: string): string {
   return protocol.split("-")[0];
 }

@@ -22,6 +22,8 @@ export function isLawOfReplicas(protocol: Protocol, name: string): boolean {
 }
 
 /**
+ * Returns a function that checks each event of a run against the laws of its protocol and lab part.
+ *
  * @param without the names of the laws and demands to turn off
  * @param unchecked the laws and clauses that the program's course doesn't check
  */

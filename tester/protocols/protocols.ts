@@ -1,3 +1,4 @@
+/** The registry of the replication protocols that the kit can test, and the laws of each, worded as in its papers. */
 import { demands } from "../laws/demands";
 import { lawsWith } from "../laws/laws";
 import type { Law } from "../laws/law";
@@ -50,7 +51,10 @@ export function lawsOf({ laws, lawWords, words }: Protocol, ofLab: readonly Law[
   return all.map((law) => rewordLaw(law, lawWords, words?.numbers ?? RAFT_NUMBERS));
 }
 
-/** The text of an unmet demand is part of a run's hash, so the trace keeps Raft's name for the saved state. */
+/**
+ * Removes the word "Raft" from a demand's text, for another protocol. The trace keeps the original text, because it is
+ * part of the run's hash.
+ */
 function withoutRaft(text: string): string {
   return text.replace(/^Raft's saved state/, "The saved state").replace("bytes of Raft state", "bytes of saved state");
 }

@@ -1,6 +1,6 @@
 /**
- * Tells a student that a failed run was an audit (a passing run that the tester extended with faults), and lists the
- * faults.
+ * Writes the sentence that tells a student that a failed run was an audit, and which faults it had. An audit is an
+ * extra run that replays a passing run up to some event, and then injects new faults.
  */
 import { line, listed, shown, type Shown } from "../base/text/shown";
 import { findScenario } from "../course/registry";
@@ -19,7 +19,7 @@ const STALLS_OF_A_LONE_SERVER = `sent overlapping requests while it could delay 
 /** Returns undefined for a run that isn't an audit, or that failed before its audit began. */
 export function auditNote(outcome: RunOutcome): Shown | undefined {
   const { lab, scenario, edits, auditedAtUs, stats } = outcome;
-  // A run that was killed has no times.
+  // A run whose process was killed has no `auditedAtUs`, even if it was an audit.
   if (auditedAtUs === undefined && !isEndedFromOutside(outcome)) return undefined;
   const edited = new Edits(parseEdits(edits));
   const powerCut = edited.last("powerCut");
@@ -28,7 +28,7 @@ export function auditNote(outcome: RunOutcome): Shown | undefined {
   const test = findScenario(lab, scenario);
   const from = auditedAtUs === undefined ? line`` : line`from ${secondsOf(auditedAtUs)}, `;
   const opening = line`This is an extra run: ${from}the tester`;
-  // A summary is a story's plan, and a server may not do its part.
+  // The summaries say what the audit planned. A server may not have behaved as the plan needs, so the sentence hedges.
   if (audit.kind === "continuation")
     return line`${opening} ${lastActions(audit, test, powerCut !== undefined)}, as far as the run allowed.`;
   const who = listed(audit.members.map((id) => nameOf(id, stats.servers || Infinity)));
@@ -36,8 +36,8 @@ export function auditNote(outcome: RunOutcome): Shown | undefined {
 }
 
 /**
- * Describes an audit's last two kinds of fault, to fit one sentence. A silence adds no fault, so it is mentioned only
- * alone.
+ * Describes only an audit's last two kinds of fault, so that they fit one sentence. The story "silence" adds no fault,
+ * so it is mentioned only if there is no other.
  */
 function lastActions({ names }: ContinuationAudit, test: Scenario | undefined, hasPowerCut: boolean): Shown {
   const faults = names.filter((name, i) => name !== "silence" && i === names.lastIndexOf(name));

@@ -1,6 +1,6 @@
 /**
- * Chooses the sentences that explain a failure best. The terminal puts them above the code frame, and the page at its
- * top.
+ * Chooses the sentences that best explain a failed run, from the violated law, the first broken rule of the protocol,
+ * and the facts that were observed. The terminal prints them above the code excerpt, and the failure's page at its top.
  */
 import { shown, type Shown } from "../base/text/shown";
 import type { Failure, RunReport } from "../explain/run-report";
@@ -16,7 +16,10 @@ export interface BestSentences {
   sentences: readonly Shown[];
 }
 
-/** A server exceeds its budget, but it may be a clerk that hasn't let the run end. */
+/**
+ * If a server exceeded its budget, the real cause may be a stuck clerk that kept the run going. Returns the sentences
+ * about that clerk, if there is one and no rule is suspected.
+ */
 function clerkBehindBudget(run: RunReport["run"], { violation, origin, facts }: Failure, stuck: Shown[] | undefined) {
   const clerk = facts.length > 0 && run.stuckClerk && shown(run.stuckClerk);
   return clerk && origin === undefined && violation.law === "budget" ? (stuck ?? [clerk]) : undefined;
@@ -29,8 +32,8 @@ function replayedSentences({ origin }: Failure, { stuck, observed }: CodeContext
 }
 
 /**
- * Prefers an error of the student's code, which explains itself. Then come a proof, observations, a guess and the
- * violation.
+ * Prefers, in this order: a stuck lock or clerk, an error in the student's code (which explains itself), a rule that
+ * was certainly broken, observed facts, a rule that is only suspected, and the violation's own message.
  */
 export function bestSentences(
   { run, failure }: Required<Pick<RunReport, "run" | "failure">>,

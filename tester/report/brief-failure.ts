@@ -1,6 +1,7 @@
 /**
- * Fits a failure into a given number of rows: the law, the cause and one code frame. Without a cause, it has the
- * story's last steps. Its parts claim their rows in the order of their worth. `replay` and the timeline show the rest.
+ * Fits the report of a failed run into a given number of terminal rows: the violated law, the cause and one code
+ * excerpt. If no cause is known, it shows the last steps of the run's narrative. The report's parts claim rows in order
+ * of importance; `replay` and the timeline show what didn't fit.
  */
 import { line, shown, shownLine, type Shown } from "../base/text/shown";
 import { type Failure, type RunReport } from "../explain/run-report";
@@ -37,24 +38,32 @@ export interface BriefOptions extends FailureOptions {
   shrinkOffer?: Shown | undefined;
 }
 
-/** The failure of these demands means little without the limit and the measured value. */
+/**
+ * When one of these demands (progress that a scenario requires) fails, the report means little without the limit and
+ * the measured value.
+ */
 const MEASURED_DEMANDS: readonly string[] = ["traffic", "state-size", "snapshot-size", "operation-speed", "own"];
 
 /** The part that holds the best sentences, by their source. */
 const LEADS = { law: "what", rule: "origin", stalls: "facts", facts: "facts" } as const;
 
-/** The most rows that the best sentences get before the frame has any. Those about stalls are longer. */
+/**
+ * The most rows that the best sentences get before the code excerpt gets any. Sentences about stalls (delayed threads)
+ * are longer.
+ */
 const LEAD_ROWS = 6;
 const STALLS_ROWS = 9;
 
-/** Selecting the story takes a while, which fewer rows aren't worth. */
+/** Selecting the narrative's steps is slow, so it is skipped if fewer rows than this are left. */
 const STEPS_ROWS_MIN = 3;
 
 /** The rows of a frame with three lines of code, and with about ten. */
 const SHORT_FRAME_ROWS = 6;
 const USUAL_FRAME_ROWS = 12;
 
-/** The cause is the only text that is ever cut short, if even its first sentence doesn't fit. */
+/**
+ * Wraps the part that holds the cause, so that it is clipped instead of dropped if even its first sentence doesn't fit.
+ */
 function neverEmpty(part: ReportPart, width: number): ReportPart {
   return (rows) => (part(rows).length > 0 ? part(rows) : clipToRows(part(Infinity), rows, width));
 }
@@ -63,17 +72,22 @@ function lastPrinted({ lastPrint }: RunReport["run"]): Shown[] {
   return lastPrint === undefined ? [] : [line`  Last output, at ${shown(lastPrint)}`];
 }
 
-/** Whether the screen has a proof, an error of the student's code, or a marked line. */
+/**
+ * Whether the report shows a rule that was certainly broken, an error in the student's code, or a marked line of code.
+ */
 function hasCause(run: RunReport["run"], { origin }: Failure, { site }: CodeContext = {}): boolean {
   return origin?.isCertain === true || isOwnError(run) || (site !== undefined && !site.isUnmarked);
 }
 
-/** Returns a part with as many of the story's last steps as fit. A counterexample is told whole instead. */
+/**
+ * Returns a part with as many of the narrative's last steps as fit. It is empty for a counterexample, which is printed
+ * in full instead.
+ */
 function lastStepsPart({ violation }: Failure, { codeContext, width = WIDTH }: BriefOptions): ReportPart {
   return (rows) => {
     if (rows < STEPS_ROWS_MIN || codeContext?.story !== undefined) return [];
     const all = codeContext?.tell?.().steps ?? [];
-    // The end of a wait only repeats the law.
+    // Drop a step that only repeats the violation's message, as the step at the end of a wait does.
     const steps = all.filter(({ text }) => text !== violation.what);
     // One step alone either repeats the failure, or seems to be its cause.
     const versions = steps
@@ -143,9 +157,10 @@ function partsOf(run: RunReport["run"], failure: Failure, best: BestSentences, o
 }
 
 type Parts = ReturnType<typeof partsOf>;
+/** A part's request for rows. Without a number, the part may take all that are left. */
 type Claim = [part: keyof Parts, rows?: number | undefined];
 
-/** Returns the parts in the order of their worth. A part may claim more rows later. */
+/** Returns the parts' claims, most important first. A part that appears again may grow if rows are left. */
 function claimsOf(
   { harm }: RunReport["run"],
   { violation: { law } }: Failure,
@@ -156,7 +171,8 @@ function claimsOf(
   // A demand's sentence only repeats its title.
   const seen: Claim[] = law in DEMANDS ? [] : [["what", 4]];
   const measured: Claim[] = MEASURED_DEMANDS.includes(law) || source === "law" ? [["compared", 4]] : [];
-  // Further facts share the part of the best ones, and must wait for the frame.
+  // The other facts are in the same part as the best sentences. Limit the first claim to the best sentences, so that
+  // the code excerpt gets its rows before the other facts.
   const factRows = sentencesPart(indentLines(sentences), width)(LEAD_ROWS).length || LEAD_ROWS;
   return [
     ["law"],

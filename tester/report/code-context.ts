@@ -1,5 +1,6 @@
 /**
- * Collects what an inspected run adds to a failure's report: the place in the code, and the story.
+ * Collects the details that a failure's report gains from replaying the run with instrumentation: the line of the
+ * student's code at fault, and the narrative (the numbered account of what led to the failure).
  */
 import { findCode, type FoundCode, type InspectedResult } from "../explain/locate/find-code";
 import { traceOf } from "../explain/parsed-trace";

@@ -1,4 +1,7 @@
-/** Formats code frames. A frame has consecutive lines of one function. One line may have a marker and a note. */
+/**
+ * Formats a code frame for the terminal: an excerpt of consecutive lines from one function of the student's code. One
+ * line may be marked with carets, a note and the values that it read. A `Site` says which line that is.
+ */
 import { codeFrameColumns } from "@babel/code-frame";
 import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
@@ -19,7 +22,10 @@ const VALUES_INDENT = 10;
 const WRAPPED_REACH = 2;
 /** A comment or a print isn't worth a second row. */
 const ASIDE = /^\s*(\/\/|[\w.]*(print|debug|log)\w*\(.*["`])/i;
-/** The share of a frame's other lines that come before the marked one. If it enters a block, that matters. */
+/**
+ * The fraction of a frame's other lines that come before the marked one. It is smaller if the marked line enters a
+ * block, because the block's body then matters.
+ */
 const SHARE_ABOVE = { usually: 0.6, ofBlock: 0.3, ofWindow: 0.85 };
 
 interface FrameOptions {

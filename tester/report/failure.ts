@@ -1,4 +1,8 @@
-/** Formats a failed run for the terminal. */
+/**
+ * Formats the full report of a failed run for the terminal: the violated law, the first broken rule, the events that
+ * led to it, an excerpt of the student's code, and the command that replays the run. brief-failure.ts reuses its
+ * sections for the short form.
+ */
 import type { ScenarioResult, Smaller } from "../run/result";
 import { fitToWidth } from "./terminal/wrap";
 import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
@@ -36,7 +40,7 @@ export interface FailureOptions {
 /** The number of lines to show from the end of the servers' output. The timeline has all of them. */
 const LOGS_MAX = 8;
 const LINE_MAX = 160;
-/** The most rows for the repeated sentence. */
+/** The most rows for the "In short" sentence that is repeated below the code excerpt. */
 const REMINDER_ROWS = 3;
 
 const EMPTY = line``;
@@ -98,7 +102,10 @@ export function violationLines(
   };
 }
 
-/** Two values may differ only in a part that was cut off. Showing them would then deny the difference. */
+/**
+ * Returns the "expected" and "got" lines. Two values may differ only in a part that was cut off; they would then look
+ * equal, so neither is shown.
+ */
 function comparedLines({ expected, got }: Failure["violation"]): Shown[] {
   if (expected === got) return [];
   return [
@@ -126,7 +133,10 @@ export function adviceSection(failure: Pick<Failure, "often" | "earlierLab" | "r
   return textSection(indentLines([failure.often, failure.earlierLab ?? line``, failure.readAgain]), width);
 }
 
-/** Returns the line that names the layer and the rule. A place where the run is held up says more than its layer. */
+/**
+ * Returns the line that names the broken rule, and which layer (Raft or the service) is at fault. It is omitted if the
+ * run is stuck at a lock and no rule is suspected, because the lock's location is more useful.
+ */
 export function ruleLine({ rule, origin }: Failure, { codeContext }: Pick<FailureOptions, "codeContext">): Shown {
   return codeContext?.isLocked && origin === undefined ? EMPTY : rule;
 }
@@ -224,11 +234,12 @@ export function pageLine(path: string | undefined, { traceExceeds }: Pick<Scenar
   return traceExceeds === undefined ? undefined : line`Timeline: this run is long, so only the replay writes one.`;
 }
 
+/** Returns the line with the command that replays a smaller run that also fails. */
 export function smallerLine({ token }: Smaller, impl: string): Shown {
   return line`  Smaller:   ${replayCommand(token, impl)}`;
 }
 
-/** Returns {@link failureText} without its commands, for a run that has no token to replay. */
+/** Returns {@link renderFailure} without its commands, for a run that has no token to replay. */
 export function failureWithoutCommands({ run, failure }: RunReport, options: FailureOptions): Shown {
   return paragraph(failure === undefined ? [] : failureLines(run, failure, options));
 }

@@ -1,4 +1,7 @@
-/** The code frame of all pages. It wraps long lines, marks one of them, and shows the values that they read. */
+/**
+ * Builds and renders the code frame of every HTML page: an excerpt of the student's code that wraps long lines, marks
+ * one line, and shows the values that the lines read.
+ */
 import { shownLine } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
 import type { Site } from "../explain/locate/site";
@@ -21,7 +24,7 @@ export interface FrameLine {
   note?: string | undefined;
 }
 
-/** It is plain JSON, so that a grading can store it. */
+/** A code excerpt, ready to render. It is plain JSON, so that the grader can save it. */
 export interface Frame {
   /** The file and line: `raft.ts:12`. */
   place: string;
@@ -32,9 +35,12 @@ export interface Frame {
 
 /** The maximum number of lines in a frame. */
 const LINES_MAX = 13;
-/** A listing also has the first lines of its functions. */
+/**
+ * The maximum for a listing, which shows only the lines that ran. It is lower because a listing also has the first line
+ * of each function.
+ */
 const LISTED_MAX = 10;
-/** The share of those lines above the marked one. It is smaller for a true condition, whose body matters. */
+/** The fraction of a frame's lines above the marked one. It is smaller for a true condition, whose body matters. */
 const SHARE_ABOVE = { usually: 0.65, ofTrueCondition: 0.4 };
 /** Only generated code has longer lines. */
 const LINE_MAX = 1_000;

@@ -11,7 +11,8 @@ export interface LabScore extends PartScore {
   /** The points of the tests that have a result. */
   pointsRun: number;
   /**
-   * Set under the scale if runs are missing. Spare seeds can move `earned` either way, so `atLeast` is far below it.
+   * Set if the course's `safetyCap` rule is "scale" and some runs are missing. The missing seeds can move `earned`
+   * either way, so `atLeast` is far below it.
    */
   isEstimate?: true;
 }

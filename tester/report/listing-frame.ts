@@ -1,4 +1,7 @@
-/** Formats the lines that ran for one request. Unlike a code frame, it skips lines, and marks none. */
+/**
+ * Formats a listing for the terminal: the lines of the student's code that ran for one request, with the values that
+ * they read. Unlike a code frame, which quotes consecutive lines and marks one, it skips lines and marks none.
+ */
 import { cutShown, line as text, shownLine, type Shown } from "../base/text/shown";
 import { conditionNote, isSameFunction, type StepLine } from "../explain/replay/ran-line";
 import { rarestLines } from "../explain/replay/rarest-lines";
@@ -32,7 +35,10 @@ function dedent(line: StepLine, all: readonly StepLine[]): string {
   return codeOf(line).slice(own[0].part === "head" ? outermost : Math.max(0, outermost - 2));
 }
 
-/** Wraps a line, and adds its outcome and the values that fit. It adds those values to `shown`. */
+/**
+ * Wraps a line, and appends its condition's outcome and the values that fit. It adds those values to `printedValues`,
+ * so that later lines don't repeat them.
+ */
 function lineRows(
   line: StepLine,
   gutter: string,

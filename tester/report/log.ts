@@ -1,3 +1,7 @@
+/**
+ * Formats a whole run as a plain-text log (`export --to log`), with one line for each event and one column for each
+ * server and clerk. Events can be filtered and colored by topic.
+ */
 import { ALL } from "../engine/trace/turns";
 import { EventDescriber } from "../engine/trace/event-describer";
 import { methodName, nameOf, secondsOf, type NodeId, type TraceEvent } from "../engine/trace/event";

@@ -1,3 +1,7 @@
+/**
+ * Exports a run's trace in the Trace Event Format, so that it can be explored in Perfetto. Each server and clerk
+ * becomes a process, each event that it handles a slice, and each message an arrow.
+ */
 import type { Violation } from "../run/result";
 import { displayed } from "../base/text/displayed";
 import { shown } from "../base/text/shown";
@@ -143,7 +147,8 @@ class TraceWriter {
   private ofNode(event: TraceEvent, node: NodeId, text: string): void {
     this.outage(event, node);
     const part = partOf(event);
-    // A `resume` event needs no slice. `effect` creates one for the work that queued up during the pause.
+    // A `resume` event needs no slice. One is created with the first effect of the work that queued up during the
+    // pause.
     if (part === "trigger" && event.kind !== "resume") this.slice(event, node, text);
     else if (part === "effect" || part === "error") this.effect(event, node, text);
     this.role(event, node);

@@ -1,3 +1,4 @@
+/** Reports a failure on a hidden (secret) seed without giving the seed away, as text and as JSON. */
 import { withSource, type RunReport } from "../explain/run-report";
 import { wordsOfLaw } from "../explain/law-words";
 import type { Violation } from "../run/result";

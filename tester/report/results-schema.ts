@@ -58,7 +58,7 @@ const diagnosisSchema = z.strictObject({
   waiting: z.array(z.strictObject({ server: count, sinceUs: count, text: z.string() })),
   /** The parts of the messages or the saved state that the tester couldn't interpret. */
   hidden: z.array(z.string()),
-  /** In Lab 6: who the voters were. */
+  /** In Lab 6 (membership changes): which servers were the voters. */
   voters: z.string().optional(),
   /** In some labs: whether Raft or the service is at fault. */
   layer: z.string().optional(),

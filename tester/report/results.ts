@@ -1,3 +1,7 @@
+/**
+ * Converts the results of a test suite into the JSON document that `--json FILE` writes. results-schema.ts defines its
+ * format.
+ */
 import { linesOfFailure } from "../explain/replay/failure-lines";
 import { waitText } from "../explain/diagnosis";
 import type { ExplainedResult, ExplainedSuite } from "../explain/explain";

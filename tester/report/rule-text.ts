@@ -1,4 +1,7 @@
-/** Words a rule or a law as a demand. On its own, "a server saves its vote" reads like a report of what happened. */
+/**
+ * Phrases a protocol rule or a law (a checked invariant) as a requirement, such as "The code must ensure that a server
+ * saves its vote." On its own, "a server saves its vote" reads like a report of what happened.
+ */
 import { withOwnNames } from "../explain/own-names";
 import type { RunReport } from "../explain/run-report";
 import { escape } from "./html-text";
@@ -22,7 +25,7 @@ export function ruleOf({ run, diagnosis, failure }: RunReport): { text: string; 
 
 /** @param source the section of the paper, or "" */
 export function ruleHtml({ text, source }: { text: string; source: string }): string {
-  // The label already says that it is a demand.
+  // The label "Rule" already says that this is a requirement.
   const words = text.replace(new RegExp(`^${MUST_HOLD}(.)`), (_, first: string) => first.toUpperCase());
   return `<p class="rule"><b>Rule</b> ${escape(words)} <small>${escape(source)}</small></p>`;
 }

@@ -1,4 +1,8 @@
-/** The commands that a report suggests for a run. */
+/**
+ * Builds the shell commands that a report suggests, such as the one that replays a failed run from its token (the text
+ * that identifies the run). Most have two spellings, `make replay …` and `npx raftlab replay …`. `impl` is the
+ * submission's folder.
+ */
 import { BUILT } from "../base/outputs";
 import { fnv1a } from "../base/fnv1a";
 import { joined, line, shownLine, type Shown } from "../base/text/shown";
@@ -9,8 +13,8 @@ export const DEFAULT_IMPL = "starter";
 let isForMake = false;
 
 /**
- * Chooses how screens spell commands. A handout's Makefile sets the variable, so a student who has typed `make` is told
- * its targets. Everybody else is told `npx raftlab`, which needs no make.
+ * Chooses how commands are spelled. A handout's Makefile sets `RAFTLAB_MAKE`, so a student who has typed `make` sees
+ * make targets. Everybody else sees `npx raftlab`, which needs no make.
  */
 export function chooseSpelling({ RAFTLAB_MAKE }: Readonly<Record<string, string | undefined>>): void {
   isForMake = RAFTLAB_MAKE === "1";
@@ -34,7 +38,7 @@ export function withoutFetching<Text extends string>(text: Text): Text {
   return text.replace(/\bnpx(?=\s+raftlab\b)/g, "npx --no-install") as Text;
 }
 
-/** Accompanies such commands. */
+/** The instructions that are printed beside commands rewritten by `withoutFetching`. */
 export const WHERE_TO_RUN =
   "raftlab isn't on npm: get your instructor's handout, run npm ci in it, and run raftlab there. If your code is elsewhere, end the command with --impl and your code's path.";
 
@@ -53,7 +57,10 @@ export function tokenFile(token: string): string | undefined {
   return `${FAILURES}/${run}-${fnv1a(token).toString(16).padStart(8, "0")}${TOKEN_FILE}`;
 }
 
-/** Names a run in a sentence or a heading. A long counterexample loses its steps. */
+/**
+ * Returns a token for use in a sentence or a heading. In a long token, the counterexample's steps (the `+y` part) are
+ * replaced by an ellipsis.
+ */
 export function shortToken(token: string): Shown {
   return shownLine(token.length <= TOKEN_MAX ? token : token.replace(/\+y.*/, "+y…"));
 }

@@ -1,4 +1,7 @@
-/** Formats the warnings of a suite's runs. */
+/**
+ * Formats the warnings that are printed after a test suite: those from its runs and from the build. Warnings cost no
+ * points.
+ */
 import { line, listed, paragraph, shown, type Shown } from "../base/text/shown";
 import { warningsIn, type SeenWarning } from "../run/outcome";
 import type { SuiteResult } from "../run/result";
@@ -22,7 +25,10 @@ export function runWarnings(suite: SuiteResult, impl: string, width: number, sho
   return [...warningsParagraph(warningsOfSuite(suite), impl, width, showsAll), ...buildParagraph(suite, impl, width)];
 }
 
-/** A failure has shown these already. Several programs may share a file, so each warning is listed once. */
+/**
+ * Returns the build's warnings, unless a test failed, because a failure's report already includes them. Several
+ * programs may share a file, so duplicates are removed.
+ */
 function buildParagraph({ buildWarnings, scenarios }: SuiteResult, impl: string, width: number): Shown[] {
   if (buildWarnings === undefined || scenarios.some(({ verdict }) => verdict === "fail")) return [];
   const distinct = new Map(buildWarnings.map((each) => [showProblem(each), each]));
@@ -48,7 +54,10 @@ export function warningsParagraph(
   ];
 }
 
-/** Returns a line with the first few locks before which no thread was stalled, or nothing if all were tried. */
+/**
+ * The tester looks for races by delaying threads just before they take a lock. Returns a line with the first few locks
+ * at which it never did, or nothing if all were tried.
+ */
 export function untriedLocks({ scenarios }: SuiteResult, showsAll = false): Shown[] {
   const places = untriedLocksIn(scenarios.flatMap(({ runs }) => runs));
   if (places.length === 0) return [];

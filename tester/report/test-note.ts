@@ -1,4 +1,4 @@
-/** Says what a failed test did, and where to read it. */
+/** Writes the line in a failure's report that says what the failed test did, and which file defines it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { line, shownLine, type Shown } from "../base/text/shown";
@@ -29,8 +29,8 @@ export function pathInProject(file: string, project = projectRoot()): string {
 }
 
 /**
- * The summary describes the whole script, so it is left out if a list, a walk, an audit or a user's moves replaced some
- * of it.
+ * A test's summary describes its whole script. So the summary is left out if some of the script was replaced: by a
+ * counterexample's list of steps, by an extra run's faults (a walk or an audit), or by a user's moves.
  */
 export function testNote({ lab, scenario, edits, auditedAtUs }: RunOutcome): Shown | undefined {
   const kinds = parseEdits(edits).map(({ kind }) => kind);

@@ -1,3 +1,4 @@
+/** Sorts a run's events into topics, such as votes or timers, by which its text log is filtered and colored. */
 import type { TraceEvent } from "../engine/trace/event";
 
 /** The topics of log lines, with their descriptions, in display order. */
@@ -23,7 +24,7 @@ export const TOPIC_NAMES = Object.keys(TOPICS) as Topic[];
 /**
  * Returns an event's topic, or undefined for the first and last events of a run, which are always shown.
  *
- * @param ofCall the topic of the RPC that the event belongs to, if it has a specific one
+ * @param callTopic the topic of the RPC that the event belongs to, if it has a specific one
  */
 export function topicOf({ kind }: TraceEvent, ofCall: Topic = "rpc"): Topic | undefined {
   switch (kind) {

@@ -1,4 +1,7 @@
-/** Finds the flood or the spin that makes a run slow. It only serves the line of progress, and changes no verdict. */
+/**
+ * Finds the server or client that makes a run slow, by flooding the network with RPCs or by spinning in a loop that
+ * barely sleeps. The result only appears in the progress line, and changes no verdict.
+ */
 import { groupBy } from "../base/group-by";
 import { STORM_PER_SECOND } from "../engine/cluster/budget";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
@@ -17,11 +20,11 @@ export interface BusyNode {
 const WINDOW_EVENTS = 2_000;
 /** A node is named only if it has this many RPCs or timers among them. */
 const COUNT_MIN = 100;
-/** A burst of commands explains this many RPCs for each. */
+/** Each submitted command justifies this many RPCs, so that a burst of commands doesn't count as a flood. */
 const RPCS_A_COMMAND = 20;
 /** A thread whose loop never sleeps wakes up 200 times a second. Few correct programs poll as often. */
 const SPIN_PER_SECOND = 150;
-/** A spin lasts at least this long. A burst of requests may make as many timeouts fire within less. */
+/** A spin lasts at least this long. Over a shorter span, a burst of requests may fire timeouts at the same rate. */
 const SPIN_MIN_US = 250_000;
 /** A flood may take no virtual time at all. */
 const SPAN_MIN_US = 1_000;

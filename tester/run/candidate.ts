@@ -1,4 +1,7 @@
-/** Plays a candidate of the shrinker as cheaply as possible: without a hash, a description or a second look. */
+/**
+ * Plays a candidate: a shorter list of steps that the shrinker tries in place of a failing run. The shrinker tries
+ * many, so this skips the trace's hash, the narrative and any second run.
+ */
 import { cpuMs } from "../base/platform/cpu-clock";
 import { tokenIn } from "../course/scenario";
 import { textOfList } from "../engine/trace/step-text";

@@ -1,3 +1,7 @@
+/**
+ * Lists the points at which a run could have gone differently: a message lost, delayed or duplicated, a crash, or a
+ * timer fired early. A systematic search tries each of them as an edit to the run.
+ */
 import { sha256 } from "../base/platform/sha256";
 import type { Edit } from "../engine/trace/edit";
 import type { NodeId, TraceEvent } from "../engine/trace/event";

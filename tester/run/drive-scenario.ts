@@ -39,7 +39,7 @@ export async function driveScenario(
     cluster.stop();
   };
   playing.then(end, (error: unknown) => {
-    // If edits have removed parts of the scenario, the remaining steps may throw. The run simply ends there.
+    // If edits have removed parts of the scenario, the rest of it may throw. The run simply ends there.
     if (cluster.edits.changesScenario) return end();
     // After an unmet demand, the scenario may throw because something, such as a leader, is missing. That isn't an
     // error.

@@ -1,9 +1,10 @@
 /**
- * The follow-ups of a passing run: its audits and, in some tests, walks.
+ * Plays the follow-ups of a passing run. They are extra runs: audits, which replay the run up to some event and then
+ * inject faults, and in some tests walks, which inject random faults from the start.
  *
  * They happen inside the request for one seed, so they depend on neither the order of runs nor the number of jobs. Each
  * has its own limits on time and memory. A failed one is repeated from its token before it is reported, so the report
- * shows exactly what a replay will. Only a long one that was played from that very token isn't.
+ * shows exactly what a replay will. The exception is a long one that was played from that very token.
  */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
@@ -135,7 +136,7 @@ async function walk(
   return { ...walked, failed: zeroOrOne(walked.failed) };
 }
 
-/** Charges the floods that were put off, until there is a failure. */
+/** Checks the postponed message floods for harm, one at a time, until there is a failure. */
 async function addHarmfulFlood(failed: Run[], suspicions: Suspicions): Promise<void> {
   for (const edits of suspicions.floods)
     if (failed.length === 0) failed.push(...zeroOrOne(await suspicions.charge(edits)));
@@ -153,7 +154,7 @@ async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options:
     failed: zeroOrOne(await auditor.stall(passed.trace.events, passed.edited.all)),
     runs: auditor.count,
     unfinished: auditor.unfinished,
-    // Earlier lab parts stall the replica under a service.
+    // In a service's test, leave out the locks of the Raft underneath: earlier lab parts have stalled those.
     reported: locksOf(auditor.locks.filter(({ isInReplica }) => !isInReplica || (scenario.role ?? "raft") === "raft")),
   };
 }

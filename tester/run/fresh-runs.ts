@@ -1,4 +1,4 @@
-/** Executes runs in a process that has none of the history of those that ran the tests. */
+/** Executes runs in a new child process, so that nothing left over from the tests' runs can affect them. */
 import type { Program } from "../engine/runtime/program";
 import type { RunRequest } from "./child/child-messages";
 import type { RunOutcome } from "./outcome";

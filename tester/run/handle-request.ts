@@ -1,4 +1,7 @@
-/** Executes a request in a child process or a worker: the run itself, its harm, and its audits and walks. */
+/**
+ * Executes one run request inside a child process or a browser's worker. It plays the run, checks whether a violation
+ * in an extra run does harm, plays the audits and walks that follow a pass, and builds the reply.
+ */
 import type { Bootable } from "../engine/runtime/mailbox";
 import type { Inspected } from "../engine/trace/inspected";
 import { BranchLog } from "./branch-log";
@@ -125,7 +128,7 @@ function keyOf(request: ResolvedRequest): string {
   return JSON.stringify([tokenOf(request), isShared, skipsHash, branches, without]);
 }
 
-/** An inspected run only repeats one whose outcome is known. */
+/** An inspected run needs no check for harm, because it only repeats one whose outcome is known. */
 function needsHarm({ inspects, asExtraRun }: ResolvedRequest, run: Run): boolean {
   return !inspects && (asExtraRun ?? isExtraRun(run.outcome));
 }
@@ -159,7 +162,7 @@ function serializeTrace(
 ): Pick<RunReply, "trace" | "traceExceeds" | "beginning"> {
   const jsonl = trace.jsonlWithin(limit);
   if (jsonl !== undefined) return { trace: jsonl };
-  // A run may go on after its violation. Its last wait then has nothing to do with that violation.
+  // A run may continue past its violation. Its last wait then has nothing to do with that violation.
   const endsAtViolation = outcome.violation?.n === trace.events.length - 1;
   return { traceExceeds: limit, beginning: endsAtViolation ? beginningOf(trace, limit) : undefined };
 }

@@ -1,10 +1,11 @@
 /**
- * Finds out whether a violation in an audit or a walk does harm. The run is played again, and goes on past it
+ * Finds out whether a violation in an extra run (an audit or a walk) does harm, since only harm costs points. The run
+ * is played again and continues past the violation, to see if it gives a wrong result or gets stuck
  * (docs/internals/search.md#only-harm-costs-points).
  *
- * That run has no law of the kind `other`, and each deadline that expires at the violation or later is four times as
- * long. It ends at the budgets that bound its cost, or before a flood can fill the memory. The outcome's `harm` says
- * what happened, but the token still shows the first violation. A passing run never pays for any of this.
+ * That second run checks no law of the kind `other`, and each deadline that expires at the violation or later is four
+ * times as long. It ends at the budgets that bound its cost, or before a flood can fill the memory. The outcome's
+ * `harm` says what happened, but the token still shows the first violation. None of this slows a passing run.
  */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
@@ -22,7 +23,7 @@ import { withoutTimers } from "../engine/trace/timers";
 /** Two longer traces wouldn't fit in memory, so such a run counts as cut short at its violation. */
 const REPEATED_EVENTS_MAX = 350_000;
 
-/** Adds `harm` to the outcome of a run whose violation is no wrong result itself. */
+/** Adds `harm` to a failed run's outcome, unless its violation is itself a wrong result. */
 export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, options: RunOptions): Promise<Run> {
   const { outcome } = run;
   const { verdict, violation, seed, edits } = outcome;
@@ -45,7 +46,7 @@ export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, o
   return { ...run, outcome: { ...outcome, harm, cpuMs: outcome.cpuMs + cpuMs() - before } };
 }
 
-/** @param first the violation that the run went on from */
+/** @param first the violation that the run continued past */
 function harmIn(
   { failure, isCutShort, trace }: Pick<Simulation, "failure" | "isCutShort" | "trace">,
   first: Violation,

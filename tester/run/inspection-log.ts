@@ -1,4 +1,7 @@
-/** Collects the turns of an inspected run, and keeps the values that they read within a budget. */
+/**
+ * Collects what an inspected run reports after each turn (a server's handling of one event), including the values that
+ * probes in the student's code have read. To bound the memory, it drops the values from the middle of a long run.
+ */
 import type { Inspected } from "../engine/trace/inspected";
 
 /**
@@ -40,6 +43,10 @@ export class InspectionLog {
     while (this.lastChars > LAST_CHARS) this.dropValues(this.later[this.oldest++]);
   }
 
+  /**
+   * Replaces a turn's probe reports with a line such as `?3,7`, which lists the probes whose values are lost. The
+   * reports about waits stay.
+   */
   private dropValues(turn: Inspected): void {
     const { probed = "" } = turn;
     if (probed === "") return;

@@ -1,3 +1,6 @@
+/**
+ * Writes the short narrative in a failure's report: the last events before the violation, and the servers' last prints.
+ */
 import { withoutColors } from "../base/text/colors";
 import type { Violation } from "../laws/violation";
 import { protocolIn } from "../protocols/protocols";

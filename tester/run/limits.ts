@@ -22,8 +22,8 @@ export const EXTENSIONS_MAX = 5;
 /** In a save or a request, this many bytes count as one more event. */
 export const BYTES_AN_EVENT = 2_000;
 /**
- * After a violation, a run goes on for at most this many events, because no budget then stops a flood. They must fit
- * in the 512 MB of a small machine, or a grade would depend on the memory limit.
+ * A run that continues past its violation (harm.ts) gets at most this many more events, because no budget then stops a
+ * flood. They must fit in the 512 MB of a small machine, or a grade would depend on the memory limit.
  */
 export const OVERTIME_EVENTS_MAX = 100_000;
 export const MEMORY_LIMIT_MB = 1_024;
@@ -33,11 +33,11 @@ export const SHRINK_WITHIN_S = 5;
 export const TRACE_MAX = 40_000_000;
 /** The same in a grade. A stuck run is long, and its diagnosis costs several times as much as the run. */
 export const GRADED_TRACE_MAX = 8_000_000;
-/** The same for a grade's further failures of one law. */
+/** The same for a grade's further failures of a law that has already failed. */
 export const FURTHER_TRACE_MAX = 300_000;
 /** The same for a replay, which has only one trace. */
 export const REPLAY_TRACE_MAX = 2 * TRACE_MAX;
-/** A trace with more characters than this isn't shrunk unasked, because parsing it would take too long. */
+/** A trace with more characters than this isn't shrunk automatically, because parsing it would take too long. */
 export const SHRINK_TRACE_MAX = 10_000_000;
 /** A failure with more events than this takes seconds to explain or to draw, so the kit does that for few of them. */
 export const LONG_EVENTS = 15_000;

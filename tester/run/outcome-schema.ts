@@ -46,13 +46,16 @@ export const outcomeSchema = z.object({
   /** Set if the violated law is a safety law. Older files lack this field. */
   breaksSafety: z.literal(true).optional(),
   /**
-   * For an audit or a walk whose violation is no wrong result itself: what happens if the run goes on. It is `repeated`
-   * if nothing does, but the same law failed in several extra runs. A grade counts `none` as a warning.
+   * For an audit or a walk whose violation isn't itself a wrong result: what happens if the run continues past it. It
+   * is `repeated` if nothing does, but the same law failed in several extra runs. A grade counts `none` as a warning.
    */
   harm: z.enum(["wrong result", "stuck", "repeated", "none"]).optional(),
   /** Why the verdict is `unknown`, in one sentence. */
   reason: text().optional(),
-  /** `story` has one line for each relevant event before the violation. `logs` has the servers' output. */
+  /**
+   * `story` is the narrative, with one line for each relevant event before the violation. `logs` has the servers'
+   * output.
+   */
   story: texts,
   logs: texts,
   /** If a server exited: the last line that it printed, because it leaves no error and no stack. */
@@ -62,7 +65,7 @@ export const outcomeSchema = z.object({
   goals: goalsSchema,
   /** Which goals the seed's audits reached. */
   auditGoals: goalsSchema,
-  /** How often the scenario reached or missed each step on the way to its goals. Older files lack this field. */
+  /** How often the scenario reached or missed each milestone on the way to its goals. Older files lack this field. */
   marks: list(z.object({ name: text(MARK_CHARS_MAX), reached: count, missed: count }), MARKS_MAX).optional(),
   /**
    * For a failed run: a server that set many timers or sent many RPCs while it had no commands, and the code

@@ -19,6 +19,7 @@ export interface KitIdentity {
   labs?: Record<string, string> | undefined;
 }
 
+/** What identifies a test in a result. */
 export interface ScenarioCard {
   lab: string;
   /** The scenario's name, which is its file name. */

@@ -87,7 +87,7 @@ export async function runOnce(
   return finishRun(played, before, [loaded, scenario, seed, edits, options]);
 }
 
-/** @param before the CPU time at which the run began, in ms */
+/** @param startCpuMs the CPU time at which the run began */
 async function finishRun(
   { first, last }: Simulations,
   before: number,

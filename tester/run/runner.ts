@@ -6,7 +6,7 @@ import type { RunReply, RunRequest } from "./child/child-messages";
  */
 export interface Runner {
   /**
-   * Queues a run, and calls `begins` when it starts.
+   * Queues a run, and calls `onStart` when it starts.
    *
    * @throws GivenUp if the runner is closed before the run finishes
    * @throws KitFault if no verdict is possible

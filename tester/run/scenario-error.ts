@@ -8,7 +8,7 @@ import type { Scenario } from "../course/scenario";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { PreconditionError } from "../engine/cluster/demands";
 
-/** The mark that is recorded as missed if the scenario throws. */
+/** The mark (a named milestone of a scenario) that is recorded as missed if the scenario throws. */
 export const COMES_TO_ITS_END = "the test runs to completion";
 
 /** The number of characters of an error message that go into the trace. */
@@ -21,7 +21,7 @@ const MESSAGE_CHARS_MAX = 200;
  * @returns false if there is no sign that the program caused the error, in which case the scenario has a bug
  */
 export function blameProgram(cluster: ClusterEngine, { list }: Scenario, error: unknown): boolean {
-  // The player of a list must cope with any program.
+  // The code that plays a list of steps must cope with any program, so its exceptions are the kit's own bugs.
   if (list !== undefined && !(error instanceof PreconditionError)) return false;
   const missed = cluster.marks.all.filter((mark) => mark.missed > 0).at(-1);
   if (missed === undefined && !cluster.hasJustMissed && !(error instanceof PreconditionError)) return false;

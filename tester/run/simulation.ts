@@ -1,4 +1,11 @@
-/** One execution of a scenario or an audit on a cluster, with its trace and the laws that check it. */
+/**
+ * Executes one run: sets up a simulated cluster, plays a scenario on it, records the trace, and checks each event
+ * against the laws (invariants).
+ *
+ * The run's edits can turn it into an audit, which injects faults from some event on, a walk, which injects random
+ * faults from the start, or a fixed list of steps. A run may also be told to continue past its violation, to see
+ * whether that does any harm.
+ */
 import { endOfEvent } from "../base/platform/end-of-event";
 import { tokenIn, type Scenario, type ScenarioContext } from "../course/scenario";
 import { RUN_BUDGETS } from "../engine/cluster/budget";
@@ -75,8 +82,8 @@ interface HandledEvent {
 export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 
 /**
- * The options of a run. All except `without`, `goesOnAtUs`, `ignoresUnchecked`, `candidate` and `isShared` only observe
- * the run, and don't change it.
+ * The options of a run. Most of them only observe the run. Those that disable a law, continue past a violation, name a
+ * candidate or share realms can change it.
  */
 export interface RunOptions {
   watch?: HandledEvent | undefined;
@@ -87,8 +94,8 @@ export interface RunOptions {
   /** A law or demand to disable, in order to measure what it catches. Such a run is never used for a verdict. */
   without?: string | undefined;
   /**
-   * The time of the run's violation, if the run should go on from there (harm.ts). It then fails only on a wrong result
-   * or an extended deadline.
+   * The time of the run's violation, if the run should continue past it (harm.ts). It then fails only on a wrong result
+   * or a missed deadline, and its deadlines are extended.
    */
   goesOnAtUs?: number | undefined;
   /** Whether a run passes if it breaks only laws that the program's course doesn't check. */
@@ -172,7 +179,10 @@ export class Simulation {
   unchecked: LawResult | undefined;
   /** The virtual time at which an audit took over, if one did. */
   auditedAtUs: number | undefined;
-  /** Only a passing run without edits is reviewed, because any other may end in the middle of its work. */
+  /**
+   * Warnings from the realms' final review. Only a passing run without edits is reviewed, because any other may end in
+   * the middle of its work.
+   */
   warnings: RunWarning[] = [];
   /** Whether the run ended early, because the program exceeded a budget during a stall, a heavy load or a burst. */
   isCutShort = false;
@@ -184,9 +194,9 @@ export class Simulation {
   /** The realms whose resources must be released when the run ends. */
   private readonly realmsToRelease: Mailbox[] = [];
   private isBroken = false;
-  /** The work since the last call of `advances`, in events. */
+  /** The work done since the run last asked for more CPU time, in events. */
   private work = 0;
-  /** The weighted number of events since the violation that the run goes on from. */
+  /** The weighted number of events since the violation that the run continues past. */
   private overtime = 0;
   /** Set when the run has ended. A waiting scenario may continue briefly, but its events must not be recorded. */
   private isOver = false;
@@ -203,7 +213,8 @@ export class Simulation {
     options.begins?.(edits);
     this.token = tokenIn(test, { protocol: loaded.program.protocol, seed, edits });
     this.edited = new Edits(parseEdits(edits));
-    // The prints that a heavy load drops take time too, but are no events.
+    // A heavy load gets all its extra CPU time up front. The prints that it drops take time too, but don't count as
+    // events.
     for (let i = 0; this.isHeavy && i < EXTENSIONS_MAX; i++) options.advances?.();
     const list = this.edited.last("list")?.list ?? test.list;
     this.playback = list && new Playback(list, options.candidate);
@@ -276,7 +287,7 @@ export class Simulation {
       this.record,
       () => this.isBroken || this.goesOn,
     );
-    // A story may throw after a violation that it didn't expect to outlive. The history must still be checked.
+    // A story may throw when the run continues past a violation. The history must still be checked.
     if (this.goesOn) this.record({ kind: "end" });
     if (!this.isBroken && this.edited.all.length === 0)
       this.warnings = this.realmsToRelease.flatMap((realm) => realm.review?.() ?? []);
@@ -337,7 +348,7 @@ export class Simulation {
     return (kind === "overrun" || (kind === "throw" && isEndless(data.error))) && this.isExcused(data);
   }
 
-  /** A timer's events take little memory, and a correct program that polls has many. */
+  /** A timer's events count less: they take little memory, and a correct program that polls has many. */
   private countOvertime(event: TraceEvent): void {
     if (event.atUs >= this.options.goesOnAtUs!) this.overtime += isAboutTimers(event) ? 0.25 : 1;
   }
@@ -348,7 +359,10 @@ export class Simulation {
     this.cluster.stop();
   }
 
-  /** A test's own runs keep to the course's outages by themselves. */
+  /**
+   * Whether a client may give up here, because an extra run's outage lasted longer than the course allows. A test's own
+   * runs never have such outages.
+   */
   private isFairToGiveUp(ok: Extract<EventData, { kind: "ok" }>): boolean {
     const { hasOwnMessages, answersOwedSinceUs, nowUs } = this.cluster;
     const isExtra = this.auditedAtUs !== undefined || this.isWalkOrList;
@@ -385,7 +399,7 @@ export class Simulation {
     // stalls.
     if (stalls!.servers.length > 0) return true;
     if (runaway.kind !== "overrun") return false;
-    // These budgets bound the cost of a run that goes on. It ignores the others.
+    // These budgets bound the cost of a run that continues past its violation. It ignores the others.
     if (this.goesOn && [...RUN_BUDGETS, "effects"].includes(runaway.budget)) return true;
     if (stalls!.isOn && runaway.budget === "events") return true;
     // A list may be longer than any test, so the budgets of a whole run prove nothing.

@@ -1,12 +1,16 @@
 /**
- * Decides which failed audits and walks of one seed cost points, and turns the others into warnings.
+ * Decides which failed extra runs (audits and walks) of one seed cost points, and turns the others into warnings. A
+ * violation costs points if it does harm when the run continues past it (harm.ts), or if the same law fails in several
+ * independent runs. Until then it is only a suspicion.
  *
- * A student's run needs only one failure, so it plays a flood on last, and only if nothing else has failed and floods
- * haven't recurred. A grade needs every family of failures, so it plays each flood on at once.
+ * A flood is a run that exceeded a budget, and it is expensive to continue. A student's run needs only one failure, so
+ * it checks floods for harm last, and only if nothing else has failed and floods haven't recurred. A grade needs every
+ * family of failures, so it checks each flood at once.
  *
  * To give a law the chance to recur, a story with a harmless violation uses all its attempts, and the quick tier goes
- * on to a grade's walks. A walk isn't followed by more of its size, because those repeat its rare situation, and an
- * unfair bound with it. So a harmless violation that needs the end of a range usually stays a warning.
+ * on to a grade's walks. A walk isn't followed by more of its size, because those would repeat its rare situation, and
+ * with it any bound that is unfair there. So a harmless violation that needs the end of a range usually stays a
+ * warning.
  */
 import { getOrInsert } from "../base/get-or-insert";
 import type { Scenario } from "../course/scenario";
@@ -26,8 +30,8 @@ interface Suspicion {
 }
 
 /**
- * Names what a run has in common with those that aren't independent of it: its walk, or else its stories. The other
- * audits all continue the test's own run.
+ * Returns a key that runs share if they aren't independent of each other: the run's walk, or else its stories. All
+ * other audits continue the test's own run, so they have the same key.
  */
 function originOf(edits: string): string {
   const first = ofKind(parseEdits(edits), "walk", "continuation").at(0);
@@ -41,7 +45,7 @@ function asRepeated(run: Run): Run {
 export class Suspicions {
   /** The number of runs so far whose violation isn't known to do harm. */
   count = 0;
-  /** The edits of the runs that exceeded a budget, and are still to be charged. */
+  /** The edits of the runs that exceeded a budget, and are still to be checked for harm. */
   readonly floods: string[] = [];
   private readonly floodOrigins = new Set<string>();
   private readonly byLaw = new Map<string, Suspicion>();
@@ -75,7 +79,10 @@ export class Suspicions {
     return undefined;
   }
 
-  /** Returns a failed audit or walk as its edits play it, unless it is only worth a warning. */
+  /**
+   * Replays a failed audit or walk from its edits, and checks it for harm. Returns the run if it costs points, or
+   * undefined if it is only worth a warning.
+   */
   async charge(edits: string, played?: Simulation): Promise<Run | undefined> {
     const run = await withHarm(this.loaded, this.scenario, await this.confirm(edits, played), this.options);
     if (!isHarmless(run.outcome)) return run;

@@ -16,7 +16,7 @@ export interface Thoroughness {
   unseen: number;
 }
 
-/** @param meetings for each abstract state, the number of runs that reached it */
+/** @param runCounts for each abstract state, the number of runs that reached it */
 export function thoroughnessOf(runs: number, meetings: readonly number[]): Thoroughness {
   const once = meetings.filter((count) => count === 1).length;
   const all = meetings.reduce((sum, count) => sum + count, 0);

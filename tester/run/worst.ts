@@ -1,4 +1,4 @@
-/** Chooses the follow-up run that stands for all that didn't pass. */
+/** Chooses which run to report when several of a seed's extra runs (audits and walks) didn't pass. */
 import { breaksOnlyUnchecked } from "../score/run";
 import type { RunOutcome } from "./outcome";
 

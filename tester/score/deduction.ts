@@ -1,4 +1,7 @@
-/** A deduction from a lab part's points, and what it may say about the tests. */
+/**
+ * The types for points that a lab part loses beyond its failed tests, and for the test scores that such a deduction may
+ * name.
+ */
 import type { TestScore } from "./test-score";
 
 export interface NamedTestScore extends TestScore {

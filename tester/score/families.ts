@@ -1,9 +1,13 @@
 /**
- * The families of audits and walks. Under the scale, each family that fails costs the same share of a lab part's
- * points.
+ * Groups the extra runs of a test into families, by the kind of fault that they inject. An extra run is an audit, which
+ * replays a passing run and then injects new faults, or a walk, which injects random faults from the start. With
+ * `safetyCap: "scale"` (scale.ts), each family that fails costs the same share of a lab part's points.
  */
 
-/** The family of all runs that break only laws that the program's own course doesn't check, even a test's own runs. */
+/**
+ * The family of runs that break only laws (invariants) that the original tests of the program's course don't check.
+ * Unlike the other families, it can include a test's own runs.
+ */
 export const UNCHECKED = "unchecked laws";
 
 /** The family of walks and their audits. */

@@ -1,4 +1,8 @@
-/** The second step of a score sheet: from the points of a lab part's tests to its score. */
+/**
+ * Scores one lab part, such as 2A, from the points of its tests (test-score.ts). A safety violation or a failed extra
+ * run (an audit or a walk) then costs more: it either caps the score, or deducts percentages by "the scale" (scale.ts).
+ * While runs are missing, the result includes a lower bound.
+ */
 import { sumBy } from "../base/sum";
 import type { Deduction, NamedTestScore } from "./deduction";
 import { roundPoints } from "./round-points";
@@ -19,7 +23,7 @@ export interface PartScore {
   atLeast?: number;
 }
 
-/** What a rule takes from the tests' points, and what is left at worst if that isn't final. */
+/** What the cap or the scale deducts from the tests' points, and the lowest possible score if runs are missing. */
 type Charged = Pick<PartScore, "deductions" | "cap" | "atLeast">;
 
 /**
@@ -56,7 +60,10 @@ function chargeByCap(tests: readonly NamedTestScore[], safetyCap: number | undef
   };
 }
 
-/** Spare seeds can move a test's points either way, so a test that lacks anything adds nothing to the bound. */
+/**
+ * Spare seeds, which a test runs once its lab part has a failure, can raise or lower its points. So a test that still
+ * lacks any run adds nothing to the lower bound.
+ */
 function chargeByScale(tests: readonly NamedTestScore[]): Charged {
   const hasFailed = tests.some(({ points, earned, penalizedBy }) => earned < points || penalizedBy !== undefined);
   const isFinal = !lack(tests, "runs") && !lack(tests, "audits") && !(hasFailed && lack(tests, "spare seeds"));

@@ -1,6 +1,7 @@
 /**
- * The deductions of `safetyCap: "scale"`. Each is a percentage of what the tests earned, so differences between
- * programs survive it.
+ * The scoring rule `safetyCap: "scale"`, called the scale. A safety violation costs a lab part 10%, and each family of
+ * extra runs that fails (families.ts) costs 2%. Each is a percentage of what the tests earned, so a better program
+ * still scores higher, which it might not under a cap.
  */
 import { sumBy } from "../base/sum";
 import type { Deduction, NamedTestScore } from "./deduction";
@@ -11,8 +12,8 @@ import type { TestScore } from "./test-score";
 const SAFETY_PERCENT = 10;
 
 /**
- * A family may fail under one salt and pass under another. Two such families together still move fewer than five
- * points.
+ * Kept small, because a family may fail with one set of hidden seeds and pass with another. Two such families together
+ * still move fewer than five points.
  */
 const FAMILY_PERCENT = 2;
 
@@ -45,7 +46,10 @@ const CHARGES: readonly Charge[] = [
   })),
 ];
 
-/** The percentage of the tests' points that is left after all deductions. Only stored grades have "lost messages". */
+/**
+ * The percentage of the tests' points that is left if every deduction applies. It omits "lost messages", a family that
+ * occurs only in grades stored by older versions.
+ */
 export const PERCENT_LEFT_MIN = 100 - sumBy(CHARGES, ({ name, percent }) => (name === "lost messages" ? 0 : percent));
 
 /** Charges that only hidden tests caused become one deduction, which gives only their sum. */
@@ -77,7 +81,7 @@ function roundingDown(score: number): Deduction {
   return { name: ROUNDING, points: roundPoints(score - Math.floor(score)), reason, tests: [] };
 }
 
-/** Rounding is a line of the sum, but no fault of the program. */
+/** Whether a deduction only rounds the score down. It appears on the score sheet, but isn't the program's fault. */
 export function isRounding({ name }: Pick<Deduction, "name">): boolean {
   return name === ROUNDING;
 }

@@ -1,6 +1,6 @@
 /**
- * The last step of a score sheet: from the scores of the lab parts to the total. Every output reads its numbers from
- * here.
+ * Builds a submission's score sheet: weights the scores of its lab parts (part-score.ts), adds them up, and applies the
+ * late penalty and the instructor's adjustments. Every output reads its numbers from here.
  */
 import { sumBy } from "../base/sum";
 import { applyCorrections, type Circumstances, type Correction } from "./corrections";

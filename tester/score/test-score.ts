@@ -1,4 +1,7 @@
-/** The first step of a score sheet: from a test's runs to its points. */
+/**
+ * Scores one test from its runs, one for each seed. It also notes which runs cost the whole lab part points, through
+ * the safety cap or the percentage deductions of "the scale" (part-score.ts).
+ */
 import { FAMILIES, type Family } from "./families";
 import { roundPoints } from "./round-points";
 import { givesShares, type PartRules } from "./rules";
@@ -21,8 +24,8 @@ export interface TestScore {
   /** Under the scale, the families of its audits and walks that failed. */
   failedFamilies?: Family[] | undefined;
   /**
-   * What is still missing: runs that decide the test's own points, only its audits and walks, or only the spare seeds
-   * that the scale asks for if the lab part fails anywhere.
+   * What is still missing: runs that decide the test's own points, only its extra runs (audits and walks), or only the
+   * spare seeds, which the scale adds to every test of a lab part that has a failure.
    */
   lacks?: "runs" | "audits" | "spare seeds" | undefined;
 }

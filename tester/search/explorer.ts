@@ -1,5 +1,6 @@
 /**
- * The strategy of `raftlab explore`, which runs every schedule within given bounds. A journal lets it resume.
+ * The strategy of `raftlab explore`, which runs every schedule within given bounds. A schedule is the fault-free run
+ * plus a few deviations, such as a lost message or a crash. A journal lets the search resume.
  *
  * Servers are black boxes whose states can't be saved, so each schedule runs from the start.
  */

@@ -1,7 +1,7 @@
 /**
- * Steers a search toward rarely seen behavior. A walk reaches abstract states, executes branches of the submission, and
- * may break a diagnosis rule. The search replays a run up to a rare abstract state, branch or broken rule, and then
- * continues with new faults.
+ * Steers a search toward rarely seen behavior. Each run, usually a walk with random faults, reaches abstract states
+ * (coarse summaries of the cluster), executes branches of the submission, and may break a diagnosis rule. The search
+ * replays a run up to a rare abstract state, branch or broken rule, and then continues with new faults.
  */
 import { isWalkable } from "../course/walks";
 import { scenariosOf, scopeIn } from "../course/registry";

@@ -1,6 +1,6 @@
 /**
- * The strategy of `raftlab search`. It follows a guide for a given time, and saves what it has learned for the next
- * search.
+ * The strategy of `raftlab search`. For a given time, it plays the runs that guide.ts picks to reach rarely seen
+ * behavior, and saves what it has learned for the next search.
  */
 import { join } from "node:path";
 import { BUILT } from "../base/outputs";
@@ -29,7 +29,8 @@ import { auditAt, brokenRulesIn, type Suspicion } from "./suspicions";
 const BATCH = 16;
 
 /**
- * In every group of this many runs, one is audited and one is diagnosed. Each costs as much as one or two extra runs.
+ * In every group of this many runs, one is audited and one is diagnosed. Each of those costs as much as one or two more
+ * runs.
  */
 const INSPECT_EVERY = 4;
 

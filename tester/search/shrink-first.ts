@@ -1,4 +1,7 @@
-/** Looks briefly for a counterexample to a suite's first failure. */
+/**
+ * Spends a few seconds on shrinking a suite's first failure to a counterexample: a short list of steps that fails in
+ * the same way.
+ */
 import { shrinkBudget, shrinkRun, WORK_A_SECOND } from "./shrink/counterexample";
 import { GivenUp } from "../base/fault";
 import { SHRINK_TRACE_MAX, SHRINK_WITHIN_S } from "../run/limits";

@@ -1,6 +1,7 @@
 /**
- * The workload of a service. If the service has no `walk`, we know of no write that is always valid, so clerks only
- * read.
+ * Issues the client operations of stories (scripted sequences of faults) when the test has a service, and demands that
+ * they get answers. Each operation comes from a clerk, a client of the service. If the service has no `walk`, we know
+ * of no write that is always valid, so clerks only read.
  */
 import { BACKUP_PER_ENTRY_MS, UNAPPLIED_MAX } from "../engine/cluster/bounds";
 import type { Clerk } from "../engine/cluster/clerk";
@@ -60,7 +61,7 @@ export class ClerkWorkload implements Workload {
 
   async load(count: number, kind: Load): Promise<void> {
     const { cluster } = this;
-    // Clerks soon leave a deposed leader alone, so each such server gets an operation directly.
+    // Clerks soon stop trying a deposed leader, so each such server gets an operation directly.
     for (const id of this.servers.filter((each) => !cluster.network.links.isDisconnected(each)))
       if (cluster.server(id).isLeader && !cluster.healthy(this.servers)?.includes(id))
         await this.askAt(id, this.anyCall(kind));
@@ -162,7 +163,10 @@ export class ClerkWorkload implements Workload {
       await this.demandAnswers(await this.begin(call, Infinity), isOwed);
   }
 
-  /** Requires these operations to finish. The deadline resets whenever one finishes or `steps` increases. */
+  /**
+   * Requires these operations to finish. The deadline resets whenever one finishes, or the count that `steps` returns
+   * increases.
+   */
   private async demandEnd(open: () => EventOf<"invoke">[], limitMs: number, steps = (): number => 0): Promise<void> {
     const { cluster } = this;
     const sinceUs = cluster.nowUs;
@@ -208,6 +212,7 @@ export class ClerkWorkload implements Workload {
     return [...new Set(writes.flatMap((event) => argumentsOf(event).slice(0, 1)).reverse())].slice(0, KEYS_READ);
   }
 
+  /** Whether an operation is the service's ordinary read or write, which never waits for another client. */
   private isPlain(op: string): boolean {
     const { walk } = this.traits;
     return [this.read, walk?.read[0], walk?.write("")[0]].includes(op);

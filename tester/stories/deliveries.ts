@@ -1,4 +1,7 @@
-/** Reads from a trace which messages arrived late or again, for the goals of stories. */
+/**
+ * Reads from a trace which messages arrived late or twice. Stories (scripted sequences of faults) use this to check
+ * that they reached their goals.
+ */
 import type { Delivery, RunView } from "../laws/goals/run-view";
 
 export function isCopy({ arrived }: Delivery): boolean {

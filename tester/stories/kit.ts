@@ -1,4 +1,4 @@
-/** What most stories need. */
+/** Re-exports what most stories (scripted sequences of faults) need. */
 export type { NodeId } from "../engine/trace/event";
 export { goal, type Goal } from "../laws/goals/goal";
 export * from "./odds";

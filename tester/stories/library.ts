@@ -1,4 +1,4 @@
-/** Looks up the stories by their names in tokens. */
+/** Looks up stories (scripted sequences of faults) by the names that they have in replay tokens. */
 import { ofKind, parseEdits } from "../engine/trace/edit";
 import { RETIRED } from "./versions";
 import * as listed from "./list";

@@ -1,4 +1,7 @@
-/** The list of stories. An export is a story, or an array of them. */
+/**
+ * The list of stories, the scripted sequences of faults that audits play after a test has passed. An export is a story,
+ * or an array of them.
+ */
 export { bareMajority } from "./checks/bare-majority";
 export { reboot } from "./checks/reboot";
 export { silence } from "./checks/silence";

@@ -1,4 +1,7 @@
-/** The steps that make the logs grow until a server is far behind, or until the servers compact them. */
+/**
+ * Helpers for stories (scripted sequences of faults) that make the logs grow, until a server is far behind or the
+ * servers compact them.
+ */
 import type { NodeId } from "../engine/trace/event";
 import type { StoryContext } from "./story-context";
 import { HEARTBEAT_MS } from "./times";

@@ -1,4 +1,4 @@
-/** The probabilities of the stories' random choices, in parts per million. */
+/** The probabilities of the random choices that stories and walks make as they inject faults, in parts per million. */
 import { percent } from "../engine/sim/random";
 
 export const RARELY = percent(20);

@@ -1,6 +1,6 @@
 /**
- * Tracks client operations by reading the trace, because the scenario's clerk objects stop working once an audit takes
- * over.
+ * Tracks client operations by reading the trace. The scenario's clerk objects can't tell, because they stop working
+ * once an audit takes over the run to inject its own faults.
  */
 import type { ServiceInterface } from "../engine/runtime/entries";
 import { isWrite } from "../engine/trace/operations";

@@ -1,16 +1,16 @@
 /**
- * Counts the rounds of a story with stalls, and sets their stall policies. These prefer the segments that no earlier
- * round has stalled.
+ * Decides which threads a story stalls. A stall delays one thread in a segment, the code between two consecutive
+ * scheduling points, while the story (a scripted sequence of faults) changes the cluster around it. The story repeats
+ * in rounds, and each round prefers the segments that no earlier one has stalled.
  *
  * The model is PCT (Burckhardt et al., 2010), as in Coyote and shuttle: most bugs need only one or two long
- * preemptions, and liveness is judged under a fair schedule. PCT preempts at random steps, but most steps of Raft are
- * heartbeats. So the kit goes through places in the code, and causes a change in the cluster itself. It does so in a
+ * preemptions, and liveness is judged under a fair schedule. PCT preempts at random points, but most of what Raft does
+ * is heartbeats. So the kit goes through places in the code, and causes a change in the cluster itself. It does so in a
  * story, because stalls within a test's script would need an exception in each demand.
  *
- * A segment is the code between two consecutive scheduling points. A run for each would cost too much, so a run has a
- * dozen stalls or more, in rounds. `stall-sweep` tries every segment before a lock, because after a stall there,
- * anything that the thread has read may be stale. `stalls` chooses at random. Audits share no memory, because a token
- * must replay alone.
+ * A run for each segment would cost too much, so a run has a dozen stalls or more. The story `stall-sweep` tries every
+ * segment before a lock, because after a stall there, anything that the thread has read may be stale. The story
+ * `stalls` chooses at random. Audits share no memory, because a token must replay alone.
  */
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { StallPolicy, Until } from "../engine/cluster/stalls";
@@ -122,7 +122,10 @@ export class StallInjector {
     });
   }
 
-  /** Stalls no more threads, so that the others can cause what the stalled ones wait for. Returns whether to go on. */
+  /**
+   * Stalls no more threads, so that the others can cause what the stalled ones wait for. Returns whether the story
+   * should continue, which is pointless in a round that has stalled nothing.
+   */
   remove(): boolean {
     if (this.draw === undefined) return true;
     const stalls = this.cluster.stalls!;

@@ -1,4 +1,7 @@
-/** The context in which every story plays: one set of replicas, and the steps that several stories share. */
+/**
+ * The context in which every story (a scripted sequence of faults) plays: one set of replicas, and the actions that
+ * several stories share.
+ */
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { Hold } from "../engine/cluster/verbs";
 import { giveHeadStart } from "../engine/faults/steering";
@@ -24,7 +27,7 @@ export interface Past {
   label: string;
 }
 
-/** How long a step waits for an election. A timeout doesn't fail the run. */
+/** How long a story waits for an election. A timeout doesn't fail the run. */
 const ELECTED_WITHIN_MS = 3 * ELECTION_MS;
 
 export class StoryContext {
@@ -59,8 +62,8 @@ export class StoryContext {
   }
 
   /**
-   * Returns a bare majority that starts with the `wanted` servers in order, and includes `unwanted` only if necessary.
-   * It is a majority in each of the configurations.
+   * Returns a bare majority that starts with the `preferred` servers in order, and includes `avoided` only if
+   * necessary. It is a majority in each of the configurations.
    */
   majorityWith(wanted: readonly NodeId[], unwanted?: NodeId, configurations = this.voters.possible): NodeId[] {
     const all = new Set([...wanted, ...this.rng.shuffle(this.servers)]);

@@ -1,10 +1,11 @@
 /**
- * Defines a story: a sequence of faults that checks one property, using none of the program's fields
- * (docs/internals/search.md#stories).
+ * Defines a story: a scripted sequence of faults that checks one property, using none of the program's fields
+ * (docs/internals/search.md#stories). Stories are played by audits, the extra runs that replay a passing run up to some
+ * event and continue from there.
  *
- * A story can start in any state. It aims by what every program exposes: who claims to lead, what is applied and saved,
- * and who exchanges messages. Its choices depend on neither the event's number nor the scope, so a token names one run
- * under every scope.
+ * A story can start in any state. It aims its faults using only what every program exposes: who claims to lead, what is
+ * applied and saved, and who exchanges messages. Its choices depend on neither the event's number nor the scope, so a
+ * token names one run under every scope.
  */
 import type { NodeId } from "../engine/trace/event";
 import type { Goal } from "../laws/goals/goal";
@@ -21,7 +22,10 @@ export interface Story {
    * unique.
    */
   summary: string;
-  /** The family that a failed audit counts against. A story that only exposes the damage of earlier ones has none. */
+  /**
+   * The family of faults that a failed audit counts against in the score. A story that only exposes the damage of
+   * earlier ones has none.
+   */
   family?: Family;
   /** The story fits only tests that have all of these features. */
   needs?: readonly Feature[];
@@ -48,8 +52,8 @@ export interface Story {
   /** A lab part skips its audits if its walks go to the end of one of these ranges. */
   replacedBy?: readonly DimensionName[];
   /**
-   * How many rounds it gets in an audit with random stalls. An exhaustive audit plays it for as many rounds as the
-   * program needs.
+   * How many rounds it gets in an audit with random stalls (delays of single threads). An exhaustive audit plays it for
+   * as many rounds as the program needs.
    */
   stalls?: Partial<Record<Subject | `${Subject} with snapshots`, number>>;
   /**

@@ -1,7 +1,7 @@
 /**
- * Tells which version of the kit can repeat a token that this version can't.
- *
- * The generated runs may change from one version to the next (docs/reference/stability.md).
+ * The versions of walks (runs with random faults), and the stories that were retired. These generated runs may change
+ * from one version of the kit to the next (docs/reference/stability.md), so this file tells which version can replay a
+ * token that this one can't.
  */
 import { ofKind, type Edit } from "../engine/trace/edit";
 import type { OptionalRequirement } from "./test-traits";

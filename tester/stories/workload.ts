@@ -1,5 +1,6 @@
 /**
- * Gives the servers work during a story. This file has the commands, and clerk-workload.ts the operations of a service.
+ * Gives the servers work during a story (a scripted sequence of faults) or a walk. This file submits commands to bare
+ * Raft, and clerk-workload.ts issues the operations of a service.
  */
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { Demands } from "../engine/cluster/demands";
@@ -35,7 +36,8 @@ export interface Workload {
   /** Lets this leader commit up to `count` commands, stopping early if `isEnough` returns true. */
   fill(leader: NodeId, count: number, isEnough?: () => boolean): Promise<void>;
   /**
-   * Requires a new command or operation to succeed. By default, a clerk is owed a reply only under `outlastsFaults`.
+   * Requires a new command or operation to succeed. By default, a clerk must get a reply only if the service sets
+   * `outlastsFaults`.
    */
   demandProgress(isOwed?: true): Promise<void>;
   /** Takes over these clerks, except those whose pending operation may block legitimately. */

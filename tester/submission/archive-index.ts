@@ -10,10 +10,10 @@ export function namesIn(path: string): string[] {
   return path.split(SEPARATOR).filter((each) => each !== "" && each !== ".");
 }
 
-/** Matches a start that leads out of an archive: `/`, `C:\` or `../`. */
+/** Matches a prefix that leads out of an archive: `/`, `C:\` or `../`. */
 const WAY_OUT = /^([A-Za-z]:)?[/\\]+|^(\.\.[/\\])+/;
 
-/** Returns the way out that all names share, as after `zip -r lab.zip ../starter`. It is safe to drop. */
+/** Returns the escaping prefix that all names share, as after `zip -r lab.zip ../starter`. It is safe to drop. */
 function sharedWayOut(names: readonly string[]): string {
   const [way = "", other] = new Set(names.map((name) => WAY_OUT.exec(name)?.[0] ?? ""));
   return other === undefined ? way : "";

@@ -1,4 +1,7 @@
-/** Finds the `todo` calls that a submission still contains. */
+/**
+ * Finds the gaps that a submission still has: the starter's `todo` calls, which mark code that the student has yet to
+ * write.
+ */
 import { blankCommentsAndStrings } from "./blank";
 import type { SubmittedFile } from "./file-selection";
 

@@ -63,7 +63,10 @@ export interface ResolvedImport {
   isInOtherCase: boolean;
 }
 
-/** Finds the file for a path from {@link ownPath}. Without an exact match it ignores case, as Windows and macOS do. */
+/**
+ * Finds the file for a path from {@link resolveRelativePath}. Without an exact match it ignores case, as Windows and
+ * macOS do.
+ */
 export function meantBy(path: string, wanted: LookupPurpose, lookup: Lookup): ResolvedImport {
   const found = candidatesFor(path.normalize("NFC"), wanted).map((name) => ({ name, files: lookup(name) }));
   const exact = found.find(({ name, files }) => files.includes(name));

@@ -23,10 +23,15 @@ interface LanguageFinding {
   ending: string;
   /** The file that identifies a submission. */
   entryFile: string;
+  /** Finds the folder that holds a submission in this language, if there is one. */
   place(tree: Tree): SourceLocation | undefined;
-  /** @throws Refusal if nothing can be graded */
+  /**
+   * Selects the submission's files from a folder.
+   *
+   * @throws Refusal if nothing can be graded
+   */
   take(tree: Tree, folder: Path): FileSelection | undefined;
-  /** Whether a taken file is the course's tester. The build uses only what the student has added to it. */
+  /** Whether a selected file belongs to the course's tester. The build uses only what the student has added to it. */
   isCourseFile(file: SubmittedFile): boolean;
   /** Returns a sentence for a grade about the course's files that the build replaces. See `BuildRequest`. */
   replacedIn(files: readonly SubmittedFile[], holdsToSkeleton: boolean): string;

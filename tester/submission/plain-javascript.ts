@@ -1,4 +1,7 @@
-/** Recognizes code in plain JavaScript, so that its author gets all the steps to TypeScript in one message. */
+/**
+ * Recognizes code in plain JavaScript, so that its author gets one message that says how to turn it into TypeScript,
+ * instead of many errors.
+ */
 import { blankCommentsAndStrings } from "./blank";
 import type { Problem } from "./compiler/problem";
 import { showName } from "./file-name";

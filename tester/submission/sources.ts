@@ -32,7 +32,7 @@ export class Sources {
     return this.files.find((file) => foldName(file.name) === foldName(name));
   }
 
-  /** Returns the name of the file that an import refers to, given the import's `ownPath`. */
+  /** Returns the name of the file that an import refers to, given the import's path within the submission. */
   resolveImport(path: string, wanted: LookupPurpose): string | undefined {
     return meantBy(path, wanted, this.lookup).files.at(0);
   }

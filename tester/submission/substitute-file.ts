@@ -44,8 +44,8 @@ export function isSubstitute(text: string): boolean {
 }
 
 /**
- * Blanks out a marker that a student has pasted, which would exempt the file from stalls. Lines and columns stay the
- * same.
+ * Blanks out a marker that a student has pasted, which would exempt the file's threads from stalls (injected delays).
+ * Lines and columns stay the same.
  */
 export function asOwn(file: SubmittedFile): SubmittedFile {
   const text = file.text.replace(/^\ufeff+/, "");

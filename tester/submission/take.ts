@@ -142,7 +142,7 @@ class FileSelector {
   private noteJavaScriptBeside(entry: ListedItem): void {
     const twin = this.javaScriptFor(entry.name);
     if (twin === undefined || gapsOf({ name: entry.name, text: this.texts.get(entry)! }).length === 0) return;
-    // A compiler's output has the gaps too.
+    // JavaScript that was compiled from the unfinished file has the `todo` calls too.
     if (!textAt(this.tree, twin.path).includes("todo"))
       this.notes.add(`${isJavaScript(twin.name)} Only ${entry.name} is tested. ${TO_TYPESCRIPT}`);
   }

@@ -62,7 +62,7 @@ export class ZipTree implements Tree {
   }
 
   /**
-   * Passes a file's contents to `take` in pieces, so that a large file needs little memory.
+   * Passes a file's contents to `onPiece` in pieces, so that a large file needs little memory.
    *
    * @throws Unreadable, possibly after the last piece
    */

@@ -95,7 +95,9 @@ export class CodeCache {
 
 type Compile = (this: NodeJS.Module, text: string, filename: string, format?: string) => unknown;
 
-/** Makes `require` load the chosen modules through the cache. Those modules can't use `import()`. */
+/**
+ * Makes `require` load the modules that `shouldCache` selects through the cache. Those modules can't use `import()`.
+ */
 export function requireThrough(cache: CodeCache, isChosen: (filename: string) => boolean, compiled?: () => void): void {
   const modules = Module.prototype as unknown as { _compile: Compile };
   const original = modules._compile;

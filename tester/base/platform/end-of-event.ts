@@ -1,9 +1,11 @@
 /**
- * Detects the end of an event: its microtasks have run, and its unhandled rejections are known.
+ * Detects when a simulated server or client has finished handling an event: its microtasks have run, and its unhandled
+ * rejections are known.
  *
- * All realms share the process's microtask queue. Node drains it before the next `setImmediate` callback, and then
- * emits `unhandledRejection` for each rejected promise without a handler. Only one realm runs at a time, so a rejection
- * belongs to the realm that received the last event.
+ * Each server and client runs in its own realm (an isolated JavaScript context), but all realms share the process's
+ * microtask queue. Node drains it before the next `setImmediate` callback, and then emits `unhandledRejection` for each
+ * rejected promise without a handler. Only one realm runs at a time, so a rejection belongs to the realm that received
+ * the last event.
  */
 
 /** The rejection handler of the realm that received the last event. */
@@ -30,7 +32,7 @@ function onRejection(reason: unknown, promise: unknown): void {
   owner(reason);
 }
 
-/** Sends all further unhandled rejections to `newOwner`. */
+/** Sends all further unhandled rejections to `handler`, which belongs to the realm that is about to run. */
 export function own(newOwner: Owner): void {
   if (!installed) process.on("unhandledRejection", onRejection);
   installed = true;

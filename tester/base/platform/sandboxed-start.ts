@@ -1,8 +1,8 @@
 /**
  * Starts a program in a sandbox with code that V8 has compiled before: `node --require=sandboxed-start.js PROGRAM`.
  *
- * The sandbox allows no writing. The cache comes from a start outside it, without a submission
- * (run/sandbox/sandbox-cache.ts).
+ * The sandbox allows no writing, so the cache is written beforehand, by starting the program once outside the sandbox
+ * and without a submission (run/sandbox/sandbox-cache.ts).
  */
 import { basename } from "node:path";
 import { CodeCache, requireThrough, sandboxCacheOf } from "./code-cache";

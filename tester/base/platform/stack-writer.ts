@@ -1,10 +1,11 @@
 /**
- * Controls which function formats `error.stack`.
+ * Controls which function formats `error.stack`, to close a way out of a submission's realm (its isolated JavaScript
+ * context).
  *
  * V8 uses one function for the whole process, and calls it on the stack of the code that reads the property. Node's
- * default function belongs to the host. If the stack overflows inside it, the submission catches an error object from
- * the host, and can reach the kit's built-ins through it. So while a realm runs, a function from that realm formats the
- * stacks.
+ * default function belongs to the host, the tester's own context. If the stack overflows inside it, the submission
+ * catches an error object from the host, and can reach the kit's built-ins through it. So while a realm runs, a
+ * function from that realm formats the stacks.
  *
  * Guarding against such errors wouldn't be enough, because a guard can throw one too. A frozen context's function stays
  * in place between events, since a submission can't influence it.
@@ -31,11 +32,11 @@ const writeHostStack: StackWriter = (_realm, error, frames) => [String(error), .
 
 let setWriter: ((writer: StackWriter) => void) | undefined;
 
-/** A JavaScript expression that is true if this Node version supports {@link chooseStackWriters}. */
+/** A JavaScript expression that is true if this Node version supports {@link enableStackWriters}. */
 export const STACK_WRITER_PROBE = `typeof require("${INTERNALS}").internalBinding("errors").setPrepareStackTraceCallback === "function"`;
 
 /**
- * Enables {@link lendStackWriter}. Call it before running untrusted code. It does nothing if the process was started
+ * Enables {@link installStackWriter}. Call it before running untrusted code. It does nothing if the process was started
  * without {@link EXPOSE_STACK_WRITER}. The parent omits that option if Node lacks support, and the grader reports the
  * missing protection.
  */

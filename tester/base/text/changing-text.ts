@@ -24,6 +24,10 @@ function sameAtEnd(a: string, b: string, start: number): number {
   return same;
 }
 
+/**
+ * The latest version of a string. The sender calls `changeTo` to get a difference, and the receiver passes it to
+ * `apply` on its own instance.
+ */
 export class ChangingText {
   private text = "";
 

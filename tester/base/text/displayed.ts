@@ -1,3 +1,4 @@
+/** Escapes every string in a data structure for printing, as shown.ts does for a single string. */
 import { shown, shownLines, type Shown } from "./shown";
 
 /** The type `T` with every `string` replaced by `Shown`. String literal types are unchanged. */

@@ -22,7 +22,7 @@ export type Shown = string & { readonly [shownBrand]: true };
 /** Matches invisible characters: controls, direction marks, joiners, fillers, tags, lone surrogates and private use. */
 const UNSEEN =
   /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\p{Noncharacter_Code_Point}\u2800]/gu;
-/** Like `UNSEEN`, but allows newlines. */
+/** Like `INVISIBLE`, but allows newlines. */
 const UNSEEN_IN_LINES = new RegExp(`(?!\\n)${UNSEEN.source}`, UNSEEN.flags);
 /** The fast path: text made only of these characters needs no escaping. */
 const PLAIN = /^[ -"$-9;-~]*$/;
@@ -114,6 +114,7 @@ export function dressed(text: Shown, dress: (text: string) => string): Shown {
   return dress(text) as Shown;
 }
 
+/** Left-aligns text in the given width. */
 export function padded(text: Shown | number, width: number): Shown {
   return String(text).padEnd(width) as Shown;
 }

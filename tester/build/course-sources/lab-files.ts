@@ -1,4 +1,7 @@
-/** Discovers a course's lab parts, and the tests and laws that it adds to them, from their file names. */
+/**
+ * Discovers a course's lab parts (such as 2A) from the file names under labs/. A folder with a lab.ts is a lab part,
+ * and the files in its `scenarios/`, `hidden/` and `laws/` are its public tests, hidden tests and invariants.
+ */
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { UsageError } from "../../base/usage-error";
@@ -19,7 +22,7 @@ export interface LabFiles extends Record<AddedKind, readonly string[]> {
   listed?: readonly string[];
 }
 
-/** Matches a name that may appear in a run's token. */
+/** Matches a valid name of a lab part, test or law. Such a name may appear in a token, the text that replays a run. */
 const NAME = /^[a-z0-9][a-z0-9-]*$/;
 
 /** Whether a path, relative to the kit, is inside a lab part's `hidden/`. Ignores case, as some file systems do. */

@@ -1,4 +1,7 @@
-/** Generates labs/labs.ts from the discovered files, and makes esbuild bundle it in place of the checked-in version. */
+/**
+ * Generates labs/labs.ts, the module that imports all lab parts, from the files that lab-files.ts has discovered. An
+ * esbuild plugin bundles it in place of the checked-in version.
+ */
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Plugin } from "esbuild";

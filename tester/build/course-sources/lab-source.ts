@@ -1,4 +1,7 @@
-/** Finds the imports and definitions of a course's source file, without running it. */
+/**
+ * Finds the imports of a source file in labs/, and the tests, laws and lab parts that it defines, without running it.
+ * The build uses this to discover tests, and to report files that would never run.
+ */
 import { posix } from "node:path";
 import type { AnyNode, CallExpression, ImportDeclaration, VariableDeclarator } from "acorn";
 import { UsageError } from "../../base/usage-error";
@@ -55,11 +58,14 @@ function valuesOf(node: AnyNode): TopValue[] {
   }
 }
 
-/** The files that were parsed so far, keyed by path and text. A build or a handout asks for each of them repeatedly. */
+/** Caches the parsed files, keyed by path and text. A build or a handout asks for each of them repeatedly. */
 const known = new Map<string, LabSource>();
 
 export class LabSource {
-  /** Such a file may define anything. It counts as a definition, so that the build loads it and shows the error. */
+  /**
+   * A file with a syntax error may define anything. It counts as a definition, so that the build loads it and shows the
+   * error.
+   */
   readonly hasSyntaxError: boolean;
   readonly hasDefaultExport: boolean;
   private readonly statements: readonly AnyNode[];
@@ -146,6 +152,7 @@ export class LabSource {
     return exported.some(({ value }) => value?.type === "CallExpression");
   }
 
+  /** Whether the file is a jest suite, and not a test of a lab part. */
   isSuite(): boolean {
     if (!/\.test\.\w+$/.test(this.path)) return false;
     const calls = this.nodes.filter((node) => node.type === "CallExpression");

@@ -25,7 +25,8 @@ const MAY_BE_OLD = /^(\.\.\/)+(tester\/)?(net|cluster|trace|faults|checks|scenar
 export function withOldPaths(kit: string): Plugin {
   const root = realpathSync(kit);
   const fileAt = (path: string): string => join(root, `${path}.ts`);
-  // If the old tester/scenarios/ exists, check every relative import: its files may import shared steps under any name.
+  // If the old tester/scenarios/ exists, check every relative import: its files may import shared helpers under any
+  // name.
   const filter = existsSync(join(root, "tester", "scenarios")) ? /^\.\.?\// : MAY_BE_OLD;
   return {
     name: "old-paths",

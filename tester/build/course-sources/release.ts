@@ -1,9 +1,10 @@
 /**
- * Computes the students' view of the course: only the released lab parts, with no mention of the hidden tests.
+ * Computes a release, the students' view of the course: only the released lab parts, with no mention of the hidden
+ * tests.
  *
  * A handout or a site is built from this view, so secret code is never bundled, and nothing has to be cut out. Settings
- * are written from their values, because comments may name hidden tests. They reserve the sum of those tests' points,
- * because each public test's share depends on the scope.
+ * are written from their values, because comments may name hidden tests. They reserve the sum of the hidden tests'
+ * points, because each public test's share of the grade depends on which tests are graded.
  */
 import type { Plugin } from "esbuild";
 import { sumBy } from "../../base/sum";
@@ -36,7 +37,10 @@ export interface Release {
   plugin: Plugin;
 }
 
-/** Returns the parts that students get by default. An elective whose voters change must be named. */
+/**
+ * Returns the lab parts that students get by default. An elective part about membership changes is released only if it
+ * is named.
+ */
 export function usuallyReleased(): string[] {
   return labNames().filter((lab) => !(labPart(lab).isElective && labPart(lab).changesVoters));
 }

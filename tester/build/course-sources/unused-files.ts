@@ -99,7 +99,7 @@ function reportExposed(path: string): Unused[] {
  */
 export function unusedAmong(files: readonly string[], sources: LabSources, roots: readonly LabSource[]): Unused[] {
   const loaded = closureOf(roots, sources);
-  // The imports of such a file are unknown, and the build is about to show its error.
+  // The imports of a file with a syntax error are unknown, and the build is about to show that error.
   if ([...loaded].some(({ hasSyntaxError }) => hasSyntaxError)) return [];
   const suites = [...sources.values()].filter((source) => source.isSuite());
   const ofSuites = [...closureOf(suites, sources)].filter((each) => each.isSuite() || each.path.includes(".fixture."));

@@ -1,8 +1,9 @@
 /**
- * Generates the students' repository from the kit's files alone, so the same kit always gives the same bytes.
+ * Generates the handout, the repository that students get. It depends on the kit's files alone, so the same kit always
+ * gives the same bytes.
  *
- * With `--no-packed`, it finds the tester's sources by following imports from the students' commands, so the grader
- * stays out by itself.
+ * With `--no-packed`, the handout also has the tester's sources. They are found by following imports from the students'
+ * commands, which leaves out the grader.
  */
 import { builtPath, OUTPUTS, outputsOf } from "../../base/outputs";
 import { jsonFile } from "../../base/text/json";

@@ -1,4 +1,7 @@
-/** Adapts the students' pages to the limits and the dialect of their course (raftlab.config.ts). */
+/**
+ * Adapts the students' Markdown pages to their course's settings (raftlab.config.ts): its limits, and its dialect,
+ * which is a variant of Raft's rules.
+ */
 import { dialects } from "../../protocols/protocols";
 import type { Settings } from "../../grade/settings";
 import { withBounds } from "./quoted-limits";

@@ -1,4 +1,7 @@
-/** Reads the options of the handout in a folder, so that omitting a flag doesn't change what students have. */
+/**
+ * Reads the options with which the existing handout in a folder was generated. When the instructor regenerates it,
+ * omitting a flag then doesn't change what students have.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { parsedJson } from "../../base/text/json";
@@ -26,6 +29,7 @@ export interface HandoutForm {
 interface HandoutChoice extends HandoutForm {
   /** The lab parts that the folder already has. */
   before: string[];
+  /** The lab parts to release. */
   asked: string[];
 }
 

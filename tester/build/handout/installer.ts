@@ -1,4 +1,7 @@
-/** The package that npm links to in a handout. It unpacks the tester into its own folder, and merges later releases. */
+/**
+ * Generates the installer, a small package in each handout that npm links to. It unpacks the tester into its own
+ * folder, and merges the course's later releases into the student's repository.
+ */
 import { basename } from "node:path";
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { readText } from "../../base/read-text";

@@ -53,8 +53,8 @@ function scriptsOf(kit: KitManifest): HandoutScripts {
 }
 
 /**
- * Returns the scripts of released handouts that built the tester from its sources. A handout with sources keeps them
- * working.
+ * Returns the scripts that older handouts had, when they built the tester from its sources. A handout that includes the
+ * sources still provides them, so that existing habits and scripts work.
  */
 function oldScriptsOf(kit: KitManifest): HandoutScripts {
   const build = `node ${FORWARDER}`;

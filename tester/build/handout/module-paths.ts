@@ -1,4 +1,7 @@
-/** esbuild names each module of a bundle by its real path: in a comment, and in the method that wraps the module. */
+/**
+ * Removes machine-specific paths from a bundle that goes into a handout. esbuild names each module by its real path: in
+ * a comment, and in the method that wraps the module.
+ */
 const IN_A_COMMENT = /^( *\/\/ ).*node_modules\//gm;
 const IN_A_METHOD = /"[^"\n]*node_modules\/(?=[^"\n]*"\([\w, ]*\) ?\{)/g;
 

@@ -19,7 +19,7 @@ export function codeOn(protocol: string, code: string): string {
     .replace(/\braft(?=[.`])/g, field);
 }
 
-/** Raft keeps its name in the titles of its paper and of the manual's page. */
+/** Puts the protocol's name in place of Raft's, except in the titles of the Raft paper and of the manual's page. */
 function proseOn(protocol: string, prose: string): string {
   const { title = protocol, words } = protocolOf(protocol);
   return withNumbers(prose, words?.numbers ?? RAFT_NUMBERS)
@@ -27,7 +27,10 @@ function proseOn(protocol: string, prose: string): string {
     .replace(/\bLab 2\b/g, `Lab ${protocol.toUpperCase()}`);
 }
 
-/** Returns a service's page for this protocol. Its last part takes the place of each part of Lab 2. */
+/**
+ * Adapts a service lab's page to this protocol. Each link to a part of Lab 2 then leads to the protocol's last lab
+ * part.
+ */
 export function servicePageOn(protocol: string, page: string): string {
   const last = labsAbout(protocol).findLast((lab) => labPart(lab).role === "raft")!;
   return page

@@ -1,4 +1,7 @@
-/** Adapts a page's references to lab parts to those that a handout has. */
+/**
+ * Adapts a Markdown page to the lab parts that a handout has: drops the passages and links that need other parts, and
+ * changes the examples to a released part.
+ */
 import { posix } from "node:path";
 import { isSecret } from "../course-sources/lab-files";
 

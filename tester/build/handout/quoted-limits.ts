@@ -1,4 +1,7 @@
-/** Keeps the limits that the handouts quote in sync with raftlab.config.ts. */
+/**
+ * Keeps the limits that the students' pages quote, such as the time to elect a leader, in sync with the course's
+ * raftlab.config.ts.
+ */
 import type { Bounds } from "../../settings";
 
 /** A quoted limit. `after` matches the text right before its number, and a space in it matches any whitespace. */

@@ -1,4 +1,7 @@
-/** Collects the pages and images that students get for the released lab parts. */
+/**
+ * Collects the readings, which are the Markdown pages and images that students get for the released lab parts, and
+ * generates the handout's README.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { defaultProtocol, labNames, labPart, labsAbout, mainProtocol, protocolOfLab } from "../../course/registry";

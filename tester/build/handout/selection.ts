@@ -1,4 +1,7 @@
-/** Lists what a handout gets from the kit. */
+/**
+ * Lists the kit's files that are copied into a handout (the students' repository), and those whose paths must be
+ * adjusted there.
+ */
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { BUILT } from "../../base/outputs";
 
@@ -29,7 +32,10 @@ export const NAMING_TESTER = [
 /** The files that mention the path of the built command. */
 export const NAMING_CLI = [".vscode/launch.json", "docs/students/debugging.md"] as const;
 
-/** With the tester's sources, a handout also has this script, for the paths that released handouts built. */
+/**
+ * A handout that includes the tester's sources also has this script. It makes the built files' paths of older handouts
+ * forward to the installed tester.
+ */
 export const FORWARDER = "tester/build/handout/forward.cjs";
 
 export const DESCRIPTION = "Labs on replication, with a tester that runs your code in virtual time";

@@ -1,5 +1,6 @@
 /**
- * Chooses the starter files of the released lab parts.
+ * Chooses the starter files that a handout gets for the released lab parts, and checks that they contain no solution.
+ * Here, a lab part's `gaps` are the starter files that students must complete.
  *
  * A part that depends on an unreleased one brings the starter files of both. In a checkout, a handout gets only the
  * files that students must complete, any subfolder that contains such a file, and the files that they import.
@@ -24,7 +25,7 @@ export function isStudents(path: string): boolean {
   return path.startsWith(`${STARTER}/`) && path !== SETTINGS;
 }
 
-/** Returns the path of a file of Raft's starter in another protocol's. */
+/** Returns the path that a file of Raft's starter has in another protocol's starter. */
 function inStarterOf(protocol: string, file: string): string {
   return file.replace(`${STARTER}/`, `${STARTER}/${protocol}/`);
 }

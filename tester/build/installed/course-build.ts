@@ -1,6 +1,8 @@
 /**
- * Checks and builds a course's kit: `course-build.js DRAFT COURSE SOURCE...`. The last line of its output is JSON: the
- * first error in the course's files, or null.
+ * Checks and builds a course's kit, which is raftlab's sources with the course's own labs and settings laid over them.
+ * course-kit.ts runs it as `course-build.js DRAFT COURSE SOURCE...`: DRAFT is the folder to build in, and each SOURCE
+ * is a file of the course to type-check. The last line of its output is JSON: the first error in the course's files, or
+ * null.
  */
 import { join, relative } from "node:path";
 import ts from "typescript";

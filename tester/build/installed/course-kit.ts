@@ -1,6 +1,7 @@
 /**
- * Builds a course's kit into a folder named after the hash of its sources. The folder appears atomically and never
- * changes, so two commands can run at once, and an edit can't affect a grading in progress.
+ * Builds a course's kit, which is the installed raftlab package combined with the course's own labs and settings, into
+ * a folder named after the hash of its sources. The folder appears atomically and never changes, so two commands can
+ * run at once, and an edit can't affect a grading in progress.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";

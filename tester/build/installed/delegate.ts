@@ -1,4 +1,7 @@
-/** An installed raftlab doesn't run commands itself. It delegates to the kit that it builds for the course. */
+/**
+ * An installed raftlab package doesn't run commands itself. It delegates to the course's kit, a copy of raftlab that it
+ * builds with the course's own labs and settings (course-kit.ts).
+ */
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";

@@ -1,5 +1,6 @@
 /**
- * Infers the release of a course that doesn't set `defaults`. Only the course's own sources count. An upgrade rewrites
+ * Infers the raftlab release that a course was created with, if its settings don't set `defaults`, so that an upgrade
+ * doesn't change its default settings. Only the course's own sources count as evidence. An upgrade rewrites
  * package.json, the lock file and `vendor/`, and a clone lacks `.raftlab/` and the grades.
  */
 import { readTextOrEmpty } from "../../base/read-text";

@@ -1,4 +1,4 @@
-/** The files of a new course. */
+/** Generates the files that `raftlab init` writes into a new course's folder. */
 import { resolve } from "node:path";
 import { BUILT } from "../../base/outputs";
 import { jsonFile } from "../../base/text/json";
@@ -13,7 +13,10 @@ const TEMPLATES = {
   "README.md": "README.txt",
 };
 
-/** The salt and the students' data, under the names that docs/instructors/start.md gives them. */
+/**
+ * The .gitignore lines for the salt (the secret behind hidden seeds) and the students' data, under the names that
+ * docs/instructors/start.md gives them.
+ */
 const PRIVATE = "grades/\n/grades-*/\n/class/\n/class-*/\n/export.csv\n/export-*.csv\n/salt.txt\n";
 
 const SCRIPTS = {
@@ -32,7 +35,7 @@ const TSCONFIG = {
     strict: true,
     noEmit: true,
     skipLibCheck: true,
-    // A lab part may import the kit's shared steps as if they were in the course's own labs/.
+    // A lab part may import the kit's shared helpers as if they were in the course's own labs/.
     rootDirs: [".", "node_modules/raftlab"],
     types: ["node"],
     // If raftlab is a linked checkout, its dependencies are in the checkout's own node_modules.

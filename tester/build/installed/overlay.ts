@@ -1,4 +1,7 @@
-/** Assembles a course's kit by overlaying the course's own files on the package's sources. */
+/**
+ * Assembles the sources of a course's kit, by overlaying the course's own labs, starter and settings on the sources of
+ * the installed raftlab package. course-kit.ts then builds them.
+ */
 import { createHash } from "node:crypto";
 import { symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

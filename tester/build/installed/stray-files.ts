@@ -1,4 +1,7 @@
-/** Finds tests, laws and lab parts in course folders that the build doesn't load. */
+/**
+ * Finds strays: files that define a test, a law or a lab part, but lie in a course folder that the build doesn't load.
+ * The instructor gets a note about each.
+ */
 import { readdirSync, type Dirent } from "node:fs";
 import { join, posix } from "node:path";
 import { readText } from "../../base/read-text";

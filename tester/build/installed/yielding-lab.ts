@@ -1,4 +1,7 @@
-/** Courses made their own Lab 6 before the kit had one. In such a course, the kit's lab gives way as a whole. */
+/**
+ * Leaves the kit's Lab 6 out of a course that has its own Lab 6, which some courses wrote before the kit had one.
+ * Otherwise their files would collide.
+ */
 
 /** Matches the folders of all parts that `make test-6` selects. */
 const PARTS = /^labs\/6(-?[^/])?\//;

@@ -1,6 +1,7 @@
 /**
- * `raftlab bundle`: builds a platform's autograder, passes it the rules, and says which of them the platform can't
- * carry.
+ * `raftlab bundle`: builds the autograder zip for a grading platform (Gradescope, PrairieLearn or Classroom 50). It
+ * writes the grading rules into the bundle as arguments of `raftlab grade-one`, and warns about rules that the platform
+ * can't apply.
  */
 import { readFileSync } from "node:fs";
 import { counted } from "../../base/text/counted";
@@ -107,7 +108,10 @@ export async function bundle(platform: string, zip: string, asked: BundleAsked):
   throw new UsageError(`There is no bundle for "${platform}". Use gradescope, classroom50 or prairielearn.`);
 }
 
-/** Plans a bundle that is an image with its own compilers, and can carry no secret. @throws UsageError */
+/**
+ * Plans a bundle that is a Docker image with its own compilers. Such a bundle can't hold a secret, so `--salt` and
+ * `--replica` are refused. @throws UsageError
+ */
 function planImage(options: BundleFlags, refusal: (option: string) => string): GradingPlan {
   const secret = (["salt", "replica"] as const).find((name) => options[name] !== undefined);
   if (secret !== undefined) throw new UsageError(refusal(secret));

@@ -1,3 +1,7 @@
+/**
+ * `raftlab costs`: prints a Markdown table of the runs and CPU time needed to grade each lab part, from the journal of
+ * an earlier grading.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { GradeJournal } from "../../grade/execute/journal";

@@ -1,6 +1,7 @@
 /**
- * `raftlab dialects`: derives each student's Raft dialect from the salt and adds it to the roster, which the grader
- * reads.
+ * `raftlab dialects`: assigns each student a Raft dialect (a variant of Raft with one changed rule), and prints the
+ * roster with that column added, for the grader to read. The choice is derived from the salt, the course's secret, so
+ * it is repeatable.
  */
 import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";

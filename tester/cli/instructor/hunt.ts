@@ -1,4 +1,7 @@
-/** `raftlab hunt`: gives each student a buggy program from the bank to debug. */
+/**
+ * `raftlab hunt`: sets up a debugging exercise, in which each student gets a different buggy program from the bank (the
+ * kit's collection of buggy and correct Rafts). This file checks the options; a separate process writes the programs.
+ */
 import { Roster } from "../../grade/roster/roster";
 import { rosterFrom } from "../../grade/roster/roster-options";
 import { saltFrom } from "../../grade/salt";

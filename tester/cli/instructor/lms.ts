@@ -1,4 +1,7 @@
-/** `raftlab download` and `upload`. These commands print and ask; tester/lms/ does the work. */
+/**
+ * `raftlab download` and `upload`, which fetch submissions from Canvas or Moodle and send grades back. These commands
+ * only print and prompt; tester/lms/ does the work.
+ */
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { ACCESS_TOKEN } from "../../base/access-token";

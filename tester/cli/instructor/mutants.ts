@@ -1,4 +1,7 @@
-/** `raftlab mutants`: evaluates the tests on the bank of buggy and correct programs. */
+/**
+ * `raftlab mutants`: measures how good the tests are, by running them on the bank: a collection of buggy programs
+ * (mutants), which must fail, and correct ones (variants), which must pass.
+ */
 import { once } from "node:events";
 import { buildOutputs } from "../../build/bundling";
 import { kitRoot } from "../../base/kit-root";
@@ -25,6 +28,7 @@ export interface MutantsOptions {
   startWith?: string;
   without?: string;
   canaries?: boolean;
+  /** Skips the mutants that are indistinguishable from correct programs. */
   owed?: boolean;
   /** `true` runs only variants, and `false` only mutants. */
   variants?: boolean;
@@ -41,6 +45,7 @@ export interface MutantsOptions {
    * Checks the explanations of failures. With `json`, a value selects the bank's programs: `frozen`, `bank` or `all`.
    */
   diagnose?: string | true;
+  /** With `diagnose`: how many passing runs of correct programs to check. */
   listen?: string;
   writePage?: string;
   sample?: string;

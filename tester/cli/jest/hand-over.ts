@@ -1,4 +1,7 @@
-/** Up to version 0.5, `npm run test-2a` passed its arguments to jest. Calls with jest's options still go there. */
+/**
+ * Decides whether a call of `raftlab test` is really meant for jest, and hands it over if so. Up to version 0.5, `npm
+ * run test-2a` passed its arguments to jest, so calls with jest's options must keep working.
+ */
 import { spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { join } from "node:path";
@@ -28,7 +31,10 @@ function isOwn(test: Command, flag: string, next: string | undefined): boolean {
   return test.options.some(({ long }) => long === flag) || flag === "-h" || flag === "--help";
 }
 
-/** Returns a test of whether jest has an option. Like jest, it also accepts `--no-cache` and `--output-file`. */
+/**
+ * Returns a predicate that says whether jest has an option. Like jest, it also accepts `--no-cache` and
+ * `--output-file`.
+ */
 function optionsOfJest(folder: string): (flag: string) => boolean {
   const { yargsOptions } = createRequire(join(folder, "package.json"))("jest-cli") as JestCli;
   const plain = (name: string): string => name.replace(/^--no-|-/g, "");

@@ -22,6 +22,7 @@ function filesNamed(path: string): string[] {
   }
 }
 
+/** The function that jest calls to resolve an import. Jest requires this name. */
 export function sync(specifier: string, options: ResolverOptions): string {
   const { basedir, rootDir = "", defaultResolver } = options;
   const isOwn = ["starter", "my-tests"].some((name) => `${basedir}${sep}`.startsWith(join(rootDir, name, sep)));

@@ -1,4 +1,7 @@
-/** Executes one run for a script, in the script's own process. */
+/**
+ * Implements `run` of raftlab/kit: compiles a submission and simulates one run for a user's script, in the script's own
+ * process.
+ */
 import pLimit from "p-limit";
 import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
@@ -61,7 +64,7 @@ async function play(submission: string, { scenario, protocol, seed, edits }: Run
   return { verdict, token, violation, message, events: trace.events, traceHash };
 }
 
-/** All realms share one microtask queue, so runs must not overlap. */
+/** All realms (the servers' isolated JavaScript contexts) share one microtask queue, so runs must not overlap. */
 const oneAtATime = pLimit(1);
 
 export const runInTurn: Library["run"] = (submission, test, seed, part) => {

@@ -1,4 +1,7 @@
-/** Commands for a running or finished live cluster, such as `raftlab live kill S1`. */
+/**
+ * Commands for a live cluster (a submission running as real processes), while it runs or afterward, such as `raftlab
+ * live kill S1`.
+ */
 import { existsSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { counted } from "../../base/text/counted";

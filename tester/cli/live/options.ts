@@ -1,4 +1,7 @@
-/** Code shared by the live commands: options, compiling the program, and the data folder. */
+/**
+ * Code shared by the `raftlab live` commands, which run a submission as real processes: their options, compiling the
+ * program, and the cluster's data folder.
+ */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
@@ -112,8 +115,9 @@ export function diskFor({ disk }: LiveAsked): DiskKind {
 }
 
 /**
- * Clears the data folder if the code or the options have changed, or if the lab part's servers needn't survive the
- * restart that continuing amounts to. A folder given with `--data` is cleared only by `--fresh`.
+ * Clears the data folder if the code or the options have changed. It also clears it if the lab part doesn't require
+ * persistence, because continuing with old data would amount to a restart. A folder given with `--data` is cleared only
+ * by `--fresh`.
  */
 export async function prepare(
   data: string,

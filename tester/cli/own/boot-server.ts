@@ -1,4 +1,7 @@
-/** Compiles the student's code as the tests do, and boots a single server. */
+/**
+ * Implements `bootServer` for a student's own unit tests: compiles the student's code as the lab's tests do, and boots
+ * a single server.
+ */
 import { url } from "node:inspector";
 import { resolve } from "node:path";
 import { expandTilde } from "../../base/platform/tilde";

@@ -1,9 +1,10 @@
 /**
- * Bundles a student's scenario file and its imports into a script that a child process can run.
+ * Bundles a scenario file that a student wrote, and its imports, into a script that a child process can run.
  *
- * A scenario is ordinary code outside the realms, so no grader may run one that a student wrote. Hers lies outside the
- * submission, and is compiled only when her command names it. It has no type check, which would need the whole kit's
- * types before each run. A course that grades students' tests would need the sandbox, and buggy programs to catch.
+ * A scenario is ordinary code that runs outside the realms (the servers' isolated contexts), so no grader may run one
+ * that a student wrote. A student's scenario lies outside the submission, and is compiled only when a command names it.
+ * It has no type check, which would need the whole kit's types before each run. A course that grades students' tests
+ * would need the sandbox, and buggy programs to catch.
  */
 import { parse, type ExpressionStatement, type Node } from "acorn";
 import { mistakeIn } from "../../base/mistake";
@@ -13,7 +14,10 @@ import { BUSY, DROPPED } from "../../run/own-scenarios/script";
 import { childrenOf, withInsertions, type Insertion } from "../../submission/compiler/insertions";
 import { stepCounts } from "../../submission/compiler/step-count";
 
-/** The number of steps that a scenario may execute between two checks that virtual time is advancing. */
+/**
+ * The number of counted operations (loop iterations and calls) that a scenario may execute between two checks that
+ * virtual time is advancing.
+ */
 const STEPS_PER_CHECK = 300_000;
 
 const STEPS = "$raftlabSteps";

@@ -1,4 +1,7 @@
-/** A single server in its realm, with a clock, peers and a disk that a test controls. */
+/**
+ * The server that `bootServer` returns to a student's unit test. It runs alone in its realm (an isolated JavaScript
+ * context), and the test controls its clock, its peers and its disk.
+ */
 import { join } from "node:path";
 import type { ApplyMsg, Json, Peer, RaftState, StartResult } from "../../api";
 import { Disk } from "../../engine/cluster/disk";

@@ -1,4 +1,7 @@
-/** Finds the files in my-tests/ and loads the scenarios among them. The grading commands never use this module. */
+/**
+ * Finds a student's own tests, the files in my-tests/, and loads the scenarios among them. The grading commands never
+ * use this module.
+ */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { nearest, UsageError } from "../../base/usage-error";

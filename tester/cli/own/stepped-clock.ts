@@ -1,3 +1,4 @@
+/** The clock of the single server in a student's unit test (see one-server.ts). */
 import { DueQueue } from "../../engine/sim/queue";
 import { Scheduled } from "../../engine/sim/simulator";
 

@@ -1,4 +1,7 @@
-/** Runs one server event inside a jest test, so that the server's unhandled rejections still reach its realm. */
+/**
+ * Runs one turn (a server's handling of one event) inside a jest test. Jest intercepts unhandled rejections, so they
+ * are forwarded to make sure that the server's own realm (its isolated JavaScript context) still sees them.
+ */
 import { runInThisContext } from "node:vm";
 import pLimit from "p-limit";
 import { endOfEvent } from "../../base/platform/end-of-event";

@@ -1,4 +1,7 @@
-/** Stores a submission's counterexamples and failed replays, so that `raftlab test` can play them first. */
+/**
+ * Saves the tokens (the text that replays a run) of a submission's counterexamples and failed replays, so that `raftlab
+ * test` can run them first.
+ */
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { groupBy } from "../../base/group-by";
@@ -74,7 +77,7 @@ export function forgetRuns(impl: string, runs: readonly RunName[]): void {
   if (runs.length > 0) write(impl, readWithout(impl, runs.map(tokenOf)));
 }
 
-/** Returns the kept runs of these tests. Counterexamples come first, because they are easier to read. */
+/** Returns the saved runs of these tests. Counterexamples come first, because they are easier to read. */
 export function keptRuns(impl: string, tests: readonly ListedScenario[], protocol: string): RunName[] {
   // The kit's own suites set this, because their commands share submissions and must not affect each other.
   if (process.env.RAFTLAB_SKIP_KEPT_RUNS === "1") return [];

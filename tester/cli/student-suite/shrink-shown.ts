@@ -1,4 +1,7 @@
-/** Shrinks a suite's first failure while showing a status line, and saves the counterexample's token. */
+/**
+ * Shrinks the failure that a suite shows first, which means searching for a short counterexample that fails in the same
+ * way. It shows a status line meanwhile, and saves the counterexample's token.
+ */
 import { line, type Shown } from "../../base/text/shown";
 import { SHRINK_WITHIN_S } from "../../run/limits";
 import type { FailureShrinker } from "../../run/suite/options";

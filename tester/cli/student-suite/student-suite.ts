@@ -1,4 +1,7 @@
-/** Runs a suite interactively, and reports each result as soon as it is known. */
+/**
+ * Runs a test suite for a student's command: it reports each result as soon as it is known, can start with the runs
+ * that failed last time, and saves failures for later commands.
+ */
 import type { Program } from "../../engine/runtime/program";
 import { firstAmong } from "../../explain/first-to-fix";
 import { compiledHash } from "../../run/gate/compiled-hash";
@@ -54,8 +57,8 @@ export async function runForStudent(
 }
 
 /**
- * If the lab part still has a `todo`, the report waits for its first test, whose result decides whether to mention
- * that.
+ * Returns the function that picks the failure to show early. If the lab part still has a `todo`, nothing is shown
+ * early: the report waits for the part's first test, whose result decides whether to mention the `todo`.
  */
 function chooserFor({ impl, protocol }: StudentSuite, output: StudentOutput): Chooser {
   return async (candidates) => {

@@ -1,5 +1,6 @@
 /**
- * Detects that a lab part hasn't been started even if no run reaches its `todo`, as when nothing calls the `persist`
+ * Searches a submission's source for gaps, the `todo` calls that the starter code has in place of missing code. This
+ * detects that a lab part hasn't been started even if no run reaches its `todo`, as when nothing calls the `persist`
  * stub.
  */
 import { labPart, partsBelow } from "../../course/registry";

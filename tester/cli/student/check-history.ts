@@ -1,3 +1,7 @@
+/**
+ * `raftlab check-history`: reads a recorded history of client operations from a file, checks whether it is
+ * linearizable, and reports the result as text, HTML or JSON.
+ */
 import { counted } from "../../base/text/counted";
 import { decodeInPieces } from "../../base/text/decode";
 import { FileError, readFileUpTo, STANDARD_INPUT } from "../../base/platform/text-file";

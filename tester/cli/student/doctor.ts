@@ -46,7 +46,10 @@ function printMachine(): void {
     printRow("", sentence);
 }
 
-/** Runs the control program in a sandbox, prints the result, and returns whether it passed. */
+/**
+ * Runs the control program (a program that is known to pass) in a sandbox, prints the result, and returns whether it
+ * passed.
+ */
 async function checkSandbox(confinement: Confinement, signal: AbortSignal): Promise<boolean> {
   const beganAtMs = performance.now();
   const failure = await runControl({ confinement, signal, staging: tmpdir() });
@@ -75,7 +78,9 @@ async function checkLanguage(language: Language, confinement: Confinement, signa
   return failure === undefined;
 }
 
-/** The control runs also fill the code caches, which hold only for the same `--memory`. */
+/**
+ * Runs `raftlab doctor`. As a side effect, its runs fill the code caches, which are valid only for the same `--memory`.
+ */
 export async function doctor({ memory }: { memory?: string }): Promise<number> {
   const limits = limitsOf(memoryFrom(memory));
   const signal = interruptSignal();

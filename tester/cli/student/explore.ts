@@ -1,3 +1,7 @@
+/**
+ * `raftlab explore`: a bounded, systematic search for bugs. It tries every schedule that deviates only a few times from
+ * the fault-free one, by losing, delaying or duplicating a message or by firing a timer early.
+ */
 import { counted } from "../../base/text/counted";
 import { line, listed, shownLines } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
@@ -50,7 +54,7 @@ function boundsOf(lab: string, options: ExploreFlags): SearchSpace {
   return bounds;
 }
 
-/** Runs `raftlab explore LAB`, which tries every schedule that deviates only a few times from the fault-free one. */
+/** Runs `raftlab explore LAB`, and returns the exit code. */
 export async function explore(lab: string, options: ExploreFlags): Promise<number> {
   const bounds = boundsOf(lab, options);
   const protocol = protocolFor([lab], options);

@@ -1,4 +1,8 @@
-/** `raftlab rehearse`: plays the grader's runs under fresh salts, until one of them fails. */
+/**
+ * `raftlab rehearse`: lets a student check that a pass wasn't luck. It makes the same runs as the grader would, in
+ * several trials. Each trial uses a fresh salt (the secret from which the grader derives its seeds), and the command
+ * stops at the first failure.
+ */
 import { sha256 } from "../../base/platform/sha256";
 import { line, type Shown } from "../../base/text/shown";
 import { partsNamed } from "../../course/choose-tests";
@@ -41,7 +45,7 @@ export function rehearse(names: readonly string[], options: RehearseOptions): Pr
   return rehearseUntil(() => interruptSignal(FINISH_MS), names, options);
 }
 
-/** @param listen returns the signal that stops the trials. It is called once the code has compiled. */
+/** @param getStopSignal returns the signal that stops the trials. It is called once the code has compiled. */
 export async function rehearseUntil(
   listen: () => AbortSignal,
   names: readonly string[],
@@ -117,7 +121,10 @@ export async function rehearsePart(lab: string, setup: TrialSetup): Promise<numb
   return EXIT.pass;
 }
 
-/** The plan under a fixed key stands for the course's tests, seed counts and rules. */
+/**
+ * Returns a hash of everything that a rehearsal's result depends on. A plan made with a fixed key represents the
+ * course's tests, seed counts and rules.
+ */
 function subjectOf(lab: string, program: Program): string {
   const { kit, labs } = kitHashes();
   return sha256([compiledHash(program), kit, labs[lab].graded, planHash(planTrial(lab, Buffer.from(lab)))]);

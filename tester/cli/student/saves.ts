@@ -30,7 +30,7 @@ function signatureOf(folder: string, namesIn: (folder: string) => string[]): str
   }
 }
 
-/** Calls `saved` once per save in the folder. Many editors save by writing a new file and renaming it. */
+/** Calls `onSaved` once per save in the folder. Many editors save by writing a new file and renaming it. */
 export function onSave(folder: string, saved: () => void, namesIn = sourceLister()): FSWatcher {
   let signature = signatureOf(folder, namesIn);
   let timer: NodeJS.Timeout | undefined;

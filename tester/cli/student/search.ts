@@ -1,4 +1,4 @@
-/** `raftlab search`: searches for failures for a given duration, resuming the previous search. */
+/** `raftlab search`: runs a guided search for failures for a given number of minutes, resuming the previous search. */
 import { counted } from "../../base/text/counted";
 import { line, paragraph, shownLine, shownLines, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";

@@ -1,3 +1,7 @@
+/**
+ * `raftlab submit-check`: shows a student which files the grader will accept, and whether each lab part can be graded.
+ * It runs no tests.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
@@ -35,7 +39,10 @@ function section(heading: Shown, lines: readonly Shown[]): Shown[] {
   return lines.length === 0 ? [] : [heading, ...few(lines, SHOWN_MAX).map((each) => line`  ${each}`), line``];
 }
 
-/** Moves the course's tester to the ignored files. The hash still covers it, as a grade's does. */
+/**
+ * Returns the submission with the course's own tester files listed as ignored. The hash still covers them, as a grade's
+ * does.
+ */
 function listingOf({ files: all, ignored, ...rest }: Submission): Submission & { hash: string } {
   const files = studentsFiles(all);
   const testers = all
@@ -107,7 +114,7 @@ function jsonOf({ submission, parts, warnings }: AcceptanceReport): object {
   };
 }
 
-/** Runs `raftlab submit-check [labs…]`, which shows what the grader will accept. Returns the exit code. */
+/** Runs `raftlab submit-check [labs…]`, and returns the exit code. */
 export async function submitCheck(names: readonly string[], options: SubmitCheckOptions): Promise<number> {
   const named = names.flatMap(partsNamed);
   const protocol = chooseProtocol(options.protocol);

@@ -1,3 +1,7 @@
+/**
+ * `raftlab test`: selects the tests, runs them on a submission, prints the report, and saves the results for later
+ * commands.
+ */
 import { chooseJobs } from "../../run/jobs";
 import { endOf } from "../../run/order/early-stop";
 import { EXIT, worstExitCode } from "../../run/outcome";

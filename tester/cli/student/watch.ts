@@ -103,7 +103,10 @@ export function watch(what: readonly string[], options: TestOptions): Promise<ne
   return new Promise(() => undefined);
 }
 
-/** Follows the lab parts and their steps. A student's own tests have neither. Never returns. @throws UsageError */
+/**
+ * Runs `make watch`, which follows the lab parts and their lab steps (the suggested order of work). A student's own
+ * tests have neither. Never returns. @throws UsageError
+ */
 export function watchPartByPart(what: readonly string[], options: TestOptions): Promise<never> {
   return (isMine(what) ? watch : guide)(what, options);
 }

@@ -1,4 +1,7 @@
-/** Generates parts of the docs: the table of modules, each lab part's steps, and the command reference. */
+/**
+ * Generates parts of the docs for `make docs`: the table of modules, each lab part's table of lab steps (the suggested
+ * order of work), and the command reference.
+ */
 import { anchorOf } from "../../build/handbook";
 import { MODULES } from "../import-rules";
 import type { LabStep } from "../../course/lab-step";

@@ -1,4 +1,7 @@
-/** Extracts the repository paths, commands and options that a page mentions. */
+/**
+ * Extracts the repository paths, commands and options that a page of the docs mentions, so that tests can check that
+ * they exist.
+ */
 import type { Command } from "commander";
 
 /**

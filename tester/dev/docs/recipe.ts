@@ -1,4 +1,7 @@
-/** Parses and applies a recipe from the docs: the files that it creates, and the changes that it makes to others. */
+/**
+ * Parses a recipe, a how-to page of the docs that tells the reader to create and change files, and applies it to a copy
+ * of the kit, so that a test can check that it works.
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 

@@ -1,4 +1,7 @@
-/** A block of shell commands on a page, and the output that the page shows for it. */
+/**
+ * A block of shell commands on a page of the docs, and the output that the page shows for it. This file parses such
+ * blocks, so that tests can run the commands and compare the output.
+ */
 export interface ShellBlock {
   /** One command per line, without comments. */
   commands: string[];

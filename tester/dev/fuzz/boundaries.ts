@@ -1,4 +1,7 @@
-/** Lists the input boundaries to fuzz, and generates their test cases from a seed. */
+/**
+ * Lists the boundaries to fuzz, which are the places where the kit reads untrusted input, and generates their test
+ * cases from a seed.
+ */
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { archives } from "./archives";

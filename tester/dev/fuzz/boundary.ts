@@ -1,4 +1,8 @@
-/** Defines the fuzzer's interface to an input boundary, and which results count as findings. */
+/**
+ * Defines the fuzzer's interface to a boundary, a place where the kit reads untrusted input, and runs one case. A case
+ * is a finding, that is, a bug in the kit, if it crashes the kit, prints a stack trace or a control sequence, or prints
+ * different output when it is repeated.
+ */
 import { basename } from "node:path";
 import type fc from "fast-check";
 import { explain } from "../../cli/ending";

@@ -1,5 +1,6 @@
 /**
- * The corpus of stored cases, one JSON file each. A case either once revealed a bug or represents a class of inputs.
+ * The fuzzer's corpus of saved cases, one JSON file each. A case either once revealed a bug or represents a class of
+ * inputs.
  */
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";

@@ -1,5 +1,6 @@
 /**
- * Fuzzes the effects that a realm returns to the host, as if a submission forged effects or corrupted the real ones.
+ * Fuzzes the effects (sends, saves, timers and so on) that a server's sandbox returns to the tester, as if a submission
+ * forged effects or corrupted the real ones.
  */
 import fc from "fast-check";
 import type { Mailbox } from "../../engine/runtime/mailbox";
@@ -57,7 +58,7 @@ const anyForged = fc
   .constantFrom(...Object.keys(FORMS))
   .chain((kind) => fc.tuple(...FORMS[kind]).map((fields) => [kind, ...fields]));
 
-/** Wraps a realm so that it returns forged effects whenever `isNow` is true. */
+/** Wraps a server's realm (its sandbox) so that it returns forged effects whenever `shouldForge` is true. */
 function forgedRealm(realm: Mailbox, isNow: () => boolean, { forged, edits }: EffectCase): Mailbox {
   return {
     deliver: (nowUs, event) => realm.deliver(nowUs, event),

@@ -1,4 +1,7 @@
-/** Fuzzes replay tokens: mistyped, truncated by a terminal, or with edits that the shrinker would never produce. */
+/**
+ * Fuzzes tokens, the texts that replay a run, such as `2a/initial-election/7+f3`: mistyped, truncated by a terminal, or
+ * with edits that the shrinker would never produce.
+ */
 import fc from "fast-check";
 import { chooseRun } from "../../cli/choose";
 import type { Boundary } from "./boundary";

@@ -1,4 +1,7 @@
-/** Checks that a server or a clerk causes only the effects that the interface allows. */
+/**
+ * Checks that a server or a clerk causes only the effects (sends, saves, timers and so on) that the interface allows.
+ * The effects come from untrusted code, so the host checks each one before it performs it.
+ */
 import type { Calls } from "../net/calls";
 import type { Effect, EventIn } from "../runtime/mailbox";
 import type { NodeId } from "../trace/event";

@@ -52,10 +52,16 @@ export const SETTLE_MS = 1_000;
  */
 export const REAL_PATIENCE = 3;
 
-/** Multiplies the time limits on a walk's slow links, which makes them those of a lossy network. */
+/**
+ * Multiplies the time limits while a walk (a run with random faults) slows the links down. The limits then match those
+ * of a lossy network.
+ */
 export const SLOW_LINKS_PATIENCE = 4;
 
-/** An audit or a walk that misses a deadline runs on to this multiple of the limit, to see whether it stays stuck. */
+/**
+ * An extra run (an audit or a walk) that misses a deadline continues up to this multiple of the limit, to see whether
+ * the cluster is stuck or only slow.
+ */
 export const OVERTIME_FACTOR = 4;
 
 /** The longest delay between two retries that docs/students/limits.md allows. */

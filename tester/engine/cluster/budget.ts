@@ -1,3 +1,7 @@
+/**
+ * Counts the work that each server does, such as timers, messages and printed lines, and ends the run if it exceeds a
+ * budget.
+ */
 import { EFFECT_COUNT_MAX } from "../runtime/wire";
 import type { NodeId } from "../trace/event";
 import type { Recorder } from "../trace/trace";
@@ -44,8 +48,8 @@ export const BUDGETS = {
     limit: 100,
     unit: "changes of term within one second of virtual time",
   },
-  // The trace keeps every save and message, so this strikes before the memory limit does. It counts all servers
-  // together.
+  // The trace keeps every save and message, so this limit stops the run before it runs out of memory. It counts all
+  // servers together.
   volume: {
     limit: 300_000_000,
     unit: "bytes saved or sent in requests in one run",

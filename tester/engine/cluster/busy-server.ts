@@ -1,3 +1,7 @@
+/**
+ * Finds a "storm": a server that sends hundreds of RPCs a second although nobody submits commands. It only explains a
+ * failure in the report, and affects no verdict.
+ */
 import type { NodeId } from "../trace/event";
 import type { BusySecond } from "./budget";
 

@@ -1,4 +1,7 @@
-/** A scenario's handle to one clerk, and the encoding of its operations and their results. */
+/**
+ * A scenario's handle to one clerk (a client of the replicated service), and the encoding of its operations and their
+ * results.
+ */
 import type { Json } from "../trace/json-value";
 import type { OperationSignature, ServiceInterface } from "../runtime/entries";
 import type { EventIn } from "../runtime/mailbox";

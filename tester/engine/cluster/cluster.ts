@@ -1,3 +1,8 @@
+/**
+ * The simulated cluster that a scenario drives: it boots the servers, submits commands, waits for conditions, and
+ * injects network and server faults. Commands, faults and waits are numbered as they happen, so that a run's edits
+ * (changes written in its replay token) can skip or shorten them when a failure is shrunk.
+ */
 import { wordsOf, type Message, type Selector } from "../net/message";
 import type { HeldMessages, Network } from "../net/network";
 import type { Leniency } from "../runtime/program";
@@ -80,8 +85,8 @@ export interface ClusterOptions extends ClusterSetting {
   hasOwnMessages?: true | undefined;
   leniencies?: readonly Leniency[] | undefined;
   /**
-   * Whether the limits of 0.6 apply: deadlines count only the entries that a server may lack, and two more budgets
-   * hold.
+   * Whether the course tests the ends of the ranges that the READMEs allow. If so, deadlines count only the entries
+   * that a server may lack, snapshots grow with large commands, and the budgets for terms and volume apply.
    */
   hasRanges?: boolean | undefined;
   dropsExcessPrints?: boolean | undefined;
@@ -111,7 +116,10 @@ export function engineOf(cluster: Cluster): ClusterEngine {
  * members are for demands, random faults and the code that drives the run.
  */
 export class ClusterEngine implements Cluster {
-  /** Set while an audit or a walk requires its clients' operations to finish, because all is healthy again. */
+  /**
+   * When an extra run (an audit or a walk) healed all faults and began to require its clients' operations to finish.
+   * Undefined at other times.
+   */
   answersOwedSinceUs: number | undefined;
   readonly sim: RunClock;
   readonly rng: Stream;
@@ -246,8 +254,9 @@ export class ClusterEngine implements Cluster {
   }
 
   /**
-   * Returns how long to wait for a deadline of `limitMs` that starts now. Deadlines before the overtime keep
-   * their length, because a timeout may have led to another attempt, and the run must take the same path again.
+   * Returns how long to wait for a deadline of `limitMs` that starts now. A deadline that expires at `overtimeFromUs`
+   * or later is extended, to see whether the cluster is stuck or only slow. Earlier ones keep their length, because a
+   * timeout may have led to another attempt, and the replay must take the same path.
    */
   deadlineMs(limitMs: number): number {
     const { overtimeFromUs = Infinity } = this.options;
@@ -267,7 +276,10 @@ export class ClusterEngine implements Cluster {
     }
   }
 
-  /** While there is a keeper, no message arrives and no snapshot is taken unless the scenario says so. */
+  /**
+   * Hands every message to `keeper` instead of delivering it. From then on, no message arrives and no snapshot is taken
+   * unless the scenario says so.
+   */
   takeOver(keeper: Network["keeper"]): void {
     this.network.keeper = keeper;
   }
@@ -468,6 +480,7 @@ export class ClusterEngine implements Cluster {
     return this.network.profile.losePpm > 0;
   }
 
+  /** Returns the running member that claims to lead the highest term, if any. */
   claimant(members: readonly NodeId[] = this.servers): NodeId | undefined {
     let best: Readonly<Server> | undefined;
     for (const id of members) {
@@ -484,7 +497,7 @@ export class ClusterEngine implements Cluster {
     return commands.get(index) ?? (index <= restored ? this.snapshotter?.commandAt(index) : undefined);
   }
 
-  /** Whether a server has applied this command at this index. @param wanted the command as canonical JSON */
+  /** Whether a server has applied this command at this index. @param expected the command as canonical JSON */
   hasApplied(id: NodeId, index: number, wanted: JsonText): boolean {
     const applied = this.commandAt(id, index);
     return applied !== undefined && canonical(applied) === wanted;
@@ -521,8 +534,8 @@ export class ClusterEngine implements Cluster {
   readonly taken: (Started & { server: NodeId; command: unknown })[] = [];
 
   /**
-   * Returns for how many entries of a log of this length a deadline must allow, because one of the members may lack
-   * them.
+   * Returns how many entries one of the members may lack, in a log of this length. A deadline allows extra time for
+   * each.
    */
   outstanding(length: number, members: readonly NodeId[]): number {
     if (!this.options.hasRanges) return length;
@@ -639,6 +652,7 @@ export class ClusterEngine implements Cluster {
     this.begin(clerk, request, answered);
   }
 
+  /** Starts a clerk's operation, which no edit can skip. */
   private begin(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): void {
     const { generation } = this.waiting;
     const returned = (value: string | undefined): void => {

@@ -1,3 +1,7 @@
+/**
+ * The progress that a scenario can require of a cluster, such as "elect a leader" or "agree on a command", each within
+ * a time limit. Only a healthy majority (healthy-majority.ts) is required to make progress.
+ */
 import type { Disk } from "./disk";
 import { utf8Bytes } from "../../base/platform/utf8";
 import { brief } from "../trace/brief";
@@ -252,7 +256,10 @@ export class Demands {
     return this.failAgreement(voters, command, needed, attempts, limitMs);
   }
 
-  /** Returns who must apply a new command. Its commit decides any open change, so the answer may change with it. */
+  /**
+   * Returns which servers must apply a new command, and how many of them. Committing it also settles any pending change
+   * of voters, so the answer may change at that point.
+   */
   private appliers(members: readonly NodeId[], { by }: AgreeOptions): { voters: readonly NodeId[]; needed: number } {
     const { majority } = this.cluster;
     const voters = this.voters.committed.votersAmong(members);
@@ -291,8 +298,9 @@ export class Demands {
   }
 
   /**
-   * A service can't execute the tester's commands, so its new leader must spread an entry only if it has applied that
-   * entry itself. The tester can't read a service's snapshot, so any snapshot excuses a follower.
+   * Like the retry in `applied`, for a cluster with a service. A service can't execute the tester's commands, so its
+   * new leader must replicate an entry only if it has applied that entry itself. The tester can't read a service's
+   * snapshot, so any snapshot excuses a follower.
    */
   private async appliedAfterElection(
     index: number,
@@ -503,7 +511,10 @@ export class Demands {
     return !isLeader || term !== attempt.term || claimant !== leader;
   }
 
-  /** Returns the members that have applied a command at this index. @param wanted the command as canonical JSON */
+  /**
+   * Returns the members that have applied a command at this index. @param canonicalCommand the command as canonical
+   * JSON
+   */
   private holders(members: readonly NodeId[], index: number, wanted: JsonText): NodeId[] {
     return members.filter((id) => this.cluster.hasApplied(id, index, wanted));
   }

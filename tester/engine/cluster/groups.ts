@@ -1,3 +1,7 @@
+/**
+ * Lets a scenario require progress of one replica group at a time, in a run whose servers form several groups, as in a
+ * sharded store.
+ */
 import type { Group, NodeId } from "../trace/event";
 import type { Clerk } from "./clerk";
 import { operationWithinMs } from "./clients";

@@ -1,3 +1,8 @@
+/**
+ * The tester's side of a simulated run. Each server and clerk runs in its own realm (an isolated JavaScript context or
+ * Go instance). In a turn, the host delivers one event to a realm, collects the effects that its code caused, such as
+ * sends, saves and timers, and performs them in order.
+ */
 import { Calls, type Nodes } from "../net/calls";
 import type { Edits } from "../trace/edits";
 import type { NetworkProfile } from "../net/profile";
@@ -98,7 +103,10 @@ export class Host implements Nodes {
   readonly stalls: Stalls;
   /** The clerks' ids follow the servers' ids. */
   private readonly clerks: Process[] = [];
-  /** `Boot.earlier` for the next client. */
+  /**
+   * The class of each client that has booted so far, or "" for a clerk. The next client gets the list as
+   * `Boot.earlier`.
+   */
   private clientClasses: readonly string[] = [];
   private readonly budgets: Budget[];
   private readonly operations = new Map<number, OpenOperation>();
@@ -294,7 +302,7 @@ export class Host implements Nodes {
   }
 
   /**
-   * Starts a clerk's operation in a separate event. `answered` is called with the result when the operation returns.
+   * Starts a clerk's operation in a separate event. `onAnswer` is called with the result when the operation returns.
    */
   async operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): Promise<void> {
     if (!this.process(clerk).isUp) return;
@@ -313,6 +321,7 @@ export class Host implements Nodes {
     this.receive(this.process(node), ["request", request, method, args]);
   }
 
+  /** Completes a node's RPC with its reply, or as failed if `reply` is undefined. */
   settle(node: NodeId, call: number, reply: JsonText | undefined): void {
     const server = this.process(node);
     const own = server.calls.get(call);
@@ -321,6 +330,7 @@ export class Host implements Nodes {
     this.receive(server, reply === undefined ? ["noreply", own] : ["reply", own, reply]);
   }
 
+  /** Called when the network has held a message back, which a waiting scenario may be looking for. */
   held(): void | Promise<void> {
     return this.options.afterEvent();
   }
@@ -505,7 +515,8 @@ export class Host implements Nodes {
 
   private state(server: Server, term: number, isLeader: boolean): void {
     const { record, sim, hasRanges } = this.options;
-    // A server that resumes may find the messages of many elections.
+    // A server that resumes from a pause may find the messages of many elections, so those terms don't count against
+    // its budget.
     const isNewTerm = term !== server.term && sim.nowUs !== server.resumedAtUs;
     server.setState(term, isLeader);
     record({ kind: "state", server: server.id, term, isLeader });

@@ -1,3 +1,4 @@
+/** Divides a run's servers into the replica groups that its scenario asks for, and checks them against the service. */
 import type { ServiceInterface } from "../runtime/entries";
 import type { Group } from "../trace/event";
 

@@ -1,4 +1,7 @@
-/** One process of a cluster: a server or a clerk, with its realm. */
+/**
+ * The tester's record of one process of a simulated cluster: a server or a clerk, with its realm (the isolated context
+ * that its code runs in).
+ */
 import type { Effect, EventIn, Mailbox } from "../runtime/mailbox";
 import type { EventLoop } from "../runtime/event-loop";
 import type { NodeId } from "../trace/event";

@@ -1,6 +1,10 @@
 /**
- * Stalls: a thread is held at a scheduling point while the rest of its server keeps running
- * (docs/internals/search.md#stalls). This file decides which threads are held, and when they are released.
+ * Stalls expose races in programs with threads: one thread is held at a scheduling point, such as a lock, while the
+ * rest of its server keeps running (docs/internals/search.md#stalls). This file decides which threads are held, and
+ * when they are released.
+ *
+ * A segment is the code that a thread runs up to a scheduling point. Stalls come in rounds, each under a policy. Every
+ * round and stall has a number, so that a replay can repeat only some of them.
  */
 import type { Effect, EventIn, CodeSegment } from "../runtime/mailbox";
 import type { Stream } from "../sim/random";
@@ -71,8 +75,8 @@ interface StallsOptions {
   record: Recorder;
   rng: Stream;
   /**
-   * The numbers of the stalls that happen, and of other rounds to play. By default, all rounds are played, and the
-   * policies choose.
+   * If set, only these stalls happen. It may also list rounds to play without a stall. By default, all rounds are
+   * played, and the policies choose the stalls.
    */
   only: readonly number[] | undefined;
   turn: (server: Process, event: EventIn) => void | Promise<void>;
@@ -81,7 +85,10 @@ interface StallsOptions {
 export class Stalls {
   /** Whether a round has begun. From then on, realms report their scheduling points. */
   isOn = false;
-  /** The numbers that repeat this run, as `only`: each stall so far, and each round that has had none. */
+  /**
+   * The value of `only` that would repeat this run: the number of each stall so far, and of each round that has had no
+   * stall.
+   */
   readonly played: number[] = [];
   /** The locks that threads have reached since the first round, by their points. */
   readonly locks = new Map<number, ReachedLock>();
@@ -127,7 +134,9 @@ export class Stalls {
     this.passes.clear();
   }
 
-  /** Replaces the rounds and their policies. Such a stall lasts until it is released. */
+  /**
+   * Lets `chooser` pick the stalls, instead of rounds and policies. Such a stall lasts until it is released explicitly.
+   */
   chooseBy(chooser: StallChooser): void {
     this.isOn = true;
     this.chooser = chooser;

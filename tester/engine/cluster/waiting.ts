@@ -32,8 +32,8 @@ export class Waiting {
   /**
    * Resolves to true as soon as `condition` holds, now or after an event, or to false after `withinUs`.
    *
-   * @param note is called with the result. Unlike `then`, it adds no microtask, which could reorder a scenario's
-   *   concurrent steps.
+   * @param onResult is called with the result. Unlike `then`, it adds no microtask, which could reorder a scenario's
+   * concurrent tasks.
    */
   until(condition: () => boolean, withinUs: number, note?: (met: boolean) => void): Promise<boolean> {
     if (condition()) {

@@ -1,6 +1,7 @@
 /**
- * Helps a cluster whose election needs the vote of a server that has missed a change of voters. That server doesn't
- * call the new voters, so a healthy majority alone is no guarantee of progress (docs/extending/changing-voters.md).
+ * Helps a cluster elect a leader after a membership change, when the election needs the vote of a server that has
+ * missed the change. That server doesn't call the new voters, so a healthy majority alone is no guarantee of progress
+ * (docs/extending/changing-voters.md).
  */
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS } from "../cluster/bounds";
 import { engineOf, type ClusterEngine } from "../cluster/cluster";

@@ -1,6 +1,7 @@
 /**
- * Steps that steer a cluster into a given situation. They work with any correct implementation. A step that misses its
- * goal records a missed mark, but never fails the test.
+ * Helpers with which a scenario steers a cluster into a given situation, such as making one server the leader. They
+ * work with any correct implementation. A helper that misses its goal never fails the test: it only records a missed
+ * mark (cluster/marks.ts).
  */
 import { SETTLE_MS } from "../cluster/bounds";
 import { engineOf } from "../cluster/cluster";
@@ -56,7 +57,7 @@ export async function giveHeadStart(cluster: Cluster, wanted: NodeId, others: re
   for (const other of others) cluster.resume(other);
 }
 
-/** Lets `wanted` ask first in each of a few elections. */
+/** Gives the server a head start in each of a few elections, until it wins one. */
 async function campaign(cluster: Cluster, wanted: NodeId): Promise<void> {
   const others = cluster.except(wanted);
   const leads = (): boolean => cluster.server(wanted).isLeader;
@@ -91,8 +92,8 @@ async function campaignWithPreVote(cluster: Cluster, wanted: NodeId): Promise<vo
 
 /**
  * With PreVote and no CheckQuorum, a leader never helps to replace itself. So the servers that are crashed or
- * disconnected return for the election. They hear only from `wanted`, and leave as soon as it wins, so their logs stay
- * as they are.
+ * disconnected return for the election. They hear only from the candidate, and leave as soon as it wins, so their logs
+ * stay as they are.
  */
 async function askAbsentVoters(cluster: Cluster, wanted: NodeId): Promise<void> {
   const { network, differences } = engineOf(cluster);

@@ -1,3 +1,4 @@
+/** Injects a random schedule of network and server faults into a running scenario. */
 import { percent } from "../sim/random";
 import { engineOf, type ClusterEngine } from "../cluster/cluster";
 import type { Cluster } from "../cluster/verbs";

@@ -142,7 +142,7 @@ export class Calls implements Receiver {
     for (const [request, { call, number }] of this.handling) {
       if (call.to !== node) continue;
       this.handling.delete(request);
-      // Whoever keeps the messages also decides when the caller notices.
+      // If a `keeper` has taken over the network, it also decides when the caller notices the crash.
       if (this.network.keeper === undefined)
         this.settleLater(call, this.network.crashNoticeUs(call.from, call.to, number));
     }

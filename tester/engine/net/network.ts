@@ -111,6 +111,7 @@ export class Network {
     }
   }
 
+  /** Delivers a message that the `keeper` received, or a duplicate of it, right now. */
   handOver(message: Message, as: "original" | "copy"): void {
     void this.deliver(as === "copy" ? this.copyOf(message) : message);
   }

@@ -6,7 +6,11 @@ import { misuse, type Effect } from "./mailbox";
 import { Positions } from "./source-map";
 import { placeIn } from "../trace/stack-frame";
 
-/** Reads the output of one program's realms. It works the same for every JavaScript engine. */
+/**
+ * Reads the effects (sends, saves, timers, errors and so on) that a program's servers report from inside their realms.
+ * It validates them, and maps positions in the bundle back to the student's files. It works the same for every
+ * JavaScript engine.
+ */
 export class EffectReader {
   private readonly positions: Positions;
   private readonly checker: EffectChecker;

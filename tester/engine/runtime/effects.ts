@@ -1,6 +1,7 @@
 /**
- * Validates the untrusted output of a realm. Each field is checked for type and range, and then copied. Whether a
- * server may cause an effect is checked separately, in engine/cluster/allowed-effects.ts.
+ * Validates the effects (sends, saves, timers and so on) that come out of a realm, the isolated context in which a
+ * submission runs. They are untrusted, so each field is checked for type and range, and then copied. Whether a server
+ * may cause an effect is checked separately, in engine/cluster/allowed-effects.ts.
  *
  * JSON fields must be valid and fit on one line, because the trace embeds them verbatim.
  */

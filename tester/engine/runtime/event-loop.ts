@@ -1,11 +1,12 @@
 /**
- * Decides when a realm's timers and immediates run, in the order of Node's event loop
- * (docs/students/interface.md#time). Every host uses it: the simulator, a live cluster and `raftlab/testing`.
+ * Decides when the timers and immediates of one simulated server or clerk run, in the order of Node's event loop
+ * (docs/students/interface.md#time). The simulator, a live cluster and `raftlab/testing` all use it.
  *
  * A correct program may rely on any order that Node guarantees, so the loop has Node's phases. It doesn't copy Node's
  * rounding of the clock to milliseconds, which fires timers early.
  *
- * The loop is in the host and not in the realm, so that each callback is an event that laws and crashes can see.
+ * The loop is on the tester's side, not inside the server's realm, so that each callback is an event that laws can
+ * check and crashes can interrupt.
  *
  * Random lateness changes when a timer fires, but never its place in the order. An edit or a fault that fires a timer
  * early keeps the order too, because it runs the server's clock ahead. Another language's runtime may order its own

@@ -1,8 +1,10 @@
 /**
- * The boundary between a submission and the host that runs it.
+ * The boundary between a submission and the host (the tester's side) that runs it. Each server and clerk runs in a
+ * realm: its own isolated JavaScript context or Go instance.
  *
  * The host delivers one event, the realm runs until its microtasks are done, and the host collects the ordered list of
- * effects. All fields are numbers, strings or booleans. No object crosses the boundary.
+ * effects, such as sends, saves and timers. All fields are numbers, strings or booleans. No object crosses the
+ * boundary.
  */
 
 import type { Leniency, UncheckedLaws } from "./program";
@@ -74,7 +76,10 @@ export type EventIn =
   | [kind: "operation", id: number, op: string, key: string, value: string | undefined]
   | [kind: "ask", id: number, op: string, args: JsonText, isWrite: boolean];
 
-/** The kind of a submission's error, or its code or its halt if it has one. */
+/**
+ * The kind of a submission's error, as one word: the `code` or `halt` of `Thrown` if it has one, and otherwise its
+ * `how`.
+ */
 export type ThrownHow = Thrown["how"] | NonNullable<Thrown["code"] | Thrown["halt"]>;
 
 /** The effects that a realm reports, in the order in which they happened. */
@@ -92,7 +97,10 @@ export type Effect =
   /** `index` and `term` matter only if `isLeader` is true. They are −1 if the server didn't return integers. */
   | [kind: "started", index: number, term: number, isLeader: boolean]
   | [kind: "state", term: number, isLeader: boolean]
-  /** A `doubt` is the kit's own warning that it may cause a failure of this program. */
+  /**
+   * The level `doubt` marks a warning from the kit itself: the kit, rather than the program, may be the cause of a
+   * failure.
+   */
   | [kind: "log", level: "log" | "info" | "warn" | "error" | "debug" | "doubt", text: string]
   /** `frames` has one frame per line. `lab` and `what` are set only for a todo. */
   | [kind: "throw", how: ThrownHow, text: string, frames: string, lab: string | undefined, what: string | undefined]

@@ -1,3 +1,7 @@
+/**
+ * The types of a compiled submission: its script, its source map, and the branches and probes that the compiler added
+ * so that a report can show which code ran, and with what values.
+ */
 import type { ReplicaClass, Role, ServiceInterface } from "./entries";
 
 /** A part of the submission's code that may or may not run. */
@@ -98,8 +102,9 @@ export interface BuildWarning {
 }
 
 /**
- * The laws that a course's tester doesn't check, for each kind of lab part. Each item names a law, or a clause of one.
- * A run that breaks such a law goes on, so no demand can be listed: an unmet one ends its test.
+ * The laws (invariants) that a course's own tester doesn't check, for each kind of lab part. Each item names a law, or
+ * a clause of one. A run that breaks such a law continues. So a demand for progress can't be listed here, because an
+ * unmet demand ends its test.
  */
 export interface UncheckedLaws {
   /** Raft alone, without snapshots. */

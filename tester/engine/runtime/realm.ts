@@ -1,4 +1,8 @@
-/** A realm holds one boot of one server, or one clerk, and isolates it from the host and from all other nodes. */
+/**
+ * Runs a compiled submission in V8. A realm holds one boot of one server, or one clerk, in a `node:vm` context that
+ * isolates it from the host (the tester's own code) and from all other nodes. For speed, realms may instead share one
+ * frozen context (inside/freeze.ts).
+ */
 import { builtPath } from "../../base/outputs";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -72,7 +76,10 @@ class Context {
     if (isFrozen) this.entryPoints.freeze();
   }
 
-  /** Makes the entry points act on a realm's node. Another realm's microtasks would then act in its name. */
+  /**
+   * Makes the entry points act on a realm's node. Switching during an event is an error, because the previous realm's
+   * pending microtasks would then act as the new node.
+   */
   enter(realm: Realm, node: unknown): EntryPoints {
     if (this.current !== realm) {
       if (this.isInEvent) throw new Error("two realms of one context are handling events at once");
@@ -152,8 +159,9 @@ export class Realm implements Mailbox {
   }
 
   /**
-   * Runs the microtasks that `getState` has queued, which would otherwise run in the next node's name. In a fresh
-   * realm, their effects wait for this node's next turn, so a program with such effects needs one.
+   * Runs the microtasks that `getState` has queued, which would otherwise run as the next node of the shared context.
+   * Throws if they have effects: such a program needs a context of its own, where the effects wait for this node's next
+   * turn.
    */
   private finishGetState(): void {
     if (!endEventNow() || this.entryPoints.takeEffects() !== 0) throw new Error("a node may have acted out of turn");

@@ -1,5 +1,6 @@
 /**
- * The limits and names that the host and the realms share.
+ * The limits and names that the tester shares with its code inside a realm, the isolated context in which a submission
+ * runs.
  *
  * Realms import this file, so it may call built-ins only through inside/builtins.ts.
  */

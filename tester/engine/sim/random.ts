@@ -1,3 +1,7 @@
+/**
+ * All randomness of a run, derived from its seed. It is split into independent named streams, so that a change to one
+ * part of a run leaves the random values of the rest unchanged.
+ */
 import { blake3 } from "@noble/hashes/blake3";
 import { bytesToHex } from "@noble/hashes/utils";
 import { BLOCK_WORDS, drawBlock, KEY_WORDS, type Key } from "./chacha";

@@ -3,7 +3,10 @@ function openQuote(text: string): string {
   return (text.replace(/\\./g, "").match(/"/g)?.length ?? 0) % 2 === 1 ? '"' : "";
 }
 
-/** Truncates `text` to at most `most` characters, ending it with an ellipsis. A string that is cut keeps its quotes. */
+/**
+ * Truncates `text` to at most `maxLength` characters, ending it with an ellipsis. A string that is cut keeps its
+ * quotes.
+ */
 export function brief(text: string, most = 60): string {
   if (text.length <= most) return text;
   const kept = text.slice(0, most - 3);

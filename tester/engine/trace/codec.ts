@@ -1,3 +1,4 @@
+/** Converts the events of a trace to and from lines of JSON. */
 import type { JsonText, TraceEvent } from "./event";
 import { frequentLine } from "./frequent";
 

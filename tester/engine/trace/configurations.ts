@@ -1,4 +1,7 @@
-/** Answers "who is a quorum?" for one moment, at which the tester may not know which voters a server goes by. */
+/**
+ * Answers "are these servers a quorum?" at one moment of a run. During a membership change, the tester can't know which
+ * configuration (set of voters) each server uses, so it considers all that are possible.
+ */
 import { nameIn, type Naming, type NodeId } from "./event";
 import type { Configuration, Majority } from "./majority";
 
@@ -11,7 +14,7 @@ export function configurationText(run: Naming, voters: Configuration): string {
 export class Configurations {
   constructor(readonly majorities: readonly Majority[]) {}
 
-  /** Whether these servers are enough in every configuration. Only then do they owe progress. */
+  /** Whether these servers are a majority in every configuration. Only then are they required to make progress. */
   isMadeBy(members: Iterable<NodeId>): boolean {
     return this.majorities.every((majority) => majority.isMadeBy(members));
   }
@@ -42,7 +45,10 @@ export class Configurations {
     return servers.slice(0, Math.max(...ends) + 1);
   }
 
-  /** Whether these servers have no vote to spare in some configuration. A lone voter needs no messages. */
+  /**
+   * Whether these servers are a bare majority, with no vote to spare, in some configuration. A configuration with one
+   * voter doesn't count, because it needs no messages.
+   */
   isBare(members: readonly NodeId[]): boolean {
     return this.majorities.some((each) => each.voters.length > 1 && each.votersAmong(members).length <= each.size);
   }

@@ -1,4 +1,7 @@
-/** The dimensions in which a walk can be large, by their names in tokens (docs/students/limits.md#ranges). */
+/**
+ * A walk is an extra run with random faults from the start. It may stress one dimension, such as a long log or many
+ * clerks. This table lists those dimensions, by their names in replay tokens (docs/students/limits.md#ranges).
+ */
 
 interface Dimension {
   /** The end of its range. */

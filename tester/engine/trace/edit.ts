@@ -1,12 +1,15 @@
 /**
- * An edit is one change to a run's schedule. This file defines the type, and converts edits to and from token syntax.
+ * An edit is one change to a run's schedule, such as "skip the third fault". A token, the text that replays a run,
+ * lists its edits: `f3,l0-1.17`. This file defines the type, and converts edits to and from that syntax.
  *
  * `EDITS_FORM` lists the forms. These details don't fit there:
  *
- * - An audit has an event's number, which any change to the run shifts, even a printed line.
- * - In `q412.7.second-reign.loss`, 7 seeds the stories, and the last one demands progress.
+ * - An audit (`a`, `i`, `q`) replays a run up to an event, and then injects new faults. Any change to the run shifts
+ * that event's number, even a printed line.
+ * - In `q412.7.second-reign.loss`, 7 seeds the two stories (scripted sequences of faults), and the last one demands
+ * progress.
  * - A stall's number starts with its round, so removing one renames no other. `q9.40.stalls.39183` plays only round 3,
- *   with stall 39183, and `q9.40.stalls.30000` plays that round with none.
+ * with stall 39183, and `q9.40.stalls.30000` plays that round with none.
  * - The requests and replies on a link are numbered together, from 0.
  * - `h` delays a message by 400 ms, which is often long enough for an election. `d` repeats a request 400 ms later.
  * - `x` restarts the server after 50 ms.

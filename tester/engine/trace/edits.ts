@@ -1,4 +1,7 @@
-/** Applies a list of edits to one run. */
+/**
+ * Applies edits to one run as it executes. An edit (edit.ts) is a change such as "skip the third fault" or "lose this
+ * message". The engine asks this class before each fault, command, wait and message.
+ */
 import { ofKind, type Edit, type EditOf, type Range, type ScenarioPart } from "./edit";
 import type { NodeId } from "./event";
 

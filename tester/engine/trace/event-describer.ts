@@ -26,13 +26,19 @@ export function isIdle(fault: Fault): boolean {
   return "nodes" in fault ? fault.nodes.length === 0 : "sides" in fault && fault.sides.length === 0;
 }
 
-/** A fault's stored text is part of the trace's format, so its odd cases are reworded here. */
+/**
+ * Returns a fault's text for display. The stored text is part of the trace's format and can't change, so its awkward
+ * cases are reworded here.
+ */
 export function faultText(fault: EventOf<"fault">): string {
   const text = fault.verb === "release" && isIdle(fault) ? `stop holding ${fault.messages}` : fault.text;
   return text.replace(/ from (\w+) to \1$/, " from $1 to itself");
 }
 
-/** The same holds for what a demand expected. */
+/**
+ * Returns what an unmet demand expected, for display. It corrects the grammar of the stored text, which is part of the
+ * trace's format.
+ */
 export function expectedText({ expected }: { expected: string }): string {
   return expected.replace(/^(S\d+|1 of (?:S\d+(?:, )?)+) apply /, "$1 applies ");
 }

@@ -1,12 +1,12 @@
 /**
  * Defines which servers form a majority of one set of voters. voters.ts says which set that is at each event.
  *
- * A protocol defines a majority by votes and a threshold, so a dialect needs no special case in the engine. A predicate
- * on sets could express more. But scenarios need a number of servers that always suffices, and would have to try every
- * subset to find it.
+ * A protocol defines a majority by votes and a threshold, so a variant of Raft with other quorums needs no special case
+ * in the engine. A predicate on sets could express more. But scenarios need a number of servers that always suffices,
+ * and would have to try every subset to find it.
  *
- * Pictures use the usual count, because a page doesn't carry the protocols. The oracle that checks the laws counts by
- * itself.
+ * The diagrams in reports use the usual "more than half", because a page doesn't include the protocols. The oracle that
+ * tests the laws does its own counting.
  */
 import { nameIn, type Naming, type NodeId } from "./event";
 

@@ -71,7 +71,7 @@ export function textOfValue(value: Json): string {
   return typeof value === "string" && WORD.test(value) ? value : `-${bytesToHex(utf8ToBytes(JSON.stringify(value)))}`;
 }
 
-/** Parses the output of {@link textOfMoves}. Returns undefined for any other text. */
+/** Parses the output of {@link formatMoves}. Returns undefined for any other text. */
 export function movesIn(text: string): Move[] | undefined {
   const moves = text.split("_").map(moveIn);
   if (!moves.every((move) => move !== undefined)) return undefined;

@@ -1,4 +1,7 @@
-/** Finds the stalls in a trace, defines their numbers, and lists the locks that they have tried. */
+/**
+ * Helpers for stalls. In a stall, the tester holds one thread of a server, often just before a lock, to expose a race.
+ * This file defines how stalls are numbered, finds them in a trace, and lists the locks at which they were tried.
+ */
 import { fnv1a } from "../../base/fnv1a";
 import type { EventOf, TraceEvent } from "./event";
 
@@ -22,8 +25,9 @@ export function isStall(number: number): boolean {
 }
 
 /**
- * Identifies a segment by what the thread does there, and in which functions, so that it outlasts moved lines. Tokens
- * hold this hash, so the wording of `did` and `next` is part of their format.
+ * Identifies a segment (the code between two scheduling points) by what the thread does there, and in which functions,
+ * so that the hash stays the same when lines move. Tokens hold this hash, so the wording of `did` and `next` is part of
+ * their format.
  */
 export function segmentHash({ did, next }: Pick<EventOf<"stall">, "did" | "next">): number {
   return fnv1a([...did, next].join().replace(/ at \S+:\d+/g, ""));

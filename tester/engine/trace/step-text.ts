@@ -1,6 +1,7 @@
 /**
- * The syntax of a list of steps in a token: `3.0.2_t0.0.5000.send.requestVote._q1.0.requestVote.1.0`. The first part
- * has the servers, the size of snapshots and the number of steps. Stored tokens rely on every letter and field.
+ * Converts a counterexample, a list of steps (steps.ts), to and from its text in a replay token:
+ * `3.0.2_t0.0.5000.send.requestVote._q1.0.requestVote.1.0`. The first part has the number of servers, the size of
+ * snapshots and the number of steps. Stored tokens rely on every letter and field.
  */
 import { sumBy } from "../../base/sum";
 import type { Json } from "./json-value";
@@ -127,7 +128,7 @@ export function textOfList({ steps, ...settings }: StepList): string {
   return [writeFields(HEAD, { ...settings, length: steps.length }), ...texts].join("_").replace(/\.$/, ".-");
 }
 
-/** Parses the output of {@link textOfList}. @throws Error with one sentence, if the list is damaged or too large */
+/** Parses the output of {@link formatStepList}. @throws Error with one sentence, if the list is damaged or too large */
 export function listIn(text: string): StepList {
   if (text.length > MOST.characters) throw new Error(TOO_LARGE);
   const [head, ...texts] = text.replace(/\.-$/, ".").split("_");

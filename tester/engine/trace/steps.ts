@@ -1,22 +1,23 @@
 /**
- * A list of steps names a run by what happens in it (docs/internals/counterexamples.md). Every other message waits or
- * is lost, and a server whose timer comes due out of turn is paused. Steps are numbered from 1.
+ * The types of a counterexample: a list of steps, numbered from 1, such as "S0 times out" or "S1 gets S0's request"
+ * (docs/internals/counterexamples.md). When it is played, only the listed steps happen. Every other message waits or is
+ * lost, and a server whose timer comes due out of turn is paused.
  *
  * A step finds its message by the step that sent it, its link and its method. If that message is gone, it takes the
  * latest one that fits. A timer step runs a server's timers until it has an effect, so the length of a timeout doesn't
- * matter. A stall names the actions and functions around it, and no line. The outcome's `skippedSteps` counts the steps
- * that didn't apply, and those that a budget cut short.
+ * matter. A stall is identified by the actions and functions around it, not by a line. The outcome's `skippedSteps`
+ * counts the steps that didn't apply, and those that a budget cut short.
  *
  * The playground's moves are a format of their own (moves.ts). There, everything happens unless a move prevents it, and
- * moves go by the clock.
+ * moves are timed by the clock.
  */
 import type { NodeId } from "./event";
 import type { Json } from "./json-value";
 
-/** The effects for which a step can let a node's timers run. A turn is named by the first that it has. */
+/** The effects that a timer step can wait for. If a turn has several, the first in this list describes it. */
 export const TIMER_EFFECTS = ["send", "answer", "state", "apply", "save", "ok", "stall", "error"] as const;
 
-/** What the healthy servers owe at the end of a list. */
+/** The demands that the last step of a list can place on the healthy servers. */
 export const FINAL_DEMANDS = [
   "progress",
   "new-work",
@@ -28,7 +29,7 @@ export const FINAL_DEMANDS = [
   "change",
 ] as const;
 
-/** The text of the `step` event with which that end begins. */
+/** The text of the trace's `step` event that marks the start of that final check. */
 export const FINAL_CHECK = "the faults end";
 
 /** A node gets a request, a copy of one or a reply from `peer`, or learns that its call to `peer` has failed. */

@@ -1,4 +1,7 @@
-/** Tells which turns a node takes by itself, and what they do. The recorder and the player of steps must agree. */
+/**
+ * Classifies the turns that a node takes on its own, such as when a timer fires, and their effects. The code that
+ * records a counterexample's timer steps (steps.ts) and the code that plays them both use it, so that they agree.
+ */
 import { methodName, type TraceEvent } from "./event";
 import type { TimerStep } from "./steps";
 import type { Trigger } from "./turns";

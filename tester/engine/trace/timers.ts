@@ -1,7 +1,10 @@
-/** Two thirds of a polling program's events are about timers. Most readers of a trace have no use for them. */
+/**
+ * Filters timer events out of a trace. They are two thirds of a polling program's events, and most readers of a trace
+ * don't need them.
+ */
 import { serverOf, type TraceEvent } from "./event";
 
-/** For each trace, how many of its events have been read, and which of those are kept. */
+/** For each trace, how many of its events have been read, and which of those aren't timer events. */
 const filtered = new WeakMap<readonly TraceEvent[], { read: number; kept: TraceEvent[] }>();
 
 export function isAboutTimers({ kind }: Pick<TraceEvent, "kind">): boolean {

@@ -60,7 +60,7 @@ export class Trace {
     return text;
   }
 
-  /** Returns {@link jsonl}, or undefined if that would have more than `most` characters. */
+  /** Returns {@link jsonl}, or undefined if that would have more than `maxLength` characters. */
   jsonlWithin(most: number): string | undefined {
     let text = "";
     for (const chunk of this.chunks()) {

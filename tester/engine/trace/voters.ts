@@ -1,6 +1,7 @@
 /**
- * Follows who votes. Laws, demands, stories, the diagnosis and the pictures all ask this value. Fixed voters are a
- * history with one configuration (docs/extending/changing-voters.md).
+ * Tracks which servers are voters as a run's membership changes. The laws, demands, fault scripts, diagnosis and
+ * diagrams all get the voters from here. A cluster with fixed voters has a history with one configuration
+ * (docs/extending/changing-voters.md).
  */
 import { isVoterChange } from "../../api";
 import { canonical } from "./canonical";
@@ -24,12 +25,18 @@ export function votersIn(command: JsonText): Configuration | undefined {
   return isVoterChange(value) ? value.voters : undefined;
 }
 
-/** Returns the voters at the start of a run. They follow the run if they are shown its events. */
+/**
+ * Returns a tracker that starts with a run's initial voters. Pass it each event of the run, with `see`, to keep it
+ * current.
+ */
 export function votersOf(run: EventOf<"run">, voting?: Voting): Voters {
   return new Voters(new Majority(run.servers, voting, run), run.facts.changesVoters);
 }
 
-/** Reads only what `start` accepts and what servers apply, so it holds for every design. */
+/**
+ * Tracks the voters of one cluster. It reads only what `start` accepts and what servers apply, so it works for any
+ * implementation.
+ */
 export class Voters {
   /** The applied changes in the log's order, after the first configuration at index 0. */
   readonly history: { index: number; majority: Majority }[];

@@ -1,13 +1,15 @@
 /**
- * Recognizes the steps that concern a part of Raft. It looks only at single names. How a line is written, and in which
- * file or function it stands, doesn't matter.
+ * Recognizes the places in a submission that do a certain job in Raft, such as changing the term or setting a timer.
+ * Each action is a filter over probes, the instrumentation that reports a read, write, call or condition in a replay.
+ * The filters look only at single names: how a line is written, and in which file or function it stands, doesn't
+ * matter.
  */
 import type { Probe } from "../../engine/runtime/program";
 import { builtField, changedField, isMessage, pathOf } from "../replay/names";
 import { setsTimer } from "../stuck/timers";
 import type { Part, StatePart, Vocabulary } from "./vocabulary";
 
-/** The methods of the interface and of the standard library. */
+/** Patterns for the method names of the lab's interface and of the standard library, in TypeScript and in Go. */
 export const METHODS = {
   send: /^call$/i,
   start: /^start$/i,
@@ -18,7 +20,10 @@ export const METHODS = {
   rearm: /^(clearTimeout|Reset)$/,
 };
 
-/** A way to recognize a kind of step. If a program has no probe that passes the first filter, the next one applies. */
+/**
+ * A way to recognize one kind of probe, as a list of filters. If a program has no probe that passes the first filter,
+ * the next one applies.
+ */
 export type Action = readonly ((probe: Probe, names: Vocabulary) => boolean)[];
 
 export function changes(part: StatePart): Action {
@@ -47,10 +52,11 @@ function sends(method: RegExp): Action {
 /** Setting, clearing or resetting a timer. */
 export const TIMERS: Action = [(probe, names) => setsTimer(probe) || calls("rearm")[0](probe, names)];
 export const PRINTS: Action = [(probe) => probe.kind === "call" && /^(console|log|fmt)$/.test(pathOf(probe)[0])];
+/** Evaluating a condition. */
 export const TESTS: Action = [(probe) => probe.kind === "test"];
 export const READS_MESSAGE: Action = [(probe) => probe.kind === "read" && isMessage(pathOf(probe)[0])];
 export const CHANGES: Action = [(probe) => changedField(probe) !== undefined];
-/** A call alone, such as that of a lock, shows nothing. */
+/** Any probe except a wait or a call. A call alone, such as that of a lock, shows nothing. */
 export const ANYTHING: Action = [(probe) => probe.kind !== "wait" && probe.kind !== "call"];
 export const ASKS_FOR_VOTES = [...builds("lastLog"), ...sends(/vote/i), ...calls("send")];
 export const APPENDS = [...builds("previous"), ...sends(/append/i), ...calls("send")];

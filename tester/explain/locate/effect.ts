@@ -1,4 +1,8 @@
-/** Finds the statement that made an effect of the trace. It relies only on the interface, so it fits every protocol. */
+/**
+ * Finds the statement in a submission that produced an effect in the trace, such as a send, a save or a reply. It
+ * searches the steps that a replay recorded in that turn (a server's handling of one event). It relies only on the
+ * lab's interface, so it fits every protocol.
+ */
 import { methodName, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
 import { callerOf, deciderOf, fieldsBehind } from "../replay/flow";
@@ -17,8 +21,9 @@ function isCut({ events }: Recording, { effects }: LoggedTurn): boolean {
 }
 
 /**
- * Returns the call that made the cursor's event. One turn may make several, and a wrapper may share the name. So may an
- * unrelated method, and a long loop doesn't report all its passes. The order then proves nothing.
+ * Returns the call that produced the cursor's event, by pairing the turn's calls with its effects in order. A wrapper
+ * with the same name isn't counted. Returns undefined if the counts differ, because the order then proves nothing: an
+ * unrelated method may share the name, and a long loop doesn't report all its passes.
  */
 function callBehind(cursor: RunCursor, method: "save" | "send"): Step | undefined {
   const { run, turn, n } = cursor;
@@ -87,7 +92,10 @@ function makerOf(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | undefi
   }
 }
 
-/** A turn's input stands for the reply that it got, or else for the change of state that it led to. */
+/**
+ * Maps an event to the effect to explain. For the event that starts a turn, that is the turn's reply to it, or else the
+ * change of state that it led to. Any other event is returned as it is.
+ */
 function effectAt(run: Recording, event: TraceEvent | undefined): TraceEvent | undefined {
   if (event === undefined || !isTrigger(event)) return event;
   const effects = run.lines.turnAt(event.n)?.effects ?? [];

@@ -1,4 +1,7 @@
-/** Finds the place in a submission that may hold the mistake behind a failure. */
+/**
+ * Finds the place in a submission that may hold the mistake behind a failure, so that the report can show those lines.
+ * It works on an inspected replay: a second run of the failure that records which code ran, and with which values.
+ */
 import { shownLine, type Shown } from "../../base/text/shown";
 import { throwsHiddenErrors } from "../../base/fault";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -24,7 +27,7 @@ export interface FoundCode {
 
 export type InspectedResult = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
 
-/** The terminal, the hints and the page all ask about one replay. */
+/** Caches the search, because the terminal, the hints and the page all ask about the same replay. */
 const known = new WeakMap<readonly Inspected[], { inputs: unknown[]; found: FoundCode }>();
 
 function search(runReport: RunReport, run: Recording): FoundCode {

@@ -1,10 +1,12 @@
 /**
- * Chooses the locator to follow for a failure, and returns the step that it makes suspect.
+ * Decides which line of a submission a failure report shows. A locator is a function that, for one kind of broken rule,
+ * fact or law, picks a suspect among the steps (reads, writes, calls and conditions) that a replay recorded. This file
+ * chooses the locator to follow for a failure.
  *
- * In VR, Paxos and a course's protocol, a finding gets the statement that made its event's effect (effect.ts).
+ * In VR, Paxos and a course's protocol, a finding gets the statement that produced its event's effect (effect.ts).
  *
- * If a locator finds nothing, there is no frame, because second choices mostly showed correct code. Delete a locator if
- * its frames miss the mistake more often than not, in programs that it wasn't written for. Patterns on source text
+ * If a locator finds nothing, the report shows no code, because second choices mostly showed correct code. Delete a
+ * locator if it misses the mistake more often than not, in programs that it wasn't written for. Patterns on source text
  * would need additions for each new style, and testing a guess on changed copies of the program would take many runs.
  */
 import { secondsOf, type NodeId } from "../../engine/trace/event";
@@ -97,8 +99,8 @@ class Search {
   }
 
   /**
-   * A locator finds the right function far more often than the right line. So its step gets a caret only if the node is
-   * held up there, or if the locator vouches that the step itself is the violation.
+   * Runs a locator. A locator finds the right function far more often than the right line. So the report marks its line
+   * with a caret only if the node is blocked there, or if the locator asserts that the step itself is the violation.
    */
   private follow(
     locator: Locator | undefined,
@@ -125,7 +127,10 @@ class Search {
     return (fact && this.follow(SERVICE_FACT_LOCATORS[fact.kind], fact)) ?? broken;
   }
 
-  /** A stall on one server doesn't explain why another certainly broke a rule. */
+  /**
+   * Shows where a stall delayed a thread, unless another server certainly broke a rule, which the stall doesn't
+   * explain.
+   */
   private whereStalled(): Suspect {
     const { run, diagnosis } = this.report;
     const stall = this.run.events.filter((event) => event.kind === "stall").find(({ n }) => n === run.stallAt);
@@ -141,7 +146,10 @@ class Search {
     return this.follow(locator, { subcase, nodes, at: locator === statementBehind && isOwnTurn ? [n] : ranAt });
   }
 
-  /** Shows where the stack ends. An exception gets no caret, because its line has usually just met a bad value. */
+  /**
+   * Shows where the stack ends. An exception gets no caret, because its line usually only used a bad value from
+   * elsewhere.
+   */
   private whereThrown(): Suspect {
     const { run, violation } = this;
     const turn = run.lines.turnAt(violation.n);
@@ -160,7 +168,10 @@ class Search {
     return step && { ...step, isUnmarked: true };
   }
 
-  /** Follows the most telling fact about progress. It says only what the recording shows. */
+  /**
+   * Explains a lack of progress, from a lock, a stopped reader or the most informative fact. It says only what the
+   * recording shows.
+   */
   private whereStuck(): Located {
     const { violation, report } = this;
     const leads = this.isRaft ? { ...PROGRESS_LOCATORS, ...OPERATION_LOCATORS } : OPERATION_LOCATORS;
@@ -181,7 +192,9 @@ class Search {
     return { step, stuck: this.withAbsentServers(sentences, nodes.at(0)) };
   }
 
-  /** A service that reads no more entries explains any demand that its clients miss. */
+  /**
+   * Looks for a service that has stopped reading applied entries, which explains any deadline that its clients miss.
+   */
   private whereReaderStopped(nodes: readonly NodeId[]): Located | undefined {
     const { run, violation } = this;
     const isUnmet = run.events.at(violation.n)?.kind === "unmet" && !this.isCertain && this.hasClients;
@@ -194,7 +207,10 @@ class Search {
     return { step, stuck: [reader.says], isLocked: true };
   }
 
-  /** A lock on a server that nothing else points to doesn't outrank a rule that was certainly broken. */
+  /**
+   * Looks for a lock that is never released. If a rule was certainly broken, only the servers involved are searched,
+   * because a lock on an unrelated server doesn't outrank that rule.
+   */
   private whereLocked(nodes: readonly NodeId[]): Suspect {
     const { run, violation } = this;
     const others = this.isCertain ? [] : run.events.flatMap((event) => (event.kind === "boot" ? event.server : []));

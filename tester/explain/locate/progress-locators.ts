@@ -1,4 +1,8 @@
-/** Says which step to suspect for each fact about elections and replication that make no progress. */
+/**
+ * The locators for a Raft run that makes no progress in elections or replication. Each takes one kind of fact from the
+ * diagnosis, such as "no-heartbeat", and picks the recorded step of the submission's code that the report shows as the
+ * suspect.
+ */
 import type { Probe } from "../../engine/runtime/program";
 import { chooserOf, inputsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";
@@ -33,7 +37,10 @@ function oldTimer(cursor: RunCursor): Suspect {
 
 const timeouts: Locator = (cursor) => cursor.last(calls("random")) ?? cursor.last(timerResets(cursor));
 
-/** The comparison of the logs is innocent if the last condition on the vote didn't depend on it. */
+/**
+ * Suspects the comparison of the logs, unless the last condition on the vote didn't depend on it. Then it suspects that
+ * condition.
+ */
 function refusedVote(cursor: RunCursor): Suspect {
   const votes = cursor.probesOf(reads("vote"));
   const logs = cursor.probesOf(reads("lastLog"));
@@ -110,7 +117,7 @@ function waitsToApply(cursor: RunCursor): Suspect {
 /** For a fact that has too many causes to point to a line. */
 const nowhere: Locator = () => undefined;
 
-/** The locators by kind of fact. The first kind that a run has decides. */
+/** The locators by kind of fact, in order of priority: the first kind that a run has is followed. */
 export const PROGRESS_LOCATORS: Record<string, Locator> = {
   "other-voters": nowhere,
   "votes-ignored": wins,

@@ -1,4 +1,8 @@
-/** Asks why something didn't happen, and follows the answer back to the field that stood in the way. */
+/**
+ * Works out from a replay why a submission didn't do something, such as send a heartbeat or change a field. It finds
+ * the condition or wait that blocked the action, and follows it back to the field behind it. The locators, which choose
+ * the line that a failure report shows, share these helpers.
+ */
 import { listed } from "../../base/text/shown";
 import type { Probe } from "../../engine/runtime/program";
 import { methodName, type NodeId } from "../../engine/trace/event";
@@ -25,7 +29,10 @@ export function activityFrom({ run, subject }: RunCursor, n: number): NodeActivi
   return new NodeActivity(run, subject.nodes[0], n, run.events.length - 1);
 }
 
-/** Returns the condition that kept the cursor's turn from taking an action, at most `depth` calls above it. */
+/**
+ * Returns the condition that kept the cursor's turn (one server's handling of one event) from taking an action, at most
+ * `depth` calls above it.
+ */
 export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): BlockingStep | undefined {
   const { run, turn } = cursor;
   if (turn === undefined) return undefined;
@@ -39,8 +46,8 @@ export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): Blocki
 }
 
 /**
- * Returns why the cursor's turn, which handled a message, left a part of the state as it was. If the handler had no
- * condition in the way, it has no code for that, so this returns its last look at the message.
+ * Returns why the cursor's turn, which handled a message, left a part of the state as it was. If no condition in the
+ * handler blocked the change, the handler has no code for it, so this returns its last check of the message.
  */
 export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep | undefined {
   const { run, turn, names } = cursor;
@@ -69,7 +76,10 @@ function lastLookAtMessage(cursor: RunCursor): Step | undefined {
   return lines.stepsOf(look.turn).slice(look.position).some(handsOn) ? undefined : look;
 }
 
-/** Returns what kept a node from taking an action during a period. If that is a field, returns its cause. */
+/**
+ * Returns what kept a node from taking an action during a period. If that is a condition on a field, returns what gave
+ * the field its value.
+ */
 export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(cursor)): BlockingStep | undefined {
   const peer = cursor.subject.nodes.at(1);
   // Winning an election sends heartbeats too, but a leader doesn't wait for that.
@@ -121,7 +131,10 @@ function ownFieldsBehind({ run, names }: RunCursor, steps: readonly Step[]): str
   return names.without(fieldsBehind(run, steps), ...(Object.keys(STATE_NAMES) as StatePart[]));
 }
 
-/** If messages keep changing a field that a condition depends on, returns the call that last did so. */
+/**
+ * If incoming messages keep changing a field that a condition depends on, such as an election deadline, returns the
+ * call that last did so.
+ */
 function renewal(cursor: RunCursor, activity: NodeActivity, blocking: BlockingStep): BlockingStep | undefined {
   const { run } = activity;
   const isRenewal = ({ turn, probe }: Step): boolean => !run.isRoutine(probe) && messageOf(cursor, turn) !== undefined;
@@ -148,7 +161,9 @@ export function messageOf({ run, names }: RunCursor, { trigger, effects }: Logge
   return `${sender}'s ${method} request${isRefused ? ", which it refused" : ""}`;
 }
 
-/** The steps that put off an election: calls of a timer, or writes to a field on which the first election depended. */
+/**
+ * The action of postponing an election: calls of a timer, or writes to a field on which the first election depended.
+ */
 export function timerResets(cursor: RunCursor): Action {
   const { run } = cursor;
   const campaign = cursor

@@ -1,4 +1,8 @@
-/** Says which step of the student's code to suspect when a rule or a law of Raft is broken. */
+/**
+ * The locators for Raft's rules and laws. Each takes one kind of finding from the diagnosis, such as "one-vote-a-term",
+ * and picks the step of the student's code (a read, write, call or condition that a replay recorded) that the report
+ * shows as the suspect.
+ */
 import type { RuleName } from "../raft/rule";
 import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";
@@ -8,7 +12,10 @@ import type { Suspect, RunCursor, Locator } from "./run-cursor";
 import { timerResets, waitAfterMajority, whyNotHere, whyUnchanged } from "./questions";
 import type { StatePart } from "./vocabulary";
 
-/** Finds the writes that follow a decoder's call, in the function of the first one. Returns the middle write. */
+/**
+ * Returns a step in the middle of the code that restores decoded state. That code is taken to be the writes that follow
+ * the decoder's call, in the function of the first one.
+ */
 export function restoredBy(cursor: RunCursor, decoder: Step | undefined): Step | undefined {
   const { structure } = cursor.run;
   const later = cursor
@@ -102,7 +109,10 @@ function appliedOutOfOrder(cursor: RunCursor): Suspect {
   return snapshots.some(({ event }) => event !== undefined) ? undefined : statementBehind(cursor);
 }
 
-/** A rule is left out if its code frames usually missed the mistake (docs/internals/diagnosis.md). */
+/**
+ * The locator for each rule. A rule is left out if the code that its locator showed usually missed the mistake
+ * (docs/internals/diagnosis.md).
+ */
 export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "one-vote-a-term": secondVote,
   "vote-kept-in-its-term": clearsVote,

@@ -1,4 +1,9 @@
-/** A place in a run from which to search for steps: a node and an event, given by a finding, a fact or a violation. */
+/**
+ * A cursor for searching the replay of a failed run for suspect code. It stands at one node and one event, given by a
+ * finding, a fact or a violation. From there it finds steps (the reads, writes, calls and conditions that the replay
+ * recorded) in that event's turn, which is the node's handling of one event, or in earlier turns. For example,
+ * `cursor.back("boot")` moves to the node's last boot.
+ */
 import { REPORTS_MAX } from "../../engine/runtime/wire";
 import type { Probe } from "../../engine/runtime/program";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -22,13 +27,14 @@ interface Subject {
   writeAt?: number | undefined;
   /** The event of the violation. Some laws are judged only after the run has gone on. */
   until?: number | undefined;
-  /** Whether the sentence is about an exchange that keeps repeating, rather than about one event. */
+  /** Whether the fact is about an exchange that keeps repeating, rather than about one event. */
   repeats?: boolean | undefined;
 }
 
 /** The step that holds the mistake or its direct effect, if the run has evidence for one. */
 export type Suspect = AnnotatedStep | undefined;
 
+/** Picks the suspect for one kind of broken rule, fact or law. */
 export type Locator = (cursor: RunCursor) => Suspect;
 
 export class RunCursor {
@@ -48,7 +54,10 @@ export class RunCursor {
     return this.run.events[this.n];
   }
 
-  /** If a storm's recording ends early, an earlier turn of the same exchange stands in. */
+  /**
+   * The turn of the cursor's event. If the recording of a flood of messages ends early, an earlier turn of the same
+   * exchange stands in.
+   */
   get turn(): LoggedTurn | undefined {
     return (this.found ??= this.run.lines.turnAt(this.subject.repeats ? this.run.recordedLike(this.n) : this.n));
   }
@@ -70,6 +79,7 @@ export class RunCursor {
     return this.fitting(steps.sort((a, b) => run.rarityOf(b) - run.rarityOf(a)).at(0));
   }
 
+  /** Whether the finding or fact has one of these subcases. */
   is(...subcases: Subcase[]): boolean {
     return subcases.some((subcase) => subcase === this.subject.subcase);
   }
@@ -101,6 +111,7 @@ export class RunCursor {
     return this.on(found?.server ?? node).at(found?.n);
   }
 
+  /** Returns the places in the program that take an action, whether or not they ran. */
   probesOf(action: Action): Probe[] {
     return this.run.structure.find(...action.map((filter) => (probe: Probe) => filter(probe, this.names)));
   }
@@ -113,6 +124,7 @@ export class RunCursor {
     return specific.length > 0 ? specific : all;
   }
 
+  /** Returns the first step of the event's turn that takes an action. */
   first(action: Action): Step | undefined {
     return this.fitting(this.steps(action).at(0));
   }

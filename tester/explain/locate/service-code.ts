@@ -1,7 +1,9 @@
 /**
- * Shows what a service ran for the failing request. It needs no guess at the mistake: it takes the request whose reply
- * or effect was wrong, and lists the lines of its handler and of its pass through the apply loop. In Raft, the same
- * rule misses most mistakes, because they take effect long before anything looks wrong.
+ * Chooses the lines of a service, such as a key/value store, that a failure report lists. It needs no guess at the
+ * mistake: it takes the request whose reply or effect was wrong, and lists the lines of its handler and of its pass
+ * through the apply loop. A `Try` is one attempt of a clerk (a client) to send an operation to a server.
+ *
+ * This approach isn't used for Raft itself, where mistakes take effect long before anything looks wrong.
  */
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
@@ -27,8 +29,8 @@ function listing(run: Recording, n: number, lines: StepLine[], about: string): S
 }
 
 /**
- * A handler that spins can use up the replay's values. Then only whole turns are known, so this shows the shortest one
- * among those of some events.
+ * Shows the shortest turn among those of some events. This is the fallback if a handler that spins has used up the
+ * replay's limit on recorded values, because then only whole turns are known.
  */
 function showTurn(run: Recording, events: readonly TraceEvent[]): Suspect {
   const { tasks } = RequestSteps.of(run);
@@ -79,8 +81,8 @@ export function showLastPass(run: Recording, server: NodeId): Suspect {
 }
 
 /**
- * Shows the pass over an entry of a write, as the server made it whose reply was wrong. A pass that also wakes a
- * handler has many rare lines, so the shortest pass that had the same effect stands in.
+ * Shows the apply loop's pass over a write's entry, on the server whose reply was wrong. A pass that also wakes a
+ * handler has many rarely run lines, so the shortest pass that had the same effect stands in.
  */
 function showWrite(run: Recording, write: ServiceOperation, index: number, { arrival, answer }: Try): Suspect {
   const steps = RequestSteps.of(run);
@@ -117,7 +119,7 @@ function showFaultyWrite(run: Recording, write: ServiceOperation, get: Try): Sus
   return isSkipped ? showWrite(run, write, entries[0].index, get) : undefined;
 }
 
-/** An ordinary get only reveals what the last write to its key has left there. */
+/** Shows the last write to a get's key, because an ordinary get only reveals what that write has left there. */
 function showLastWrite(run: Recording, get: Try): Suspect {
   const { invoke, ok } = get.operation;
   const { operations } = RequestSteps.of(run).service;

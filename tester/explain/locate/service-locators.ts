@@ -1,4 +1,8 @@
-/** Says which step to suspect for each rule, fact and law of a service and its clerks. */
+/**
+ * The locators for a service, such as a key/value store, and its clerks (clients). Each takes one kind of broken rule
+ * or fact from the diagnosis, and picks the recorded step of the submission's code that the report shows as the
+ * suspect.
+ */
 import type { RuleName } from "../raft/rule";
 import type { Step } from "../replay/probed";
 import { RequestSteps } from "../service/request-steps";
@@ -31,7 +35,7 @@ function retries(cursor: RunCursor): Suspect {
   return judged.first(TESTS);
 }
 
-/** A clerk counts its operations when one begins, or when one has ended. */
+/** Finds where a clerk numbers its operations: when one begins, or when one has ended. */
 function numbering(clerk: RunCursor): Step | undefined {
   return clerk.back("invoke").first(CHANGES) ?? clerk.back("ok").final(TESTS);
 }
@@ -90,7 +94,7 @@ function sentByTimer({ run, turn, earlier }: RunCursor): Suspect {
   return appended && { ...appended, says: timer?.says };
 }
 
-/** The locators by kind of fact. The first kind that a run has decides. */
+/** The locators for a stuck or slow operation, by kind of fact. The first kind that a run has is followed. */
 export const OPERATION_LOCATORS: Record<string, Locator> = {
   "request-waits": showMissingReply,
   "client-silent": silentClerk,

@@ -1,4 +1,7 @@
-/** The place in a submission that a code frame shows. */
+/**
+ * Turns a suspect step of a replay into a site: the file, function, line and values that a failure report prints as a
+ * code frame (an excerpt of the submission with one marked line).
+ */
 import type { Branch } from "../../engine/runtime/program";
 import { withConstantName } from "../replay/constant-names";
 import type { ProbedValue } from "../replay/probed";

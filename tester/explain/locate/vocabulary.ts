@@ -1,6 +1,7 @@
 /**
- * Finds a program's own names for the parts of Raft. Most programs keep the names of Figure 2. For the others, the run
- * shows which field plays which part: the term, say, is the field whose value `getState` reports.
+ * Finds a submission's own names for the parts of Raft's state and messages, so that a failure report can point to the
+ * code that uses them. Most programs keep the names of Figure 2. For the others, a replay shows which field plays which
+ * part: the term, say, is the field whose value `getState` reports.
  */
 import { groupBy } from "../../base/group-by";
 import type { Probe } from "../../engine/runtime/program";
@@ -62,7 +63,8 @@ export class Vocabulary {
         "term",
       ).slice(0, 1),
     log: () => [...this.namesOf("entries")].filter((name) => this.run.structure.writersOf(name).length > 0),
-    // The commit index is the one that a request carries as it is. Figure 2 lists it last.
+    // The commit index is the field that an AppendEntries carries unchanged, besides the term and the log. Figure 2
+    // lists it last.
     commit: () =>
       this.without(
         fieldsIn(
@@ -87,7 +89,7 @@ export class Vocabulary {
       const usual = this.run.structure.probes
         .flatMap((probe) => fieldOf(probe) ?? [])
         .filter((name) => pattern.test(name));
-      // One part is learned from another, so this one needs an answer before the learning begins.
+      // Parts are learned from each other, so store an answer first to prevent endless recursion.
       this.known.set(part, new Set(usual));
       if (usual.length === 0) this.known.set(part, new Set(this.learn[part]?.()));
     }
@@ -139,7 +141,7 @@ export class Vocabulary {
     return fields.filter((field) => !parts.some((part) => this.has(part, field)));
   }
 
-  /** Returns an event of a kind for each of the first paths that have one, with the steps of its turn. */
+  /** Samples events of a kind, each with the steps of its turn. It takes one event for each path through the code. */
   private sample<Kind extends TraceEvent["kind"]>(kind: Kind): [EventOf<Kind>, Step[]][] {
     const { lines, events } = this.run;
     const own = events.filter((event) => event.kind === kind && lines.turnAt(event.n)) as EventOf<Kind>[];

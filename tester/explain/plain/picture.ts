@@ -1,4 +1,7 @@
-/** The picture for any protocol. It shows only what the interface reveals, and labels messages with their raw JSON. */
+/**
+ * How the timeline page draws a protocol that has no picture of its own. It shows only what the lab's interface
+ * reveals, and labels messages with their raw JSON.
+ */
 import { inWords, plainLabel, type Picture } from "../picture";
 import { BLANK_STATE } from "../server-state";
 import { Servers } from "../server-tracker";

@@ -1,7 +1,11 @@
-/** Tracks the acceptor state that one server has revealed in its messages. */
+/**
+ * Tracks the Paxos acceptor state that one server has revealed in its messages, so that the diagnosis can tell when the
+ * server later contradicts it.
+ */
 import type { JsonText, NodeId } from "../../engine/trace/event";
 import type { Promised, SlotCommand } from "../../protocols/px/message";
 
+/** When something happened: the event's number, and which boot of the server it belongs to. */
 interface BootEvent {
   incarnation: number;
   n: number;

@@ -1,4 +1,7 @@
-/** One server's attempt to become leader with one ballot: the promises it received, and what they reported. */
+/**
+ * For the diagnosis of Paxos, tracks one server's attempt to become leader with one ballot: the promises it received,
+ * and what they reported.
+ */
 import type { JsonText, NodeId } from "../../engine/trace/event";
 import type { Acceptor, Acceptance } from "./acceptor";
 import type { Promised } from "../../protocols/px/message";
@@ -15,7 +18,7 @@ export class Candidacy {
     private readonly own: Acceptor,
   ) {}
 
-  /** Records a promise. `isSure` is false if we know that a promise arrived, but not what it reported. */
+  /** Records a promise. `isReadable` is false if we know that a promise arrived, but not what it reported. */
   hear(from: NodeId, promise: Promised, isSure: boolean): void {
     this.isVague ||= !isSure;
     if (!this.promises.some((each) => each.from === from)) this.promises.push({ from, promise });

@@ -1,6 +1,6 @@
 /**
- * Records each rule that a Multi-Paxos server certainly breaks. It ignores messages whose format differs from the
- * starter's.
+ * Reads the trace of a Multi-Paxos run event by event, and records each rule that a server certainly breaks, for the
+ * diagnosis. It ignores messages whose format differs from that of the starter code.
  */
 import { counted } from "../../base/text/counted";
 import { canonical } from "../../engine/trace/canonical";
@@ -232,6 +232,7 @@ export class PaxosWatch {
     );
   }
 
+  /** Checks an acceptance: its ballot must not be below the one that the server has promised. */
   private accepts(event: EventOf<"answer">, ballot: number, reply: PaxosReply): void {
     const { server } = event;
     const { acceptor, incarnation } = this.seen[server];

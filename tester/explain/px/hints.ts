@@ -1,4 +1,7 @@
-/** Guesses why a Multi-Paxos run failed or got stuck. */
+/**
+ * Guesses which rule a failed or stuck Multi-Paxos run broke, for cases in which the trace proves none. The report
+ * marks such a guess as a hint.
+ */
 import { listed } from "../../base/text/shown";
 import type { Violation } from "../../laws/violation";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";

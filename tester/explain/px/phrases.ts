@@ -1,4 +1,7 @@
-/** Puts Multi-Paxos's messages, and a new leader's choice of commands, into a story's words. */
+/**
+ * Words Multi-Paxos's messages, and a new leader's choice of commands, for the report's narrative (its numbered account
+ * of a failed run).
+ */
 import { counted } from "../../base/text/counted";
 import { listed } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
@@ -76,7 +79,9 @@ function reportedTo({ server, term, n }: EventOf<"state">, run: TraceIndex): Rep
     .sort((a, b) => b.ballot - a.ballot);
 }
 
-/** Tells what a leader proposes as it wins, and what it ever proposes for the slots that a promise has reported. */
+/**
+ * Describes what a leader proposes as it wins, and what it later proposes for the slots that a promise has reported.
+ */
 function choice(win: EventOf<"state">, run: TraceIndex): string | undefined {
   const reported = reportedTo(win, run);
   const proposals = run.eventsOf("send", win.server).flatMap((send) => {

@@ -1,4 +1,7 @@
-/** Defines how a Multi-Paxos run is drawn. It uses ballots and slots, and labels messages by their content. */
+/**
+ * Defines how the timeline page draws a Multi-Paxos run. It uses ballots and slots, and labels messages by their
+ * content.
+ */
 import { fieldsOf } from "../../engine/trace/json-text";
 import { methodName } from "../../engine/trace/event";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";

@@ -1,4 +1,7 @@
-/** The Multi-Paxos rules that a program can break. */
+/**
+ * The Multi-Paxos rules that a program can break, each with its source in the papers. The diagnosis of a failed run
+ * cites them.
+ */
 import { MODERATE, SIMPLE } from "../../protocols/px/law-words";
 import { rule, type Rule } from "../diagnosis";
 

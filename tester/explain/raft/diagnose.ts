@@ -1,4 +1,7 @@
-/** Explains a failed run of Raft. */
+/**
+ * Explains a failed run of Raft. It passes the trace through the detectors, which find broken rules, drops the findings
+ * that can't have caused the violation, and ranks the rest. Then it adds facts and key events for the report.
+ */
 import type { Violation } from "../../laws/violation";
 import { isEndless, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";

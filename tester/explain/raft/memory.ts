@@ -1,10 +1,11 @@
 /**
- * What the servers' own fields held before and after each turn of an inspected replay. Saves and messages only suggest
- * what is in a server's memory, so the fields overrule them.
+ * Tells the Raft diagnosis what a server's vote and log were in memory, before and after each turn (its handling of one
+ * event). The values come from an inspected replay, a second run that records the servers' fields. Saves and messages
+ * only suggest what is in a server's memory, so the fields overrule them.
  *
- * Without fields, as in another language or in the message that a grade stores, a sentence rests on what was saved,
- * sent or answered. A slow suite (claims.slow.test.ts) compares the printed sentences with the fields, for every buggy
- * Raft in the bank.
+ * Without fields, as in another language or in the message that a grade stores, a report's sentences rest on what was
+ * saved, sent or answered. A slow suite (claims.slow.test.ts) compares the printed sentences with the fields, for every
+ * buggy Raft in the kit's bank of bugs.
  */
 import { countBefore } from "../../engine/trace/count-before";
 import { groupBy } from "../../base/group-by";
@@ -79,7 +80,7 @@ export class Memory {
     this.hasLogs = this.ends.size > 0 && this.agreesWithRequests(run);
   }
 
-  /** Returns the fields as an input finds them. Nothing is known before a boot. */
+  /** Returns a server's fields just before it handles an event. Nothing is known before a boot. */
   before({ kind, server, n }: TraceEvent & { server: NodeId }): Remembered {
     return kind === "boot" ? {} : this.confirmed(this.endsOf(server)[this.firstFrom(server, n) - 1]);
   }
@@ -101,7 +102,9 @@ export class Memory {
     return countBefore(this.endsOf(server), n);
   }
 
-  /** An empty log is empty in any format. */
+  /**
+   * Hides the log unless the run confirms how we read its indices. An empty log stays, since it is empty in any format.
+   */
   private confirmed({ votedFor, log }: Remembered = {}): Remembered {
     return { votedFor, log: this.hasLogs || log?.lastIndex === 0 ? log : undefined };
   }

@@ -49,8 +49,7 @@ export type RaftRequest =
       leaderCommit: number | null | undefined;
     }
   /**
-   * A leader's message with no log position. `isLoaded` means that it may carry entries or a snapshot that we can't
-   * read.
+   * A leader's message with no log position. Its flag is set if it may carry entries or a snapshot that we can't read.
    */
   | { kind: "heartbeat"; term: number; isLoaded: boolean; leaderCommit?: number | null | undefined }
   | { kind: "install"; term: number; lastIncludedIndex: number; lastIncludedTerm: number; texts: string[] };

@@ -1,4 +1,7 @@
-/** The state of each server and each RPC, as far as the trace has revealed it. */
+/**
+ * What the Raft diagnosis knows about each server and each RPC, as far as the trace has revealed it. world.ts updates
+ * these records event by event, and the detectors read them.
+ */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Trigger, Turn } from "../../engine/trace/turns";
 import type { LogEnd, RaftReply, RaftRequest } from "./message";
@@ -25,6 +28,7 @@ export interface ObservedCall {
   answer?: EventOf<"answer">;
   /** The parsed reply. It is empty if duplicates of the request got different replies. */
   reply?: RaftReply;
+  /** Set once the sender has the call's outcome: a reply, or a failure. */
   isSettled?: true;
   /** Whether the reply reached the sender. */
   isReturned?: true;
@@ -36,6 +40,7 @@ interface ObservedDelivery {
   at: EventOf<"deliver">;
   incarnation: number;
   before: ServerSummary;
+  /** Whether the request queued up during a pause, and was handled in one turn with the other queued events. */
   isMerged: boolean;
   /** Whether the server's saved log matched its log in memory at that time. */
   isSettled: boolean;
@@ -120,8 +125,8 @@ export class ObservedNode extends VolatileNode implements ServerSummary {
 }
 
 /**
- * Whether a server's saved log matches its log in memory: no command or request, except call number `but`, awaits a
- * save.
+ * Whether a server's saved log matches its log in memory: no command or request, other than call number `exceptCall`,
+ * awaits a save.
  */
 export function isSettled({ pending, taken, savesNothing }: ObservedNode, but?: number): boolean {
   return (

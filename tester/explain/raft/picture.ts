@@ -1,4 +1,7 @@
-/** Defines how a Raft run is drawn. It shows the state from Figure 2, and labels messages by their content. */
+/**
+ * Defines how the timeline page draws a Raft run. It shows the state from Figure 2, and labels messages by their
+ * content.
+ */
 import { fieldsOf } from "../../engine/trace/json-text";
 import { methodName } from "../../engine/trace/event";
 import { inWords, logWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";

@@ -1,4 +1,7 @@
-/** The Raft rules that a program can break. They come from Figure 2 and the sections that it cites. */
+/**
+ * The Raft rules that a program can break, which the diagnosis of a failed run cites. They come from Figure 2 and the
+ * sections that it refers to.
+ */
 import { rule, type Rule } from "../diagnosis";
 import type { Finding, Findings } from "../finding";
 

@@ -1,5 +1,6 @@
 /**
- * Reads servers' logs from their saved state, so that a picture can show a log even if the Raft object's fields don't.
+ * Reads servers' logs from their saved state, so that the timeline page can show a log even if the Raft object's fields
+ * don't.
  */
 import { brief } from "../../engine/trace/brief";
 import { groupsIn } from "../../engine/trace/groups";

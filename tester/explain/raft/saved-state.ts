@@ -1,3 +1,7 @@
+/**
+ * A Raft server's saved state as the diagnosis sees it, whatever format the student chose, with helpers to look up its
+ * log by index.
+ */
 import type { NodeId } from "../../engine/trace/event";
 import type { LogEnd, ObservedEntry } from "./message";
 

@@ -1,6 +1,7 @@
 /**
- * Tracks each Raft server's state at each event. A value comes from the server's inspected fields if possible.
- * Otherwise it is inferred from what the server sends, saves and applies, or left unknown.
+ * Tracks each Raft server's state at each event, for the timeline page. A value comes from the server's own fields, as
+ * recorded by an inspected replay, if possible. Otherwise it is inferred from what the server sends, saves and applies,
+ * or left unknown.
  */
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";

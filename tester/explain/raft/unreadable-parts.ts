@@ -1,3 +1,7 @@
+/**
+ * Tells a student which parts of her messages or saved state the Raft diagnosis couldn't parse, so that she knows which
+ * mistakes the report can't show.
+ */
 import type { World } from "./world";
 
 /** Returns a sentence for each part of the submission's messages or saved state that the tester can't read. */

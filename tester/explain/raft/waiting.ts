@@ -1,3 +1,7 @@
+/**
+ * For the report on a Raft run that made no progress, describes what each server and each clerk (client) was waiting
+ * for at the end, such as `waits for the next message from its leader S1`.
+ */
 import { counted } from "../../base/text/counted";
 import type { Violation } from "../../laws/violation";
 import { brief } from "../../engine/trace/brief";
@@ -69,7 +73,10 @@ function waitOfNonLeader(server: ObservedNode, world: World): ServerWait {
   return { server: id, sinceUs: heard.atUs, text: waitForLeader(server, heard, world), background: now };
 }
 
-/** Tells the usual gap between two heartbeats from a leader's silence. `heard` is the last message from a leader. */
+/**
+ * Distinguishes the usual gap between two heartbeats from a leader's silence. `leaderMessage` is the last message from
+ * a leader.
+ */
 function waitForLeader({ id, term }: ObservedNode, heard: EventOf<"deliver">, world: World): string {
   const leader = nameWithAbsence(world, heard.from, id);
   const sender = world.server(heard.from);

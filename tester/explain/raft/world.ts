@@ -1,4 +1,7 @@
-/** Replays a trace turn by turn, tracks the state of servers and RPCs, and passes each turn to the detectors. */
+/**
+ * The Raft diagnosis's model of a run. It replays the trace turn by turn (a turn is one server's handling of one
+ * event), tracks the state of servers and RPCs, and passes each turn to the detectors, which look for broken rules.
+ */
 import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -293,7 +296,7 @@ export class World extends ConfirmedParse {
     if (isOpen) reportedLog.forget();
   }
 
-  /** Marks a request as a probe, such as a pre-vote, if its sender hasn't entered its term by the end of the turn. */
+  /** Marks a request as a possible pre-vote if its sender hasn't entered its term by the end of the turn. */
   private markProbes({ effects, isCut }: Turn, now: ObservedNode): void {
     for (const effect of effects) {
       if (effect.kind !== "send") continue;

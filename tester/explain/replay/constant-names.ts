@@ -1,4 +1,7 @@
-/** Finds the name under which a program knows a number, such as `Role.Leader` for 2. */
+/**
+ * Finds the name under which a program knows a number, such as `Role.Leader` for 2, for the values that a failure
+ * report prints next to the student's code.
+ */
 import { readsOf } from "./flow";
 import type { ProbedValue, Step } from "./probed";
 import type { Recording } from "./recording";

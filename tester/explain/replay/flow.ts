@@ -1,6 +1,8 @@
 /**
- * Follows a step backward: to the steps that produced its values, the conditions that let it run, and the call that led
- * to it. It pairs a read with a write by their last name and their value, so it needs no identities of objects.
+ * Traces data and control flow backward through the replay of a failed run, to find the code behind a mistake. A step
+ * is one read, write, call or condition that the replay recorded. From a step, it finds the steps that produced its
+ * values, the conditions that let it run, and the call that led to it. It pairs a read with a write by their last name
+ * and their value, so it needs no identities of objects.
  */
 import { REPORTS_MAX } from "../../engine/runtime/wire";
 import type { Probe } from "../../engine/runtime/program";
@@ -50,7 +52,10 @@ export function conditionsOf(run: Recording, step: Step | undefined): Step[] {
   return step === undefined ? [] : [...guardsOf(run, step), ...conditionsOf(run, callerOf(run, step))];
 }
 
-/** A helper that several places call doesn't decide whether it should run. Returns the call that decided. */
+/**
+ * Returns the step that decided that `step` should run. That is the step itself, unless it is in a helper that several
+ * places call. Then it is the call.
+ */
 export function deciderOf(run: Recording, step: Step | undefined): Step | undefined {
   const caller = callerOf(run, step);
   const isHelper =

@@ -1,5 +1,7 @@
 /**
- * Finds which of the submission's lines ran during a given event, using the branches logged during an inspected run.
+ * Finds which of the submission's lines ran during a given event, and with which values. It uses an inspected run, a
+ * replay that logs the branches and the probes (instrumented expressions) of each turn. A turn is a node's handling of
+ * one event.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { Branch, Code } from "../../engine/runtime/program";

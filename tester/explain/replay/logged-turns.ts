@@ -1,4 +1,8 @@
-/** Maps each event of a trace to the logged turn that handled or produced it. */
+/**
+ * Maps each event of a trace to the turn that handled or produced it. A turn is a node's handling of one event, its
+ * trigger. Here each turn also has what an inspected replay logged about it: the branches that ran and the values that
+ * were read.
+ */
 import { isTrigger, partOf } from "../../engine/trace/turns";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";

@@ -1,4 +1,7 @@
-/** Reads the names in a probe's expression, and tells which of them it writes. */
+/**
+ * Reads the names in a probe's expression, and tells which of them it writes. A probe is an instrumented expression of
+ * the submission, such as `this.log[i].term`, that reports its value in a replay.
+ */
 import type { Probe } from "../../engine/runtime/program";
 
 /** The methods that change the object they are called on. */

@@ -1,4 +1,7 @@
-/** Reads what the probes of an inspected run reported. */
+/**
+ * Parses what the probes reported in an inspected replay. A probe is an instrumented read, write, call, condition or
+ * wait of the submission. Each evaluation of one is a recorded step.
+ */
 import { EPOCH_MS } from "../../engine/runtime/wire";
 import type { Probe } from "../../engine/runtime/program";
 import type { LoggedTurn } from "./logged-turns";

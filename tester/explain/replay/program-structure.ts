@@ -1,4 +1,7 @@
-/** A program's structure, as its branches and probes show it: what encloses a step, and what calls a function. */
+/**
+ * A submission's structure, as its instrumentation shows it: what encloses a piece of code, and what calls a function.
+ * A branch is a function or a block of the source, and a probe is an expression that reports its value in a replay.
+ */
 import { groupBy } from "../../base/group-by";
 import type { Branch, Code, Probe } from "../../engine/runtime/program";
 import { changedField, pathOf } from "./names";

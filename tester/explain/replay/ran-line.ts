@@ -14,7 +14,7 @@ export interface ListedLine {
   within: { line: number; name?: string | undefined };
 }
 
-/** A line that one task ran. */
+/** A line that ran for one task of a service, such as a request's handler, with the values that it read. */
 export interface StepLine extends ListedLine {
   /** Set if the line is the first line of its function, or continues a statement from an earlier line. */
   part?: "head" | "continuation" | undefined;

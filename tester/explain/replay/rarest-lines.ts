@@ -1,4 +1,7 @@
-/** Shortens a list of lines to those that say most about their task. */
+/**
+ * Shortens a listing of the lines that ran for a request, for a failure report. It keeps the lines that ran least often
+ * in the whole run, because those are most specific to the request.
+ */
 import { isSameFunction, type StepLine } from "./ran-line";
 
 const DECIDES = /\b(return|continue|break|case)\b/;

@@ -1,4 +1,8 @@
-/** An inspected run as a sequence of steps: each read, write, call, test and wait of the submission. */
+/**
+ * The recording of a failed run's replay, which the report searches for suspect code. It is a sequence of steps: each
+ * read, write, call, condition and wait of the submission. The steps are grouped into turns, each a node's handling of
+ * one event.
+ */
 import type { Code, Probe } from "../../engine/runtime/program";
 import { nameOf, secondsOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -10,7 +14,7 @@ import type { Step } from "./probed";
 import type { StepLine } from "./ran-line";
 import { Spectrum } from "./spectrum";
 
-/** A step that a frame may mark. */
+/** A step that a report's code frame may mark. */
 export interface AnnotatedStep extends Step {
   column?: number | undefined;
   note?: string | undefined;

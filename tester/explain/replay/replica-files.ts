@@ -1,4 +1,7 @@
-/** Tells the files of a replica from those of the service above it. */
+/**
+ * Separates a submission's files into those of the replica (such as Raft) and those of the service built on it, so that
+ * a report about the service shows only the service's code.
+ */
 import { protocolIn } from "../../protocols/protocols";
 import type { Recording } from "./recording";
 

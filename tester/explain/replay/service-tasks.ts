@@ -1,5 +1,8 @@
 /**
- * Says whose a service's steps are. One turn may apply many entries and answer many requests, so it is split into
+ * Attributes the recorded steps (reads, writes, calls, conditions and waits) of a service's replay to its tasks, so
+ * that a report can list only the code that ran for one request.
+ *
+ * One turn, a server's handling of one event, may apply many entries and answer many requests. So it is split into
  * **stretches**, in which one task runs. A stretch begins where a wait ends, or where the apply loop begins its
  * **pass** over the next message. The ids of waits link the stretches of a task, which needs no call stacks.
  */
@@ -15,6 +18,7 @@ import type { Step } from "./probed";
 import type { Recording } from "./recording";
 import { findReplicaFiles } from "./replica-files";
 
+/** A message from the replica to its service: a committed entry or a snapshot. */
 export type Delivery = EventOf<"apply" | "applySnapshot">;
 
 export interface Stretch {
@@ -144,7 +148,10 @@ export class ServiceTasks {
     return stretches.flatMap((each) => this.withoutCallbacks(each)).filter(({ probe }) => this.isInService(probe));
   }
 
-  /** Most servers must agree, because a leader's handlers may also take new steps at that time. */
+  /**
+   * Finds the probe at which the apply loop's pass starts. Most servers must agree, because a leader's handlers may
+   * also take new steps at that time.
+   */
   private findHead(): Probe | undefined {
     const delivering = [...this.turns.values()].filter((own) => own.some(({ effects }) => effects.some(isDelivery)));
     const firsts = delivering.flatMap((own) => this.findNewStep(own) ?? []);
@@ -186,7 +193,9 @@ export class ServiceTasks {
     return stretches;
   }
 
-  /** A turn whose reports are missing has read all messages. */
+  /**
+   * Computes the unread messages after each turn. A turn whose reports are missing counts as having read all messages.
+   */
   private countBacklogs(turns: readonly LoggedTurn[]): void {
     const all: Delivery[] = [];
     let from = 0;

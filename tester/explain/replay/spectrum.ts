@@ -1,7 +1,7 @@
 /**
- * Measures how much it says that a piece of code ran, as spectrum-based fault localization does. A **path** is the list
- * of branches that a turn took. Drivers and dispatchers lie on most paths, so they say little. Code that is on few
- * paths says much.
+ * Measures how specific a piece of code is to a turn (a node's handling of one event), as spectrum-based fault
+ * localization does, so that a failure report prefers rarely run code. A **path** is the list of branches that a turn
+ * took. Drivers and dispatchers lie on most paths, so they are poor suspects. Code that is on few paths is a good one.
  */
 import { groupBy } from "../../base/group-by";
 import type { Branch } from "../../engine/runtime/program";

@@ -1,4 +1,7 @@
-/** Lists the lines that some steps ran, with their values, where a whole turn's lines would mix several tasks. */
+/**
+ * Turns the steps that a replay recorded for one task, such as a request's handler, into a listing of source lines with
+ * their values. A listing of all lines that ran for an event would mix several tasks.
+ */
 import type { Branch } from "../../engine/runtime/program";
 import { withConstantName } from "./constant-names";
 import type { RanLine } from "./lines-that-ran";
@@ -51,7 +54,7 @@ function outcomeOf({ outcome }: RanLine, own: readonly Step[]): RanLine["outcome
   return outcome !== undefined && isRepeated ? (tests.at(-1)!.result as "true" | "false") : outcome;
 }
 
-/** What a table holds is the value that a reader can least guess. */
+/** Lookups in a table are listed first, because a reader can least guess their values. */
 function isLookup({ text }: ProbedValue): number {
   return Number(/\.get\(|\[/.test(text));
 }

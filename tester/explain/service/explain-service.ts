@@ -1,6 +1,6 @@
 /**
- * Adds service-level facts and events to an explanation, because messages between replicas don't explain what a client
- * saw.
+ * Explains a failed run. It starts with the protocol's own diagnosis. If the run has clients, it adds facts and key
+ * events about the service, because messages between replicas don't explain what a client saw.
  */
 import { brief } from "../../engine/trace/brief";
 import { EventDescriber, isIdle } from "../../engine/trace/event-describer";
@@ -37,7 +37,7 @@ export function explainRun(
   if (!events.some(({ kind }) => kind === "invoke")) return below;
   const run = new ServiceRun(events);
   const labels = requestFacts(run, violation);
-  // Two writes with one label explain whatever a server does with the second.
+  // If two writes carry the same request ID, that explains whatever a server does with the second.
   const isMislabeled = labels.some(({ kind }) => kind === "same-label");
   const broken = below.broken.filter(({ isHint }) => !(isHint && isMislabeled));
   const [first] = broken;

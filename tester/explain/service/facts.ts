@@ -1,4 +1,7 @@
-/** Collects observations about the failed operation. They name no cause, so they are true whatever the bug is. */
+/**
+ * Collects facts about a client's failed operation, for the report on a service's run. They name no cause, so they are
+ * true whatever the bug is.
+ */
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
 import { fieldsOf } from "../../engine/trace/json-text";

@@ -1,4 +1,7 @@
-/** Finds the request that a service's failure is about, and the write that a wrong get contradicts. */
+/**
+ * Finds the request that a service's failure is about, and the write that a wrong get contradicts, so that the report
+ * can show the code that ran for them. A `Try` is one arrival of a clerk's (a client's) request at a server.
+ */
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import type { ServiceOperation, ServiceRun, Try } from "./service-run";

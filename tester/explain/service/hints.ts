@@ -1,6 +1,6 @@
 /**
- * Finds the event that best shows why a clerk got a wrong result. The report quotes only the event. The rule (Raft §8)
- * is a guess, which chooses the code frame.
+ * Finds the event that best shows why a clerk (a client of the key/value service) got a wrong result. The report quotes
+ * only the event. The rule (Raft §8) is a guess, which decides only which code the report shows.
  */
 import { listed } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";

@@ -96,8 +96,8 @@ function ofService(
 }
 
 /**
- * Replicas can get stuck without breaking a rule. So each group that owed progress is examined as in the protocol's own
- * labs, and the first one that shows anything is reported.
+ * Replicas can get stuck without breaking a rule. So each group that had to make progress is examined as in the
+ * protocol's own labs, and the first one that shows anything is reported.
  */
 function ofStuckService(
   { demand, servers }: EventOf<"unmet">,

@@ -1,4 +1,7 @@
-/** Says what the replay shows about a reply or an entry, beyond the lines that ran. */
+/**
+ * Writes the sentence that goes with a listing of a service's code in a failure report. It says what the replay shows
+ * about a reply or an entry, such as that the server replied when it applied another request's entry.
+ */
 import { listed } from "../../base/text/shown";
 import { secondsOf, type EventOf } from "../../engine/trace/event";
 import { inputsOf, readsOf } from "../replay/flow";
@@ -9,7 +12,7 @@ import type { ServiceOperation, Try } from "./service-run";
 
 /** The most earlier indices to list. */
 const INDICES_MAX = 3;
-/** A probe may cut a longer string short. */
+/** Values are compared by this many characters, because the replay may truncate a longer string. */
 const SURE_CHARS = 20;
 
 /** Says when a server replied: at once, at its request's entry for the second time, or at another request's entry. */
@@ -57,7 +60,7 @@ function describeOtherEntry(
   const boot = service.eventsOf("boot", entry.server, other.arrival.n, own.arrival.n).at(-1);
   const age =
     boot === undefined ? "" : `, from before ${service.name(entry.server)} restarted at ${secondsOf(boot.atUs)}`;
-  // The handler has filed itself under these values.
+  // The handler has registered itself under these values, to be woken later.
   const keys = handler.filter(({ probe }) => changedField(probe)).flatMap((step) => readsOf(run, step));
   const nameOf = ({ probe }: Step): string => pathOf(probe).at(-1) ?? "";
   const shared = keys.find((key) => entries.hasField(entry, nameOf(key), key.result));
@@ -65,7 +68,7 @@ function describeOtherEntry(
   return `which holds ${service.describeRequest(other)}${age}.${same}`;
 }
 
-/** Returns the step at which a pass changed a field with the value of a write. */
+/** Returns the step at which the apply loop's pass over an entry stored the value of a write in a field. */
 export function findStore(
   { run }: RequestSteps,
   pass: readonly Step[],

@@ -1,6 +1,7 @@
 /**
- * Pairs log entries with the clients' requests that they hold. A service chooses the format of both, so they are
- * compared by their values. If it encodes its commands, no entry is paired.
+ * Pairs log entries with the clients' requests that they hold, for the report on a service's failure. A service chooses
+ * the format of both, so they are compared by their values. If it encodes its commands, no entry is paired. A `Try` is
+ * one arrival of a request at a server.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import { groupBy } from "../../base/group-by";

@@ -1,6 +1,7 @@
 /**
- * Collects facts about how clerks label their requests, which a server needs in order to tell a retry from a new
- * operation.
+ * Collects facts for a failure report about how clerks (clients) label their requests. A label is whatever a request
+ * has besides the operation's name, key and value, such as a client ID and a sequence number. A server needs it to tell
+ * a retry from a new operation.
  */
 import { brief } from "../../engine/trace/brief";
 import { fieldsOf } from "../../engine/trace/json-text";

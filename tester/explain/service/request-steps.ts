@@ -1,4 +1,8 @@
-/** Collects the steps that a server took for one request, and for no other. */
+/**
+ * Collects the steps (the reads, writes, calls and conditions that a replay recorded) that a server took for one client
+ * request, and for no other. They are those of the request's handler, and of the apply loop's pass over the entry that
+ * led to the reply. A failure report lists their lines.
+ */
 import type { TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";

@@ -1,4 +1,7 @@
-/** A run from the clients' point of view: their operations, the RPCs they sent, and the matching log entries. */
+/**
+ * Indexes a service's run from the clients' point of view, for its diagnosis: their operations, the RPCs that they
+ * sent, and the matching log entries.
+ */
 import { getOrInsert } from "../../base/get-or-insert";
 import { groupBy } from "../../base/group-by";
 import { groupsIn } from "../../engine/trace/groups";
@@ -59,7 +62,7 @@ export class ServiceRun extends TraceIndex {
   /** The try of each arrival and each reply, by event number. */
   private readonly tries = new Map<number, Try>();
   private readonly writes = new Map<string, ServiceOperation>();
-  /** Has a text once for each time that it is an operation's name, key or value. */
+  /** Lists a text once for each time that it is an operation's name, key or value. */
   private readonly uses: ReadonlyMap<string, readonly string[]>;
   private readonly leaders = new Set<NodeId>();
 

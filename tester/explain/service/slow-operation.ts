@@ -48,7 +48,10 @@ function isArrival({ kind }: TraceEvent): boolean {
 
 const lengthOf = ({ from, fire }: Delay): number => fire.atUs - from.atUs;
 
-/** `at` has the timer's event and the arrival of the clerk's request. */
+/**
+ * Says where the last operations spent their time, by kind of fact. A fact about a timer lists in `at` the timer's
+ * event and the arrival of the clerk's request.
+ */
 export function slowOperations(run: ServiceRun): Record<string, Observation> {
   const operations = run.operations.filter(({ ok }) => ok !== undefined).slice(-MEASURED);
   if (operations.length === 0) return {};

@@ -1,4 +1,7 @@
-/** Says where an operation that took too long was stuck: in its clerk, or in a server. */
+/**
+ * For the report on a service's run, says where an operation that took too long was stuck: in its clerk (the client),
+ * or in a server.
+ */
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
 import { fieldsOf } from "../../engine/trace/json-text";

@@ -1,4 +1,7 @@
-/** Finds the tester's own call among the threads of a deadlock's report. */
+/**
+ * Improves the report of a deadlock in a Go submission. If one of the blocked threads is the tester's own call, such as
+ * `Raft.Start`, the report names that call and lists it first.
+ */
 import { nameOf } from "../../engine/trace/event";
 import { parseFrame } from "../../engine/trace/stack-frame";
 import type { Violation } from "../../laws/violation";

@@ -1,6 +1,6 @@
 /**
- * Answers the question why a step didn't run. It walks back from the step to its callers, until something stands in the
- * way.
+ * Finds out why some code, such as the sending of a heartbeat, didn't run on a stuck node. It walks back from that code
+ * to its callers, until the replay's recording shows a condition, a wait or a stopped timer that blocked it.
  */
 import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/runtime/program";
@@ -62,8 +62,8 @@ function stoppedTimer(
 
 /**
  * Returns what kept the node from reaching a chain of calls during the period, or undefined if the recording doesn't
- * show it. Several paths may lead to a target, and most of them are rightly closed. So a wait for something definite
- * comes first, then a timer that has stopped, and then the nearest condition or wait for a signal.
+ * show it. Several paths may lead to a target, and most of them are blocked for good reason. So a wait for something
+ * definite comes first, then a timer that has stopped, and then the nearest condition or wait for a signal.
  *
  * @param peer the only peer that the target didn't run for
  */

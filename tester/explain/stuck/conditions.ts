@@ -1,4 +1,7 @@
-/** Finds the condition that turned a node away from a step. */
+/**
+ * Finds the condition that kept a stuck node from reaching some code (the target), in the replay of a failed run. For
+ * example: "S0 didn't reach raft.ts:90, because the condition at raft.ts:85 was false."
+ */
 import type { Branch, Probe } from "../../engine/runtime/program";
 import { readsOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
@@ -75,7 +78,7 @@ function blockingStepIn(
 /**
  * Returns the nearest decision that led away from one of the targets, in the first of the turns in which any did.
  *
- * @param isOfLoops whether to look only at decisions that end a loop
+ * @param onlyLoopExits whether to look only at decisions that end a loop
  */
 export function conditionBefore(
   run: Recording,

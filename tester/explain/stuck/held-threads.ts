@@ -1,4 +1,7 @@
-/** Finds the line at which a thread was held up, by a stall of the tester or in a deadlock. */
+/**
+ * Finds the source line at which a thread was held up, so that a failure report can show it. The thread is either in a
+ * deadlock, or in a stall, a delay that the tester imposed on it.
+ */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { parseFrame, type SourcePlace } from "../../engine/trace/stack-frame";
 import { THREAD } from "../../engine/trace/stalls";
@@ -15,8 +18,8 @@ export function firstBlocked(run: Recording, { servers, n, frames }: Violation):
 }
 
 /**
- * Marks the end of a stall's window, so that the code above it is the window. If the stall is at the start of a helper,
- * the window is in its caller.
+ * Marks the line before which a thread was stalled. The code above it is the race's window. If the stall is at the
+ * start of a helper, the window is in its caller, so the call is marked.
  */
 export function stalledAt(run: Recording, stall: Stall): AnnotatedStep | undefined {
   const held = heldAt(

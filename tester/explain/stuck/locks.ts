@@ -1,5 +1,6 @@
 /**
- * Explains a server whose threads wait for a lock that is never released: who took it, and what kept it.
+ * Explains a server whose threads wait for a lock that is never released: which thread took it, and why that thread
+ * still holds it. It works on the recording of a failed run's replay.
  *
  * The readers of an `RWMutex` aren't known.
  */
@@ -36,8 +37,8 @@ interface LockHolder {
 }
 
 /**
- * Returns the line that keeps a lock at event `n`, with sentences about it. One of the `others` counts only if its
- * holder's wait can't end by itself.
+ * Returns the line that is to blame for a lock still being held at event `n`, with sentences about it. One of the
+ * `others` counts only if its holder's wait can't end by itself.
  */
 export function keptLock(
   run: Recording,
@@ -53,7 +54,10 @@ export function keptLock(
   return undefined;
 }
 
-/** If the recording ends early, a lock that it shows as kept still is, unless the node has spoken or crashed since. */
+/**
+ * If the recording ends early, a lock that it shows as held counts as still held, unless the node has since sent a
+ * message or crashed.
+ */
 function keptLockOf(run: Recording, node: NodeId, n: number, isSuspect: boolean): AnnotatedStep | undefined {
   const turn = run.lastTurn(node, n);
   if (turn === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** What one node did during a part of an inspected run: its turns, and the waits that they left open. */
+/**
+ * What one node did during a period of a failed run's replay: its turns (each the handling of one event), and the waits
+ * that they left open. The search for the reason why a node is stuck starts from this.
+ */
 import type { Branch, Probe } from "../../engine/runtime/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
@@ -6,6 +9,7 @@ import type { ProgramStructure } from "../replay/program-structure";
 import type { Step } from "../replay/probed";
 import { endOf, type Recording } from "../replay/recording";
 
+/** An `await` or a blocking call that has begun. */
 export interface Wait {
   id: number;
   probe: Probe;

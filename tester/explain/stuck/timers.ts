@@ -1,4 +1,7 @@
-/** Connects timers with the steps that set them. */
+/**
+ * Connects the timers of a failed run's replay with the calls that set them, so that the report on a stuck node can
+ * point to a timer that is too long or was never set again.
+ */
 import type { Probe } from "../../engine/runtime/program";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";

@@ -1,4 +1,7 @@
-/** Finds the wait that holds up a step, and says what it waits for. */
+/**
+ * Finds the wait (an `await` or a blocking call) that keeps a stuck node from reaching some code, and says what it
+ * waits for. It works on the recording of a failed run's replay.
+ */
 import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/runtime/program";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";

@@ -1,6 +1,7 @@
 /**
- * Records each rule that a Viewstamped Replication replica certainly breaks. It recognizes messages by the names used
- * in the starter code. If a program uses other names, the checks that depend on those messages report nothing.
+ * Reads the trace of a Viewstamped Replication run event by event, and records each rule that a replica certainly
+ * breaks, for the diagnosis. It recognizes messages by the names used in the starter code. If a program uses other
+ * names, the checks that depend on those messages report nothing.
  */
 import { listed } from "../../base/text/shown";
 import { counted } from "../../base/text/counted";

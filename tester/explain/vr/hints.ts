@@ -1,4 +1,7 @@
-/** Guesses why a Viewstamped Replication run failed. */
+/**
+ * Guesses which rule a failed Viewstamped Replication run broke, for cases in which the trace proves none. The report
+ * marks such a guess as a hint.
+ */
 import type { Violation } from "../../laws/violation";
 import type { TraceIndex } from "../trace-index";
 import { canonical } from "../../engine/trace/canonical";

@@ -1,4 +1,7 @@
-/** Compares a new primary's actions with the DoViewChange messages that it received. */
+/**
+ * For the diagnosis of Viewstamped Replication, compares a new primary's actions with the DoViewChange messages that it
+ * received.
+ */
 import type { ReplicaSeen } from "./replica-seen";
 import type { VrRuleName } from "./rule";
 import { passedOver, type DescribedLogs } from "./view-change-logs";

@@ -1,4 +1,7 @@
-/** Puts Viewstamped Replication's messages, and a new primary's choice of log, into a story's words. */
+/**
+ * Words Viewstamped Replication's messages, and a new primary's choice of log, for the report's narrative (its numbered
+ * account of a failed run).
+ */
 import { listed } from "../../base/text/shown";
 import { canonicalOf } from "../../engine/trace/canonical";
 import type { EventOf } from "../../engine/trace/event";

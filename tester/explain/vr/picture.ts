@@ -1,4 +1,7 @@
-/** Defines how a Viewstamped Replication run is drawn: status, view, op-number, commit-number and message names. */
+/**
+ * Defines how the timeline page draws a Viewstamped Replication run: status, view, op-number, commit-number and message
+ * names.
+ */
 import { fieldsOf } from "../../engine/trace/json-text";
 import { methodName } from "../../engine/trace/event";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";

@@ -1,4 +1,7 @@
-/** The state that one replica has revealed in its messages. */
+/**
+ * The state that one Viewstamped Replication replica has revealed in its messages. detector.ts updates it, and checks
+ * the replica's next actions against it.
+ */
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { VrMessage } from "../../protocols/vr/message";
 import type { DescribedLog } from "./view-change-logs";

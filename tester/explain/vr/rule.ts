@@ -1,4 +1,7 @@
-/** The Viewstamped Replication rules that a program can break. */
+/**
+ * The Viewstamped Replication rules that a program can break, each with its source in the paper. The diagnosis of a
+ * failed run cites them.
+ */
 import { rule, type Rule } from "../diagnosis";
 
 export const RULES = {

@@ -1,4 +1,7 @@
-/** Works out which log a new primary must choose, given the DoViewChange messages for its view. */
+/**
+ * For the diagnosis of Viewstamped Replication, works out which log a new primary must choose, given the DoViewChange
+ * messages for its view.
+ */
 import type { NodeId } from "../../engine/trace/event";
 
 export interface DescribedLog {

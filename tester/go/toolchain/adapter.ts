@@ -1,9 +1,9 @@
 /**
- * Runs the adapter, the kit's Go program that reads and rewrites a submission with go/parser and go/types
+ * Runs the adapter, the kit's Go program that summarizes a submission's files and rewrites them for the simulator
  * (inside/adapter/).
  *
- * With these packages, a rewrite depends on what a name means and not on its spelling. The adapter edits the text,
- * because printing a syntax tree would move lines.
+ * The adapter uses go/parser and go/types, so a rewrite depends on what a name means and not on its spelling. It edits
+ * the source text, because printing a syntax tree would move lines.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -32,9 +32,12 @@ export interface Rewritten {
   texts: Record<string, string>;
   loops: AdapterLine[];
   points: InstrumentedPoint[];
-  /** The lines on which code for the course's tester has a mistake of its own. */
+  /**
+   * The lines on which code that was written for the course's tester has a compile error that is the student's, not the
+   * kit's.
+   */
   mistakes: AdapterLine[];
-  /** Only an instrumented rewrite has these two. */
+  /** `branches` and `probes` exist only in an instrumented rewrite. */
   branches?: Branch[];
   probes?: GoProbe[];
   /** The names that this Go's standard library lacks, each with the members that its package or type does have. */
@@ -51,7 +54,8 @@ export async function summarizeFiles(files: readonly SubmittedFile[], site: Buil
       original: isSubstitute(file.text) ? undefined : originalOf(file, kitFile),
     }));
   const summaries = await ask<GoFileSummary[]>("summarize", sources, site);
-  // A file that is reduced to its additions loses its comments, but must stay secret if it is a substitute.
+  // The summary of a course file has only the student's additions, and no comments. That also drops the marker of a
+  // substitute (a secret file that the grader supplies), so put the marker back.
   const substitute = new Set(files.filter(({ text }) => isSubstitute(text)).map(({ name }) => name));
   return summaries.map((each) =>
     substitute.has(each.name) && !isSubstitute(each.text) ? { ...each, text: asSubstitute(each.text) } : each,
@@ -59,9 +63,11 @@ export async function summarizeFiles(files: readonly SubmittedFile[], site: Buil
 }
 
 /**
+ * Rewrites the packages of a plan for the simulator.
+ *
  * @param compiled the import configuration of the packages that are already compiled
- * @param how a `plain` rewrite only redirects imports and drops test code. If it compiles and the `full` one doesn't,
- *   the kit is at fault. An `instrumented` one is a full one in which the student's own files report what they do.
+ * @param mode a `plain` rewrite only redirects imports and drops test code. If it compiles and the `full` one doesn't,
+ * the kit is at fault. An `instrumented` one is a full one in which the student's own files report what they do.
  */
 export function rewrite(
   plan: GoPlan,
@@ -70,8 +76,8 @@ export function rewrite(
   site: BuildSite,
 ): Promise<Rewritten> {
   const { packages, isService } = plan;
-  // A student can copy the marker. A course supplies only the Raft under a service, so the marker exempts no other file
-  // from stalls.
+  // Substitute files are exempt from stalls (injected delays), and a student could copy their marker. A course only
+  // ever supplies the Raft under a service, so the marker counts only there.
   const replaceable = packages.flatMap(({ isRaft, files }) => (isService && isRaft ? files : []));
   const substitute = replaceable.filter(({ text }) => isSubstitute(text)).map(({ name }) => name);
   const own =

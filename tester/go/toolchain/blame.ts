@@ -1,4 +1,7 @@
-/** Parses the Go compiler's errors, and decides whether the student or the kit caused them. */
+/**
+ * Parses the Go compiler's errors, and decides whether the student or the kit caused them. An error that the kit caused
+ * is a gap: the submission then gets no grade instead of a zero.
+ */
 import { ADDED } from "../course-files";
 import { isCourseName } from "../course-names";
 import { gapSentence, missingIn } from "../gaps";
@@ -45,8 +48,8 @@ export function gapAmong(errors: readonly Problem[], build: FailedBuild): string
 }
 
 /**
- * Describes a mismatch between the course's Raft and the submission. The compiler's message may quote that Raft, so
- * only a name is reported.
+ * Describes a mismatch between the submission and the course's Raft, which the grader has substituted for the
+ * student's. That Raft is secret, and the compiler's message may quote it, so only a name is reported.
  */
 function misfitOf({ file, line, text }: Problem, { files }: FailedBuild): string | undefined {
   const source = files.find(({ name }) => name === file)?.text;
@@ -57,6 +60,7 @@ function misfitOf({ file, line, text }: Problem, { files }: FailedBuild): string
   return name === undefined ? `an error at ${file}:${line}` : `${file}:${line} needs ${name}, which is missing`;
 }
 
+/** If the kit caused this error, returns the reason, which completes the sentence "raftlab …". */
 function gapOf(error: Problem, build: FailedBuild): string | undefined {
   const { file, line, text } = error;
   const unbuilt = /^could not import (\S+)/.exec(text)?.[1];

@@ -3,7 +3,7 @@
 /** `go -v` prints each package that it compiles on a line of its own. */
 const PACKAGE_LINE = /^[\w./-]+\r?\n/gm;
 
-/** A build with fewer packages than this ends before anybody wonders. */
+/** A build with fewer packages than this is too quick to need a progress line. */
 const SHOWN_FROM = 5;
 
 const CLEAR_LINE = "\r\x1b[K";

@@ -1,10 +1,10 @@
 /**
- * Builds a Go submission into a WebAssembly module. Calls Go's compiler and linker directly, so a submission can't use
- * the network, cgo, `go generate` or another module.
+ * Builds a Go submission into a WebAssembly module. It compiles a rewritten copy of the source, in which imports are
+ * redirected and loop iterations are counted, but no line or column has moved.
  *
- * The sandbox therefore only needs to read Go's cache. The build compiles a rewritten copy of the source, in which
- * imports are redirected and loop iterations are counted, but no line or column has moved. `go vet` runs beside the
- * linker, except in a grading.
+ * It calls Go's compiler and linker directly, so a submission can't use the network, cgo, `go generate` or another
+ * module, and the sandbox only needs to read Go's cache. `go vet` runs in parallel with the linker, except in a
+ * grading.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
@@ -44,21 +44,24 @@ const FRESH_TIMERS = 23;
 /** Go 1.27 removes the setting that restores the old timers. */
 const ONLY_FRESH_TIMERS = 27;
 
-/** Probes are generic functions. Go 1.21 has those, and is the last version in which older code keeps its meaning. */
+/**
+ * The least language version of an instrumented build, whose probes are generic functions. Go 1.21 has generics, and is
+ * the last version in which older code keeps its meaning.
+ */
 const FOR_PROBES = 21;
 
 /** The maximum number of characters that a message quotes from a loop. */
 const LOOP_MAX = 100;
 
 /**
- * Pins the Go version of the course's Raft, so that a student's go.mod can't change its behavior. It keeps the line
- * numbers.
+ * The header of each substitute file, that is, of the course's Raft when it replaces the student's. It pins the Go
+ * version, so that a student's go.mod can't change that Raft's behavior, and preserves the line numbers.
  */
 const SUBSTITUTE_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
 
 /**
- * The latest program that was built from the user's own code, and all that it was built from. Watch mode tests one save
- * several times, and a child that gets the same program again keeps the code that V8 has optimized.
+ * The latest program that was built from the user's own code, and its inputs. Watch mode tests each saved version
+ * several times, and a child process that gets the same program again can reuse the code that V8 has optimized.
  */
 let latest: { inputs: string; compiled: Compiled } | undefined;
 
@@ -137,7 +140,8 @@ async function buildPlan(
   const packages = await compiledPackages(go, plan.standard);
   const rewritten = await rewrite(plan, packages, "full", site);
   const module = await moduleOf(plan, rewritten, packages, site);
-  // The student's code may need a change that the build has undone.
+  // The build undoes changes to the course's files, and the student's code may depend on one. So show those warnings
+  // with the errors.
   if (Array.isArray(module)) return { ok: false, problems: [...module, ...plan.warnings] };
   const instrumentedSources = isInstrumented ? await rewrite(plan, packages, "instrumented", site) : undefined;
   const instrumented = instrumentedSources && (await moduleOf(plan, instrumentedSources, packages, site));
@@ -251,7 +255,12 @@ async function compileAndLink(
   throw new KitGap(gapSentence(`broke this code while adapting it to the simulator (${showProblem(problems[0])})`));
 }
 
-/** @throws KitGap if a Raft or its store compiles, but the kit can't call it */
+/**
+ * Tells a student's mistake from an unknown skeleton (a course's starter code), whose types differ from those that the
+ * kit calls.
+ *
+ * @throws KitGap if a Raft or its store compiles, but the kit can't call it
+ */
 function blameSkeleton(errors: readonly Problem[], { skeleton, sources }: GoPlan): void {
   const clues = cluesIn(sources);
   if (errors.some(({ file }) => file !== ADDED) || !hasRaft(clues)) return;
@@ -259,8 +268,8 @@ function blameSkeleton(errors: readonly Problem[], { skeleton, sources }: GoPlan
 }
 
 /**
- * Returns the student's errors. Code for the course's tester stays in the build only to reveal its own mistakes. So an
- * error there doesn't count if it is about a name that the kit lacks.
+ * Returns the errors that are the student's. Code that was written for the course's tester is compiled only so that its
+ * own mistakes show. So an error there doesn't count if it is about a name that the kit lacks.
  *
  * @throws KitGap if the kit may have caused one of the errors
  */
@@ -333,14 +342,17 @@ function embedsOf({ files, embedded = [] }: GoPackage, sources: string): string 
   });
 }
 
-/** Links the compiled packages. The user's own code is vetted meanwhile, which takes less time. */
+/**
+ * Links the compiled packages. If the code is the user's own, `go vet` runs in parallel, and takes less time than the
+ * linker.
+ */
 async function finishModule(
   plan: GoPlan,
   rewritten: Rewritten,
   packages: string,
   site: BuildSite,
 ): Promise<BuiltModule> {
-  // An instrumented copy plays one run, which wouldn't repay the direct jumps.
+  // An instrumented copy is used for only one run, so optimizing it (`withDirectJumps`) would cost more than it saves.
   if (rewritten.branches) return { bytes: await linkModule(plan, site), lint: [] };
   const linking = linkModule(plan, site);
   const vetting = site.runner.isOwn ? vet(plan, rewritten, packages, site) : [];

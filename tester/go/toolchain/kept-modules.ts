@@ -1,6 +1,6 @@
 /**
- * Caches the most recent modules built from the user's own code, so that a replay or the next lab part needs no
- * rebuild.
+ * Caches on disk the most recent WebAssembly modules built from the user's own Go code, so that a replay or the next
+ * lab part needs no rebuild.
  */
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,10 @@ import type { Problem } from "../../submission/compiler/problem";
 
 export interface BuiltModule {
   bytes: Buffer;
-  /** What `go vet` says about its sources, or undefined if it was stopped. Such a module isn't kept. */
+  /**
+   * The findings of `go vet` in the module's sources. Undefined if the tool was stopped, in which case the module isn't
+   * cached.
+   */
   lint: Problem[] | undefined;
 }
 
@@ -20,7 +23,7 @@ function folder(): string {
   return join(projectRoot(), BUILT, "go", "modules");
 }
 
-/** The file has the findings as one line of JSON, and then the module. */
+/** A cache file has the findings of `go vet` as one line of JSON, and then the module's bytes. */
 function fileOf(key: string): string {
   return join(folder(), `${key}.built`);
 }

@@ -1,9 +1,10 @@
 /**
- * Decides whether a name or a syntax that this Go lacks is a mistake, or may exist in a newer Go.
+ * Decides whether a compile error is the student's mistake, which earns 0, or comes from a name or a syntax that may
+ * exist in a newer Go than the installed one, which gives no grade.
  *
- * A mistake earns 0, and anything else gives no grade. A name is a mistake if it is one letter off a known one. Other
- * compile errors are mistakes too, even if go.mod names a newer Go than the course's. The exception is a Go that is
- * newer than the table of syntax below: an error that may be new syntax then gives no grade.
+ * An unknown library name is a mistake if it is one letter off a known one, such as `fmt.Printn`. Other compile errors
+ * are mistakes unless they match the table of new syntax below. If go.mod names a Go that is newer than both the
+ * compiler and that table, any error that may be new syntax gives no grade.
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
@@ -23,7 +24,8 @@ const LOOKALIKES =
   /^(reflect\.(Type|Value)\.(Fields|Methods)|reflect\.Type\.(Ins|Outs)|(fs|fstest\.MapFS)\.Lstat|types\.FieldVar|unicode\.(Cn|LC))$/;
 
 /**
- * The language's additions since Go 1.24, each with the error of an older compiler. The adapter finds promoted fields.
+ * The language's additions since Go 1.24, each with the error that an older compiler gives for it. The use of promoted
+ * fields in struct literals isn't listed, because the adapter detects it.
  */
 const SYNTAX = [
   { since: 26, name: "new with a value", error: /is not a type/, code: /\bnew\(/ },
@@ -44,7 +46,8 @@ const MINOR_KNOWN = Math.max(...SYNTAX.map(({ since }) => since));
 const MISTAKE = /^undefined: |^missing return|(declared|imported( as \S+)?) and not used|^too many errors/;
 
 /**
- * If go.mod names a Go that is newer than both the compiler and the table, returns the first error that it may accept.
+ * If go.mod names a Go that is newer than both the compiler and the table, returns the first error that may be valid
+ * code in that Go.
  */
 export function unknownSyntaxIn(
   errors: readonly Problem[],
@@ -70,7 +73,7 @@ export function newerSyntaxIn(
   return undefined;
 }
 
-/** Whether two names differ only in case, and in one missing, extra or wrong letter or two swapped ones. */
+/** Whether two names, ignoring case, differ by at most one missing, extra or wrong letter, or by two swapped ones. */
 function isTypo(name: string, known: string): boolean {
   const typed = name.toLowerCase();
   const meant = known.toLowerCase();
@@ -79,13 +82,17 @@ function isTypo(name: string, known: string): boolean {
   return distance(typed, meant) <= 1 || [...meant].some((_, i) => swappedAt(i) === typed);
 }
 
-/** Takes a name such as `sync.WaitGroup.Go`, and the members that its package or type does have. */
+/**
+ * Whether an unknown name such as `sync.WaitGroup.Go` may exist in a newer Go, and is not just a typo. `known` lists
+ * the members that its package or type does have.
+ */
 export function mayBeNewer({ name, known }: { name: string; known: readonly string[] }): boolean {
   return LOOKALIKES.test(name) || !known.some((each) => isTypo(name.split(".").at(-1)!, each));
 }
 
 /**
- * Whether a newer Go may have this package: a new folder in an existing one, unlike `fmtt`, or `rand` for `math/rand`.
+ * Whether a newer Go may have this package. Its parent folder must exist in the standard library, and its name must not
+ * look like a mistake, such as `fmtt`, or `rand` for `math/rand`.
  */
 export function mayBecomeStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
   const parent = join(root, "src", path, "..");

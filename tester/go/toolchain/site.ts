@@ -1,4 +1,7 @@
-/** Runs the tools of one Go build, which share its sandbox, its limits and its folder. */
+/**
+ * Runs the tools of one Go build (adapter, compiler, linker and vet). They share a `BuildSite`: the toolchain, a
+ * scratch folder, and a runner that applies the sandbox and the limits.
+ */
 import { join } from "node:path";
 import type { Problem } from "../../submission/compiler/problem";
 import type { ToolRunner } from "../../submission/language";

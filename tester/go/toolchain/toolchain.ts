@@ -1,5 +1,6 @@
 /**
- * Finds the installed Go toolchain. The `go` command builds only the standard library and the kit's packages.
+ * Finds the installed Go toolchain, and uses its `go` command to build the standard library, the kit's own packages and
+ * the adapter (the program that rewrites a submission). The `go` command never builds a submission.
  *
  * The kit obeys `GOTOOLCHAIN`, but not a go.mod, because a submission must not choose its compiler.
  */
@@ -84,7 +85,7 @@ function minorOf(version: string): number {
 
 /**
  * Returns the release that the user has pinned with `GOTOOLCHAIN`, without a suffix that would let a go.mod choose
- * another. A release that is too old for the kit serves other projects, so it is ignored.
+ * another. A release that is too old for the kit must have been pinned for other projects, so it is ignored.
  */
 async function readPinnedRelease(): Promise<string> {
   // Go answers exactly this command itself, without switching to another release.
@@ -114,6 +115,7 @@ export async function toolchain(): Promise<Toolchain> {
   return found;
 }
 
+/** Whether an import path has the form of a public standard package, unlike `internal/abi` or `cmd/go`. */
 export function isPublicPath(path: string): boolean {
   return /^[a-z][a-z0-9]*(\/[a-z0-9]+)*$/.test(path) && !/(^|\/)(cmd|internal|vendor|testdata|cgo)(\/|$)/.test(path);
 }
@@ -138,10 +140,16 @@ export function isOnLinux({ root }: Toolchain, name: string): boolean {
 /** A line of the import configuration that stands for a package that didn't compile. The tools take it as a comment. */
 const FAILED = "# failed";
 
-/** The import configurations so far, by Go and standard packages. Listing costs much even if it compiles nothing. */
+/**
+ * Caches the import configurations, keyed by toolchain and standard packages. `go list` is slow even if it compiles
+ * nothing.
+ */
 const listings = new Map<string, string>();
 
-/** A full disk may have kept a package from compiling, and Go may trim its cache at any time. */
+/**
+ * Whether a cached import configuration is still valid. A full disk may have prevented a package from compiling, and Go
+ * may trim its cache at any time.
+ */
 function isUsable(listing: string): boolean {
   return !listing.includes(FAILED) && (listing.match(/(?<==).+/g) ?? []).every((archive) => existsSync(archive));
 }
@@ -174,7 +182,7 @@ const UNOPTIMIZED = "-gcflags=all=-N -l -dwarf=false";
 let adapter: Promise<string> | undefined;
 
 /**
- * Returns the path of the adapter. It is built once for each version of its sources and of Go, and kept in Go's cache.
+ * Returns the path of the adapter. It is built once for each version of its sources and of Go, and saved in Go's cache.
  */
 export function builtAdapter(tools: Toolchain): Promise<string> {
   return (adapter ??= buildAdapter(tools).finally(() => (adapter = undefined)));

@@ -1,4 +1,7 @@
-/** Runs the checks of `go vet` that `go test` makes before it runs any test. */
+/**
+ * Runs the checks of `go vet` that `go test` makes before it runs any test. The findings become warnings: they cost no
+ * points, but would stop the student's own `go test`.
+ */
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { KitFault } from "../../base/fault";

@@ -1,7 +1,7 @@
 /**
- * Instruments a WebAssembly module to show which reads of the clock are the program's, and not the runtime's
- * (instrumented-copy.ts). Each function through which a program gets the time sets a new global. Go's memory, addresses
- * and logic are unchanged, so runs aren't affected.
+ * Patches a WebAssembly module so that the tester can tell the program's reads of the clock from those of Go's runtime,
+ * which instrumented-copy.ts needs. Each function through which a program gets the time sets a new exported global,
+ * `isTimeAsked`. Go's memory, addresses and logic are unchanged, so runs aren't affected.
  */
 import { ByteReader, HEADER_BYTES, SECTION } from "./module-bytes";
 

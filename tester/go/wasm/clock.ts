@@ -1,6 +1,6 @@
 /**
- * The clock of one Go server. Go manages its own timers, so the host only needs to wake the server when the first one
- * is due.
+ * The virtual clock of one Go server. Go manages its own timers, so the tester only needs to wake the server when the
+ * first one is due.
  */
 import { TIMER_MAX_MS, type WireField } from "../../engine/runtime/wire";
 
@@ -15,7 +15,7 @@ const DUE_MARGIN_NS = 100;
 export class GoClock {
   /** The time since the start of the run. It starts at 1, because Go treats 0 as a broken clock. */
   private nowNs = 1;
-  /** How far this clock is ahead of the run's clock, for example after an edit fires a timer early. */
+  /** How far this clock is ahead of the run's clock, for example after the tester has fired a timer early. */
   private aheadNs = 0;
   /** The time at which Go's earliest timer is due. */
   private dueNs = Infinity;

@@ -1,4 +1,7 @@
-/** The open files of a Go server, from one boot until it crashes. */
+/**
+ * The table of open file descriptors of one Go server, on top of its in-memory file system. It lasts from one boot
+ * until the server crashes.
+ */
 import { fail, FileSystem, type FileNode } from "./file-system";
 
 /** The descriptor of the root folder, from which Go opens every path. Lower descriptors are the standard streams. */

@@ -1,4 +1,7 @@
-/** WASI's file functions (https://github.com/WebAssembly/WASI, preview 1). Each returns 0 or an error number. */
+/**
+ * Implements WASI's file functions (https://github.com/WebAssembly/WASI, preview 1) for a Go server's WebAssembly
+ * module, on its in-memory file system. Each returns 0 or an error number.
+ */
 import { posix } from "node:path";
 import { ROOT, type Descriptors } from "./descriptors";
 import { fail, SystemCallError, type FileNode } from "./file-system";

@@ -1,6 +1,7 @@
 /**
- * Everything that a Go module can access: a clock, random bytes, the console, in-memory files, a fixed environment, and
- * the mailbox. Only the WASI functions that Go's runtime needs are implemented (https://github.com/WebAssembly/WASI,
+ * The functions that a Go server's WebAssembly module imports, and so everything that it can access: a clock, random
+ * bytes, the console, in-memory files, a fixed environment, and the kit's own calls for receiving events and reporting
+ * effects. Only the WASI functions that Go's runtime needs are implemented (https://github.com/WebAssembly/WASI,
  * preview 1).
  */
 import { ROOT, type Descriptors } from "./descriptors";
@@ -15,11 +16,13 @@ export interface BootState {
   /** The string arguments of the current event. */
   texts: readonly string[];
   /**
-   * Reads the clock, in nanoseconds from the start of the run. `isAsked` means that it is known to be for the program.
+   * Reads the clock, in nanoseconds from the start of the run. `isAsked` means that the read is known to come from the
+   * program, and not from Go's runtime.
    */
   readClockNs(isAsked: boolean): number;
   /** How far the server's wall clock is ahead of the run's, in nanoseconds. */
   readonly skewNs: number;
+  /** Returns this many seeded random bytes. */
   draw(bytes: number): Uint8Array;
   /** Writes to the console. Descriptor 2 is reserved for Go's runtime, and all of the submission's output goes to 1. */
   write(descriptor: number, bytes: Buffer): void;
@@ -47,7 +50,9 @@ export interface CallingInstance {
   /** The instance's memory. The buffer is replaced whenever the memory grows. */
   readonly bytes: Buffer;
   readonly words: DataView;
-  /** Only in a module with clock-notes.ts. */
+  /**
+   * 1 while the program, and not Go's runtime, reads the clock. Only a module that clock-notes.ts has patched has it.
+   */
   readonly isTimeAsked: { value: number } | undefined;
 }
 

@@ -1,12 +1,13 @@
 /**
- * Runs the instrumented build of a server beside the graded one. Go's runtime reads the clock and draws random numbers
- * for its own bookkeeping, and how often depends on the code, so a second build can't repeat a run by itself. The
- * graded instance therefore makes the run, and its instrumented copy repeats each step with the times and stalls that
- * the graded one got. The copy's notes count only as long as both have the same effects.
+ * Runs the instrumented build of a Go server beside the graded one, to learn which lines ran and which values they
+ * read. Go's runtime reads the clock and draws random numbers for its own bookkeeping, and how often depends on the
+ * code, so a second build can't repeat a run by itself. The graded instance therefore makes the run, and its
+ * instrumented copy repeats each step (one call into the module) with the times and stalls that the graded one got. The
+ * copy's reports count only as long as both have the same effects.
  *
  * A `select` with several ready cases draws from the same numbers as that bookkeeping, so each step of the copy begins
- * with the graded instance's state of them. The copy can still stray if the runtime draws more of them within the step,
- * or orders two goroutines differently. It also stops after `EFFECTS_MAX` effects.
+ * with the graded instance's random state. The copy can still diverge if the runtime draws more numbers within the
+ * step, or orders two goroutines differently. It also stops after `EFFECTS_MAX` effects.
  */
 import { Descriptors } from "./descriptors";
 import type { BootState } from "./imports";
@@ -24,7 +25,10 @@ interface Anchor {
 /** These effects hold addresses, which differ between the builds. */
 const WITH_ADDRESSES: readonly unknown[] = ["layout", "receiver", "goroutines"];
 
-/** More effects are a storm, which only repeats itself. Following it further would double a long wait. */
+/**
+ * A server with more effects is in a storm of messages, which only repeats itself. Following it further would double
+ * the time of an already slow run.
+ */
 const EFFECTS_MAX = 25_000;
 
 /** What the graded instance got and did in one step, in order. */
@@ -39,7 +43,9 @@ class StepScript {
 
 export class InstrumentedCopy implements BootState {
   readonly recorder: GoRecorder;
-  /** True once the instrumented copy has acted differently, or has done enough. It then stops. */
+  /**
+   * True once the instrumented copy has diverged from the graded instance, or has reached `EFFECTS_MAX`. It then stops.
+   */
   isLost = false;
   texts: readonly string[] = [];
   readonly files = new Descriptors();
@@ -62,7 +68,7 @@ export class InstrumentedCopy implements BootState {
     this.instance = instances.take(this);
   }
 
-  /** Returns a world for the graded instance that also writes the script. */
+  /** Returns a wrapper of the graded instance's `BootState` that also records its inputs and effects in the script. */
   watch(graded: BootState): BootState {
     return Object.assign(Object.create(graded) as BootState, {
       readClockNs: (isAsked: boolean) => {

@@ -1,9 +1,13 @@
-/** Finds leaked goroutines in the dump of a server that has come to rest. */
+/**
+ * Finds leaked goroutines after a run, in the goroutine dump of a Go server that has become idle. They become warnings.
+ */
 import { groupBy } from "../../base/group-by";
 import type { RunWarning } from "../../engine/runtime/mailbox";
 import { goroutinesIn, type Goroutine } from "./stacks";
 
-/** Fewer goroutines at one line may be a few for each peer or each term. */
+/**
+ * The least number of goroutines at one line that counts as a leak. Fewer may just be a few for each peer or each term.
+ */
 export const LEAKED_MIN = 25;
 
 const WAITS: Readonly<Record<string, string | undefined>> = {
@@ -15,7 +19,7 @@ const WAITS: Readonly<Record<string, string | undefined>> = {
   sleep: "in time.Sleep",
 };
 
-/** A goroutine in one of these waits may still be counting its attempts. */
+/** A goroutine in one of these waits may be in a retry loop that ends later. */
 const TIMED: readonly string[] = ["select", "sleep"];
 
 const IN_RPC = /^raftlab\/labrpc\./m;

@@ -1,4 +1,7 @@
-/** Finds the entries of a map in a module's memory. Since Go 1.24, it is a Swiss table (`internal/runtime/maps`). */
+/**
+ * Finds the entries of a Go map by reading a WebAssembly module's memory, so that a service's state can be shown
+ * without running Go code. Since Go 1.24, a map is a Swiss table (`internal/runtime/maps`).
+ */
 import { WORD_BYTES, type RuntimeType, type RuntimeTypes } from "./runtime-types";
 
 /** The offsets in `maps.Map` and `maps.table`. A map without a directory has a single group in its place. */

@@ -1,6 +1,8 @@
 /**
- * Follows a server's goroutines through the scheduling points that the build inserts
- * (inside/adapter/rewrite/stalls.go).
+ * Follows a Go server's goroutines through the scheduling points that the build inserts
+ * (inside/adapter/rewrite/stalls.go), such as locks and channel operations. It describes each segment, the code that a
+ * goroutine ran between two points, so that the tester can choose where to stall (delay) a goroutine, and can report
+ * that place.
  */
 import type { CodeSegment } from "../../engine/runtime/mailbox";
 

@@ -1,6 +1,6 @@
 /**
- * The messages between the host and a Go module. Each has a kind, up to three numbers, and some strings. The Go side is
- * in inside/.
+ * Encodes the events that the tester sends to a Go server's WebAssembly module, and decodes the effects that come back.
+ * Each has a kind, up to three numbers, and some strings. The Go side is in inside/.
  */
 import { parametersOf } from "../../engine/trace/method-calls";
 import type { MethodCall } from "../../engine/trace/replica-methods";
@@ -27,7 +27,7 @@ const EVENTS = [
   "unstall",
 ] as const;
 
-/** One call of the module's `step`. */
+/** An encoded event: the arguments of one call of the module's exported function `step`. */
 export interface GoStep {
   kind: number;
   numbers: readonly number[];

@@ -1,9 +1,11 @@
 /**
- * A realm for a Go submission: an instance of its WebAssembly module, with a virtual clock and seeded randomness.
+ * Runs one server or client of a Go submission in its realm: an isolated instance of its WebAssembly module, with a
+ * virtual clock and seeded randomness. The simulator delivers events to it, and collects its effects.
  *
- * An event ends when Go's runtime is about to sleep. The host then sets one timer, for the earliest of Go's timers.
+ * An event ends when Go's runtime is about to sleep. The host (the tester's side) then sets one timer, for the earliest
+ * of Go's timers.
  *
- * A server may wait while it holds its lock. `Start` then returns in a later event, and inside/guest/peek.go explains
+ * A server may wait while it holds its lock. `Start` then returns in a later event, and inside/realm/peek.go explains
  * what happens to `GetState`.
  */
 import { createHash } from "node:crypto";
@@ -52,7 +54,7 @@ const CHECK_EVERY_NS = 500_000_000;
  */
 const SKEW_MAX_NS = 1_000_000;
 
-/** The maximum number of characters kept from the runtime's output in one event. */
+/** The maximum number of characters retained from the runtime's output in one event. */
 const REPORT_MAX = 65_536;
 
 /** Thrown to abort an event whose effects far exceed any budget. */
@@ -158,7 +160,8 @@ class GoRealm implements Mailbox, BootState {
 
   collect(): Effect[] {
     const { effects: raw, state, failure } = this;
-    // Print `report` too: Go's builtin `println` writes to the runtime's descriptor, so its output ends up there.
+    // Print the runtime's output too: Go's builtin `println` writes to the runtime's descriptor, so its text ends up
+    // there.
     if (this.line !== "" || this.report !== "")
       raw.push(...this.prints([this.line, ...this.report.split("\n")].filter((line) => line !== "")));
     const timer = this.instance && this.clock.arm(this.waiting === 0 ? Infinity : CHECK_EVERY_NS);

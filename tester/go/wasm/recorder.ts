@@ -1,5 +1,6 @@
 /**
- * Collects the notes of an instrumented Go module (inside/probe/), in the form of `Inspected.ran` and
+ * Collects the notes of an instrumented Go module (inside/probe/): its reports of the branches that ran, the values
+ * that were read, and the waits. After each turn, it returns them as text, in the form of `Inspected.ran` and
  * `Inspected.probed`.
  */
 import type { GoProbe } from "./program";
@@ -22,7 +23,7 @@ export type NoteArguments = [kind: number, number: number, goroutine: number, ad
 const TURN_MAX = 2_000;
 
 export class GoRecorder {
-  /** True while the kit calls the submission with its locks opened (inside/guest/peek.go). */
+  /** True while the kit calls the submission with its locks forcibly released (inside/realm/peek.go). */
   isMuted = false;
   readonly waits: Waits;
   private readonly branches = new Set<number>();

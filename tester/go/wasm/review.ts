@@ -1,11 +1,10 @@
 /**
- * Examines a Go server or client after its run, for likely mistakes that cost no points. Nothing here reaches the
- * trace.
+ * Examines a Go server or client after its run, for likely mistakes that cost no points: leaked goroutines, and misused
+ * arguments or replies of a `Call`. The warnings go into the run's outcome, and never into the trace.
  *
- * The warnings are in the run's outcome instead. To notice changed arguments, a `Call` hashes them
- * (inside/codec/fingerprint.go), because encoding them twice would be slow and would allocate. The hash samples long
- * lists and knows only the size of a map, so it can miss a change. It is computed in every run, because any added Go
- * code can shift the schedule.
+ * To notice changed arguments, a `Call` hashes them (inside/codec/fingerprint.go), because encoding them twice would be
+ * slow and would allocate. The hash samples long lists and knows only the size of a map, so it can miss a change. It is
+ * computed in every run, because any added Go code can shift the schedule.
  */
 import type { RunWarning } from "../../engine/runtime/mailbox";
 import type { BootState } from "./imports";

@@ -35,7 +35,7 @@ const KINDS = [
 ] as const;
 const KIND_MASK = 31;
 
-/** The offsets in `abi.Type`. What is special to a kind follows it, in words. */
+/** The offsets in `abi.Type`. The fields that are specific to a kind of type start at `special`, one word each. */
 const TYPE = { size: 0, pointerBytes: 8, kind: 23, special: 48 };
 export const WORD_BYTES = 8;
 const FIELD_BYTES = 3 * WORD_BYTES;

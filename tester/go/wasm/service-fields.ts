@@ -1,4 +1,7 @@
-/** Reads the fields of a Go service from its memory, as text, with the contents of its maps. No Go code executes. */
+/**
+ * Reads the fields of a Go service from its WebAssembly memory, as text, with the contents of its maps, for the
+ * visualization of a run. No Go code executes, so the run isn't affected.
+ */
 import { findSlots, findSyncEntries, isSyncMap } from "./map-slots";
 import { RuntimeTypes, WORD_BYTES, type RuntimeType } from "./runtime-types";
 import { valueText } from "./values";
@@ -73,7 +76,7 @@ export class ServiceFields {
     return { at: type.isDirect ? at + WORD_BYTES : types.word(at + WORD_BYTES), type };
   }
 
-  /** Whether a type is a list of peers, or the like. */
+  /** Whether a type is a list of values that aren't shown, such as the peers' endpoints. */
   private isListOfHidden({ kind, elem }: RuntimeType): boolean {
     const item = kind === "slice" || kind === "array" ? this.types.at(elem) : undefined;
     return item !== undefined && !isShown(item.kind === "pointer" ? this.types.at(item.elem) : item);

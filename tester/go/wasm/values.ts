@@ -1,6 +1,6 @@
 /**
- * Reads a Go value from a module's memory, and writes it as a student would. No Go code executes, so the run isn't
- * affected.
+ * Reads a Go value from a WebAssembly module's memory, and formats it as a student would write it. No Go code executes,
+ * so the run isn't affected.
  */
 
 /** A Go type, as described by inside/adapter/rewrite/shapes.go. */

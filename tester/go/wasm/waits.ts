@@ -1,6 +1,7 @@
 /**
- * Follows where a server's goroutines wait, and who holds its locks. It writes the lines for waits in
- * `Inspected.probed`.
+ * Tracks where a Go server's goroutines wait, and which of them holds each lock, from the notes that an instrumented
+ * build reports. It writes the lines for waits in `Inspected.probed`, from which a report explains what a server was
+ * blocked on.
  *
  * If a program takes a lock in a way that has no note, such as `TryLock`, the lock's holder isn't named.
  */

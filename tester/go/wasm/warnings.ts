@@ -1,8 +1,8 @@
 /**
- * Renders a failure for Go: with Go's names, the run's warnings, and no advice about TypeScript.
+ * Rewords a failure message for a Go submission: with Go's names, the run's warnings, and no advice about TypeScript.
  *
- * The laws word their advice for TypeScript, and `Language.reword` translates it. go/wording.slow.test.ts checks the
- * result.
+ * The laws (the invariants that are checked against a trace) word their advice for TypeScript, and `Language.reword`
+ * translates it with these functions. go/wording.slow.test.ts checks the result.
  */
 import { nameIn, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import type { Reworded } from "../../submission/language";
@@ -36,7 +36,10 @@ const GO_NAMES: ReadonlyMap<string, string> = new Map([
 /** Matches a quoted value, which stays as it is, or else a word. */
 const WORD = /"(?:[^"\\]|\\.)*"|\w+/g;
 
-/** Renames what is written as code, such as `getState` or `kill()`, and the bare word `method`. */
+/**
+ * Replaces TypeScript names with Go's where they are written as code, such as `getState` or `kill()`. The name passed
+ * as `method` is replaced even as a bare word.
+ */
 export function withGoNames(text: string, method?: string): string {
   return text.replace(WORD, (word, at: number) => {
     const isCode = word === method || /[A-Z]/.test(word) || text[at + word.length] === "(";
@@ -44,7 +47,7 @@ export function withGoNames(text: string, method?: string): string {
   });
 }
 
-/** The starter's names that the skeletons don't simply export. */
+/** The TypeScript starter's names whose Go spelling isn't just the capitalized name. */
 const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ["persist", "persist"],
   ["readPersist", "readPersist"],
@@ -55,7 +58,7 @@ export function spelledInGo(code: string): string {
   return code.replace(/\w+/g, (name) => SPELLINGS.get(name) ?? name[0].toUpperCase() + name.slice(1));
 }
 
-/** Go has no exceptions, so a panic isn't said to be thrown. */
+/** Go has no exceptions, so the message for a panic must not say that something was thrown. */
 function whatHappened({ n, what, error }: Reworded, events: readonly TraceEvent[]): string {
   const event = events.at(n);
   if (error === undefined || event?.kind !== "throw" || event.error.how !== "throw") return what;
@@ -69,7 +72,7 @@ function whatHappened({ n, what, error }: Reworded, events: readonly TraceEvent[
 export function withGoWarnings<T extends Reworded>(violation: T, events: readonly TraceEvent[]): T {
   const warnings = events.filter((event) => event.kind === "log").filter(({ level }) => level === "warn");
   const doubts = warnings.filter(({ isDoubt }) => isDoubt);
-  // A doubt may cost the grade, so it comes first.
+  // A doubt is a warning that the kit may have caused the failure. It can withhold the grade, so it comes first.
   const texts = [...new Set([...doubts, ...warnings].map(({ text }) => text))].slice(0, WARNINGS_MAX);
   const what = whatHappened(violation, events);
   return {

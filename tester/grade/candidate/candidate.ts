@@ -1,7 +1,14 @@
+/**
+ * A candidate is a student's submission whose files have been copied to the grader's own folder, ready to be tested. It
+ * also records anything that prevents the tests from running.
+ */
 import type { ByLanguage } from "../../submission/languages";
 import type { LanguageId } from "../../submission/language-list";
 
-/** What is in doubt about an open submission. Unlike the reason, this is safe to tell the student. */
+/**
+ * What is in doubt about an open submission, one that gets no grade until the instructor settles a question about it.
+ * Unlike the full reason, which may name other students, this is safe to tell the student.
+ */
 export const OPEN_KINDS = ["unreadable", "files", "attempts", "author"] as const;
 export type OpenKind = (typeof OPEN_KINDS)[number];
 
@@ -12,13 +19,13 @@ export interface Candidate extends ByLanguage<string> {
   hash: string;
   /** The folder that holds exactly these files. */
   impl: string;
-  /** See `Grade.folder`. */
+  /** Where the files are in the student's repository. Absent for starter/, and if that isn't known. */
   folder?: string | undefined;
   /** Undefined for TypeScript. */
   language?: LanguageId | undefined;
   /** The student's dialect of Raft, if the course assigns them individually. */
   dialect?: string | undefined;
-  /** The protocol under its services, unless that is Raft. */
+  /** The protocol of the replica that the submission's services run on, unless that is Raft. */
   protocol?: string | undefined;
   /** Remarks about the files, such as which were ignored. */
   notes: string[];
@@ -26,10 +33,13 @@ export interface Candidate extends ByLanguage<string> {
   keepsOwnReplica?: boolean | undefined;
   /** Why the whole submission is rejected, as a sentence. */
   problem?: string | undefined;
-  /** Set if the submission is open in the ledger, so that no test runs. It says why, and what to do. */
+  /**
+   * Set if the instructor must settle a question about the submission before any test runs. It says why, and what to
+   * do.
+   */
   open?: string | undefined;
   openKind?: OpenKind | undefined;
-  /** See `LabGrade.objection`. */
+  /** With `open`, what is wrong with the upload itself. The student may see it. */
   objection?: string | undefined;
   /** Set if a machine error prevents grading. The sentence says what to do. */
   fault?: string | undefined;

@@ -1,4 +1,7 @@
-/** Copies a submission's graded files into a folder of the grader's own, where the tests run them. */
+/**
+ * Stages submissions: copies the files that count into a folder of the grader's own, where the tests run them. A staged
+ * submission is called a candidate.
+ */
 import { rmSync, writeFileSync } from "node:fs";
 import { join, dirname } from "node:path";
 import { few } from "../../base/text/few";
@@ -15,7 +18,9 @@ import { collectForLabs } from "./for-labs";
 import { hashOf, objectionToOnly, type SubmittedFile, type UploadPath } from "./submission";
 import { currentCourse } from "../../course/course";
 
-/** These errors stop a class, or incomplete copies would replace those that were graded. */
+/**
+ * These errors abort the grading of the whole class. Otherwise incomplete copies would replace those already graded.
+ */
 const NO_ROOM = ["ENOSPC", "EDQUOT", "EFBIG"];
 
 /** Empties `staging`, copies each submission's graded files into its own folder there, and returns the candidates. */
@@ -28,7 +33,7 @@ export function candidatesOf(
   rmSync(staging, { recursive: true, force: true });
   return submissions.map(({ name, path, open, openKind }) => {
     const candidate = candidateOf(name, path, join(staging, folderName(name)), labs, substitute, NO_ROOM);
-    // The ledger's reason may name other students, but what is wrong with the upload itself is the student's to know.
+    // The reason in `open` may name other students, so the student is told only what is wrong with the upload itself.
     const objection =
       (openKind === "unreadable" || openKind === "files") && objectionToOnly(collectForLabs(path, labs));
     return { ...candidate, open, openKind, objection: objection || undefined };
@@ -41,7 +46,7 @@ const IGNORED_MAX = 50;
  * Copies the files that these lab parts need from a folder or a zip into `impl`, and returns the candidate.
  *
  * @param substitute the course's own replica, which replaces the student's
- * @param fatal the codes of the errors in copying that are thrown, instead of becoming the candidate's fault
+ * @param fatalCodes the codes of the copy errors to throw. Any other system error becomes the candidate's `fault`.
  */
 export function candidateOf(
   name: string,

@@ -1,4 +1,7 @@
-/** The name of a submission's folder in a graded folder, today and in version 0.1. */
+/**
+ * Turns a submission's name into a folder name that is safe on every file system, for use in the grader's output
+ * folder. It also finds folders under the names that version 0.1 gave them.
+ */
 import { sha256 } from "../../base/platform/sha256";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,10 +1,12 @@
 /**
- * Decides which files of a submission some lab parts test, and in which protocol. A part that tests a replica names its
- * protocol. A service runs on whichever replica its own files import. Every command and every grader asks here.
+ * Decides which files of a submission to test for the given lab parts, and which consensus protocol they implement. A
+ * handout can have one starter folder per protocol (Raft, Paxos, VR). A lab part that tests a replica names its
+ * protocol. A service, such as the key-value store, runs on whichever replica its own files import. Every command and
+ * every grader uses this module.
  *
  * A setting or a flag for a service's protocol would have to agree with the handout, and a mismatch would give a
- * correct store 0 points. A token still names any protocol other than the course's, as in `px:3a/basic/1`, so it means
- * the same in every handout.
+ * correct store 0 points. A replay token still names any protocol other than the course's, as in `px:3a/basic/1`, so it
+ * means the same in every handout.
  *
  * Reconsider this if two protocols come to share their handlers' names. The starter would then have to declare its
  * protocol.
@@ -28,7 +30,7 @@ import { ownPath, specifiersIn } from "../../submission/imports";
 import { collectSubmission, type Submission, type SubmittedFile, type UploadPath } from "./submission";
 
 export interface SubmissionForLabs extends Submission {
-  /** The protocol under its services, unless that is Raft. */
+  /** The protocol of the replica that the submission's services run on, unless that is Raft. */
   protocol?: string | undefined;
   /** Set with `fault` if no one folder has the code of all these lab parts. */
   isSplit?: true;
@@ -42,7 +44,10 @@ const SPLIT = "The code for these lab parts is in different folders, so test and
 /** The protocol of a replica that has the handlers of no known one. */
 const UNKNOWN_PROTOCOL = "plain";
 
-/** The protocols whose starters are in subfolders of starter/. VR comes first, since its words include Paxos's. */
+/**
+ * The protocols whose starters are in subfolders of starter/. VR comes first, because a VR replica's code also contains
+ * the names of Paxos's handlers.
+ */
 const OTHERS = protocols.filter(({ replica }) => replica.file !== "raft.ts" && replica.handlers.length > 0);
 
 function isImported(wanted: string, files: readonly SubmittedFile[]): boolean {
@@ -79,7 +84,10 @@ function gapsLeft(submission: Submission, services: readonly string[]): number {
   return gapsIn(submission.files).filter(({ lab }) => counted.has(lab)).length;
 }
 
-/** A copy of a handout has a starter for each protocol. Returns the one in which the services have got furthest. */
+/**
+ * A copy of a handout has a starter for each protocol. Returns the one whose services have the fewest `todo` calls
+ * left.
+ */
 function furthest(services: readonly string[], collect: Collect): Submission {
   let best = collect(defaultProtocol());
   for (const { name } of OTHERS) {
@@ -95,7 +103,10 @@ function folderFor(labs: readonly string[], collect: Collect): Submission {
   return isFree ? furthest(labs, collect) : collect(protocolBuiltIn(labs) ?? defaultProtocol());
 }
 
-/** Whether a lab part's code is in another folder. Beside a protocol's own part, a service can't choose its starter. */
+/**
+ * Whether some lab part's code is in another folder than the chosen one. If any of the parts tests a protocol's
+ * replica, that protocol decides the folder for the services too.
+ */
 function isSplit(labs: readonly string[], chosen: Submission, collect: Collect): boolean {
   const isFree = labs.every(runsOnAnyReplica);
   return labs.some((lab) => {
@@ -104,6 +115,7 @@ function isSplit(labs: readonly string[], chosen: Submission, collect: Collect):
   });
 }
 
+/** Picks the starter folder that holds the code of these lab parts, and detects the protocol of its replica. */
 export function chooseForLabs(labs: readonly string[], collectAnew: Collect): SubmissionForLabs {
   const collected = new Map<string, Submission>();
   const collect: Collect = (protocol) => getOrInsert(collected, protocol, () => collectAnew(protocol));
@@ -121,7 +133,10 @@ export function collectForLabs(path: UploadPath, labs: readonly string[] = []): 
   return chooseForLabs(labs, (protocol) => collectSubmission(path, protocol, { looksForRivals: true }));
 }
 
-/** Returns the protocol that a submission brings to a lab part, or undefined if the part's own applies. */
+/**
+ * Returns the submission's own protocol if this lab part runs on any replica, or undefined if the part's protocol
+ * applies.
+ */
 export function protocolUnder(lab: string, { protocol }: Pick<SubmissionForLabs, "protocol">): string | undefined {
   return runsOnAnyReplica(lab) ? protocol : undefined;
 }

@@ -1,5 +1,7 @@
 /**
- * Finds a second version of the main file, which the student may have meant instead of the one that the rules select.
+ * Looks in a submission for a second version of its main file, such as `raft (1).ts` beside `raft.ts`. A rival is a
+ * version that the student may have meant instead of the selected one, so the instructor must decide. A spare is a
+ * version that is only mentioned in a note.
  */
 import { kitRoot } from "../../base/kit-root";
 import { withPlainLineEnds } from "../../base/text/decode";
@@ -51,7 +53,10 @@ function isUploadedMain(name: string): boolean {
 }
 
 export interface OtherVersions {
-  /** A copy or an upload of the main file, or an unused Raft in another folder. If there is no work, any Raft. */
+  /**
+   * A copy or a separate upload of the main file, or an unused Raft in another folder. If the main file is missing,
+   * empty or still the starter's, any other Raft counts.
+   */
   rival?: Path | undefined;
   /** An unused Raft beside the main file or beside starter/, such as a checkpoint. It is only reported. */
   spare?: Path | undefined;

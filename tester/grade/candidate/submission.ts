@@ -1,6 +1,7 @@
 /**
- * Collects the files to grade from a folder, an archive or separate uploads. tester/submission/ decides which files
- * count.
+ * Collects the files to grade from a student's upload: a folder, an archive (possibly nested) or separately uploaded
+ * files. It also notices a rival, a second version that the student may have meant. tester/submission/ decides which
+ * files count.
  */
 import { lstatSync } from "node:fs";
 import { join, basename, dirname } from "node:path";
@@ -55,7 +56,7 @@ export interface Submission extends FileSelection {
   routineNote?: string | undefined;
   /** The folder that holds the files. Absent for an archive, and if a name on disk differs. */
   folder?: string | undefined;
-  /** See `Grade.folder`. */
+  /** Where the files are in the student's repository. Absent for starter/, and if that isn't known. */
   ownFolder?: string | undefined;
   /** Set if the machine caused the problem, not the student. The sentence says what to do. */
   fault?: string | undefined;
@@ -65,11 +66,11 @@ export interface Submission extends FileSelection {
   instead?: "documents" | "other files" | undefined;
   /** A sentence, if the student may have meant other files than the selected ones. */
   doubt?: string | undefined;
-  /** A sentence that names another Raft, which raises no doubt. */
+  /** A sentence that names another Raft in the upload, which is not graded and doesn't hold up the grade. */
   spareNote?: string | undefined;
 }
 
-/** Returns a problem with a submission, rather than throwing it. */
+/** Calls `collect`. If it refuses the submission or can't read it, returns an empty submission with that problem. */
 function catchRefusal(collect: () => Submission): Submission {
   try {
     return collect();
@@ -88,6 +89,7 @@ function isArchive(file: Path): boolean {
   return archiveEnding(name) !== undefined && !isDocument(name);
 }
 
+/** Says what a submission holds instead of code, or returns undefined if it may hold code after all. */
 function insteadOfCode(tree: Tree, { files, isComplete }: Survey): Submission["instead"] {
   const texts = files.filter((file) => /\.txt$/i.test(file.at(-1)!)).slice(0, TEXTS_MAX);
   if (texts.some((file) => declaresRaft(textAt(tree, file)))) return undefined;
@@ -100,7 +102,10 @@ function insteadOfCode(tree: Tree, { files, isComplete }: Survey): Submission["i
   return names.length === 0 ? "documents" : "other files";
 }
 
-/** Treats a folder that can't be listed as empty, because the paths in feedback must never affect a grade. */
+/**
+ * Whether the folder has an entry with a matching name. A folder that can't be listed counts as empty, because this
+ * only decides the paths shown in feedback, which must never affect a grade.
+ */
 function hasName(tree: Tree, folder: Path, isWanted: (name: string) => boolean): boolean {
   try {
     return itemsOf(tree, folder).some(({ name }) => isWanted(name));
@@ -109,7 +114,10 @@ function hasName(tree: Tree, folder: Path, isWanted: (name: string) => boolean):
   }
 }
 
-/** Leaves out any folders around the repository. The result goes into commands, so an unusual name is dropped. */
+/**
+ * Returns the path of the graded files within the student's repository, without any folders around the repository. The
+ * result goes into shell commands, so an unusual name gives undefined.
+ */
 function folderInRepository(tree: Tree, folder: Path, files: readonly SubmittedFile[]): string | undefined {
   if (files.length === 0) return undefined;
   const hasPackages = languageOfFiles(files) !== undefined;
@@ -118,7 +126,7 @@ function folderInRepository(tree: Tree, folder: Path, files: readonly SubmittedF
     folder.findIndex((_, depth) => hasName(tree, folder.slice(0, depth), (name) => IN_REPOSITORY.test(name))),
     hasPackages ? folder.indexOf("src") : -1,
   ].find((depth) => depth >= 0);
-  // Loose files may go by their package's folder, which isn't in this one.
+  // Loose files may have been given their package's folder as a prefix, although that folder doesn't exist here.
   if (hasPackages && (top === undefined || hasName(tree, folder, isMainFile))) return ".";
   const path = top === undefined ? "starter" : folder.slice(top).join("/");
   return path !== "starter" && /^[\p{L}\w][\p{L}\w ./-]{0,99}$/u.test(path) ? path : undefined;
@@ -130,12 +138,13 @@ type Packed = Submission & { archive: string };
 class Collector {
   private opened = 0;
 
-  /** @param looksForRivals whether to look further once the rules have selected files */
+  /** @param looksForRivals whether to look for other versions of the code after the files have been selected */
   constructor(
     private readonly protocol: string,
     private readonly looksForRivals: boolean,
   ) {}
 
+  /** Collects the submission at this path. */
   at(path: UploadPath): Submission {
     if (typeof path !== "string") return this.from(new LooseFiles(path), 0);
     const found = lstatSync(pathOnDisk(path), { throwIfNoEntry: false });
@@ -219,8 +228,8 @@ class Collector {
   }
 
   /**
-   * Looks for other code in an archive beside the code. One in a repository is a leftover, unless the work is nowhere
-   * else.
+   * Looks for a different version of the code in an archive beside the selected files. An archive inside a repository
+   * or another archive is ignored as a leftover, unless the selected files contain no work.
    */
   private packedRival(tree: Tree, nesting: number, own: Submission): string | undefined {
     const names = tree

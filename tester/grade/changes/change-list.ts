@@ -1,8 +1,9 @@
 /**
- * Compares two gradings, and lists the students whose grade or files differ.
+ * Compares two gradings of a class, and lists the students whose grade or files differ, each with short clauses that
+ * say why, such as "new files".
  *
  * Each student appears once. The list doesn't guess what the instructor intended, so she can judge whether a change is
- * a slip or a decision.
+ * a mistake or a decision.
  */
 import { isDeepStrictEqual } from "node:util";
 import { counted } from "../../base/text/counted";
@@ -27,7 +28,7 @@ export interface Change {
   after?: number | undefined;
   /** Clauses that name the inputs that have changed. */
   inputs: string[];
-  /** Clauses about likely slips, guesses, and the student's cell in the gradebook. */
+  /** Clauses about likely mistakes in the inputs, guessed matches, and the student's cell in the gradebook. */
   notes: string[];
 }
 
@@ -37,7 +38,7 @@ export interface ChangeList {
   heading: string;
   /** Sentences about the whole class. */
   shared: string[];
-  /** Those with a new total come first. */
+  /** The students whose total changed come first. */
   changes: Change[];
   /**
    * The changes of a total that a student's own page may show. Each has all its clauses, even those that the whole
@@ -53,6 +54,7 @@ interface ListOptions {
   testsMax?: number;
 }
 
+/** Lists what changed since `before`. For a first grading, it lists the students whose grade is unusual in some way. */
 export function changeList(before: GradesFile | undefined, after: GradesFile, options: ListOptions = {}): ChangeList {
   const pairs = pairsOf(before, after).filter(({ was, is }) => [was, is].some(isOfInterest));
   const guesses = commonGuessesIn(pairs);
@@ -91,11 +93,15 @@ function headingOf(pairs: readonly Pair[], changes: readonly Change[]): string {
     : `${count} of ${counted(all, "grade")} ${count === 1 ? "changes" : "change"}`;
 }
 
-/** The maximum counts too, because a gradebook gets the share of it. */
+/**
+ * Whether the total changed. A new maximum counts too, because a gradebook receives the total as a share of the
+ * maximum.
+ */
 function hasNewTotal({ was, is }: Pair): boolean {
   return was?.points !== is?.points || (!!is?.points && sheetOf(was!.grade!).points !== sheetOf(is.grade!).points);
 }
 
+/** Whether the points changed while the submission's authors stayed the same. */
 function hasOwnNewTotal({ was, is }: Pair): boolean {
   const [old, now] = [was, is].map((each) => each?.grade?.students?.map(studentKey).join());
   return was?.points !== undefined && is?.points !== undefined && was.points !== is.points && old === now;

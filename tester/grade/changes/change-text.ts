@@ -1,4 +1,4 @@
-/** Puts a list of changes into words. The terminal and the class report share them. */
+/** Formats the list of grades that changed between two gradings, for the terminal and the class report. */
 import stringWidth from "string-width";
 import type { Change, ChangeList } from "./change-list";
 

@@ -1,4 +1,7 @@
-/** Lists the guesses that a grading has newly made about whose a submission or a row of the gradebook is. */
+/**
+ * The grader sometimes has to guess which student a submission or a row of the gradebook belongs to. This finds the
+ * guesses that are new since the previous grading, so that the list of changes can show them to the instructor.
+ */
 import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { fullLabelOf } from "../students/match/match";
@@ -30,7 +33,7 @@ function guessAbout(things: string, thing: string, reason: string): Guess {
   return { kind: `their ${things} by a guess, because ${reason}`, text: `gets ${thing} by a guess, because ${reason}` };
 }
 
-/** Fewer students than this keep their own lines. */
+/** How many students must share a remark before it is stated once for the class, instead of on each one's line. */
 export const SHARED_MIN = 3;
 
 /** Returns a sentence for each kind of guess that most of the students with a submission share, by that kind. */

@@ -1,4 +1,7 @@
-/** The changes that a graded folder remembers, so that a command that changes nothing doesn't erase them. */
+/**
+ * The most recent changes of grades, which are saved in the output folder. The reports can then still show them after a
+ * later command that changes nothing.
+ */
 import * as z from "zod";
 import { indexBy } from "../../base/group-by";
 import type { Grade } from "../result";
@@ -26,8 +29,8 @@ export const historySchema = z.object({
 export type History = z.infer<typeof historySchema>;
 
 /**
- * Whether `list` should replace `old`. A note that `old` already has isn't news, because a note on a student's cell is
- * repeated until the gradebook is exported again. An empty `old` is always replaced.
+ * Whether `list` should replace `old`. A note that `old` already has doesn't count, because a note on a student's cell
+ * is repeated until the gradebook is exported again. An empty `old` is always replaced.
  */
 function hasNews(list: ChangeList, old: ChangeList): boolean {
   const known = new Set([...old.shared, ...old.changes.flatMap(({ who, notes }) => notes.map((note) => who + note))]);

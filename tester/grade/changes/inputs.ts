@@ -1,4 +1,7 @@
-/** Names the inputs of a student's grade that are out of the ordinary, or that have changed. Each gets a clause. */
+/**
+ * Explains a student's grade in the list of changes between two gradings. Each input that is unusual or has changed
+ * (files, lateness, team, adjustments, test results) gets a short clause, such as "penalty: now 10%".
+ */
 import type { Adjustment } from "../../score/corrections";
 import { isSameAdjustment } from "../students/adjustments/adjustments-file";
 import { isOneOfSeveral, isWithheld, noGradeWords, rowProblemsOf, whyOpen, type Grade } from "../result";
@@ -56,7 +59,11 @@ export function hasNewFiles(was: Grade | undefined, is: Grade | undefined): bool
   return is !== undefined && !is.isAbsent && was?.submissionHash !== is.submissionHash;
 }
 
-/** @param testsMax how many tests to name in each lab part, if the files are the same */
+/**
+ * Returns a clause for each input of the student's grade that differs between two gradings.
+ *
+ * @param testsMax how many tests to name in each lab part, if the files are the same
+ */
 export function changedInputs(was: Standing | undefined, is: Standing, testsMax: number): string[] {
   const old = was?.grade;
   const now = is.grade;

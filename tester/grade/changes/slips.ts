@@ -1,4 +1,7 @@
-/** Notes the likely slips in a student's inputs. A note compares only two gradings, and never changes a grade. */
+/**
+ * Warns the instructor of likely slips (mistakes) in the inputs of a student's grade, such as an older attempt that has
+ * replaced a newer one. It compares only two gradings, and never changes a grade.
+ */
 import { areSame, isSameAdjustment } from "../students/adjustments/adjustments-file";
 import { hasSetTotal } from "../hand-graded";
 import type { Grade } from "../result";
@@ -6,7 +9,7 @@ import { isWaived } from "../students/missing-time";
 import { amountOf, hasNewFiles } from "./inputs";
 import type { Pair, Standing } from "./standing";
 
-/** A spreadsheet drops the seconds of a time that it saves again. */
+/** Returns the submission time in whole minutes, because a spreadsheet drops the seconds when it saves a file again. */
 function minuteOf({ times }: Grade): number {
   return times === undefined ? NaN : Math.floor(Date.parse(times.submitted) / 60_000);
 }

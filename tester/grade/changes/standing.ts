@@ -1,4 +1,7 @@
-/** What one grading gives each student, and who that student is in another grading. */
+/**
+ * Pairs up the students of two gradings of a class, so that their grades can be compared. A standing is what one
+ * grading gives one student: the grade, the total, and the deadline that applied.
+ */
 import { indexBy } from "../../base/group-by";
 import { hasTotal, type Grade, type GradesFile } from "../result";
 import { sheetOf } from "../sheet";
@@ -20,11 +23,11 @@ export interface Standing {
   /** Undefined if the student has no total. */
   points: number | undefined;
   late: LateRule | undefined;
-  /** The longest in the student's team, or "". */
+  /** The longest extension in the student's team, or "". */
   extension: string;
 }
 
-/** At least one of the two is set. */
+/** One student's standing in the earlier grading (`was`) and in the current one (`is`). At least one is set. */
 export interface Pair {
   was?: Standing | undefined;
   is?: Standing | undefined;
@@ -60,7 +63,10 @@ function standingsIn(file: GradesFile): Standing[] {
   ];
 }
 
-/** A merge takes its keys from the shards, so the rows are compared first. */
+/**
+ * Returns a function that finds a student's earlier standing. It matches rows by their contents first and by key
+ * second, because a merged grading takes its keys from its shards.
+ */
 function rowPairer(before: readonly Standing[], after: readonly Standing[]): (row: StudentRow) => Standing | undefined {
   const listed = (all: readonly Standing[]): StudentRow[] =>
     all.flatMap(({ row }) => (row?.listedBy.length ? row : []));
@@ -74,13 +80,13 @@ function rowPairer(before: readonly Standing[], after: readonly Standing[]): (ro
   };
 }
 
-/** Returns a pair for everyone in this grading, and then one for everyone whom it has lost. */
+/** Returns a pair for everyone in this grading, and then one for everyone who was only in the earlier one. */
 export function pairsOf(earlier: GradesFile | undefined, file: GradesFile): Pair[] {
   const after = standingsIn(file);
   const before = earlier === undefined ? [] : standingsIn(earlier);
   const earlierOf = rowPairer(before, after);
   const strays = new Map(before.filter(({ row }) => !row).map((each) => [each.label, each]));
-  // Without a table of students, a submission stood for its authors.
+  // In a grading without a table of students, a standing is a submission, so it is matched by the submission's name.
   const hadTable = before.some(({ row }) => row);
   const pairs = after.map((is) => {
     const own = is.row && earlierOf(is.row);
@@ -88,7 +94,7 @@ export function pairsOf(earlier: GradesFile | undefined, file: GradesFile): Pair
   });
   const paired = new Set(pairs.map(({ was }) => was));
   const names = new Set(file.grades.map(({ submission }) => submission));
-  // Such a submission has found its students, or counts for nobody.
+  // A submission that had no owner isn't gone if it still has a grade: it has been matched to students, or to nobody.
   const isClaimed = ({ row, label }: Standing): boolean => row === undefined && names.has(label);
   return [...pairs, ...before.filter((was) => !paired.has(was) && !isClaimed(was)).map((was) => ({ was }))];
 }

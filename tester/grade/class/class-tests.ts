@@ -1,4 +1,7 @@
-/** Runs a class's tests that have no result in the journal yet: in child processes, or on the workers of a queue. */
+/**
+ * Runs a class's tests, in child processes or on the workers of a queue. It skips each lab part whose result is already
+ * in the journal, the file in the output folder that records finished lab parts.
+ */
 import { join, resolve } from "node:path";
 import { counted } from "../../base/text/counted";
 import type { RegradeOptions } from "../folder/regrading";

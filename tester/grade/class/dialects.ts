@@ -1,7 +1,7 @@
 /**
- * Assigns each submission its student's dialect of Raft, as listed on the roster.
+ * Assigns each submission its student's dialect, a variant of Raft that the course may give to individual students.
  *
- * People can edit a roster, and the grader needs no second list.
+ * The dialects are listed on the roster, because people can edit a roster and the grader then needs no second list.
  */
 import { defaultProtocol } from "../../course/registry";
 import type { Candidate } from "../candidate/candidate";
@@ -28,7 +28,7 @@ function noDialect(name: string): string {
 /**
  * Adds each student's dialect to their submission. A team uses the dialect of its first member who has one.
  *
- * @param held the same submissions, with what the platform says about their authors
+ * @param handedIn the same submissions, with what the platform says about their authors
  */
 export function withDialects(
   candidates: readonly Candidate[],

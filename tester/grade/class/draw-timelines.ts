@@ -1,4 +1,7 @@
-/** Draws the timelines of a class's failed runs by repeating those runs, and reports the outcome. */
+/**
+ * Draws the timelines (HTML pages that show one run event by event) of a class's failed runs. Grading saves no traces,
+ * so each run is repeated from its token.
+ */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
@@ -28,7 +31,10 @@ import { withRunReport } from "../../explain/explain";
 import { timelineFor } from "../pages/markup";
 import { groupBy } from "../../base/group-by";
 
-/** Draws the missing timelines. Each run is repeated under the same conditions, and must fail in the same way. */
+/**
+ * Draws the missing timelines, and returns the exit code. Each run is repeated under the same conditions, and must fail
+ * in the same way.
+ */
 export async function drawTimelines(wanted: readonly WantedTimeline[], context: TimelineContext): Promise<number> {
   const { out, listener } = context;
   const missing = missingTimelines(wanted, out);
@@ -82,7 +88,7 @@ interface TimelineContext {
 interface ProgramContext extends TimelineContext {
   compiled?: Compiled;
   warm: WarmProcesses;
-  /** The results of {@link pageOf}, by lab part, reader and key. */
+  /** The cached results of {@link renderTimelinePage}, by lab part, reader and key. */
   pages: Map<string, string | undefined>;
 }
 
@@ -111,7 +117,10 @@ async function drawProgram(
   }
 }
 
-/** Returns the machine's error, if that is why the timeline is missing. Otherwise the failure didn't reproduce. */
+/**
+ * Draws and saves one timeline. Otherwise returns an object: with `fault` after an error of the machine or the kit, and
+ * empty if the failure didn't reproduce.
+ */
 async function makeTimeline(wanted: WantedTimeline, context: ProgramContext): Promise<"made" | { fault?: string }> {
   try {
     const key = `${wanted.lab} ${wanted.reader} ${wanted.key}`;
@@ -128,7 +137,10 @@ async function makeTimeline(wanted: WantedTimeline, context: ProgramContext): Pr
   }
 }
 
-/** Returns "" if the trace is too large, and undefined if the run doesn't fail in the same way. */
+/**
+ * Repeats the run and returns its page. Returns "" if the trace is too large, and undefined if the run doesn't fail in
+ * the same way.
+ */
 async function pageOf(wanted: WantedTimeline, context: ProgramContext): Promise<string | undefined> {
   const { out, confinement, signal } = context;
   const run = parseToken(wanted.token)!;
@@ -166,7 +178,7 @@ async function pageOf(wanted: WantedTimeline, context: ProgramContext): Promise<
     const explained = withRunReport(result);
     const code = codeLine(codeTextOf(explained));
     if (wanted.isCodeOnly) return code;
-    // Timelines in a grades folder show the code of each step, but not the whole files.
+    // Timelines in a grades folder show the code that ran at each point, but not the whole files.
     const page = pageOfRun({ ...explained, omitsFiles: true }, wanted.folder, parts, codeContextOf(explained));
     return page && timelineFor(wanted.reader, page) + code;
   } catch {

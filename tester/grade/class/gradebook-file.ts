@@ -1,4 +1,7 @@
-/** Reads the gradebook that `--gradebook` names, or the copy that a graded folder keeps. */
+/**
+ * Reads the gradebook, the table of grades exported from the course platform: the file that `--gradebook` names, or the
+ * copy saved in the output folder. It can also supply the class list, submission times and extensions.
+ */
 import { summaryOf, type GradebookOptions } from "../formats/gradebook";
 import { tellSummary, warnOfAll, type Listener } from "../listener";
 import { asRoster, openGradebook, type Gradebook, type GradebookRowOptions } from "../roster/gradebook-rows";
@@ -30,7 +33,7 @@ export function gradebookFrom(
   return table.book;
 }
 
-/** An error in these columns is reported later, when their times are read. */
+/** Returns the columns of times and extensions. An error in them is reported later, when their times are read. */
 function timeColumnsIn({ table }: Gradebook, reading: RosterOptions): Column[] {
   const times = orError(() => new RosterTimes(table, reading));
   return times instanceof TableError ? [] : times.columns;
@@ -45,8 +48,8 @@ export function listingOf(file: string, book: Gradebook, options: RosterOptions,
 }
 
 /**
- * Returns a gradebook's times and extensions by the signature of their rows. They count where the roster has none, so
- * an unreadable row keeps its error until a grade needs it.
+ * Returns a gradebook's times and extensions, keyed by each row's signature (the fields that identify its student).
+ * They count only where the roster has none, so an unreadable row's error is stored until a grade needs that row.
  */
 export function timesIn(
   { table, entries }: Gradebook,

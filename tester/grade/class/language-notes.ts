@@ -1,4 +1,7 @@
-/** Notes for the instructor about submissions that aren't in TypeScript. */
+/**
+ * Prints notes for the instructor about submissions that aren't in TypeScript: which edition (course and year) of the
+ * labs they follow, which compiler grades them, and which tests count.
+ */
 import { someNames } from "../intake/handed-in";
 import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
@@ -30,7 +33,7 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
   const groups = [...groupBy(notes, ({ note }) => note)].sort(([a], [b]) => (a < b ? -1 : 1));
   for (const [note, same] of groups) {
     listener.note(`${counted(same.length, "submission")} ${note}`);
-    // A skeleton decides what the tests accept, so a student might pose as a more lenient one.
+    // The edition's skeleton code decides what the tests accept, so a student might imitate a more lenient edition.
     if (groups.some(([, other]) => other.length > same.length))
       listener.note(
         `Check that your course allows this skeleton. It is used by ${someNames(same.map(({ name }) => name))}.`,
@@ -56,7 +59,10 @@ export function noteOwnReplicas(candidates: readonly Candidate[], listener: List
   );
 }
 
-/** Says so if older defaults count tests that the author of a submission in another language doesn't run. */
+/**
+ * Warns if the course's older defaults count tests that go beyond the original labs of a submission's language, which
+ * its author therefore doesn't run.
+ */
 export function noteOpenScope(candidates: readonly Candidate[], listener: Listener): void {
   const other = loadLanguages().find(({ id }) => candidates.some(({ language }) => language === id));
   const { scope: asked, gradedScope, chargesStalls } = currentCourse();

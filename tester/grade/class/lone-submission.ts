@@ -1,6 +1,6 @@
 /**
- * Gives `grade-one` what a class gets from its ledger and its roster: whether the upload can be judged, and the rest of
- * the sum.
+ * Helpers for `grade-one`, which grades a single upload, as in an autograder. Without a class's download and roster, it
+ * must work out for itself whether the upload can be graded, how late it is, and how the lab parts are weighted.
  */
 import { collectForLabs } from "../candidate/for-labs";
 import { objectionToOnly } from "../candidate/submission";
@@ -22,7 +22,8 @@ import { UsageError } from "../../base/usage-error";
 import { momentFrom } from "../time/parse-date";
 
 /**
- * Returns why `grade` would leave this upload open. The sentence concerns only the upload, so its author may see it.
+ * Returns why `raftlab grade` would withhold this upload's grade until the instructor decides. The sentence concerns
+ * only the upload, so its author may see it.
  */
 export function objectionToUpload(path: string, labs: readonly string[], listener: Listener): string | undefined {
   const contents = collectForLabs(path, labs);
@@ -79,10 +80,10 @@ interface SubmissionTime {
   extendedToMs?: number | undefined;
 }
 
-/** The file lists all earlier submissions with their results. */
+/** Gradescope's metadata can be large, because it lists all earlier submissions with their results. */
 const METADATA_BYTES_MAX = 256 * 1024 * 1024;
 
-/** Other times in a grading have whole seconds too. */
+/** A time in milliseconds, rounded down to whole seconds like the other times in a grading. */
 const instant = z.iso.datetime({ offset: true }).transform((text) => Math.floor(Date.parse(text) / 1_000) * 1_000);
 
 /** Instructors enter a due date to the minute, and it includes that whole minute, as it does on a roster. */

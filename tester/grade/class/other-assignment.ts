@@ -1,4 +1,7 @@
-/** Notices a download whose names say that it is for other lab parts than the graded ones. */
+/**
+ * Catches an instructor who grades the wrong download: its names mention other lab parts than the graded ones, such as
+ * "lab3" when 2A is graded.
+ */
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { partsInWords } from "../folder/one-assignment";
@@ -16,23 +19,30 @@ interface Assignment {
   gradebookColumn?: string | undefined;
 }
 
-/** Unless the platform names the assignment, it is the start that most names share. */
+/**
+ * Returns the assignment's title: the one that the platform gives, or else the prefix that most submissions' names
+ * share.
+ */
 function assignmentOf({ name, assignment, start = "" }: HandedIn): string {
   return assignment ?? (name.startsWith(start) ? start : "");
 }
 
-/** Whether the gradebook has a column for these lab parts, but another one would get the grades unasked. */
+/**
+ * Whether the gradebook has a column for the lab parts in `named`, but the grades would go into another column that the
+ * instructor didn't choose.
+ */
 function hasOwnColumn(named: readonly string[], { book, parts, gradebookColumn }: Assignment): boolean {
   if (book === undefined || gradebookColumn !== undefined) return false;
   const [filled, second] = targetsIn(book, parts, undefined);
   const isTheirs = (column: Column): boolean =>
     column !== filled.column && column.meaning === undefined && partsNamedBy(column, parts).join() === named.join();
-  // No option could confirm several columns.
+  // If several columns are filled, --gradebook-column couldn't confirm them, so the caller only warns.
   return second === undefined && book.table.columns.some(isTheirs);
 }
 
 /**
- * A course may number its labs anew, or keep one repository all term, so the names alone only get a warning.
+ * Warns of submissions whose names mention other lab parts. Names alone are no proof, because a course may renumber its
+ * labs or use one repository all term.
  *
  * @throws UsageError if the gradebook shows that they belong to another assignment
  */

@@ -1,6 +1,6 @@
 /**
- * The options that determine the grading plan, and `--replica`: the course's own Raft, which the students' services run
- * on.
+ * Turns a command's options into the grading plan, which lists the tests and seeds to run. Also loads `--replica`, the
+ * course's own Raft on which the students' services run.
  */
 import { counted } from "../../base/text/counted";
 import { typedText } from "../../base/typed-path";

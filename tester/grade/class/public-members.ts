@@ -1,4 +1,7 @@
-/** Finds the public members of a class in its source. This module loads the TypeScript compiler, which is slow. */
+/**
+ * Finds the public members of a TypeScript class in its source, for the course's own Raft that `--replica` names. This
+ * module loads the TypeScript compiler, which is slow.
+ */
 import ts from "typescript";
 
 type Member = ts.ClassElement | ts.ParameterDeclaration;
@@ -34,7 +37,10 @@ function isMethod(member: Member): boolean {
   );
 }
 
-/** Returns the public members in the form that `SubstituteFile` lists. An RPC handler counts as public. */
+/**
+ * Returns the public members in the form that `SubstituteFile` lists, such as `start()` or `static create()`. An RPC
+ * handler counts as public.
+ */
 export function publicMembers(text: string, className: string): string[] {
   const all = classesIn(ts.createSourceFile("substitute.ts", text, ts.ScriptTarget.Latest, true));
   const ancestry = ancestryOf(className, all);

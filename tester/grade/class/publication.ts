@@ -1,4 +1,8 @@
-/** Writes all outputs of a grades folder, and reports what it replaces. */
+/**
+ * The last stage of grading a class: writes all outputs into the grades folder (grades.json, CSV files, HTML pages, the
+ * filled gradebook, files for platforms). It backs up what it replaces, and tells the instructor what changed and how
+ * to publish the grades.
+ */
 import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { fillGradebook, type FilledGradebook } from "../formats/gradebook";
@@ -46,13 +50,13 @@ import { todayIn } from "../time/zone";
 interface PublishedContents {
   graded: GradesFile;
 
-  /** Set if the grades come from shards, so that the folder's last grades may have had others. */
+  /** Set if the grades are merged from shards. The folder's previous grades may then have come from other shards. */
   isMerge?: boolean;
   /** The grades that --compare names. */
   compared?: GradesFile | undefined;
   /** If absent, the folder's timelines stay as they are. */
   timelines?: readonly WantedTimeline[];
-  /** The pages that stay as they were sent, by path. */
+  /** The text of the student pages that must stay unchanged because they may have been sent, by path. */
   sent?: ReadonlyMap<string, string>;
 }
 
@@ -61,7 +65,7 @@ export interface WantedOutputs {
   options: Choices & { out: string; showHiddenRuns: boolean; canvas?: string };
   memory: RememberedOptions;
   context: FormatContext;
-  /** The export to fill in. Its students are in the grades' table. */
+  /** The gradebook export to fill in. Its students are already in the grades' table of students. */
   book: Gradebook | undefined;
 }
 
@@ -86,7 +90,8 @@ export class Publication {
   private readonly memory: RememberedOptions;
   private readonly listener: Listener;
   /**
-   * All outputs except the new pages and the folder's memory. Those need the timelines and the notices that come later.
+   * All outputs except the new pages and the file of saved options. Those need the timelines and the notices that come
+   * later.
    */
   private readonly files: ReadonlyMap<string, string>;
 
@@ -129,7 +134,7 @@ export class Publication {
 
   get exitCode(): number {
     const { absent = [], provenance } = this.graded;
-    // The submission that a student waits for may be in another shard.
+    // A student without a grade may be waiting for a submission in another shard, which isn't this grading's problem.
     const isWaiting = absent.some(
       ({ open, mayOwn }) => open !== undefined && (!provenance?.shard || mayOwn?.length === 0),
     );
@@ -344,7 +349,12 @@ function otherColumnIn(before: GradesFile | undefined, columns: readonly string[
   return [`The column was ${quotedList([...old])}, and is now ${quotedList(columns)}. Check that it is the right one.`];
 }
 
-/** @param list the comparison, unless it is the folder's list of changes */
+/**
+ * Returns the lines that `--compare` prints.
+ *
+ * @param list the changes since the compared grades, or undefined if they are already printed as the folder's own
+ * changes
+ */
 function comparisonLines(before: GradesFile, after: GradesFile, list: ChangeList | undefined): string[] {
   const ways = before.provenance && after.provenance ? waysToDiffer(before.provenance, after.provenance) : [];
   const lines = list === undefined ? [] : changeLines({ ...list, heading: `${list.heading} against --compare` });
@@ -355,7 +365,10 @@ export function pageOf({ submission }: Grade): string {
   return `${pageFolder("students", submission)}/index.html`;
 }
 
-/** With defaults before 0.6 there is no preview, so students see nothing of a lab part that wasn't run. */
+/**
+ * Whether students could tell from a skipped lab part that withheld results were bad. With the defaults before 0.6
+ * there is no preview, so they see nothing of a lab part that wasn't run.
+ */
 function revealsSkippedPart(grade: Grade, options: GradescopeOptions): boolean {
   const isWithheld = !options.showsPreview && visibilityOf(grade, options) !== "visible";
   return isWithheld && grade.labs.some(({ status }) => status === "not-run");

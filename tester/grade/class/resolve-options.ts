@@ -1,4 +1,7 @@
-/** Resolves a class's options from the command's own, the folder's saved ones and the course's settings. */
+/**
+ * Works out the options for grading a class. Those on the command line come first, then those saved in the output
+ * folder by earlier commands, then the course's settings. It also reads the roster and the gradebook that they name.
+ */
 import { labNames } from "../../course/registry";
 import { labsIn } from "../../course/choose-tests";
 import type { Confined } from "../../run/sandbox/choose-confinement";
@@ -41,9 +44,9 @@ export interface GradeOptions extends ExecutorOptions, MemoryAsked {
 export interface ResolvedOptions extends Omit<WantedOutputs, "book"> {
   /** The command's options, completed from the folder and the settings. */
   options: GradeOptions & Defaults;
-  /** The matches of this command alone. */
+  /** The `--match` options (which assign a submission to a student) on this command line. */
   typedMatches: readonly string[] | undefined;
-  /** Those that the folder hasn't saved yet. A saved one may name a student or a submission that is gone. */
+  /** The matches that the folder hasn't saved yet. A saved one may name a student or a submission that is gone. */
   newMatches: readonly string[] | undefined;
   past: EarlierGrading;
   /** The grades that --compare names. */
@@ -56,7 +59,7 @@ export interface ResolvedOptions extends Omit<WantedOutputs, "book"> {
   substitute: SubstituteReplica | undefined;
   /** The options that came from the folder. */
   reused: SavedOptions<GradeOptions>["reused"];
-  /** The last table of students. */
+  /** The table of students from the previous grading. */
   students: readonly StudentRow[];
   late: LateRule;
   /** How to read a table's times and teams. */
@@ -71,12 +74,22 @@ export interface Grading extends ResolvedOptions, WantedOutputs {
   roster: Roster | undefined;
 }
 
-/** Writes nothing. @param assignment what the download says about it @throws UsageError */
+/**
+ * Resolves the options, without writing anything.
+ *
+ * @param assignment what the download says about the assignment, such as its deadline
+ * @throws UsageError
+ */
 export function resolveOptions(typed: GradeOptions, assignment?: Assignment): Noticed<ResolvedOptions> {
   return noticing("grading", (listener) => completeOptions(typed, assignment, listener));
 }
 
-/** @param people the class, if the download lists it @throws UsageError */
+/**
+ * Reads the roster and the gradebook.
+ *
+ * @param people the class, if the download lists it
+ * @throws UsageError
+ */
 export function readTables(resolved: ResolvedOptions, people?: readonly ListedPerson[]): Noticed<Grading> {
   const { options, reading, hunt, labs, check, reused } = resolved;
   return noticing("class", (listener) => {

@@ -1,4 +1,4 @@
-/** The files that `grade-one` writes for a platform. */
+/** Writes the result files that `grade-one` produces for an autograding platform, such as Gradescope's results.json. */
 import { existsSync, lstatSync, rmSync } from "node:fs";
 import { canWrite, formatGrade, formatOf, type FormatContext, type FormatName } from "../formats/formats";
 import type { Grade } from "../result";
@@ -15,7 +15,7 @@ export class ResultFiles {
   private readonly beganAtMs = performance.now();
   private readonly files: readonly ResultTarget[];
 
-  /** @throws UsageError if a file can't be written */
+  /** Checks that the files can be created, before any test runs. @throws UsageError if a file can't be written */
   constructor(
     private readonly targets: readonly ResultTarget[],
     private readonly context: FormatContext,
@@ -27,7 +27,10 @@ export class ResultFiles {
     }
   }
 
-  /** Rewrites the files. One that a platform would take for a score exists only while there is a grade. */
+  /**
+   * Rewrites the files. If there is no grade and the platform would read the file as a score anyway, the file is
+   * removed.
+   */
   write(grade: Grade): void {
     for (const { format, file } of this.files) {
       if (canWrite(format, gradeForFormat(format, grade))) writeWhole(file, this.text(format, grade));
@@ -54,8 +57,8 @@ export class ResultFiles {
 
 /**
  * Returns the grade as this format reports it. Some platforms can't say "no grade", and show a student nothing without
- * a result file. But only the student can fix an open upload, so she has to hear of it. For these platforms, an open
- * upload counts as rejected, like code that doesn't compile.
+ * a result file. But only the student can fix an open upload (one that is unreadable or ambiguous), so she has to be
+ * told. For these platforms, an open upload counts as rejected, like code that doesn't compile.
  */
 function gradeForFormat(format: FormatName, grade: Grade): Grade {
   if (!formatOf(format).isAlwaysAScore) return grade;

@@ -1,4 +1,8 @@
-/** Applies a graded folder's adjustments to its stored results, owners and times. Nothing is run or matched again. */
+/**
+ * `raftlab grade` without a folder of submissions: applies the instructor's adjustments (manual changes to points) to
+ * the grades saved in the output folder, and rewrites the outputs. No test is run, and no submission is matched to a
+ * student again.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -114,13 +118,19 @@ function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): Remembere
   };
 }
 
-/** The export may be gone, or be the next lab's by now, so the folder's own copy is filled in again. */
+/**
+ * Chooses the gradebook export to fill in. Unless the command names one, it is the folder's saved copy, because the
+ * original file may be gone or may have been replaced by the next lab's.
+ */
 function exportFor({ out, gradebook, forget }: AdjustOptions, { written, memory }: EarlierGrading): ExportSource {
   if (gradebook !== undefined || forget?.includes("gradebook")) return { file: gradebook };
   return memory!.exported === undefined ? { file: ownGradebook(out, written) } : { text: memory!.exported };
 }
 
-/** A folder remembers this as an option only if it didn't come from the settings. */
+/**
+ * Whether the course's settings at the time showed hidden runs. The folder saves this as an option only if it didn't
+ * come from the settings.
+ */
 function showedHiddenRuns({ provenance }: GradesFile): boolean {
   const pages = z.object({ showHiddenRuns: z.literal(true) });
   return z.object({ grading: z.object({ pages }) }).safeParse(provenance?.settings).success;

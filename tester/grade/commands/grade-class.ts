@@ -1,4 +1,7 @@
-/** Grades a class in six stages: download → ledger → plan → results → grades → outputs. */
+/**
+ * `raftlab grade`: grades a class in six stages. It opens the download, builds the ledger (what becomes of each
+ * submitted file), plans the work, runs the tests, computes the grades, and writes the outputs.
+ */
 import { isWithin } from "../../base/real-path";
 import { EXIT, worstExitCode } from "../../run/outcome";
 import { verifySample } from "../class/class-tests";
@@ -111,7 +114,7 @@ function directoryOf({ roster, book }: Grading): Directory<Person> {
   return new Directory([...(roster?.students ?? []), ...(book?.entries.map(({ person }) => person) ?? [])]);
 }
 
-/** A new folder continues the one that it is compared with. */
+/** Returns the previous grading. For a new output folder, that is the one that `--compare` names. */
 function lastGradingOf({ past: { before }, compared, options }: Grading, scratch: string): LastGrading {
   const { out, compare = out } = options;
   return { folder: before ? out : compare, graded: before ?? compared, scratch };

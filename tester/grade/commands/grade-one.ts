@@ -1,4 +1,6 @@
-/** Grades one submission, and updates the platform's result files as it goes. */
+/**
+ * `raftlab grade-one`: grades one submission, as in an autograder, and updates the platform's result files as it goes.
+ */
 import { statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { labWithoutHiddenTests } from "../hidden";
@@ -65,7 +67,7 @@ export async function gradeOne(
     const objection = objectionToUpload(path, labs, listener);
     const open = objection && `${objection} ${RESUBMIT}`;
     if (open !== undefined) listener.note(open);
-    // No instructor stands between the platform and the student, so any file that can say "no grade" also says why.
+    // The student reads the result directly, without an instructor, so any file that can say "no grade" also says why.
     const candidate = open === undefined ? staged : { ...staged, open, notes: [open, ...staged.notes] };
     const own = { ...plan, labs: plan.labs.map((lab) => planFor(candidate, lab)) };
     const session = new SingleGrading(candidate, own, (grade) => files.write(complete(grade)), scratch, listener);

@@ -1,4 +1,7 @@
-/** Combines the graded folders of shards into the folder of the whole class. */
+/**
+ * `raftlab merge`: combines several output folders into one for the whole class. Each holds the grades of a shard (a
+ * slice of the class graded separately) or of a section with its own roster.
+ */
 import { join, basename } from "node:path";
 import { namesIn } from "../../base/disk";
 import { realPath } from "../../base/real-path";
@@ -45,6 +48,7 @@ export interface MergeOptions {
   allowMissing?: boolean;
 }
 
+/** Merges `folders` into `options.out`, and returns the exit code. */
 export function mergeFolders(folders: readonly string[], options: MergeOptions, plain: Listener): number {
   const { out, env = {}, showHiddenRuns: showHidden = false } = options;
   const past = pastOf(out, noListener);
@@ -93,7 +97,10 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   }
 }
 
-/** No section's roster lists the class, so a later grading must name one. A match counts only with its grade. */
+/**
+ * Adapts a section's folder for merging. Its roster is dropped, because it doesn't list the whole class, so a later
+ * grading must name one. A `--match` is dropped if another section grades that submission.
+ */
 function asSection(shard: Shard, { folder, ...share }: Share): Shard {
   const { choices, cautions } = shard.memory!;
   const submissions = share.provenance!.submissions.map(({ name }) => name);
@@ -146,7 +153,10 @@ function withStudents(
   return { format: "raftlab/grades/1", ...merged, absent, students };
 }
 
-/** A command in the merged folder may have chosen a newer export, or corrected a match. */
+/**
+ * Reports the options that the merge overwrites. An earlier command in the merged folder may have chosen a newer
+ * export, or corrected a match.
+ */
 function tellReplacedOptions(own: Choices, merged: Choices, listener: Listener): void {
   const [before, after] = [own, merged].map((choices) => argumentsOf(choices).map((words) => words.join(" ")));
   const replaced = before.filter((option) => !after.includes(option));

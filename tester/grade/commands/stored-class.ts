@@ -1,4 +1,7 @@
-/** Prepares the outputs and the gradebook for a command that works from stored grades, without a download or a plan. */
+/**
+ * Helpers for the commands that work from saved grades and run no tests (adjusting and merging): they choose the
+ * outputs to write, and read the gradebook to fill in.
+ */
 import { isFile } from "../../base/disk";
 import type { RememberedOptions } from "../folder/memory-file";
 import { contextFor } from "../formats/formats";
@@ -33,7 +36,7 @@ export function wantedBy(
   return { options, memory, context };
 }
 
-/** An export's path, or the text that a folder has kept of it. */
+/** The path of a gradebook export, or the text of the copy that the output folder has saved. */
 export type ExportSource = { file: string | undefined } | { text: string };
 
 /** Reads a gradebook, if there is one, and joins its students into the grades' table. @throws UsageError */
@@ -55,7 +58,7 @@ export function withGradebook(
     stored.students === undefined
       ? withFirstMatch(stored, book.entries, new Confirmed(choices.match))
       : withExport(stored, book.entries);
-  // The folder's own copy of the export says nothing new.
+  // Warnings about the folder's saved copy of the export were already shown by the grading that saved it.
   if ("text" in source) return { graded, book };
   for (const caution of cautions) warnOf(caution, listener);
   return { graded: withDisputes(graded, book), book };

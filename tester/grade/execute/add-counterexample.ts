@@ -1,12 +1,13 @@
 /**
- * Adds a counterexample to a graded lab part. It has a child process of its own, so it can't affect a graded run.
+ * Shrinks a graded lab part's failure to a counterexample: a short list of steps that fails in the same way on a public
+ * seed, so that the student can replay it. The search has a child process of its own, so it can't affect a graded run.
  *
  * The search runs in the grade's sandbox. Its budget counts events rather than time, so every machine finds the same
  * counterexample. The student can go on from there with `raftlab shrink`. `grade-one` starts the search after it has
  * written its result files, but before it prints results.
  *
  * There is no counterexample if the search meets an error or a limit, if no list of steps fails with a public seed, or
- * if the token is too long.
+ * if the replay token is too long.
  */
 import { GivenUp } from "../../base/fault";
 import { cutShown, shownLine } from "../../base/text/shown";
@@ -24,7 +25,10 @@ import type { GradedCounterexample, LabGrade } from "../result";
 import type { UnitConditions } from "./unit";
 import { methodName } from "../../engine/trace/event";
 
-/** The budget of a lab part, in events of TypeScript. An event in a slower language counts as several. */
+/**
+ * The search budget for a lab part, in simulated events of a TypeScript program. An event in a slower language counts
+ * as several.
+ */
 const WORK_MAX = 150_000;
 
 /** A command must fit into the 8,191 characters of Windows' cmd.exe, with the paths that npx adds. */
@@ -80,7 +84,10 @@ async function shrinkFirst(
   return lab;
 }
 
-/** Every step must apply on a public seed. A skipped one could carry text from the hidden run. */
+/**
+ * Returns the counterexample as the student gets it, or undefined if it can't be handed out. Every step must apply on a
+ * public seed, because a skipped one could carry text from the hidden run.
+ */
 function forHandingOver({
   isPublic,
   list,

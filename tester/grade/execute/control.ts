@@ -2,12 +2,12 @@
  * A control run checks that this machine can grade, by grading a correct program whose trace is known. One comes first,
  * and another follows each failure that the machine may have caused.
  *
- * A self-test vouches only for the lines that it runs. So the control takes a submission's whole path, through the same
- * functions and the same folder.
+ * A self-test vouches only for the code that it runs. So the control program takes the same path as a submission,
+ * through the same functions and the same folder.
  *
- * One control vouches for a whole lab part, since one for each test would triple the cost of a memory bomb. A failed
- * control stops the grading. If it only marked single submissions, the result would look like a grading that had
- * worked.
+ * One control run covers a whole lab part, since one for each test would triple the cost of a submission that exhausts
+ * memory. A failed control run stops the grading. If it only marked single submissions, the result would look like a
+ * grading that had worked.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
@@ -99,8 +99,8 @@ function stageControl(scratch: string, texts: Readonly<Record<string, string>>):
 }
 
 /**
- * Prepares quick starts of the sandboxed children. The type check's cache gets the code that checking the control
- * program uses.
+ * Fills the caches that let sandboxed child processes start quickly. The type checker's cache is filled by checking the
+ * control program.
  */
 function fillCaches({ impl }: Staged, { sandbox, limits }: Confinement): void {
   if (sandbox.kind === "none") return;

@@ -1,3 +1,6 @@
+/**
+ * A submission's partial grade, which `grade-one` writes out after each test in case the platform kills the process.
+ */
 import type { Candidate } from "../candidate/candidate";
 import type { GradingPlan } from "../plan";
 import type { Grade, LabGrade, TestGrade } from "../result";

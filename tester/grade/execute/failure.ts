@@ -1,6 +1,7 @@
 /**
- * Explains failed tests. Diagnosis takes an eighth of the CPU time needed to grade a class, so long traces go to worker
- * threads. Otherwise every submission's child processes would sit idle while they waited for their next run.
+ * Builds the failure message and diagnosis that a grade stores for each failed test. Diagnosis takes an eighth of the
+ * CPU time needed to grade a class, so long traces go to worker threads. Otherwise every submission's child processes
+ * would sit idle while they waited for their next run.
  */
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import type { CodeContext } from "../../report/code-context";
@@ -77,7 +78,7 @@ const LONG_TRACE = 50_000;
  */
 const idle: Worker[] = [];
 
-/** Calls {@link failureOf}, in a worker thread if the trace is long. */
+/** Calls {@link explainFailure}, in a worker thread if the trace is long. */
 export async function failureInThread(result: ScenarioResult, sources: string): Promise<TestGrade["failure"]> {
   if ((result.trace?.length ?? 0) < LONG_TRACE) return failureOf(result, sources);
   try {
@@ -94,7 +95,10 @@ export async function failureInThread(result: ScenarioResult, sources: string): 
   }
 }
 
-/** Repeats the first failure of each law, if its trace was too long to keep. It prefers a public one. */
+/**
+ * For each broken law (invariant), repeats one failing run to get its trace, if that was dropped as too long. It
+ * prefers a run that the student may see.
+ */
 export async function withFirstTraces(suite: SuiteResult, { tests }: LabPlan, runner: Runner): Promise<SuiteResult> {
   const isOpen = ({ scenario, shown }: ScenarioResult): boolean =>
     tests.some(
@@ -111,13 +115,13 @@ export async function withFirstTraces(suite: SuiteResult, { tests }: LabPlan, ru
   return { ...suite, scenarios };
 }
 
-/** The verdict stands if the run can't be repeated. */
+/** Repeats a run to get its trace. The result is unchanged if the run can't be repeated. */
 async function withTrace(result: ScenarioResult, runner: Runner): Promise<ScenarioResult> {
   const { lab, scenario, seed, edits, traceHash } = result.shown!;
   const run = { lab, scenario, seed, edits, traceMax: GRADED_TRACE_MAX };
   try {
     const { outcome, trace, traceExceeds, beginning } = await runner.run({ ...run, trace: "unless passed" });
-    // A diagnosis is cached for its outcome, and the earlier one was made without the trace.
+    // Diagnoses are cached by outcome object, and the earlier one was made without the trace, so the outcome is copied.
     return outcome.traceHash === traceHash
       ? { ...result, shown: { ...result.shown! }, trace, traceExceeds, beginning }
       : result;

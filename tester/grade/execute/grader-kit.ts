@@ -1,5 +1,6 @@
 /**
- * Identifies the kit for grading, with separate hashes for the code that judges and the code that explains failures.
+ * Identifies the version of raftlab (the kit) that produces a grade, so that saved results are reused only with the
+ * same code. The code that judges and the code that explains failures have separate hashes.
  */
 import { kitHashes, kitIdentity, labHashes } from "../../run/kit-identity";
 import type { KitIdentity } from "../../run/result";

@@ -1,6 +1,6 @@
 /**
- * Grades each submission's lab parts in order, and reuses results from the journal. `verify` grades a sample again
- * without it.
+ * The grading loop: grades each submission's lab parts in order, and reuses results from the journal, the file of
+ * finished lab parts. `verifyByRegrading` grades a sample again without the journal.
  */
 import { indexBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
@@ -17,6 +17,7 @@ import { failingRuns, withMessages, type EarlierResult } from "./reuse";
 import { labName } from "../../report/terminal/test-lines";
 import { isDeepStrictEqual } from "node:util";
 
+/** A finished lab part: its result, its cost, and the hashes of its program. */
 export type Done = Pick<Unit, "result" | "cost" | "program">;
 
 export interface GraderContext {
@@ -34,7 +35,7 @@ export interface GraderContext {
    */
   execute(candidate: Candidate, lab: LabPlan, earlier: readonly EarlierResult[]): Promise<Done | undefined>;
   signal: AbortSignal;
-  /** Called when a lab part is done. `isOld` means that the result came from the journal. */
+  /** Called when a lab part is done. */
   done(unit: Unit, isOld: boolean): void;
 }
 
@@ -190,7 +191,10 @@ class GradingState {
   }
 }
 
-/** Returns the SHA-256, in hex, of everything besides the submission that a lab part's result depends on. */
+/**
+ * Returns the "ground hash": the SHA-256, in hex, of everything besides the submission that a lab part's result depends
+ * on.
+ */
 export function groundHashOf(kit: GraderKit, lab: LabPlan, versions: ByLanguage<string>): string {
   return sha256([`${groundOf(kit, lab.lab)}\n${planHash(lab)}${versionsIn(versions).join()}`]);
 }

@@ -1,6 +1,7 @@
 /**
- * The grading journal, with one line for each lab part of each submission. A result from a file or from another machine
- * is checked against its plan when it is read.
+ * The grading journal: a file with one line (a `Unit`) for each finished lab part of each submission, so that a later
+ * command can resume or reuse the work. A result from a file or from another machine is checked against its plan when
+ * it is read.
  */
 import { indexBy } from "../../base/group-by";
 import { Journal } from "../../base/journal";
@@ -17,6 +18,7 @@ import { earnedBySeeds } from "../../score/test-score";
 
 type UnitKey = Pick<Unit, "submission" | "submissionHash" | "groundHash"> & { lab: string };
 
+/** What the journal's lines are checked against. */
 export interface Ground {
   /**
    * This grading's plans, by `groundHash`. Journal lines for other plans, such as an older kit's, may list different
@@ -65,7 +67,7 @@ export class GradeJournal {
    * Adds the results in another folder's journal, without changing that file. A line that can't be used is left out, so
    * that its lab part is graded again.
    *
-   * @param ground if given, only results for its plans are added
+   * @param expected if given, only results for its plans are added
    */
   takeOver(file: string, ground?: Ground): void {
     const lines = withFile(file, () => readTextOrEmpty(file)).split("\n");

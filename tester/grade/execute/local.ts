@@ -1,4 +1,7 @@
-/** Grades lab parts on this machine. */
+/**
+ * Grades lab parts on this machine. Each submission first passes the gate, which compiles and checks it. Control runs
+ * of a known correct program make sure that the machine itself isn't at fault.
+ */
 import { tmpdir } from "node:os";
 import { dirname } from "node:path";
 import { gapInProtocol } from "../candidate/for-labs";
@@ -26,7 +29,7 @@ import { controlReasonForProblems, ControlRuns } from "./control";
 /** The number of compiled programs to cache. Normally only a long-running worker reaches this limit. */
 const GATES_KEPT = 64;
 
-/** Grades lab parts in child processes. It compiles and checks a submission once for each role. */
+/** Grades lab parts in child processes. It compiles and checks a submission once for each role (replica or service). */
 export class LocalExecutor {
   private readonly gates = new Map<string, Promise<Gated>>();
   private readonly children: WaitingChildren;

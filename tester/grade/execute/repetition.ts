@@ -1,6 +1,6 @@
 /**
- * Repeats a few runs of a lab part, and compares the traces. The process for that has executed nothing but the
- * submission's earlier repeated runs.
+ * Checks that a submission is deterministic: repeats a few runs of a lab part in a separate process, and compares the
+ * traces. That process has executed nothing but the submission's earlier repeated runs.
  *
  * A run should depend only on its seed, but a program can detect what its process ran before. For example, the maximum
  * recursion depth depends on which functions V8 has optimized. Repeating runs ensures that such a program gains
@@ -44,6 +44,7 @@ export function dependsOnMachine({ isUnrepeatable, note = "" }: TestGrade): bool
 export interface Repetition {
   /** For each scenario, the run whose result differed. */
   otherwise: ReadonlyMap<string, RunOutcome>;
+  /** The scenarios with a repeated run that was killed, so that it couldn't be compared. */
   unfinished: ReadonlySet<string>;
   cpuMs: number;
 }

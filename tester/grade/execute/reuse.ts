@@ -5,7 +5,8 @@
  * With reuse, a change to server.ts doesn't rerun the Raft labs, which take more than half of the time. Reuse has two
  * limits:
  *
- * - Under the scale, a failed lab part is kept whole or not at all, because its spare seeds depend on all its tests.
+ * - With `safetyCap: "scale"`, a failed lab part is reused whole or not at all, because the extra (spare) seeds that
+ * each test runs depend on all its tests.
  * - If the sources differ and a passing run printed a source position, its whole lab part runs again.
  */
 import type { Program } from "../../engine/runtime/program";
@@ -88,7 +89,7 @@ export function failingRuns(result: LabGrade, plan: LabPlan): LabPlan {
   return { ...plan, tests, toShrink: testsToShrink(result) };
 }
 
-/** Returns `kept`, with each failure replaced by the one in `again` if both are for the same run and the same law. */
+/** Returns `saved`, with each failure replaced by the one in `rerun` if both are for the same run and the same law. */
 export function withMessages(kept: LabGrade, again: LabGrade): LabGrade {
   const tests = kept.tests.map((test) => {
     const failure = again.tests.find((each) => each.scenario === test.scenario && hasDiagnosis(each))?.failure;

@@ -48,6 +48,7 @@ function doubtAbout({ runs, lacks }: ScenarioResult): string | undefined {
   return runs.find(({ verdict }) => verdict === "unknown")?.reason ?? OUT_OF_TIME;
 }
 
+/** Counts the test's public (not hidden) seeds, and how many of them passed. */
 function openSeedsIn(runs: readonly RunOutcome[], test: PlannedTest): TestGrade["openSeeds"] {
   const { seeds, afterFailure } = scheduleOf(test);
   // The seed that follows a failure is left out, since its presence would reveal that failure.

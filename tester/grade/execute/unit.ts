@@ -1,3 +1,7 @@
+/**
+ * Grades one unit of work, which is one lab part of one compiled submission: runs its tests, checks that the runs are
+ * repeatable, and scores the result. It also builds the results of lab parts that can't be graded.
+ */
 import { GivenUp, KitFault } from "../../base/fault";
 import { indexBy } from "../../base/group-by";
 import { sumBy } from "../../base/sum";
@@ -45,7 +49,10 @@ export interface UnitConditions {
 export interface UnitRun {
   result: LabGrade;
   cost: Unit["cost"];
-  /** Set if the machine may have caused lost points. The result then counts only after a control run has passed. */
+  /**
+   * Set if the machine may have caused lost points. The result then counts only after a control run, of a known correct
+   * program, has passed.
+   */
   controlReason?: ControlReason | undefined;
   /** True if a passing run printed a file name and line number, so that its trace depends on the source's layout. */
   logsLines?: true | undefined;
@@ -66,7 +73,10 @@ export async function runUnit(
 ): Promise<UnitRun | undefined> {
   const beganAtMs = performance.now();
   let cpuMs = 0;
-  /** A quick pass uses shared realms, and hashes only the runs that will be repeated. */
+  /**
+   * The first pass is a quick one: its runs share realms (JavaScript contexts), and only those that will be repeated
+   * are hashed.
+   */
   let isQuick = true;
   for (let attempts = 1; ; attempts++) {
     const needsHash = isQuick ? plannedSample(lab, compiledHash(gated)) : undefined;
@@ -83,8 +93,8 @@ export async function runUnit(
     const runs = suite.scenarios.flatMap((scenario) => scenario.runs);
     cpuMs += sumBy(runs, (run) => run.cpuMs) + repetition.cpuMs;
     if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
-    // A program that behaves differently in shared realms must not get the better of two results for each run. And if
-    // it depends on the machine, each test needs a run with a hash. So nothing counts that the quick pass has found.
+    // Discard the quick pass and start over. A program that behaves differently in shared realms must not get the
+    // better of two results for each run. And if it depends on the machine, each test needs a run with a hash.
     if (isQuick && (isMixed || !hasRepeatedAll(repetition))) {
       isQuick = false;
       attempts--;
@@ -170,7 +180,10 @@ function withBuildNotes(grade: LabGrade, { warnings = [] }: Program): LabGrade {
   return notes.length === 0 ? grade : { ...grade, notes };
 }
 
-/** Withholds a service's grade if the kit may have caused a failure that costs points. A replica alone needs no ids. */
+/**
+ * Withholds a service's grade if the kit may have caused a failure that costs points. This applies only to services in
+ * a language other than TypeScript.
+ */
 function unlessInDoubt(grade: LabGrade, plan: LabPlan, program: Program): LabGrade {
   const language = currentCourse().holdsToSkeleton && program.service !== undefined ? languageOf(program) : undefined;
   const counted = grade.tests.filter(({ points }) => points > 0);
@@ -190,7 +203,7 @@ export function gradeSoFar(plan: LabPlan, ended: readonly TestGrade[]): LabGrade
 
 /** Returns the result of a lab part whose tests have run. */
 export function scoredLab(lab: string, tests: TestGrade[], rules: PartRules): LabGrade {
-  // A missing run may fail, and the scale then gives spare seeds to the other tests.
+  // A missing run may still fail. With `safetyCap: "scale"`, the other tests would then have to run their spare seeds.
   const isOpen = tests.some(isAwaited);
   const scores = tests.map((test): NamedTestScore => {
     if (test.verdict === "unknown") return { ...scoreOf(test), lacks: "runs" };

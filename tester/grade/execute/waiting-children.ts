@@ -1,3 +1,7 @@
+/**
+ * A cache of idle child processes, by submission, so that a submission's lab parts can run in the same warmed-up
+ * processes.
+ */
 import type { Program } from "../../engine/runtime/program";
 import { Pool } from "../../run/child/pool";
 import { SpareChildren } from "../../run/child/spare-children";

@@ -1,3 +1,4 @@
+/** Locks a grading's output folder, so that two graders can't write into it at once. */
 import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, rmSync, statSync, writeSync } from "node:fs";
 import { hostname } from "node:os";
 import { resolve } from "node:path";

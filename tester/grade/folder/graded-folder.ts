@@ -1,4 +1,7 @@
-/** Opens a grades folder: loads the state from earlier commands, and takes the lock. */
+/**
+ * Opens a grades folder, the output folder of `raftlab grade`: loads what earlier commands saved there, takes the lock,
+ * and protects the old copies of the submissions until the new grades are written.
+ */
 import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { type RememberedOptions, MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
@@ -24,10 +27,13 @@ import { type Listener, tellLines, warning } from "../listener";
 import { OptionError } from "../options";
 import { ownGradebook, withOlderStudents } from "./older-students";
 
+/** What earlier commands left in a grades folder. */
 export interface EarlierGrading {
   /** The previous grades, with a table of students. Absent if no grading has finished in the folder. */
   before: GradesFile | undefined;
+  /** The folder's saved options. */
   memory: RememberedOptions | undefined;
+  /** The files that raftlab wrote there, with their hashes. */
   written: WrittenHashes;
   isOfSubmission: IsOfSubmission;
 }
@@ -35,7 +41,7 @@ export interface EarlierGrading {
 /**
  * Reads a folder without changing it. The folder need not exist.
  *
- * @param dropped see {@link memoryIn}
+ * @param dropped the options that the command sets or forgets, whose saved values may be invalid
  * @throws MachineFault
  */
 export function pastOf(out: string, listener: Listener, dropped: readonly string[] = []): EarlierGrading {
@@ -133,8 +139,8 @@ export class Copies {
   }
 
   /**
-   * Moves the old copies that have changed to `backup`. Files that belong to no submission are put back where they
-   * were.
+   * Makes the new copies final. It moves the old copies that have changed to `backup`. Files that belong to no
+   * submission are put back where they were.
    */
   settle(backup: Backup, isOfSubmission: IsOfSubmission): void {
     if (!existsSync(this.aside)) return;

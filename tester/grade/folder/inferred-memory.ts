@@ -1,4 +1,7 @@
-/** For a folder without grading.json, infers the options from its grades and other files. */
+/**
+ * A grades folder saves its options in grading.json, but one from an older version has no such file. This infers the
+ * options from its grades and other files.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fullName } from "../../course/choose-tests";
@@ -21,7 +24,7 @@ export function inferredMemory(file: GradesFile, folder: string, outputs: readon
   const tests = grades.flatMap(testsOf);
   const choices = choicesIn({
     labs: isHunt ? undefined : labsOptionOf(grades),
-    // A hunt's grade merges all tests into one, so take the number of seeds per test from the provenance.
+    // A bug hunt's grade merges all tests into one, so take the number of seeds per test from the provenance.
     seeds: seedsOf(isHunt || tests.length === 0 ? averageSeeds(provenance) : fixedCounts(tests)),
     ...scoringOf(file),
     ...withValues({ shard: provenance?.shard }),
@@ -56,7 +59,10 @@ function labsOptionOf(grades: readonly Grade[]): string[] | undefined {
   return names.length === 0 ? undefined : names;
 }
 
-/** With --seeds, no test ends at its goals. */
+/**
+ * Returns each test's number of seeds, or nothing if a test could stop once it reached its goals, which --seeds rules
+ * out.
+ */
 function fixedCounts(tests: readonly TestGrade[]): number[] {
   return tests.some(({ seedsMax }) => seedsMax !== undefined) ? [] : tests.map((test) => test.seedsPlanned);
 }

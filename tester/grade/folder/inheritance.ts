@@ -1,4 +1,7 @@
-/** What a new folder takes over from the one that `--compare` names, so that only the tests can change a total. */
+/**
+ * A new grades folder inherits the deadline, the roster, the adjustments and other options from the folder that
+ * `--compare` names, so that only the tests can make a total differ.
+ */
 import { relative } from "node:path";
 import { chooseScenarios } from "../../course/choose-tests";
 import { noListener, warning, type Listener } from "../listener";
@@ -12,7 +15,7 @@ import { choicesIn, namesWith } from "../options";
 import { classListOf } from "../students/adjustments/class-list";
 import { huntFrom } from "../hunt/hunt-grade";
 
-/** Returns undefined if the command grades another assignment than `folder` has. */
+/** Returns the options to inherit from `folder`, or undefined if the command grades a different assignment. */
 export function inheritedFrom(
   folder: string,
   { before, memory }: EarlierGrading,
@@ -53,7 +56,10 @@ export function inheritedFrom(
   };
 }
 
-/** A repeated comparison takes the other folder's adjustments anew. Returns undefined for any other command. */
+/**
+ * If the command compares with the same folder as last time, reads that folder's adjustments again. Returns undefined
+ * for any other command.
+ */
 export function inheritedAgain({ before, memory }: EarlierGrading, typed: MemoryAsked): FolderOptions | undefined {
   const { out, compare } = typed;
   if (typed.forget?.includes("adjustments")) return undefined;

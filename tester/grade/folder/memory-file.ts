@@ -1,5 +1,6 @@
 /**
- * grading.json, in which a grades folder remembers its options. It never contains the salt.
+ * Reads and writes grading.json, the "memory" in which a grades folder saves its options for the next command. It never
+ * contains the salt, the secret behind the hidden seeds.
  *
  * A class is graded several times, and a forgotten option such as the roster would change every grade. The saved
  * options override the settings, because the settings move on with the course while a folder stays with its lab.
@@ -36,7 +37,7 @@ export interface RememberedOptions {
   fromSettings: readonly ChoiceName[];
   /** The deadline as the instructor wrote it. In `choices`, it has a UTC offset. Absent in an older folder. */
   writtenDue?: string | undefined;
-  /** The salt's fingerprint, or {@link SOME_SALT}; absent if no seed was hidden. */
+  /** The salt's fingerprint, or {@link UNKNOWN_SALT}; absent if no seed was hidden. */
   salt?: string | undefined;
   /** File options, such as --roster, whose paths are unknown because an older version didn't save them. */
   unnamed?: readonly ChoiceName[];
@@ -47,22 +48,25 @@ export interface RememberedOptions {
   /** The path from this folder to the one whose adjustments `--compare` took. */
   carriedFrom?: string | undefined;
   /**
-   * Each word that an adjustment has named someone by, with the keys of the students whom it fitted last. This tells a
-   * typo from a student who has left.
+   * For each name or login that an adjustment has used, the keys of the students whom it last matched. This
+   * distinguishes a typo from a student who has left.
    */
   fitted?: ReadonlyMap<string, readonly string[]> | undefined;
-  /** The last export with its cells filled in, as CSV. A complaint fills it in again. */
+  /**
+   * The last gradebook export with its cells filled in, as CSV. A command that only applies adjustments fills it in
+   * again.
+   */
   exported?: string | undefined;
   /** The last grading's warnings about the class, for the report. */
   cautions?: readonly Caution[] | undefined;
-  /** The remarks on the inputs that the last commands made. */
+  /** The notes about the inputs that the last commands printed. */
   remarks?: readonly string[] | undefined;
   history?: History | undefined;
   /** What the last download said about the assignment. */
   assignment?: Assignment | undefined;
   /** Only version 0.8 wrote these. */
   placements?: readonly Placement[] | undefined;
-  /** The matches that versions up to 0.8 kept apart for the gradebook. `choices.match` includes them. */
+  /** The matches that versions up to 0.8 stored separately for the gradebook. `choices.match` includes them. */
   gradebookMatches?: readonly string[] | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Reads what a folder without a table of students knows about them. */
+/**
+ * A grades.json from an older version has no table of students. This rebuilds one from the folder's grades, roster and
+ * gradebook.
+ */
 import { join } from "node:path";
 import { isFile } from "../../base/disk";
 import { isUsageError } from "../../base/usage-error";

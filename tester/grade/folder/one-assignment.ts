@@ -1,7 +1,9 @@
 /**
- * A graded folder is one assignment. These checks keep its options and adjustments from passing to another one.
+ * A grades folder belongs to one assignment, that is, one set of lab parts. These checks refuse to reuse its saved
+ * options and adjustments for another one.
  *
- * For another assignment, both keeping the deadline and dropping it could be wrong.
+ * They refuse rather than guess, because for another assignment both keeping the deadline and dropping it could be
+ * wrong.
  */
 import { UsageError } from "../../base/usage-error";
 import type { GradesFile } from "../result";
@@ -11,7 +13,9 @@ import type { EarlierGrading } from "./graded-folder";
 
 const HUNT = "hunt:";
 
-/** Returns the parts of an assignment. A bug hunt is a different part from the lab part that it uses. */
+/**
+ * Returns the parts of an assignment, such as `2a`. A bug hunt in that lab part counts as a different part, `hunt:2a`.
+ */
 export function partsOf(labs: readonly { lab: string }[], hunt?: string): string[] {
   return [...new Set(labs.map(({ lab }) => (hunt === undefined ? lab : `${HUNT}${lab}`)))].sort();
 }
@@ -45,7 +49,7 @@ export class AssignmentCheck {
     const old = past.before === undefined ? (past.memory?.firstParts ?? parts) : partsIn(past.before);
     const first = past.memory?.firstParts ?? old;
     const isKept = (part: string): boolean => parts.includes(part);
-    // One of the first parts must stay, or adding 2B and then removing 2A would hand everything over.
+    // One of the first parts must remain. Otherwise adding 2B and then removing 2A would pass 2A's options on to 2B.
     this.isSame = old.every(isKept) || (parts.every((part) => old.includes(part)) && first.some(isKept));
     this.old = old;
     this.firstParts = this.isSame ? first : parts;

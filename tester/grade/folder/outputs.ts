@@ -152,7 +152,7 @@ export class Outputs {
     withFile(file, () => writeFileSync(`${file}.new`, text));
   }
 
-  /** A link or a device in an output's place stays, and is written to. */
+  /** Renames the draft to the output's name. If that is a link or a device, it stays and is written to instead. */
   private adoptDraft(path: string, text: string | Uint8Array): void {
     const file = join(this.folder, path);
     if (lstatSync(file, { throwIfNoEntry: false })?.isFile() ?? true) return renameSync(`${file}.new`, file);
@@ -209,7 +209,9 @@ function namesInJournal(file: string): string[] {
   return lines.flatMap((line) => lineSchema.safeParse(parsedJson(line)).data?.submission ?? []);
 }
 
-/** Returns the files that have the location and the name of one of raftlab's outputs. */
+/**
+ * For a folder without outputs.json, returns the files that have the location and the name of one of raftlab's outputs.
+ */
 export function unlistedOutputs(folder: string, before: GradesFile | undefined, isOurs: IsOfSubmission): WrittenHashes {
   if (!existsSync(join(folder, GRADES_FILE))) return new Map();
 

@@ -1,4 +1,8 @@
-/** Fills in the options of `raftlab grade` from those that the folder remembers, and reports them. */
+/**
+ * Completes the options of `raftlab grade` with those that the output folder saved from earlier commands, and says
+ * which it reuses. It refuses a command that would lose a saved roster or salt (the secret behind the hidden seeds) by
+ * accident.
+ */
 import { existsSync } from "node:fs";
 import { isAbsolute, relative } from "node:path";
 import type { Zone } from "luxon";
@@ -29,6 +33,7 @@ import type { RegradeOptions } from "./regrading";
 /** The things that `--forget` can drop. */
 export type Forgettable = ChoiceName | "salt" | "adjustments";
 
+/** The options as they were typed on the command line. */
 export interface MemoryAsked extends Choices, RegradeOptions {
   out: string;
   forget?: readonly Forgettable[];
@@ -78,7 +83,7 @@ export class SavedOptions<T extends MemoryAsked> {
     );
   }
 
-  /** Stops a command that would accidentally drop the folder's salt, roster or hunt. @throws UsageError */
+  /** Stops a command that would accidentally drop the folder's salt, roster or bug hunt. @throws UsageError */
   check(plan: GradingPlan): void {
     this.checkSalt(plan);
     this.checkUnnamed();
@@ -110,7 +115,9 @@ export class SavedOptions<T extends MemoryAsked> {
     }
   }
 
-  /** A salt is never stored, so --compare can't take it over. */
+  /**
+   * Warns if the folder that --compare names was graded with a salt. A salt is never stored, so it can't be inherited.
+   */
   private tellOtherSalt(fingerprint: string | undefined): void {
     if (this.saved.memory?.salt === undefined || fingerprint !== undefined) return;
     const folder = this.saved.folder;
@@ -128,7 +135,7 @@ export class SavedOptions<T extends MemoryAsked> {
       this.zone,
       this.zoneName,
     );
-    // A hunt's key already names its lab part, so don't store --labs.
+    // A bug hunt's key file already names its lab part, so don't store --labs.
     const choices = choicesIn(all.hunt === undefined ? all : { ...all, labs: undefined });
     const fromSettings = namesWith("setting").filter(
       (name) => name in choices && (named[name] === undefined || this.isOldSetting(name)),
@@ -151,7 +158,10 @@ export class SavedOptions<T extends MemoryAsked> {
     return this.remembered;
   }
 
-  /** Keeps a saved option from overruling another one that the command corrects. @throws UsageError */
+  /**
+   * Adapts the saved options to the command's own: a new --match replaces a saved one, and a new time zone or date
+   * order reinterprets the saved deadline. @throws UsageError
+   */
   private followCorrections(): void {
     const { typed, remembered, saved } = this;
     if (remembered.hunt !== undefined && typed.labs !== undefined)

@@ -6,7 +6,10 @@ import { shown } from "../../base/text/shown";
 import { roundPoints } from "../../score/round-points";
 import { sheetOf, sheetLines, type GradeSheet } from "../sheet";
 
-/** Weights may leave too few points to round, or a fraction of one. The score is then out of this number. */
+/**
+ * If weights make the maximum small or fractional, rounding to integers would distort the score, so it is given out of
+ * 100.
+ */
 const PERCENT = 100;
 
 /**

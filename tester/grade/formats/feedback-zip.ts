@@ -1,4 +1,4 @@
-/** The students' pages as one zip, for a platform that takes feedback in bulk. */
+/** Packs the students' report pages into one zip, for a course platform that takes feedback in bulk. */
 import { join } from "node:path";
 import { zipSync } from "fflate";
 import { indexBy } from "../../base/group-by";
@@ -22,7 +22,7 @@ export interface Feedback {
   unreached: string[];
 }
 
-/** Returns what the name of each submission's entry says. */
+/** Returns, for each submission, what the platform encoded in its file name, such as the student's id. */
 function uploadsIn({ ledger = [] }: GradesFile): Map<string, PlatformUpload | undefined> {
   const entries = ledger.map(({ entry }) => entry);
   const read = readNames(entries, undefined);

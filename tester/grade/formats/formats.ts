@@ -1,4 +1,7 @@
-/** The result formats of the grading platforms. */
+/**
+ * The table of result formats for grading platforms (Gradescope, Autolab, JUnit and others), and the common code that
+ * removes hidden details from a grade before it is formatted.
+ */
 import { folderName } from "../candidate/folder-name";
 import { withoutCounterexamples } from "../counterexamples";
 import { withOwnPaths } from "../own-paths";
@@ -33,7 +36,7 @@ export function contextFrom(plan: GradingPlan, asked: HiddenAsked, env: NodeJS.P
   return contextFor({ hasHidden, hasHiddenTests: tests.some(({ isHidden }) => isHidden) }, asked, env);
 }
 
-/** Like {@link contextFrom}, but for merging existing grades, where there is no plan. */
+/** Like {@link formatContextFromPlan}, but for merging existing grades, where there is no plan. */
 export function contextFor(
   { hasHidden, hasHiddenTests }: { hasHidden: boolean; hasHiddenTests: boolean },
   asked: HiddenAsked,
@@ -96,7 +99,8 @@ export function formatOf(name: FormatName): GradeFormat {
 }
 
 /**
- * Whether a file may be written. With defaults before 0.6, a platform that always records a score also gets a bound.
+ * Whether a file may be written. A platform that always records a score needs a final grade. With the defaults before
+ * 0.6, a lower bound above 0 is enough.
  */
 export function canWrite(name: FormatName, grade: Grade): boolean {
   const { isAlwaysAScore } = formatOf(name);
@@ -106,7 +110,7 @@ export function canWrite(name: FormatName, grade: Grade): boolean {
   );
 }
 
-/** Whether this file differs from the grade, because the course has older defaults. */
+/** Whether this format leaves out the grade's weights, because the course has older defaults. */
 export function lacksWeights(name: FormatName, grade: Grade, context: FormatContext): boolean {
   return (
     grade.worth !== undefined &&

@@ -1,4 +1,7 @@
-/** Decides what one column of a gradebook gets in a student's row, and what the platform will make of it. */
+/**
+ * Decides what to write into one column of an exported gradebook for each student, and warns of what the course
+ * platform will do with it when the instructor imports the file.
+ */
 import { counted } from "../../base/text/counted";
 import type { Grade } from "../result";
 import type { Gradebook } from "../roster/gradebook-rows";
@@ -17,7 +20,9 @@ export interface CellChange {
   value?: number;
   /** A clause for the student's line in the list of changes. */
   note?: string | undefined;
-  /** Set if the platform has other points than this folder knows of, so the note is due even if nothing has changed. */
+  /**
+   * Set if the platform has other points than this folder knows of, so the note is shown even if nothing has changed.
+   */
   isUrgent?: boolean;
 }
 
@@ -43,8 +48,8 @@ export class Cells {
   }
 
   /**
-   * Whether the platform may have points that the student has lost. An empty cell may be older than their import. Any
-   * other value was entered on the platform, and stays.
+   * Whether the platform may still have points that were imported earlier and have since been withdrawn. An empty cell
+   * counts, because the export may be older than that import. Any other value was entered on the platform, and stays.
    */
   isWithdrawn(row: Row, { published }: StudentRow): boolean {
     const points = published?.points ?? [];

@@ -1,4 +1,7 @@
-/** Knows the columns that an import needs, reads and writes a column's numbers, and scales a total to its maximum. */
+/**
+ * Helpers for filling in a gradebook's grade column: which other columns an import needs, how to parse and format the
+ * column's numbers, and how to scale a total to its maximum.
+ */
 import { hasSuffix, isCalculated } from "../platforms/platforms";
 import type { GradeColumn } from "../platforms/platform";
 import { IDENTITY, keyOf } from "../roster/table/columns";

@@ -1,4 +1,7 @@
-/** Chooses the columns of a gradebook to fill in. Each gets the graded lab parts that its header names. */
+/**
+ * Chooses the columns of an exported gradebook to fill in. Each gets the graded lab parts that its header names, such
+ * as `Lab 2A`. If there are several, this also divides a student's adjustments among them.
+ */
 import { sumBy } from "../../base/sum";
 import { electiveLabs, labNames } from "../../course/registry";
 import { assignmentIn, keyOf } from "../roster/table/columns";
@@ -12,6 +15,7 @@ import { objectionTo } from "./gradebook-column";
 import { titleOf } from "./gradebook-title";
 import { hasSuffix } from "../platforms/platforms";
 
+/** A column to fill in, and the lab parts whose points it gets. */
 export interface Target {
   column: Column;
   parts: readonly string[];
@@ -28,7 +32,10 @@ export function partsNamedBy(column: Pick<Column, "name">, graded: readonly stri
   return labNamesFor(graded).partsNamedBy({ name: titleOf(column, graded) });
 }
 
-/** A course may use the number of an elective for something else, unless it grades a part of that lab. */
+/**
+ * Whether this course uses the lab part. An elective lab counts only if a part of it is graded, because the course may
+ * use its number for something else.
+ */
 function isInUse(lab: string, graded: readonly string[]): boolean {
   return !electiveLabs().includes(lab) || graded.some((part) => parseInt(part) === parseInt(lab));
 }
@@ -74,7 +81,12 @@ function columnsByPart(columns: readonly Column[], graded: readonly string[]): C
   return isClear ? own.map(({ column }) => column) : [];
 }
 
-/** @param wanted the value of --gradebook-column @throws TableError */
+/**
+ * Returns the columns to fill in.
+ *
+ * @param requestedColumn the value of --gradebook-column
+ * @throws TableError
+ */
 export function targetsIn(
   { table, student }: Gradebook,
   graded: readonly string[],
@@ -115,8 +127,8 @@ function checkOf({ name }: Column, parts: readonly string[]): string {
 }
 
 /**
- * A course may number its labs anew, so a column that names none of the graded parts gets them all. The instructor must
- * choose it if its name is that of another part.
+ * A course may renumber its labs, so a column that names none of the graded parts gets them all. If it names another
+ * lab part, the instructor must confirm it with --gradebook-column.
  *
  * @throws TableError
  */
@@ -175,7 +187,10 @@ export function withoutExcusedShare(grade: Grade, excused: readonly string[]): G
   return { ...grade, adjustments: grade.adjustments?.map((each): Adjustment => ({ ...each, excused })) };
 }
 
-/** Returns the grade of some lab parts. They share an adjustment with the others by their points. */
+/**
+ * Returns the grade reduced to some lab parts. An adjustment is divided among the parts in proportion to their maximum
+ * points.
+ */
 function shareOf(grade: Grade, parts: readonly string[]): Grade {
   const adjustments = grade.adjustments?.flatMap((each) => {
     const sharing = partsSharing(each, grade);

@@ -1,4 +1,7 @@
-/** Rewrites a gradebook's header so that it names each lab part in one way: `Lab 2A`. */
+/**
+ * Normalizes a gradebook's column header so that it names each lab part in one way. For example, `Lab 2 Part A` becomes
+ * `Lab 2A`.
+ */
 import { assignmentIn } from "../roster/table/columns";
 import type { Column } from "../roster/table/table";
 import { withSeriesInFull } from "../roster/table/lab-series";

@@ -1,8 +1,10 @@
 /**
- * Fills in a platform's gradebook for an import. The table of students says whose each row is.
+ * Fills the grades into a gradebook that was exported from a course platform, so that the instructor can import it
+ * again. The grading's table of students says which student each row belongs to.
  *
- * Undecided rows are left out, because an import may take an empty cell for a change. A bonus above the maximum is
- * listed instead of being cut off, which would give the student another grade there than in the other outputs.
+ * Rows without a final grade are left out, because an import may take an empty cell for a change. A bonus above the
+ * maximum is listed instead of being cut off, which would give the student another grade there than in the other
+ * outputs.
  */
 import { indexBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
@@ -40,13 +42,13 @@ export interface FilledGradebook {
   /** The file to import. It has only the rows with a new or an emptied cell. */
   csv: string;
   /**
-   * The same with all rows, and with all that identifies a student. A later command can fill it in again. It keeps
-   * withdrawn points, because the platform has them until an export shows otherwise.
+   * The file with all rows, and with all columns that identify a student. A later command can fill it in again. It
+   * keeps withdrawn points, because the platform has them until an export shows otherwise.
    */
   whole: string;
   /** Sentences about the whole file. */
   notes: string[];
-  /** Those of them that say how the grades are scaled. */
+  /** The notes that say how the grades are scaled. */
   scales: string[];
   /** The notes on the students' cells, by their keys. */
   remarks: Map<string, Remark[]>;
@@ -57,13 +59,13 @@ export interface FilledGradebook {
   /** The number of students in the export. */
   listed: number;
   platform: Platform | undefined;
-  /** The table, with what is now published. */
+  /** The table of students, updated with the cells that this file publishes. */
   students: StudentRow[];
 }
 
 export interface Remark {
   text: string;
-  /** Whether it is due even if nothing about the student has changed. */
+  /** Whether it is shown even if nothing about the student has changed. */
   isUrgent: boolean;
 }
 
@@ -76,7 +78,7 @@ interface GradedClass {
 interface Decision {
   student: StudentRow;
   entry: GradebookEntry;
-  /** Absent if none counts for the student. */
+  /** Absent if no grade counts for the student. */
   grade: Grade | undefined;
   changes: (CellChange & { row: Row; column: Column })[];
 }
@@ -158,7 +160,10 @@ function decisionsFor(
 
 const OFF_ROSTER: CellChange = { note: "left out: not on the roster" };
 
-/** Whether a student outside the roster gets a cell. Another TA may grade her, so that takes a match and a time. */
+/**
+ * Whether a student outside the roster gets a cell. Another TA may be the one who grades her, so this requires an
+ * explicit --match and, if there is a late penalty, a known submission time.
+ */
 function isGuest({ submissions }: StudentRow, { times, lateness }: Grade, options: GradebookOptions): boolean {
   const isTimed = !options.chargesLateness || (times ?? lateness?.days) !== undefined;
   return isTimed && submissions.at(0)?.matchedBy === "match";

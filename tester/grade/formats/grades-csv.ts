@@ -1,4 +1,4 @@
-/** grades.csv, the instructor's table of all grades (docs/instructors/grading.md#the-columns-of-gradescsv). */
+/** Formats grades.csv, the instructor's table of all grades (docs/instructors/grading.md#the-columns-of-gradescsv). */
 import { stringify } from "csv-stringify/sync";
 import { problemLine } from "../../report/problems";
 import { shownLine } from "../../base/text/shown";

@@ -20,8 +20,8 @@ export interface GradescopeOptions {
   /** Whether the assignment has hidden tests, even in a lab part that didn't run for this submission. */
   hasHiddenTests?: boolean;
   /**
-   * Whether students see only a preview until then. With defaults before 0.6, they see the public runs among those that
-   * count.
+   * Whether students see only a preview, a separate run of the public seeds, while results are withheld. With defaults
+   * before 0.6, they see the public runs among those that count.
    */
   showsPreview?: boolean;
 }
@@ -110,7 +110,7 @@ function scoreItem(
   return test;
 }
 
-/** Hidden tests and deductions have no twin among the tests that students see at once. */
+/** Whether the item also appears among the tests that students see at once. Hidden tests and deductions don't. */
 function hasTwin({ isHiddenTest, earned }: ScoreItem): boolean {
   return !isHiddenTest && earned >= 0;
 }
@@ -120,6 +120,10 @@ function scoreDelayedItem(number: string, item: ScoreItem, part: LabSheet, visib
   return { ...scoreItem(`${number}.2`, item, part, visibility), name: `${item.name} (all seeds)` };
 }
 
+/**
+ * For defaults before 0.6: splits an item into the result of its public seeds, shown at once, and its points, shown
+ * later.
+ */
 function splitTest(
   [number, item]: Numbered,
   part: LabSheet,

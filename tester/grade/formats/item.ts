@@ -1,3 +1,7 @@
+/**
+ * Flattens a grade into score items, one for each test or deduction, with its points and its feedback text. The formats
+ * for platforms (Gradescope, JUnit and others) are built from these items.
+ */
 import { counted } from "../../base/text/counted";
 import { displayed, type Displayed } from "../../base/text/displayed";
 import { line, paragraph, shown, shownLine, shownLines, type Shown } from "../../base/text/shown";
@@ -28,7 +32,7 @@ export interface ScoreItem {
   points: number;
   /** The feedback in plain text. It is never empty. */
   message: Shown;
-  /** The end of `message`, if that tells a counterexample. Its command is useless if it is cut. */
+  /** The end of `message`, if that describes a counterexample. Its replay command is useless if it is truncated. */
   counterexample?: Shown;
   law?: Shown;
   /** Absent if the run is hidden. */
@@ -38,7 +42,7 @@ export interface ScoreItem {
   isHiddenTest?: true;
 }
 
-/** Returns all items of a grade. If only the student's other submissions hold up the total, one more item says so. */
+/** Returns all items of a grade. If the total waits for a decision by the instructor, one more item says so. */
 export function itemsOf(
   grade: Pick<Grade, "labs" | "students" | "folder">,
   sheet: GradeSheet = sheetOf(grade),

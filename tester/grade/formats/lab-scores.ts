@@ -36,8 +36,8 @@ export function withPointsSoFar(grade: Grade): Grade {
 }
 
 /**
- * Each lab part counts with its own points. The corrections become one line, since their amounts refer to the weighted
- * total.
+ * Returns the score sheet with each lab part counting its own unweighted points. The corrections become one line, since
+ * their amounts refer to the weighted total.
  */
 export function sheetWithoutWeights(grade: Grade): GradeSheet {
   const weighted = sheetOf(grade);

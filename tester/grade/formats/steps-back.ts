@@ -1,4 +1,7 @@
-/** Asks the platforms of a grading how its grades and pages go back. */
+/**
+ * Lists the instructions that tell the instructor how to upload the grades and the students' pages to the course
+ * platform. Each platform supplies its own.
+ */
 import { join } from "node:path";
 import type { Platform } from "../platforms/platform";
 import { platformOfManifest } from "../platforms/platforms";
@@ -10,7 +13,11 @@ interface Written {
   feedback: Feedback | undefined;
 }
 
-/** Returns no steps for a shard, or if no platform is known. @param out the graded folder, as the steps name it */
+/**
+ * Returns the instructions in order. There are none for a shard, or if no platform is known.
+ *
+ * @param out the grades folder, as the instructions should name it
+ */
 export function stepsBack(
   { ledger = [], provenance }: GradesFile,
   out: string,

@@ -1,4 +1,7 @@
-/** Grades a bug hunt. The fix must pass the lab part's tests, and the named rule must match the planted bug. */
+/**
+ * Grades a bug hunt, an exercise in which each student gets a Raft with a planted bug, fixes it, and names the Raft
+ * rule that it broke. The fix must pass the lab part's tests, and the named rule must match the planted bug.
+ */
 import { counted } from "../../base/text/counted";
 import { groupBy, indexBy } from "../../base/group-by";
 import { sha256 } from "../../base/platform/sha256";
@@ -25,7 +28,7 @@ import { matchOf } from "../students/match/owners";
 
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;
 
-/** A failed audit already fails the fix, so a hunt needs no cap. */
+/** Any failed run, even an extra one, already fails the fix, so a hunt needs no safety cap. */
 const RULES: PartRules = { credit: "all" };
 
 /** The maximum number of lines that a fix may change or add. No planted bug needs even half as many. */

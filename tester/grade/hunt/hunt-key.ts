@@ -1,5 +1,6 @@
 /**
- * A bug hunt's answer key, with each student's buggy program. `raftlab hunt` writes it, and `raftlab grade` reads it.
+ * The answer key of a bug hunt, an exercise in which each student gets a Raft with a planted bug. It holds each
+ * student's buggy program. `raftlab hunt` writes it, and `raftlab grade` reads it.
  */
 import { parsedJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";

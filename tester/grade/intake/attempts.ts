@@ -1,4 +1,7 @@
-/** Groups the entries of one student or team into attempts, and reads each attempt. */
+/**
+ * A platform's download can hold several uploads by one student or team. This groups them into attempts (one archive,
+ * one folder, or a set of separately uploaded files), and reads each attempt's files.
+ */
 import { groupBy } from "../../base/group-by";
 import { foldName, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
 import { isMainFile } from "../../submission/take";
@@ -26,7 +29,8 @@ function importsOf(path: string): string[] {
 }
 
 /**
- * Returns the original names of the uploads, in the same order.
+ * Returns the original names of the uploads, in the same order. A platform may rename a second upload of `log.ts` to
+ * `log-1.ts`.
  *
  * @param uploads one student's files, oldest first
  * @param version matches the platform's suffix. That may also be part of a name, so the student's imports decide.
@@ -70,7 +74,7 @@ function wholeAttempt(entry: DownloadEntry, labs: readonly string[]): Attempt {
 function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[] {
   const version = uploads[0].platform?.names?.versionSuffix;
   if (version === undefined) return uploads;
-  // Of two files with one number, neither is newer, so each keeps its name.
+  // Of two files with the same order number, neither is newer, so each keeps its name.
   const byOrder = groupBy(uploads, ({ order }) => order);
   const names = ownNames(uploads, version).map((name, i, all) => {
     const twins = byOrder.get(uploads[i].order)!.filter((each) => all[uploads.indexOf(each)] === name);
@@ -81,7 +85,8 @@ function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[
 }
 
 /**
- * Returns a doubt if an upload that nothing imports, such as `raft_final.ts`, may be a newer version of the main file.
+ * Returns a sentence for the instructor if an upload that nothing imports, such as `raft_final.ts`, may be a newer
+ * version of the main file.
  */
 function newerVersionIn(
   entries: readonly DownloadEntry[],

@@ -1,8 +1,8 @@
-/** Information about a submission's author, besides the submission's name. */
+/** The clues about who wrote a submission, besides the submission's name. They are used to match it to a student. */
 import type { Platform, Submitter } from "../platforms/platform";
 
 export interface AuthorInfo {
-  /** Set if its name is a team's, and the other names in the download allow that reading. */
+  /** Set if the submission's name may be a team's name, judging by the other names in the download. */
   mayNameTeam?: true;
   /** The platform whose download has the submission. */
   platform?: Platform | undefined;

@@ -1,15 +1,21 @@
-/** Finds the attempts that the instructor has given to nobody, so that an earlier one counts. */
+/**
+ * The instructor can discard a student's attempt with `--match NAME=`, which assigns it to nobody, so that an earlier
+ * attempt counts. This finds those attempts.
+ */
 import { withoutArchiveEnding } from "../../submission/file-name";
 import { isLooseDocument } from "./attempts";
 import type { DownloadEntry } from "./download";
 
-/** Returns the names by which a match can mean just this entry or its attempt, and not all of its owner's work. */
+/**
+ * Returns the names that a --match can use for just this entry or its attempt, rather than for all of its owner's work.
+ */
 export function namesOfAttempt({ name, attempt, owner }: DownloadEntry): string[] {
   return [name, withoutArchiveEnding(name), attempt ?? name].filter((each) => each !== owner);
 }
 
 /**
- * Without an earlier attempt to take its place, an entry stays, as a submission that counts for nobody.
+ * Returns the entries to discard. An entry without an earlier attempt to replace it stays, as a submission that counts
+ * for nobody.
  *
  * @param entries those of one student or team
  */

@@ -1,4 +1,7 @@
-/** Lists the files and folders of a download, and says who uploaded each one. */
+/**
+ * Lists the entries of a download, the folder or zip of submissions that a course platform exports, and says who
+ * uploaded each one. It uses the entries' names and the platform's manifest (its metadata file), if there is one.
+ */
 import { join } from "node:path";
 import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from "../../submission/file-name";
 import { byName, type TreeItem } from "../../submission/tree";
@@ -31,7 +34,7 @@ export interface DownloadEntry extends Upload, Partial<Omit<ListedSubmission, "o
   path: string;
   /** The entry is an attempt by itself, such as a folder or an archive, rather than one of several uploaded files. */
   isWhole: boolean;
-  /** Why the entry is plainly not a submission, if its name shows that. */
+  /** Why the entry is plainly not a submission, if its name shows that. It is then ignored. */
   dismissal: string | undefined;
   /** Its files that couldn't be unpacked. */
   skipped: readonly Skipped[];

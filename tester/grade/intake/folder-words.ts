@@ -1,4 +1,7 @@
-/** Tells from a folder's name whether it holds code, one student's work, or several students' work. */
+/**
+ * Guesses from a folder's name whether it holds just code (`src`), one student's work (`ada`), or several students'
+ * work (`late`).
+ */
 
 /** Matches the names that anyone may give to a folder of code. */
 export const COMMON_NAME =

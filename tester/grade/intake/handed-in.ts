@@ -1,6 +1,6 @@
 /**
- * Opens a download, accounts for each of its entries, and returns one submission for each student or team that uploaded
- * something.
+ * Turns a download (a platform's export of the class's uploads) into one submission for each student or team that
+ * uploaded something. It also builds the ledger's rows, which say what became of each file and folder.
  */
 import { few } from "../../base/text/few";
 import { groupBy } from "../../base/group-by";
@@ -24,12 +24,13 @@ import { type Listener, tellList, warnOfAll, warning } from "../listener";
 import { discardedAmong, namesOfAttempt } from "./discarded";
 import { headCommitOf } from "./head-commit";
 
+/** One student's or team's submission, as the download has it. */
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "assignment"> {
   /** The submission's name, without an archive's extension. */
   name: string;
   path: Attempt["path"];
   spareNote?: string | undefined;
-  /** See `Grade.uploadOrder`. */
+  /** The attempt's place in the platform's order. It is greater for a newer attempt. */
   uploadOrder?: number | undefined;
   /** Set if the submission gets no grade until the instructor acts. It says why, and what to do. */
   open?: string | undefined;
@@ -57,7 +58,7 @@ interface IntakeOptions {
   roster?: Directory<KnownStudent> | undefined;
   /** The lab parts that are being graded. */
   labs?: readonly string[] | undefined;
-  /** Whether a match gives the submission or the attempt of this name to nobody. */
+  /** Whether a --match assigns the submission or the attempt of this name to nobody. */
   isForNobody?: (name: string) => boolean;
 }
 
@@ -106,7 +107,10 @@ export function handedIn(
   };
 }
 
-/** Returns who uploaded an entry. A platform's files keep a student's number if her name changes. */
+/**
+ * Returns a key for who uploaded an entry. It uses the platform's account number if there is one, because a student's
+ * name can change between uploads.
+ */
 function accountOf({ owner, platform }: DownloadEntry): string {
   const account = accountIn(owner, platform);
   return account === undefined ? owner : `${platform!.name}/${account}`;
@@ -164,6 +168,7 @@ function submissionOf(
 
 const NAMES_SHOWN = 5;
 
+/** Formats the first few names as a list for a message. */
 export function someNames(names: readonly string[]): string {
   return few(names.map(showName), NAMES_SHOWN).join(", ");
 }

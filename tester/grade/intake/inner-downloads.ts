@@ -1,12 +1,14 @@
 /**
- * Finds a download inside the class folder, such as `late/` or `submissions.zip`, which may hold newer attempts.
+ * Finds a second download inside the class's folder of submissions, such as `late/` or `submissions.zip`, which may
+ * hold newer attempts.
  *
  * It recognizes one by its students, by a platform's file names, or by a name such as `late`, `resubmissions` or
  * `section-b`. Any other folder with an unknown author is graded as one submission, and the command lists it.
  *
- * The inner download and each student in it stay open until the instructor moves its contents into the class folder. A
- * platform's attempts then compete as usual, and the newest counts. Repositories from GitHub Classroom carry no date,
- * so the instructor keeps one for each student. Two downloads with manifests keep both, under different names.
+ * The inner download and each student in it get no grade (they stay open) until the instructor moves its contents into
+ * the class folder. A platform's attempts then compete as usual, and the newest counts. Repositories from GitHub
+ * Classroom carry no date, so the instructor keeps one for each student. Two downloads with manifests keep both, under
+ * different names.
  */
 import { basename } from "node:path";
 import { showName } from "../../submission/file-name";
@@ -66,7 +68,10 @@ class InnerDownloads {
     this.teams = new Teams(roster, all);
   }
 
-  /** Returns the doubts that an entry raises if it is a download. */
+  /**
+   * If the entry is a download, returns the message for the instructor, the submissions that it may replace, and its
+   * students.
+   */
   at(entry: HandedIn): { reason: string; rivals: HandedIn[]; students: Enrolled[] } | undefined {
     const { name, path, start } = entry;
     const known = this.uploadsOf(entry, (folder) => this.isStudentFolder(folder, entry));
@@ -127,7 +132,10 @@ class InnerDownloads {
   }
 }
 
-/** Opens each inner download, and withholds the grades of its students. It only reports what may be one. */
+/**
+ * Returns the submissions and students whose grades are withheld because of an inner download. A folder that only may
+ * be one gets a note.
+ */
 export function innerDownloadsIn(
   all: readonly HandedIn[],
   roster: Enrollment | undefined,

@@ -26,7 +26,10 @@ const CODE_NAME = /\.(ts|go)$|^(github\.com|cmu440|labrpc|(kvraft|kvsrv|shardkv)
 export interface InnerUpload extends AuthorInfo {
   /** The name that the submission would have in the class folder. */
   owner: string;
-  /** "Folders" are named after their students, as GitHub Classroom's repositories are. */
+  /**
+   * The platform that named the upload, or "folders" for plain folders that are named after their students, as GitHub
+   * Classroom's repositories are.
+   */
   source: Platform | "folders";
 }
 
@@ -47,7 +50,7 @@ export function uploadsIn(path: string, clues: UploadClues): InnerUpload[] {
     tree = treeAt(path);
     return tree === undefined ? [] : uploadsAt(tree, [], clues);
   } catch (error) {
-    // An unreadable entry already has no grade, and its own reason.
+    // An unreadable entry already gets no grade, with a reason of its own.
     if (error instanceof Refusal || systemCode(error) !== undefined) return [];
     throw error;
   } finally {

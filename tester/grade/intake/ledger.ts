@@ -1,5 +1,6 @@
 /**
- * The ledger of a download: one row for each of its files and folders, in exactly one state.
+ * The ledger (ledger.csv) accounts for a download of submissions: it has one row for each file and folder, which says
+ * whether that was graded, replaced, not a submission, or open (waiting for the instructor's decision).
  *
  * A row is open unless a rule settles it: a question costs the instructor a minute, but a wrong grade may never be
  * noticed. An open submission is stored as a fault, so every output treats it as having no grade.
@@ -14,7 +15,7 @@ export function byEntry(a: LedgerRow, b: LedgerRow): number {
   return a.entry < b.entry ? -1 : 1;
 }
 
-/** Opens the graded rows of some submissions. @param reasons by submission */
+/** Changes the rows of some submissions from graded to open. @param reasons by submission */
 export function reopenRows(rows: readonly LedgerRow[], reasons: ReadonlyMap<string, string>): LedgerRow[] {
   return rows.map((row) => {
     const reason = reasons.get(row.submission);

@@ -1,4 +1,7 @@
-/** Reads the files in which a platform lists the submissions of its download. */
+/**
+ * Reads a download's manifests: the metadata files in which a platform lists the submissions, with their authors and
+ * times.
+ */
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { FileError, readTextFile } from "../../base/platform/text-file";

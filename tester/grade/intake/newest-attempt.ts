@@ -1,6 +1,7 @@
 /**
- * Decides which attempt of one student or team counts. An older attempt never stands in for a newer one that may hold
- * code.
+ * Decides which attempt of one student or team is graded. It is the newest that may hold code. If that one is
+ * unreadable or ambiguous, the submission is open (the instructor must decide), because an older attempt never stands
+ * in for it.
  */
 import { few } from "../../base/text/few";
 import { isEntryFile } from "../../submission/take";
@@ -77,7 +78,9 @@ function questionAbout(newest: Attempt, older: readonly Attempt[]): string | und
   return `${asked} To grade it as it is, remove the earlier attempts.`;
 }
 
-/** A folder with this name takes the place of the attempt: it has the same owner and the same position. */
+/**
+ * Returns the name for a folder that would replace the attempt, with the same owner and the same place in the order.
+ */
 function folderFor({ entries }: Attempt): string {
   const { name, owner, platform, submitters, file } = entries.at(-1)!;
   if (platform === undefined) return owner;

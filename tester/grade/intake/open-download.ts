@@ -1,4 +1,7 @@
-/** Opens a download as the platform gives it: zipped or unpacked, with or without a folder around it. */
+/**
+ * Opens the download of a class's submissions as the platform gives it: zipped or unpacked, with or without a wrapper
+ * folder around it.
+ */
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { isFile, isFolder } from "../../base/disk";

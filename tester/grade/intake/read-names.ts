@@ -1,4 +1,7 @@
-/** Asks each platform which names of a download are its own. */
+/**
+ * Course platforms encode the student and the attempt in the names of downloaded files. This lets each platform parse
+ * the names that it recognizes.
+ */
 import type { Classmates, Platform, Upload } from "../platforms/platform";
 import { PLATFORMS } from "../platforms/platforms";
 import type { Directory, KnownStudent } from "../students/match/directory";
@@ -14,7 +17,10 @@ function classmatesIn(roster: Directory<KnownStudent>, platform: Platform): Clas
   };
 }
 
-/** Returns what each name says. It omits the other names, such as a folder that the instructor added. */
+/**
+ * Returns the parsed upload for each name that a platform recognizes. It omits the other names, such as a folder that
+ * the instructor added.
+ */
 export function readNames(
   names: readonly string[],
   roster: Directory<KnownStudent> | undefined,

@@ -1,4 +1,7 @@
-/** A download lacks the work of a student whose attempt was reopened. Her graded copy stands in for it. */
+/**
+ * When an instructor reopens a student's attempt on the platform, the next download lacks that student's work. This
+ * adds the copy that was graded last, so that she keeps her grade.
+ */
 import { join } from "node:path";
 import { KitFault } from "../../base/fault";
 import { byName } from "../../submission/tree";
@@ -15,7 +18,7 @@ import type { Platform } from "../platforms/platform";
 export interface LastGrading {
   folder: string;
   graded: GradesFile | undefined;
-  /** A folder for copies that last while the graded ones are replaced. */
+  /** A temporary folder for copies of the files, because the graded ones are about to be replaced. */
   scratch: string;
 }
 
@@ -42,7 +45,7 @@ export function withReopened(inventory: Inventory, { students, directory }: Clas
     )
     .flatMap((grade) => copyOf(grade, platform, last));
   const rows = copies.map(({ name, open }) => ({
-    // The entry's name says where its page goes back to.
+    // Keep the entry's old name, because it determines where the student's feedback page is uploaded.
     entry: last.graded?.ledger?.find(({ submission }) => submission === name)?.entry ?? name,
     state: open ? ("open" as const) : ("graded" as const),
     submission: name,

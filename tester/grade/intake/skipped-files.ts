@@ -17,7 +17,10 @@ function mayBeCode({ path }: Skipped): boolean {
   return IMPORTABLE.test(name) || languageOfFile(name) !== undefined;
 }
 
-/** Returns what is known about a download's files, once its only folder or zip `name` has been entered. */
+/**
+ * Combines the unpacking results of a download and of its wrapper, the only folder or zip `name` inside it. Paths
+ * become relative to the wrapper.
+ */
 export function enterWrapper(outer: Unpacked, name: string, inner: Unpacked): Unpacked {
   const skipped = outer.skipped.map((each) => (each.path[0] === name ? { ...each, path: each.path.slice(1) } : each));
   return { skipped: [...skipped, ...inner.skipped], notes: [...outer.notes, ...inner.notes] };

@@ -1,4 +1,4 @@
-/** Chooses the graded failure that a student reads first. */
+/** Chooses which failed test a student's page shows first: the one that is likely to be easiest to fix. */
 import { parseToken } from "../../course/token";
 import { byEaseOfFixing, type Clarity, type FailureTraits } from "../../explain/ease-of-fixing";
 import { LONG_EVENTS } from "../../run/limits";
@@ -7,7 +7,10 @@ import { extraRunName } from "../extra-runs";
 import { failedOnHiddenSeed } from "../hidden";
 import type { TestGrade } from "../result";
 
-/** An older grade and a withheld failure show only whether the cause is known. */
+/**
+ * Returns how much a failure's message explains. For an older grade or a redacted failure, that is inferred from
+ * whether the cause is known.
+ */
 function clarityIn({ failure }: TestGrade): Clarity {
   if (failure === undefined) return "law";
   const { clarity, violation, cause } = failure;
@@ -27,7 +30,10 @@ function traitsOf(test: TestGrade): FailureTraits {
   };
 }
 
-/** Returns the terminal's likely choice. If its report explains nothing, a public failure of the same law stands in. */
+/**
+ * Returns the test that the student's terminal would probably show first. If its report names only the broken law, a
+ * public failure with the same cause that explains more is used instead.
+ */
 export function bestExplained(tests: readonly TestGrade[]): TestGrade | undefined {
   const [first, ...others] = tests.toSorted((a, b) => byEaseOfFixing(traitsOf(a), traitsOf(b)));
   if (first?.failure?.clarity !== "law") return first;

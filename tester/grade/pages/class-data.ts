@@ -1,4 +1,7 @@
-/** The data that the class report shares with its script, and the orders in which both show it. */
+/**
+ * The data that the class report (report.html) embeds for its script, and the sort orders that both use for the heat
+ * map of submissions and tests.
+ */
 
 /** The possible results of a test. The key is used in the page's data, and the symbol and the word are displayed. */
 export const MARKS = {

@@ -1,4 +1,4 @@
-/** Assembles the class report from its sections. */
+/** Assembles the class report, the HTML page that gives the instructor an overview of all grades, from its sections. */
 import { documentOf, escape, topBar, type PageParts } from "../../report/markup";
 import { counted } from "../../base/text/counted";
 import { displayed } from "../../base/text/displayed";

@@ -1,4 +1,4 @@
-/** The median and the histogram of points. */
+/** Computes the median and the histogram of a class's points, for the class report. */
 
 export interface Bin {
   /** The range of points, such as `0`, `1–9` or `100`. */
@@ -19,7 +19,7 @@ export function medianOf(values: readonly number[]): number | undefined {
 /**
  * Returns a histogram in which zero and full points have their own bins.
  *
- * @param most the maximum points, which weights can make any positive number
+ * @param maxPoints the maximum points, which weights can make any positive number
  */
 export function distributionOf(values: readonly number[], most: number): Bin[] {
   const top = Math.ceil(most);

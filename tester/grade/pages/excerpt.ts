@@ -1,4 +1,7 @@
-/** What a replay adds to a failure on a student's page. It is stored at the end of the run's timeline. */
+/**
+ * An excerpt is the diagnosis that a student's page shows for a failure: a headline, the broken rule, the lines of
+ * code, and a hint. It comes from replaying the run, and is stored at the end of the run's timeline file.
+ */
 import { cutShown, line, shownLine } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
 import type { ExplainedResult } from "../../explain/explain";

@@ -1,3 +1,4 @@
+/** Groups a class's failed tests by their cause, so that the class report can show the most common mistakes. */
 import { groupBy } from "../../base/group-by";
 import type { Grade, TestGrade } from "../result";
 import { sheetOf } from "../sheet";

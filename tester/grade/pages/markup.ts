@@ -1,4 +1,7 @@
-/** What the pages share: the folders for the student and for the instructor, and the markup of names and commands. */
+/**
+ * Helpers that the class report and the submissions' HTML pages share: the folders for students and for the instructor,
+ * and the markup of names and commands.
+ */
 import { escape } from "../../report/markup";
 import { npxReplayCommand, withoutFetching } from "../../report/run-commands";
 import { cutShown, shownLine, type Shown } from "../../base/text/shown";
@@ -21,7 +24,7 @@ export function pageLink(submission: string): string {
 /** The warning in the top bar of every instructor-only page. */
 export const INSTRUCTOR_TAG = `<span class="tag cause" role="note" style="white-space:normal">For the instructor only: shows hidden seeds and tests</span>`;
 
-/** Returns a timeline for its reader. */
+/** Returns a timeline's page, with the instructor-only tag unless it is for students. */
 export function timelineFor(reader: PageAudience, page: string): string {
   return reader === "students" ? page : page.replace("</header>", `${INSTRUCTOR_TAG}</header>`);
 }
@@ -62,7 +65,7 @@ export function section(id: string, heading: string, ...parts: string[]): string
   return `<section id="${id}">\n<h2>${heading}</h2>\n${parts.join("\n")}\n</section>`;
 }
 
-/** Returns a text as markup that stands back. */
+/** Returns a text as markup in a muted color. */
 export function faint(text: string): string {
   return `<span class="faint">${escape(text)}</span>`;
 }

@@ -1,4 +1,7 @@
-/** Builds the class report and the submissions' pages. */
+/**
+ * Builds the HTML pages of a grading: the class report, and two pages for each submission, one for the student and one
+ * for the instructor. It can also anonymize the grades.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { sha256 } from "../../base/platform/sha256";
@@ -81,7 +84,10 @@ export function reportFiles(
   return pages;
 }
 
-/** Stands for the authors of a submission whose total doesn't count, so that both reports have the same median. */
+/**
+ * A nameless student with several submissions. It keeps such a total out of the anonymous report's median, as in the
+ * named report.
+ */
 const WITH_SEVERAL = { name: "", id: "", login: "", section: "", submissions: 2 };
 
 /** Returns a sort key that doesn't reveal the alphabetical order of the names. */

@@ -1,4 +1,7 @@
-/** A student's page as one file. A platform serves each file as a download of its own, so a link to another is dead. */
+/**
+ * Embeds the timelines in a student's page, so that it is one file. A platform serves each file as a separate download,
+ * so a link to another file wouldn't work.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isFile } from "../../base/disk";
@@ -21,7 +24,10 @@ function frameOf(timeline: string, i: number): string {
   return `<div class="timeline" id="timeline-${i}"><a href="#timeline-link-${i}">Back to your grade</a><iframe title="Timeline" srcdoc="${text}"></iframe></div>`;
 }
 
-/** A frame inherits the page's policy, so that must allow the timelines' scripts, and still no other. */
+/**
+ * Returns the `script-src` rule for the page's Content Security Policy. A frame inherits that policy, so it must allow
+ * the timelines' scripts, and still no other.
+ */
 function scriptRule(timelines: readonly string[]): string {
   const hashes = timelines.flatMap((timeline) => POLICY.exec(timeline)?.[0].match(/'sha256-[\w+/=]+'/g) ?? []);
   return hashes.length === 0 ? "" : `; script-src ${[...new Set(hashes)].join(" ")}`;

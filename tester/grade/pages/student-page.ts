@@ -1,4 +1,7 @@
-/** Assembles the page with one submission's results. Its numbers come from the score sheet. */
+/**
+ * Assembles the HTML page with one submission's results, for the student or for the instructor. Its numbers come from
+ * the score sheet.
+ */
 import { counted } from "../../base/text/counted";
 import { DEFAULT_IMPL, implOption, WHERE_TO_RUN } from "../../report/run-commands";
 import { documentOf, escape, isolate, topBar } from "../../report/markup";

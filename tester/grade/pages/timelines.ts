@@ -1,7 +1,8 @@
 /**
- * Chooses and finds the timelines of failed runs, which are stored next to the submissions' pages. A timeline's file
- * also carries the code that a replay shows to the submission's page. Without timelines, a file with only the code
- * takes its place.
+ * Chooses which failed runs get a timeline (an HTML page that shows the run event by event), and finds and removes
+ * those files next to the submissions' pages. A timeline's file ends with two comments: the excerpt (diagnosis and
+ * lines of code) that the submission's page shows, and a key that proves the file is current. If timelines are turned
+ * off, a `.code` file with only those comments takes its place.
  */
 import { rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -71,7 +72,8 @@ export function wantedTimelines(
       const open = drawn.filter(isOpen);
       const first = bestExplained(open);
       if (choice === "none") return first ? [codeOnly(planTimeline(grade, lab, first, kit, "students"))] : [];
-      // The instructor also gets the first failure if it is hidden, unless it is long and the student's can stand in.
+      // The instructor also gets the first failure if it is hidden, unless its run is long and a public one is drawn
+      // anyway.
       const isExtra = (test: TestGrade): boolean =>
         test === drawn[0] && !open.includes(test) && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS);
       const chosen = drawn.filter((test) => choice === "all" || test === first || test === costliest || isExtra(test));
@@ -92,7 +94,10 @@ function costliestFailure(grade: Grade, isOpen: (test: TestGrade) => boolean): T
   return isDrawn ? undefined : bestExplained(costliest.at(0)?.tests.filter(isOpen) ?? []);
 }
 
-/** Returns all that a kit may have drawn. Its choice of a student's first failure may differ from ours. */
+/**
+ * Returns every timeline that any version of the kit may have drawn, since versions may choose a student's first
+ * failure differently.
+ */
 export function possibleTimelines(grades: readonly Grade[], kit: GraderKit, showHidden: boolean): WantedTimeline[] {
   const all = wantedTimelines(grades, kit, { choice: "all", showHidden });
   return [...all, ...all.filter(({ reader }) => reader === "students").map(codeOnly)];
@@ -123,7 +128,10 @@ function codeOnly(timeline: WantedTimeline): WantedTimeline {
   return { ...timeline, file: codeFileFor(timeline.file), key: sha256([timeline.key]), isCodeOnly: true };
 }
 
-/** A run that is too long to draw leaves a file of code with only its key, so that no later command repeats it. */
+/**
+ * Returns the paths that a timeline may have. A run that is too long to draw leaves a `.code` file with only its key,
+ * so that no later command repeats it.
+ */
 function pathsOf({ file }: WantedTimeline, folder: string): string[] {
   return [file, codeFileFor(file)].map((each) => join(folder, each));
 }
@@ -170,7 +178,7 @@ export function missingTimelines(all: readonly WantedTimeline[], folder: string)
   return all.filter((each) => pathsOf(each, folder).every((path) => keyIn(path) !== each.key));
 }
 
-/** More than a code frame and the sentences above it can take. */
+/** How much of a file's end is read to find the excerpt. It is more than any excerpt takes. */
 const TAIL_BYTES = 65_536;
 
 /** Returns the name of the file that holds only the code, given that of the timeline. */
@@ -182,7 +190,10 @@ export function codeTextOf(result: ExplainedResult): string {
   return JSON.stringify(excerptOf(result));
 }
 
-/** Returns a timeline's last line but one. Base64 keeps the submission's text from ending the comment. */
+/**
+ * Returns the comment that holds the excerpt, a timeline's second-to-last line. Base64 keeps the submission's text from
+ * ending the comment.
+ */
 export function codeLine(text: string): string {
   return `<!-- raftlab code ${Buffer.from(text).toString("base64")} -->\n`;
 }

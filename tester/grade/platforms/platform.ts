@@ -1,6 +1,7 @@
 /**
- * A platform, as the grader sees it. It turns its own files into plain attempts, people and times, and says how the
- * grades and the pages go back. The rules that decide a grade read only those values, and never a platform's name.
+ * The interface of an adapter for a course platform, such as Canvas or Moodle. An adapter turns the platform's own
+ * files into plain attempts, people and times, and says how to upload the grades and the students' pages. The rules
+ * that decide a grade read only those values, and never a platform's name.
  */
 import type { Column, Meaning } from "../roster/table/columns";
 import type { Row, TableSheet } from "../roster/table/sheet";
@@ -41,7 +42,7 @@ export interface Upload {
   isText: boolean;
 }
 
-/** The class, for a platform whose names could also be a course's own. */
+/** The class's students. A platform consults them if its file names could also be a course's own naming scheme. */
 export interface Classmates {
   /** Whether this owner, as the platform writes one, is in the class. */
   has: (owner: string) => boolean;
@@ -52,9 +53,14 @@ export interface Classmates {
 interface NameReader {
   /** Returns the names that are this platform's, with what they say. */
   read: (names: readonly string[], classmates: Classmates | undefined) => [string, Upload][];
-  /** Captures the part of a submission's name that outlasts a new attempt and a change of name. */
+  /**
+   * Captures the part of a submission's name that stays the same after a new attempt or a change of the student's name.
+   */
   account: RegExp;
-  /** The number after a name is the uploader's own for good, or else the participant's or team's in one assignment. */
+  /**
+   * What the number after a name is: the uploader's permanent id (`user`), or the student's or team's id in one
+   * assignment (`participant`).
+   */
   number?: "user" | "participant";
   /** Matches what the platform appends to the name of a file that a student uploads again. */
   versionSuffix?: RegExp;
@@ -85,9 +91,9 @@ export interface ListedPerson extends Submitter {
   dueMs?: number | undefined;
 }
 
-/** A graded folder stores this whole, with any further fields. */
+/** What a download says about the assignment. A grades folder stores all of it, with any further fields. */
 export interface Assignment {
-  /** It stands in for --due. */
+  /** The deadline, which is used if there is no --due. */
   dueMs?: number | undefined;
   maximum?: number | undefined;
   [own: string]: unknown;
@@ -96,7 +102,7 @@ export interface Assignment {
 export interface Manifest {
   /** By their folders in the download. */
   submissions: ReadonlyMap<string, ListedSubmission>;
-  /** They stand in for --roster. */
+  /** The class, which is used if there is no --roster. */
   people?: readonly ListedPerson[] | undefined;
   assignment?: Assignment | undefined;
 }
@@ -142,13 +148,19 @@ export function participantNumberOf({ participant = "" }: Partial<Account>): str
 export interface SubmissionStatus {
   hasSubmitted: boolean;
   isLate: boolean;
-  /** The late days by the platform's own deadline, if it tells. 0 means on time. */
+  /** The late days by the platform's own deadline, if it gives them. 0 means on time. */
   days?: number | undefined;
-  /** Set if her newest attempt there is empty. Its time and its flag are then those of the reopening. */
+  /**
+   * Set to the platform if the instructor has reopened her attempt there, so that the newest one is empty. Its time and
+   * its flag are then those of the reopening.
+   */
   reopenedOn?: Platform;
 }
 
-/** The header says whose table it is. No cell's shape does, because a school's id may look like a platform's number. */
+/**
+ * Reads a platform's exported tables. It recognizes them by the header, not by the cells, because a school's id may
+ * look like a platform's number.
+ */
 interface TableReader {
   fits: (table: PlatformTable) => boolean;
   /** Returns undefined for a row that the platform adds to the students. */
@@ -212,7 +224,7 @@ export interface GradeColumn {
   whenChanged?: (row: Row) => string | undefined;
 }
 
-/** A student whose page goes back. */
+/** A student whose page is uploaded to the platform. */
 export interface Recipient extends Account {
   name: string;
   /** Her team in the table that has her account, and in the one that lists the class. */

@@ -1,4 +1,4 @@
-/** The list of platforms, and the look-ups that ask each of them in turn. */
+/** The list of adapters for course platforms, and the look-ups that try each of them in turn. */
 import type { Column } from "../roster/table/columns";
 import { BLACKBOARD } from "./blackboard/blackboard";
 import { BRIGHTSPACE } from "./brightspace/brightspace";
@@ -62,7 +62,10 @@ export function platformOfNumbered(folder: string): Platform | undefined {
   return PLATFORMS.find(({ manifest }) => manifest?.numbered?.folder.test(folder));
 }
 
-/** Returns the part of a submission's or an owner's name that outlasts a new attempt and a change of name. */
+/**
+ * Returns the part of a submission's or an owner's name that stays the same after a new attempt or a change of the
+ * student's name.
+ */
 export function accountIn(name: string, platform: Platform | undefined): string | undefined {
   return platform?.names?.account.exec(name)?.[1];
 }

@@ -1,4 +1,7 @@
-/** Reads a status in English, such as `Submitted for grading - 2 days 3 hours late`, from any table. */
+/**
+ * Parses a submission's status in English, such as `Submitted for grading - 2 days 3 hours late`, from a roster or a
+ * gradebook.
+ */
 import type { SubmissionStatus } from "./platform";
 
 /** Dashes or line breaks separate the parts of a status. */

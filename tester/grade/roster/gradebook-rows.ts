@@ -62,7 +62,7 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Gradebook
   if (person !== undefined && (student === undefined || (student.meaning === "id" && text === person.participant)))
     return [{ person, compared: person, rows: [row] }];
   if (person === undefined && text === "") return [];
-  // In a language that we don't know, only the instructor can name the column with the participants' identifiers.
+  // In a language that we don't know, only the instructor can say which column has Moodle's participant identifiers.
   const account = accountOf(table, row, "");
   const handles = [text, text === account?.participant ? participantNumberOf(account) : ""].filter(Boolean);
   const compared = { ...NO_PERSON, name: student?.meaning === "name" ? text : "", handles };

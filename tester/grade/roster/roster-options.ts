@@ -1,4 +1,7 @@
-/** Reads the tables that the options name, and reports what it used. */
+/**
+ * Loads the roster or the gradebook that a command's options name, turns their errors into messages, and reports which
+ * columns were used.
+ */
 import { basename } from "node:path";
 import { Roster, type RosterOptions } from "./roster";
 import { spreadsheetIn } from "./spreadsheet";
@@ -38,7 +41,10 @@ export function readTable<T extends { summary: readonly string[]; cautions?: rea
   });
 }
 
-/** Returns the heading of a table's summary. Another working directory doesn't make it new. */
+/**
+ * Returns the heading of a table's summary. Its key has only the file's base name, so that the summary isn't printed
+ * again just because the path differs.
+ */
 export function tableHeading(kind: string, file: string, count?: string): Pick<Notice, "text" | "key" | "topic"> {
   const end = count === undefined ? "" : ` ${count}.`;
   const topic = `${kind} ${basename(file)}:`;

@@ -1,4 +1,7 @@
-/** Reads the roster of a class. */
+/**
+ * Parses the roster of a class, a CSV file or a workbook with one row for each student: names, ids, logins, and
+ * optionally teams, submission times and extensions.
+ */
 import { labNames } from "../../course/registry";
 import type { AuthorInfo } from "../intake/author-info";
 import { Directory } from "../students/match/directory";
@@ -14,6 +17,7 @@ import type { TimeOptions } from "./table/time-column";
 import { RosterTimes, type Times, type UnreadColumn } from "./table/times";
 import { listUnder } from "../listener";
 
+/** A student of the class. */
 export interface Enrolled extends Person, Times {
   /** The student's dialect of Raft, or "" for the course's default. */
   dialect: string;
@@ -28,7 +32,7 @@ export interface Enrolled extends Person, Times {
   exportedTeam?: string | undefined;
   /** The team with which a former student had a grade. It still shares the work that the student handed in. */
   formerTeam?: string | undefined;
-  /** The student's submission time in the gradebook beside a roster. */
+  /** The student's submission time in the gradebook, if there is also a roster. */
   exportedAtMs?: number | undefined;
   /** A sentence, if the student's times in that gradebook are unreadable. */
   exportError?: string | undefined;
@@ -65,11 +69,11 @@ export class Roster {
   readonly directory: Directory<Enrolled>;
   /** The time columns that weren't parsed. Each has one cell per student, in the order of `students`. */
   readonly unreadTimes: readonly UnreadColumn[];
-  /** All team columns in that form, if any of them names a lab part. */
+  /** All team columns, with one cell per student, if any of them names a lab part. */
   readonly labTeams: readonly UnreadColumn[];
   /** Whether it has extensions or submission times that name no lab part. */
   readonly hasGeneralTimes: boolean;
-  /** What the students' `team` means. Groups may be teams or tutorials. */
+  /** What the students' `team` field means. A column named "Group" may list teams or just tutorial groups. */
   readonly grouping: "teams" | "groups" | "none";
 
   /** @throws TableError */
@@ -125,7 +129,10 @@ function markedHandleOf({ row, student }: RosterRow): string {
   return student.handles.find((handle) => handle.startsWith("#") && handle === row.cells[0]?.text.trim()) ?? "";
 }
 
-/** Matching ignores a leading `#`, which Brightspace writes in every row. In only a few rows, it starts a comment. */
+/**
+ * Returns the rows that are commented out with a leading `#`. If most rows have one, none is a comment, because
+ * Brightspace writes it in every row.
+ */
 function commentsAmong(all: readonly RosterRow[]): RosterRow[] {
   const marked = all.filter(markedHandleOf);
   return 2 * marked.length <= all.length ? marked : [];

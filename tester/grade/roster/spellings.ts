@@ -3,8 +3,8 @@ import { keyOf } from "./table/columns";
 import { cleanCell } from "./table/sheet";
 
 /**
- * Normalizes an id or a login. It ignores case, Brightspace's leading `#`, leading zeros (which spreadsheets drop) and
- * a trailing `.0`.
+ * Normalizes a handle, that is, an id or a login. It ignores case, Brightspace's leading `#`, leading zeros (which
+ * spreadsheets drop) and a trailing `.0`.
  */
 export function handleOf(text: string): string {
   return cleanCell(text)

@@ -1,4 +1,7 @@
-/** Reads the adjustments before anything is tested, so that an unusable table costs no time. */
+/**
+ * Reads the instructor's adjustments (manual changes to points) before anything is tested, so that an unusable table
+ * costs no time.
+ */
 import type { Grading } from "../class/resolve-options";
 import { withCurrentMatches } from "../folder/saved-options";
 import { noticing, type Noticed } from "../notices";
@@ -6,7 +9,7 @@ import type { Adjustments } from "../students/adjustments/adjustments-file";
 import { adjustmentsIn } from "../students/adjustments/folder-adjustments";
 import type { ClassPlan } from "./plan";
 
-/** Its memory has the matches and the carried adjustments that fit this class. */
+/** A grading with its adjustments. Its `memory` has only the matches and inherited adjustments that fit this class. */
 export interface AdjustedGrading extends Grading {
   adjustments: Adjustments;
 }

@@ -1,4 +1,7 @@
-/** The fifth stage of grading a class: gives the results their students, weights, late penalties and adjustments. */
+/**
+ * The fifth stage of grading a class: attaches the students, weights, late penalties and adjustments to the test
+ * results.
+ */
 import { withAdjustments } from "../students/adjustments/apply";
 import type { Adjustments } from "../students/adjustments/adjustments-file";
 import type { GradesFile } from "../result";

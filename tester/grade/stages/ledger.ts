@@ -1,4 +1,7 @@
-/** The second stage of grading a class: decides what the submissions are, and joins them into the table of students. */
+/**
+ * The second stage of grading a class: decides what the submissions are and whose they are. The result is the ledger,
+ * which says what became of each file of the download, and the table of students.
+ */
 import { UsageError } from "../../base/usage-error";
 import { listingOf, timesIn } from "../class/gradebook-file";
 import type { Grading } from "../class/resolve-options";
@@ -28,6 +31,7 @@ export interface Ledger {
   /** The whole class, even if only one shard is graded. */
   submissions: readonly HandedIn[];
   rows: readonly LedgerRow[];
+  /** The students who have no submission, but may own one that the instructor has yet to decide about. */
   waiting: Unclaimed["students"];
   /** Undefined without a roster or a gradebook. */
   table: ClassTable | undefined;
@@ -38,7 +42,7 @@ interface LedgerOptions extends Partial<Pick<Grading, "labs" | "book" | "newMatc
   options: Choices;
   /** How to read the gradebook's times. */
   reading?: RosterOptions;
-  /** The folder's last table. */
+  /** The table of students from the folder's previous grading. */
   students?: readonly StudentRow[];
   last?: LastGrading;
 }

@@ -14,7 +14,7 @@ interface PlanStageOptions {
   options: Pick<Choices, "shard"> & RegradeOptions;
 }
 
-/** In a plan, `again.only` has the names of submissions, even if the instructor named students. */
+/** What to grade. Its --only list has the names of submissions, even if the instructor named students. */
 export interface ClassPlan {
   ledger: Ledger;
   list: ClassList;

@@ -13,7 +13,10 @@ import type { Ledger } from "./ledger";
 
 type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students">;
 
-/** Returns the table of students, and those whose work is lost. Returns neither if the folder knows no students. */
+/**
+ * Returns the table of students, and those whose previously graded work is missing from the download. Returns neither
+ * if the folder knows no students.
+ */
 export function studentsOf(
   { table, submissions, waiting }: Ledger,
   files: Provenance["submissions"],

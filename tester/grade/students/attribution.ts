@@ -1,4 +1,7 @@
-/** Adds each grade's students and lateness, from the roster and the platform. */
+/**
+ * Attributes a class's grades to students: adds each grade's authors and lateness, from the roster and the platform,
+ * and collects the problems in matching them, such as a student with several submissions.
+ */
 import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "../time/deadline";
 import type { Grade } from "../result";
@@ -16,6 +19,7 @@ import { indexBy } from "../../base/group-by";
 import { studentOf as listed } from "./table";
 import type { Attempt } from "./row";
 
+/** A student who has more than one submission. */
 interface Double {
   student: Student;
   submissions: string[];
@@ -57,7 +61,11 @@ interface CourseRecords {
 
 type Owned = HandedIn & Ownership;
 
-/** @param held the whole class, even if only one shard was graded */
+/**
+ * Adds the students and the lateness to the grades.
+ *
+ * @param handedIn the whole class, even if only one shard was graded
+ */
 export function attribute(
   grades: readonly Grade[],
   held: readonly HandedIn[],
@@ -117,7 +125,7 @@ export function attribute(
   };
 }
 
-/** If a platform flags each late upload, the others need no time. */
+/** Whether nothing says when the submission was made. If a platform flags each late upload, the others need no time. */
 function isUntimed({ platform, timing, open }: Owned & { timing: Timing }): boolean {
   if (open !== undefined) return false;
   const { submittedAtMs, isFlagged, dispute, problems } = timing;
@@ -159,8 +167,8 @@ function sharesOf(all: readonly Owned[]): Map<Enrolled, Owned[]> {
 }
 
 /**
- * If teammates hand in the same files, there is nothing to choose: authors keep their own copies, and the others get
- * the one with the fewest late days.
+ * Returns the submissions that count for a student. If teammates hand in the same files, there is nothing to choose:
+ * authors keep their own copies, and the others get the one with the fewest late days.
  */
 function counting(
   student: Enrolled,
@@ -181,7 +189,7 @@ function matchedBy(
   directory: Directory<Enrolled>,
 ): Pick<Attempt, "matchedBy" | "guessedBecause"> {
   const { reasons, candidates } = matchOf(directory, submission.name, submission);
-  // With candidates, the reasons are about them.
+  // If there are candidates, the reasons are about them and not about this student.
   const guess = reasons.length > 0 && candidates.length === 0 && { guessedBecause: reasons.join(", and ") };
   if (!submission.authors.includes(student)) return { matchedBy: "teammate", ...guess };
   return { matchedBy: submission.confirmed !== undefined ? "match" : guess ? "guess" : "id", ...guess };

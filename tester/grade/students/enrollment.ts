@@ -1,4 +1,7 @@
-/** The table of students during a grading, with the times and teams that decide a grade. */
+/**
+ * Builds the class as a grading sees it: each row of the table of students, with the submission time, the extension and
+ * the team from the roster or the gradebook.
+ */
 import { Directory } from "./match/directory";
 import type { Enrolled, Enrollment, RosterFacts } from "../roster/roster";
 import { signatureOf } from "./join/join";
@@ -17,7 +20,7 @@ export interface ClassTable extends Enrollment {
   directory: Directory<Member>;
 }
 
-/** `error` is a sentence, if the row is unreadable. */
+/** A student's times in the gradebook. `error` is a sentence, if the row is unreadable. */
 export type ExportedTimes = Times & { error?: string };
 
 /** The table that lists the class: the roster, or else the gradebook. */

@@ -1,4 +1,7 @@
-/** A roster with only late times and extensions lists the exceptions in a class. The gradebook then lists the class. */
+/**
+ * An instructor's roster may list only the exceptions in a class: the students who are late or have an extension. This
+ * detects such a roster, and completes it with the rest of the class from the gradebook.
+ */
 import type { Gradebook } from "../roster/gradebook-rows";
 import { groupingOf, type Enrolled, type RosterFacts, type RosterOptions } from "../roster/roster";
 import { joinStudents, signatureOf } from "./join/join";
@@ -7,7 +10,10 @@ function isException({ extension, submittedAtMs = -Infinity, problem }: Enrolled
   return extension !== "" || submittedAtMs > dueMs || problem !== undefined;
 }
 
-/** Returns undefined for any other roster, because it may be one section's. */
+/**
+ * Returns the completed roster. Returns undefined unless every row is an exception, because any other short roster may
+ * be one section's.
+ */
 export function withRestOfClass(
   roster: RosterFacts,
   book: Gradebook,

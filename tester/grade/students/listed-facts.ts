@@ -1,4 +1,7 @@
-/** A download may know each student's account and deadline. These also count beside the instructor's own roster. */
+/**
+ * A download's manifest may have each student's account number and own deadline. This adds them to the instructor's
+ * roster.
+ */
 import { groupBy } from "../../base/group-by";
 import type { ListedPerson } from "../platforms/platform";
 import type { Enrolled, RosterFacts } from "../roster/roster";
@@ -6,7 +9,9 @@ import { Directory } from "./match/directory";
 import { isExact } from "./match/match";
 import { sameStudent } from "./match/same-student";
 
-/** An extension on the roster comes first. A student whom several people may be gets nobody's facts. */
+/**
+ * An extension on the roster takes priority. A student who matches several people of the manifest gets nothing from it.
+ */
 export function withListedFacts(roster: RosterFacts, people: readonly ListedPerson[] | undefined): RosterFacts {
   if (people === undefined) return roster;
   const directory = new Directory(roster.students);

@@ -30,6 +30,7 @@ export function withWaiver({ doubts = [], ...grade }: Grade): Grade {
   return all.length === 0 ? grade : { ...grade, doubts: all };
 }
 
+/** Whether the total is withheld because the late work's time is missing. */
 export function waitsForTime({ doubts = [] }: Grade): boolean {
   return isWithheld({ doubts: doubts.filter((each) => rowProblemsOf({ doubts: [each] }).length === 0) });
 }

@@ -1,5 +1,6 @@
 /**
- * Keeps track of what each student was given, and notices when a command would take it away by accident.
+ * Keeps track of the grade and the gradebook points that each student has been given (published), and notices when a
+ * later command would take them away by accident.
  *
  * A renamed folder or a changed team may be an accident, so only a `--match` takes a submission's grade from a student.
  */
@@ -31,6 +32,7 @@ export interface Decisions {
   wordFor: (submission: string) => string;
 }
 
+/** Whether the student had a published grade, but has no submission any more. */
 export function hasLost({ published, submissions }: StudentRow): boolean {
   return published?.submission !== undefined && !published.isWithdrawn && submissions.length === 0;
 }
@@ -109,7 +111,11 @@ function entryOf({ submission, submitters }: Grade, { ledger = [] }: GradesFile)
   return submitters && ledger.findLast((row) => row.submission === submission && row.state === "graded")?.entry;
 }
 
-/** @param grade what {@link gradeFinder} finds for the student */
+/**
+ * Whether another shard grades the student's submission.
+ *
+ * @param grade what {@link gradeFinder} finds for the student
+ */
 export function isInOtherShard({ submissions, isWaiting }: StudentRow, grade: Grade | undefined): boolean {
   return grade === undefined && submissions.length === 1 && !isWaiting;
 }

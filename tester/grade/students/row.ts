@@ -1,4 +1,7 @@
-/** A row of the table of students, as grades.json stores it. */
+/**
+ * A row of the table of students, as grades.json stores it: one person, with her entries in the roster and the
+ * gradebook, her submissions, and what was published for her.
+ */
 import * as z from "zod";
 
 const texts = z.array(z.string()).readonly();
@@ -64,7 +67,7 @@ export const studentRowSchema = z.object({
   formerLogins: texts,
   /** The student has a grade only if there is exactly one. */
   submissions: z.array(attemptSchema),
-  /** Set if a further submission may be the student's. */
+  /** Set if a submission whose author is in doubt may be this student's. */
   isWaiting: z.literal(true).optional(),
   /** Set if the platform says that the student has submitted, but the download lacks that work. */
   isMissing: z.literal(true).optional(),

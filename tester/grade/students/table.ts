@@ -1,8 +1,9 @@
 /**
- * Reads and extends the table of students, which alone says whose a submission, a page or a cell is.
+ * Helpers for the table of students in grades.json, the only record of which student a submission, a page or a
+ * gradebook cell belongs to.
  *
- * If each output matched students for itself, a correction could miss one. So the tables are joined once, into
- * grades.json.
+ * If each output matched students for itself, a correction could miss one. So the roster and the gradebook are joined
+ * once, into this table.
  */
 import { aliasesOf, Directory, type Past } from "./match/directory";
 import { fullLabelOf } from "./match/match";

@@ -30,7 +30,7 @@ export class Teams {
   private readonly areShared: boolean;
   private readonly members: ReadonlyMap<string, readonly Enrolled[]>;
 
-  /** @param held the whole class, even if only one shard is graded */
+  /** @param handedIn the submissions of the whole class, even if only one shard is graded */
   constructor(
     private readonly roster: Enrollment | undefined,
     held: readonly NamedAuthor[],

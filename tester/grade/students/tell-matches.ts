@@ -1,4 +1,7 @@
-/** Reports the submissions that reach no student, or that need a decision. The list of changes has all other news. */
+/**
+ * Reports the problems in matching submissions to students: those that match nobody, or that need the instructor's
+ * decision. The list of changes reports everything else.
+ */
 import { few } from "../../base/text/few";
 import { showName } from "../../submission/file-name";
 import { tellList, warning, warnOf, type Listener } from "../listener";

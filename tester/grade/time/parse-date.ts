@@ -35,7 +35,7 @@ export function momentFrom(text: string, locale: DateLocale = {}): number | unde
   return reading && deadlineOf({ ...reading, hasSeconds: true }).toMillis();
 }
 
-/** Like {@link momentFrom}, but a time without seconds means the end of that minute. */
+/** Like {@link parseMoment}, but a time without seconds means the end of that minute. */
 export function deadlineFrom(text: string, locale: DateLocale = {}): number | undefined {
   const reading = readingOf(text, locale);
   return reading && deadlineOf(reading).toMillis();

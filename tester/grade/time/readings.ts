@@ -76,8 +76,8 @@ export class TimeError extends Error {
 /**
  * Returns the interpretations of a time: none for invalid text, and two if day and month can be swapped.
  *
- * @param own the class's time zone; defaults to the machine's
- * @param otherwise the zone to use if the text has none
+ * @param classZone the class's time zone; defaults to the machine's
+ * @param defaultZone the zone to use if the text has none
  * @throws TimeError if the zone's name is ambiguous
  */
 export function readingsOf(text: string, own?: Zone, otherwise = own): TimeReading[] {

@@ -70,6 +70,7 @@ export function zoneNamed(name = machineZoneName()): Zone {
   return hoursWest === undefined ? SystemZone.instance : FixedOffsetZone.instance(-60 * Number(hoursWest));
 }
 
+/** Returns the offset in hours that an ambiguous abbreviation means in the class's zone, if any fits. */
 function ownOf(abbreviation: string, zone: Zone): number | undefined {
   const meanings = AMBIGUOUS.get(abbreviation);
   if (meanings === undefined) return undefined;
@@ -84,7 +85,7 @@ function ownOf(abbreviation: string, zone: Zone): number | undefined {
 /**
  * Returns undefined if the text isn't a zone or is ambiguous.
  *
- * @param own the class's time zone
+ * @param classZone the class's time zone
  */
 export function zoneFrom(text: string, own: Zone = SystemZone.instance): Zone | undefined {
   const upper = text.toUpperCase();

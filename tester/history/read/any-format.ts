@@ -1,4 +1,7 @@
-/** Detects the format of a history from its first lines. */
+/**
+ * Detects the format of a history file from its first lines, for `raftlab check-history`: a raftlab trace, or Jepsen's
+ * EDN, JSON or log format.
+ */
 import { EdnFormat } from "./edn/lines";
 import type { FormatReader, Sink } from "./event";
 import { isBareColumns, isLogged, LogFormat } from "./log-lines";

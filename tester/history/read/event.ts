@@ -1,3 +1,7 @@
+/**
+ * The types that all readers of history files share. A history is a list of events in which clients invoke and complete
+ * operations, as Jepsen records them. Each format's reader turns lines into these events.
+ */
 import type { Value } from "./value";
 
 /** `fail` means that the operation didn't take effect. `info` means that its outcome is unknown. */
@@ -39,6 +43,7 @@ export interface FormatReader {
   end(): void;
 }
 
+/** Shortens a line of the file to at most 80 characters, for an error message. */
 export function quote(line: string): string {
   // Slice first, so that a very long line isn't processed in full.
   const text = line.trimStart().slice(0, 200).trimEnd();

@@ -1,6 +1,6 @@
 /**
- * Encodes a key's value as a state of the key/value model. A string gets a prefix; any other value uses its canonical
- * form.
+ * Encodes the value that a key holds as a state of the linearizability checker's key/value model. A string gets a
+ * prefix; any other value uses its canonical form.
  */
 import { spell, type Value } from "./value";
 

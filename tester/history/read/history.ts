@@ -1,4 +1,7 @@
-/** Reads a history of client operations from a file. */
+/**
+ * Reads a history of client operations from a file, for `raftlab check-history`. It detects the file's format and its
+ * model (key/value store or register), and pairs each invocation with its completion.
+ */
 import type { Model } from "../../laws/linearizability/model";
 import type { SearchHints } from "../../laws/linearizability/search-hints";
 import { AnyFormat } from "./any-format";
@@ -55,7 +58,7 @@ export class HistoryReader {
   });
   private name: ModelName | undefined;
   private pairing: Pairing<unknown, unknown> | undefined;
-  /** True if any line so far contained the {@link LOST} character. */
+  /** True if any line so far contained the {@link REPLACEMENT_CHARACTER}. */
   private hasLost = false;
   private hasZeros = false;
   private hasModel = true;

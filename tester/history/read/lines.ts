@@ -2,7 +2,7 @@ import { withPlainLineEnds } from "../../base/text/decode";
 import type { LineProblem } from "./event";
 import { addThousandsSeparators, LINE_MOST } from "./limits";
 
-/** Splits a stream of chunks into lines. It buffers at most {@link LINE_MOST} characters. */
+/** Splits a stream of chunks into lines. It buffers at most {@link LINE_MAX} characters. */
 export class Lines {
   /** The error for a line that is too long. Reading stops once it is set. */
   fault: LineProblem | undefined;

@@ -1,3 +1,7 @@
+/**
+ * Reads the clients' operations from one of the kit's own traces, as one of the formats that `raftlab check-history`
+ * accepts.
+ */
 import { parsedJson } from "../../base/text/json";
 import * as z from "zod";
 import { formatVersionError } from "../../engine/trace/shape";

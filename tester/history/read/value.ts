@@ -1,8 +1,14 @@
+/**
+ * The keys and values in a history file. They follow EDN, the Clojure data notation that Jepsen writes, whatever the
+ * file's format is.
+ */
+
 /** The kinds of scalar values, other than strings. */
 type AtomKind = "nil" | "boolean" | "number" | "keyword" | "symbol" | "character";
 
 /**
- * A value in a history, from any format. Values are compared only by their canonical form, which {@link spell} returns.
+ * A value in a history, from any format. Values are compared only by their canonical form, which {@link canonicalForm}
+ * returns.
  */
 export type Value =
   | { readonly kind: "text"; readonly text: string }
@@ -24,7 +30,7 @@ export function textValue(text: string): Value {
 /**
  * Returns a value's canonical form in EDN. Two values are equal exactly when their forms are equal. The form shows the
  * type (`1`, `1.0`, `1N`, `"1"`, `:a`, `":a"`), writes lists as vectors, and sorts sets and maps. Recursion is safe
- * here, because a value nests at most `DEPTH_MOST` levels deep.
+ * here, because a value nests at most `DEPTH_MAX` levels deep.
  */
 export function spell(value: Value): string {
   switch (value.kind) {

@@ -3,7 +3,10 @@ import type { Operation } from "../../laws/linearizability/operation";
 import type { SearchHints } from "../../laws/linearizability/search-hints";
 import type { HistoryEvent } from "./event";
 
-/** A model, and the rules for reading its operations from a file. */
+/**
+ * A model for the linearizability checker (a key/value store or a register), and the rules for reading its operations
+ * from a history file.
+ */
 export interface Vocabulary<Input, Output> {
   name: "key-value" | "register";
   model: Model<Input, Output, string>;

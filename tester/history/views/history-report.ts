@@ -1,4 +1,7 @@
-/** The data for a history's report and its chart. The page embeds it as JSON. */
+/**
+ * The data for the report of `raftlab check-history`, which checks a history for linearizability, and for its chart.
+ * The HTML page embeds it as JSON.
+ */
 import type { HistoryResults } from "./json";
 
 /** One operation, which the chart draws as a bar. */

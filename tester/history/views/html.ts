@@ -1,4 +1,7 @@
-/** The HTML report for a history: its verdict, its tables of operations, and its chart. */
+/**
+ * Renders the HTML report of `raftlab check-history`: the linearizability verdict, the tables of operations, and the
+ * frame of the chart.
+ */
 import { displayed } from "../../base/text/displayed";
 import { documentOf, escape, type PageParts } from "../../report/markup";
 import type { HistoryReport, PageOperation } from "./history-report";

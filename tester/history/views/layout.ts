@@ -1,3 +1,7 @@
+/**
+ * Lays out the chart on the HTML page of `raftlab check-history`. Each client has a lane, each operation is a bar from
+ * its invocation to its return, and a point marks where it takes effect.
+ */
 import { groupBy } from "../../base/group-by";
 import type { PageOperation } from "./history-report";
 

@@ -1,4 +1,4 @@
-/** Formats a history's report for a terminal. */
+/** Formats the report of `raftlab check-history`, which checks a history for linearizability, for a terminal. */
 import { displayed } from "../../base/text/displayed";
 import { joined, line, padded, paragraph, shown, shownLine, trimmed, type Shown } from "../../base/text/shown";
 import type { Paint } from "../../report/terminal/paint";

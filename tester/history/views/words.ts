@@ -1,3 +1,4 @@
+/** Text helpers that the terminal report and the HTML page of `raftlab check-history` share. */
 import { counted } from "../../base/text/counted";
 import { line, type Shown } from "../../base/text/shown";
 import type { HistoryReport, PageOperation } from "./history-report";

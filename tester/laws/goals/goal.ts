@@ -1,4 +1,7 @@
-/** A goal is the situation in which a test asks its question. Only a run that reaches it has tested anything. */
+/**
+ * A goal is the situation that a test must set up in order to test anything, such as "a voter restarts, and another
+ * candidate of the same term asks it". This file defines goals, and checks which of them a finished run has reached.
+ */
 import type { RunView } from "./run-view";
 
 /**
@@ -39,8 +42,8 @@ export function goal(name: string, isReached?: Goal["isReached"], appliesTo?: Go
 }
 
 /**
- * Returns undefined if the goal doesn't apply. One that throws is missed, so that a strange program still gets its
- * grade.
+ * Returns undefined if the goal doesn't apply. A goal that throws counts as missed, so that an unusual program still
+ * gets its grade.
  */
 function resultOf(wanted: Goal, run: RunView): GoalResult | undefined {
   const name = wanted.name.slice(0, GOAL_CHARS_MAX);

@@ -1,4 +1,7 @@
-/** Answers questions about a trace without reading any message's contents, so the answers hold for every design. */
+/**
+ * An indexed view of a finished run's trace, which goals (goal.ts) query to see whether a test reached its situation.
+ * It never reads a message's contents, so the answers hold for any implementation.
+ */
 import { countBefore } from "../../engine/trace/count-before";
 import { groupBy } from "../../base/group-by";
 import type { Mark } from "../../engine/cluster/marks";

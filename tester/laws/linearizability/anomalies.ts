@@ -1,3 +1,7 @@
+/**
+ * Explains a key/value history that isn't linearizable in familiar terms: a lost write, a stale read, a duplicated
+ * write, or a value that nobody wrote.
+ */
 import { addIfNew } from "../../base/add-if-new";
 import { firstMissing, type MissedWrite } from "./missing";
 import { Writers, type KeyValueOperation, type Reading } from "./reading";
@@ -83,6 +87,7 @@ class AnomalyDescriber {
     return { ...found, got: aroundBothOccurrences(get.output!, write.input.value) };
   }
 
+  /** Describes a get that saw a value before the write of that value began. */
   early(get: KeyValueOperation, write: KeyValueOperation): Anomaly {
     const what = `${this.get(get)} saw ${quoteValue(write)} before ${write.client} began to write it at ${this.instantOf(write.invokedAt)}.`;
     return this.anomaly("unwritten value", get, [get, write], what, `an answer without ${quoteValue(write)}`);

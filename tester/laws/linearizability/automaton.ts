@@ -1,3 +1,8 @@
+/**
+ * The interface through which the linearizability search runs a model. A "part" of a history is the operations on one
+ * independent piece of state, such as one key.
+ */
+
 /** Returned instead of a state if the operation couldn't have produced its result. */
 export const WRONG = -1;
 

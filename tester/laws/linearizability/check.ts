@@ -1,3 +1,7 @@
+/**
+ * The entry point of the linearizability checker. It splits a history into independent parts, such as keys, searches
+ * each for a valid order, and shrinks a violation to a few operations.
+ */
 import { BUDGET, type CheckBudget } from "./budget";
 import type { SearchHints } from "./search-hints";
 import type { Model } from "./model";
@@ -19,7 +23,7 @@ export type HistoryVerdict<Input, Output> =
   | {
       kind: "not";
       part: string;
-      /** A small set of operations that has no valid order, sorted by invocation ({@link smallestOf}). */
+      /** A small set of operations that has no valid order, sorted by invocation (smallest.ts). */
       smallest: Operation<Input, Output>[];
       /** The longest partial linearization that the search found. */
       prefix: Operation<Input, Output>[];

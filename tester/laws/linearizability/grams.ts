@@ -57,7 +57,7 @@ class BloomFilter {
     return this.hasAll(text, false);
   }
 
-  /** Checks whether the bits for all n-grams of a text are set. With `isToSet`, it sets them instead. */
+  /** Checks whether the bits for all n-grams of a text are set. With `shouldSet`, it sets them instead. */
   private hasAll(text: string, isToSet: boolean): boolean {
     const { size, bits, leaving } = this;
     let hash = 0;

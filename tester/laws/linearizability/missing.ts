@@ -1,3 +1,4 @@
+/** Finds a get that misses a write that it must have seen, which is a lost write or a stale read (anomalies.ts). */
 import { firstFrom } from "../../base/first-from";
 import type { KeyValueOperation, Reading } from "./reading";
 

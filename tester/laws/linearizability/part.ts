@@ -1,3 +1,7 @@
+/**
+ * A part of a history is the operations on one independent piece of state, such as one key. This file indexes a part
+ * for the linearizability search (search.ts).
+ */
 import type { Automaton } from "./automaton";
 import type { SearchHints } from "./search-hints";
 import type { Model } from "./model";

@@ -1,4 +1,4 @@
-/** Splits the results of gets into the writes that produced them. */
+/** Splits the results of gets into the writes that produced them: "ab" may be `put("a")` followed by `append("b")`. */
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 import type { Operation } from "./operation";
 

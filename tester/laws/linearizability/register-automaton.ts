@@ -25,7 +25,7 @@ export class RegisterAutomaton implements Automaton {
   private readonly from: Int32Array;
   /** The value that a write or a compare-and-set stores. */
   private readonly to: Int32Array;
-  /** Whether a compare-and-set succeeded: 1, 0, or {@link UNSEEN}. */
+  /** Whether a compare-and-set succeeded: 1, 0, or {@link UNKNOWN_RESULT}. */
   private readonly found: Int32Array;
   private readonly ids = new Map<string, number>();
   /** The shared state of the values that no result mentions. */

@@ -1,3 +1,7 @@
+/**
+ * The model of a register with read, write and compare-and-set for the linearizability checker, and the hints that
+ * speed up its search.
+ */
 import type { SearchHints } from "./search-hints";
 import type { Model } from "./model";
 import { RegisterAutomaton } from "./register-automaton";

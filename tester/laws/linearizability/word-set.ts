@@ -95,6 +95,7 @@ function nextSize(words: number): number {
   return Math.min(words * 2, PAGE_WORDS);
 }
 
+/** Returns a copy of the array with twice the length. */
 export function twice(array: Int32Array): Int32Array<ArrayBuffer> {
   const larger = new Int32Array(array.length * 2);
   larger.set(array);

@@ -42,6 +42,7 @@ export class LiveNode {
     this.loop = new EventLoop(this.timerClock, () => later(() => this.runRound()));
   }
 
+  /** Makes the process kill itself right after the RPC reply that `trap` selects. */
   trap(trap: KillTrap): void {
     this.trapped = trap;
   }

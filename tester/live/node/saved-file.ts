@@ -1,3 +1,4 @@
+/** The disk of one server in a live cluster: its saved state and snapshot, in one file that is replaced atomically. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { withFile } from "../../base/machine-error";

@@ -1,4 +1,7 @@
-/** Real time, in microseconds since the start of a run. */
+/**
+ * The clock of a live cluster, in place of the simulator's virtual one: real time, in microseconds since the start of a
+ * run.
+ */
 import { defer } from "../../base/deferred";
 import type { RunClock, Scheduled } from "../../engine/sim/simulator";
 

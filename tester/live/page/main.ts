@@ -49,7 +49,10 @@ class ServerLane {
     find("lanes").append(this.lane);
   }
 
-  /** Says what the picture shows, which may be an earlier time. The buttons act on the server as it is now. */
+  /**
+   * Shows the server's role at the moment that the cluster's picture shows, which may be an earlier time. The buttons
+   * act on the server as it is now.
+   */
   describe({ isUp, isPaused, reach, role, title, term, note }: ServerLook, termWord: string): void {
     const trouble = isPaused || reach === "cut off" ? `, ${note}` : "";
     const text = isUp && term !== undefined ? `${title}, ${termWord} ${term}${trouble}` : title;

@@ -1,4 +1,7 @@
-/** Periodically checks a running cluster against the laws, in a child process so that the switchboard isn't blocked. */
+/**
+ * Periodically checks a running live cluster against the laws (the invariants of its trace). The checks run in a child
+ * process, so that they don't block the routing of the cluster's messages.
+ */
 import { resolve } from "node:path";
 import type { Duplex, Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -1,4 +1,7 @@
-/** Checks the record of a real run against the same laws as a simulated run. */
+/**
+ * Checks the record of a run on real processes against the same laws (invariants) as a simulated run, and turns the
+ * outcome into a test result.
+ */
 import { judgeRun } from "../../protocols/judge-run";
 import { protocolOf } from "../../protocols/protocols";
 import { showsItsPoint } from "../../laws/shows-its-point";
@@ -103,8 +106,8 @@ export interface RecordVerdict {
 const LATE_MS = 100;
 
 /**
- * Makes the verdict unknown if the machine was busy and the run only missed a demand or never showed the tested
- * behavior.
+ * Makes the verdict unknown if the machine was busy, and the run only missed a deadline for progress or never showed
+ * the tested behavior.
  */
 function excuseIfBusy(breach: LawResult, data: EventData, lateUs: number): LawResult {
   const isDemand = data.kind === "unmet" || breach.law === showsItsPoint.name;

@@ -1,4 +1,7 @@
-/** Checks a running cluster against the laws while its processes are still writing their records. */
+/**
+ * Checks a running live cluster against the laws (the invariants of its trace) while its processes are still writing
+ * their records. guard.ts runs it in a child process.
+ */
 import type { LawResult } from "../../laws/violation";
 import { lawsFor } from "./judged-record";
 import { RecordReader, type Recorded, type RecordedHead } from "./record";

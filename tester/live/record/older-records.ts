@@ -1,6 +1,6 @@
 /**
- * Records of versions up to 0.4 state some facts only in words. These functions add the fields that hold those facts
- * now.
+ * Upgrades the records of live runs that raftlab 0.4 or earlier wrote. Those state some facts only in a message's text,
+ * so these functions derive the fields that current code reads.
  */
 import type { Effect, ThrownHow } from "../../engine/runtime/mailbox";
 import type { EventData } from "../../engine/trace/event";

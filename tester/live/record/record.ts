@@ -1,9 +1,9 @@
 /**
- * The record of a real run: an append-only file with one line for each event that a process handled, including its
- * effects.
+ * Writes and reads the record of a run on real processes: an append-only file with one line for each event that a
+ * process handled, including its effects.
  *
- * A crash keeps only the first effects of an event, and the number of the last save on disk says how many. Any later
- * effect that another node could have seen is a message, and messages may be lost anyway.
+ * If a process is killed during an event, only the first of its effects count, and the number of the last save on disk
+ * says how many. Any later effect that another node could have seen is a message, and messages may be lost anyway.
  */
 import { appendFileSync, closeSync, existsSync, fstatSync, ftruncateSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -63,6 +63,7 @@ export interface RecordedHead {
   program: Program;
 }
 
+/** The settings that a live cluster was started with. */
 export interface LiveFacts {
   lab: string;
   /** The name of the scenario that drove the cluster, if any. */

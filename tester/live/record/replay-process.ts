@@ -1,4 +1,4 @@
-/** Replays a record in a child process, to isolate the submission's code. */
+/** Replays the record of a live cluster's run in a child process, to isolate the submission's code. */
 import { resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { childLaunch } from "../live-process";

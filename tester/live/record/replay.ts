@@ -1,4 +1,7 @@
-/** Replays a record: each node gets the same events again, and must produce the same effects, byte for byte. */
+/**
+ * Replays the record of a run on real processes: each node (server or clerk) gets the same events again, and must
+ * produce the same effects, byte for byte.
+ */
 import { endOfEvent } from "../../base/platform/end-of-event";
 import { IMMEDIATE_US, TIMER_MIN_US } from "../../engine/runtime/wire";
 import { LoadedProgram, type Realm } from "../../engine/runtime/realm";
@@ -83,7 +86,7 @@ function isSame(a: Effect | undefined, b: Effect | undefined): boolean {
   return a !== undefined && a.length === b?.length && a.every((field, i) => field === b[i]);
 }
 
-/** Older records have a timer of 1 ms in the place of an immediate. */
+/** Records from older versions have a 1 ms timer where a replay has a `setImmediate`. */
 function isOlderImmediate(real: Effect | undefined, again: Effect | undefined): boolean {
   return again?.[0] === "arm" && again[2] === IMMEDIATE_US && isSame(real, ["arm", again[1], TIMER_MIN_US]);
 }

@@ -1,6 +1,6 @@
 /**
- * Delta-encodes saved state for a record. A server saves its whole log for each new entry, so successive saves barely
- * differ.
+ * Delta-encodes a server's saved state for the record of a live run. A server saves its whole log for each new entry,
+ * so successive saves barely differ.
  */
 import { ChangingText, type TextChange } from "../../base/text/changing-text";
 import type { Effect } from "../../engine/runtime/mailbox";

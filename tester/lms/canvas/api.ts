@@ -1,4 +1,7 @@
-/** Canvas's REST API: its errors, its pages of results, and its three steps to upload a file. */
+/**
+ * A client for the REST API of Canvas, a learning management system. It handles the API's errors, its pages of results,
+ * and its three steps to upload a file.
+ */
 import * as z from "zod";
 import { parsedJson } from "../../base/text/json";
 import { idSchema, Outage, Refusal, Unauthorized } from "../connection";
@@ -7,7 +10,7 @@ import type { RemoteFile } from "../service";
 
 export class NotFound extends Refusal {}
 
-/** An id of another shard can exceed JavaScript's integers. */
+/** Asks for ids as strings, because an id from another Canvas shard can exceed JavaScript's safe integers. */
 const HEADERS = { accept: "application/json+canvas-string-ids, application/json" };
 
 const uploadTicketSchema = z.object({ upload_url: z.url(), upload_params: z.record(z.string(), z.unknown()) });

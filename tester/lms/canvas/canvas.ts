@@ -1,4 +1,7 @@
-/** An assignment in Canvas. A student's page is attached to a comment on her submission. */
+/**
+ * Connects `raftlab download` and `raftlab upload` to an assignment in Canvas: it lists the students and their
+ * submissions, and saves grades. A student's page, her HTML grade report, is attached to a comment on her submission.
+ */
 import * as z from "zod";
 import { groupBy } from "../../base/group-by";
 import { idSchema } from "../connection";
@@ -171,7 +174,7 @@ class CanvasService implements Service {
       if (submission.attempt) fields.push(["comment[attempt]", String(submission.attempt)]);
     }
     await this.api.write("PUT", path, fields);
-    // A request that timed out can still arrive after its repetition.
+    // Delete duplicate comments. A request that timed out can still arrive after its retry.
     for (const { id } of copies.slice(1)) await this.api.write("DELETE", `${path}/comments/${id}`);
   }
 

@@ -1,4 +1,7 @@
-/** Moodle's REST service. Every request is a POST, which keeps the token out of addresses and the server's log. */
+/**
+ * A client for the REST service of Moodle, a learning management system. Every request is a POST, which keeps the token
+ * out of addresses and the server's log.
+ */
 import * as z from "zod";
 import { parsedJson } from "../../base/text/json";
 import { Outage, Refusal, Unauthorized } from "../connection";

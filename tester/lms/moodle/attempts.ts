@@ -1,4 +1,4 @@
-/** One student's attempts in Moodle, with their files, grades and feedback. */
+/** Parses one student's attempts at a Moodle assignment, with their files, grades and feedback. */
 import * as z from "zod";
 import { sha256 } from "../../base/platform/sha256";
 import type { RemoteFile, Work } from "../service";

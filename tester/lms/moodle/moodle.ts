@@ -1,4 +1,7 @@
-/** An assignment in Moodle. A student's page is one of her feedback files. */
+/**
+ * Connects `raftlab download` and `raftlab upload` to an assignment in Moodle: it lists the students and their
+ * submissions, and saves grades. A student's page, her HTML grade report, is one of her feedback files.
+ */
 import * as z from "zod";
 import { idSchema, Refusal } from "../connection";
 import { mapInParallel } from "../in-parallel";

@@ -1,4 +1,7 @@
-/** The timed moves of a run that the user drives by hand. Making a move at an earlier time discards all later moves. */
+/**
+ * A drive is the list of timed moves of a run that the user controls by hand in the playground. A move is an action
+ * such as crashing a server or cutting a link. Making a move at an earlier time discards all later moves.
+ */
 import { BY_HAND_MAX_US, type Move } from "../../engine/trace/moves";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Cursor } from "../../report/cluster-view/moment";

@@ -1,8 +1,9 @@
 /**
- * Executes hand-driven runs in the suite worker. It caches the compiled program, so a move doesn't recompile.
+ * Executes the playground's hand-driven runs, in which the user picks each move, such as a crash. It runs in the suite
+ * worker, and caches the compiled program, so a move doesn't recompile.
  *
  * After each move, it repeats the whole run from the start. A simulator that kept running would need copies of every
- * realm to go back in time. The price is that moves get slower as the run grows, so its length is limited
+ * server's sandbox to go back in time. The price is that moves get slower as the run grows, so its length is limited
  * (`BY_HAND_MAX_US`).
  */
 import { allowedMoves, byHandName } from "../../course/hand-rules";
@@ -32,7 +33,9 @@ async function load({ files, lab }: DriveRequest, { kit, quickjs }: Assets): Pro
   return `Your code doesn't compile. ${showProblem({ ...first, file: first.file && `${DEFAULT_IMPL}/${first.file}` })}`;
 }
 
-/** Executes one run. Calls must not overlap. `answer` is called before the sandboxes for the next run are prepared. */
+/**
+ * Executes one run. Calls must not overlap. `onResult` is called before the sandboxes for the next run are prepared.
+ */
 export async function drive(
   request: DriveRequest,
   assets: Assets,

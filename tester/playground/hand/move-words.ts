@@ -1,4 +1,4 @@
-/** Describes a move for the list of moves. */
+/** Describes a move of a hand-driven run, such as "cut S0 ↔ S1", for the playground's list of moves. */
 import type { NodeId } from "../../engine/trace/event";
 import type { TimedMove } from "./drive";
 

@@ -1,4 +1,7 @@
-/** Lists the moves that the user can make on a server, link, message or timer at one point in a run. */
+/**
+ * Builds the playground's menus for a hand-driven run. An offer is a menu item: a move, such as "Crash" or "Hold the
+ * message", that the user can make on a server, link, message or timer at one point in the run.
+ */
 import { mayRestart, type HandRules } from "../../course/hand-rules";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { RunAnimation } from "../../report/cluster-view/run-animation";

@@ -1,8 +1,10 @@
 /**
- * Writes moves as a test for the student's my-tests/ folder. The test makes the same calls as course/by-hand.ts.
+ * Generates a test for the student's my-tests/ folder from the moves of a hand-driven run in the playground. The test
+ * makes the same calls as course/by-hand.ts.
  *
- * A test that held only the token would be shorter, but nobody could read or change it. A trace's first event names its
- * test, so the token's run and the test's run have different hashes. The page shows both.
+ * A test that held only the run's token (the text that replays it) would be shorter, but nobody could read or change
+ * it. A trace's first event names its test, so the token's run and the test's run have different hashes. The page shows
+ * both.
  */
 import { COMMAND_LABEL } from "../../course/by-hand";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";

@@ -1,4 +1,7 @@
-/** The editor's TypeScript service: completions, type information and errors for a submission. */
+/**
+ * The TypeScript language service behind the playground's editor: completions, type information and errors for a
+ * submission. It runs in a web worker.
+ */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
 import { entriesOf, type ReplicaClass } from "../../engine/runtime/entries";
@@ -73,6 +76,7 @@ export class EditorLanguage {
     this.service.getProgram();
   }
 
+  /** Replaces the submission that later requests refer to. */
   take({ files, protocol }: EditedSubmission): void {
     this.replica = this.declarations.replicas[protocol];
     rmSync(OWN_FOLDER, { recursive: true });
@@ -82,6 +86,7 @@ export class EditorLanguage {
     for (const name of this.names) writeFileSync(pathOf(name), files[name]);
   }
 
+  /** Returns the completions at a position. */
   offers(file: string, at: number): CompletionOffers | undefined {
     const found = this.service.getCompletionsAtPosition(pathOf(file), at, {});
     if (found === undefined) return undefined;
@@ -91,12 +96,14 @@ export class EditorLanguage {
     return { from: found.optionalReplacementSpan?.start, offers };
   }
 
+  /** Returns the signature and the doc comment of one completion. */
   meaningOfOffer(file: string, at: number, name: string): SymbolInfo | undefined {
     return meaningOf(
       this.service.getCompletionEntryDetails(pathOf(file), at, name, undefined, undefined, undefined, undefined),
     );
   }
 
+  /** Returns the signature and the doc comment of the symbol at a position, for a hover tooltip. */
   meaning(file: string, at: number): (SymbolInfo & { from: number; to: number }) | undefined {
     const found = this.service.getQuickInfoAtPosition(pathOf(file), at);
     const meaning = meaningOf(found);

@@ -1,4 +1,4 @@
-/** The entry point of the TypeScript worker. */
+/** The entry point of the web worker that runs TypeScript's language service for the playground's editor. */
 import { EditorLanguage } from "./language";
 import type { MethodResult, Arguments, FromLanguage, LanguageMethod, ToLanguage } from "./messages";
 

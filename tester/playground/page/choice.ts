@@ -1,4 +1,4 @@
-/** The form that selects the lab part, test and seeds. The browser remembers the selection. */
+/** The playground's form that selects the lab part, test and seeds. The browser remembers the selection. */
 import { find } from "../../report/element";
 import { SEED_FORMS } from "../../course/tiers";
 import { serversByHand } from "../../course/hand-rules";
@@ -14,7 +14,7 @@ export class TestChoice {
 
   private part: ListedLab | undefined;
 
-  /** @param changed is called with the initial lab part, and again whenever the lab part changes */
+  /** @param onLabChange is called with the initial lab part, and again whenever the lab part changes */
   constructor(
     private readonly labs: Kit["labs"],
     private readonly changed: (lab: ListedLab) => void,

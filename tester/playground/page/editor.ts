@@ -1,3 +1,4 @@
+/** The playground's code editor, a wrapper around CodeMirror. It also highlights the line that a failure points to. */
 import { acceptCompletion } from "@codemirror/autocomplete";
 import { javascript } from "@codemirror/lang-javascript";
 import { syntaxHighlighting } from "@codemirror/language";
@@ -49,7 +50,7 @@ export class Editor {
 
   /**
    * @param ask sends a request to TypeScript
-   * @param changed is called after each edit by the user
+   * @param onChange is called after each edit by the user
    */
   constructor(
     parent: HTMLElement,

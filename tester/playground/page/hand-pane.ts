@@ -1,4 +1,7 @@
-/** The Cluster tab. It plays a recorded scene, or lets the user drive their own servers by hand. */
+/**
+ * The playground's Cluster tab, an animated picture of a cluster. It plays a recorded demo (a scene), or lets the user
+ * drive their own servers by hand: each move, such as a crash or a cut link, reruns their code with all moves so far.
+ */
 import { allowedMoves, serversByHand } from "../../course/hand-rules";
 import { BY_HAND_MAX_US, movesIn } from "../../engine/trace/moves";
 import { RunAnimation } from "../../report/cluster-view/run-animation";
@@ -216,7 +219,7 @@ export class HandPane {
     this.tasks = this.tasks.then(task).then(undefined, failed).then(done);
   }
 
-  /** Queues a task. When the task's turn comes, it runs only if a hand-driven run is on the screen. */
+  /** Queues a task that runs only if a hand-driven run is on the screen when the task starts. */
   private queue(task: (current: CurrentRun) => Promise<unknown>): void {
     this.enqueue(async () => this.current && task(this.current));
   }

@@ -1,4 +1,7 @@
-/** The text around the picture of a hand-driven run: the verdict, the moves, the token and the link. */
+/**
+ * The text around the playground's picture of a hand-driven run: the verdict, the list of moves, the token that replays
+ * the run, and a shareable link.
+ */
 import { shownLines } from "../../base/text/shown";
 import { secondsOf, type NodeId } from "../../engine/trace/event";
 import { button, element, find } from "../../report/element";

@@ -13,6 +13,7 @@ import type { SymbolInfo } from "../language/language";
 import type { MethodResult, Arguments, LanguageMethod } from "../language/messages";
 import { element } from "../../report/element";
 
+/** Calls a method of the TypeScript service in its worker. */
 export type Ask = <M extends LanguageMethod>(method: M, ...given: Arguments<M>) => Promise<MethodResult<M>>;
 
 /** The editor checks for errors after the user has stopped typing for this long. */

@@ -1,5 +1,6 @@
 /**
- * The playground page: edit a submission, test it, drive it by hand, and view timelines. Nothing leaves the browser.
+ * The entry point of the playground, a web page on which a student edits a submission, runs its tests, drives its
+ * servers by hand, and views timelines. Nothing leaves the browser.
  */
 import { showProblem, type Problem } from "../../submission/compiler/problem";
 import type { Role } from "../../submission/compiler/compile";
@@ -24,7 +25,7 @@ class Playground {
   /** Undefined until all assets are loaded. */
   private suite: SuiteWorker | undefined;
   private request: TestRequest | undefined;
-  /** The run whose page is shown. */
+  /** The token of the run whose timeline is shown. A token is the text that replays a run. */
   private token: string | undefined;
   private readonly workspace: Workspace;
   private readonly choice: TestChoice;
@@ -135,7 +136,7 @@ class Playground {
     say("Ready");
   }
 
-  /** Keeps the results on the screen while the user edits her code, but notes that they are outdated. */
+  /** Leaves the results on the screen while the user edits the code, but marks them as outdated. */
   private codeChanged(): void {
     this.hand.codeChanged();
     find("outdated").hidden = this.request === undefined || isSameCode(this.request.files, this.workspace.files);

@@ -1,4 +1,7 @@
-/** The form that makes a clerk send an operation to the lab part's service. */
+/**
+ * The playground's form that makes a clerk (a client) send an operation to the lab part's service, in a hand-driven
+ * run.
+ */
 import { parsedJson } from "../../base/text/json";
 import type { Json } from "../../engine/trace/json-value";
 import type { HandRules } from "../../course/hand-rules";

@@ -1,4 +1,7 @@
-/** Renders the text of a report, with ANSI colors and clickable source locations and tokens. */
+/**
+ * Renders the text of a report in the playground, with ANSI colors. Source locations and tokens (the texts that replay
+ * runs) become clickable.
+ */
 import { element } from "../../report/element";
 
 /** An ANSI color code. Reports contain no other escape sequences. */
@@ -13,7 +16,7 @@ const ENDS: Readonly<Record<string, RegExp>> = { "22": /^[12]$/, "39": /^(3|9)\d
 export class ReportView {
   private colours: string[] = [];
 
-  /** @param follow is called with the source location or token that the user clicks */
+  /** @param onLinkClick is called with the source location or token that the user clicks */
   constructor(
     private readonly host: HTMLElement,
     private readonly follow: (link: string) => void,

@@ -15,7 +15,7 @@ const LABELS: Readonly<Record<TestRow["verdict"], string>> = {
 
 const rankOf = (verdict: string | undefined): number => Object.keys(LABELS).indexOf(verdict!);
 
-/** The tests that have the same verdict and cause. One of them stands for all. */
+/** The tests that have the same verdict and cause. The group's heading and report come from one representative test. */
 class Group {
   readonly item = element("li");
   private readonly heading = element("span");
@@ -37,7 +37,7 @@ class Group {
     this.lead(first);
   }
 
-  /** @param isExtraRun true if the test itself has passed */
+  /** @param isExtraRun true if the test itself has passed, and this row is for an extra run of it with more faults */
   add(row: TestRow, isExtraRun: boolean): void {
     this.extraRuns += Number(isExtraRun);
     this.tests.append(element("li", "", this.link(row, row.title), " ", element("small", "", row.note)));
@@ -102,7 +102,7 @@ export class ResultsPane {
     this.rows.set(row.name, { row, group });
   }
 
-  /** Moves a test's group to the top, with that test standing for it. */
+  /** Moves a test's group to the top, and makes that test its representative. */
   putFirst(name: string): void {
     const { row, group } = this.rows.get(name)!;
     group.lead(row);

@@ -10,8 +10,8 @@ export class SidePane {
   private currentTab = "Cluster";
 
   /**
-   * @param follow is called with the source location of a clicked log line or error: `raft.ts:69:5`
-   * @param clusterHidden is called when another tab covers the cluster
+   * @param onPlaceClick is called with the source location of a clicked log line or error: `raft.ts:69:5`
+   * @param onClusterHidden is called when another tab covers the cluster
    */
   constructor(
     follow: (place: string) => void,

@@ -1,4 +1,4 @@
-/** Downloads the site's files. All requests start before the page is ready. */
+/** Downloads and decompresses the files that the playground needs. All requests start before the page is ready. */
 import type { Kit } from "../kit";
 import type { Declarations } from "../language/declarations";
 import type { Assets } from "../messages";

@@ -1,3 +1,4 @@
+/** A row of tabs for the playground's page, used for the editor's files and for the side pane. */
 import { button } from "../../report/element";
 
 /** A row of tabs that supports the arrow keys. */

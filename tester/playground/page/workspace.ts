@@ -1,4 +1,7 @@
-/** The submission's files: their tabs, the editor and their storage. */
+/**
+ * Manages the submission's files in the playground: their tabs, the editor, and saving them in the browser's local
+ * storage.
+ */
 import { find, onClick } from "../../report/element";
 import { foldName } from "../../submission/file-name";
 import { whyNotName } from "../../submission/take";
@@ -23,7 +26,7 @@ export class Workspace {
 
   /**
    * @param linked the files in the page's URL, if any
-   * @param changed is called whenever `files` may have changed
+   * @param onChange is called whenever `files` may have changed
    */
   constructor(
     private readonly kit: Kit,

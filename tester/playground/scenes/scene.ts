@@ -5,6 +5,7 @@ import type { PlayerStep } from "../../report/cluster-view/player";
 /** A run of a correct Raft, reduced to what Figure 2 of the paper specifies. */
 export interface DemoScene {
   title: string;
+  /** The captions that the player shows at key events of the run. */
   story: readonly PlayerStep[];
   events: readonly TraceEvent[];
 }

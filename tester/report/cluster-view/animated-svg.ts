@@ -1,6 +1,6 @@
 /**
- * Writes an animation as one SVG file that plays without a script. If the reader prefers reduced motion, it is a still
- * picture.
+ * Exports the cluster view (the animated picture of a run's servers, messages and logs) as one SVG file that plays
+ * without a script. If the reader prefers reduced motion, it is a still picture.
  *
  * Its colors are CSS variables, so a viewer that ignores those can't draw it.
  */

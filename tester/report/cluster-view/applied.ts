@@ -1,5 +1,6 @@
 /**
- * Tracks the entries that each server has applied. These are known for every program, even if its log is unreadable.
+ * Tracks the entries that each server has applied, at every event of a run, for the cluster view. The trace shows these
+ * for every program, even one whose log the tester can't read. A `place` is an index into the run's events.
  */
 import type { JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { ObservedEntry } from "../../explain/server-state";
@@ -32,6 +33,7 @@ export class AppliedLogs {
     this.logs = Array.from({ length: servers }, () => new Changes({ entries: new Map(), last: 0, snapshot: 0 }));
   }
 
+  /** Records the next event, whose index is `place`. */
   take(event: TraceEvent & { server: NodeId }, place: number): void {
     const log = this.logs[event.server];
     const { last: before } = log;

@@ -1,4 +1,7 @@
-/** Writes the caption of the cluster view: one sentence about the current event. */
+/**
+ * Writes the caption of the cluster view, the animated picture of a run: one sentence about the current event, such as
+ * "S1 receives the command 7". A `place` is an index into the animation's events.
+ */
 import { abridge } from "../../base/text/abridge";
 import { firstFrom } from "../../base/first-from";
 import { brief } from "../../engine/trace/brief";

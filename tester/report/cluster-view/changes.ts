@@ -1,4 +1,7 @@
-/** The history of one value during a run. */
+/**
+ * The history of one value during a run, so that the cluster view can look up its value at any `place` (an index into
+ * the run's events).
+ */
 import { firstFrom } from "../../base/first-from";
 
 export class Changes<T> {

@@ -1,6 +1,6 @@
 /**
- * Names the clients that aren't clerks. The name of each kind comes from the service, through the client's `boot`
- * event.
+ * Labels the clients that aren't ordinary clerks, such as a service's auditor, in captions and pictures. The service
+ * names each kind of client, and the client's `boot` event carries that name.
  */
 import { nameOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 

@@ -1,4 +1,7 @@
-/** Drops old events from a cluster that has run for hours, but keeps those that the current picture depends on. */
+/**
+ * Bounds the event list of a live cluster that has run for hours. It drops old events, except those that the cluster
+ * view needs to draw the current state.
+ */
 import type { TraceEvent } from "../../engine/trace/event";
 
 /** For each kind of event, how many old events to keep per node. Kinds that aren't listed have no lasting effect. */
@@ -16,7 +19,7 @@ const LASTING: { readonly [K in TraceEvent["kind"]]?: number } = {
   fault: 500,
 };
 
-/** Returns the last `whole` events, preceded by the older events that may still have an effect. */
+/** Returns the last `recentCount` events, preceded by the older events that may still have an effect. */
 export function condense(events: readonly TraceEvent[], whole: number): TraceEvent[] {
   const border = Math.max(0, events.length - whole);
   const counts = new Map<string, number>();

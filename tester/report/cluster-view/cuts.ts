@@ -1,4 +1,7 @@
-/** Tracks which links are cut at each event. */
+/**
+ * Tracks which network links are cut at each event of a run, and whether a server can still reach a majority, for the
+ * cluster view. A `place` is an index into the run's events.
+ */
 import { Links } from "../../engine/net/links";
 import type { Configurations } from "../../engine/trace/configurations";
 import type { Fault, NodeId } from "../../engine/trace/event";
@@ -19,6 +22,7 @@ const OUTSIDER = -1;
 export class Cuts {
   private readonly changes = new Changes(new Links());
 
+  /** Records a network fault, which applies from event index `place` onward. */
   take(fault: Fault, place: number): void {
     const links = this.changes.last.copy();
     links.apply(fault);

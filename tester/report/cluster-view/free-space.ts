@@ -1,3 +1,7 @@
+/**
+ * Finds room for the labels of messages in the cluster view, by tracking which rectangles of the picture are occupied.
+ */
+
 /** A rectangle, given by its top left corner and its size. */
 export interface Box {
   x: number;

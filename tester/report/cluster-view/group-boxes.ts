@@ -1,4 +1,7 @@
-/** Draws a box around each group, with its name and the items that it owns. */
+/**
+ * Draws a box around each replica group in the cluster view, with the group's name and the items (usually shards) that
+ * it owns.
+ */
 import { rangesOf } from "../../engine/trace/ranges";
 import type { AnimatedGroup } from "./run-animation";
 import type { GroupBox } from "./layout";

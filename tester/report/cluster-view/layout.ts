@@ -1,4 +1,7 @@
-/** Positions the servers, clients, logs and boxes. One unit is one pixel, so text has the same size at every width. */
+/**
+ * Lays out the cluster view: the servers on a ring, a box for each client, the logs, and a box for each replica group.
+ * One unit is one pixel, so text has the same size at every width.
+ */
 import type { NodeId } from "../../engine/trace/event";
 import type { AnimatedGroup } from "./run-animation";
 import type { Point } from "./sprite";

@@ -1,3 +1,4 @@
+/** Builds the legend of the cluster view: each symbol that the picture uses, with its meaning. */
 import type { RunAnimation } from "./run-animation";
 import { logWordsOf, matchSign, nextSign } from "./logs";
 import { box, disc, path, text, type Shape } from "./sprite";

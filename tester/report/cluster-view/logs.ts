@@ -1,4 +1,4 @@
-/** Draws the servers' logs, with one row for each server and one column for each index. */
+/** Draws the servers' logs in the cluster view, with one row for each server and one column for each log index. */
 import { shownLine } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
 import { RAFT_NUMBERS } from "../../engine/trace/numbers";
@@ -16,6 +16,7 @@ const HEAD_PX = 22;
 /** The search for the first conflict starts this many entries before the end of the shortest log. */
 const CONFLICT_MAX = 500;
 
+/** Returns the protocol's words for a term, an index, a snapshot and a committed entry. Raft's are the default. */
 export function logWordsOf({ picture }: RunAnimation) {
   return {
     ...(picture.numbers ?? RAFT_NUMBERS),
@@ -37,10 +38,10 @@ function firstConflict(logs: readonly LogRow[]): number | undefined {
 }
 
 /**
- * Returns the log indices that get a column; 0 stands for a gap. If the logs are long, it favors the entry that is
- * `meant`, their ends and their first conflict.
+ * Returns the log indices that get a column; 0 stands for a gap. If the logs are long, it favors `focusIndex` (the
+ * highlighted entry), the logs' ends and their first conflict.
  *
- * @param others further indices at issue, which come before the ends of the shorter logs
+ * @param others further indices to show, which take priority over the ends of the shorter logs
  */
 export function columnsOf(
   logs: readonly LogRow[],
@@ -94,7 +95,7 @@ export class GroupLogs {
     const { servers, meant, disk } = this;
     const most = Math.max(3, Math.floor((width - NAME_PX) / CELL.widthPx));
     const logs = servers.map(({ log }) => log);
-    // A leader compares the entry before a server's nextIndex.
+    // Also show the entry before each nextIndex, because the leader's consistency check compares it.
     const compared = servers.flatMap(({ progress }) => (progress?.next === undefined ? [] : progress.next - 1));
     const columns = columnsOf(logs, most, meant, [...this.overdue, ...compared]);
     const x = left + (width - NAME_PX - most * CELL.widthPx) / 2;

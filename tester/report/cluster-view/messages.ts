@@ -1,4 +1,7 @@
-/** Pairs the events of a run into messages, for the timeline and the cluster view. */
+/**
+ * Pairs a run's events into messages, so that the timeline and the cluster view can draw each one from its sending to
+ * its delivery or loss.
+ */
 import type { EventOf, JsonText, LossReason, NodeId, RpcPart, TraceEvent } from "../../engine/trace/event";
 
 export interface DrawnMessage {

@@ -1,4 +1,7 @@
-/** Computes everything that the view draws at one cursor position, without any geometry. */
+/**
+ * Computes a `Moment`: the state of every server, clerk and message at one position in a run's animation. The cluster
+ * view draws it; this file has no geometry. A `place` is an index into the animation's events.
+ */
 import { formatCall, formatResult } from "../../engine/trace/operations";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { roleWord, type PeerProgress } from "../../explain/picture";
@@ -116,6 +119,7 @@ export function momentOf(animation: RunAnimation, cursor: Cursor): Moment {
   return { atUs, servers, clerks: clerksOf(animation, place), messages, groups, isOpen };
 }
 
+/** Returns the note for a server that is paused or can't reach a majority, or "". */
 export function troubleOf(isPaused: boolean, reach: Reach): string {
   if (isPaused) return reach === "cut off" ? "paused, cut off" : "paused";
   return isApart(reach) ? reach : "";

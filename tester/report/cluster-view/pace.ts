@@ -1,6 +1,7 @@
 /**
- * Assigns each event a screen time. A message takes a millisecond and a timeout takes hundreds, so no single speed
- * suits both. Every message gets enough time to be seen, while idle time is slowed down only a little.
+ * Assigns each event of a run a screen time, at which the cluster view plays it. A message takes a millisecond and a
+ * timeout takes hundreds, so no single speed suits both. Every message gets enough time to be seen, while idle time is
+ * slowed down only a little.
  */
 import { firstFrom } from "../../base/first-from";
 
@@ -28,6 +29,7 @@ export class Pace {
     return this.news[this.news.length - 1];
   }
 
+  /** Gives the next event, which happened at virtual time `atUs`, a screen time no earlier than `earliestMs`. */
   add(atUs: number, earliestMs: number): void {
     const waitedUs = Math.max(0, atUs - (this.lastUs ?? atUs));
     this.ms.push(Math.max(earliestMs, this.endMs + Math.min(WAIT_MAX_MS, (SLOWDOWN * waitedUs) / 1_000)));
@@ -43,6 +45,7 @@ export class Pace {
     if (this.rests.at(-1) !== this.endMs) this.rests.push(this.endMs);
   }
 
+  /** Returns the index of the last event at or before screen time `ms`. */
   placeAt(ms: number): number {
     return Math.max(0, firstFrom(this.ms, ms + 1e-6) - 1);
   }

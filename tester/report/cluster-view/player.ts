@@ -1,6 +1,7 @@
 /**
- * Moves a cursor through an animation: by single steps, at the animation's pace, or along the key events. It uses no
- * clock and no DOM.
+ * The playback logic of the cluster view. It moves a cursor through a run's animation: turn by turn, at the animation's
+ * pace, or along the key events (the steps of a failure's narrative). A `place` is an index into the run's events. It
+ * uses no clock and no DOM.
  */
 import type { NodeId } from "../../engine/trace/event";
 import type { DiskLog } from "./sprite";
@@ -8,6 +9,7 @@ import type { RunAnimation } from "./run-animation";
 import type { Cursor } from "./moment";
 import { FLIGHT_MS } from "./pace";
 
+/** A key event: the index of an event at which playback stops, and its caption. */
 export interface PlayerStep {
   place: number;
   text: string;

@@ -1,4 +1,7 @@
-/** Draws the servers with their timers, the links between them, and the clerks. */
+/**
+ * Draws the nodes of the cluster view: the ring of servers with their timers, the links between them, and the clerks.
+ * Each becomes a sprite, a keyed group of SVG shapes.
+ */
 import type { NodeId } from "../../engine/trace/event";
 import type { RunAnimation } from "./run-animation";
 import { boxAround } from "./free-space";

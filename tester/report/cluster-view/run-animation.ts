@@ -1,4 +1,7 @@
-/** The model that the cluster view plays. It grows as events are appended, and knows the state at each of them. */
+/**
+ * The model behind the cluster view, the animated picture of a run. It grows as trace events are appended, and can give
+ * the servers' states, the messages in flight, the timers and the cut links at any of them.
+ */
 import { groupsIn } from "../../engine/trace/groups";
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { partOf } from "../../engine/trace/turns";

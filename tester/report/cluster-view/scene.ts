@@ -1,5 +1,5 @@
 /**
- * Assembles one picture from the rings, the clerks, the messages and the logs.
+ * Assembles one picture of the cluster view from the rings of servers, the clerks, the messages and the logs.
  *
  * Several pages and an exported file show the same moving cluster, and people step through it in both directions. So a
  * picture is a list of keyed shapes that depends only on the run and a cursor, and Node can compute it too. An

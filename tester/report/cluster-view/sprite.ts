@@ -1,4 +1,7 @@
-/** The building blocks of the cluster's picture. A page and an SVG file draw the same sprites. */
+/**
+ * The building blocks of the cluster view's picture. A sprite is a positioned group of SVG shapes with a stable key,
+ * such as one server or one message. A page and an exported SVG file draw the same sprites.
+ */
 import { abridge } from "../../base/text/abridge";
 import { shownLine } from "../../base/text/shown";
 import type { NodeId } from "../../engine/trace/event";
@@ -15,6 +18,7 @@ export interface Point {
 /** An SVG element without children. Its text is never markup. For elements other than `text`, the text is a tooltip. */
 export type Shape = [tag: string, attributes: Record<string, string | number>, text?: string];
 
+/** What a click on a sprite refers to. */
 export type SpriteTarget =
   | { kind: "server"; id: NodeId }
   | { kind: "clerk"; id: NodeId }
@@ -35,6 +39,7 @@ export interface Sprite extends Point {
   covers?: Box[];
 }
 
+/** What the picture highlights. `isBad` marks a failure or its cause, and `index` is a log index. */
 export interface Emphasis {
   isBad: boolean;
   nodes: readonly NodeId[];

@@ -1,4 +1,7 @@
-/** Tracks the state of each server at each event. */
+/**
+ * Tracks each server's state (role, term, log, up or down) at each event of a run, for the cluster view and the
+ * timeline.
+ */
 import type { ObservedState } from "../../explain/server-state";
 import type { Servers } from "../../explain/server-tracker";
 import type { Inspected } from "../../engine/trace/inspected";

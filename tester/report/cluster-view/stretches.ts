@@ -1,4 +1,7 @@
-/** Finds the intervals that contain an event, such as messages in flight and running timers. */
+/**
+ * Finds the intervals of a run that contain a given event. The cluster view uses it to find the messages in flight and
+ * the running timers.
+ */
 
 const BUCKET = 64;
 

@@ -1,4 +1,4 @@
-/** The CSS for the sprites, in a page and in an SVG file. */
+/** The CSS for the cluster view's picture (class `cv`), both in a page and in an exported SVG file. */
 import { DARK, LIGHT, type Palette } from "./colours";
 
 function variablesOf({ terms, ...named }: Palette): string {

@@ -1,4 +1,7 @@
-/** Turns a sequence of pictures into SVG elements and the CSS that plays them. */
+/**
+ * Turns a sequence of the cluster view's pictures into SVG elements and the CSS keyframes that play them without a
+ * script. Each picture is a list of sprites (keyed groups of shapes).
+ */
 import { shownLine } from "../../base/text/shown";
 import { roundToTenth, type Shape, type Sprite } from "./sprite";
 

@@ -1,4 +1,4 @@
-/** Draws the messages in flight and their labels. */
+/** Draws the messages in flight in the cluster view, with their labels and an arrow for the highlighted one. */
 import type { NodeId } from "../../engine/trace/event";
 import type { RunAnimation, Flight } from "./run-animation";
 import { boxAround, FreeSpace, type Box } from "./free-space";

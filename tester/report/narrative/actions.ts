@@ -1,4 +1,7 @@
-/** Picks the turns that a story tells. It leaves out pauses, and timers and timeouts that change nothing. */
+/**
+ * Picks the turns (a node's handling of one event) that appear in the narrative of a counterexample, its account in
+ * sentences. It leaves out pauses, and timers and timeouts that change nothing.
+ */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { isSpontaneous } from "../../engine/trace/timer-effects";
 import { isTrigger, isTurn } from "../../engine/trace/turns";
@@ -35,7 +38,10 @@ export function isUnprompted({ cause }: Action): boolean {
   return isTrigger(cause) && isSpontaneous(cause);
 }
 
-/** Commands come in batches, and many programs finish their work on an input in a timer. */
+/**
+ * Whether `next` should be merged into `last`. Commands come in batches, and many programs use a timer to finish their
+ * work on an input.
+ */
 function continues(last: Action, next: Action): boolean {
   if (last.node !== next.node || last.cause.kind === "kill" || next.effects.some(({ kind }) => kind === "state"))
     return false;
@@ -59,7 +65,10 @@ export function toldEffects({ effects }: Action): TraceEvent[] {
   );
 }
 
-/** Whether the run ends with this request or save, which has then broken a law. Others are too many to tell. */
+/**
+ * Whether the run ends with this request or save, which must then have broken a law. Other requests and saves are too
+ * many to narrate.
+ */
 export function endsRun(run: StoryRun, event: TraceEvent): boolean {
   return (event.kind === "send" || event.kind === "save") && event === run.events.at(-1);
 }

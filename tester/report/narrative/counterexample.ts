@@ -1,4 +1,7 @@
-/** Formats a counterexample's report: its story, the broken law, the cause and the code. */
+/**
+ * Formats the terminal report of a counterexample (a short list of steps that reproduces a failure): its narrative, the
+ * broken law, the cause and the code.
+ */
 import { line, type Shown } from "../../base/text/shown";
 import type { ExplainedResult } from "../../explain/explain";
 import { findCode } from "../../explain/locate/find-code";
@@ -13,6 +16,7 @@ const CAUSE_AND_CODE_ROWS = 24;
 
 const FROM_ORIGINAL = line`  The explanation below is of the original run, which has other servers and times, and may fail for another reason.`;
 
+/** The highest rating that a diagnosis can get. */
 export const BEST_EVIDENCE = 5;
 
 /** Rates a diagnosis. A proof beats an observation, which beats the bare violation. A code frame breaks a tie. */
@@ -27,7 +31,10 @@ export function evidenceIn(result: ExplainedResult): number {
   return (source === "law" ? 0 : 2) + forFrame;
 }
 
-/** @param original gives the cause and the code, if it is there */
+/**
+ * @param original the failed run that the counterexample was derived from. If it is given, the cause and the code come
+ * from it.
+ */
 export function counterexampleLines(
   result: ExplainedResult,
   original: ExplainedResult | undefined,

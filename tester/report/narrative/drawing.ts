@@ -1,4 +1,7 @@
-/** Turns the actions of one step into arrows and signs. The page gives them their places. */
+/**
+ * Turns one numbered step of a run's narrative into the arrows (messages) and signs (symbols on a node's lane) of a
+ * sequence diagram. The timeline page decides their coordinates.
+ */
 import type { TraceEvent } from "../../engine/trace/event";
 import { isUnprompted, type Action } from "./actions";
 import { votersFor, winIn } from "./passages";

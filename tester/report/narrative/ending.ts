@@ -1,4 +1,7 @@
-/** Tells the end of a counterexample whose faults are over: who is healthy, and what they do until time runs out. */
+/**
+ * Writes the end of a counterexample's narrative. After its last step, the tester stops injecting faults and waits for
+ * progress; these lines say which servers are healthy then, and what they do until time runs out.
+ */
 import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { Links } from "../../engine/net/links";
@@ -29,6 +32,7 @@ function healthyIn(run: StoryRun): NodeId[] {
   });
 }
 
+/** Returns the sentence that says which servers are up and connected once the faults have ended. */
 export function reunionText(run: StoryRun): string {
   const healthy = healthyIn(run);
   if (healthy.length === 0) return "The network stops losing messages.";
@@ -41,7 +45,7 @@ export function reunionText(run: StoryRun): string {
   return `From now on, ${run.names(healthy)} ${state}${links}. ${absent}`.trim();
 }
 
-/** Sums up the wait that begins at `check`. */
+/** Summarizes the final wait for progress. `check` is the event with which it begins. */
 export function waitLines(run: StoryRun, check: TraceEvent): StoryLine[] {
   const wait = run.events.slice(check.n);
   const texts = [
@@ -58,7 +62,7 @@ export function waitLines(run: StoryRun, check: TraceEvent): StoryLine[] {
   return [...texts.filter(Boolean).map((text) => ({ text, actions: [] })), ...repeated, ...deposalLines(run)];
 }
 
-/** If the run fails because a healthy leader loses its term, returns the state with which it does. */
+/** If the run failed because a healthy leader stepped down, returns the `state` event in which it did. */
 function deposalIn({ events, states }: StoryRun): EventOf<"state"> | undefined {
   const end = events.at(-1)!;
   if (end.kind !== "unmet" || end.demand !== "calm") return undefined;
@@ -66,7 +70,10 @@ function deposalIn({ events, states }: StoryRun): EventOf<"state"> | undefined {
   return own.at(-2)?.isLeader && !own.at(-1)!.isLeader ? own.at(-1) : undefined;
 }
 
-/** What repeats in such a run is healthy, so the story must go on to the failure. */
+/**
+ * Returns the line about that step-down. The exchanges that repeat in such a run are healthy, so without this line the
+ * narrative would not reach the failure.
+ */
 function deposalLines(run: StoryRun): StoryLine[] {
   const deposal = deposalIn(run);
   if (deposal === undefined) return [];
@@ -130,7 +137,9 @@ function silenceText(run: StoryRun, sends: readonly EventOf<"send">[], when: str
   return idle.length === 0 ? "" : `${when}, no request is sent to or by ${run.names(idle)}.`;
 }
 
-/** Picks the kind of exchange that says most, among the servers and with the waiting clerk. */
+/**
+ * Describes the most informative request that keeps repeating: one among the servers, and one from the waiting clerk.
+ */
 function repeatedLines(run: StoryRun, sends: readonly EventOf<"send">[]): StoryLine[] {
   const healthy = healthyIn(run);
   const clerk = openOperation(run)?.server;

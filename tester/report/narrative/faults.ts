@@ -1,5 +1,6 @@
 /**
- * Sums up what the tester has changed between two steps of a story. A fault that is already over is left out.
+ * Summarizes the faults (crashes, pauses, cut links, held messages) that the tester injected between two numbered steps
+ * of a run's narrative, such as "S1 crashes. Only S2 is cut off." A fault that is already over is left out.
  *
  * Faults aren't numbered steps, because a run has many that no longer matter.
  */
@@ -96,7 +97,7 @@ export class Faults {
     };
   }
 
-  /** In a large cluster, only the nodes that act have lanes. */
+  /** Whether `nodes` includes every server. In a large cluster, the narrative covers only the nodes that act. */
   private isAll(nodes: readonly NodeId[]): boolean {
     return this.run.ids.every((id) => nodes.includes(id));
   }

@@ -1,9 +1,9 @@
-/** Says what the outcome of a run shows about its list of steps. */
+/** Helpers for a run that plays a counterexample, an explicit list of steps, instead of a test's script. */
 import { counted } from "../../base/text/counted";
 import { line, type Shown } from "../../base/text/shown";
 import type { RunOutcome } from "../../run/outcome";
 
-/** The list may come from the token, or from a student's own test. */
+/** Whether the run played a list of steps. The list may come from the run's token, or from a student's own test. */
 export function isListed({ skippedSteps }: RunOutcome): boolean {
   return skippedSteps !== undefined;
 }

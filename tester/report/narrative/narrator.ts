@@ -1,4 +1,7 @@
-/** Puts a passage of a story into words. */
+/**
+ * Writes the sentences of a run's narrative, such as "S1 gets S0's request and grants it." Each call turns one passage
+ * (a group of related actions, see passages.ts) into the text of one numbered step.
+ */
 import { groupBy } from "../../base/group-by";
 import { abridge } from "../../base/text/abridge";
 import { counted } from "../../base/text/counted";
@@ -15,6 +18,7 @@ import { votersFor, winIn, type Passage } from "./passages";
 import type { Arrival, StoryRun } from "./story-run";
 
 const VALUE_MAX = 44;
+/** A reply that takes longer than this is described as coming "later". */
 const PROMPT_US = 50_000;
 /** The most clauses about the effects of one action. */
 const CLAUSES_MAX = 4;
@@ -43,10 +47,10 @@ export function valueText(json: string): string {
 }
 
 export class Narrator {
-  /** The number of the line that tells each event. */
+  /** The number of the step that mentions each event. */
   private readonly lines = new Map<TraceEvent | undefined, number>();
 
-  /** @param keyEvents the events to tell in full, even if they are routine */
+  /** @param keyEvents the events to describe in full, even if they are routine */
   constructor(
     private readonly run: StoryRun,
     passages: readonly Passage[],
@@ -56,6 +60,7 @@ export class Narrator {
       for (const { cause, effects } of actions) for (const event of [cause, ...effects]) this.lines.set(event, i + 1);
   }
 
+  /** Returns a passage's sentences. Each kind of passage, except `omitted`, is handled by the method with its name. */
   tell({ kind, actions }: Passage): string {
     if (kind === "omitted") return `(The story leaves out ${counted(actions.length, "event")} here.)`;
     return [...this[kind](actions), ...this.delays(actions)].map((sentence) => `${sentence}.`).join(" ");
@@ -188,7 +193,8 @@ export class Narrator {
     const [first] = run.ofCall("deliver", arrival);
     if (first !== arrival) return `a duplicate of ${whose} ${text}${this.fromLine(first)}`;
     const term = this.termOf(arrival);
-    // A selected story may leave out the election that would tell the sender's term.
+    // A narrative of selected events may leave out the election that would reveal the sender's term, so name the term
+    // here.
     if (!run.isLate(arrival)) return `${whose} ${text}${this.keyEvents.size > 0 && term ? ` (a request${term})` : ""}`;
     return `${whose} late ${text}${this.fromLine(run.sendOf(arrival))}${term && ` (a request${term})`}`;
   }

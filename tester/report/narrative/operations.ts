@@ -1,4 +1,7 @@
-/** Picks the few operations of a store's history that show why its last one is wrong. */
+/**
+ * When a key/value operation returns a wrong result, picks the few operations on the same key that show why it is
+ * wrong. The failure's page draws them as bars over time.
+ */
 import { brief } from "../../engine/trace/brief";
 import type { EventOf } from "../../engine/trace/event";
 import { argumentsOf, formatResult, isWrite } from "../../engine/trace/operations";

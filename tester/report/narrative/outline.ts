@@ -1,4 +1,7 @@
-/** Turns each chosen event into a numbered step. A step covers the event's turn, and the messages that triggered it. */
+/**
+ * Turns the events that were chosen to explain a run into the numbered steps of its narrative. A step covers the
+ * event's turn (one node's handling of one input), and the messages that triggered it.
+ */
 import { groupBy } from "../../base/group-by";
 import { serverOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { formatResult } from "../../engine/trace/operations";
@@ -11,7 +14,7 @@ import { votersFor, winIn, type Passage } from "./passages";
 import type { StoryStep } from "./step";
 import { isArrival, type StoryRun } from "./story-run";
 
-/** The kinds of events that the tester causes. They are told between the steps. */
+/** The kinds of events that the tester causes. They are summarized between the steps, and get no step of their own. */
 const FAULTS: readonly TraceEvent["kind"][] = ["crash", "pause", "resume", "boot", "kill"];
 
 function callOf(event: TraceEvent): number | undefined {

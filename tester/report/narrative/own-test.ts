@@ -1,4 +1,7 @@
-/** Writes a counterexample as a test for my-tests/. */
+/**
+ * Generates the source of a test file for the student's my-tests/ folder from a counterexample (a list of steps that
+ * reproduces a failure). The run's narrative becomes the file's first comment.
+ */
 import { shownLine } from "../../base/text/shown";
 import { OWN_FOLDER, type MySettings } from "../../course/own-scenario";
 import { faultsOf, type Scenario } from "../../course/scenario";
@@ -9,7 +12,10 @@ import { storyLines } from "./story-text";
 
 const COMMENT_WIDTH = 110;
 
-/** Returns the settings under which a student's own test plays a list as `test` does (course/listed.ts). */
+/**
+ * Returns the settings that make the generated test play `list` in the same way as the original `test` does (see
+ * course/listed.ts).
+ */
 function settingsOf(test: Scenario, list: StepList, { seed, stats }: RunOutcome): MySettings {
   const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual } = test;
   const faults = new Set(faultsOf(test));

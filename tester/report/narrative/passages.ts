@@ -1,4 +1,8 @@
-/** Groups actions into a story's numbered lines: an election, a clerk's search or operation, or an exchange. */
+/**
+ * Groups the actions of a counterexample (each is one input at one node, and its effects) into passages. A passage
+ * becomes one numbered step of the narrative: a whole election, a clerk's search for the leader, a whole operation, or
+ * a plain exchange.
+ */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { delayedIn, isUnprompted, toldEffects, type Action } from "./actions";
 import { isArrival, type Arrival, type StoryRun } from "./story-run";
@@ -82,10 +86,13 @@ function follows(run: StoryRun, last: Action, { cause, node }: Action): boolean 
   return last.node === node && ["boot", "throw", "overrun"].includes(cause.kind);
 }
 
-/** How many passages back an action may be fetched from. */
+/** How many passages back to look for actions that belong to the current one. */
 const REACH = 30;
 
-/** Removes the passages whose actions all belong, if nothing after them depends on them. Returns those actions. */
+/**
+ * Removes the recent passages whose actions all satisfy `belongs`, unless a later passage involves the same nodes.
+ * Returns the removed actions.
+ */
 function take(passages: Passage[], belongs: (action: Action) => boolean): Action[] {
   const taken: Action[] = [];
   const involved = new Set<NodeId>();

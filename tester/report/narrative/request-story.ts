@@ -1,6 +1,7 @@
 /**
- * Follows a service's failing request: each try at a leader, whether that logged it, where it was applied, and how it
- * was answered. A follower's refusal is no step, because every clerk gets many on its way to the leader.
+ * Writes the narrative steps that follow a client's failing request through a replicated service: each try at a leader,
+ * whether that leader logged it, where it was applied, and how it was answered. A follower's refusal gets no step,
+ * because every clerk meets many on its way to the leader.
  */
 import { groupBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
@@ -21,7 +22,7 @@ export interface RequestStep {
   text: string;
 }
 
-/** A clerk may try hundreds of times. The story offers its first try, and this many of its last ones. */
+/** A clerk may try hundreds of times. The narrative considers its first try, and this many of its last ones. */
 const LAST_TRIES = 2;
 
 export class RequestStory {
@@ -29,10 +30,10 @@ export class RequestStory {
   readonly steps: RequestStep[];
   private readonly service: ServiceRun;
   private readonly entries: RequestEntries;
-  /** An operation that finds no leader. The followers' replies are all there is to tell of it. */
+  /** The operation, if it never found a leader. Its narrative then has only the followers' replies to show. */
   private readonly unserved: ServiceOperation | undefined;
 
-  /** @param code the event in which the report's code ran */
+  /** @param code the event in which the line in the report's code excerpt ran */
   constructor(
     private readonly run: StoryRun,
     violation: Violation,
@@ -103,7 +104,10 @@ export class RequestStory {
     return [`${this.run.name(turn.server)} ${listed(clauses)}.`, ...fates.filter(Boolean)].join(" ");
   }
 
-  /** A replica saves an entry as soon as it has logged it, or at least sends it on. */
+  /**
+   * Describes a request's arrival. It infers that the request was logged from a save or a send in the same turn,
+   * because a replica saves or forwards an entry as soon as it has logged it.
+   */
   private tellArrival({ trigger, effects }: Turn, own: Try, tries: readonly Try[]): string[] {
     const number = tries.indexOf(own) + 1;
     const what = `${own.arrival.copy > 0 ? "a duplicate of " : ""}${this.service.describeRequest(own)}`;
@@ -116,7 +120,7 @@ export class RequestStory {
     return [`gets ${what}${number > 1 ? ` (try ${number})` : ""}`, ...logs];
   }
 
-  /** The trace doesn't show which of several entries led to a reply, so it tells them all. */
+  /** The trace doesn't show which of several entries led to a reply, so this mentions them all. */
   private tellEntries(applied: readonly EventOf<"apply">[], own: readonly EventOf<"apply">[], request: string): string {
     const { index } = this.run.numbers;
     const plural = index === "index" ? "indices" : `${index}s`;
@@ -130,7 +134,10 @@ export class RequestStory {
     return own.length === 0 ? range : `${range} (${request} is ${places})`;
   }
 
-  /** @param isNamed whether the sentence is about this request alone so far, and `isMentioned` whether it names it */
+  /**
+   * @param isNamed whether the sentence so far is only about this request
+   * @param isMentioned whether the sentence so far mentions this request
+   */
   private tellReply({ trigger, effects }: Turn, own: Try, isNamed: boolean, isMentioned: boolean): string {
     const { arrival, answer } = own;
     const replies = `replies ${valueText(answer!.reply)}`;

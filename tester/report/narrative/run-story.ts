@@ -1,7 +1,8 @@
 /**
- * Summarizes a run in a few numbered steps, which the terminal, the page and the animation all show.
+ * Builds a run's narrative: a few numbered steps that show what led to its failure. The terminal, the timeline page and
+ * the animation all show it.
  *
- * In this folder, a story is such a summary. It has nothing to do with the scripted faults in tester/stories/.
+ * Names in this folder call the narrative a "story". It has nothing to do with the scripted faults in tester/stories/.
  */
 import { throwsHiddenErrors } from "../../base/fault";
 import { brief } from "../../engine/trace/brief";
@@ -25,7 +26,7 @@ import { StoryRun } from "./story-run";
 
 export interface RunStory {
   steps: StoryStep[];
-  /** The nodes that take part. */
+  /** The nodes that take part. Each gets a lane in the diagram. */
   lanes: NodeId[];
   operations?: ReturnType<typeof barsOf>;
   /** For a counterexample, whose steps are the whole run: what they leave out. */
@@ -40,12 +41,15 @@ interface Context {
   isLocked?: true | undefined;
 }
 
-/** A counterexample reorders messages on purpose. In other runs, quicker messages overtake each other harmlessly. */
+/**
+ * An overtaken message is called late only if it took this long, because quicker ones overtake each other harmlessly.
+ * The limit doesn't apply to a counterexample, which reorders messages on purpose.
+ */
 const SLOW_US = 20_000;
 const STEPS_MAX = 10;
-/** A story with fewer steps is padded with less important events. */
+/** A narrative with fewer steps is padded with less important events. */
 const STEPS_MIN = 5;
-/** A run that passed has no cause to select for, so its story lists its last elections. */
+/** A run that passed has no cause to explain, so its narrative lists its last elections, up to this many. */
 const ELECTIONS_MAX = 40;
 /** The lines of text that fit beside the arrows on a laptop's screen, apart from the titles and the law. */
 const SCREEN = { lines: 20.5, columns: 64, linesBetweenSteps: 0.55 };
@@ -120,7 +124,7 @@ function suspectOf(run: StoryRun, { n, isUnmarked }: Site, end: TraceEvent): Tra
 
 type IndexedStory = RunStory & { indexOf(event: TraceEvent): number };
 
-/** Adds events, the most important first, as long as the story fits on a screen. */
+/** Adds events, the most important first, as long as the narrative fits on a screen. */
 function selectedStory(run: StoryRun, blame: Blame, context: Context): IndexedStory {
   const { end, cause, code } = blame;
   const request = isOfService(run, blame) ? new RequestStory(run, blame.violation, code) : undefined;
@@ -143,7 +147,10 @@ function selectedStory(run: StoryRun, blame: Blame, context: Context): IndexedSt
   return story;
 }
 
-/** If the replicas are known to be at fault, the clients' requests say little. */
+/**
+ * Whether the narrative should follow a client's request. If the replicas are known to be at fault, requests explain
+ * little.
+ */
 function isOfService({ events }: StoryRun, { violation, diagnosis }: Blame): boolean {
   const isCertain = diagnosis?.broken[0] !== undefined && diagnosis.broken[0].isHint !== true;
   return !isCertain && events.some(({ kind }) => kind === "invoke") && !isAboutReplicas(events, violation);
@@ -188,7 +195,7 @@ function lanesOf(run: StoryRun, steps: readonly StoryStep[]): NodeId[] {
   return [...new Set([...all, ...acting, ...blamed])].sort((a, b) => a - b);
 }
 
-/** A counterexample is short enough to be told whole, and its lines refer to each other by number. */
+/** A counterexample is short enough to be narrated in full, and its lines refer to each other by number. */
 function wholeStory({ run, lines, legend }: Story, { violation, end }: Blame): IndexedStory {
   const eventsOf = (actions: readonly Action[]): TraceEvent[] =>
     actions.flatMap(({ cause, effects }) => [cause, ...effects]);

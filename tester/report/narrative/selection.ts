@@ -1,4 +1,7 @@
-/** Chooses the events that explain a failure, and orders them by importance. */
+/**
+ * Chooses the events of a failed run that explain the failure, and orders them by importance. run-story.ts turns as
+ * many as fit on a screen into the numbered steps of the run's narrative.
+ */
 import { groupBy } from "../../base/group-by";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { votersIn } from "../../engine/trace/voters";
@@ -24,7 +27,7 @@ type MaybeEvents = readonly (TraceEvent | undefined)[];
 const EACH_MAX = 3;
 const SPARE_MAX = 20;
 
-/** Returns the events that the story needs, the most important first. */
+/** Returns the events that the narrative needs, the most important first. */
 export function neededEvents(run: StoryRun, blame: Blame): TraceEvent[] {
   const { end, cause, code } = blame;
   const core = [end, cause, code];
@@ -40,7 +43,10 @@ export function neededEvents(run: StoryRun, blame: Blame): TraceEvent[] {
   return [...events, ...events.flatMap((event) => electionsBefore(run, event))].filter(({ n }) => n <= end.n);
 }
 
-/** Returns the events that fill a short story: the diagnosis's key events near the cause, then the last progress. */
+/**
+ * Returns the events that pad a short narrative: the diagnosis's key events near the cause, then the last signs of
+ * progress.
+ */
 export function spareEvents(run: StoryRun, { diagnosis, end, cause = end }: Blame): TraceEvent[] {
   const keyEvents = (diagnosis?.story ?? []).flatMap(({ n }) => run.events[n] ?? []);
   const distance = (event: TraceEvent): number =>

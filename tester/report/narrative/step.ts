@@ -1,4 +1,8 @@
-/** The numbered steps that explain a run in the terminal, on the page and in the animation. They are plain JSON. */
+/**
+ * The types of a run's narrative: the numbered steps that explain the run in the terminal, on the timeline page and in
+ * the animation. Each step has a sentence, and the arrows and signs of its row in a sequence diagram. They are plain
+ * JSON.
+ */
 import type { NodeId } from "../../engine/trace/event";
 import type { PlayerStep } from "../cluster-view/player";
 

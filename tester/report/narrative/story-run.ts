@@ -1,4 +1,7 @@
-/** Answers a story's questions about a trace: what a message says, where it comes from, and whether it is late. */
+/**
+ * An index of a run's trace for the code that writes its narrative (its account in sentences). It answers what a
+ * message says, where it came from, and whether it arrived late.
+ */
 import { groupBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -112,7 +115,10 @@ export class StoryRun extends TraceIndex {
     return state.term > term || (kind === "return" && election === "ask" && state.isLeader);
   }
 
-  /** A turn's `state` event comes after its sends, even if the change came first. */
+  /**
+   * Whether a state change happened no later than a send. A turn's `state` event is recorded after its sends, even if
+   * the change came first.
+   */
   private isUpTo(state: EventOf<"state">, send: TraceEvent): boolean {
     return state.n < send.n || this.turnOf(state) === this.turnOf(send);
   }

@@ -1,4 +1,4 @@
-/** Formats a story for the terminal. */
+/** Formats a run's narrative (its numbered account in sentences) for the terminal. */
 import { aligned, HANGING, line, shownLine, type Shown } from "../../base/text/shown";
 import { fitToWidth, wrapHanging } from "../terminal/wrap";
 import { secondsOf } from "../../engine/trace/event";

@@ -1,4 +1,8 @@
-/** Tells a counterexample's trace as the Raft paper tells its Figure 8. */
+/**
+ * Writes the narrative of a counterexample (a short list of steps that reproduces a failure): numbered sentences that
+ * cover its whole trace, much as the Raft paper explains its Figure 8. Names in this folder call the narrative a
+ * "story".
+ */
 import type { TraceEvent } from "../../engine/trace/event";
 import { FINAL_CHECK } from "../../engine/trace/steps";
 import { messagePhrasesIn } from "../../explain/message-phrases";
@@ -15,18 +19,21 @@ export interface Story {
   legend: string;
 }
 
-/** The most lines for the listed steps, and for what follows them if the run isn't stuck. */
+/** The most lines for the counterexample's own steps, and for what follows them if the run isn't stuck. */
 const LINES_MAX = 60;
 const LATER_LINES_MAX = 6;
 /** The most lines about kills, crashes and boots that are added to those. */
 const FAULTS_MAX = 3;
 
-/** Returns the story's lines. They refer to each other as steps, so number them from 1. The text is untrusted. */
+/** Returns the narrative's lines. They refer to each other as steps, so number them from 1. The text is untrusted. */
 export function storyOf(events: readonly TraceEvent[], mistakeAt?: number): string[] {
   return storyIn(events, mistakeAt).lines.map(({ text }) => text);
 }
 
-/** @param mistakeAt the event that the diagnosis blames, which even a long story must tell */
+/**
+ * @param mistakeAt the number of the event that the diagnosis blames. It is retained even if the narrative is
+ * shortened.
+ */
 export function storyIn(events: readonly TraceEvent[], mistakeAt?: number): Story {
   const run = new StoryRun(messagePhrasesIn(events));
   const check = events.find((event) => event.kind === "step" && event.text === FINAL_CHECK);

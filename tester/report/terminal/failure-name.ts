@@ -1,10 +1,16 @@
-/** Names a failed run. Its test may well have passed, so only the test's own run goes by the title alone. */
+/**
+ * Names a failed run in a heading. Only a test's own run is named by the test's title alone. An extra run (with faults
+ * that the tester added) is named as such, because the test itself may have passed.
+ */
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { parseEdits } from "../../engine/trace/edit";
 import type { RunOutcome } from "../../run/outcome";
 import { auditNote } from "../audit-note";
 
-/** A walk and a counterexample replace the test's script, so the title says nothing about them. */
+/**
+ * A walk (random faults from the start) and a counterexample (a list of steps) replace the test's script, so the title
+ * says nothing about them.
+ */
 export function failureName(title: string, run: RunOutcome): Shown {
   const kinds = parseEdits(run.edits).map(({ kind }) => kind);
   if (kinds.includes("list")) return line`a counterexample`;

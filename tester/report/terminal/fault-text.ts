@@ -1,4 +1,7 @@
-/** Words the reason why a command has no verdict. */
+/**
+ * Formats the message for a command that ended without a verdict because of a problem on the tester's side. "Fault"
+ * here means such a problem, not a fault injected into a run.
+ */
 import { GAP_ADVICE } from "../../base/fault";
 import { line, shown, type Shown } from "../../base/text/shown";
 import type { SuiteResult } from "../../run/result";

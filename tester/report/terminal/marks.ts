@@ -1,6 +1,7 @@
 /**
- * Reports the goals that tests missed, and the table of `raftlab test --marks` with all goals and the steps toward
- * them.
+ * Reports whether the tests reached the situations that they aim for. A goal is such a situation, and a mark counts how
+ * often a goal, or a stage on the way to one, was reached. Formats the summary of missed goals, and the full table of
+ * `raftlab test --marks`.
  */
 import { aligned, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { counted } from "../../base/text/counted";

@@ -1,4 +1,7 @@
-/** Tells a student what to write first when a run reaches a `todo`. */
+/**
+ * Tells a student what to write first when a run reaches a gap: a `todo` call that the starter code has in place of
+ * missing code.
+ */
 import type { Violation } from "../../run/result";
 import { fitToWidth } from "./wrap";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";

@@ -1,4 +1,4 @@
-/** Lets through as much output as fits in some rows of a terminal, and keeps the rest. */
+/** Pages terminal output: lets through as many lines as fit in a given number of rows, and holds back the rest. */
 import { joined, type Shown } from "../../base/text/shown";
 import { rowsOf } from "./rows";
 
@@ -16,7 +16,9 @@ export class Page {
     return this.kept.some((each) => each.trim() !== "") ? joined(this.kept, "") : undefined;
   }
 
-  /** Returns the lines of a text that fit. The page's first line always does, so that a reader gets ahead. */
+  /**
+   * Returns the lines of a text that fit. The page's first line is always let through, so that paging makes progress.
+   */
   take(text: Shown): Shown {
     const fitting: Shown[] = [];
     for (const each of text.split(/(?<=\n)/) as Shown[]) {

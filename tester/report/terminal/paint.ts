@@ -1,3 +1,4 @@
+/** The terminal's colors: a small set of named styles for reports, which leave text plain when color is off. */
 import { createColors } from "picocolors";
 import { dressed, type Shown } from "../../base/text/shown";
 import type { Topic } from "../topics";
@@ -7,7 +8,7 @@ type TextPainter = (text: Shown) => Shown;
 
 type Colour = (text: string) => string;
 
-/** Each line gets its own codes, because a page may end after any of them. */
+/** Each line gets its own color codes, because paged output may stop after any line. */
 function painter(colour: Colour): TextPainter {
   return (text) => dressed(text, (lines) => lines.replace(/.+/g, (each) => colour(each)));
 }
@@ -16,6 +17,7 @@ function painter(colour: Colour): TextPainter {
 export interface Paint {
   good: TextPainter;
   bad: TextPainter;
+  /** The style of warnings and undecided results. */
   doubt: TextPainter;
   strong: TextPainter;
   faint: TextPainter;

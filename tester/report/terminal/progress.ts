@@ -1,3 +1,4 @@
+/** The one-line progress bar that a long command shows on a terminal, with an estimate of the remaining time. */
 import type { SingleBar } from "cli-progress";
 import type { Shown } from "../../base/text/shown";
 
@@ -82,7 +83,7 @@ class ProgressBar implements Progress {
   }
 }
 
-/** Returns a progress bar if `stream` is a terminal. `what` names the unit being counted. */
+/** Returns a progress bar if `stream` is a terminal. `unit` names what is being counted. */
 export function progressOn(stream: NodeJS.WriteStream, what = "runs"): Progress {
   return stream.isTTY ? new ProgressBar(stream, what) : noProgress;
 }

@@ -34,7 +34,7 @@ export function clipToRows(texts: readonly Shown[], rows: number, width: number)
 /** A part of a report: a function that returns as much of the part as fits in the given number of rows. */
 export type ReportPart = (rows: number) => readonly Shown[];
 
-/** Returns a part that shows the last of some ever longer versions that fits. */
+/** Returns a part that shows the longest version that fits. The versions must be ordered from shortest to longest. */
 function longestPart(versions: readonly (readonly Shown[])[], width: number): ReportPart {
   return (rows) => {
     let longest: Shown[] = [];

@@ -1,4 +1,7 @@
-/** Tells a student which step of her lab part she is at. */
+/**
+ * Tells a student which lab step a failed run belongs to, such as "Lab 2A, step 2 of 4: ask for votes". The lab steps
+ * are the suggested order of work within a lab part.
+ */
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { stepsOf } from "../../course/order-of-work";
 import { stepOfRun } from "../../run/order/step-of-run";

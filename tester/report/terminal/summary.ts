@@ -1,4 +1,7 @@
-/** The last lines of a report: the points, the tests that were not run, and what to do next. */
+/**
+ * Formats the summary at the end of a test command's output: the points for each lab part, the tests that were not run,
+ * and what to do next.
+ */
 import { counted } from "../../base/text/counted";
 import { fixed, joined, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
@@ -27,6 +30,7 @@ export interface SummaryOptions {
   testCount?: ((lab: string) => number) | undefined;
   /** The failed or not-started test that the student should look at first. */
   first?: ExplainedResult | undefined;
+  /** Returns the lab part that follows this one in the course, if any. */
   after?: ((lab: string) => string | undefined) | undefined;
   /** Returns the lines that say how to rehearse these lab parts, which have passed, and to submit the last one. */
   rehearsal?: ((labs: readonly string[]) => Shown[]) | undefined;
@@ -58,7 +62,7 @@ function pointsTexts(score: LabScore, tests: readonly ScenarioResult[]): Shown[]
   return losses.length === 0 ? [points] : [points, line`${points} (${joined(losses, ", ")})`];
 }
 
-/** Returns ever more of the counts. */
+/** Returns ever longer versions of the test counts: the first term, the first two terms, and so on. */
 function countsTexts(score: LabScore, tests: readonly ScenarioResult[]): Shown[] {
   const counts = [...testCounts(tests), ...(isWhole(score) ? [] : [line`others not run`])];
   return counts.map((_, i) => joined(counts.slice(0, i + 1), ", "));
@@ -186,14 +190,17 @@ export function briefReplayLine(token: string, impl: string, width = WIDTH): Sho
   return isCopyable(replay, width) ? replay : short;
 }
 
-/** Returns the least height of {@link briefSummary} for one lab part. A stuck run needs a note on the skipped tests. */
+/**
+ * Returns the minimum height of {@link renderBriefSummary} for one lab part. A stuck run needs a note on the skipped
+ * tests.
+ */
 export function briefSummaryRows(first: ExplainedResult, { impl, width = WIDTH }: SummaryOptions): number {
   return (isStuck(first) ? 2 : 1) + rowsOf([briefReplayLine(first.shown!.token, impl, width)], width);
 }
 
 /**
- * Returns the summary that follows the first failure: the result and the next command. Notes get the rows that these
- * leave of `rows`. Further lab parts have their own rows.
+ * Returns the summary that follows the first failure: the result and the next command. Notes get whatever remains of
+ * `rows`. If there are several lab parts, the lines of the others don't count toward `rows`.
  */
 export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: number): Shown {
   const { scenarios, leftOut = 0 } = suite;

@@ -1,4 +1,7 @@
-/** Prints a suite's results. The caller supplies the explanations, and this module writes no files. */
+/**
+ * Prints the results of a test suite to the terminal as they arrive. By default it shows only the first failure to fix,
+ * and fits the whole report on one screen. The caller supplies the explanations, and this module writes no files.
+ */
 import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
 import { isHarmless } from "../../run/outcome";
 import { isOwnResult } from "../../course/own-scenario";
@@ -49,13 +52,13 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   isOnline?: (lab: string) => boolean;
   /** Writes the timeline of a failure that is being printed. Returns the page's path, if there is one. */
   draw?: (failure: ExplainedResult) => string | undefined;
-  /** Returns the path that `draw` will write, without writing anything. */
+  /** Returns the path at which the timeline will be written, without writing anything. */
   timelineOf?: (failure: ExplainedResult) => string | undefined;
   /** Receives the first failure to fix, once it has been printed. */
   remember?: (failure: ExplainedResult) => void;
   /**
-   * Set if the caller has keys in place of commands, and prints no summary after a failure. It receives the first test
-   * to fix, once that has been printed with the details of its step.
+   * Set if the caller offers keystrokes instead of commands, as watch mode does, and prints no summary after a failure.
+   * It receives the first test to fix, once that has been printed with the details of its lab step.
    */
   guide?: ((first: ExplainedResult) => void) | undefined;
   /** Whether a key opens the timeline, so that the screen needn't name its file. */
@@ -64,9 +67,9 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   gapIn?: (lab: string) => ReachedGap | undefined;
 }
 
-/** The rows that a failure keeps, however many lab parts and notices share its screen. */
+/** The minimum number of rows for a failure, however many lab parts and notices share its screen. */
 const FAILURE_ROWS_MIN = 8;
-/** With fewer rows than these, a failure needs the rows of its step's details. */
+/** On a terminal with fewer rows than this, the lab step's details are left out to make room for the failure. */
 const DETAILS_HEIGHT_MIN = 16;
 
 /** Prints the first failure to fix as soon as it is known, and the other results at the requested level of detail. */
@@ -75,7 +78,7 @@ export class TerminalReport {
   private readonly width: number;
   private readonly height: number;
   private readonly isBrief: boolean;
-  /** The rows that name the first failure's step and test. */
+  /** The rows that name the first failure's lab step and test. */
   readonly headlines: Shown[] = [];
   /** The results of the lab part that is running. */
   private part: ExplainedResult[] = [];
@@ -262,11 +265,12 @@ export class TerminalReport {
     guide?.(first);
   }
 
-  /** Names the step that a test belongs to, right above its report. Returns the number of rows. */
+  /** Names the lab step that a test belongs to, right above its report. Returns the number of rows. */
   private printStep({ points, verdict, shown: run }: ExplainedResult): number {
     const { guide, paint } = this.options;
     if (!this.isBrief || run === undefined) return 0;
-    // A kept run has no points. It is played first, so its step needn't be the earliest.
+    // A saved run from an earlier failure has no points. It is replayed before the other tests, so its lab step needn't
+    // be the earliest one that fails.
     const step = points > 0 ? stepHeading(run) : undefined;
     const heading = step ?? (guide && finalCheckHeading(run));
     if (heading === undefined) return 0;

@@ -11,9 +11,9 @@ import type { ScenarioResult } from "../../run/result";
 import { isFailedFollowUp } from "../../score/run";
 
 /**
- * Timing decides which audits and walks a quick command skips after a failure, so they don't count. Nor does a law that
- * the course doesn't check, because a failed audit takes its place in the result. But a test hasn't passed while any of
- * its runs reaches a `todo`.
+ * Returns a test's verdict for counting. Failed extra runs (audits and walks) don't count, because timing decides which
+ * of them a quick command skips after a failure. Nor does a law that the course doesn't check, because a failed audit
+ * takes its place in the result. But a test hasn't passed while any of its runs reaches a `todo`.
  */
 export function ownVerdict({ verdict, runs }: ScenarioResult): Verdict {
   const isOnlyExtra =

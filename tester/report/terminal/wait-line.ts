@@ -1,4 +1,6 @@
-/** The line of progress during a long wait. */
+/**
+ * Formats the status line that is shown while one run takes long, such as "Waiting 12 s for 2a/re-election: S1 floods".
+ */
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { nameOf } from "../../engine/trace/event";
 import type { Wait } from "../../run/child/long-wait";

@@ -1,4 +1,7 @@
-/** Tracks all fields of each server over a run, as text. */
+/**
+ * Tracks every field of each server's objects over a run, as text, so that the timeline page can show their values at
+ * any event. A `place` is an index into the run's events.
+ */
 import { getOrInsert } from "../../base/get-or-insert";
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -53,7 +56,7 @@ export class AllFields {
   }
 }
 
-/** Names include their class only if the fields are of several. */
+/** Returns the fields' values at an event. A name includes its class only if the fields belong to several classes. */
 function textsAt(fields: readonly [string, Changes<string>][], place: number): Map<string, string> {
   const isOneClass = new Set(fields.map(([name]) => name.split(".")[0])).size === 1;
   const shown = fields.map(

@@ -1,4 +1,7 @@
-/** Chooses the line at which an end of a message opens. A turn may run much other code before it gets there. */
+/**
+ * Chooses the line to scroll to when the timeline page shows the code that sent or received a message. A turn (a node's
+ * handling of one event) may run much other code before it gets to that line.
+ */
 import { methodName, type TraceEvent } from "../../engine/trace/event";
 import type { MessageEnd } from "./step-ends";
 import type { CodeSection } from "./timeline-data";
@@ -14,7 +17,7 @@ export function markFocus(sections: readonly CodeSection[], end: MessageEnd, eve
   if (section !== undefined) section.focus = line;
 }
 
-/** A request is sent and its reply is read where the call stands, and it arrives in its handler. */
+/** Sending a request and reading its reply both focus on the RPC call. Receiving a request focuses on its handler. */
 function findFocus(
   sections: readonly CodeSection[],
   { event, turn: { trigger } }: MessageEnd,

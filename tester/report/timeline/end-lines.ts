@@ -1,4 +1,7 @@
-/** Chooses the lines to show at one end of a message, and the pass of a loop whose values they show. */
+/**
+ * Chooses the source lines that the timeline page shows for one end of a message (its sender or its receiver), with the
+ * values that they read. If a line ran several times in a loop, it picks the pass that belongs to this message.
+ */
 import type { Site } from "../../explain/locate/site";
 import type { RunLines } from "../../explain/replay/lines-that-ran";
 import type { Step } from "../../explain/replay/probed";
@@ -8,13 +11,16 @@ import { valuesText } from "../html-frame";
 import { withoutEntries, type EndLine } from "./service-lines";
 import type { MessageEnd } from "./step-ends";
 
-/** A stretch of a turn's steps, by their positions. It excludes `after`, and includes `until`. */
+/**
+ * A range of a turn's recorded steps (what the probes reported), by their positions. It excludes `after`, and includes
+ * `until`.
+ */
 interface Pass {
   after: number;
   until: number;
 }
 
-/** The tester calls this method after every turn. */
+/** The tester calls this method after every turn, so its lines are only clutter. */
 const ASKED = /^getState$/i;
 /** Matches a statement that only prints. */
 const PRINT = /^\s*((console|log|fmt)\.(log|info|warn|error|f?print\w*)|(\w+\.)?(dprint\w*|dlog|debug\w*))\(/i;
@@ -46,7 +52,7 @@ export function withoutClutter(lines: readonly EndLine[]): EndLine[] {
   });
 }
 
-/** Returns the steps that led to a request, if the turn sent several and began to wait for each reply. */
+/** Returns the recorded steps that led to a request, if the turn sent several and began to wait for each reply. */
 function passOfRequest(run: RunLines, { event, turn }: MessageEnd): Pass | undefined {
   const sends = turn.effects.filter(({ kind }) => kind === "send");
   const waits = run.stepsOf(turn).filter(({ probe, result }) => probe.kind === "wait" && result.includes(" reply "));
@@ -61,7 +67,10 @@ function replyIn(wait: string | undefined): string | undefined {
   return wait?.split(" ")[2];
 }
 
-/** Returns the steps that led to the frame's line, if that ran several times. Other passes would contradict it. */
+/**
+ * If the failure's marked line ran several times, returns the recorded steps that led to the execution that the code
+ * frame shows. The values of other passes would contradict the frame.
+ */
 function passOfSite(run: RunLines, { turn }: MessageEnd, site: Site): Pass | undefined {
   const executions = run.executionsOf(turn, site);
   const isFramed = (execution: Step[]): boolean =>

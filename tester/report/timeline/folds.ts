@@ -1,5 +1,6 @@
 /**
- * Finds the stretches of a run in which the same rows come again and again, such as seconds of heartbeats.
+ * Finds the stretches of a run in which the same rows repeat, such as seconds of heartbeats, so that the timeline can
+ * fold each stretch into one row.
  *
  * A stuck run consists mostly of such repeats. Messages are compared by their labels and not by their contents, because
  * many programs number their requests.
@@ -17,11 +18,11 @@ export interface Fold {
 const ROWS_MIN = 12;
 
 /**
- * Returns the stretches of turns that each look like an earlier turn since the last news. So one round always stays
- * visible.
+ * Returns the stretches of turns that each look like an earlier turn since the last notable one. So one round always
+ * stays visible.
  *
- * @param lookOf returns a text that is equal for turns that look alike. It is undefined for a turn with news, and ""
- *   for one that is never worth a row between repeats.
+ * @param signatureOf returns a text that is equal for turns that look alike. It is undefined for a notable turn, and ""
+ * for one that is never worth a row between repeats.
  */
 export function foldsOf(turns: Iterable<number>, lookOf: (turn: number) => string | undefined): Fold[] {
   const folds: Fold[] = [];

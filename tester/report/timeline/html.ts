@@ -1,3 +1,7 @@
+/**
+ * Renders the HTML of a run's timeline page: the headline, the tabs and their panels, the help dialog and the packed
+ * run. The script in page/ fills in the panels in the browser.
+ */
 import { deflate } from "../../base/platform/deflate";
 import { pictureOf } from "../../explain/pictures";
 import { RAFT_NUMBERS, withNumbers, type Numbers } from "../../engine/trace/numbers";

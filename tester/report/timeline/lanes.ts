@@ -1,12 +1,15 @@
+/**
+ * Chooses which nodes' lanes the timeline hides at first, when a run has too many servers and clients to show them all.
+ */
 import type { NodeId } from "../../engine/trace/event";
 import type { RunAnimation } from "../cluster-view/run-animation";
 import type { PlayerStep } from "../cluster-view/player";
 import { featuredNodes, nodesOf } from "../cluster-view/scene";
 
 /**
- * Returns the nodes to hide so that `most` lanes remain. The nodes involved in the cause and the violation always stay.
- * Next come the nodes in the key events, latest first, and then the other servers of the failing groups. Without key
- * events, nothing is hidden.
+ * Returns the nodes to hide so that `maxLanes` lanes remain. The nodes involved in the cause and the violation always
+ * stay. Next come the nodes in the key events, latest first, and then the other servers of the failing groups. Without
+ * key events, nothing is hidden.
  */
 export function lanesToHide(
   { animation, steps, nodes }: { animation: RunAnimation; steps: readonly PlayerStep[]; nodes: readonly NodeId[] },

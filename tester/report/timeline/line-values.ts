@@ -1,17 +1,18 @@
 /**
- * Collects the values that each line read in each event, within a budget that keeps a page small and quick to write.
+ * Collects the values that each source line read in each event, for the timeline page's "All code" tab. The values come
+ * from probes (instrumentation in a replay), and a budget keeps the page small and quick to write.
  */
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import type { RunLines } from "../../explain/replay/lines-that-ran";
 import { valuesText } from "../html-frame";
 import { VALUES_LEFT_OUT, type Listings } from "./timeline-data";
 
-/** The characters of probes' reports to read. A turn that reports the same as another costs nothing. */
+/** The budget, in characters of probe reports. A turn that reports the same as another costs nothing. */
 const REPORTS_MAX = 250_000;
 
 /**
- * Waits and calls show no values. A reading of the clock shows as its distance from the turn's time, so it is never the
- * same in another turn.
+ * Returns a key that is equal for turns that show the same values. Waits and calls show no values, so they are left
+ * out. A reading of the clock is shown relative to the turn's time, so a turn that has one gets a unique key.
  */
 function keyOf({ ran, probed, frames, n }: LoggedTurn): string {
   return `${ran} ${frames.join()} ${/ \d{13}/.test(probed) ? n : ""}\n${probed.replace(/^\d+ (\+\d.*)?\n/gm, "")}`;

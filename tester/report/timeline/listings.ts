@@ -1,4 +1,7 @@
-/** Collects the source lines that ran in each event, in the compact form that the page stores. */
+/**
+ * Collects the source lines that ran in each event of a run, for the timeline page's "All code" tab. Lines and lists of
+ * lines are stored once and referred to by index, to keep the page small.
+ */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { TraceEvent } from "../../engine/trace/event";
 import { conditionNote, isSameFunction } from "../../explain/replay/ran-line";

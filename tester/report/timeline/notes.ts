@@ -1,4 +1,7 @@
-/** The notes beside a turn in the timeline. */
+/**
+ * Writes the short notes, such as "● applies 3 to 5", that the timeline draws beside a turn (a node's handling of one
+ * event).
+ */
 import type { ObservedState } from "../../explain/server-state";
 import { formatCall, formatResult } from "../../engine/trace/operations";
 import { perMethod } from "../../engine/trace/method-calls";

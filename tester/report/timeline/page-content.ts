@@ -1,4 +1,7 @@
-/** Collects the text and data for a run's page. */
+/**
+ * Collects everything that a run's timeline page shows: the headline and notes of its failure, the numbered steps of
+ * its narrative, its events and server states, and the code that ran. html.ts renders the result.
+ */
 import { type TraceEvent } from "../../engine/trace/event";
 import { spansOf } from "../../engine/trace/turns";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -36,12 +39,13 @@ const EVENTS_MAX = 200_000;
 /** The lines of code near this many of the last steps are the first to get their values. */
 const ANCHORS_MAX = 10;
 const HEADLINE_MAX = 220;
-/** The report has the whole text of a note, and of an expected or an actual result. */
+/** The length limits for a note, and for an expected or actual result. The "Report" tab has their whole text. */
 const NOTE_MAX = 400;
 const RESULT_MAX = 180;
 /** The Raft rules that an unsaved entry can break. */
 const SAVING_RULES = ["saved-before-answered", "entries-stored-as-sent"];
 
+/** A run for which a timeline page is built. */
 export interface DrawnRun {
   runReport: RunReport;
   events: readonly TraceEvent[];
@@ -114,7 +118,7 @@ function withDisk(step: StoryStep, events: readonly TraceEvent[], { diagnosis }:
   };
 }
 
-/** The page has its own frame, so the terminal's is left out. */
+/** Returns the terminal's report as plain text. The page has its own code frame, so the terminal's is left out. */
 function reportText({ runReport, codeContext, warnings = [], impl }: DrawnRun, tell: () => RunStory): string {
   const test = runReport.failure && testNote(runReport.run);
   const problems = warnings.map((each) => clickableLine(each, impl));

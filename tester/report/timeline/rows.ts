@@ -1,5 +1,5 @@
 /**
- * Computes the vertical position of each turn in the timeline.
+ * Computes the vertical position of each turn (a node's handling of one event) in the timeline.
  *
  * By default each turn gets a row, because at true scale a message is a flat line with no room for a label.
  */

@@ -1,4 +1,7 @@
-/** One turn of a service may apply many entries. These functions keep other requests' values out of a step's code. */
+/**
+ * Selects the source lines that the timeline page shows for one client request to a replicated service. One turn of a
+ * service may apply many entries, so these functions leave out the lines and values that belong to other requests.
+ */
 import type { TraceEvent } from "../../engine/trace/event";
 import type { RanLine } from "../../explain/replay/lines-that-ran";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";

@@ -1,4 +1,7 @@
-/** The card with the code of one step. */
+/**
+ * Renders the timeline page's card with the student's code that ran in one step of the narrative. The card has one part
+ * for each end of the step's message, its sender and its receiver.
+ */
 import { sourceItems } from "../html-frame";
 import { escape } from "../html-text";
 import type { CodeEnd, CodeSection } from "./timeline-data";

@@ -1,4 +1,8 @@
-/** Collects the code of each step: the lines that ran at the ends of its message, and the values that they read. */
+/**
+ * Collects the code that the timeline page shows for each step of a run's narrative: the lines that ran at the two ends
+ * of the step's message (its sender and its receiver), and the values that they read. `site` is the line that the
+ * failure's report marks.
+ */
 import { throwsHiddenErrors } from "../../base/fault";
 import { groupBy } from "../../base/group-by";
 import { secondsOf, serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
@@ -14,9 +18,10 @@ import { openingStep } from "./steps";
 import type { CodeEnd, CodeSection } from "./timeline-data";
 
 /**
- * Returns the ends of each step. The code frame leads one end of the opening step.
+ * Returns the code at each end of each step. In the step at which the page opens, the failure's code frame comes first
+ * in one of the ends.
  *
- * @param run absent if the run wasn't inspected
+ * @param run the replay's recording; absent if the run wasn't inspected
  */
 export function collectStepCode(
   run: Recording | undefined,

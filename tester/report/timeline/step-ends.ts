@@ -1,4 +1,7 @@
-/** Finds the ends of a step's message: the events whose turns hold the code of that step. */
+/**
+ * Finds where the code of a narrative step ran. A step usually shows a message, and its "ends" are the turns in which
+ * that message was sent, handled or answered.
+ */
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import type { Recording } from "../../explain/replay/recording";
@@ -17,10 +20,11 @@ export function findEnds(run: Recording, step: StoryStep): MessageEnd[] {
   const { events, lines } = run;
   const own = lines.turnAt(step.n) === undefined ? lastActivity(run, step) : events[step.n];
   if (own === undefined) return [];
-  // A service's entry comes from its own replica, whatever message let that deliver it.
+  // A service gets an entry from its own replica, so the message that happened to trigger the apply is irrelevant.
   const isEntry = own.kind.startsWith("apply") && isOfService(events);
   const message = isEntry ? undefined : messageOf(events, own, lines.turnAt(own.n)!, step);
-  // A message's events say more about their turn than the step's own event, and the later of them the most.
+  // If several events share a turn, the last in this list wins: a message's events describe the turn better than the
+  // step's own event.
   const all = [own, ...(message ? journeyOf(events, message) : [])];
   const ends = new Map(
     all.flatMap((event) => [lines.turnAt(event.n) ?? []].flat().map((turn) => [turn, event] as const)),

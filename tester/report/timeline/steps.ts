@@ -1,4 +1,4 @@
-/** Turns the steps of a run's story into those that the cluster view plays. */
+/** Converts the numbered steps of a run's narrative into the key events that the cluster view (the animation) plays. */
 import type { PlayerStep } from "../cluster-view/player";
 import type { StoryStep } from "../narrative/step";
 import { isBad, type TimelineData } from "./timeline-data";

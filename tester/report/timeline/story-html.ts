@@ -1,4 +1,7 @@
-/** The first screen of a run's page: the steps, the code, and a store's operations. The script adds the pictures. */
+/**
+ * Renders the first screen of a run's timeline page, the "Story" tab: the numbered steps of the run's narrative, the
+ * student's code, and the conflicting key/value operations. The page's script adds the diagrams later.
+ */
 import { nameOf, secondsOf } from "../../engine/trace/event";
 import type { Numbers } from "../../engine/trace/numbers";
 import { STEP_NAMES } from "../cluster-view/captions";

@@ -1,4 +1,7 @@
-/** The types of the data in a timeline page. */
+/**
+ * The types of the data that is embedded in a run's timeline page. A "step" here is a numbered step of the run's
+ * narrative, and a "turn" is a node's handling of one event.
+ */
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { FrameLine } from "../html-frame";

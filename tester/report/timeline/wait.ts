@@ -1,7 +1,13 @@
-/** Measures the wait that made a run fail. */
+/**
+ * Measures how long the tester or a clerk waited in a run that failed for lack of progress. The timeline uses this
+ * length to scale its quiet periods.
+ */
 import type { DemandName, TraceEvent } from "../../engine/trace/event";
 
-/** The demands that fail by timing out. A quiet period is suspicious only if it precedes one of these failures. */
+/**
+ * The demands (kinds of progress that a test requires) that fail by timing out. A quiet period is suspicious only if it
+ * precedes one of these failures.
+ */
 const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "operation", "longest-wait", "recovery"];
 
 /** Returns the duration of each operation of the clerks. An open one lasts until the end. */

@@ -1,4 +1,10 @@
-/** Audits a passing run: continues it from a few of its events with extra faults. */
+/**
+ * Chooses, plays and judges the audits of a passing run. An audit is an extra run that replays the passing run up to
+ * some event and then injects new faults, to expose a bug that the test missed.
+ *
+ * An audit cuts the power, isolates a bare majority, or plays a chain of stories (scripted sequences of faults). The
+ * last kind is a continuation audit. It may include stalls, which are delays of single threads.
+ */
 import { tokenIn, type Scenario } from "../../course/scenario";
 import type { ReachedLock } from "../../engine/trace/stalls";
 import type { Bootable } from "../../engine/runtime/mailbox";
@@ -29,8 +35,9 @@ import { auditsOfGroups } from "./group-audit";
 import { withoutTimers } from "../../engine/trace/timers";
 
 /**
- * The fraction of runs that are audited at a random event, in a course without continuations. Otherwise, those end in
- * such losses. If `powerFails` is "anywhere", every run is audited, because a power cut needs no replay.
+ * The fraction of runs that are audited at a random event, in a course without continuation audits. Other courses need
+ * no such sample, because their continuation audits end with the same faults. If `powerFails` is "anywhere", every run
+ * is audited, because a power cut needs no replay.
  */
 const SAMPLED_RUNS_PPM = 500_000;
 
@@ -102,7 +109,10 @@ export class Auditor {
     }
   }
 
-  /** Plays a chain until it has reached its goals. After a harmless violation, it uses all its attempts. */
+  /**
+   * Plays a chain of stories until it reaches its goals or runs out of attempts. After a violation that did no harm, it
+   * tries again even if it has reached them.
+   */
   private async pursue(chain: Chain, base: Base, rng: Stream): Promise<Run | undefined> {
     const { suspicions } = this.options;
     const before = suspicions.count;
@@ -116,7 +126,7 @@ export class Auditor {
       const results = goalsOfAudit(played.trace.events, audit).flat();
       this.goals.push(...results);
       const missed = missedGoals(this.goals);
-      // A heavy load would miss its goal again, at the same cost.
+      // An audit with a heavy load isn't repeated: it would miss its goal again, at the same high cost.
       if (played.isHeavy || !results.some(({ name }) => missed.includes(name))) break;
     }
     return undefined;
@@ -161,7 +171,8 @@ export class Auditor {
     });
     if (fewest === undefined) return undefined;
     const charge = (failing: ContinuationAudit) => this.options.suspicions.charge(printEdits([...before, failing]));
-    // The stalls that were removed may be those that do the harm.
+    // If the reduced audit doesn't count as a failure, try the original: the removed stalls may be those that do the
+    // harm.
     return (await charge(fewest)) ?? (fewest === first ? undefined : charge(first!));
   }
 

@@ -1,4 +1,8 @@
-/** Chooses where to audit a passing run: at each kind of suspicious event, and at a sample of the other events. */
+/**
+ * Chooses the audits of a passing run. Each replays the run up to one event, and then cuts the power or leaves only a
+ * bare majority connected. Audits start at each kind of suspicious event (moments.ts), and at a sample of the other
+ * events.
+ */
 import { groupBy } from "../../base/group-by";
 import type { Stream } from "../../engine/sim/random";
 import type { Audit } from "../../engine/trace/edit";
@@ -51,6 +55,7 @@ function ordinary(moments: readonly AuditMoment[], rng: Stream): AuditMoment {
   return a.n < b.n ? a : b;
 }
 
+/** Returns the servers that keep running after a moment. The first one starts an election first. */
 function membersOf({ kind, wanted, unwanted }: AuditMoment, servers: number, size: number, rng: Stream): NodeId[] {
   const all = rng.shuffle(Array.from({ length: servers }, (_, id) => id));
   const isOrdered = kind === "voted for a lagging candidate" || kind === "acknowledged without saving";

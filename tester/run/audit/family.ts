@@ -1,10 +1,14 @@
-/** Says which family a failed audit or walk counts against. */
+/**
+ * Says which family of faults (outages, crashes, random faults, ...) a failed extra run counts against in the score. An
+ * extra run is an audit, which injects faults into a replay of a passing run, or a walk, which injects random faults
+ * from the start.
+ */
 import { ofKind, parseEdits } from "../../engine/trace/edit";
 import type { Family } from "../../score/families";
 import { storyNamed } from "../../stories/library";
 
 /**
- * An audit of a walk belongs to the walks. Otherwise, the last fault that began decides.
+ * A walk, or an audit of a walk, counts against "random faults". Otherwise, the last fault that began decides.
  *
  * @param edits the edits in the failed run's token
  */

@@ -1,4 +1,8 @@
-/** Reduces a failing audit's stalls to those that it needs, so that the report can name the segment at fault. */
+/**
+ * Removes the stalls (delays of single threads) that a failing audit doesn't need, so that the report can point to the
+ * code where a delay does harm. Such an audit plays in rounds, each with its own stalls. Its `only` lists, by number,
+ * the stalls and rounds to play.
+ */
 import type { ContinuationAudit } from "../../engine/trace/edit";
 import { isStall, roundOf, roundsOf } from "../../engine/trace/stalls";
 
@@ -11,10 +15,10 @@ type Play = (audit: ContinuationAudit) => Promise<FailingAudit | undefined>;
 /** The maximum number of rounds for removing chunks, and again for trying without stalls. */
 const ROUNDS_MAX = 50;
 
-/** Other starting events change the timing. These are their distances from the audit's own. */
+/** Offsets to the audit's starting event. Each gives a different timing, which may bring a failure back. */
 const SHIFTS = [0, 20, 40, 60, 80];
 
-/** Returns undefined if the audit passes. */
+/** Returns the audit with as few stalls as still make it fail, or undefined if it passes. */
 export async function withFewestStalls(audit: ContinuationAudit, play: Play): Promise<FailingAudit | undefined> {
   const first = await play(audit);
   if (first === undefined) return undefined;
@@ -23,8 +27,8 @@ export async function withFewestStalls(audit: ContinuationAudit, play: Play): Pr
   const lastRound = first.only.filter((number) => roundOf(number) === roundOf(last));
   const best = await withoutChunks((await withAnyTiming({ ...first, only: lastRound }, play)) ?? first, play);
   if (!best.only.some(isStall) || roundsOf(best.only).length * SHIFTS.length > ROUNDS_MAX) return best;
-  // A stall may only have changed the timing for an ordinary bug. A run without stalls blames no segment, and gets a
-  // full diagnosis.
+  // A stall may only have changed the timing for an ordinary bug, so try without any. Such a run blames no particular
+  // lines, and gets a full diagnosis.
   return (await withAnyTiming({ ...best, only: roundsOf(best.only) }, play)) ?? best;
 }
 
@@ -36,7 +40,7 @@ async function withAnyTiming(audit: FailingAudit, play: Play): Promise<FailingAu
   return undefined;
 }
 
-/** Removes chunks of decreasing size, the earliest stalls first. A round goes with its last stall. */
+/** Removes chunks of decreasing size, the earliest stalls first. A round is removed along with its last stall. */
 async function withoutChunks(first: FailingAudit, play: Play): Promise<FailingAudit> {
   let best = first;
   let rounds = 0;

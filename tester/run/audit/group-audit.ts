@@ -1,8 +1,8 @@
 /**
- * Chooses where to audit a run with several groups. Right after a leader replies to a client, its group loses power.
+ * Chooses the audits of a run with several Raft groups, as in a sharded service. Each replays the run until just after
+ * a leader replies to a client, and then cuts the power of that leader's group. It demands no progress.
  *
- * That audit requires no progress. A story also hits only one group. The tester can't make up an operation for a
- * controller, so a story starts just as one of the test's own begins, and added clients only read.
+ * Audits that play stories also hit only one group, but place.ts chooses those.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { Stream } from "../../engine/sim/random";

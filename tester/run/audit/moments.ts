@@ -1,12 +1,14 @@
 /**
- * Finds the events of a passing run that are worth auditing: those where a server commits to something (it applies an
- * entry, votes or replies), and those that suggest that it may not honor that commitment.
+ * Finds the "moments" of a passing run: the events after which an audit, an extra run that injects faults into a
+ * replay, is likely to expose a bug. They are the events where a server commits to something (it applies an entry,
+ * votes or replies), and those that suggest that it may not honor that commitment.
  *
  * This module knows nothing about a program's fields. It searches for a command's text in saves and messages, and for
  * `true` in replies. That only selects where to audit, so a wrong guess may miss a bug but never fails a correct
  * program.
  *
- * These heuristics are part of the kit's hash. So they stay out of the diagnosis, which may change without a regrading.
+ * These heuristics affect grades, so they are part of the kit's hash. That is why they aren't shared with the
+ * diagnosis, which may change without a regrading.
  */
 import { serverOf, type EventOf, type JsonText, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { majorityIn } from "../../protocols/protocols";
@@ -81,7 +83,7 @@ class MomentReader {
   /** The highest index that any server has applied so far, and that server's term at the time. */
   private highest = 0;
   private highestTerm = -1;
-  /** The servers that haven't been told the command at that index. */
+  /** The servers that haven't received the command at that index. */
   private unaware: TracedServer[] = [];
   /** Whether any save so far has contained a command as plain text. */
   private isReadable = false;
@@ -163,7 +165,10 @@ class MomentReader {
     if (this.isNeeded(to) && event.args.includes(this.commands[this.highest])) this.drops(to, event);
   }
 
-  /** Whether the server has been told the latest committed command, and a majority would lack it otherwise. */
+  /**
+   * Whether the server has received the latest committed command, and a majority would lack that command if this server
+   * lost it.
+   */
   private isNeeded(server: TracedServer): boolean {
     return this.unaware.length > 0 && this.unaware.length + 1 >= this.majority && !this.unaware.includes(server);
   }

@@ -1,4 +1,7 @@
-/** Chooses the event from which a passing run is continued. */
+/**
+ * Chooses where a continuation audit starts. Such an audit replays a passing run up to some event, and from there plays
+ * stories (scripted sequences of faults) instead of the rest of the test.
+ */
 import type { Scenario } from "../../course/scenario";
 import type { Stream } from "../../engine/sim/random";
 import type { ContinuationAudit } from "../../engine/trace/edit";
@@ -12,7 +15,8 @@ import { withoutTimers } from "../../engine/trace/timers";
 const DRAW_MAX = 999;
 
 /**
- * An audit starts at one of this many first moments. Stories create their own situations, so they need little history.
+ * An audit starts at one of the run's first few state changes or applied entries. Stories create their own situations,
+ * so they need little history.
  */
 const EARLY_MOMENTS = 12;
 

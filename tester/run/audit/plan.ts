@@ -1,5 +1,6 @@
 /**
- * Collects the audits that a lab part plays from the stories, and deals them to the tests that count.
+ * Decides which audits a lab part plays, and deals them out to its tests. Each audit replays a passing run of its test
+ * up to some event, and then plays a chain of stories (scripted sequences of faults and checks).
  *
  * Choosing stories at random would leave most of them to luck. The deal depends only on the settings and the lab parts,
  * so a test plays the same audits when it runs alone or has 0 points. Most audits have one fault and one check, so that
@@ -28,7 +29,11 @@ interface AuditHost {
   traits: TestTraits;
 }
 
-/** @param first the story of the first two audits */
+/**
+ * The audits with stalls (delays of single threads) that every lab part plays.
+ *
+ * @param first the story of the first two audits
+ */
 const stallsPlan = (first: string): PlannedAudit[] => [
   { chain: [first, "silence"], servers: 3 },
   { chain: [first, "loss"], servers: 3 },
@@ -37,7 +42,10 @@ const stallsPlan = (first: string): PlannedAudit[] => [
   { chain: ["stalls", "loss"], servers: 5 },
 ];
 
-/** The further stalls of a service. A lab part skips one if a part that it depends on suits it at least as well. */
+/**
+ * Further stories with stalls, for tests of a service. A lab part skips one if a part that it depends on suits it at
+ * least as well.
+ */
 const SERVICE_STALLS = ["stall-waiters", "stall-snapshots"];
 
 /** The audits of a lab part, by the name of the test that plays them. */
@@ -62,7 +70,12 @@ export function chainsOf(test: Scenario, seed: number): Chain[] {
   return shareOf(test, seed, known.get(key)!, rounds);
 }
 
-/** @param earlier the tests of earlier lab parts that have played audits about the same subject */
+/**
+ * Lists the audits of a lab part. It leaves out a story that the part's walks cover. If earlier lab parts suit a story
+ * at least as well, this one plays only its first audit, or none of a basic story.
+ *
+ * @param earlier the tests of earlier lab parts that have played audits about the same subject
+ */
 function planFor(subject: Subject, hosts: readonly AuditHost[], earlier: readonly AuditHost[]): PlannedAudit[] {
   const walked = hosts.flatMap(({ test }) => (test.abilities!.walkEvents > 0 ? walkedEndsOf(test) : []));
   return STORIES.flatMap((story) => {
@@ -72,7 +85,10 @@ function planFor(subject: Subject, hosts: readonly AuditHost[], earlier: readonl
   });
 }
 
-/** Returns a story's audits. Earlier lab parts test the replica under a service, so those take the cheapest cluster. */
+/**
+ * Returns a story's audits. A service's audits use the smallest cluster, because earlier lab parts have tested the Raft
+ * underneath.
+ */
 export function plannedFor({ name, audits, sizes }: Story, subject: Subject): PlannedAudit[] {
   const sizeOf = (i: number): number => (subject === "service" ? undefined : sizes?.[i]) ?? SERVERS_MIN;
   return (audits?.[subject] ?? []).map((rest, i) => ({ chain: [name, ...rest], servers: sizeOf(i) }));
@@ -112,7 +128,7 @@ function suitability(story: Story, hosts: readonly AuditHost[]): number {
 function shareOf(test: Scenario, seed: number, dealt: Deal, times: number): Chain[] {
   const share = dealt.get(test.name) ?? [];
   if ((test.goals?.length ?? 0) > 0) return share;
-  // A test without goals runs many seeds, which take turns.
+  // A test without goals runs many seeds, so each seed plays only a part of the test's share.
   const turns = Math.ceil(share.length / times);
   return share.filter((_, i) => i % turns === seed % turns);
 }
@@ -142,7 +158,10 @@ function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Deal 
   return shares;
 }
 
-/** A test must allow the first story. It leaves out any later one that it doesn't allow. */
+/**
+ * Returns the tests that suit an audit best. A test must allow the first story. It leaves out any later one that it
+ * doesn't allow.
+ */
 function fitting(hosts: readonly AuditHost[], { chain, servers }: PlannedAudit): AuditHost[] {
   const stories = chain.map(storyNamed);
   const wishes: ((host: AuditHost) => boolean)[] = [

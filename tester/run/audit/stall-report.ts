@@ -1,4 +1,7 @@
-/** Describes the stalls of a failed run in the student's lines. Every sentence states only what the trace shows. */
+/**
+ * Explains a run that fails because of stalls, the tester's delays of single threads: where in the student's code a
+ * thread was delayed, and what its server did meanwhile. Every sentence states only what the trace shows.
+ */
 import { counted } from "../../base/text/counted";
 import { listed, shown } from "../../base/text/shown";
 import { methodName, nameOf, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
@@ -8,8 +11,8 @@ import { isTrigger, isTurn, turnsOf } from "../../engine/trace/turns";
 const SHOWN_MAX = 3;
 
 /**
- * Returns a paragraph for each of the last few stalls whose segments may matter, and one that says that the run passes
- * without stalls. Returns undefined if there is no such stall.
+ * Returns a paragraph for each of the last few stalls that may have caused the failure, and one that says that the run
+ * passes without stalls. Returns undefined if there is no such stall.
  *
  * @param control the same run without stalls, which passed
  */
@@ -34,7 +37,8 @@ function isLateReply({ stall }: StallSpan): boolean {
 }
 
 /**
- * Whether the thread was about to send a request that didn't change in the segment. A slow network has the same effect.
+ * Whether the thread was about to send a request, and the stall didn't change that request. A slow network has the same
+ * effect.
  */
 function isLateRequest(
   { stall, end }: StallSpan,
@@ -60,7 +64,7 @@ function requestsOf(server: NodeId, events: readonly TraceEvent[]): string[] {
 function paragraphOf({ stall, end }: StallSpan, events: readonly TraceEvent[]): string {
   const name = nameOf(stall.server, (events[0] as EventOf<"run">).servers);
   const own = events.slice(0, end?.n).filter((event) => "server" in event && event.server === stall.server);
-  // The effects of the stall's own turn may have come before the stall, so the segment starts with the next turn.
+  // The effects of the stall's own turn may have come before the stall, so count the delay from the server's next turn.
   const next = own.findIndex((event) => event.n > stall.n && isTrigger(event));
   const [before, during] = next < 0 ? [own, []] : [own.slice(0, next), own.slice(next)];
   const changes = [...changesIn(before, during, events), ...(end?.kind === "crash" ? ["crashed"] : [])];

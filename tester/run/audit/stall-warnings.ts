@@ -1,4 +1,7 @@
-/** Adds a warning to a passing run whose audit with stalls or with a heavy load didn't pass, but costs no points. */
+/**
+ * Adds a warning to a passing run when one of its extra runs failed or couldn't finish, but costs no points. These are
+ * the runs with stalls (delays of single threads) or with a heavy load.
+ */
 import { brief } from "../../engine/trace/brief";
 import { stallsIn, THREAD } from "../../engine/trace/stalls";
 import { WARNINGS_MAX } from "../limits";

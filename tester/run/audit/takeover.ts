@@ -1,4 +1,8 @@
-/** Plays an audit in place of the rest of a scenario. */
+/**
+ * Plays the second half of an audit. The passing run has been replayed up to the audit's event, and this code takes
+ * over from the scenario: it leaves only a bare majority running, or plays the audit's stories (scripted sequences of
+ * faults).
+ */
 import type { Scenario } from "../../course/scenario";
 import { traitsOf } from "../../course/test-traits";
 import type { ClusterEngine } from "../../engine/cluster/cluster";

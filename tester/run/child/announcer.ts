@@ -2,7 +2,8 @@ import { writeSync } from "node:fs";
 import { POSITION_FD, type PositionReport } from "./child-messages";
 
 /**
- * Reports the server and the time before each event, so that the parent knows which server is stuck in an endless loop.
+ * Writes the running server and the virtual time to the parent process before each event, so that the parent knows
+ * which server is stuck in an endless loop.
  */
 export class Announcer {
   atUs = 0;

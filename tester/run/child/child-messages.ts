@@ -1,3 +1,4 @@
+/** The messages between the tester and the sandboxed child processes that execute its runs. */
 import type { Program } from "../../engine/runtime/program";
 import type { BranchTimes } from "../branch-log";
 import type { BusyNode } from "../busy-node";
@@ -13,7 +14,10 @@ import type { Candidate } from "../../stories/steps/playback";
 /** When the reply should include the run's trace as JSONL. */
 type TracePolicy = "never" | "unless passed" | "always";
 
-/** Which audits and walks follow a passing run. */
+/**
+ * Which follow-ups come after a passing run. A follow-up is an extra run: an audit, which injects faults into a replay
+ * of the run, or a walk, which injects random faults from the start.
+ */
 export interface FollowUpPlan {
   /** With `all`, the other audits and the walks run after an audit has failed, so each family that fails is known. */
   audits: "until one fails" | "all";
@@ -51,7 +55,10 @@ export interface RunRequest extends RunName {
   branches?: true | undefined;
   /** Allows an empty `traceHash` if the run passes, which saves serializing its trace. */
   skipsHash?: true | undefined;
-  /** Requests shared realms. If fresh ones don't repeat a failure exactly, the child reports a fault. */
+  /**
+   * Requests that the servers share realms (JavaScript contexts), which is faster. If fresh realms don't repeat a
+   * failure exactly, the child reports a fault.
+   */
   isShared?: true | undefined;
   /** A law or demand to disable. */
   without?: string | undefined;
@@ -67,7 +74,10 @@ export interface RunReply {
   trace?: string | undefined;
   /** If a requested trace is omitted: the limit that it exceeds, in characters. */
   traceExceeds?: number | undefined;
-  /** If that run got stuck: its trace up to the first seconds of the wait. No hash vouches for it. */
+  /**
+   * If the run got stuck and its trace is omitted: the trace up to the first seconds of the wait. The trace's hash
+   * doesn't cover it.
+   */
   beginning?: string | undefined;
   choices?: RunChoices | undefined;
   /** For a candidate: the text of the steps that applied, and whether its final check seems unmet. */

@@ -1,3 +1,7 @@
+/**
+ * The tester's side of one sandboxed child process. It sends the child run requests, validates its replies, and watches
+ * its CPU time and memory.
+ */
 import type { Duplex, Readable } from "node:stream";
 import type { Program } from "../../engine/runtime/program";
 import { kitRoot } from "../../base/kit-root";
@@ -106,7 +110,7 @@ export class ChildRunner {
   private hangDetector = new HangDetector();
   private isGone = false;
   private requestedAtMs = 0;
-  /** The child's latest word on the current run, and that run's CPU time when it came. */
+  /** The child's latest `busy` message about the current run, and that run's CPU time when it arrived. */
   private lastBusy: { busy?: BusyNode | undefined; runMs: number } = { runMs: 0 };
 
   constructor(

@@ -5,7 +5,7 @@ import type { BusyNode } from "../busy-node";
 export interface Wait {
   lab: string;
   scenario: string;
-  /** `recording` is the repeat of a failed run that finds its code. */
+  /** `recording` is the repeat of a failed run that records which lines of code it executed. */
   stage: "ordinary run" | "extra run" | "recording";
   /** The wall time so far. */
   waitedMs: number;
@@ -17,7 +17,7 @@ export interface Wait {
 const LONG_WAIT_MS = 2_000;
 const INTERVAL_MS = 500;
 
-/** A recording holds back the screen, whatever else is running. */
+/** Prefers a recording, because the report can't be printed until it ends, whatever else is running. */
 function longestOf(waits: readonly Wait[]): Wait | undefined {
   const long = waits.filter(({ waitedMs }) => waitedMs >= LONG_WAIT_MS).sort((a, b) => b.waitedMs - a.waitedMs);
   return long.find(({ stage }) => stage === "recording") ?? long.at(0);

@@ -1,6 +1,6 @@
 /**
- * Holds the ordinary runs that have passed in a child, until the parent asks for their audits and walks. Those start
- * from the run's trace. A run that isn't held is simply played again, so this only saves time.
+ * A child process's cache of the test runs that have passed, until the parent asks for their extra runs (audits and
+ * walks). Those start from the run's trace. A run that isn't cached is simply played again, so this only saves time.
  */
 import { getHeapStatistics } from "node:v8";
 import { sumBy } from "../../base/sum";
@@ -11,7 +11,7 @@ import type { HeldRun, RunHolder } from "../handle-request";
 const HELD_SHARE_MAX = 0.35;
 const BYTES_AN_EVENT = 120;
 
-/** The share of the heap's limit above which a growing run gets that memory back. */
+/** Once this share of the heap's limit is in use, the cache is emptied to make room for the current run. */
 const HEAP_SHARE_MAX = 0.6;
 
 function textLengthOf(event: TraceEvent): number {

@@ -1,3 +1,5 @@
+/** Finds where a submission loops forever, from several samples of its stack. */
+
 /** A paused thread's position in one function of the compiled script. Lines and columns start at 1. */
 export interface PausedPosition {
   /** The function's name, or `""` if it is anonymous. */

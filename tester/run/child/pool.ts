@@ -1,9 +1,13 @@
 /**
- * A pool of child processes. It also decides the outcome of a run that exceeds a limit or gets no reply.
+ * A pool of child processes that execute one submission's runs. It also decides the outcome of a run that exceeds a
+ * limit or gets no reply. A request may include follow-ups: extra runs (audits and walks) that the child plays if the
+ * requested run passes.
  *
- * A run that exceeds a limit is repeated in a fresh process, with fresh realms. It fails if it exceeds the limit again.
- * Once is enough if another run has just failed that way. If the repeat passes, the shared realms may have been the
- * cause, so the seed starts over without them. If it is then stopped once and passes once, its verdict is `unknown`.
+ * For speed, servers normally get shared realms, which live in one frozen JavaScript context instead of a fresh one
+ * each. A run that exceeds a limit is repeated in a fresh process, with fresh realms. It fails if it exceeds the limit
+ * again. Once is enough if another run has just failed that way. If the repeat passes, the shared realms may have been
+ * the cause, so the seed starts over without them. If it is then stopped once and passes once, its verdict is
+ * `unknown`.
  */
 import pLimit from "p-limit";
 import type { Program } from "../../engine/runtime/program";
@@ -107,6 +111,7 @@ export class Pool implements Runner {
     return this.hasSharedResults && !this.isShared;
   }
 
+  /** Creates a sibling pool, which shares this one's limit on parallel jobs but can be closed on its own. */
   beside(): Pool {
     const { isShared } = this;
     const pool = new Pool(this.program, this.limit, this.confinement, this.kit, this.spare);
@@ -114,7 +119,7 @@ export class Pool implements Runner {
     return Object.assign(pool, { isShared });
   }
 
-  /** The requests that this pool, and those beside it, are working on. */
+  /** The requests that this pool and its siblings are working on. */
   get waits(): Wait[] {
     return [...[...this.all].flatMap(({ wait }) => wait ?? []), ...this.besides.flatMap(({ waits }) => waits)];
   }
@@ -166,8 +171,8 @@ export class Pool implements Runner {
   }
 
   /**
-   * A child that ends in a follow-up takes the earlier ones' failures with it. Finds them again, so that hanging hides
-   * none.
+   * When a child is killed during a follow-up, the failures of the earlier follow-ups are lost. This runs those again,
+   * so that a submission can't hide a failure by hanging.
    */
   private async afterKill(request: RunRequest, ending: ChildEnding, own: RunReply): Promise<RunReply> {
     const reply = endedIn(ending, own);
@@ -245,8 +250,8 @@ export class Pool implements Runner {
     }
     if (failed !== undefined && isFailed(ending)) return this.blameNoReply(request, failed, ending);
     const reply = await this.replyOf(request, ending);
-    // Runs are deterministic, so a violation in the repeated run is real. An unchecked or a harmless one doesn't
-    // explain the excess.
+    // Runs are deterministic, so a violation in the repeated run is real. But one of an unchecked law, or a harmless
+    // one, doesn't explain why the limit was exceeded.
     const isExplained = !passesChecked(reply.outcome) && !isHarmless(reply.outcome);
     if (before === undefined || isExplained) return reply;
     return { outcome: unknownOutcome(before.kind, reply.outcome, language) };

@@ -1,3 +1,7 @@
+/**
+ * Builds the outcomes of runs that couldn't finish: those that exceeded the CPU or memory limit, crashed their process,
+ * or couldn't be loaded.
+ */
 import { ENDLESS_EVENT } from "../../laws/endless-event";
 import type { Positions } from "../../engine/runtime/source-map";
 import type { Language } from "../../submission/language";
@@ -33,8 +37,8 @@ const OFTEN: Readonly<Record<ExceededLimit, string>> = {
 };
 
 /**
- * The words for a run that isn't known to be stuck in one event. A loop that starts shortly before the limit looks like
- * any other event of a slow run.
+ * The report's text for a run that isn't known to be stuck in one event. A loop that starts shortly before the limit
+ * looks like any other event of a slow run.
  */
 const OUT_OF_TIME = {
   title: "Your code must stay within the CPU limit",
@@ -118,7 +122,7 @@ export function runawayOutcome(
   return outcome;
 }
 
-/** Returns the outcome of a run that exceeded a limit only once. `again` is the outcome of the rerun. */
+/** Returns the outcome of a run that exceeded a limit only once. `rerun` is the outcome of its repeat. */
 export function unknownOutcome(excess: ExceededLimit, again: RunOutcome, language?: Language): RunOutcome {
   const what = excess === "cpu" ? `more than ${cpuSecondsOf(language)} s of CPU time` : "too much memory";
   const reason = `The run used ${what} once, but not when it was repeated on its own.`;

@@ -1,6 +1,6 @@
 /**
- * The watcher thread of a monitored child. It reports which server is running and, when the run nears a limit, the code
- * location.
+ * The watcher thread of a child process that repeats a run which exceeded a limit. It tells the parent which server is
+ * running and, when the run nears a limit, where in the code it is.
  *
  * The main thread may be stuck in an endless loop. V8's debugger can still pause it, both in a synchronous loop and in
  * an endless chain of promises. A sample can land anywhere in the loop's body, so the watcher takes several. It reports

@@ -10,7 +10,7 @@ export interface PoolOptions {
   /** Cancels the runs in progress, which ends the task. */
   signal: AbortSignal;
   confinement?: Confinement;
-  /** Rules out shared realms. */
+  /** Gives each server a fresh JavaScript context, instead of a faster shared one. */
   isFresh?: boolean;
   /** Provides the children, and keeps them afterward. */
   spare?: SpareChildren | undefined;

@@ -1,6 +1,7 @@
 /**
- * The control program, in which servers count each other's calls. It isn't Raft, but it uses the same features as a
- * submission: multiple files, timers, promises, random numbers, RPCs, the disk and the console.
+ * The source of the control program, which the kit runs to check that this machine gives the same trace as every other.
+ * Its servers count each other's calls. It isn't Raft, but it uses the same features as a submission: multiple files,
+ * timers, promises, random numbers, RPCs, the disk and the console.
  */
 
 const COUNTER = `import type { Persister } from "raftlab";

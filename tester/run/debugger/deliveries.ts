@@ -1,3 +1,7 @@
+/**
+ * Lets the debugger pause at a chosen trace event. A first run records each delivery of an input to a node, so that the
+ * event can be mapped to a delivery's number. A second run then arms a breakpoint during that delivery.
+ */
 import type { Effect, EventIn, Mailbox } from "../../engine/runtime/mailbox";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { perMethod } from "../../engine/trace/method-calls";

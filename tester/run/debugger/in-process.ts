@@ -1,3 +1,4 @@
+/** Executes one run in the tester's own process, so that a student can attach a debugger. */
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Program } from "../../engine/runtime/program";

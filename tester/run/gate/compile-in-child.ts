@@ -1,3 +1,7 @@
+/**
+ * Compiles a submission, in TypeScript or in another language, under the limits and the sandbox that untrusted code
+ * needs.
+ */
 import { existsSync } from "node:fs";
 import { NESTED_TOO_DEEPLY, type Compiled, type Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";

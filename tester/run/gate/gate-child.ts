@@ -1,3 +1,7 @@
+/**
+ * Runs a compiler or type checker on a student's code in a child process, and kills it if it exceeds the limits on CPU
+ * time, memory or output. These tools form the "gate" that a submission must pass before it may run.
+ */
 import type { Readable } from "node:stream";
 import pLimit from "p-limit";
 import { WATCH_INTERVAL_MS } from "../limits";
@@ -23,7 +27,7 @@ export type ToolEnding =
 
 type ToolKillReason = "cpu" | "memory" | "output" | "stopped" | "hung";
 
-/** Retries run one at a time, since a step that was slow under load may be fast alone. */
+/** Retries run one at a time, since a tool that was slow under load may be fast alone. */
 const alone = pLimit(1);
 
 /** One execution of a tool that reads student code, in a killable process. */

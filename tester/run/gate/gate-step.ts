@@ -1,3 +1,7 @@
+/**
+ * One stage of the gate that a submission must pass before it may run: its compilation or its type check. If the tool
+ * crashes, a self-test decides whether the submission or the machine is to blame.
+ */
 import { existsSync, realpathSync } from "node:fs";
 import { resolve } from "node:path";
 import type { ChecksumMismatch } from "../../submission/compiler/checksum";
@@ -12,7 +16,7 @@ import { verifiedAnswer, verifyChecksum } from "./checksum";
 export interface StepOptions {
   /** The protocol that the submission must implement. Defaults to the course's protocol. */
   protocol?: string | undefined;
-  /** The hash of the folder's files, if the grader copied them there. The step fails if they have changed. */
+  /** The hash of the folder's files, if the grader copied them there. The stage fails if they have changed. */
   checksum?: string;
   signal?: AbortSignal | undefined;
   /** Defaults to {@link GATE_CPU_LIMIT_MS}. */
@@ -23,10 +27,10 @@ export interface StepOptions {
   isInstrumented?: boolean | undefined;
 }
 
-/** A step's result, or the limit or crash that prevented a result. */
+/** A stage's result, or the exceeded limit (`excess`) or crash (`breakdown`) that prevented a result. */
 export type StepResult<T> = { answer: T } | { excess: Problem } | { breakdown: string };
 
-/** The argument that makes a step's tool run only a self-test, in the same sandbox and folder. */
+/** The argument that makes a stage's tool run only a self-test, in the same sandbox and folder. */
 const SELF_TEST = "self-test";
 
 export function excessOf(what: string, kind: "cpu" | "memory" | "output"): Problem {
@@ -44,10 +48,10 @@ export function folderAt(dir: string): string {
 export class GateStep<T extends object> {
   private child: GateChild;
   private isStopped = false;
-  /** The step's result. Rejects with a KitFault if the machine or the kit is at fault. */
+  /** The stage's result. Rejects with a KitFault if the machine or the kit is at fault. */
   readonly result: Promise<StepResult<T>>;
 
-  /** @param commandFor returns the step's command for a role or for `SELF_TEST` */
+  /** @param commandFor returns the stage's command for a role or for `SELF_TEST` */
   constructor(
     private readonly what: string,
     private readonly commandFor: (task: string) => ChildCommand,
@@ -64,7 +68,7 @@ export class GateStep<T extends object> {
     this.result = this.child.ended
       .then((ended) => this.read(ended, command.folder!))
       .finally(() => signal?.removeEventListener("abort", stop));
-    // A canceled step's result is never awaited, so avoid an unhandled rejection.
+    // A canceled stage's result is never awaited, so avoid an unhandled rejection.
     this.result.catch(() => undefined);
   }
 

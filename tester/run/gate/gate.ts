@@ -1,4 +1,4 @@
-/** Decides whether a submission's code may run: it must compile, and pass the type check. */
+/** The gate that a submission must pass before any of its code runs: it must compile, and pass the type check. */
 import { scenariosOf } from "../../course/registry";
 import { baseProtocolOf } from "../../protocols/base-protocol";
 import type { Program } from "../../engine/runtime/program";

@@ -41,10 +41,11 @@ function launchOf({ line, env: own, reads, scratch }: Tool, sandbox: Sandbox): L
 
 /** Runs the tools of one build, which share its CPU limit. */
 export class SandboxedToolRunner implements ToolRunner {
+  /** Whether this is the user's own code: there is no sandbox, and the grader didn't copy the files. */
   readonly isOwn: boolean;
   private cpuLeftMs: number;
 
-  /** @param what the build's name, used as the subject of messages */
+  /** @param buildName used as the subject of messages */
   constructor(
     private readonly what: string,
     private readonly sandbox: Sandbox,

@@ -91,7 +91,10 @@ async function cleanAnswer(
   return answer.diagnostics.length + answer.contract.length === 0 ? answer : undefined;
 }
 
-/** @param task the role's interface as JSON, or the argument that asks for a self-test */
+/**
+ * @param store `kept` lets the tool use its cache of results, and `fresh` doesn't
+ * @param task the role's interface as JSON, or the argument that asks for a self-test
+ */
 export function checkCommand(
   store: "kept" | "fresh",
   task: string,

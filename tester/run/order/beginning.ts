@@ -1,4 +1,7 @@
-/** Cuts a long run that got stuck down to its beginning. The cause comes before the wait, and the rest only repeats. */
+/**
+ * Shortens the trace of a long run that got stuck, so that it ends a few seconds after progress stopped. The cause
+ * comes before that wait, and the rest only repeats.
+ */
 import { serverOf, type DemandName, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { stuckClerk } from "./stuck-clerk";
@@ -27,7 +30,7 @@ export function startOfWait(events: readonly TraceEvent[]): TraceEvent | undefin
 
 /**
  * Returns the run as if it had given up a few seconds into its wait, as JSON Lines. That wait must come after the last
- * fault, since a fault may explain it. Returns undefined if the text has more than `most` characters.
+ * fault, since a fault may explain it. Returns undefined if the text has more than `maxChars` characters.
  */
 export function beginningOf({ events }: Trace, most: number): string | undefined {
   const start = startOfWait(events);

@@ -1,4 +1,7 @@
-/** Runs that are executed out of order because they failed last time. This changes no finished test. */
+/**
+ * Early runs are the seeds that failed last time. A suite executes them first, so that the student soon sees whether
+ * they still fail. The order affects no test's final result.
+ */
 import type { RunReply } from "../child/child-messages";
 import type { Tally } from "./tally";
 

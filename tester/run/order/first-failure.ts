@@ -1,11 +1,12 @@
 /**
- * Finds the failure that a student reads first, long before the suite ends. This changes no finished test.
+ * Picks the failure that a student reads first, long before the suite ends. This affects no test's final result.
  *
- * After the first failure, one worker goes through the other tests' ordinary runs, to look for a simpler one. The wait
- * counts events, so the choice doesn't depend on the machine.
+ * After the first failure, one worker goes through the other tests' ordinary runs (those without audits or walks), to
+ * look for a simpler one. How long it looks is counted in events, so the choice doesn't depend on the machine. A
+ * `Tally` tracks one test's runs, and its "twin" tracks only the ordinary ones (run-order.ts).
  *
- * A change to the code may break any of a lab part's steps. So the earlier steps always run again, although that delays
- * a repeated failure.
+ * A change to the code may break any lab step (a stage in the student's order of work). So the tests of earlier lab
+ * steps always run again, although that delays a repeated failure.
  */
 import { defer } from "../../base/deferred";
 import { AUDITED_QUICK_SEEDS } from "../../course/tiers";

@@ -1,9 +1,10 @@
 /**
  * The order of a suite's runs.
  *
- * If a student waits for a failure, each lab part's ordinary runs come before its audits and walks. A failed ordinary
- * run is easier to fix than any of those, and one of those may flood for a minute. Each test then has a twin, which
- * plays its seeds alone. The twins only serve to find that failure, so the order changes no finished test.
+ * If a student waits for a failure, each lab part's ordinary runs come before its extra runs (audits and walks). A
+ * failed ordinary run is easier to fix than a failed extra run, and an extra run may flood for a minute. Each test's
+ * `Tally` then has a twin: a second tally that plays the same seeds without extra runs. The twins only serve to find a
+ * failure early, so the order affects no test's final result.
  */
 import { groupBy } from "../../base/group-by";
 import { earlySteps, type EarlyRun, type EarlyStep } from "./early-runs";

@@ -10,7 +10,7 @@ export function isOwnError({ violation }: Pick<RunOutcome, "violation">): boolea
 }
 
 /**
- * Sorts the simplest failure first. An earlier step comes before a later one, a test's own run before an audit or a
+ * Sorts the simplest failure first. An earlier lab step comes before a later one, a test's own run before an audit or a
  * walk, and then an error before a broken law.
  */
 export function bySimplicity(a: RunOutcome, b: RunOutcome): number {

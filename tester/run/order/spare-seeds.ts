@@ -1,7 +1,10 @@
 /**
- * Decides how many seeds each test runs under the scale, once its lab part has failed somewhere. A single seed would
- * let the salt move the score, so each further one goes where it steadies the score most for its cost. Costs are
- * counts, and each decision waits for all earlier runs, so neither the machine nor the number of jobs matters.
+ * Decides how many spare (additional) seeds each test runs, once its lab part has failed somewhere. This applies under
+ * "the scale", the scoring in which a test earns points in proportion to the seeds that pass.
+ *
+ * With a single seed, the score would depend on the luck of the hidden seeds. So each further one goes where it lowers
+ * the score's variance most for its cost. Costs are counted in events, and each decision waits for all earlier runs, so
+ * neither the machine nor the number of jobs matters.
  */
 import { sumBy } from "../../base/sum";
 import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";
@@ -32,6 +35,7 @@ export interface SampledTest {
   schedule: SeedSchedule;
 }
 
+/** Whether the test's own run failed, rather than an audit or a walk after it. */
 export function failsItself(run: RunOutcome): boolean {
   return isFailure(run) && !isFailedFollowUp(run);
 }
@@ -61,8 +65,8 @@ function passesIn(runs: readonly RunOutcome[]): number {
 /**
  * Returns the variance of the points that one seed gives a test, as expected under a beta distribution.
  *
- * @param usual the share of seeds that pass in the whole lab part. It counts as one more run, because a program that
- *   fails in many tests may also fail in one that it has passed so far.
+ * @param partPassRate the share of seeds that pass in the whole lab part. It counts as one more run, because a program
+ * that fails in many tests may also fail in one that it has passed so far.
  */
 function varianceOf({ points, runs }: SampledTest, usual: number): number {
   const passes = passesIn(runs) + usual;
@@ -137,7 +141,7 @@ export function seedsWanted(tests: readonly SampledTest[], eventWeight: number):
 }
 
 /**
- * Returns the runs that a test's share is made of, and the number of seeds that it is out of.
+ * Returns the runs that count toward a test's share of its points, and the number of seeds that the share is out of.
  *
  * Among hidden seeds, the public one counts only if it fails, because students tune their code to it. It doesn't count
  * if its own run breaks only unchecked laws. If a run has ended a test whose other seeds passed, those that it didn't

@@ -1,4 +1,7 @@
-/** Finds a clerk that has kept a run going. The run does this itself, because its trace may be too large to keep. */
+/**
+ * Finds the clerk (client) whose unanswered operation made a run hit a limit. This happens in the process that plays
+ * the run, because the trace may be too large to send on.
+ */
 import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
 import { RUN_BUDGETS } from "../../engine/cluster/budget";

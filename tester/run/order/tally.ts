@@ -1,4 +1,10 @@
-/** Tracks the runs of one scenario in a suite. */
+/**
+ * A tally tracks the runs of one test in a suite: it hands out the seeds, collects their outcomes, picks the run to
+ * report and computes the result.
+ *
+ * Under "the scale", where points are proportional to the seeds that pass, a test may get spare seeds to steady its
+ * score (spare-seeds.ts).
+ */
 import { defer } from "../../base/deferred";
 import { groupBy } from "../../base/group-by";
 import { sumBy } from "../../base/sum";
@@ -122,7 +128,10 @@ export class Tally {
     return this.schedule.seeds.slice(0, count);
   }
 
-  /** Returns a tally for the same test's ordinary runs, with the planned seeds at the positions that it keeps. */
+  /**
+   * Returns a tally for the same test's ordinary runs, with the planned seeds at the positions that `isIncluded`
+   * accepts.
+   */
   twin(keeps: (position: number) => boolean): Tally {
     const { seeds, retries } = this.schedule;
     const schedule = { seeds: seeds.filter((_, position) => keeps(position)), retries };
@@ -317,6 +326,7 @@ export class Tally {
     };
   }
 
+  /** Names what is missing from a full grade of this test, if anything. */
   private lacks({ lacks }: TestScore, isComplete: boolean): TestScore["lacks"] {
     const missing = lacks ?? (this.isUnaudited && "audits");
     if (this.options.rules.safetyCap !== "scale") return missing;

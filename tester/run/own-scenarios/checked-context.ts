@@ -84,7 +84,7 @@ function addChecks<T extends object>(name: string, verbs: T, cluster: Cluster, w
 /**
  * Wraps a scenario's context with argument checks. It adds no `await`, so the trace is unchanged.
  *
- * @param waits called during each call that returns a promise
+ * @param onPromise called during each call that returns a promise
  */
 export function checkedContext(context: ScenarioContext, waits: () => void): ScenarioContext {
   const { cluster, demands } = context;

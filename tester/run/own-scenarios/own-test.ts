@@ -1,9 +1,11 @@
 /**
- * Turns a student's scenario script into a test. A mistake in the script results in a run with no verdict.
+ * Turns a scenario that a student has written (an "own test") into a test. A mistake in the script results in a run
+ * with no verdict.
  *
- * The script comes with each request, and runs anew without `Math.random`, `Date` or real timers. So its token replays,
- * but only beside its file. The run checks what would pass silently or blame the wrong code: a missing `await`, a
- * nonexistent server, an endless loop. It isn't audited, because its own laws may hold only for its own script.
+ * The script comes with each request, and is evaluated anew without `Math.random`, `Date` or real timers. So its token
+ * replays the run, as long as the file is there. The run checks for mistakes that would pass silently or blame the
+ * wrong code: a missing `await`, a nonexistent server, an endless loop. It isn't audited, because its own laws may hold
+ * only for its own script.
  */
 import { format } from "node:util";
 import { sha256 } from "../../base/platform/sha256";
@@ -21,7 +23,10 @@ const SCENARIO_MAX_MINUTES = 5;
 const WAITS_AT_ONCE_MAX = 10_000;
 const ENDLESS = `The scenario hasn't finished after ${SCENARIO_MAX_MINUTES} minutes of virtual time, which is the limit.`;
 
-/** Plays the scenario. Its console output becomes steps, so that it appears in the failure and on the timeline. */
+/**
+ * Plays the scenario. Each console print becomes a phase (`cluster.step`), so that it appears in the failure and on the
+ * timeline.
+ */
 async function play(script: OwnScript, context: ScenarioContext): Promise<void> {
   const { cluster } = context;
   const print = (...values: unknown[]): void => cluster.step(format(...values));
@@ -43,7 +48,7 @@ async function play(script: OwnScript, context: ScenarioContext): Promise<void> 
 /**
  * Loads a student's test, registers it under its name, and returns it.
  *
- * @param noticed receives what the scenario throws, unless edits have removed parts of it
+ * @param onError receives what the scenario throws, unless edits have removed parts of it
  * @throws UsageError if the file is invalid
  */
 export function loadOwnTest(lab: string, name: string, script: OwnScript, noticed?: (thrown: unknown) => void) {

@@ -1,3 +1,7 @@
+/**
+ * Describes each of the kit's child processes (runs, live servers, the type check and the compiler): its script, the
+ * files that it may read, and its limits. launch.ts turns a description into a sandboxed command line.
+ */
 import { BUILT, builtPath, type OutputName } from "../../base/outputs";
 import { esbuildProgram } from "../../base/platform/system";
 import { DECLARATIONS } from "../../submission/type-check/declarations";

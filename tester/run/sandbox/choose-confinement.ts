@@ -1,3 +1,4 @@
+/** Turns the options `--sandbox` and `--memory` into the sandbox and the limits for child processes. */
 import { limitsOf, MEMORY_LIMIT_MB } from "../limits";
 import { abilities, missingGuarantees } from "./node-abilities";
 import type { Confinement, Sandbox } from "./sandbox";
@@ -12,7 +13,7 @@ const MEMORY_MAX_MB = 65_536;
 export interface Confined {
   confinement: Confinement;
   notice?: string | undefined;
-  /** The line of `notice` that warns of nothing. */
+  /** The line of `notice` that is only information, not a warning. */
   routineNotice?: string | undefined;
 }
 

@@ -11,10 +11,7 @@ import { system } from "../../base/platform/system";
 import { WATCH_INTERVAL_MS } from "../limits";
 import { familyUsage, groupUsage, type Usage } from "./usage";
 
-/**
- * Returns the usage of a process and its children, or undefined if it is unavailable. `look` is the sample's number,
- * from 1.
- */
+/** Returns the usage of a process and its children, or undefined if it is unavailable. Samples are numbered from 1. */
 export type Gauge = (pid: number, look: number) => Usage | undefined;
 
 /** Running ps starts a process, so it is done only for every fifth sample. Almost all runs finish before then. */

@@ -93,7 +93,7 @@ export class ProcessGroup {
   }
 }
 
-/** Runs a process group synchronously, with a timeout. The result's `said` field holds its standard error. */
+/** Runs a process group synchronously, with a timeout. The result includes its standard error. */
 export function runToEnd({ command, args, env }: Launch, limitMs: number): ProcessEnd & { said: string } {
   const options: SpawnSyncOptionsWithStringEncoding & { detached: boolean } = {
     env,

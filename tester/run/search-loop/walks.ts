@@ -1,6 +1,10 @@
 /**
- * The search that counts toward a grade: short walks after a test's run has passed. Its
- * budget is counted in events, so it is a pure function of submission, test, seed and scope.
+ * Searches for bugs with walks: short extra runs with random faults from the start, played after a test's own run has
+ * passed. This search counts toward a grade. Its budget is counted in events, so it is a pure function of submission,
+ * test, seed and scope.
+ *
+ * Most walks are small. A few are large in one dimension, such as the delay of messages, up to the end of that
+ * dimension's allowed range.
  */
 import type { Scenario } from "../../course/scenario";
 import { traitsOf } from "../../course/test-traits";
@@ -24,7 +28,7 @@ import { STORIES } from "../../stories/library";
  */
 const SIZES = { withCommands: [3, 3, 3, 3, 3, 4, 5, 5], without: [3, 4, 5, 5] };
 
-/** The ends of the range of cluster sizes. They are walked last, outside the budget. */
+/** The smallest and largest cluster sizes. They are walked last, outside the budget. */
 const ENDS = [1, 2, 7];
 
 /**
@@ -39,7 +43,7 @@ const BYTES_A_UNIT = 2_000;
 /** The grader multiplies a test's budget by this number. */
 const GRADED_TIMES = 10;
 
-/** So much of that pays for the walks at the ends of the ranges. */
+/** The part of that factor that is set aside for the walks at the ends of the ranges. */
 const TIMES_FOR_ENDS = 2;
 
 /** The share of the random walks that are large in one dimension, and how often the end of its range may be halved. */

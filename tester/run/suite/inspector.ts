@@ -50,7 +50,10 @@ export class Inspector {
     return (instrumented && (await replay(instrumented))) ?? replay(this.graded);
   }
 
-  /** A canceled run or a machine error only costs the report its code. The kit's suites see any other error. */
+  /**
+   * A canceled run or a machine error only means that the report shows no code. Any other error is hidden too, except
+   * in the kit's own tests.
+   */
   private readonly giveUp = (error: unknown): undefined => {
     const isExpected = this.isClosed || error instanceof GivenUp || error instanceof MachineFault;
     if (!isExpected && throwsHiddenErrors()) throw error;

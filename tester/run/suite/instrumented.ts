@@ -8,8 +8,8 @@ import type { Runnable } from "./inspector";
 import type { SuiteJob } from "./options";
 
 /**
- * Builds a program in another language again, to report what it does. Returns undefined if that fails or is
- * canceled, or its files have changed.
+ * Builds a program that isn't in TypeScript again, with instrumentation that reports the lines it runs. Returns
+ * undefined if that fails or is canceled, or its files have changed.
  */
 export async function buildInstrumented(
   program: Program,

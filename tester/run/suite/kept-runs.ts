@@ -1,7 +1,8 @@
 /**
- * Plays the runs that failed in earlier commands. They belong to no test's result, so they can't change a score.
+ * Replays the runs that failed in earlier commands and were saved for that purpose. They belong to no test's result, so
+ * they can't change a score.
  *
- * An ordinary run that fails comes before a kept extra run, as it does before a new one.
+ * A failing ordinary run is reported before a saved extra run (an audit or a walk), as it is before a new one.
  */
 import { GivenUp, KitFault, MachineFault } from "../../base/fault";
 import { findScenario } from "../../course/registry";
@@ -22,7 +23,7 @@ export interface KeptResults {
 /** The most work that a passing counterexample may add to every later command, in events. */
 const PASSING_WORK_MAX = 10_000;
 
-/** The kept runs that are still to be played. */
+/** The saved runs that are still to be played. */
 export class KeptRuns {
   constructor(private left: readonly RunName[]) {}
 
@@ -41,7 +42,7 @@ export class KeptRuns {
     return this.play(runs, runner, () => Promise.resolve(true));
   }
 
-  /** @param isDue returns whether a failed run may be shown now. If not, it is left to be played again. */
+  /** @param canShowNow returns whether a failed run may be shown now. If not, it is left to be played again. */
   private async play(
     runs: readonly RunName[],
     runner: Runner,
@@ -69,7 +70,10 @@ export class KeptRuns {
   }
 }
 
-/** A counterexample fails again if its bug returns. A seed names another run after almost any edit. */
+/**
+ * Whether a run that no longer fails should be forgotten. A cheap counterexample stays, because it fails again if its
+ * bug returns. A seed doesn't, because it gives a different run after almost any change to the code.
+ */
 function isSpent(run: RunOutcome): boolean {
   if (run.verdict === "not-started") return false;
   return run.verdict === "unknown" || stepListIn(run.edits) === undefined || workOf(run) > PASSING_WORK_MAX;

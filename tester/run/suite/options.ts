@@ -1,4 +1,6 @@
-/** What a suite is asked to do, and how it reports its progress. */
+/**
+ * The options of a suite, which runs a list of tests on one submission, and the listener that receives its progress.
+ */
 import type { RunName } from "../../course/run-name";
 import type { SeedSchedule, SeedChoice } from "../../course/tiers";
 import type { Program } from "../../engine/runtime/program";
@@ -32,7 +34,9 @@ interface SuiteSubject {
   protocol?: string;
   /** Extra environment variables for a program in another language. */
   environment?: Readonly<Record<string, string>> | undefined;
-  /** A program that `gate` has already compiled and checked. All scenarios must then have its role. */
+  /**
+   * A program that has already been compiled and type-checked (gate/gate.ts). All scenarios must then have its role.
+   */
   gated?: Program;
 }
 
@@ -89,7 +93,7 @@ interface SuiteRecording {
 interface SuiteDisplay {
   /** Whether the user sees only one failure and the score, so that work on anything else would be wasted. */
   isOneScreen?: boolean;
-  /** The runs that failed in earlier commands (kept-runs.ts). Only the listener learns how they end. */
+  /** The saved runs that failed in earlier commands (saved-runs.ts). Only the listener learns how they end. */
   kept?: readonly RunName[];
   /** Runs to execute first, in this order. */
   early?: readonly EarlyRun[];
@@ -120,9 +124,12 @@ export interface SuiteListener {
   problems?(problems: Problem[]): void;
   /** Called before any result, if the build or the type check finds likely mistakes. */
   warnings?(warnings: Problem[]): void;
-  /** Called before any result of their lab parts, whenever kept runs were played. */
+  /** Called before any result of their lab parts, whenever saved runs were replayed. */
   kept?(results: KeptResults, program: Program): void;
-  /** Called with a failed run whose report must wait for a second build of the program, which finds its code. */
+  /**
+   * Called with a failed run whose report must wait for a second build of the program, which records the lines that
+   * ran.
+   */
   rebuilding?(run: RunOutcome): void;
   /** Called with the failure that `chooseFirst` picks, before the result of any failed test. */
   early?(failure: ScenarioResult, program: Program): void;
@@ -135,14 +142,17 @@ export interface SuiteListener {
   waiting?: ((wait: Wait | undefined) => void) | undefined;
 }
 
-/** A suite's options, and what follows from them for its tests of one role. */
+/** A suite's options, and what follows from them for its tests of one role (Raft alone, or a service on top of it). */
 export interface RoleJob extends SuiteJob {
   rules: PartRules;
-  /** Whether the suite does all the runs that the scale asks for: spare seeds, and the audits after a failed one. */
+  /**
+   * Whether the suite does all the runs that proportional scoring ("the scale") needs: spare seeds, and the audits
+   * after a failed one.
+   */
   takesSpares: boolean;
 }
 
-/** Whether the suite has a tier's seeds, and doesn't measure the points. */
+/** Whether the suite uses a preset number of seeds (a tier), and doesn't measure the points. */
 export function isQuick({ seeds, takesSpares }: RoleJob): boolean {
   return seeds.kind === "tier" && !takesSpares;
 }

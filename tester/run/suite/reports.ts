@@ -1,5 +1,6 @@
 /**
- * Reports a suite's results in scenario order, each with what explains it: an inspected run, and a counterexample.
+ * Reports a suite's results in scenario order. To explain a failure, it adds an inspection (a repeat that records the
+ * servers' fields and executed lines) and a shrunk counterexample.
  */
 import { KitGap } from "../../base/fault";
 import { sumBy } from "../../base/sum";
@@ -51,7 +52,7 @@ export class Reports {
     return isComplete || verdict === "fail" ? reported : reported.with(index, early);
   }
 
-  /** @param isDue resolves once a test's result may be reported */
+  /** @param waitUntilReportable resolves once a test's result may be reported */
   async reportAll(tallies: readonly Tally[], isDue: (tally: Tally) => Promise<void>): Promise<void> {
     const { program, runner } = this.runnable;
     for (const [i, tally] of tallies.entries()) {
@@ -78,7 +79,7 @@ export class Reports {
     this.listener.early?.(failure, this.runnable.program);
   }
 
-  /** Plays kept runs, and inspects one that fails. Returns undefined if there is nothing to report. */
+  /** Replays saved runs, and inspects one that fails. Returns undefined if there is nothing to report. */
   async playKept(play: (runner: Runner) => Promise<KeptResults>): Promise<KeptResults | undefined> {
     const { failure, spent } = await this.besideTests(play);
     if (failure === undefined && spent.length === 0) return undefined;

@@ -1,4 +1,9 @@
-/** Executes single seeds of a suite's tests. It decides what to ask of each run, and adds up their coverage. */
+/**
+ * Executes single seeds of a suite's tests. It builds each run's request, and adds up the runs' coverage.
+ *
+ * A seed may be asked for twice: first by the test's "twin" tally, for the ordinary run alone, and later by the test
+ * itself, for the audits and walks that follow it (order/run-order.ts).
+ */
 import { GivenUp } from "../../base/fault";
 import { getOrInsert } from "../../base/get-or-insert";
 import { passesChecked } from "../../score/run";
@@ -68,7 +73,10 @@ export class SeedRuns {
     }
   }
 
-  /** Under the scale, it only matters that a test will lose some points, even before its failure is on the screen. */
+  /**
+   * Whether audits and walks can be skipped. With proportional scoring ("the scale"), a quick run only needs to know
+   * that some test will lose points, even before its failure is on the screen.
+   */
   private skipsFollowUps(lab: string): boolean {
     const { options } = this;
     const isMoot = options.isOneScreen && options.rules.safetyCap === "scale" && this.failedLabs.has(lab);

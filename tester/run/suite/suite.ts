@@ -259,7 +259,7 @@ class RoleSuite {
     return reports.playKept((runner) => kept.playOrdinary(runner, (run) => this.breaksLawOf(run, runs)));
   }
 
-  /** Whether the first ordinary run of a kept run's test that fails breaks the same law. */
+  /** Whether the test of a saved run also fails in an ordinary run, and the first such run breaks the same law. */
   private async breaksLawOf({ lab, scenario: name, violation }: RunOutcome, runs: SeedRuns): Promise<boolean> {
     const twin = twinsIn(this.rounds).find(({ scenario }) => scenario.lab === lab && scenario.name === name);
     for (const seed of twin?.firstSeeds(AUDITED_QUICK_SEEDS) ?? []) {
@@ -269,7 +269,7 @@ class RoleSuite {
     return false;
   }
 
-  /** Plays a lab part's kept extra runs, unless there is a failure to show already. */
+  /** Replays a lab part's saved extra runs, unless there is a failure to show already. */
   private async playKeptRest(
     { kept, reports, runnable }: StartedSuite,
     first: FirstFailure,

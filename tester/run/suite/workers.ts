@@ -1,6 +1,10 @@
 /**
- * Hands a suite's seeds to its workers. In each round, the early runs come first, and then each test's seeds with their
- * retries. The spare seeds come after the last round.
+ * Hands a suite's seeds to its parallel workers. In each round, the early runs (seeds that failed last time) come
+ * first, and then each test's seeds with their retries. The spare seeds, which steady a score, come after the last
+ * round.
+ *
+ * A `Tally` tracks one test's seeds. Its twin plays the same seeds without audits and walks, in an earlier round
+ * (order/run-order.ts).
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { EarlyStep } from "../order/early-runs";
@@ -94,7 +98,7 @@ export class Workers {
     };
   }
 
-  /** Yields the wanted seeds that nobody has taken. */
+  /** Yields the selected seeds that nobody has taken. */
   private *steps(round: Round, isWanted: (tally: Tally, position: number) => boolean): Steps {
     for (const tally of round.tallies) {
       for (const long of longTestsBefore(tally, round, this.options.jobs)) {
@@ -143,7 +147,7 @@ export class Workers {
     }
   }
 
-  /** Records a step's reply. Returns its test's next step, if the test now needs a retry or a spare seed. */
+  /** Records a run's reply. Returns its test's next run, if the test now needs a retry or a spare seed. */
   private finish({ tally, position, early }: NextRun, answer: RunReply | undefined): NextRun | undefined {
     const needsMore = tally.put(position, answer);
     const isRetried = needsMore && answer?.outcome.verdict === "pass";

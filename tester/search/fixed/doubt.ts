@@ -1,5 +1,6 @@
 /**
- * Decides whether a counterexample that passes now shows that its bug is gone.
+ * Decides whether a counterexample (a short list of steps that reproduces a failure) that passes with the student's new
+ * code shows that its bug is gone.
  *
  * The old code must fail it on three seeds. Wherever the old code fails it, the new code must skip no more steps.
  */

@@ -1,6 +1,6 @@
 /**
- * Checks whether a code change fixed a failure. It plays the failed run, then its counterexample, and then the lab part
- * on fresh seeds.
+ * Checks whether a code change fixed a failure, or only hid it. It plays the failed run, then its counterexample (a
+ * short list of steps that reproduces it), and then the lab part on fresh seeds.
  */
 import { KitFault } from "../../base/fault";
 import { sumBy } from "../../base/sum";

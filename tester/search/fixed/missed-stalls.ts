@@ -1,4 +1,7 @@
-/** Detects a run that passes without the stalls that its token lists. Such a pass says nothing about the failure. */
+/**
+ * Detects a replay that passes without playing the stalls (delays of single threads) that its token lists. Such a pass
+ * says nothing about the failure.
+ */
 import { isStall, stallsIn } from "../../engine/trace/stalls";
 import { ofKind, parseEdits } from "../../engine/trace/edit";
 import { Trace } from "../../engine/trace/trace";

@@ -1,4 +1,7 @@
-/** Connects the check of a fix to child processes that run the old and the new code. */
+/**
+ * Runs fix-check.ts, which tells whether a code change fixed a failure, with child processes for the old and the new
+ * code.
+ */
 import pLimit from "p-limit";
 import { GivenUp } from "../../base/fault";
 import { fnv1a } from "../../base/fnv1a";

@@ -1,10 +1,11 @@
 /**
- * Turns a failed run into a counterexample: a short list of steps that fails in the same way.
+ * Turns a failed run into a counterexample: a short list of steps (deliver this message, fire that timer, crash this
+ * server) that fails in the same way.
  *
  * 1. Write the failed trace as a list.
  * 2. If no such list fails, take one that keeps every step's time, shrink that, and try again to drop the times.
- * 3. Remove servers, clerks and stretches, then single steps, and then reduce the sizes.
- * 4. Confirm the result in full, with fresh realms.
+ * 3. Remove servers, clerks and runs of consecutive steps, then single steps, and then reduce the sizes.
+ * 4. Confirm the result in full, with a fresh JavaScript context for each server.
  *
  * Once a list fails on several public seeds, a smaller one must fail on them too. Otherwise, it would come to rely on
  * lucky timeouts. A library such as fast-check can't do this shrinking, because only a run shows which steps still
@@ -56,7 +57,7 @@ export const WORK_A_SECOND = 100_000;
 /** Writing, reading and playing this much of a list costs as much as an event. */
 const CHARACTERS_AN_EVENT = 10;
 
-/** The seeds on which a list that doesn't go by the clock is tried at first, beside the original one. */
+/** The seeds on which a list without exact times is tried at first, besides the original one. */
 const FIRST_SEEDS = [1, 2];
 const ALL_SEEDS = Array.from({ length: PUBLIC_SEEDS }, (_, i) => i + 1);
 
@@ -104,6 +105,7 @@ class CounterexampleSearch {
     private readonly trials: Trials,
   ) {}
 
+  /** Shrinks a failed run as far as the budget allows. */
   async from(run: FailedRun): Promise<void> {
     const { seed, edits } = this.name;
     const list = stepListIn(edits);
@@ -159,6 +161,7 @@ class CounterexampleSearch {
     );
   }
 
+  /** Returns the smallest list so far that still fails in a full run, if any. */
   async confirmed(): Promise<Counterexample | undefined> {
     if (this.shrinker === undefined) return undefined;
     for (const { list, seeds } of new Set([this.shrinker.best, this.shrinker.sure])) {

@@ -1,4 +1,8 @@
-/** Proposes lists that may fail as a run did, the most promising first. */
+/**
+ * Turns a failed run's trace into lists of steps that may fail in the same way, the most promising first. The shrinker
+ * starts from the first one that does. If the run missed a deadline, a list ends with a `check` step that demands
+ * progress.
+ */
 import { Links } from "../../engine/net/links";
 import type { DemandName, EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { keepSteps, type Step, type StepOf } from "../../engine/trace/steps";
@@ -104,7 +108,10 @@ function withoutIdleSteps({ steps, idle }: Recording): Step[] {
   return keepSteps(steps, (step) => needed.has(step));
 }
 
-/** It prefers to end while no message is in transit, because the final check loses those, which may free a server. */
+/**
+ * Returns the events up to about `messages` messages into the final wait. It prefers to end while no message is in
+ * transit, because the final check loses those, which may free a server.
+ */
 function upToWait(events: readonly TraceEvent[], messages: number): TraceEvent[] {
   const start = events.findLastIndex(({ kind }) => ACTIONS.includes(kind));
   const arrivals = events.slice(start).filter(({ kind }) => kind === "deliver" || kind === "return");

@@ -1,4 +1,7 @@
-/** Writes the events of a run as steps. */
+/**
+ * Converts the events of a run into a list of steps that replays it, as the start of a counterexample. Each turn (a
+ * server's handling of one event) becomes a step, such as delivering a message or letting a timer fire.
+ */
 import { getOrInsert } from "../../base/get-or-insert";
 import { CALL_DEADLINE_MS } from "../../engine/net/calls";
 import { methodName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
@@ -122,7 +125,10 @@ class Recorder implements Recording {
     for (const effect of effects) this.effect(effect, number);
   }
 
-  /** An immediate that runs right after a turn is part of that turn's step. */
+  /**
+   * Whether this turn is a `setImmediate` callback that runs right after another turn. It is then part of that turn's
+   * step.
+   */
   private isImmediate({ server, trigger, isCut }: Turn): boolean {
     if (isCut || trigger.kind !== "fire" || this.delaysUs.get(`${server} ${trigger.timer}`) !== 0) return false;
     return this.latest?.server === server && this.latest.atUs === trigger.atUs && this.latest.isListed;

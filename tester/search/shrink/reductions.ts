@@ -1,4 +1,4 @@
-/** The ways to make a list of steps smaller, and the measure of its size. */
+/** The ways to make a counterexample's list of steps smaller, and the measure of its size. */
 import { isVoterChange } from "../../api";
 import { sumBy } from "../../base/sum";
 import type { NodeId } from "../../engine/trace/event";
@@ -38,7 +38,7 @@ function range(length: number): number[] {
   return Array.from({ length }, (_, i) => i);
 }
 
-/** The final check always stays. */
+/** Drops the matching steps. The final check always stays. */
 function without(list: StepList, isOut: (step: Step, at: number) => boolean): StepList {
   return { ...list, steps: keepSteps(list.steps, (step, at) => step.kind === "check" || !isOut(step, at)) };
 }

@@ -44,7 +44,7 @@ export class Shrinker {
   /** The smallest list that seems to fail. */
   best: Failing;
 
-  /** @param sure the smallest list that has failed with its whole time limit */
+  /** @param verified the smallest list that has failed with its whole time limit */
   constructor(
     public sure: Failing,
     private readonly trials: Trials,
@@ -53,7 +53,7 @@ export class Shrinker {
     this.best = sure;
   }
 
-  /** Leaves out servers, clerks and stretches. @throws OutOfBudget */
+  /** Leaves out servers, clerks and stretches of consecutive steps. @throws OutOfBudget */
   async coarsely(): Promise<void> {
     await this.apply(stretch(this.length));
     await this.apply(smallerCluster(this.allowsServers), idleNode, wholeKind, wholeLink, joinedWaits);
@@ -104,7 +104,10 @@ export class Shrinker {
     }
   }
 
-  /** If a reduction ends at a list that was only slow, it starts over with more patience. */
+  /**
+   * Applies each reduction. If one ends at a list that only seemed stuck because its check was cut short, it starts
+   * over with a longer limit.
+   */
   private async apply(...reductions: readonly Reduction[]): Promise<void> {
     for (const reduction of reductions) {
       await this.reduce(reduction);

@@ -1,4 +1,7 @@
-/** Writes a turn that a node took by itself as a step. */
+/**
+ * Converts a turn that a node took by itself, such as when a timer fired, into a step of a counterexample. The step
+ * lets the node's timers run until they have the same effect, or a time limit is up.
+ */
 import { methodName, type TraceEvent } from "../../engine/trace/event";
 import { TIMER_EFFECTS, type TimerStep } from "../../engine/trace/steps";
 import { effectOf } from "../../engine/trace/timer-effects";

@@ -1,4 +1,7 @@
-/** Plays lists in place of a failed run, within a budget, and tells whether they fail in the same way. */
+/**
+ * Plays the shrinker's lists of steps in place of a failed run, within a budget, and tells whether they fail in the
+ * same way.
+ */
 import type { RunName } from "../../course/run-name";
 import { editsOf } from "../../engine/trace/edit";
 import { isPlayable, listIn } from "../../engine/trace/step-text";

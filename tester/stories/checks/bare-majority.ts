@@ -1,4 +1,7 @@
-/** Checks that nothing committed is lost when only a bare majority, without the leader, keeps running. */
+/**
+ * A story (a scripted sequence of faults) that checks that nothing committed is lost when only a bare majority, without
+ * the leader, keeps running.
+ */
 import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import type { Audit } from "../../engine/trace/edit";
 import { mustProgress } from "../workload";
@@ -25,7 +28,8 @@ export const bareMajority: Story = {
 };
 
 /**
- * Plays the audit whose surviving majority is chosen. Its first member campaigns first. Finally, all servers come back.
+ * Keeps only the audit's `members` running, and demands progress. The first member campaigns first. Finally, all
+ * servers come back.
  */
 export async function playBareMajority(context: StoryContext, audit: Omit<Audit, "n">): Promise<void> {
   const { cluster, rng, servers } = context;

@@ -1,4 +1,4 @@
-/** Checks what the servers have saved: all of them crash and restart. */
+/** A story (a scripted sequence of faults) that checks what the servers have saved: all of them crash and restart. */
 import { goal, type Story } from "../kit";
 
 export const reboot: Story = {

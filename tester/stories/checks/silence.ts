@@ -1,4 +1,7 @@
-/** Checks that pending work finishes by itself. The faults end, and no new command or request follows. */
+/**
+ * A story that usually ends an audit, and checks that pending work finishes by itself. The faults end, and the servers
+ * must catch up before any new command or request follows.
+ */
 import { BACKUP_PER_ENTRY_MS, UNAPPLIED_MAX } from "../../engine/cluster/bounds";
 import { demandsOn, mustProgress } from "../workload";
 import type { NodeId, StoryContext, Story } from "../kit";

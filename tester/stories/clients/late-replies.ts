@@ -1,4 +1,7 @@
-/** Holds a leader's replies for so long that a client may retry, and delivers them during a later operation. */
+/**
+ * A story (a scripted sequence of faults) that holds a leader's replies for so long that a client may retry, and
+ * delivers them during a later operation.
+ */
 import { lateIn } from "../deliveries";
 import { ELECTION_MS, goal, ROUND_TRIP_MS, type Story } from "../kit";
 

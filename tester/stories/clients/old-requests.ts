@@ -1,5 +1,6 @@
 /**
- * Checks that the requests of clerks and controllers may arrive again, long after their first copy.
+ * Stories (scripted sequences of faults) that deliver the requests of clerks and shard controllers again, long after
+ * their first copy.
  *
  * A service opts in with `outlastsFaults`, which is the default if it has a `walk`.
  */
@@ -8,10 +9,10 @@ import type { Message } from "../../engine/net/message";
 import { isCopy } from "../deliveries";
 import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type StoryContext, type Story } from "../kit";
 
-/** The maximum number of steps at which old requests arrive again. */
+/** The maximum number of times that old requests arrive again while operations are pending. */
 const STEPS_MAX = 8;
 
-/** About this many requests arrive again at each step, and at the end. */
+/** About this many requests arrive again each of those times, and at the end. */
 const ECHOED = { atStep: 3, atEnd: 48 };
 
 const repeated = goal(
@@ -35,7 +36,10 @@ export const oldRequests: Story = {
   },
 };
 
-/** The requests arrive again in all groups, at each step of the pending operations and after their end. */
+/**
+ * The requests arrive again in all groups, whenever a pending operation sends a new request, and after the operations
+ * end.
+ */
 export const echoedRequests: Story = {
   name: "echoed-requests",
   summary: "delivered client requests again during later operations",

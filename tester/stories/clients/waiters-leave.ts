@@ -1,6 +1,7 @@
 /**
- * The ways in which a service's handler gives up, just before the entry at its index is applied. With stalls, the
- * handler is held on its way out, before it has cleaned up.
+ * A story (a scripted sequence of faults) about waiters: a service's RPC handlers that wait for their log entry to be
+ * applied. It makes them give up, in several ways, just before the entry at their index is applied. In a run with
+ * stalls (delays of single threads), a handler is also held on its way out, before it has cleaned up.
  *
  * The server is paused until its handlers' timers are overdue. So they give up at a known instant, whatever their
  * timeout or their rate of polling, and the wait costs nothing.
@@ -27,7 +28,10 @@ async function addWaiters({ cluster, servers, workload }: StoryContext, leader: 
   return cluster.hold({ to: servers, part: "request", where: ({ from }) => from >= cluster.size });
 }
 
-/** A closed hold still catches the messages of its last instant. */
+/**
+ * Ends the hold on clients' requests, and waits a moment, because a closed hold still catches the messages of its last
+ * instant.
+ */
 function admitRequests({ cluster }: StoryContext, retries: Hold): Promise<void> {
   retries.close();
   return cluster.waitUpTo(INSTANT_MS, () => false);
@@ -62,7 +66,10 @@ const timeOut: Way = async (context, leader) => {
   cluster.release(retries);
 };
 
-/** The paused leader, its successor, and the holds of the clients' requests and of the successor's news. */
+/**
+ * What deposing a leader leaves: its successor, a hold on the clients' requests, and a hold on the other servers'
+ * requests to the old leader.
+ */
 interface Deposal {
   successor: NodeId;
   retries: Hold;
@@ -114,7 +121,10 @@ const leadAgain: Way = async (context, leader) => {
 
 export const WAYS_TO_LEAVE: readonly Way[] = [timeOut, leadAgain, follow("sent"), follow("lost")];
 
-/** A service that is stuck on a follower looks correct until that server leads. */
+/**
+ * Makes a server the leader, and demands answers. A service that is stuck on a follower looks correct until that server
+ * leads.
+ */
 export async function demandServiceOf(context: StoryContext, server: NodeId): Promise<void> {
   const { cluster, workload } = context;
   if (!cluster.server(server).isLeader)

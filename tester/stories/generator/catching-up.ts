@@ -1,4 +1,4 @@
-/** Makes a server fall behind, and interrupts it while it catches up. */
+/** A move of a walk (a run with random faults): makes a server fall behind, and interrupts it while it catches up. */
 import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId } from "../kit";
 import { leaveBehind } from "../log-steps";
 import { SERVERS_MIN } from "../story";

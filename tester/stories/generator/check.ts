@@ -1,8 +1,9 @@
 /**
- * Makes some servers healthy, and requires progress from them. Each requirement ends as soon as it is met.
+ * The checks within a walk, a run with random faults. A check makes some servers healthy, and requires progress from
+ * them. Each requirement ends as soon as it is met.
  *
  * If the voters may change, a check needs a majority of each configuration that may be in force. In a course without
- * continuations, it doesn't require a server to catch up without a new command.
+ * continuations (audits with scripted faults), it doesn't require a server to catch up without a new command.
  */
 import { regroup } from "../../engine/faults/regroup";
 import { ALL_PPM, percent } from "../../engine/sim/random";
@@ -25,7 +26,9 @@ import { drawShape } from "./shapes";
 import { BACK_OFF_MAX_MS } from "../../engine/cluster/bounds";
 import { writeUntilSnapshots } from "../requirements/short-log";
 
-/** The chance that a check takes each of its costly steps, such as watching the idle servers for an election. */
+/**
+ * The chance that a check includes each of its costly requirements, such as watching the idle servers for an election.
+ */
 const WATCH_PPM = percent(8);
 
 /**
@@ -61,7 +64,7 @@ export async function check(schedule: Schedule, members: readonly NodeId[]): Pro
   cluster.become(mix.network);
 }
 
-/** Checks these servers for every requirement, since the walk has spent much on getting here. */
+/** Checks these servers for every requirement. This is for a walk that was expensive to bring to this point. */
 export async function checkAll(schedule: Schedule, members: readonly NodeId[]): Promise<void> {
   await reunite(schedule, members);
   // The program may have backed off, so it gets extra time.
@@ -105,11 +108,11 @@ async function reunite({ context, late, mix, isWide, healthy }: Schedule, member
   if (context.voters.haveChanged) await regroup(cluster);
 }
 
-/** The cheapest shape: nobody reaches the other servers. */
+/** The cheapest way to treat the servers outside the majority: nobody reaches them. */
 function isolateOthers(context: StoryContext, members: readonly NodeId[]): void {
   const { cluster } = context;
   context.keepOnly(members);
-  // A clerk may wait seconds for a request that lies at a paused server.
+  // Don't leave them paused under a service: a clerk may wait seconds for a request that is queued at a paused server.
   if (cluster.hasService) for (const id of context.except(...members)) cluster.resume(id);
 }
 

@@ -1,6 +1,7 @@
 /**
- * Generates a walk for any protocol, service and language: a short series of random faults and work, with checks of
- * progress among them (docs/internals/search.md#walks). A change to what a walk does needs a new `WALK_VERSION`.
+ * Generates a walk for any protocol, service and language. A walk is an extra run that consists of a short series of
+ * random faults and work, with checks of progress among them (docs/internals/search.md#walks). A change to what a walk
+ * does needs a new `WALK_VERSION`.
  */
 import type { Server } from "../../engine/cluster/server";
 import { reliable, withDelay } from "../../engine/net/profile";
@@ -111,8 +112,8 @@ function mayStarve({ traits, servers }: StoryContext, { version = 0 }: EditOf<"w
 }
 
 /**
- * Plays the rounds while one server gets every message but those with a command. It still votes, and each entry rests
- * on a bare majority, so one server's mistake is enough to lose it. No progress is owed meanwhile.
+ * Plays the rounds while one server is starved: it gets every message but those with a command. It still votes, and
+ * each entry rests on a bare majority, so one server's mistake is enough to lose it. No progress is required meanwhile.
  */
 async function playStarved(schedule: Schedule): Promise<void> {
   const { context, mix } = schedule;

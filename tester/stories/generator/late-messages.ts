@@ -1,4 +1,7 @@
-/** Holds messages, and delivers them later or again. It compares whole texts and their lengths, but reads no field. */
+/**
+ * Holds messages during a walk (a run with random faults), and delivers them later or again. It compares whole texts
+ * and their lengths but reads no field, so it works with any program's messages.
+ */
 import { addIfNew } from "../../base/add-if-new";
 import type { Hold } from "../../engine/cluster/verbs";
 import { repeatSome } from "../../engine/faults/swarm";
@@ -18,7 +21,7 @@ export class LateMessages {
   private readonly open = new Set<Hold>();
   /** The lengths of the messages that each link has carried in each term. */
   private readonly lengths = new Set<string>();
-  /** The latest copy of each request among the first `read` messages, by its receiver and its text. */
+  /** The latest copy of each request among the messages scanned so far, by its receiver and its text. */
   private readonly distinct = new Map<string, Message>();
   private read = 0;
 

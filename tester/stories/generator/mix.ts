@@ -1,6 +1,7 @@
 /**
- * The mix of one walk: how often each fault strikes, and what work the cluster gets. Each walk leaves out many kinds of
- * fault, so the others meet more often (Groce et al., Swarm Testing, ISSTA 2012).
+ * The random parameters of one walk (a run with random faults): how often each fault strikes, and what work the cluster
+ * gets. Each walk leaves out many kinds of fault, so the others meet more often (Groce et al., Swarm Testing, ISSTA
+ * 2012).
  */
 import { reliable, unreliable, type NetworkProfile } from "../../engine/net/profile";
 import { ALL_PPM, type Stream } from "../../engine/sim/random";
@@ -8,7 +9,7 @@ import { EVENLY, OFTEN, RARELY, SOMETIMES, USUALLY } from "../odds";
 import type { Load } from "../workload";
 
 export interface Mix extends Load {
-  /** Each round has one move, and perhaps further steps. */
+  /** The number of rounds. Each injects one fault, and may take further steps. */
   rounds: number;
   /** The network between the checks. */
   network: NetworkProfile;

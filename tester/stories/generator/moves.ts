@@ -1,4 +1,7 @@
-/** The faults from which a walk draws its moves. */
+/**
+ * The moves of a walk, a run with random faults. Each move injects one fault, such as a partition, a forced election or
+ * a crash.
+ */
 import { drawCrash } from "../../engine/faults/crash-plans";
 import { isUnsolicited } from "../../engine/faults/steering";
 import { Configurations } from "../../engine/trace/configurations";
@@ -14,7 +17,10 @@ export interface Schedule {
   moves: readonly Move[];
   late: LateMessages;
   burstsLeft: number;
-  /** False for a token of 0.7, which must make none of the draws that were added since. */
+  /**
+   * Whether the walk draws among all requirements, network shapes and sizes. It is false for a token of version 0.7,
+   * whose replay must make no random draw that was added later.
+   */
   isWide: boolean;
   /** Whether a check may demand a change of voters. It is false for a token before 0.11. */
   demandsChanges: boolean;

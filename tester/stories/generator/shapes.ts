@@ -1,4 +1,7 @@
-/** Draws what the other servers do while a majority is healthy (docs/students/limits.md#time-limits). */
+/**
+ * For a check within a walk (a run with random faults), picks at random what the other servers do while a majority is
+ * healthy (docs/students/limits.md#time-limits).
+ */
 import { EVENLY, RARELY, type NodeId, type StoryContext } from "../kit";
 
 /** Each other server is down, paused or running, alone or with the rest. Each clerk may reach any of them. */

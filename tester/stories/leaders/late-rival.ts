@@ -1,5 +1,6 @@
 /**
- * Checks that a vote lasts for its whole term: two candidates run in one term, and the loser's requests arrive late.
+ * Two stories (scripted sequences of faults) about late messages in elections. The first checks that a vote lasts for
+ * its whole term: two candidates run in one term, and the loser's requests arrive late.
  */
 import type { Hold } from "../../engine/cluster/verbs";
 import type { Delivery, RunView } from "../../laws/goals/run-view";

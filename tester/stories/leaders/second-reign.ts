@@ -1,6 +1,6 @@
 /**
- * Checks for state left over from an earlier term. A server is leader or candidate twice, with another leader in
- * between.
+ * Stories (scripted sequences of faults) that check for state left over from an earlier term. A server is leader or
+ * candidate twice, with another leader in between.
  */
 import { EVENLY, goal, USUALLY, type Goal, type NodeId, type StoryContext, type Story } from "../kit";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../times";
@@ -61,7 +61,8 @@ async function reelect(context: StoryContext, first: NodeId): Promise<void> {
   await cluster.sleep(rng.pick([2 * ROUND_TRIP_MS, HEARTBEAT_MS]));
   if (!stallInjector.remove()) return;
   const { next, audience } = await replace(context, minority, rest);
-  // Then the next leader commits nothing, so the first one applies nothing before it leads again.
+  // If clerks ask late, the next leader must commit nothing, so that the first one applies nothing before it leads
+  // again.
   if (asksLate) for (const id of context.except(next)) cluster.cut(id, next);
   await (asksLate ? workload.offer(next, rng.int(1, 2)) : context.commit(next, rng.pick([0, 1, 1, 2])));
   cluster.resume(first);

@@ -1,7 +1,7 @@
 /**
- * Checks that a snapshot doesn't make a log look newer than it is. A server installs a snapshot from a leader of a
- * later term, and gets nothing after it. It then asks for the votes of servers that have more committed entries, but
- * none from that term.
+ * A story (a scripted sequence of faults) that checks that a snapshot doesn't make a log look newer than it is. A
+ * server installs a snapshot from a leader of a later term, and gets nothing after it. It then asks for the votes of
+ * servers that have more committed entries, but none from that term.
  */
 import { isUnsolicited, SAVED_MS } from "../../engine/faults/steering";
 import { compact } from "../log-steps";

@@ -1,4 +1,7 @@
-/** Checks that a server is fully functional after it misses many entries and catches up. */
+/**
+ * Stories (scripted sequences of faults) that check that a server is fully functional after it misses many entries and
+ * catches up.
+ */
 import { SETTLE_MS } from "../../engine/cluster/bounds";
 import type { Capture } from "../../engine/cluster/verbs";
 import type { RunView } from "../../laws/goals/run-view";

@@ -1,4 +1,7 @@
-/** Checks recovery from a long outage: one server and the clerks get no replies for up to two minutes. */
+/**
+ * A story (a scripted sequence of faults) that checks recovery from a long outage: one server and the clerks get no
+ * replies for up to two minutes.
+ */
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import { isAboutTimers } from "../../engine/trace/timers";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";

@@ -1,6 +1,7 @@
 /**
- * Checks that old messages don't make a restarted server forget a commit. It shares that commit only with the leader,
- * which is paused before it can repair anything.
+ * Stories (scripted sequences of faults) for protocols that keep their log only in memory. They check that old messages
+ * don't make a restarted server, the witness, forget a commit. It shares that commit only with the leader, which is
+ * paused before it can repair anything.
  */
 import { reboot } from "../checks/reboot";
 import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";

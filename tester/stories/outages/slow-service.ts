@@ -1,6 +1,6 @@
 /**
- * Checks that a slow service is harmless. The service on one server falls behind, and its calls into the replica arrive
- * late.
+ * A story (a scripted sequence of faults) that checks that a slow service is harmless. The service on one server falls
+ * behind, and its calls into the replica arrive late.
  */
 import { leaveBehind } from "../log-steps";
 import { EVENLY, goal, OFTEN, RARELY, SOMETIMES, type NodeId, type StoryContext, type Story } from "../kit";

@@ -1,8 +1,10 @@
 /**
- * Checks that a service's snapshot holds the state at its index, and no later one. The leader applies another entry
- * right after the one that fills its log, and crashes as soon as it has saved the snapshot.
+ * A story (a scripted sequence of faults) that checks that a service's snapshot holds the state at its index, and no
+ * later one. The leader applies another entry right after the one that fills its log, and crashes as soon as it has
+ * saved the snapshot.
  *
- * It then executes that entry again. Only a service without a table of duplicates or versions shows that.
+ * If the snapshot wrongly includes that entry, the restarted server executes it twice. That shows only in a service
+ * without a table of duplicates or versions.
  */
 import { afterSnapshot } from "../../engine/faults/crash-plans";
 import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type StoryContext } from "../kit";

@@ -1,4 +1,7 @@
-/** Checks the longest term and the longest backlog that the READMEs promise. */
+/**
+ * A story (a scripted sequence of faults) that checks the upper limits in the labs' READMEs: the most commands in one
+ * term, and the most that a follower may miss.
+ */
 import { goal, HEARTBEAT_MS, type NodeId, type StoryContext, type Story } from "../kit";
 
 /** The number of commands or operations in one term. */

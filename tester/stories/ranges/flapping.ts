@@ -1,4 +1,7 @@
-/** Checks that short outages of one follower leave nothing behind, such as a slot in a window of requests. */
+/**
+ * A story (a scripted sequence of faults) that checks that many short outages of one follower leak nothing, such as a
+ * slot in a window of requests.
+ */
 import { EVENLY, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";
 
 const OUTAGES = 48;

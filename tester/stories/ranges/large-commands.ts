@@ -1,4 +1,7 @@
-/** Checks that the largest commands get through among small ones, and so do the snapshots that hold them. */
+/**
+ * A story (a scripted sequence of faults) that checks that the largest commands get through among small ones, and so do
+ * the snapshots that hold them.
+ */
 import { compact } from "../log-steps";
 import { ELECTION_MS, goal, type NodeId, type StoryContext, type Story } from "../kit";
 

@@ -1,6 +1,6 @@
 /**
- * Checks that a service tells many clerks apart. One misses its reply, and retries after all the others have been
- * served.
+ * A story (a scripted sequence of faults) that checks that a service tells many clerks (clients) apart. One misses its
+ * reply, and retries after all the others have been served.
  */
 import { Operations } from "../operations";
 import { goal, HEARTBEAT_MS, type Story } from "../kit";

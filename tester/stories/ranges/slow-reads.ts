@@ -1,6 +1,6 @@
 /**
- * Checks that a read waits until its index is applied. A new leader's service lacks a write that the old leader
- * acknowledged.
+ * A story (a scripted sequence of faults) that checks that a read waits until its index is applied. A new leader's
+ * service lacks a write that the old leader acknowledged.
  */
 import type { RunView } from "../../laws/goals/run-view";
 import { SLOW_MS } from "../outages/slow-service";

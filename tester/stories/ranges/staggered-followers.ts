@@ -1,6 +1,6 @@
 /**
- * Checks how the leader of a large cluster counts: its followers get the same entries at different times, in a random
- * order.
+ * A story (a scripted sequence of faults) that checks how the leader of a large cluster counts acknowledgments: its
+ * followers get the same entries at different times, in a random order.
  */
 import { lateIn } from "../deliveries";
 import { goal, ROUND_TRIP_MS, type Story } from "../kit";

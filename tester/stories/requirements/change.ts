@@ -1,4 +1,7 @@
-/** Requires a healthy cluster to accept a safe change of voters, whatever became of the earlier ones. */
+/**
+ * A check within a walk (a run with random faults). It requires a healthy cluster to accept a safe change of voters,
+ * whatever became of the earlier ones.
+ */
 import { CHANGE_WITHIN_MS } from "../../engine/cluster/bounds";
 import { Demands } from "../../engine/cluster/demands";
 import { regroup } from "../../engine/faults/regroup";
@@ -49,7 +52,8 @@ export async function demandChange(context: StoryContext): Promise<boolean> {
   const { cluster, servers, voters, past } = context;
   const demands = new Demands(cluster);
   const terms = servers.map((id) => cluster.server(id).term);
-  // This decides any open change. If one leader does it all, that leader has committed an entry of its term.
+  // Agreeing on a command decides any open change. If the leader keeps its term throughout, it has then committed an
+  // entry of that term.
   await demands.agree(past.label);
   const members = mustProgress(cluster, servers) ?? [];
   const leader = cluster.claimant(voters.committed.votersAmong(members));

@@ -1,6 +1,7 @@
 /**
- * What an idle majority owes: one term, no election, and heartbeats. Each demand takes a short look first, and ends if
- * all is well. Otherwise, the servers get all the time that they may need to recover, and only a second look counts.
+ * What a walk (a run with random faults) requires of an idle, healthy majority: one term, no election, and heartbeats.
+ * Each demand takes a short look first, and ends if all is well. Otherwise, the servers get all the time that they may
+ * need to recover, and only a second look counts.
  */
 import { BACK_OFF_MAX_MS, ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../engine/cluster/bounds";
 import { Demands } from "../../engine/cluster/demands";

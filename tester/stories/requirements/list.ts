@@ -1,10 +1,10 @@
 /**
- * What the READMEs and docs/students/limits.md require of a healthy majority, whatever faults came before. The laws
- * check safety in every run, so it isn't listed here.
+ * What the READMEs and docs/students/limits.md require of a healthy majority, whatever faults came before. Walks (runs
+ * with random faults) check these requirements. The laws check safety in every run, so it isn't listed here.
  *
- * A built-in lab part names those beyond progress in `requires`. The parts with a service leave calm and heartbeats to
- * Lab 2. Bounds on speed, a busy cluster's traffic and a snapshot's size depend on the workload, so only their tests
- * check them.
+ * A built-in lab part names those beyond progress in `requires`. The parts with a service leave `calm` (no needless
+ * election) and `heartbeats` to Lab 2. Bounds on speed, a busy cluster's traffic and a snapshot's size depend on the
+ * workload, so only their tests check them.
  */
 import { Demands } from "../../engine/cluster/demands";
 import { demandOldWork } from "../checks/silence";
@@ -79,7 +79,7 @@ export const REQUIREMENTS: Readonly<Record<RequirementName, Requirement>> = {
   },
 };
 
-/** Demands a requirement if the servers owe it now, and returns whether it was checked. */
+/** Checks a requirement if it applies to the servers at this point, and returns whether it was checked. */
 export async function demand(name: RequirementName, context: StoryContext): Promise<boolean> {
   const isOwed = mustProgress(context.cluster, context.servers) !== undefined && REQUIREMENTS[name].applies(context);
   return isOwed && (await REQUIREMENTS[name].demand(context)) !== false;

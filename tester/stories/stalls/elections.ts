@@ -1,4 +1,7 @@
-/** The stories that stall threads during an election, and then cause what their stalls wait for. */
+/**
+ * Stories (scripted sequences of faults) that look for races in elections. Each stalls (delays) some of a server's
+ * threads during an election, and then causes the event that ends those stalls, such as a new term.
+ */
 import { isUnsolicited } from "../../engine/faults/steering";
 import {
   ELECTION_MS,

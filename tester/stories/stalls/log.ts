@@ -1,5 +1,6 @@
 /**
- * The stories that stall threads while they handle a command, and then cause what their stalls wait for.
+ * Stories (scripted sequences of faults) that look for races in replication. Each stalls (delays) some of a server's
+ * threads while they handle a command, and then causes the event that ends those stalls, such as a later commit.
  */
 import {
   HEARTBEAT_MS,

@@ -1,6 +1,6 @@
 /**
- * Stalls on a server without replicas. A write and a read are stalled in each segment, while the same write overtakes
- * them.
+ * Looks for races in a service that has one server and no Raft. A write and a read are stalled (delayed) in each
+ * segment of code between two scheduling points, while another clerk's identical write overtakes them.
  */
 import type { ContinuationAudit } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
@@ -15,7 +15,7 @@ export function raceAfter(events: readonly TraceEvent[]): ContinuationAudit {
 export async function stallLoneServer(context: StoryContext, race: Race): Promise<void> {
   const { cluster, stallInjector } = context;
   await context.endFaults();
-  // The test's own requests must not use up the segments.
+  // Let the test's own requests finish. Otherwise they would get the stalls, and their segments would count as tried.
   await cluster.sleep(OPERATION_MS);
   const clerks = [await cluster.clerk(), await cluster.clerk(), await cluster.clerk()];
   const [writer, reader, rival] = clerks;

@@ -1,6 +1,6 @@
 /**
- * The stories that stall a service's threads at moments that ordinary traffic doesn't reach. Each plays rounds until it
- * has tried every segment that it passes there.
+ * Stories (scripted sequences of faults) that stall (delay) a service's threads at moments that ordinary traffic
+ * doesn't reach. Each plays rounds until it has stalled every segment of code that the threads pass there.
  */
 import { THREAD } from "../../engine/trace/stalls";
 import { demandServiceOf, WAYS_TO_LEAVE } from "../clients/waiters-leave";

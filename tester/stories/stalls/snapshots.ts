@@ -1,4 +1,7 @@
-/** The stories that stall threads around a snapshot, and then cause what their stalls wait for. */
+/**
+ * Stories (scripted sequences of faults) that look for races around snapshots. Each stalls (delays) some of a server's
+ * threads, and then causes the event that ends those stalls, such as a newer snapshot.
+ */
 import { leaveBehind, stretch } from "../log-steps";
 import {
   HEARTBEAT_MS,

@@ -1,6 +1,6 @@
 /**
- * Checks that a delayed thread does no harm. Each round plays a story that stalls some threads, and
- * releases them.
+ * Checks that a stall, a delay of one thread, does no harm. Each round plays a story (a scripted sequence of faults)
+ * that stalls some threads, releases them, and demands that their work finishes.
  */
 import { THREAD } from "../../engine/trace/stalls";
 import { playStory, type Story } from "../story";

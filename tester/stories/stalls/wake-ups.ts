@@ -1,4 +1,7 @@
-/** Checks for lost wake-ups after all stalls have ended: pending work must finish without a new command. */
+/**
+ * Checks for lost wake-ups after all stalls (delays of single threads) have ended: pending work must finish without a
+ * new command.
+ */
 import { CLERK_STUCK_MS } from "../../engine/cluster/bounds";
 import { Demands } from "../../engine/cluster/demands";
 import { methodName, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
@@ -9,7 +12,7 @@ import { mustProgress } from "../workload";
 /** A handler may recover from a lost wake-up with its own timeout. This allows for a very long one. */
 const HANDLER_WITHIN_MS = 30_000;
 
-/** @param begunAt the number of the round's first event */
+/** @param firstEventNumber the number of the round's first event */
 export async function demandWakeUps(context: StoryContext, begunAt: number): Promise<void> {
   const { cluster, servers, workload } = context;
   if (mustProgress(cluster, servers) === undefined) return;

@@ -1,8 +1,9 @@
 /**
- * The clerks and the other clients of a listed run.
+ * The clerks and the other clients of a run that plays an explicit list of steps, such as a counterexample.
  *
- * An operation of a lock or a controller may be valid only after others. It names them, and is skipped unless they have
- * returned. Only the types of its arguments are checked, so a handwritten list must have valid ones.
+ * An operation of a lock or a shard controller may be valid only after others. Its step names them in `after`, and is
+ * skipped unless they have returned. Only the types of its arguments are checked, so a handwritten list must have valid
+ * ones.
  */
 import { acceptsArguments, type Clerk } from "../../engine/cluster/clerk";
 import type { ClusterEngine } from "../../engine/cluster/cluster";

@@ -1,4 +1,7 @@
-/** The end of a list that shows a lack of progress: a healthy majority, and its whole time limit. */
+/**
+ * The last step of a counterexample that shows a lack of progress. It makes a majority healthy, and gives it the whole
+ * time limit to meet a demand.
+ */
 import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import { regroup } from "../../engine/faults/regroup";
 import type { NodeId } from "../../engine/trace/event";
@@ -54,7 +57,7 @@ async function resume(context: StoryContext, members: readonly NodeId[]): Promis
   await Promise.all(members.filter((id) => cluster.server(id).paused).map((id) => context.wakeBy(id, leader)));
 }
 
-/** Makes the check's demand. Returns false if the servers don't owe it. */
+/** Makes the check's demand. Returns false if it doesn't apply to the servers in their present state. */
 export async function demandOf(context: StoryContext, check: Check, rules: StepRules): Promise<boolean> {
   const { cluster } = context;
   const slowUs = Math.max(0, ...cluster.servers.map((id) => cluster.server(id).slowUntilUs - cluster.nowUs));

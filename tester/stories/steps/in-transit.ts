@@ -1,4 +1,7 @@
-/** Keeps every message of a listed run until a step delivers it. It reads no message's text. */
+/**
+ * In a run that plays an explicit list of steps, such as a counterexample, holds every message until a step delivers
+ * it. It reads no message's text.
+ */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { Calls } from "../../engine/net/calls";
 import type { Message } from "../../engine/net/message";

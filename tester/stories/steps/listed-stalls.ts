@@ -1,4 +1,4 @@
-/** Holds the threads that a list of steps names. */
+/** Stalls (delays) the threads that a list of steps, such as a counterexample, names. */
 import type { Stalls } from "../../engine/cluster/stalls";
 import type { CodeSegment } from "../../engine/runtime/mailbox";
 import type { NodeId } from "../../engine/trace/event";

@@ -1,4 +1,7 @@
-/** Notes how the steps of a list applied in one run, and ends a candidate of the shrinker early. */
+/**
+ * Records which steps of a list, such as a counterexample, applied in one run. If the list is only a candidate that the
+ * shrinker is trying, it also ends a hopeless run early.
+ */
 import type { Cluster } from "../../engine/cluster/verbs";
 import { keepSteps, type Step, type StepList, type TimerStep } from "../../engine/trace/steps";
 import { sumBy } from "../../base/sum";
@@ -9,7 +12,7 @@ export interface Candidate {
   stuckAfterMs?: number | undefined;
 }
 
-/** A candidate whose timers have run in vain for this long has left the run that it was made from. */
+/** A candidate whose timers have run without effect for this long has diverged from the run that it was made from. */
 const WASTED_MAX_MS = 12_000;
 
 export class Playback {

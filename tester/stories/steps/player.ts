@@ -1,4 +1,8 @@
-/** Plays a list of steps. Whatever the list says, the run is one that the lab part allows. */
+/**
+ * Plays an explicit list of steps, such as a counterexample. Each step is one action, such as delivering a message,
+ * firing a timer or crashing a server. A step that doesn't apply is skipped, so whatever the list says, the run is one
+ * that the lab part allows.
+ */
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { Host } from "../../engine/cluster/host";
 import { afterVisibleEffects } from "../../engine/faults/crash-plans";

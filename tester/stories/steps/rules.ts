@@ -1,6 +1,9 @@
 import type { TestTraits } from "../test-traits";
 
-/** What the steps of a list may do in a test. It is never more than the lab part's own runs do. */
+/**
+ * What the steps of a list, such as a counterexample, may do in a test. It is never more than the lab part's own runs
+ * do.
+ */
 export interface StepRules extends TestTraits {
   mayStart: boolean;
   mayPause: boolean;

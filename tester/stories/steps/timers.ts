@@ -1,6 +1,7 @@
 /**
- * Decides when the servers' timers run in a listed run. A server is paused when a timer comes due out of turn. As after
- * any pause, it then reads the messages that were waiting, and its overdue timers fire before any later one arrives.
+ * Decides when the servers' timers fire in a run that plays an explicit list of steps, such as a counterexample. A
+ * server is paused when one of its timers comes due and no step has asked for it. As after any pause, it later reads
+ * the messages that were waiting, and its overdue timers fire before any further message arrives.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { ClusterEngine } from "../../engine/cluster/cluster";

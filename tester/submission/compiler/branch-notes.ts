@@ -72,7 +72,7 @@ export class BranchNotes {
   /** Indexed by branch number. An outer branch comes before the branches inside it. */
   readonly branches: Branch[] = [];
   readonly insertions: Insertion[] = [];
-  /** The number of the branch that holds each node. */
+  /** For each syntax node, the number of the branch that contains it. */
   readonly holders = new Map<Node, number | undefined>();
   /**
    * The number of `return`, `throw`, `break`, `continue`, `await` and `yield` nodes seen so far in the current

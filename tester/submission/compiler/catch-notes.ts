@@ -1,6 +1,7 @@
 /**
- * Shows the kit each error that a `try` statement could swallow. A frozen context must know of a failed write to a
- * built-in, even if the submission catches the error (inside/freeze.ts).
+ * Instruments a compiled submission to report each error that a `try` statement could swallow. When servers share a
+ * frozen JavaScript context, the kit must know of a failed write to a built-in, even if the submission catches the
+ * error (inside/freeze.ts).
  */
 import type { Node, TryStatement } from "acorn";
 import { childrenOf, type Insertion } from "./insertions";

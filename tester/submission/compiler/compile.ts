@@ -57,8 +57,8 @@ const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{val
 
 /**
  * Wraps the bundled modules in a script that calls the realm's loader. It passes a function that runs the modules and
- * returns their exports, the classes they must export, a setter for the step count, and whether they are stateless. The
- * script is strict, as modules are.
+ * returns their exports, the classes they must export, a setter for the number of counted operations (loop iterations
+ * and calls), and whether the modules are stateless. The script is strict, as modules are.
  */
 function scriptOf(
   modules: Mapped,
@@ -79,7 +79,7 @@ function scriptOf(
   return { ...wrapped(counted), inspected: wrapped(probed), branches, probes };
 }
 
-/** Like {@link scriptOf}, but without counts and probes, so that a debugger stops only in the student's own code. */
+/** Like {@link buildScript}, but without counts and probes, so that a debugger stops only in the student's own code. */
 function uncountedScriptOf(
   { script: modules, map }: Mapped,
   replica: ReplicaClass,

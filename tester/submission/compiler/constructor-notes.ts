@@ -1,6 +1,6 @@
 /**
- * Shows the kit each constructor's fourth argument. A service constructs its replica itself, and that is how the kit
- * learns which ApplyChannel the replica got (inside/channels.ts).
+ * Instruments a compiled submission to report each constructor's fourth argument. A service constructs its replica
+ * itself, and that is how the kit learns which ApplyChannel the replica got (inside/channels.ts).
  *
  * A program may have other channels, so the replica's fields or the order of messages would give only a guess.
  */

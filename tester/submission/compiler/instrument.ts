@@ -1,6 +1,6 @@
 /**
- * Instruments a compiled script to count its steps and record its branches. A second copy, for inspected runs, also has
- * probes.
+ * Instruments a compiled script to count its loop iterations and calls, so that an endless loop can be stopped, and to
+ * record its branches. A second copy, for inspected runs, also has probes, which report the values that the code reads.
  */
 import { parse } from "acorn";
 import type { Branch, Probe } from "../../engine/runtime/program";
@@ -18,7 +18,8 @@ interface Instrumented {
   counted: Mapped;
   probed: Mapped;
   /**
-   * The name of the step counter. It is the prefix of all other inserted names, and appears nowhere in the submission.
+   * The name of the counter of loop iterations and calls. It is the prefix of all other inserted names, and appears
+   * nowhere in the submission.
    */
   name: string;
   /** Whether the modules hold no state. */

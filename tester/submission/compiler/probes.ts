@@ -43,7 +43,7 @@ export class Probes {
   /**
    * @param tree must be parsed with locations
    * @param files the files to instrument
-   * @param holders the number of the branch that holds each node
+   * @param holders for each syntax node, the number of the branch that contains it
    */
   constructor(
     tree: Node,
@@ -60,7 +60,8 @@ export class Probes {
     if (isExportList(node) || node.type.endsWith("Pattern") || node.type === "MetaProperty") return;
     if (node.type === "ObjectExpression") this.noteCopy(node);
     if (node.type === "Property" && node.shorthand) return isInQuote ? undefined : this.readShorthand(node.key);
-    // V8 quotes neither a function's body, nor a call's arguments, nor the operand of an `await`.
+    // No probe may go into code that V8 quotes in an error message, since the message would change. V8 quotes neither a
+    // function's body, nor a call's arguments, nor the operand of an `await`.
     const startsAfresh = node.type.includes("Function") || node.type === "AwaitExpression";
     for (const [field, child] of childrenOf(node) as [string, AnyNode][]) {
       const isInner = !startsAfresh && field !== "arguments" && (isInQuote || isQuoted(node, field));

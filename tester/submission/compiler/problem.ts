@@ -14,7 +14,8 @@ export interface NotCompiled {
   ok: false;
   problems: Problem[];
   /**
-   * Set if some problems are in esbuild's words, which are less clear than the type checker's. It lists all the others.
+   * Set if some problems have esbuild's own wording, which is less clear than the type checker's. It lists all the
+   * other problems.
    */
   withoutEsbuilds?: Problem[];
 }

@@ -1,11 +1,12 @@
 /**
- * Recognizes modules that hold no state. A shared context runs them once and freezes their values, so that all boots
- * use the same classes, and V8 optimizes those only once. Any other modules run again in each boot.
+ * Recognizes a submission whose modules hold no state. When servers share one JavaScript context, it runs such modules
+ * once and freezes their values, so that all boots use the same classes, and V8 optimizes those only once. Any other
+ * modules run again in each boot.
  *
  * Isolation needs two facts: top-level.ts accepts the top level, and no code assigns to a top-level variable.
  *
  * Speed needs a third: the program doesn't write to the frozen values. This file looks for the usual ways to do that.
- * If it misses one, the write fails like a write to a built-in, and the program gets fresh realms.
+ * If it misses one, the write fails like a write to a built-in, and each server gets a fresh context.
  */
 import type { AnyNode, MemberExpression, Program } from "acorn";
 import { NODE_BUNDLE } from "../../engine/runtime/node-modules/names";

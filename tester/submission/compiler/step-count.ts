@@ -1,7 +1,8 @@
 /**
- * Counts the steps of a compiled script. Each loop iteration and each function call is one step. The counter is a
- * variable whose name appears nowhere in the submission. inside/steps.ts resets it before each event, and is notified
- * of each step past the limit.
+ * Instruments a compiled script to count its operations, so that an endless loop can be stopped. Each loop iteration
+ * and each function call is one counted operation, which the code here calls a step. The counter is a variable whose
+ * name appears nowhere in the submission. inside/steps.ts resets it before each event, and is notified of each
+ * operation past the limit.
  *
  * A runaway program must get the same verdict on every machine, and a timeout would be slow and depend on where a
  * debugger happens to look. Counting costs about 1 % of the CPU time in Lab 2. The parent's watchdog is only for what
@@ -73,7 +74,9 @@ class StepCounter {
   }
 }
 
-/** Returns the insertions that count steps in the variable `name`. Past the limit, the script calls `${name}Over`. */
+/**
+ * Returns the insertions that count operations in the variable `name`. Past the limit, the script calls `${name}Over`.
+ */
 export function stepCounts(tree: Node, script: string, name: string): Insertion[] {
   const counter = new StepCounter(script, name);
   counter.visit(tree);

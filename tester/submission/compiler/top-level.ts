@@ -1,6 +1,7 @@
 /**
- * Reads the top level of a submission's bundled modules. It accepts only declarations that run none of the submission's
- * code, and whose values `Object.freeze` makes immutable. Isolation between servers depends on both.
+ * Checks whether the top level of a submission's bundled modules can be run once and shared by all servers. It accepts
+ * only declarations that run none of the submission's code, and whose values `Object.freeze` makes immutable. Isolation
+ * between servers depends on both.
  *
  * The accepted declarations are primitives, flat tables, enums, functions, and classes without private names or static
  * fields.

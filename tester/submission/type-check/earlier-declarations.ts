@@ -1,6 +1,6 @@
 /**
- * Keeps programs compiling that were written for an earlier version. A program with type errors is checked again with
- * that version's declarations, and without the ambient files that it doesn't refer to.
+ * Keeps programs compiling that were written for an earlier version of the kit. A program with type errors is checked
+ * again with that version's declarations, and without the ambient files that it doesn't refer to.
  */
 import type ts from "typescript";
 import { isAmbient } from "../ambient";

@@ -89,7 +89,10 @@ export function noSuchMethod(name: string, known: readonly string[]): string {
   return `calls "${name}", but class ${owner} has no public method ${method}${didYouMean(method, methods)}`;
 }
 
-/** Another function may take only some of the RPC names, or strings that merely look like them. */
+/**
+ * Rewords only errors in a `.call(…)`. Another function may take only some of the RPC names, or strings that merely
+ * look like them.
+ */
 function aboutCall(words: string, before: string): string | undefined {
   if (!/\.call(<[^()]*>)?\(\s*$/.test(before)) return undefined;
   const [, name, types = ""] = METHOD.exec(words) ?? [];

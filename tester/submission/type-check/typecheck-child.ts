@@ -1,7 +1,7 @@
 /**
  * `node typecheck-child.js kept|fresh ROLE PROTOCOL CHECKSUM DIR` prints one line of JSON: the result of the type
- * check, or how the submission's files have changed. With `self-test` as the role, it processes a fixed line of code to
- * check that the machine works.
+ * check, or how the submission's files have changed. `kept` uses the cache of results, and `fresh` doesn't. With
+ * `self-test` as the role, it processes a fixed line of code to check that the machine works.
  *
  * `node typecheck-child.js serve` reads one request per line, and prints one such result for each.
  */

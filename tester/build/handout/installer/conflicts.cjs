@@ -1,4 +1,7 @@
-/** Settles the conflicts between a student's files and a release, and never overwrites what she wrote. */
+/**
+ * Resolves the git conflicts that arise when a student merges a new release of the handout. It never overwrites what
+ * the student wrote.
+ */
 const { createHash } = require("node:crypto");
 const { existsSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
@@ -60,7 +63,7 @@ function writeBeside(path, bytes) {
   return beside;
 }
 
-/** @param {string} path @param {(text: string) => void} say @returns {boolean} whether the file is now settled */
+/** @param {string} path @param {(text: string) => void} say @returns {boolean} whether the conflict is resolved */
 function settle(path, say) {
   const versions = [1, 2, 3].map((stage) => gitBytes("show", `:${stage}:${path}`));
   const [, ours, theirs] = versions;

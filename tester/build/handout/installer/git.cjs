@@ -1,4 +1,4 @@
-/** Runs git in the handout. */
+/** Runs git in the student's repository (the handout), for the script that merges the course's updates. */
 const { spawnSync } = require("node:child_process");
 const { join } = require("node:path");
 

@@ -1,4 +1,7 @@
-/** Installs what a handout lacks: its packages, the link to this folder, and the tester. `make packages` runs it. */
+/**
+ * Installs whatever is missing in a student's copy of the handout: its npm packages, npm's link to this folder, and the
+ * unpacked tester. `make packages` runs it.
+ */
 const { existsSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");
 // A handout has a copy of tester/build/packages.cjs in this folder.
@@ -7,7 +10,7 @@ const unpack = require("./unpack.cjs");
 
 const HANDOUT = join(__dirname, "..", "..");
 
-/** Unlike `npm ci`, this also repairs a package.json or a lock file that was kept from an earlier release. */
+/** Unlike `npm ci`, this also repairs a package.json or a lock file that is left over from an earlier release. */
 const REPAIR = "install ./tester/package";
 
 /** @param {string} folder @returns {{ version: string; dependencies: Record<string, string> }} */

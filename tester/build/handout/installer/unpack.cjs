@@ -1,8 +1,9 @@
 /**
- * Unpacks the handout's tarball into this folder, unless that tester is here already.
+ * Unpacks the tester's tarball, which comes with a student's handout, into this folder, unless that tester is here
+ * already.
  *
  * npm links to this folder, and doesn't install the tarball itself. So the tarball's checksum is in no lock file, and
- * npm's cache can't supply an older tester. Every command, jest and npm's hooks start with this step.
+ * npm's cache can't supply an older tester. Every command, jest and npm's hooks run this first.
  */
 const { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } = require("node:fs");
 const { dirname, join } = require("node:path");

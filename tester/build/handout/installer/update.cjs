@@ -19,7 +19,7 @@ const SUMS = "SHA256SUMS";
 
 const NAME_THE_COURSE = "name the course's repository once:\n  make update FROM=URL";
 
-/** The folders of her own work. */
+/** The folders that hold the student's own work. */
 const OWN_FOLDERS = ["starter", "my-tests"];
 
 /** @returns {string} the current branch @throws {Stop} if git can't merge here */
@@ -76,7 +76,11 @@ function ensureIdentity() {
     Object.assign(process.env, { [`GIT_${role}_NAME`]: "student", [`GIT_${role}_EMAIL`]: "student@localhost" });
 }
 
-/** Commits her changes, her new code, and other new files that the course has too. @param {string} course */
+/**
+ * Commits the student's changes and new code, and other new files that the course has too.
+ *
+ * @param {string} course
+ */
 function commitWork(course) {
   const shared = gitPaths("ls-tree", "-r", "--name-only", course).filter((path) => existsSync(join(HANDOUT, path)));
   const tracked = new Set(gitPaths("ls-files"));
@@ -104,8 +108,9 @@ function merge(course) {
 }
 
 /**
- * @param {string} source a URL @param {string} course @param {string | undefined} origin the release that her
- *   repository was copied from, if it is a copy
+ * @param {string} source a URL
+ * @param {string} course the course's latest commit
+ * @param {string | undefined} origin the release that the student's repository was copied from, if it is a copy
  */
 function mergeRelease(source, course, origin) {
   ensureIdentity();

@@ -1,4 +1,7 @@
-/** `raftlab grade-one`. It loads none of the code that takes in a class. */
+/**
+ * `raftlab grade-one`: grades one submission and writes the results in a grading platform's format. It loads none of
+ * the code that handles a whole class.
+ */
 import { formatFrom, type ChoiceTexts } from "../../../grade/options";
 import { gradeOne } from "../../../grade/commands/grade-one";
 import { totalInWords } from "../../../grade/sheet";

@@ -11,7 +11,7 @@ const RENAMED = [
   ["--canvas-student <column>", "--gradebook-student"],
 ] as const;
 
-/** `--pages-for` used to decide whether `students/` shows hidden seeds. Now any value keeps them out of `students/`. */
+/** Accepts the deprecated `--pages-for`. With any value, hidden seeds stay out of `students/`. */
 function addPagesFor(command: Command): void {
   const option = new Option("--pages-for <whom>").choices(["instructor", "students"]).conflicts("showHiddenRuns");
   command.addOption(option.hideHelp()).hook("preAction", () => {

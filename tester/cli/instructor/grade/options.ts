@@ -61,7 +61,9 @@ export function valuesFrom<T extends ChoiceTexts>(asked: T): Omit<T, ChoiceName>
   return withValues({ ...asked, timeZone: asked.timeZone === undefined ? undefined : timeZoneFrom(asked.timeZone) });
 }
 
-/** Like {@link valuesFrom}, for a command without a graded folder: the course's settings give the other rules. */
+/**
+ * Like {@link parseOptionValues}, for a command without a graded folder: the course's settings give the other rules.
+ */
 export function rulesFrom<T extends ChoiceTexts>(asked: T): Omit<T, ChoiceName> & Choices & Defaults {
   const options = valuesFrom(asked);
   return withSettings(options, zoneNamed(options.timeZone));

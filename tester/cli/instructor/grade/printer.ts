@@ -34,6 +34,7 @@ export function fittedTo(stream: { isTTY?: boolean; columns?: number }, text: Sh
   return stream.isTTY && !mustStayWhole ? fitToWidth(text, width) : text;
 }
 
+/** Formats the result of one submission in one lab part as a line of progress. */
 export function lineOf({ submission, result, cost }: Unit): Shown {
   const { lab, status, earned, points, because = "" } = result;
   const score = isLabGraded(result) ? line`${earned} of ${points} points` : line`no grade yet`;

@@ -1,4 +1,7 @@
-/** Finds the files that were graded, by the hash in their grade. */
+/**
+ * For `--grades DIR NAME`: finds the grader's saved copy of a submission, and checks it against the hash in its grade,
+ * so that a replay uses exactly the files that were graded.
+ */
 import { basename, dirname, join, resolve } from "node:path";
 import { namesIn } from "../../../base/disk";
 import { nearest, UsageError } from "../../../base/usage-error";
@@ -17,7 +20,8 @@ interface Copy {
 }
 
 /**
- * Lists the folders with copies. A backup holds only those that changed next, and an unfinished grading sets all aside.
+ * Lists the folders that may hold a copy. A backup in `earlier/` holds only the submissions that the next grading
+ * changed, and an unfinished grading leaves all of them in `submissions.before`.
  */
 function storesAround(folder: string): string[] {
   const root = basename(dirname(resolve(folder))) === "earlier" ? join(folder, "..", "..") : folder;

@@ -1,4 +1,7 @@
-/** Compares the kit, the settings and the tools of a grading with those on this machine. */
+/**
+ * Compares the kit, the settings and the tool versions that a grading recorded with those on this machine, to warn that
+ * a replay may differ from the graded run.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { SETTINGS_FILE } from "../../../base/kit-root";
 import { shortHash } from "../../../grade/candidate/submission";

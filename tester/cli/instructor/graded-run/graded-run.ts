@@ -1,4 +1,8 @@
-/** `--grades DIR NAME`: points a command at the graded run, and first says whatever differs from the record. */
+/**
+ * Implements `--grades DIR NAME`, with which an instructor runs a student's command (such as `replay`) on a graded
+ * submission. It points the command at the graded files, and first reports anything that differs from the conditions of
+ * the grading.
+ */
 import { createRequire } from "node:module";
 import type { Command } from "commander";
 import { few } from "../../../base/text/few";
@@ -51,7 +55,7 @@ export async function useGradedRun(command: Command): Promise<void> {
   const grade = grades.find(({ submission }) => submission === name || folderName(submission) === name);
   const { impl, warning } = grade === undefined ? ungradedCopy(folder, name, grades) : gradedCopy(folder, grade);
   command.setOptionValue("impl", impl);
-  // This bundle has its own copy of the registry.
+  // Choose the scope again, because the instructors' JavaScript bundle has its own copy of the course registry.
   chooseScope(command.opts<SubmissionAsked>());
   tell([warning]);
   if (grade === undefined) return;
@@ -60,7 +64,7 @@ export async function useGradedRun(command: Command): Promise<void> {
   const labs = labsIn(tests.length > 0 ? tests : grade.labs);
   tell(await notesOnConditions(provenance, impl, labs));
   useDialect(command, provenance?.submissions.find((each) => each.name === grade.submission)?.dialect, labs);
-  // The replay of a student's counterexample may be sent to her, so it must not name the secret run behind it.
+  // The replay of a student's counterexample may be sent to the student, so it must not name the secret run behind it.
   if (!isCounterexample(grade, command.processedArgs[0])) tell(few(recordsOf(grade, tests), RECORDS_MAX));
   command.setOptionValue("compareWithGrade", comparerFor(command, grade));
 }
@@ -122,8 +126,9 @@ function comparerFor(command: Command, grade: Grade): SubmissionAsked["compareWi
 }
 
 /**
- * Returns the submission of the student with this name, id or login, or `name` unchanged if there is none. @throws
- * UsageError
+ * Returns the submission of the student with this name, id or login, or `name` unchanged if there is none.
+ *
+ * @throws UsageError
  */
 function submissionCalled(name: string, list: ClassList): string {
   const meant = list.meantBy(name);

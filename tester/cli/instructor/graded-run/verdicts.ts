@@ -1,4 +1,7 @@
-/** Says what a grade records about a test, and where new runs disagree with it. */
+/**
+ * For `--grades DIR NAME`: describes what a saved grade records about a test, and warns if the runs that the instructor
+ * has just made disagree with it.
+ */
 import { parseToken } from "../../../course/token";
 import { failedOnHiddenSeed } from "../../../grade/hidden";
 import { testsOf, type Grade, type TestGrade } from "../../../grade/result";

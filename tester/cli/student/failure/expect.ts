@@ -1,3 +1,7 @@
+/**
+ * Implements `raftlab replay --expect`, which checks that a replay has the same kit, submission, trace and Node version
+ * as an earlier run.
+ */
 import { existsSync } from "node:fs";
 import { parsedJson } from "../../../base/text/json";
 import { parseStored } from "../../../base/text/stored";

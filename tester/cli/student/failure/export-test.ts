@@ -1,4 +1,6 @@
-/** Runs `raftlab export TOKEN --to test`. */
+/**
+ * Runs `raftlab export TOKEN --to test`, which turns a failed run into a test file for the student's my-tests/ folder.
+ */
 import { existsSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { unlessRefused } from "../../../base/machine-error";
@@ -48,7 +50,10 @@ export async function exportTest(token: string, options: SubmissionAsked & { out
   return EXIT.pass;
 }
 
-/** A list is exported as it is, even if it passes by now. Any other run is shrunk first. */
+/**
+ * Returns a run that plays a counterexample's list of steps. A run that already has such a list is used as it is, even
+ * if it passes. Any other run is shrunk first.
+ */
 async function listedRun(name: RunName, run: Runner["run"]): Promise<RunReply> {
   const signal = interruptSignal(FINISH_MS);
   if (stepListIn(name.edits) !== undefined) return run({ ...name, trace: "always" });

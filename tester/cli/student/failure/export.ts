@@ -1,3 +1,6 @@
+/**
+ * `raftlab export`: reruns a run and writes it as a Perfetto trace, JSON lines, a text log, an animated SVG or a test.
+ */
 import { EXIT, type RunOutcome } from "../../../run/outcome";
 import { exitCodeOf } from "../../../run/verdict";
 import type { SuiteResult } from "../../../run/result";

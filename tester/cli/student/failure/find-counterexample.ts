@@ -1,4 +1,7 @@
-/** Searches for a counterexample on behalf of `shrink` and `export`. */
+/**
+ * Searches for a counterexample, a short list of steps that fails in the same way as a given run, on behalf of `shrink`
+ * and `export`. It shows a progress bar, and can explain why none was found.
+ */
 import { cpuMs } from "../../../base/platform/cpu-clock";
 import { line, type Shown } from "../../../base/text/shown";
 import type { RunName } from "../../../course/run-name";

@@ -1,4 +1,7 @@
-/** The messages of `raftlab fixed`, which compares the code before and after an edit. */
+/**
+ * The messages of `raftlab fixed`, which compares the code before and after the student edited it, to say whether a
+ * failure is really fixed or only masked.
+ */
 import { counted } from "../../../base/text/counted";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
 import { stepListIn } from "../../../engine/trace/edit";

@@ -1,3 +1,7 @@
+/**
+ * `raftlab fixed`: checks whether the student's change to the code really fixed a failure, or only masked it. It
+ * compares the saved program that failed with the current one, and runs the lab part's tests on fresh seeds.
+ */
 import { checkEdit, type FixPlan } from "../../../search/fixed/with-programs";
 import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
 import type { Program } from "../../../engine/runtime/program";
@@ -24,7 +28,7 @@ interface FixedOptions extends FailureAsked {
   json?: string;
 }
 
-/** Runs `raftlab fixed [TOKEN]`, which checks whether an edit fixed the failure. Returns the exit code. */
+/** Runs `raftlab fixed [TOKEN]`, and returns the exit code. */
 export async function fixed(text: string | undefined, options: FixedOptions): Promise<number> {
   const failure = chooseFailure(text, options.impl);
   const { run, scenario } = chooseRun(failure.token);

@@ -1,4 +1,7 @@
-/** Maps each rule to the Figure 2 fields that it concerns. */
+/**
+ * Maps each Raft rule to the fields of the paper's Figure 2 that it concerns, so that `raftlab hint` can tell a student
+ * which fields to look at.
+ */
 import type { Broken, Subcase } from "../../../explain/diagnosis";
 import { RULES, type RuleName } from "../../../explain/raft/rule";
 

@@ -53,11 +53,13 @@ export function hasHint(result: HintInputs): boolean {
 function* eachHint(result: HintInputs): Generator<Shown[]> {
   const { runReport, trace } = result;
   if (runReport?.diagnosis === undefined || trace === undefined) return;
-  // The screen already shows what holds the server up, and a rule's other causes would only mislead.
+  // If the report marks a line at which a server is waiting, it already shows what holds the server up, and hints about
+  // a rule's other causes would only mislead.
   if (findCode(result).site?.isWait) return;
   const { run, diagnosis, failure } = runReport;
   const { events } = traceOf(run, trace);
-  // A README's hint points to one mistake, so it needs an event that shows that mistake. A fact has many causes.
+  // A README's hint points to one specific mistake, so it needs an event that shows that mistake. A mere observation
+  // could have many causes.
   const isSupported = failure?.origin !== undefined && diagnosis.readAgain !== "";
   const question = isSupported ? readmeHint(diagnosis.broken[0].rule, protocolIn(events).name) : undefined;
   if (question !== undefined) yield [question];

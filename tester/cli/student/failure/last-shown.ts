@@ -21,14 +21,17 @@ interface ShownFailure {
 
 const FILE = `${BUILT}/cache/last-shown.json`;
 
-/** Ignores write errors, and a live run, whose token is a recording. */
+/**
+ * Saves the failure that was just shown. It ignores write errors, and skips a live run, whose token is the path of a
+ * recording.
+ */
 export function keepLastShown({ token, impl }: ShownFailure, project = projectRoot()): void {
   if (parseToken(token) === undefined) return;
   unlessRefused(() => writeWholeFile(join(project, FILE), JSON.stringify({ token, impl: resolve(impl) })));
 }
 
 /**
- * The folder's path is relative if it is inside the working directory.
+ * Returns the last failure shown. Its folder's path is relative if it is inside the working directory.
  *
  * @throws UsageError if no failure is remembered
  */

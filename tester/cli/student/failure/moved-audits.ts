@@ -1,6 +1,7 @@
 /**
- * Keeps an audit at its place when a program prints more or less. Its token counts events, and each printed line is
- * one.
+ * Keeps a failed audit reproducible after the student adds or removes print statements. An audit is an extra run that
+ * replays a passing run up to some event, and then injects faults. Its token names that event by number, and each
+ * printed line counts as an event, so the number must be adjusted.
  */
 import { line, shownLine } from "../../../base/text/shown";
 import { tokenOf } from "../../../course/token";

@@ -1,3 +1,7 @@
+/**
+ * `raftlab replay`: repeats the run that a token names, or a live cluster's recording. It prints the result, can write
+ * the run's log, trace or timeline, and can pause a debugger at an event.
+ */
 import { ofKind, parseEdits } from "../../../engine/trace/edit";
 import { traceOf } from "../../../explain/parsed-trace";
 import { withRunReport } from "../../../explain/explain";

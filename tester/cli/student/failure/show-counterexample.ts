@@ -36,7 +36,8 @@ export async function keepCounterexample(
   const smaller = { token };
   // Save it first, because a second Ctrl-C may end the command during the diagnosis.
   keepFailure(impl, { verdict: "fail", shown: searched.original.outcome, smaller }, program);
-  // A counterexample fails on any violation, so it can't stand for a warning in later commands.
+  // A counterexample fails on any violation. So if the original run only gave a warning, later commands must use that
+  // run and not the counterexample.
   const isWarning = isHarmless(searched.original.outcome);
   if (!isWarning) keepRun(impl, token);
   keepLastShown({ token: isWarning ? searched.original.outcome.token : token, impl });

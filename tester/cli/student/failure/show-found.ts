@@ -3,7 +3,10 @@ import { chooseRun } from "../../choose";
 import { printRuns } from "../../output";
 import { runAgain } from "../../rerun";
 
-/** Replays the run. So it gets its diagnosis, its code and its timeline, and it is saved for `fixed` and `hint`. */
+/**
+ * Replays the run, so that it gets its diagnosis, its code excerpt and its timeline, and is saved for `fixed` and
+ * `hint`.
+ */
 export async function showFound(token: string, impl: string): Promise<void> {
   printRuns(await runAgain(chooseRun(token), impl, "failed"));
 }

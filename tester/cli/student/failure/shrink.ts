@@ -1,3 +1,7 @@
+/**
+ * `raftlab shrink`: turns a failed run into a counterexample, a short list of steps that fails in the same way and is
+ * easier to understand.
+ */
 import { unlessRefused } from "../../../base/machine-error";
 import { line } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
@@ -36,7 +40,7 @@ function budgetSecondsOf(text: string): number {
   return seconds;
 }
 
-/** Runs `raftlab shrink TOKEN`, which turns a failure into a counterexample. Returns the exit code. */
+/** Runs `raftlab shrink TOKEN`, and returns the exit code. */
 export async function shrink(token: string, options: ShrinkOptions): Promise<number> {
   const { run: name } = chooseRepeatableRun(token);
   const impl = submissionFolder(options, name.protocol);
@@ -63,7 +67,10 @@ interface SearchSetup {
   signal: AbortSignal;
 }
 
-/** Keeps a counterexample, if it finds one. The search and the diagnosis share one build and one warm child. */
+/**
+ * Searches for a counterexample, and saves it if there is one. The search and the diagnosis share one build and one
+ * warm child process.
+ */
 export async function searchAndKeep(
   name: RunName,
   { impl, program, seconds, signal }: SearchSetup,

@@ -31,7 +31,7 @@ function read(file: string): HintsTaken {
   throw new UsageError(`${HINTS_FILE} is damaged. Restore it, or delete it if your instructor doesn't need it.`);
 }
 
-/** Counts one more hint as used for a failure that has `all` hints in total. Returns the previous count. */
+/** Counts one more hint as used for a failure that has `total` hints. Returns the previous count. */
 export function takeHint(token: string, rule: string, all: number, folder = projectRoot()): number {
   const file = join(folder, HINTS_FILE);
   const taken = read(file);

@@ -1,4 +1,7 @@
-/** Remembers how far a rehearsal has come, so that the next command can resume it. */
+/**
+ * Saves the progress of `raftlab rehearse` (repeated trials of the grader's runs on fresh seeds), so that the next
+ * command can resume it.
+ */
 import { randomBytes } from "node:crypto";
 import { join, resolve } from "node:path";
 import { projectRoot } from "../../../base/kit-root";
@@ -10,7 +13,10 @@ import { parsedJson } from "../../../base/text/json";
 import { writeWholeFile } from "../../../base/whole-file";
 import type { SeenWarning } from "../../../run/outcome";
 
-/** If a grade fails with probability p, ten pass and the next fails with p(1 - p)^10, which is at most 3.5 %. */
+/**
+ * The number of trials. If a grading fails with probability p, the chance that ten trials pass and the real grading
+ * then fails is p(1 - p)^10, which is at most 3.5 %.
+ */
 export const TRIALS = 10;
 
 export interface Rehearsal {

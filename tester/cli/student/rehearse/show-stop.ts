@@ -1,4 +1,7 @@
-/** Shows why a rehearsal has stopped. */
+/**
+ * Reports why `raftlab rehearse` stopped before all its trials had passed: a failure, an interruption, or a run without
+ * a verdict.
+ */
 import { unlessRefused } from "../../../base/machine-error";
 import { line, paragraph, type Shown } from "../../../base/text/shown";
 import { labPart } from "../../../course/registry";
@@ -52,7 +55,8 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   say(paintOfOutput().bad(heading));
   if (signal.aborted) return say(briefReplayLine(token, impl, width));
   const { result, ending } = await explainFailure(failure, setup);
-  // If the run that is explained was played alone, it can't know that.
+  // The explained run was replayed on its own, so it doesn't know that several extra runs broke the same law. Add that
+  // note from the original failure.
   if (failure.shown!.harm === "repeated" && result.shown!.harm !== "repeated")
     ending.unshift(harmNote(failure.shown!)!);
   const problems = signal.aborted ? [] : await typeWarnings(failure.lab, setup);

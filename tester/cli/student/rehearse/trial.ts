@@ -1,5 +1,6 @@
 /**
- * One trial of a rehearsal: the runs that the grader plays for a lab part under one salt.
+ * One trial of `raftlab rehearse`: the runs that the grader would make for a lab part under one salt (the secret from
+ * which seeds are derived).
  *
  * The plan comes from the grader's code, so each trial is a sample of the grade. That bounds the chance of a surprise
  * (`TRIALS` in saved-rehearsal.ts). A guided search has no such bound.
@@ -39,7 +40,10 @@ export function planTrial(lab: string, key: Buffer): LabPlan {
   return planLabs(tests, { key }, courseRules())[0];
 }
 
-/** Plays the plan until a test doesn't pass. Like a grade, it starts over if the program needs fresh realms. */
+/**
+ * Runs the plan until a test doesn't pass. Like the grader, it starts over if the program turns out to need fresh
+ * realms (isolated contexts) instead of shared ones.
+ */
 export async function playTrial(plan: LabPlan, setup: TrialSetup, mayShare = true): Promise<SuiteResult> {
   const { impl, program, jobs, children, progress = noProgress, signal } = setup;
   const runner = new Pool(program, jobs, UNCONFINED, undefined, children);

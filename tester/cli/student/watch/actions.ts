@@ -29,7 +29,10 @@ export interface Action {
   run(signal: AbortSignal): Promise<Shown | void> | Shown | void;
 }
 
-/** Returns one hint per call. It starts at the first, since after an edit the same run may fail for a new mistake. */
+/**
+ * Returns a function that gives the next hint on each call. It starts at the first hint, because after the code
+ * changes, the same run may fail for a different reason.
+ */
 function hintTexts(failure: ExplainedResult): () => Shown {
   let presses = 0;
   return () => {

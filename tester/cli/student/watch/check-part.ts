@@ -33,12 +33,12 @@ export interface CheckContext {
 /** The keys take one row below the failure. */
 const FOOTER = line``;
 
-/** Returns the tests that belong to a step. */
+/** Returns the tests that belong to a lab step (a stage in the suggested order of work). */
 export function testsOfSteps(tests: readonly ListedScenario[]): ListedScenario[] {
   return tests.filter((test) => stepOfTest(test) !== AFTER_STEPS);
 }
 
-/** Plays only the tests' own runs, which is much faster than the final check. */
+/** Makes only the tests' own runs, without extra runs (audits and walks). That is much faster than the final check. */
 export function checkOwnRuns(tests: readonly ListedScenario[], context: CheckContext): Promise<Standing> {
   const suite = suiteAskedFor(inOrderOfWork(tests), context.options);
   return check({ ...suite, edits: "", kept: [], startsWithLastFailure: false }, context);

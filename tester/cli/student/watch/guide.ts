@@ -1,4 +1,7 @@
-/** `make watch`: keeps track of a student's lab part and step, and tests them after each save. */
+/**
+ * `make watch`: guides a student through the labs. It tracks the current lab part and lab step (a stage in the
+ * suggested order of work), tests them after each save, and shows one failure at a time.
+ */
 import { line, type Shown } from "../../../base/text/shown";
 import { AFTER_STEPS } from "../../../course/order-of-work";
 import { currentScope, useScope } from "../../../course/registry";
@@ -138,7 +141,7 @@ class Guide {
     const { part } = this;
     showTesting(part.lab, this.options.impl);
     const ofSteps = testsOfSteps(part.tests);
-    // The final check starts with the kept runs, which would hide a step that has broken.
+    // The final check starts with the saved runs of earlier failures, which would hide a lab step that has broken.
     if (ofSteps.length > 0 && (this.inFinalCheck !== part || keptRunsOf(part, this.options).length > 0)) {
       const standing = await checkOwnRuns(ofSteps, context);
       if (standing.kind !== "passed") return standing;
@@ -176,7 +179,7 @@ class Guide {
     return [{ key: line`n`, label, run }];
   }
 
-  /** A rehearsal keeps its failure, so the next round shows it with the usual keys. */
+  /** A rehearsal saves its failure, so the next round shows it with the usual keys. */
   private async rehearse(signal: AbortSignal): Promise<void> {
     const scope = currentScope();
     const exitCode = await rehearseUntil(() => signal, [this.part.lab], this.options).finally(() => useScope(scope));

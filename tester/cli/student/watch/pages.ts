@@ -2,7 +2,7 @@
 import { line, type Shown } from "../../../base/text/shown";
 import { endPage, print, say, startPage, widthOfOutput } from "../../say";
 
-/** The longest line of keys. */
+/** The width of the longest line that lists the available keys. */
 const KEYS_COLUMNS = 76;
 
 /** Starts a page below a heading. The cursor takes one more row below the keys. A file has no height. */

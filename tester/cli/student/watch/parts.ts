@@ -26,7 +26,10 @@ function labsOfSubmission({ impl, protocol }: TestOptions): readonly string[] {
   return [...new Set([...defaultLabs(), ...all])].filter((lab) => isInEdition(edition, lab));
 }
 
-/** A test without points is optional, so it holds nobody up, unless the student selected only such tests. */
+/**
+ * Returns the lab parts to watch, with their tests. A test without points is optional and mustn't block progress, so it
+ * is left out unless the student selected only such tests.
+ */
 export function partsToWatch(what: readonly string[], options: TestOptions): WatchedPart[] {
   const labs = labsOfSubmission(options);
   const selected = testsAskedFor(what.length > 0 ? what : labs, options);
@@ -57,8 +60,8 @@ export function keptRunsOf(part: WatchedPart, options: TestOptions): RunName[] {
 }
 
 /**
- * Whether the part passed when it last ran, which may have been with older code. Only a counterexample is kept after it
- * passes, so any other kept run, such as a rehearsal's, still failed then.
+ * Whether the part passed when it last ran, which may have been with older code. Only a counterexample stays saved
+ * after it passes, so any other saved run, such as a rehearsal's, was still failing then.
  */
 function hasPassed(part: WatchedPart, options: TestOptions): boolean {
   return passesOf(part, options).length === part.tests.length && keptRunsOf(part, options).every(isList);

@@ -1,4 +1,4 @@
-/** Reports the entries and snapshots that Raft applies. */
+/** Checks each entry or snapshot that the submission's Raft sends on `applyCh`, and reports it to the tester. */
 import { isSafeInteger } from "./builtins";
 import { toJson } from "./json";
 import { emit } from "./outbox";

@@ -112,7 +112,7 @@ export function hide(holder: object, key: string, value: unknown): void {
 }
 
 /**
- * Awaits a value, which may or may not be a promise, and calls `fulfilled` or `rejected` with the outcome.
+ * Awaits a value, which may or may not be a promise, and calls `onFulfilled` or `onRejected` with the outcome.
  *
  * We use `await` because it reads only `constructor` or `then` of the value, which belongs to the submission anyway.
  * Calling `then` directly would also read `Symbol.species`, which the submission may have patched.

@@ -35,7 +35,7 @@ export function countCall(): void {
   busy.hasTimerSample = false;
 }
 
-/** @param known the stack that set the timer, if it was recorded */
+/** @param knownFrames the stack that set the timer, if it was recorded */
 export function countTimer(known = ""): void {
   const busy = thisSecond();
   const from = busy.hasSentMany ? TIMER_FLOOD : SAMPLE_AT;

@@ -36,7 +36,7 @@ function onNew(target: { prototype: unknown }, given: unknown): void {
   if (weakHas(node.channels, given)) node.applyChannel = given;
 }
 
-/** Settles on the channel that the replica's own constructor got. */
+/** Chooses the channel to watch, once the replica exists: the one that its own constructor received. */
 export function findChannelOf(replica: object): void {
   for (let i = 0; i < node.constructed.length; i++) {
     const { prototype, given } = node.constructed[i]!;

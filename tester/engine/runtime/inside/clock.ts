@@ -1,4 +1,7 @@
-/** The virtual clock of a realm. */
+/**
+ * The virtual clock that a submission's code sees, behind `Date.now()` and `performance.now()`. It also counts reads of
+ * the clock, to catch a loop that waits for the time to change.
+ */
 import { EPOCH_MS } from "../wire";
 import { floor } from "./builtins";
 import { exhaustSteps } from "./steps";
@@ -8,8 +11,8 @@ let nowUs = 0;
 let readings = 0;
 
 /**
- * How many clock reads make an event count as stuck. This is below the step limit, because a read is slower than a
- * step.
+ * After this many clock reads, an event counts as stuck. This is below the limit on counted operations (steps.ts),
+ * because a read is slower than such an operation.
  */
 const READINGS_MAX = 500_000;
 

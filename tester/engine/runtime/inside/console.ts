@@ -124,7 +124,10 @@ function showValue(value: unknown): string {
   return typeof value === "string" ? value : inspectValue(value, 4);
 }
 
-/** As in Node, a cycle is no error. Only the message tells it from other errors. */
+/**
+ * Formats a value for `%j`. As in Node, a cycle prints as `[Circular]`. Only the error's message distinguishes a cycle
+ * from other failures.
+ */
 function jsonText(value: unknown): string {
   try {
     return (stringify(value) as string | undefined) ?? "undefined";

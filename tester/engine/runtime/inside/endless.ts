@@ -1,4 +1,8 @@
-/** Finds the loop that an event is stuck in, after the event has exceeded its step limit. */
+/**
+ * Finds the endless loop that a submission is stuck in. The compiler makes each loop iteration and function call count
+ * as one "step" (steps.ts). Once an event exceeds the limit, this file watches a further batch of steps, and reports
+ * the outermost loop or function that is still running.
+ */
 import { charCodeAt, ErrorBuiltin, mapGet, mapSet } from "./builtins";
 import { clockReadings } from "./clock";
 import { endSteps } from "./steps";

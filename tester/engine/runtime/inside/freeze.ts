@@ -1,8 +1,9 @@
 /**
- * Makes a context immutable, so that its nodes can't leave anything in it for each other.
+ * Freezes a JavaScript context, so that many servers and clerks can share it without passing anything to each other
+ * through it. Sharing one context is much cheaper than creating one for each boot.
  *
- * A write to a built-in then fails the run, also if `try` or a promise's handler hides the error. The host repeats
- * the run in fresh realms, where the write works.
+ * A write to a built-in then fails the run, even if `try` or a promise's handler hides the error. The tester repeats
+ * such a run in separate contexts, where the write works.
  */
 import { apply, execOf, getOwnPropertyDescriptor, inherits, own, put, TypeErrorBuiltin } from "./builtins";
 import { loadInspect } from "./console";
@@ -91,7 +92,10 @@ function mayBeDueToFreezing(error: unknown): boolean {
   return typeof message === "string" && execOf(DUE_TO_FREEZING, message) !== null;
 }
 
-/** Returns an error that the submission is about to catch. */
+/**
+ * Called with each error that the submission is about to catch. Fails the run if freezing may have caused the error,
+ * and returns the error.
+ */
 export function noteCaught(error: unknown): unknown {
   if (isFrozen && mayBeDueToFreezing(error)) reportViolation(REFUSED);
   return error;

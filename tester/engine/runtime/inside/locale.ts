@@ -6,7 +6,7 @@ const ZONE = "UTC";
 
 type LocaleMethod = (this: unknown, ...args: unknown[]) => unknown;
 
-/** Wraps the method `prototype[name]`. The function `completed` fills in the arguments that a caller omits. */
+/** Wraps the method `prototype[name]`. `fillDefaults` fills in the arguments that a caller omits. */
 function installCompleted(prototype: object, name: string, completed: (args: unknown[]) => unknown[]): void {
   const members = prototype as Record<string, LocaleMethod>;
   const original = members[name]!;

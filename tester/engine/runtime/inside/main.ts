@@ -1,10 +1,11 @@
 /**
- * The kit's code inside a realm, which is the submission's side of the mailbox.
+ * The kit's code inside a realm, the isolated JavaScript context of one server or clerk. It passes the tester's events
+ * to the submission, and collects the effects (../mailbox.ts).
  *
- * It is bundled into one script that runs first in every new context and exposes a few entry points to the host. They
- * take and return only primitives, with three exceptions: a node and a rejection's reason, which the host passes back
- * without inspecting them, and an error whose stack is being formatted, which comes from V8. The host copies the
- * effects' fields out of the outbox.
+ * It is bundled into one script that runs first in every new context and exposes a few entry points to the host, the
+ * tester's side. They take and return only primitives, with three exceptions: a node and a rejection's reason, which
+ * the host passes back without inspecting them, and an error whose stack is being formatted, which comes from V8. The
+ * host copies the effects' fields out of the outbox.
  */
 import type { Boot, EventIn } from "../mailbox";
 import type { WireField } from "../wire";

@@ -1,4 +1,7 @@
-/** Collects the effects of the current event for the host. */
+/**
+ * Collects the effects of the current event (sends, saves, timers, prints and so on) inside the realm, until the tester
+ * reads them.
+ */
 import { bare, stringify } from "./builtins";
 import type { Effect } from "../mailbox";
 import { EFFECT_COUNT_MAX, EFFECTS_MAX } from "../wire";

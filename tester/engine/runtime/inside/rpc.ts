@@ -126,7 +126,9 @@ function ownerOf(name: string): string {
   return className;
 }
 
-/** Splits `Raft.x`. V8 finds a property faster if it has seen the very same string before, so the parts are kept. */
+/**
+ * Splits `Raft.x`. The parts are cached, because V8 finds a property faster if it has seen the very same string before.
+ */
 function partsOf(method: string): MethodParts {
   const dot = indexOf(method, ".");
   return (node.methodParts[method] ??= {

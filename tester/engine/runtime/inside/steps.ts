@@ -1,4 +1,8 @@
-/** The kit's side of the step counter and the branch coverage that instrument.ts adds to the submission's script. */
+/**
+ * Controls two things that instrument.ts adds to the submission's script: a counter of loop iterations and calls
+ * ("steps"), which stops endless loops, and a record of the branches that ran. The counter is a variable in that
+ * script, so this file reaches it through a setter.
+ */
 
 import { STEPS_MAX } from "../wire";
 import { node } from "./node";

@@ -43,6 +43,10 @@ export function framesOf(error: unknown): string {
   return frames;
 }
 
+/**
+ * Returns the lab part and the description of the error that an unfinished `todo` in the starter code throws, or
+ * undefined for any other error.
+ */
 function todoOf(error: unknown): { lab: string; what: string } | undefined {
   try {
     const { todo } = error as { todo?: { lab?: unknown; what?: unknown } };

@@ -14,7 +14,8 @@ declare const require: (name: "events/events.js") => { new (): Emitter; defaultM
 const emitterClass = require("events/events.js");
 
 /**
- * Passes each event to `take`, and an error or an abort to `fail`. Returns a function that removes all its listeners.
+ * Passes each event to `onEvent`, and an error or an abort to `onError`. Returns a function that removes all its
+ * listeners.
  */
 function subscribe(
   source: EventOrigin,

@@ -1,4 +1,8 @@
-/** Decides whether a program's own behavior confirms the way we read one of its fields. */
+/**
+ * Decides whether a program's own behavior confirms the way we read one of its fields. Students choose their own
+ * formats for messages and saved state, so the diagnosis has to infer them, and may be wrong: a field that looks like
+ * `lastLogIndex` may hold the log's length.
+ */
 import { groupBy } from "../../../base/group-by";
 
 /** One comparison of a value that we read with what the run shows by other means. */
@@ -17,9 +21,10 @@ export function check(situation: string, isFit: boolean): Check {
 }
 
 /**
- * A mistake is an exception to what the program normally does, or it misleads the program itself. Any other difference
- * may be a convention. So in every situation, most checks must fit, or the program must act on a wrong value. A single
- * recovery shows that we misread the field.
+ * Whether the checks confirm our reading. A difference is a student's mistake only if it is an exception to what the
+ * program normally does, or if it misleads the program itself. Any other difference may be a convention. So in every
+ * situation, most checks must fit, or the program must act on a wrong value. A single recovery shows that we misread
+ * the field.
  */
 export function isConfirmed(checks: readonly Check[]): boolean {
   return [...groupBy(checks, ({ situation }) => situation).values()].every((own) => {

@@ -1,4 +1,8 @@
-/** Hides each field whose inferred format the run doesn't confirm, so that no finding or fact can rest on it. */
+/**
+ * Gives the diagnosis access to a Raft run's parsed messages and saved states. Their formats are the student's own and
+ * have been inferred. This class hides each field whose inferred format the run doesn't confirm, so that no finding or
+ * fact can rest on a misreading.
+ */
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { RaftReply, RaftRequest } from "../message";
 import { parseRun, type ParsedRun } from "../parsing/parsed-run";

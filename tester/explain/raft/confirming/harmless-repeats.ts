@@ -1,4 +1,7 @@
-/** Tests every detector against the healthy part of a run, whichever fields it reads. */
+/**
+ * Filters out likely false findings of the Raft diagnosis. If a detector keeps firing in the healthy part of a run, it
+ * has probably misread the program's own formats.
+ */
 import { groupBy } from "../../../base/group-by";
 import { isTrigger } from "../../../engine/trace/turns";
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";

@@ -1,4 +1,7 @@
-/** Compares the indices that we read in requests with what their senders and receivers do. */
+/**
+ * Tests whether we inferred the index fields of a student's Raft requests correctly, by comparing the values that we
+ * read with what their senders and receivers do. The diagnosis ignores a field that fails these checks (check.ts).
+ */
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { endOf, type AppendRequest, type LogEnd } from "../message";
 import type { ParsedRun } from "../parsing/parsed-run";

@@ -1,4 +1,8 @@
-/** Compares the successes that we read with what leaders do next, and the saved votes with those that are cast. */
+/**
+ * Tests whether we inferred a student's `success` and `votedFor` fields correctly. It compares the successes that we
+ * read with what leaders do next, and the saved votes with those that are cast. The diagnosis ignores a field that
+ * fails these checks (check.ts).
+ */
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { VoteRequest, AppendRequest } from "../message";
@@ -40,8 +44,8 @@ function fieldsInUse(reply: string): string {
 }
 
 /**
- * A vote should be in the voter's saved state. A program may do without that, for example if it votes only as it enters
- * a term. A second vote in one term shows that it can't.
+ * A vote should be in the voter's saved state. A program may be correct without saving it, for example if it votes only
+ * as it enters a term. A second vote in one term shows that this program isn't.
  */
 export function savedVoteChecks(parsed: ParsedRun): Check[] {
   const states = new Map<NodeId, string>();

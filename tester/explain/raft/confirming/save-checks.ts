@@ -1,6 +1,7 @@
 /**
- * Compares the start of each compacted log, as we read it, with the snapshot beside it and with what a restart
- * recovers.
+ * Tests whether we inferred the format of a student's compacted log correctly. It compares the start of each saved log,
+ * as we read it, with the snapshot beside it and with what a restart recovers. The diagnosis ignores such logs if they
+ * fail these checks (check.ts).
  */
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
@@ -8,7 +9,9 @@ import type { ParsedRun } from "../parsing/parsed-run";
 import { termOfEntry, type SavedState } from "../saved-state";
 import type { Check } from "./check";
 
-/** Returns the checks, and the states that they speak for: those that a server saves from its first snapshot on. */
+/**
+ * Returns the checks, and the saved states to which they apply: those that a server saves from its first snapshot on.
+ */
 export function compactionChecks(parsed: ParsedRun): { checks: Check[]; states: Set<string> } {
   const events = parsed.evidence.isBeforeSnapshots(parsed.events.length) ? [] : parsed.events;
   const byServer = groupBy(events, (event) => ("server" in event ? event.server : undefined));
@@ -81,7 +84,8 @@ class DiskHistory {
   }
 
   /**
-   * A wrong term for the snapshot speaks against the inferred format only if the right one is elsewhere in the save.
+   * Compares one save with its snapshot. A wrong term for the snapshot counts against the inferred format only if the
+   * right term is elsewhere in the save.
    */
   private resultOf(
     { base, baseTerm, entries }: SavedState,

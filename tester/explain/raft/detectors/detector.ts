@@ -1,3 +1,8 @@
+/**
+ * The base class of the detectors, which read a Raft run's trace and report each rule that a server breaks. They see
+ * the run one turn at a time, a turn being a server's handling of one event. A `Scene` holds that turn, with what is
+ * known of the server `before` it and `now`.
+ */
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
 import type { Observer, Scene, World } from "../world";
@@ -29,9 +34,9 @@ export abstract class Detector implements Observer {
   end?(scene: Scene): void;
   close?(world: World): void;
   protected onSend?(send: EventOf<"send">, scene: Scene): void;
-  /** Called for a reply to one of Raft's requests, unless that is a probe. */
+  /** Called for a reply to one of Raft's requests, unless that is a pre-vote request. */
   protected onAnswer?(answered: Answered, scene: Scene): void;
-  /** Called for a save that can be read as `has`. The save before it is `scene.now.disk`. */
+  /** Called for a save that can be parsed, as `saved`. The save before it is `scene.now.disk`. */
   protected onSave?(save: EventOf<"save">, has: SavedState, scene: Scene): void;
   protected onState?(state: EventOf<"state">, scene: Scene): void;
   protected onApply?(apply: EventOf<"apply">, scene: Scene): void;

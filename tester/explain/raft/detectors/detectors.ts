@@ -1,3 +1,7 @@
+/**
+ * Lists the detectors of the Raft diagnosis. Each reads a run's trace, and reports the servers that break one rule or a
+ * few related ones.
+ */
 import { AppliedEntries } from "./commits/applied-entries";
 import { LeaderCommits } from "./commits/leader-commits";
 import type { Detector } from "./detector";

@@ -1,4 +1,7 @@
-/** Collects facts about why a cluster fails to elect a leader. */
+/**
+ * Collects facts about why a Raft cluster fails to elect a leader, for the failure report. A fact is an observation
+ * that names no cause, such as "No server ever asked for a vote."
+ */
 import { counted } from "../../../base/text/counted";
 import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import type { Observation, Fact } from "../../diagnosis";
@@ -72,7 +75,10 @@ export function shortTimeouts(end: Ending): Fact[] {
   return fact("short-timeouts", `All ${timeouts.length} elections began when a timer of at most ${ms(longest)} fired`);
 }
 
-/** Short timers may just poll, and `sameTimeouts` reports equal ones. */
+/**
+ * Gives the range of the election timeouts. It skips short timers, which may just poll, and equal ones, which
+ * `findSameTimeouts` reports.
+ */
 function timeoutRange(end: Ending): Fact[] {
   const timeouts = timeoutsOf(end).sort((a, b) => a - b);
   if (new Set(timeouts).size < 2 || timeouts[0] < TIMEOUT_MIN_US) return [];

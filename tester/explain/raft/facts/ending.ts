@@ -1,4 +1,7 @@
-/** A view of the end of a failed run, shared by the functions that collect facts. */
+/**
+ * A view of the end of a failed Raft run, shared by the functions that collect facts for its report. A fact is an
+ * observation from the trace that names no cause.
+ */
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";
@@ -30,6 +33,7 @@ export class Ending extends TraceIndex {
       .sort((a, b) => a.id - b.id);
   }
 
+  /** Whether an event happened in the last 2 s before the violation. */
   isLate({ atUs }: { atUs: number }): boolean {
     return atUs > this.violation.atUs - RECENT_US;
   }
@@ -41,6 +45,7 @@ export class Ending extends TraceIndex {
   }
 }
 
+/** Builds a list of one fact, so that callers can return either that or `[]`. It adds the sentence's period. */
 export function fact(
   kind: string,
   text: string,

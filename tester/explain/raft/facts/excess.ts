@@ -1,4 +1,7 @@
-/** Collects facts about exceeded limits: too many messages, or too many entries in a saved log. */
+/**
+ * Collects facts for the report on a Raft run that exceeded a limit: too many messages, or too many entries in a saved
+ * log.
+ */
 import { counted } from "../../../base/text/counted";
 import { groupBy } from "../../../base/group-by";
 import { methodName } from "../../../engine/trace/event";

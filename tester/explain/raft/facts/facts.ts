@@ -1,4 +1,7 @@
-/** Chooses which facts to collect for each law. */
+/**
+ * Chooses which facts to collect for a failed Raft run, by the law or demand that it violated. A fact is an observation
+ * from the trace that names no cause, such as "No server ever asked for a vote."
+ */
 import { brief } from "../../../engine/trace/brief";
 import { secondsOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";

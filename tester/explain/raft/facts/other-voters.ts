@@ -1,7 +1,6 @@
 /**
- * Finds a server that acts as if the voters differed from those in its own saved log.
- *
- * In Lab 6, this fact comes before the others.
+ * Finds a server that acts as if the voters differed from those in its own saved log. This applies to Lab 6, where the
+ * cluster's membership changes. The failure report lists this fact before the others.
  */
 import { listed } from "../../../base/text/shown";
 import { configurationText } from "../../../engine/trace/configurations";

@@ -1,4 +1,7 @@
-/** Counts the AppendEntries that a follower rejected, and quotes what it has saved or confirmed at prevLogIndex. */
+/**
+ * For the report on a stuck Raft run, counts the AppendEntries that a follower recently rejected, and quotes what it
+ * has saved or confirmed at prevLogIndex.
+ */
 import { fieldsOf } from "../../../engine/trace/json-text";
 import type { Fact, Observation } from "../../diagnosis";
 import { endOf, previousWords, type AppendRequest } from "../message";

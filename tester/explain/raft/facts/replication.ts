@@ -1,4 +1,8 @@
-/** Follows a command from a stable leader to its followers, and collects facts about the step where it is stuck. */
+/**
+ * For the report on a Raft run in which commands make no progress, follows a command from a stable leader to its
+ * followers. It collects facts about the stage at which the command is stuck: accepting, sending, confirming,
+ * committing or applying it.
+ */
 import { listed } from "../../../base/text/shown";
 import { counted } from "../../../base/text/counted";
 import { brief } from "../../../engine/trace/brief";
@@ -27,7 +31,10 @@ interface FollowerCalls {
 /** The facts that say that a follower is behind what its leader has applied. */
 const FOLLOWER_BEHIND = ["not-offered", "commit-not-told", "not-applied", "follower-waits"];
 
-/** If no follower has ever applied an entry, a fact about one that is behind begins with that. */
+/**
+ * Collects the facts. If no follower has ever applied an entry, a first fact about a follower that is behind starts by
+ * saying so.
+ */
 export function replicationFacts(end: Ending): Fact[] {
   const isNever = !hasFollowerApplied(end.events);
   return stuckStep(end).map((each, i) =>
@@ -282,6 +289,7 @@ function highest(calls: readonly ObservedCall[], numberOf: (call: ObservedCall) 
   return calls.reduce((most, call) => Math.max(most, numberOf(call)), 0);
 }
 
+/** Returns the last index that a call's reply confirms, or 0 unless it is a successful AppendEntries. */
 export function confirmedBy({ request, reply }: ObservedCall): number {
   return request?.kind === "append" && reply?.yes === true ? endOf(request)! : 0;
 }

@@ -1,4 +1,7 @@
-/** Describes the changes of voters in a failed run. */
+/**
+ * Describes the membership changes in a failed Raft run, for its report: who the voters were, and what became of a
+ * change that wasn't committed.
+ */
 import { configurationText } from "../../../engine/trace/configurations";
 import type { Voters } from "../../../engine/trace/voters";
 import type { Violation } from "../../../laws/violation";

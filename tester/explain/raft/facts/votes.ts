@@ -1,4 +1,7 @@
-/** Says what became of the requests for votes in a cluster that has no leader. */
+/**
+ * For the report on a Raft cluster that has no leader, says what became of the vote requests: unanswered, refused,
+ * granted but ignored, or split among candidates.
+ */
 import { groupBy } from "../../../base/group-by";
 import { listed } from "../../../base/text/shown";
 import type { Fact } from "../../diagnosis";
@@ -71,7 +74,10 @@ function refusedVote(end: Ending, answered: readonly ObservedCall[]): Fact[] {
   return fact("refused-vote", text, [refused.send.to], { at: [refused.delivery!.at.n] });
 }
 
-/** Whether two of a term's candidates stood before a rival's request reached them. Only then is timing to blame. */
+/**
+ * Whether two of a term's candidates started their elections before a rival's request reached them. Only then is timing
+ * to blame.
+ */
 function isCollision(calls: readonly ObservedCall[]): boolean {
   const isUnaware = ({ send }: ObservedCall): boolean =>
     !calls.some((rival) => rival.send.to === send.server && (rival.delivery?.at.n ?? Infinity) < send.n);

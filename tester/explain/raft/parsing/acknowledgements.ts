@@ -1,4 +1,8 @@
-/** Some followers acknowledge entries later, in a separate message. This module treats that message as the reply. */
+/**
+ * Part of parsing a student's Raft messages for the diagnosis. Some followers acknowledge entries later, in a separate
+ * message, and this module treats that message as the reply. A message's form is its method, plus its kind if the
+ * method carries several.
+ */
 import { isTurn, turnsOf } from "../../../engine/trace/turns";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";

@@ -1,3 +1,8 @@
+/**
+ * Infers the layout of a student's log entries, so that the diagnosis can read them in messages and saved states. The
+ * command is the field that holds values which the run passed to `start` or applied, and the term is the field that
+ * matches their known terms.
+ */
 import { parseJson } from "../../../engine/trace/json-text";
 import type { ObservedEntry } from "../message";
 import { MOST, type Evidence } from "./evidence";
@@ -67,6 +72,7 @@ function termFieldOf(others: readonly string[], proven: readonly Proven[], evide
   return named ?? others.find(isTerm) ?? sole;
 }
 
+/** An item of a list that holds a known command, and so must be a log entry. */
 interface Proven {
   item: unknown;
   /** The field that holds the command. */

@@ -1,3 +1,8 @@
+/**
+ * Collects what a Raft run proves through the lab's interface alone, such as the index and term of each command.
+ * Students choose their own formats for messages and saved state, and the parsers in this folder infer those formats by
+ * matching them against this evidence.
+ */
 import { canonical, canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
@@ -32,7 +37,7 @@ interface TurnContext {
 
 /**
  * The facts that a run proves regardless of the program's data formats: the index and term of each command, and each
- * server's term. The readers use them to infer the layout of messages and saved states.
+ * server's term.
  */
 export class Evidence {
   /** All commands passed to `start`, however short. */

@@ -1,4 +1,8 @@
-/** Infers the log index of each item in a saved log, from the indices that the run shows for its commands. */
+/**
+ * Part of parsing a student's saved Raft state for the diagnosis. It infers the log index of each item in a saved log,
+ * from the indices that the run shows for its commands. For example, the item at position 0 may be a dummy entry, index
+ * 1, or the entry after `lastIncludedIndex`.
+ */
 import type { NodeId } from "../../../engine/trace/event";
 import { commandOf, entryOf, shiftOf, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";

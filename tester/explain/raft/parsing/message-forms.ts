@@ -1,5 +1,6 @@
 /**
- * Classifies messages by form: the method, plus the kind if one method carries several, as in `{ type: "vote", … }`.
+ * Classifies a student's messages by form, so that the diagnosis can infer one layout for each form. A form is the
+ * method, plus the kind if one method carries several, as in `{ type: "vote", … }`.
  */
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
@@ -42,7 +43,7 @@ export class MessageForms {
 /**
  * Returns the paths of the fields that give the message kind: words or numeric codes that every message has, with few
  * distinct values. A word that is constant on each link may just be a server's name, so it counts only if its field
- * name matches `KIND`.
+ * name matches `KIND_FIELD_NAME`.
  */
 function kindPaths(
   sends: readonly { send: EventOf<"send">; root: unknown }[],

@@ -1,4 +1,8 @@
-/** Parses the requests that the servers of one run send each other, whatever their fields are called. */
+/**
+ * Parses the Raft requests that the servers of one run send each other, whatever their fields are called, for the
+ * diagnosis. It groups the requests by form (the method, plus the kind if a method carries several), and infers each
+ * form's shape: which fields hold the term, the log position and the entries.
+ */
 import { groupBy } from "../../../base/group-by";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";

@@ -1,5 +1,6 @@
 /**
- * Rewrites the trace of a program that replies with separate one-way messages, so that it looks like RPCs with replies.
+ * Rewrites the trace of a program that replies with separate one-way messages, so that it looks like RPCs with replies,
+ * which the Raft diagnosis expects. A message's form is its method, plus its kind if the method carries several.
  */
 import { methodName, type EventOf, type TraceEvent } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";

@@ -1,4 +1,7 @@
-/** The formats of a program's messages and saved states, as inferred from one run. */
+/**
+ * The entry point for parsing a Raft run. Students choose their own formats for messages and saved state, so the
+ * diagnosis infers those formats from the trace. This file runs the parsers of this folder in order.
+ */
 import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { withAcknowledgements } from "./acknowledgements";
@@ -23,7 +26,10 @@ export interface ParsedRun {
   replies: Replies;
 }
 
-/** A failure is diagnosed again once its replay is there, and parsing is most of the work. A trace may grow. */
+/**
+ * Caches the parse, which is most of a diagnosis's work, because a failure is diagnosed again after its replay. The
+ * length is stored because a trace may grow.
+ */
 const parsedRuns = new WeakMap<readonly TraceEvent[], { length: number; parsed: ParsedRun }>();
 
 export function parseRun(trace: readonly TraceEvent[], servers: number): ParsedRun {

@@ -1,6 +1,6 @@
 /**
  * Finds the replies that must have been a yes or a no, judging by what the servers did next. This assumes a correct
- * program.
+ * program. replies.ts uses them to infer which field of a student's reply holds the verdict.
  */
 import { isTrigger } from "../../../engine/trace/turns";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";

@@ -3,7 +3,7 @@ import { getOrInsert } from "../../../base/get-or-insert";
 
 const TEXTS_MAX = 64;
 
-/** Returns `read` with a memory for recent texts. Callers share its results, so they must not change them. */
+/** Returns `read` with a cache of recent texts. Callers share its results, so they must not change them. */
 export function remembering<Value>(read: (text: string) => Value): (text: string) => Value {
   const known = new Map<string, Value>();
   return (text) => {

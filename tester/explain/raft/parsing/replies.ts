@@ -1,4 +1,8 @@
-/** Parses a reply's term and its verdict (yes or no), whatever the program calls these fields. */
+/**
+ * Parses a Raft reply's term and its verdict (yes or no), whatever the student's program calls these fields, for the
+ * diagnosis. It infers one layout for the replies to each form of request (its method, plus its kind if the method
+ * carries several).
+ */
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { endOf, type RaftReply, type RaftRequest } from "../message";
@@ -30,10 +34,13 @@ interface ReplyShape {
    * The paths of numbers that can't be flags: they have values other than 0 and 1, or were 0 in a reply that meant yes.
    */
   numbers?: ReadonlySet<string> | undefined;
-  /** The path of the ID that the server voted for. `above` is that ID minus the kit's number for the same server. */
+  /**
+   * The path of the ID that the server voted for, and the offset: that ID minus the kit's number for the same server.
+   */
   voted?: { path: string; above: number } | undefined;
   /**
-   * The path at which a follower reports its last matching index. `above` is the reported number minus the real index.
+   * The path at which a follower reports its last matching index, and the offset: the reported number minus the real
+   * index.
    */
   upTo?: { path: string; above: number } | undefined;
 }
@@ -255,16 +262,16 @@ function shapeOf(all: readonly ReadReply[]): ReplyShape {
 }
 
 /**
- * An index keeps pace with the term while each leader appends one entry. But no term is higher than any that its server
- * knows.
+ * Whether a field ever exceeds every term that its server knows, so that it can't be the term. This rules out an index,
+ * which keeps pace with the term while each leader appends one entry.
  */
 function outrunsTerm(path: string, known: readonly ReadReply[]): boolean {
   return known.some(({ scalars, term, requestTerm }) => Number(scalars.get(path)) > Math.max(term!, requestTerm));
 }
 
 /**
- * Whether a 0 may only be the default of a hint, which some refusals leave unset too. That shows if a reply with the 0
- * differs in another field from everything that the certain yeses have there.
+ * Whether a 0 may only be the default value of a backtracking hint, which some refusals leave unset too. That is so if
+ * a reply with the 0 differs in another field from all the replies that are proven to be a yes.
  */
 function mayBeDefault(path: string, others: readonly string[], all: readonly ReadReply[]): boolean {
   const zeros = all.filter(({ scalars, term = 0, requestTerm }) => scalars.get(path) === 0 && term <= requestTerm);

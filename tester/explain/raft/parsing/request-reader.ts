@@ -1,4 +1,8 @@
-/** Infers the layout of one form of request: which of Raft's requests it is, and where its fields are. */
+/**
+ * Infers the layout of one form of request in a student's Raft: which of Raft's requests it is, and where its fields
+ * are. A form is a method, plus the kind if the method carries several. The diagnosis needs this because students name
+ * their own methods and fields.
+ */
 import type { EventOf } from "../../../engine/trace/event";
 import type { RaftRequest } from "../message";
 import { lastIndex, logEnd, type SavedState } from "../saved-state";
@@ -248,7 +252,7 @@ export class RequestReader {
     return { kind: "vote", term, candidate: own, index, indexTerm };
   }
 
-  /** Returns the path whose number matches the value that `shown` reads from the sender's saved state. */
+  /** Returns the path whose number matches the value that `readValue` reads from the sender's saved state. */
   private pathOnDisk(paths: readonly string[], shown: (saved: SavedState) => number): string | undefined {
     return this.provenPath(paths, (value, { disk }) => {
       const saved = disk();

@@ -1,3 +1,7 @@
+/**
+ * Parses the states that a student's Raft servers save, for the diagnosis. The format is the student's own, so this
+ * file infers from a sample of the run's saves which fields hold the term, the vote, the log and the snapshot's index.
+ */
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { bytesOf } from "../../../base/text/base64";

@@ -1,4 +1,7 @@
-/** Merges the events that reach a server at the same time into one turn. */
+/**
+ * Merges the events that reach a server at the same time into one turn. A turn is a server's handling of one event (its
+ * trigger), and the Raft diagnosis reads a trace turn by turn.
+ */
 import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
 import type { TraceEvent } from "../../../engine/trace/event";
 

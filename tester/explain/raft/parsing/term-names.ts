@@ -1,3 +1,7 @@
+/**
+ * Tells by their names which fields of a student's messages and saved states hold terms. The parsers of the Raft
+ * diagnosis use it when the names aren't those of Figure 2.
+ */
 import { nameAt } from "./json";
 
 /**

@@ -1,5 +1,8 @@
 package codec
 
+// This file decodes the JSON that encode.go writes. It behaves like encoding/gob, including its errors and its habit of
+// leaving a field unchanged if the value that was sent is zero.
+
 import (
 	"encoding"
 	"reflect"
@@ -166,7 +169,8 @@ func (p *plan) decodeField(s *scanner, each *field, v reflect.Value) {
 	}
 }
 
-// takeUnsent consumes the next value if gob would have omitted it for a field of this type, and reports whether it did.
+// takeOmitted consumes the next value if gob would have omitted it for a field of this type, and reports whether it
+// did.
 func (p *plan) takeUnsent(s *scanner) bool {
 	if p.isOwn || p.kind == reflect.Interface || p.kind == reflect.Map || p.kind == reflect.Array {
 		return s.take("null")

@@ -1,5 +1,8 @@
 package codec
 
+// This file encodes Go values as JSON, with the rules and the errors of encoding/gob. A submission's RPCs and saves go
+// through it, so that the tester can read them in a trace.
+
 import (
 	"bytes"
 	"encoding"

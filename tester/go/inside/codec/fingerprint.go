@@ -14,8 +14,8 @@ const (
 	depthMax = 8
 )
 
-// A Fingerprint detects changes to the encoded fields of a struct. It neither allocates nor iterates over a map, because both
-// would change the run.
+// A Fingerprint detects changes to the encoded fields of a struct. Package labrpc uses it to warn if an RPC's arguments
+// change during the call. It neither allocates nor iterates over a map, because both would change the run.
 type Fingerprint struct {
 	fields []field
 	at     unsafe.Pointer

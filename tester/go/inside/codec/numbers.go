@@ -2,8 +2,9 @@ package codec
 
 import "hash/fnv"
 
-// NumbersCommands is true for a Raft that assumes ints as commands, as its course allows. It gets a number in place of each of the
-// tester's strings. Messages and saves have the string again, so that the tester finds its commands in them.
+// NumbersCommands is true for a Raft that assumes that commands are ints, as some courses allow. Such a Raft gets a
+// number in place of each of the tester's string commands. Messages and saves are encoded with the string again, so
+// that the tester finds its commands in them.
 var NumbersCommands bool
 
 // firstNumber is the lowest number that may stand for a string.

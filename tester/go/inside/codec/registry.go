@@ -7,9 +7,10 @@ import (
 	"unsafe"
 )
 
-// In the course, all servers and clerks of a test share one registry, which survives restarts. Here each boot has its own memory,
-// so a node finds the types that other nodes registered in two ways: from the source code (Expect), and from the data
-// (typeNamed).
+// This file holds gob's registry of the types that may appear in interfaces. Under go test, all servers and clerks
+// share one registry, which survives restarts. In the simulator, each boot of a node (a server or a clerk) has its own
+// memory. So a node finds the types that other nodes registered in two ways: from the source code (Expect), and from
+// the data (typeNamed).
 
 var (
 	// The arguments of Register since this boot. They are used only to detect duplicates.
@@ -65,8 +66,8 @@ func learn(typ reflect.Type) {
 	names[base(typ)], byName[name], lastHeld = name, typ, nil
 }
 
-// WasHeld reports whether a value of this type has been encoded or decoded inside an interface. This is true of every log
-// command.
+// WasHeld reports whether a value of this type has been encoded or decoded inside an interface. This is true of every
+// log command, so the realm uses it to tell commands from other values on applyCh.
 func WasHeld(typ reflect.Type) bool {
 	return planOf(typ).target().wasHeld
 }

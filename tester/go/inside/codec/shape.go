@@ -7,8 +7,9 @@ import (
 	"strings"
 )
 
-// A shape is the part of a type that matters to gob, such as `[]{Term int;Command any}`. It omits pointers, number sizes and type
-// names. In a recursive type, `^2` refers to the second enclosing shape, counted from the outside.
+// This file computes and compares shapes, so that decoding into an incompatible type fails as it does in gob. A shape
+// is the part of a type that matters to gob, such as `[]{Term int;Command any}`. It omits pointers, number sizes and
+// type names. In a recursive type, `^2` refers to the second enclosing shape, counted from the outside.
 
 // ShapeOf returns the shape of a value's type, or "" if gob can't encode that type.
 func ShapeOf(value reflect.Value) (shape string) {

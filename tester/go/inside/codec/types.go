@@ -1,5 +1,8 @@
 package codec
 
+// This file builds and caches a plan for each Go type: what the encoder and the decoder need to know about it, worked
+// out once by reflection.
+
 import (
 	"encoding"
 	"fmt"

@@ -9,13 +9,14 @@ import (
 	"time"
 )
 
-// The mutexes are aliases, so that stalls and the reports about locks treat them as those of sync.
+// The mutexes are aliases, so that the tester's injected delays and its reports about locks treat them as those of
+// sync.
 type (
 	Mutex   = sync.Mutex
 	RWMutex = sync.RWMutex
 )
 
-// The real module wraps these types, which shows in composite literals.
+// The real module wraps these types in structs, and a composite literal depends on that.
 type (
 	Cond      struct{ sync.Cond }
 	Locker    struct{ sync.Locker }

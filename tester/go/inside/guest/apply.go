@@ -1,5 +1,8 @@
 package guest
 
+// This file reads the messages that a Raft sends on applyCh, whatever the student's ApplyMsg type looks like, and
+// reports the applied commands and snapshots to the tester.
+
 import (
 	"reflect"
 	"strconv"

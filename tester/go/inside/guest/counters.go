@@ -9,8 +9,10 @@ import (
 	"raftlab/host"
 )
 
-// A node may also take ids from a global counter while it runs, such as one for each request. Nobody knows in advance how many,
-// so each boot of a node gets its own range of that counter. adapter/rewrite/counters.go decides which variables are counters.
+// This file keeps ids unique that a program takes from a global counter, such as one for each request. Under go test,
+// all nodes (servers and clients) share the counter, but in the simulator each has its own copy. Nobody knows in
+// advance how many ids a node takes, so each boot of a node gets its own range of the counter.
+// adapter/rewrite/counters.go decides which variables are counters.
 const (
 	rangeSize = 1_000_000
 	// A type that is too small for such ranges is split into 1<<rangeBits of them.

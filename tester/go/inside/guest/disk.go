@@ -1,5 +1,8 @@
 package guest
 
+// This file connects the submission's Persister to the tester's simulated disk: it fills the persister at boot, and
+// reports each save.
+
 import (
 	"unsafe"
 

@@ -1,5 +1,8 @@
 package guest
 
+// This file drives the key/value store of Lab 3: it creates a clerk and runs its operations, and registers a server for
+// RPCs.
+
 import (
 	"reflect"
 	"strings"

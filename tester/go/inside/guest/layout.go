@@ -11,8 +11,8 @@ import (
 // layoutDepth is how deep fields are described. It is enough for a log inside a struct, its entries, and their fields.
 const layoutDepth = 5
 
-// reportLayout reports the memory layout of a Raft. The host reads the fields directly, so inspection doesn't change the run.
-// ../../inspection.ts defines the format.
+// reportLayout sends the memory layout of a Raft to the tester, which then reads the fields directly, so that
+// inspecting them doesn't change the run. tester/go/realm/inspection.ts defines the format.
 func reportLayout(made any) {
 	pointer := reflect.ValueOf(made)
 	if pointer.Kind() != reflect.Pointer {

@@ -5,8 +5,9 @@ import (
 	"time"
 )
 
-// There is one thread and no preemption, so the build inserts a call to Turn, Compute or Poll into every loop of the submission.
-// Iterations take no virtual time, until a loop has run so long that it must be waiting for the clock or another goroutine.
+// This file handles loops that busy-wait or never end. There is one thread and no preemption, so the build inserts a
+// call to Turn, Compute or Poll into every loop of the submission. Iterations take no virtual time, until a loop has
+// run so long that it must be waiting for the clock or another goroutine. Here, a turn is one iteration of a loop.
 const (
 	// The maximum number of loop iterations in one event.
 	turnsMax = 5_000_000

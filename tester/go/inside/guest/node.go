@@ -1,5 +1,8 @@
 package guest
 
+// This file connects the realm to package service, which creates the nodes (servers and clients) of a lab that lists
+// its service's classes in a table.
+
 import "raftlab/host"
 
 // Package service sets these two functions if the lab defines its service in a table.

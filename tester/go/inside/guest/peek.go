@@ -8,8 +8,9 @@ import (
 	"raftlab/host"
 )
 
-// A goroutine may block while it holds the lock, for example to wait for votes. GetState then blocks too, but the laws need to
-// know immediately if the term increased or a leader stepped down. So peek unlocks the Raft's locks for one call to GetState.
+// This file gets a Raft's term while its lock is held. A goroutine may block while it holds the lock, for example to
+// wait for votes. GetState then blocks too, but the tester's invariants need to know immediately if the term increased
+// or a leader stepped down. So peek unlocks the Raft's locks for one call to GetState.
 
 // locks holds the Raft's locks. It is cleared once a peek has failed.
 var locks []reflect.Value
@@ -59,7 +60,7 @@ func holdTimers(isHeld bool) {
 	host.Emit(host.HoldTimers, flag(isHeld), 0, 0, "", "")
 }
 
-// openLocks unlocks all held locks. It returns a function that restores them, or nil if none was held.
+// releaseLocks unlocks all held locks. It returns a function that restores them, or nil if none was held.
 func openLocks() (restore func()) {
 	var held, copies []reflect.Value
 	for _, lock := range locks {

@@ -7,9 +7,10 @@ import (
 	"raftlab/labrpc"
 )
 
-// In the course, all clients share one process, so a constructor can take a unique id from any global state. Here each client
-// has its own memory. So a client first calls the constructors of the clients before it, and discards the results. Its globals
-// are then as they would be in the course, but it learns nothing about what the other clients do.
+// This file keeps client ids unique. Under go test, all clients share one process, so a constructor can take a unique
+// id from any global state. In the simulator each client has its own memory. So a client first calls the constructors
+// of the clients before it, and discards these copies. Its globals are then as they would be under go test, but it
+// learns nothing about what the other clients do.
 
 var needsPredecessors bool
 
@@ -18,14 +19,16 @@ func NeedPredecessors() {
 	needsPredecessors = true
 }
 
-// A copy may wait for a server that the real client could reach, but this one can't.
+// copiesTimeout limits the wait for the copies. A copy may wait for a server that the real client could reach, but this
+// one can't.
 const copiesMax = 2 * time.Second
 
 const copyFailed = "The tester repeats the constructors of earlier clients to keep ids unique, and such a copy didn't finish. " +
 	"That may cause this failure: use random ids and no global in a constructor, or tell your instructor."
 
-// Predecessors calls construct with each number below count. The calls overlap, so that the delays of a slow constructor don't
-// add up. The client goes on without a copy that fails, and any failure of the run is then in doubt.
+// Predecessors calls construct with each number below count. The calls overlap, so that the delays of a slow
+// constructor don't add up. If a copy fails, the client continues without it, and warns that the kit may be to blame
+// for any failure of the run.
 func Predecessors(count int, construct func(int)) {
 	if !needsPredecessors || count == 0 {
 		return

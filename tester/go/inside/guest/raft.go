@@ -1,5 +1,8 @@
 package guest
 
+// This file makes the tester's calls to the submission's Raft: Start when the tester submits a command, and GetState
+// after every event. Each runs in a goroutine, because it may block on the Raft's lock.
+
 import (
 	"reflect"
 	"strconv"
@@ -64,8 +67,8 @@ func adopt(made any) {
 	}()
 }
 
-// asksMax is the maximum number of calls to GetState after one event. Reading the clock advances it, so a timer may fire during a
-// call. If that causes effects, the result may be stale, and GetState is called again.
+// getStateCallsMax is the maximum number of calls to GetState after one event. Reading the clock advances it, so a
+// timer may fire during a call. If that causes effects, the result may be stale, and GetState is called again.
 const asksMax = 4
 
 // reportState calls GetState after an event, and reports the result if it has changed.

@@ -1,5 +1,8 @@
 package guest
 
+// This file locates the Go runtime's random state in memory. The tester copies that state into the instrumented
+// instance of a server, so that its selects choose the same cases (tester/go/realm/instrumented-copy.ts).
+
 import "unsafe"
 
 //go:linkname onlyThread runtime.m0

@@ -13,7 +13,7 @@ import (
 	"raftlab/labrpc"
 )
 
-// The event kinds. ../../protocol.ts has the same list, and defines the arguments of each kind.
+// The event kinds. tester/go/realm/protocol.ts has the same list, and defines the arguments of each kind.
 const (
 	bootServer = iota
 	bootClerk
@@ -35,7 +35,8 @@ const (
 // stackMax is the stack size at which endless recursion is stopped, in bytes.
 const stackMax = 1 << 19
 
-// stackAtFirst is the initial stack size of a goroutine. With Go's default, growing stacks takes a tenth of a run's time.
+// initialStackSize is the initial stack size of a goroutine. With Go's default, growing stacks takes a tenth of a run's
+// time.
 const stackAtFirst = 8 << 10
 
 // If a later Go version removes this variable, runs get slower but still work.

@@ -1,5 +1,9 @@
 package guest
 
+// This file lets the tester see what a Raft applies when a student's service reads applyCh. A relay goroutine sits
+// between the two. In a run with stalls (injected delays), a sender also waits until the service has accepted its
+// message, as it would without the relay.
+
 import (
 	"reflect"
 	"runtime"
@@ -15,7 +19,7 @@ var (
 	watched    reflect.Value
 	// The numbers of messages that Raft has begun to send, that the relay has received, and that the real applyCh has accepted.
 	sent, received, forwarded int
-	// The sender of the message with this number waits until the relay receives from its channel.
+	// Maps a message's number to the channel on which its sender waits until the relay releases it.
 	senders = map[int]chan struct{}{}
 )
 

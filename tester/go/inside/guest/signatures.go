@@ -2,8 +2,9 @@ package guest
 
 import "reflect"
 
-// The course's tester calls a submission's methods directly, so it accepts more signatures than an interface does. A parameter may
-// have a named type, or be variadic, and a method may return results that the tester ignores.
+// This file calls a submission's methods even if their signatures differ slightly from the kit's interfaces. The
+// course's tester calls them directly, so it accepts more signatures than an interface does: a parameter may have a
+// named type, or be variadic, and a method may return results that the tester ignores.
 
 // as is like a type assertion, but it also accepts those signatures. The type reflected must implement the interface.
 func as[Methods any](value any) (methods Methods, is bool) {

@@ -1,5 +1,7 @@
 package guest
 
+// This file simulates a slow service, a fault in which the reader of applyCh stops reading for a while.
+
 import "time"
 
 // The reader of applyCh is slow until this time. It is zero if the reader isn't slow, which avoids a clock read that would

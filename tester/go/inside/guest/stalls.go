@@ -1,5 +1,8 @@
 package guest
 
+// This file stalls goroutines. A stall is a delay of one goroutine at a scheduling point, such as just before it takes
+// a lock. The tester injects stalls to expose races.
+
 import (
 	"sync"
 
@@ -7,7 +10,7 @@ import (
 	"raftlab/host"
 )
 
-// The points at which the tester calls the submission. ../../points.ts has the same numbers.
+// The scheduling points at which the tester calls the submission. tester/go/realm/points.ts has the same numbers.
 const (
 	// An RPC handler, Start or GetState begins.
 	testerCalls = -1
@@ -37,7 +40,8 @@ func Wait(point int, cond *sync.Cond) {
 	}
 }
 
-// offerStall blocks for as long as the host wants. It unlocks a lock in the meantime, unless that is nil.
+// offerStall asks the host whether to stall here, and blocks until the host ends the stall. It releases the lock in the
+// meantime, unless that is nil.
 func offerStall(point int, lock sync.Locker) {
 	// A server is up when its constructor has returned, so nothing may delay that.
 	if !isConstructed {

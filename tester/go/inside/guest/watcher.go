@@ -99,8 +99,8 @@ func isSaved(command reflect.Value) bool {
 	return command.Kind() == reflect.Slice && command.Len() > 0 && string(command.Bytes()) == disk.reportedSnapshot
 }
 
-// hasMark reports whether a field other than the command marks the message as a snapshot.
-// A numeric message kind can't be interpreted without its constants, so it counts only if the message has no command.
+// hasSnapshotMark reports whether a field other than the command marks the message as a snapshot. A numeric message
+// kind can't be interpreted without its constants, so it counts only if the message has no command.
 func hasMark(message reflect.Value, isEmpty bool) bool {
 	for i := range message.NumField() {
 		field, name := message.Field(i), strings.ToLower(message.Type().Field(i).Name)

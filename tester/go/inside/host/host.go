@@ -1,4 +1,6 @@
-// Package host connects a server's module to the host. It wraps the functions that ../../imports.ts provides.
+// Package host connects the WebAssembly module of a server or a client to the host, which is the tester's TypeScript
+// side. It wraps the functions that tester/go/realm/imports.ts provides. All that the module tells the host, such as an
+// RPC, a save or a warning, is an effect.
 package host
 
 import (
@@ -7,7 +9,7 @@ import (
 	"unsafe"
 )
 
-// Kind is the kind of an effect. ../../protocol.ts has the same list, and defines the arguments of each kind.
+// Kind is the kind of an effect. tester/go/realm/protocol.ts has the same list, and defines the arguments of each kind.
 type Kind int32
 
 const (
@@ -51,7 +53,8 @@ func gobSize(text string) int32
 //go:wasmimport raftlab pass
 func pass(point, goroutine int32) int32
 
-// Pass reports that a goroutine is at a scheduling point. It returns the number of a stall, or 0 if the goroutine may continue.
+// Pass reports that a goroutine is at a scheduling point. It returns the number of a stall if the host wants to delay
+// the goroutine there, or 0 if it may continue.
 func Pass(point int, goroutine uintptr) int {
 	return int(pass(int32(point), int32(goroutine)))
 }

@@ -1,12 +1,16 @@
 package labrpc
 
+// This file detects two common mistakes with Call: changing its arguments while it is in flight, and passing a reply
+// that already has a value. They become warnings after the run (realm/review.go).
+
 import (
 	"reflect"
 
 	"raftlab/codec"
 )
 
-// A Mistake is the first Call that did something doubtful with a field. Field is "" if there was none.
+// A Mistake records the first Call that made one kind of mistake, and the field concerned. Field is "" if there was
+// none.
 type Mistake struct {
 	File, Field string
 	Line        int
@@ -25,7 +29,7 @@ func (m *Mistake) note(file string, line int, field string) {
 	}
 }
 
-// Like the course's labgob, filledField follows this many pointers and structs.
+// filledDepthMax is the number of pointers and structs that filledField follows, as in the course's labgob.
 const filledDepthMax = 3
 
 // filledField returns the name of the first number, string or bool in a reply that isn't zero, or "". Gob doesn't send zeros, so

@@ -1,5 +1,8 @@
 package labrpc
 
+// This file translates the names of a service's RPC methods and fields between the submission's Go names and the names
+// that the lab's tests expect in a trace.
+
 import (
 	"reflect"
 	"strconv"

@@ -6,8 +6,9 @@ import (
 	"raftlab/host"
 )
 
-// A Rehearsal is a time in which a node repeats the constructors of other clients (guest/predecessors.go). These copies have the
-// ids of real clients, so the goroutines that they leave behind must not reach a server.
+// A Rehearsal is the period in which a client repeats the constructors of earlier clients, to bring its own copy of the
+// globals up to date (realm/predecessors.go). The throwaway clients that this creates have the ids of real ones, so the
+// goroutines that they leave behind must not reach a server.
 type Rehearsal struct{ isOver bool }
 
 // Current is the rehearsal in progress, or nil. A connection belongs to the one in which it is created.
@@ -20,8 +21,9 @@ func Rehearse(construct func()) {
 	Current.isOver, Current = true, nil
 }
 
-// Admit returns if a connection of this rehearsal may send. A constructor may wait for a reply, so its own calls go through.
-// Only a get is sure to do no harm the second time.
+// Admit blocks forever if the connection belongs to a rehearsal that is over. A constructor may wait for a reply, so
+// calls during the rehearsal go through. Only a Get is sure to do no harm the second time, so any other call causes a
+// warning.
 func (r *Rehearsal) Admit(method string) {
 	switch {
 	case r == nil:

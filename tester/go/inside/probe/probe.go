@@ -1,6 +1,6 @@
-// Package probe tells the host what a program does, so that a failure can show its lines, values and waits. Only the second build
-// of a submission imports it (adapter/rewrite/branches.go). Nothing here may allocate, read the clock or draw a random number,
-// because that build must repeat a run of the first.
+// Package probe reports to the tester what a program does, so that a failure can show its lines, values and waits. Only
+// the instrumented build of a submission imports it (adapter/rewrite/branches.go). Nothing here may allocate, read the
+// clock or draw a random number, because that build must repeat a run of the graded one.
 package probe
 
 import (
@@ -9,7 +9,7 @@ import (
 	"raftlab/goroutine"
 )
 
-// The kinds of note. ../../recorder.ts has the same list.
+// The kinds of note, that is, of report to the tester. tester/go/realm/recorder.ts has the same list.
 const (
 	ran = iota
 	read

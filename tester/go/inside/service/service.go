@@ -13,7 +13,7 @@ import (
 	"raftlab/labrpc"
 )
 
-// Node holds the startup parameters of a server or a client. ../../protocol.ts creates it.
+// Node holds the startup parameters of a server or a client. tester/go/realm/protocol.ts creates it.
 type Node struct {
 	// The lab's name for the node's class.
 	Class string

@@ -1,6 +1,7 @@
 /**
- * The grader's side of a queue. The grader owns the list of pending lab parts, and Redis holds only a copy. The grader
- * polls Redis, collects the finished jobs, and adds the missing ones.
+ * The grader's side of the Redis queue that spreads a class's grading over worker machines, one job for each lab part
+ * of each submission. The grader owns the list of pending lab parts, and Redis holds only a copy. The grader polls
+ * Redis, collects the finished jobs, and adds the missing ones.
  *
  * The grader, the workers and Redis may therefore all restart. A killed worker's jobs go to another worker within a
  * minute, and Redis keeps uncollected results for at least a week. A worker takes jobs only from a grader with the same
@@ -221,7 +222,7 @@ export class QueueExecutor {
     const waiters = [...this.waiting];
     const there = new Set(await this.queue.getRanges(ANYWHERE, 0, -1));
     for (const [jobId, waiter] of waiters.filter(([id]) => !there.has(id))) {
-      // A record that is in no list would make `add` do nothing.
+      // If Redis still has the job's record although no list holds it, `add` would do nothing.
       await this.queue.remove(jobId);
       await this.queue.add("lab part", waiter.job, { ...JOB_OPTIONS, jobId });
       waiter.isHandedOut = true;

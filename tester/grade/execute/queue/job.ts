@@ -1,4 +1,6 @@
-/** The contract between the grader and the workers: the queue's name and the contents of a job. */
+/**
+ * The contract between the grader and the workers of a Redis grading queue: the queue's name and the contents of a job.
+ */
 import { LANGUAGES } from "../../../submission/language-list";
 import type { LabPlan } from "../../plan";
 import { versionsIn, type GraderKit } from "../grader-kit";

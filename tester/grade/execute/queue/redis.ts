@@ -1,4 +1,7 @@
-/** The address of a queue's Redis, the connection to it, and the optional packages that talk to it. */
+/**
+ * Parses the address of the grading queue's Redis, connects to it, and reports its errors without revealing the
+ * password. The packages bullmq and ioredis are optional, so they are loaded on demand.
+ */
 import type { Redis, RedisOptions } from "ioredis";
 import { counted } from "../../../base/text/counted";
 import { UsageError } from "../../../base/usage-error";

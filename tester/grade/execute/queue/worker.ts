@@ -1,4 +1,7 @@
-/** A queue worker. It grades the lab parts that graders have queued, and returns unfinished jobs to the queue. */
+/**
+ * `raftlab worker`: grades the lab parts that graders have put into a Redis queue, and returns unfinished jobs to the
+ * queue.
+ */
 import type { Job } from "bullmq";
 import pLimit from "p-limit";
 import { once } from "node:events";
@@ -44,10 +47,11 @@ interface WorkerContext {
 }
 
 /**
- * Grades lab parts from the queue until the signal aborts. It starts only after the control run has passed.
+ * Grades lab parts from the queue until the signal aborts. It starts only after a control run, of a known correct
+ * program, has shown that this machine can grade.
  *
  * @throws UsageError if it can't connect to Redis
- * @throws MachineFault if a control run fails or Redis stays away, or a system error; its jobs return to the queue
+ * @throws MachineFault if a control run fails or Redis stays down, or a system error; its jobs return to the queue
  */
 export async function work(address: QueueAddress, context: WorkerContext): Promise<void> {
   const redis = await connect(address, context.tell);

@@ -1,4 +1,4 @@
-/** The folded list of a submission's tests, with their verdicts and seeds. */
+/** The folded list of all tests on a student's page, with their verdicts and seeds. */
 import { counted } from "../../../base/text/counted";
 import { escape, table } from "../../../report/markup";
 import { hiddenTitle, isMasked } from "../../hidden";
@@ -38,7 +38,7 @@ function testRow(lab: LabGrade, test: TestGrade): string {
   );
 }
 
-/** Says why the tests have different numbers of seeds, if the scale gave them spare ones. */
+/** Says why the tests have different numbers of seeds, if the grader ran additional (spare) seeds after a failure. */
 function whySeedsDiffer(tests: readonly TestGrade[]): string | undefined {
   if (!tests.some(({ verdict, seedsMax }) => verdict === "fail" && seedsMax === SEEDS_MAX)) return undefined;
   return "Each test earns the share of its seeds that pass. After a failure, the grader tries more seeds where the points are least certain.";

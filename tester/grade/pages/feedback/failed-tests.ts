@@ -1,4 +1,7 @@
-/** Explains a group of failed tests to their author: one run in full, and how to replay the others. */
+/**
+ * Renders the explanation of a group of failed tests with one cause, for the student's page: one run in full, and how
+ * to replay the others.
+ */
 import { secondsOf } from "../../../engine/trace/event";
 import { frameHtml } from "../../../report/html-frame";
 import { asDemand, ruleHtml } from "../../../report/rule-text";
@@ -85,7 +88,9 @@ function ruleAndRemarks(test: TestGrade, excerpt: Excerpt | undefined): string[]
   ];
 }
 
-/** A grade cites the paper only for a law. */
+/**
+ * Returns the broken rule from the stored grade, which has a reference to the Raft paper only if the cause is a law.
+ */
 function storedRule({ cause, violation }: Failure): { text: string; source: string } {
   return { text: asDemand(cause), source: cause === violation.title ? violation.source : "" };
 }

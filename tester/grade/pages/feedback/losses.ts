@@ -1,4 +1,6 @@
-/** Sorts the points that a submission lost by what caused the loss. No lost point belongs to two losses. */
+/**
+ * Groups the points that a submission lost by their cause, for the student's page. No lost point belongs to two losses.
+ */
 import { groupBy } from "../../../base/group-by";
 import { sumBy } from "../../../base/sum";
 import { isHandGraded } from "../../hand-graded";
@@ -8,7 +10,7 @@ import type { GradeSheet, LabSheet } from "../../sheet";
 /** The failed tests of one lab part that have the same cause. */
 export interface FailedTests {
   kind: "tests";
-  /** In points of the total, before the corrections. The same goes for the other losses. */
+  /** In points of the total, before any late penalty or adjustment. The same goes for the other losses. */
   cost: number;
   lab: LabGrade;
   part: LabSheet;

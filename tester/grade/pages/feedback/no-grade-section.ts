@@ -132,8 +132,8 @@ function asSentence(text: string): string {
 }
 
 /**
- * A doubt reveals a failed run, which may have had a hidden seed. The other reasons come from the student's files
- * alone.
+ * Whether the student may see why the kit can't test this lab part. With `isInDoubt`, the reason would reveal a failed
+ * run, which may have had a hidden seed. The other reasons come from the student's files alone.
  */
 function hasPublicReason({ isUnsupported, hasHiddenTests, isInDoubt }: LabGrade): boolean {
   return isUnsupported === true && !hasHiddenTests && !isInDoubt;

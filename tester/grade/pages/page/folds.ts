@@ -1,4 +1,7 @@
-/** Opens a folded section when a link leads to it, and all of them while the page is printed. */
+/**
+ * Part of the class report's script: opens a folded section when a link leads to it, and all of them while the page is
+ * printed.
+ */
 export function enableFolds(): void {
   const folds = [...document.querySelectorAll<HTMLDetailsElement>("details.fold")];
   const openAt = (hash: string): void => {

@@ -1,4 +1,7 @@
-/** The layout of the heat map. Lengths are in CSS pixels. */
+/**
+ * The layout of the class report's heat map, which has a row for each submission and a column for each test. Lengths
+ * are in CSS pixels.
+ */
 export interface Grid {
   /** The size of one cell. */
   widthPx: number;

@@ -1,4 +1,4 @@
-/** Draws the visible part of the heat map on a canvas. */
+/** Draws the visible part of the class report's heat map (submissions by tests) on a canvas. */
 import { MARKS, type ClassData, type GradeMark } from "../class-data";
 import { LEGIBLE_PX, type Grid, type GridCell } from "./grid";
 

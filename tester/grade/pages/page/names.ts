@@ -1,3 +1,7 @@
+/**
+ * Part of the class report's script: links to the submissions' pages, and the buttons that expand a shortened list of
+ * names.
+ */
 import { element } from "../../../report/element";
 import type { ClassData, SubmissionData } from "../class-data";
 

@@ -1,3 +1,4 @@
+/** The class report's section "What to teach again": the most common causes of failures, and who has them. */
 import { counted } from "../../../base/text/counted";
 import { escape } from "../../../report/markup";
 import { asDemand } from "../../../report/rule-text";

@@ -1,4 +1,4 @@
-/** The first section of the class report: the list of changes that the command printed. */
+/** The first section of the class report: the students whose grades changed since the previous grading, and why. */
 import { shownLine } from "../../../base/text/shown";
 import { escape, isolate, table } from "../../../report/markup";
 import type { Change, ChangeList } from "../../changes/change-list";

@@ -1,4 +1,6 @@
-/** The last section of the class report: what the instructor should do now. */
+/**
+ * The class report's section "What to do next": the instructor's steps to finish the grading, or to publish the grades.
+ */
 import { counted } from "../../../base/text/counted";
 import { listed } from "../../../base/text/shown";
 import { escape } from "../../../report/markup";
@@ -17,7 +19,7 @@ export interface FolderFacts {
   gradebook?: string | undefined;
   /** The shard, such as `2/8`, if the folder has only part of the class. */
   shard?: string | undefined;
-  /** The number of students without a submission to whom an open entry may belong. */
+  /** The number of students without a submission who may own a file that the instructor has yet to decide about. */
   waiting?: number | undefined;
   /** The assignment and the date. */
   heading?: string | undefined;
@@ -26,7 +28,7 @@ export interface FolderFacts {
   changedOn?: string | undefined;
   /** The last change of each submission's total. */
   lastChanges?: History["lastChanges"] | undefined;
-  /** How the platform takes the grades and the pages, if it is known. */
+  /** The instructions for uploading the grades and the pages to the platform, if it is known. */
   stepsBack?: readonly string[] | undefined;
   /** What the command warned about. */
   cautions?: readonly Caution[] | undefined;

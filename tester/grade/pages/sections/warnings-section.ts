@@ -1,4 +1,7 @@
-/** The class report's list of the laws that extra runs broke without harm. */
+/**
+ * The class report's list of warnings: laws (invariants) that were broken without visible harm in extra runs, which add
+ * faults to a test that passed.
+ */
 import { wordsOfLaw } from "../../../explain/law-words";
 import { escape, isolate, table } from "../../../report/markup";
 import { REPEATS_MIN } from "../../../run/outcome";

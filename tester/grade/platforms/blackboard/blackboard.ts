@@ -1,4 +1,7 @@
-/** Blackboard. Its words are translated, so its headers are known by their shape. */
+/**
+ * The adapter for the course platform Blackboard: its downloads and its gradebook. Blackboard translates its headers,
+ * so they are recognized by their shape.
+ */
 import type { GradeColumn, Platform, PlatformTable } from "../platform";
 import { blackboardNames } from "./names";
 

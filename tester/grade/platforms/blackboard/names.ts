@@ -17,6 +17,7 @@ interface BlackboardName {
   attempt: string;
   /** The assignment and the login. */
   owner: string;
+  /** The word before the date, which is "attempt" in the platform's language. */
   word: string;
   time: string;
   file: string;

@@ -1,4 +1,7 @@
-/** Brightspace. Its download names students only by their names. */
+/**
+ * The adapter for the course platform Brightspace (by D2L): its downloads, gradebook and feedback zip. Its download
+ * identifies students only by their names.
+ */
 import { keyOf } from "../../roster/table/columns";
 import type { GradeColumn, Platform, PlatformTable, Recipient } from "../platform";
 import { brightspaceNames } from "./names";
@@ -24,7 +27,10 @@ function columnsBeside(table: PlatformTable): GradeColumn["columnsBeside"] {
   return (read, { isForImport }) => [...(isForImport && keys.length > 0 ? keys : read), ...ends];
 }
 
-/** Feedback is named as the download is, and goes to whoever uploaded that. */
+/**
+ * Returns the path of each student's page in the feedback zip. It is named like the upload, and goes to whoever
+ * uploaded that, so teammates get none.
+ */
 function feedbackPaths(recipients: readonly Recipient[]): (string | undefined)[] {
   return recipients.map(({ name, upload, matchedBy }) => {
     const { attempt, author = "", file } = upload ?? {};

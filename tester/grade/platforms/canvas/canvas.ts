@@ -1,4 +1,7 @@
-/** Canvas. Its download flags late uploads, but has no times. */
+/**
+ * The adapter for the course platform Canvas: its downloads, tables and gradebook. Its download flags late uploads, but
+ * has no times.
+ */
 import { assignmentIn, IDENTITY, keyOf, type Column } from "../../roster/table/columns";
 import { NO_ACCOUNT, type GradeColumn, type Platform, type PlatformTable } from "../platform";
 import { canvasNames } from "./names";

@@ -1,4 +1,7 @@
-/** Parses the file names that Canvas gives to submissions. `lab_2_7001_ada.zip` fits their pattern too. */
+/**
+ * Parses the file names that Canvas gives to submissions. It also checks that they really are Canvas's, because a
+ * course's own names, such as `lab_2_7001_ada.zip`, can fit the same pattern.
+ */
 import { groupBy } from "../../../base/group-by";
 import { archiveEnding, withoutArchiveEnding } from "../../../submission/file-name";
 import { isAssignmentName } from "../../submission-names";

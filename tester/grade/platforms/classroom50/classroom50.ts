@@ -1,4 +1,7 @@
-/** Classroom 50's tables of scores. `formats/classroom50.ts` writes the results of its autograder. */
+/**
+ * The adapter for the course platform Classroom 50, which reads its tables of scores. `formats/classroom50.ts` writes
+ * the results of its autograder.
+ */
 import type { Column } from "../../roster/table/columns";
 import type { Platform, PlatformTable } from "../platform";
 import { isScores, scoresAsRoster } from "./scores";

@@ -21,7 +21,7 @@ const studentSchema = z.object({
   due: time.optional(),
   /** The folder of her submission. */
   folder: z.string().optional(),
-  /** Tells `upload` whether she has submitted again. */
+  /** Lets `raftlab upload` detect that she has submitted again since the download. */
   version: z.string(),
 });
 
@@ -54,7 +54,7 @@ export function parseClassFile(text: string, file: string): ClassFile {
   throw new FileError(`${file} is damaged. Run raftlab download again, into a new folder.`);
 }
 
-/** What a graded folder keeps of it for `upload`. */
+/** The part of the file that a grades folder saves for `raftlab upload`. */
 export const originSchema = z.object({
   url: z.string(),
   students: z.array(studentSchema.pick({ user: true, version: true })),

@@ -1,4 +1,7 @@
-/** A class folder that `raftlab download` wrote. Its class file has the students, their teams, times and deadlines. */
+/**
+ * The adapter for a folder of submissions that `raftlab download` wrote. Its manifest, raftlab-download.json, has the
+ * students, their teams, times and deadlines.
+ */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { isFolder, namesIn } from "../../../base/disk";

@@ -1,4 +1,7 @@
-/** Gradescope's exports. `formats/gradescope.ts` writes the results of its autograder. */
+/**
+ * The adapter for Gradescope's exports of submissions and grades. `formats/gradescope.ts` writes the results of its
+ * autograder.
+ */
 import type { Column } from "../../roster/table/columns";
 import type { Platform, PlatformTable } from "../platform";
 import { readMetadata } from "./metadata";

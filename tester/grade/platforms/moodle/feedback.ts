@@ -1,11 +1,15 @@
 /**
- * Names the folders of a zip of feedback files. Moodle looks a folder's number up among the participants, but among the
- * groups if students submit in groups (mod/assign/feedback/file/importziplib.php).
+ * Names the folders in the zip that returns the students' pages to Moodle as feedback files. Moodle looks a folder's
+ * number up among the participants, but among the groups if students submit in groups
+ * (mod/assign/feedback/file/importziplib.php).
  */
 import { isSameName, teamOf } from "../../roster/spellings";
 import { participantNumberOf, type Recipient } from "../platform";
 
-/** Splits the owner of a folder in the download. The default group has no number. */
+/**
+ * Splits the owner of a folder in the download, such as `Ada Lovelace_40213`, into name and number. The default group
+ * has no number.
+ */
 function ownerOf({ upload }: Recipient): { name: string; number: string } | undefined {
   const [, name, number = ""] = /^(.+?)(?:_0|_(\d+))?$/s.exec(upload?.owner ?? "") ?? [];
   return name === undefined ? undefined : { name, number };
@@ -32,7 +36,10 @@ function pathOf(name: string, number: string): string {
   return `${plain.slice(0, 60) || "Participant"}_${number}_assignsubmission_file_/index.html`;
 }
 
-/** Only such an assignment's worksheet has groups, unless the instructor has added them. */
+/**
+ * Whether students submit in groups. Only such an assignment's worksheet has groups, unless the instructor has added
+ * them.
+ */
 function isForGroups(recipients: readonly Recipient[]): boolean {
   const hasOwnFolder = (each: Recipient): boolean => ownerOf(each)?.number === participantNumberOf(each);
   const hasGroups = recipients.some(({ participant, group }) => participant !== "" && group !== "");

@@ -1,4 +1,4 @@
-/** Recognizes a grading worksheet by its header, in any language. */
+/** Recognizes Moodle's grading worksheet (an assignment's exported table of grades) by its header, in any language. */
 import { keyOf, knownAs, remarkIn, type Column, type Meaning } from "../../roster/table/columns";
 import type { PlatformTable } from "../platform";
 

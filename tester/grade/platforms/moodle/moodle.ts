@@ -1,4 +1,7 @@
-/** Moodle. Its download has only the newest attempts, and its grading worksheet has their times. */
+/**
+ * The adapter for the course platform Moodle. Its download has only the newest attempts, and its grading worksheet (an
+ * exported table) has their times.
+ */
 import type { Row } from "../../roster/table/sheet";
 import { NO_ACCOUNT, type Platform, type PlatformTable, type SubmissionStatus, type Upload } from "../platform";
 import { partsOfStatus, readStatus } from "../status";

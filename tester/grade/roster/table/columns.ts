@@ -1,6 +1,9 @@
 /** The column names that rosters and gradebooks use, on different platforms and in different languages. */
 
-/** The column names for each meaning. If a row has values in several such columns, the name listed first wins. */
+/**
+ * The column names for each meaning (`most` is the maximum grade). If a row has values in several such columns, the
+ * name listed first wins.
+ */
 const NAMES = {
   name: `name, student, student name, full name, display name, sortable name, vollständiger name, nom complet, nom,
     nombre completo, nome completo, nome, volledige naam, naam, imię i nazwisko, fullständigt namn, namn, navn, koko nimi,
@@ -55,6 +58,7 @@ export interface Column {
   readonly meaning: Meaning | undefined;
 }
 
+/** The meanings of the columns that identify a student. */
 export const IDENTITY: readonly Meaning[] = ["name", "first", "last", "id", "login"];
 
 const TIMES: readonly Meaning[] = ["submitted", "extension", "deadline"];

@@ -30,8 +30,10 @@ const SAMPLE_CHARS = 65_536;
 const QUOTINGS: readonly Options[] = [{}, { trim: true }, { trim: true, relax_quotes: true }];
 
 /**
- * @param scoreOf rates how much a row looks like the header; the separator that gives the best row wins @throws
- *   TableError
+ * Parses CSV text.
+ *
+ * @param scoreOf rates how much a row looks like the header; the separator that gives the best row wins
+ * @throws TableError
  */
 export function csvSheet(text: string, scoreOf: (cells: readonly string[]) => number): TableSheet {
   const mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";

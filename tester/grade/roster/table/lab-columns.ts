@@ -1,4 +1,7 @@
-/** Chooses among columns such as `Team (2A)` and `Team (2B)`: only those of the graded lab parts count. */
+/**
+ * Recognizes lab parts in the column names of a roster or a gradebook. Among columns such as `Team (2A)` and `Team
+ * (2B)`, only those of the graded lab parts count.
+ */
 import { assignmentIn, keyOf, knownAs, remarkIn, type Meaning } from "./columns";
 import { teamKey } from "./person";
 import { inQuotes, RowError } from "./sheet";

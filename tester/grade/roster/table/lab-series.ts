@@ -1,6 +1,9 @@
 /** Spells out a series of lab parts in a header: `2A-2C` becomes `Lab 2a Lab 2b Lab 2c`. */
 
-/** Matches several parts of one lab, as in `2A-2C`, `2A/B` or `2AB`. The first letter of a word is no part. */
+/**
+ * Matches several parts of one lab, as in `2A-2C`, `2A/B` or `2AB`. A letter that begins a word doesn't count as a
+ * part.
+ */
 const SERIES =
   /(?<![\p{L}\d])(?:lab[ _-]?)?(\d)([a-f]+(?:\s*(?:-|–|\.\.|to|[/+&,]|and)\s*(?:\1)?[a-f](?![\p{L}\d]))*)(?![\p{L}\d])/giu;
 

@@ -1,4 +1,7 @@
-/** Rejects a table in which a row or a cell isn't where the header says, because its values would be lost. */
+/**
+ * Rejects a roster or a gradebook in which a row or a cell isn't where the header says, because its values would be
+ * lost.
+ */
 import { counted } from "../../../base/text/counted";
 import { IDENTITY, type Meaning } from "./columns";
 import { RowError, textsOf, type Row, type TableSheet } from "./sheet";
@@ -11,7 +14,12 @@ interface Layout {
   skipped: readonly Row[];
 }
 
-/** @throws RowError */
+/**
+ * Checks the table's layout.
+ *
+ * @param shifted collects the errors of rows with shifted cells by row number, which are otherwise thrown
+ * @throws RowError
+ */
 export function checkLayout(table: Layout, shifted?: Map<number, RowError>): void {
   checkTitles(table);
   // Only CSV has separators and quotation marks to get wrong.

@@ -44,6 +44,7 @@ export function asPerson(person: Person): Person {
   return { name, id, login, section, team, handles, ids, logins, canvasId, participant, submissionNames, ...github };
 }
 
+/** The meanings of the columns that describe a person. */
 export const PERSONAL: readonly Meaning[] = ["name", "first", "last", "id", "login", "section", "team", "submission"];
 
 /** The cells that say that a student has no team, as people and Moodle write them. Any other cell names a team. */
@@ -56,8 +57,8 @@ const NO_TEAM = new Set(
 );
 
 /**
- * Ignores the slips of typing one name in several rows. Other punctuation counts, because `C++` and `C#` may be two
- * teams.
+ * Normalizes a team's name, ignoring the differences in case and spacing that come from typing it in several rows.
+ * Other punctuation counts, because `C++` and `C#` may be two teams.
  */
 export function teamKey(team: string): string {
   return handleOf(team.normalize("NFKC").replace(/\s|\.$/g, ""));

@@ -1,4 +1,7 @@
-/** The raw cells of a file, before the header row is identified. */
+/**
+ * The raw cells of a roster's or a gradebook's file, before the header row is identified, and the errors in reading
+ * them.
+ */
 
 export interface Cell {
   readonly text: string;

@@ -1,4 +1,4 @@
-/** Parses the length of an extension. */
+/** Parses the length of a student's extension of the deadline, as a roster gives it. */
 import { keyOf } from "./columns";
 import type { Column } from "./table";
 

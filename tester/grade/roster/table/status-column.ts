@@ -1,4 +1,7 @@
-/** Reads a table's column of statuses: `Submitted for grading - Extension granted until: …`. */
+/**
+ * Reads the status column of a platform's table, for the extensions in texts such as `Submitted for grading - Extension
+ * granted until: …`.
+ */
 import { readingsOf } from "../../time/readings";
 import type { Row } from "./sheet";
 import type { Column, Table } from "./table";
@@ -6,7 +9,7 @@ import { TimeColumn, type TimeOptions } from "./time-column";
 import type { SubmissionStatus } from "../../platforms/platform";
 import { partsOfStatus, readStatus } from "../../platforms/status";
 
-/** Unless a platform knows better, a status must mention an extension explicitly. */
+/** Matches a status that mentions an extension explicitly. A platform may recognize further forms. */
 const EXTENSION = /\bexten[sd].*[1-9]/i;
 
 /** The maximum number of words in a date with a time. */

@@ -1,4 +1,7 @@
-/** A table of students. It finds the header below any title rows, and rejects rows whose cells may have shifted. */
+/**
+ * A roster or a gradebook as a table with named columns. It finds the header below any title rows, and rejects rows
+ * whose cells may have shifted.
+ */
 import { few } from "../../../base/text/few";
 import { assignmentIn, IDENTITY, keyOf, knownAs, type Column, type Meaning } from "./columns";
 import { csvSheet } from "./csv";

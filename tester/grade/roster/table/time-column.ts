@@ -1,4 +1,7 @@
-/** Reads the times in one column. All cells use the same order of day and month, and the header may give their zone. */
+/**
+ * Reads the times in one column of a roster or a gradebook. All cells use the same order of day and month, and the
+ * header may give their zone.
+ */
 import type { Zone } from "luxon";
 import type { DateOrder } from "../../time/day";
 import { deadlineOf, readingsOf, TimeError, type TimeReading } from "../../time/readings";

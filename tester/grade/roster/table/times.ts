@@ -17,7 +17,7 @@ import { OTHER_UNIT, spanFrom } from "./span";
 /** Matches the ways in which users and platforms write "no value". */
 const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
 
-/** Matches those that answer a question, and so aren't like an empty cell. */
+/** Matches an explicit "no", which overrides a more general column, unlike an empty cell. */
 const DENIAL = /^(none|no|false|keine|nein)$/i;
 
 const ROWS_SHOWN = 5;
@@ -41,6 +41,7 @@ export interface Times {
   problem?: string | undefined;
 }
 
+/** A column's name and raw cells, one for each student. */
 export interface UnreadColumn {
   name: string;
   cells: string[];
@@ -149,6 +150,7 @@ export class RosterTimes {
     return this.hasReadLocalTime ? [`Times without a zone are read in ${name}.`, ...(own ? [own] : [])] : [];
   }
 
+  /** Returns a row's extension, submission time and status. */
   of(row: Row): Times {
     const granted =
       this.readCommonValue(row, this.extensions, (column) => this.extensionIn(row, column, { isGranted: true })) ??
@@ -256,7 +258,12 @@ export class RosterTimes {
     return deadline.toISO({ suppressMilliseconds: true })!;
   }
 
-  /** @param otherwise the clause for a cell without a time @throws RowError */
+  /**
+   * Returns the cell's time.
+   *
+   * @param errorClause the end of the message for a cell without a time
+   * @throws RowError
+   */
   private timeIn(row: Row, times: TimeColumn, otherwise: string): TimeReading {
     const reading = times.read(row);
     if (reading === undefined) throw this.table.errorAt(row, times.column, otherwise);

@@ -1,7 +1,8 @@
 /**
- * Reads the instructor's table of adjustments. raftlab never writes this file.
+ * Reads adjustments.csv, the table in which the instructor adds points to a grade or sets its total, with a reason.
+ * raftlab never writes this file.
  *
- * Changes and totals have separate columns, because a spreadsheet saves `+5` as `5` and `=80` as `80`.
+ * Additions and totals have separate columns, because a spreadsheet saves `+5` as `5` and `=80` as `80`.
  */
 import { getOrInsert } from "../../../base/get-or-insert";
 import { type Grade } from "../../result";
@@ -24,7 +25,7 @@ export interface RowProblem {
   submissions: readonly string[];
 }
 
-/** By submission. */
+/** The adjustments by submission, with the rows that couldn't be used. */
 export type Adjustments = ReadonlyMap<string, readonly Adjustment[]> & { problems?: readonly RowProblem[] };
 
 const SUBMISSION = "submission";
@@ -43,9 +44,9 @@ export class AdjustmentsTable {
   readonly cautions: readonly string[];
   /** Messages that report which parts of the file were used and which were ignored. */
   readonly summary: readonly string[];
-  /** The words that name students or submissions, each with the keys of its students. */
+  /** Each text in the table that names a student or a submission, with the keys of the students that it matches. */
   readonly words: ReadonlyMap<string, readonly string[]>;
-  /** The words of the rows that were skipped, because their students aren't in the class. */
+  /** The names in the rows that were skipped, because their students aren't in the class. */
   readonly skipped = new Set<string>();
   private readonly table: Table;
   private readonly who: readonly Column[];
@@ -108,7 +109,7 @@ export class AdjustmentsTable {
     return kindOfAmount(column) === "add" && /^[+\-−–]?0+([.,]0+)?$/.test(this.table.peek(row, column));
   }
 
-  /** Enters a row or its problem. @returns the columns of its amount */
+  /** Adds a row's adjustment, or records its problem. @returns the columns of its amount */
   private read(row: Row, above: Row | undefined, shift: RowError | undefined): Column[] {
     try {
       if (shift !== undefined) throw shift;

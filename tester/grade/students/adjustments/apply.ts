@@ -1,6 +1,7 @@
 /**
- * Applies the adjustments to a class. A student who submitted nothing has a grade for as long as one names her. If
- * she may have handed in work that isn't hers yet, that takes a total, because there is nothing to add to.
+ * Applies the instructor's adjustments (added points, or a set total) to a class. A student who submitted nothing gets
+ * a grade as long as an adjustment names her. If an unmatched submission may be hers, only a set total counts, because
+ * there is nothing to add to.
  *
  * An adjustment still counts after a resubmission, because a bonus for finding a mistake in the handout holds for any
  * files.

@@ -1,4 +1,7 @@
-/** Finds the submission that an instructor means: by its name, or by a student's name, id or login. */
+/**
+ * Finds the submission that an instructor means in an adjustment or in --only: by its name, or by a student's name, id
+ * or login.
+ */
 import { groupBy } from "../../../base/group-by";
 import type { GradesFile, LedgerRow } from "../../result";
 import { Directory, type KnownStudent } from "../match/directory";
@@ -28,7 +31,10 @@ export type NameLookup =
 /** What a table's column says about a name in it. */
 export type NameKind = "submission" | "student" | "either";
 
-/** Returns the keys of the students whom a word used to fit, or undefined if it has never fitted anything. */
+/**
+ * Returns the keys of the students whom a name matched in an earlier grading, or undefined if it never matched
+ * anything.
+ */
 export type Recall = (word: string) => readonly string[] | undefined;
 
 /** Marks a name as that of a submission. The graded folder has its copy under the same path. */
@@ -58,7 +64,10 @@ export class ClassList {
     this.directory = new Directory([...this.byStudent.keys()]);
   }
 
-  /** Returns the list with an entry for each student who submitted nothing, and a memory of earlier words. */
+  /**
+   * Returns the list with an entry for each student who submitted nothing, and with a lookup of the names in earlier
+   * gradings.
+   */
   forAdjustments(recall?: Recall): ClassList {
     const added = this.absent.map((student) => ({ submission: absenteeName(student), students: [student] }));
     return new ClassList([...this.entries, ...added], [], this.others, this.ledger, recall);

@@ -1,6 +1,7 @@
 /**
- * Finds a folder's table of adjustments, combines it with those carried over from other folders or from shards, and
- * reports any that don't count. Every other table in the folder is an output, an input, or reported.
+ * Finds and reads a grades folder's table of adjustments (the instructor's manual changes to points), combines it with
+ * those carried over from another folder or from shards, and reports any that don't count. It warns of any other table
+ * in the folder that is neither an input nor an output.
  */
 import { counted } from "../../../base/text/counted";
 import { groupBy, indexBy } from "../../../base/group-by";
@@ -63,7 +64,10 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
 
 type Memory = Pick<RememberedOptions, "fitted">;
 
-/** Looks for a word in a folder's last grades, and then among the words that it has saved. */
+/**
+ * Returns a function that looks up a name in a folder's last grades, and then among the names that the folder has
+ * saved.
+ */
 function recallIn(memory: Memory | undefined, before: GradesFile | undefined): Recall {
   const earlier = before && classListOf(before, ungradedIn(before)).forAdjustments();
   return (word) => earlier?.keysOf(word) ?? memory?.fitted?.get(word);
@@ -140,7 +144,8 @@ interface Folder {
 }
 
 /**
- * A submission's rows in the table replace its carried adjustments, until they are taken anew.
+ * Collects a folder's adjustments. A submission's rows in the table replace those carried over from another folder,
+ * until they are carried over again.
  *
  * @returns the adjustments that apply, and the folder's memory with those that are still carried
  * @throws UsageError

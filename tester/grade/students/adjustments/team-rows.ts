@@ -1,4 +1,7 @@
-/** Merges the rows of a team's members. A team shares one grade, but a sheet may have a row for each member. */
+/**
+ * Merges the adjustments of a team's members. A team shares one grade, but the instructor's table may have a row for
+ * each member.
+ */
 import type { Adjustment } from "../../../score/corrections";
 import { keyOf } from "../../roster/table/columns";
 

@@ -1,4 +1,4 @@
-/** Says which aliases of a roster's row can be compared with the gradebook's. */
+/** Selects the ids and logins of a person that can be compared between a roster and a gradebook. */
 import { handleOf, mailboxOf } from "../../roster/spellings";
 import type { Person } from "../../roster/table/person";
 
@@ -9,8 +9,9 @@ export const loginsOf = ({ logins }: Person): string[] => logins.map((login) => 
 const FULL_NAME = /^[^\d@]+[\s,][^\d@]+$/;
 
 /**
- * Returns a student as the school knows her, or undefined if the row doesn't say. Students choose a GitHub username,
- * so it may be a classmate's login. The identifier beside it may be a number, a login or her name.
+ * Returns a person with only the identifiers that the school uses, or undefined if the row has none. A GitHub username
+ * is left out, because students choose it, so it may be a classmate's login. The identifier beside it may be a number,
+ * a login or her name.
  */
 export function atSchool(person: Person): Person | undefined {
   const { id, github } = person;

@@ -1,4 +1,7 @@
-/** Builds the table of students for a folder of version 0.8 or earlier, which has none. */
+/**
+ * Builds the table of students (who is who, and which points were published for each) for a grades folder of version
+ * 0.8 or earlier, which has none.
+ */
 import * as z from "zod";
 import { groupBy } from "../../../base/group-by";
 import { hasTotal, type Grade, type GradesFile } from "../../result";
@@ -42,7 +45,10 @@ export interface OlderRecords {
 
 const textOf = ({ name, id, login }: Student | Person): string => JSON.stringify([name, id, login]);
 
-/** Older versions didn't store whose table a student came from, so only its shape marks Moodle's identifier. */
+/**
+ * Whether an id is Moodle's participant identifier. Older versions didn't store which table a student came from, so
+ * only its shape shows that.
+ */
 function isParticipant(id: string): boolean {
   return /^(?:\p{L}[\p{L}\p{M}/*:.() ]{5,40}|\p{Lo}{2,6}) ?\d+$/u.test(id);
 }
@@ -84,7 +90,7 @@ export function withTable(file: GradesFile, roster: readonly Person[] = []): Gra
   return { ...file, students: withGradesPublished({ ...file, students: withKeys(rows) }) };
 }
 
-/** Like {@link withTable}, but the table also has the gradebook's students and the points in their cells. */
+/** Like {@link withStudentTable}, but the table also has the gradebook's students and the points in their cells. */
 export function converted(file: GradesFile, { roster, written, placements, matches }: OlderRecords): GradesFile {
   const cells = new Map([...written].map(([{ person }, cell]) => [person, cell]));
   const listed = new Set([...cells.keys()].flatMap(oldKeysOf));
@@ -127,7 +133,7 @@ function oldKeysOf({ canvasId, participant, login, id, name, handles }: Person):
   return [canvasId || participant || login || id || name, [name || handles[0], ...handles].join(" ")];
 }
 
-/** Stands for a row that the last gradebook lacks, such as one of another section. */
+/** Returns a gradebook entry for a row that the last gradebook lacks, such as one of another section. */
 function entryFor({ row, students = [] }: Placement): GradebookEntry {
   const known = students.length === 1 ? personFrom(students[0]) : NO_PERSON;
   const kind = /^\d+$/.test(row) && row !== known.id ? "canvasId" : isParticipant(row) ? "participant" : "login";

@@ -39,7 +39,12 @@ function submissionsIn({ grades, provenance, ledger = [] }: GradesFile, matches:
   });
 }
 
-/** @param file has no table, or only the one that its grades imply. A submission keeps its students there. */
+/**
+ * Matches the submissions to the gradebook's students.
+ *
+ * @param file has no table of students, or only the one that its grades imply. A submission that has students there
+ * keeps them.
+ */
 export function withFirstMatch(file: GradesFile, entries: readonly GradebookEntry[], matches: Confirmed): WithExport {
   const submissions = submissionsIn(file, matches);
   const sources = { ...sourcesOf(file, entries), trustsUsernames: true };

@@ -1,4 +1,7 @@
-/** Joins a roster, a gradebook and a folder's earlier table into the table of students. */
+/**
+ * Builds the table of students, with one row for each person. It decides which rows of the roster, the gradebook and
+ * the folder's earlier table are the same student, and carries over her key, submissions and published points.
+ */
 import { groupBy, indexBy } from "../../../base/group-by";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
 import { fullLabelOf } from "../match/match";
@@ -18,7 +21,7 @@ export interface Sources {
   trustsUsernames?: boolean;
 }
 
-/** A row of the roster and one of the gradebook that the instructor has said are one student's. */
+/** A row of the roster and one of the gradebook that the instructor's --match shows to be the same student. */
 export type Link = readonly [roster: Person, gradebook: Person];
 
 export interface Joined {
@@ -27,7 +30,7 @@ export interface Joined {
   refusals: string[];
 }
 
-/** Returns a text that is the same for two readings of one row. */
+/** Returns a row's signature: a key that is the same whenever that row is read. */
 export function signatureOf(person: Person): string {
   return JSON.stringify(asPerson(person));
 }
@@ -68,7 +71,10 @@ function refusalsIn({ doubts, rightOf }: Pairs<Person, GradebookEntry>): string[
     );
 }
 
-/** An id or a login comes first, then what the instructor says or the folder knew for certain, and a guess last. */
+/**
+ * Pairs the roster's rows with the gradebook's. An id or a login comes first, then what the instructor says or the
+ * folder knew for certain, and a guess last.
+ */
 function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, GradebookEntry> {
   const { roster = [], entries = [], stored } = sources;
   const sides = [
@@ -110,8 +116,9 @@ function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, Gra
 }
 
 /**
- * Returns a function that says whether a GitHub username may stand for a login. If the school's identifiers join most
- * of the class, an unknown one may mean someone outside the other table, so only a published pairing stays.
+ * Returns a function that says whether a person's GitHub username may stand for a login. If the school's identifiers
+ * join most of the class, a student whom they don't join is probably missing from the other table. Her username then
+ * counts only if a grade was already published with it.
  */
 function usernameChecker({ roster = [], entries = [], stored, trustsUsernames }: Sources): (person: Person) => boolean {
   const identify = (person: Person): Person | undefined => atSchool(person.github ? { ...person, name: "" } : person);
@@ -160,7 +167,7 @@ export function pairRows(now: readonly StudentRow[], before: readonly StudentRow
 /** Gives each student her key, her former logins, her submissions and what was published. */
 function withHistory(current: readonly StudentRow[], { roster, stored }: Sources): StudentRow[] {
   const pairs = pairRows(current, stored);
-  // A student's rows in the roster and the gradebook may have passed for two students until now.
+  // The earlier table may have had one student as two rows, one from the roster and one from the gradebook.
   const halves = new Pairs<StudentRow, StudentRow>().add(
     RULES.overTime,
     [current, (row) => (pairs.rightOf.has(row) && !pairs.rightOf.get(row)!.roster ? row.roster : undefined)],

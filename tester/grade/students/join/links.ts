@@ -1,4 +1,7 @@
-/** A match that names a student of the gradebook may also say who she is on the roster. */
+/**
+ * Uses the instructor's --match options to join the roster and the gradebook. If a match gives a roster student's
+ * submission to a student of the gradebook, the two rows may be one person.
+ */
 import type { AuthorInfo } from "../../intake/author-info";
 import { confirmedOwners, matchOf } from "../match/owners";
 import { isSameName, mayBeOne } from "../../roster/spellings";

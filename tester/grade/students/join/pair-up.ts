@@ -1,6 +1,7 @@
 /**
- * Decides which people of two lists are the same. The rules run in order of rank, each on the people who are still
- * single, and a pair needs a match that is unique in both directions. So the order of the lists changes nothing.
+ * Decides which people of two lists, such as a roster and a gradebook, are the same. The rules run in order of rank,
+ * each on the people who are still unpaired, and a pair needs a match that is unique in both directions. So the order
+ * of the lists changes nothing.
  */
 import { groupBy } from "../../../base/group-by";
 import { Directory } from "../match/directory";

@@ -1,4 +1,7 @@
-/** Joins an export into stored grades, for a command that has no download. */
+/**
+ * Joins a gradebook export into the table of students of saved grades, for a command that has no download of
+ * submissions.
+ */
 import type { Caution } from "../../listener";
 import type { GradesFile } from "../../result";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
@@ -14,7 +17,10 @@ export interface WithExport {
 
 const NEW_STUDENTS = "This export has new students. To match submissions to them, add the class folder to the command.";
 
-/** Matches no submission, because only a grading applies a student's times and her team. */
+/**
+ * Adds the export's students. It matches no submission to them, because only a full grading applies a student's times
+ * and her team.
+ */
 export function withExport(file: GradesFile, entries: readonly GradebookEntry[]): WithExport {
   const { rows, refusals } = joinStudents(sourcesOf(file, entries));
   const known = new Set(file.students?.map(({ key }) => key));

@@ -1,7 +1,7 @@
 /**
- * The matches that an instructor has confirmed with `--match`, such as `mary-ann=mstone`.
+ * The matches of submissions to students that an instructor has confirmed with `--match`, such as `mary-ann=mstone`.
  *
- * The graded folder remembers them. A column in the roster would be lost with the next export.
+ * The grades folder saves them, because a column in the roster would be lost with the next export.
  */
 import { nearest, UsageError } from "../../../base/usage-error";
 import { shownLine } from "../../../base/text/shown";
@@ -28,7 +28,7 @@ export function latestOf(texts: readonly string[]): string[] {
   return [...bySubmission(texts).values()];
 }
 
-/** Returns the values for the submissions that `isKept` accepts. */
+/** Returns the values for the submissions that `accepts` selects. */
 export function matchesFor(texts: readonly string[], isKept: (submission: string) => boolean): string[] {
   return texts.filter((text) => isKept(partsOf(text)[0]));
 }

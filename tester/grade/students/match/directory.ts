@@ -1,9 +1,10 @@
 /**
- * Indexes the people of one table, for matching against rosters, gradebooks, adjustments and typed names.
+ * Indexes the people of one table by id, login, email address, name and team, for matching against rosters, gradebooks,
+ * adjustments and typed names. A handle is any id, login or email address.
  *
  * Students share names, and a platform's number may be another student's id. Silently taking the first rule that fits
- * would give the folder `mary-ann` to the login `ann`. So all lookups use this folder's code, and the command lists
- * every inexact match with its reasons.
+ * would give the folder `mary-ann` to the login `ann`. So all lookups go through the code in students/match/, and the
+ * command lists every inexact match with its reasons.
  *
  * A match by a whole name gives the grade, as a guess, because downloads from Canvas and Moodle often share nothing
  * else with a roster.

@@ -18,14 +18,14 @@ export interface Match<T> {
 export const NOBODY: Match<never> = { owners: [], candidates: [], reasons: [] };
 
 /**
- * Returns an exact match. Like `doubt` and `guess`, it returns undefined for an empty list, so that the next rule can
- * run.
+ * Returns an exact match. Like the two functions below, it returns undefined for an empty list, so that the next rule
+ * can run.
  */
 export function exact<T extends KnownStudent>(owners: readonly T[]): Match<T> | undefined {
   return owners.length === 0 ? undefined : { ...NOBODY, owners };
 }
 
-/** Returns a match with only candidates, so no one gets the grade. */
+/** Returns a doubtful match: it has only candidates, so no one gets the grade until the instructor confirms one. */
 export function doubt<T>(candidates: readonly T[], reason: string): Match<T> | undefined {
   return candidates.length === 0 ? undefined : { owners: [], candidates, reasons: [reason] };
 }
@@ -39,7 +39,7 @@ export function guess<T extends KnownStudent>(found: readonly T[], reason: strin
   return { owners: found, candidates: [], reasons: [reason] };
 }
 
-/** Returns a {@link guess} among students who have the right name. */
+/** Returns a guessed match among students who have the right name. */
 export function guessByName<T extends KnownStudent>(namesakes: readonly T[]): Match<T> | undefined {
   const match = guess(namesakes, "the name is the same");
   return match?.owners.length === 1 ? { ...match, isByNameAlone: true } : match;
@@ -112,7 +112,10 @@ export function matchInWords<T extends KnownStudent>(
   ];
 }
 
-/** A student has two rows until the roster's is joined to the gradebook's, so such rows are counted by table. */
+/**
+ * Returns a count of these people for a message. A student has two rows until the roster's is joined to the
+ * gradebook's, so such rows are counted by table.
+ */
 export function headcountOf(found: readonly KnownStudent[]): string {
   const listings = found.map(({ listedBy = [] }) => listedBy).filter(({ length }) => length > 0);
   const enrolled = listings.filter((tables) => tables.includes("roster")).length;

@@ -1,5 +1,7 @@
 /**
- * Matches a submission's name to students. Only an id or a login is certain. Anything else is a guess or a suggestion.
+ * Finds the students who own a submission, from its name, such as `lovelaceada_12345` or `raft-labs-ada`. Only an id or
+ * a login is certain. Anything else is a guess, which gives the grade but is reported, or a doubt, which gives no grade
+ * until the instructor confirms it.
  */
 import { groupBy } from "../../../base/group-by";
 import { isAssignmentName, TOGETHER } from "../../submission-names";
@@ -27,7 +29,11 @@ import { isNoTeam } from "../../roster/table/person";
 /** Matches what GitHub Classroom, a browser or a person appends to the name of a second copy. */
 const COPY = /( ?\(\d+\)|[-_ ]+(v?\d\d?|copy|new|final|late|main|master))$/i;
 
-/** @param authorInfo additional information from the download and from the instructor */
+/**
+ * Returns the students whom a submission belongs to, or may belong to.
+ *
+ * @param authorInfo additional information from the download and from the instructor
+ */
 export function matchOf<T extends KnownStudent>(
   directory: Directory<T>,
   submission: string,
@@ -37,7 +43,8 @@ export function matchOf<T extends KnownStudent>(
   const match = matchByNames(directory, submission, authorInfo);
   const search = new OwnerFinder(directory, submission, authorInfo);
   const all = [match, ...(authorInfo.earlierNames ?? []).map((name) => search.one(name))];
-  // If the user's number is known, a doubt comes from a team's name, and the user's other uploads don't answer it.
+  // If the user's number is known, a doubt can only come from a team's name, and the user's other uploads can't resolve
+  // it.
   const isNumbered = authorInfo.platform?.names?.number === "user" && directory.hasUserNumbers;
   const objection = all.find(({ candidates }) => isNumbered && candidates.length > 0);
   if (objection !== undefined) return objection;
@@ -85,8 +92,8 @@ export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>,
 }
 
 /**
- * Returns the names in a download that may be teams'. None is if those of its form, numbers or words, name some
- * students unmistakably, but no team.
+ * Returns the names in a download that may be teams' names. Numbers and words are judged separately: if some name of
+ * that form can only be a student's, and none can only be a team's, then none counts as a team's.
  */
 export function possibleTeamsAmong(directory: Directory<KnownStudent>, names: readonly string[]): Set<string> {
   const readings = names.map((name) => {
@@ -131,6 +138,7 @@ class OwnerFinder<T extends KnownStudent> {
     return exact(listed) ?? (match === NOBODY ? (this.partial(student.name) ?? NOBODY) : match);
   }
 
+  /** Matches the name of one student or team, trying the rules from the most to the least certain. */
   one(name: string): Match<T> {
     return (
       this.matchById(name) ??
@@ -147,7 +155,10 @@ class OwnerFinder<T extends KnownStudent> {
     );
   }
 
-  /** A platform shows the upload of one student without a team for all of them, so it doesn't say whose that is. */
+  /**
+   * Matches a team's name. A platform may put all students without a team into one default group, whose upload could be
+   * any of theirs.
+   */
   private byTeam(name: string): Match<T> | undefined {
     const members = this.directory.team(name);
     if (members.length < 2 || !isNoTeam(name)) return exact(members);
@@ -201,7 +212,10 @@ class OwnerFinder<T extends KnownStudent> {
     return exact([owner]);
   }
 
-  /** Returns a doubt if a word is both a student's and another team's, unless the download or her last grade tells. */
+  /**
+   * Returns a doubt if a word is both a student's id or login and another team's name, unless the download or her last
+   * grade settles it.
+   */
   private byTeamOrHandle(holders: readonly T[], word: string): Match<T> | undefined {
     const { directory, authorInfo, submission } = this;
     const isUnchanged = ({ lastSubmission, lastTeam = "", team = "" }: T): boolean =>
@@ -258,7 +272,10 @@ class OwnerFinder<T extends KnownStudent> {
     return team.includes(user) ? exact([user]) : doubt([user], `${labelOf(user)} isn't in the group that it names`);
   }
 
-  /** A participant's number outlasts a name. But it proves nothing, because a team's folder has the team's number. */
+  /**
+   * Suggests the student with this participant's number, which stays the same if her name changes. It is no proof,
+   * because a team's folder has the team's number.
+   */
   private byParticipant(name: string): Match<T> | undefined {
     const number = this.hasParticipantNumber ? accountIn(name, this.authorInfo.platform) : undefined;
     if (number === undefined) return undefined;

@@ -59,7 +59,11 @@ function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: K
   return found.length === 1 ? checkedByName(directory, student, found[0], what) : guess(found, "");
 }
 
-/** @param what the field in which the two agree */
+/**
+ * Checks a match by id or login against the name.
+ *
+ * @param what the field in which the two agree
+ */
 function checkedByName<T extends KnownStudent>(
   directory: Directory<T>,
   student: KnownStudent,

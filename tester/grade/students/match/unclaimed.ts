@@ -1,4 +1,7 @@
-/** Opens each submission whose author is in doubt, and withholds the grade of every student it may belong to. */
+/**
+ * Finds the submissions whose author is in doubt. Each gets no grade (it is open) until the instructor adds a --match,
+ * and neither does any student whom it may belong to.
+ */
 import { few } from "../../../base/text/few";
 import { showName } from "../../../submission/file-name";
 import { labelOf, shellWord } from "./match";

@@ -1,4 +1,7 @@
-/** Combines the shards' tables of students with that of the merged folder. */
+/**
+ * For `raftlab merge`: combines the tables of students of the shards (slices of a class that were graded separately)
+ * with that of the merged folder.
+ */
 import type { GradesFile } from "../../result";
 import { leftOver, pairRows } from "../join/join";
 import { pointsOfBoth } from "../published";
@@ -15,7 +18,7 @@ export function mergeTables(shards: readonly GradesFile[], own: readonly Student
     const rows = (shard.students ?? []).map((row) => ({
       ...row,
       submissions: row.submissions.filter(({ name }) => (graders.get(name) ?? shards[0]) === shard),
-      // The merged folder has a file to import of its own.
+      // Drop the shard's cells, because the merged folder writes its own gradebook.
       published: row.published && { ...row.published, cells: {} },
     }));
     merged = combined(merged, rows, withShard);

@@ -1,4 +1,7 @@
-/** Turns the folders of sections, whose rosters share no student, into shards of one class. */
+/**
+ * Lets `raftlab merge` combine course sections that were graded separately, each with its own roster. It checks that
+ * they share no student, and rewrites them as shards: gradings that list the whole class, but grade only a part.
+ */
 import { groupBy, indexBy } from "../../../base/group-by";
 import { shownLine } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";

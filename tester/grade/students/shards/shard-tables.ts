@@ -1,4 +1,7 @@
-/** Checks that the shards' tables say the same about each student, so that it doesn't matter which shard graded her. */
+/**
+ * Checks before a merge that all shards (slices of a class that were graded separately) say the same about each
+ * student, so that it doesn't matter which shard graded her.
+ */
 import { few } from "../../../base/text/few";
 import type { GradesFile } from "../../result";
 import { pairRows, signatureOf } from "../join/join";
@@ -15,7 +18,7 @@ export function exportedFactsOf(row: StudentRow): string {
   return JSON.stringify([listingIn("gradebook")(row), row.closedColumns]);
 }
 
-/** What decides a student's grade or her cell, by the words that name it. */
+/** The facts that decide a student's grade or her gradebook cell, by their names in a message. */
 const FACTS: Record<string, (row: StudentRow) => unknown> = {
   "row in the roster": listingIn("roster"),
   "row in the gradebook": exportedFactsOf,

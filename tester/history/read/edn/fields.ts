@@ -1,4 +1,7 @@
-/** Converts an EDN map or a JSON object to a history event. */
+/**
+ * Converts an EDN map or a JSON object from a Jepsen history, such as `{:process 0, :type :invoke, :f :read}`, to a
+ * history event.
+ */
 import { EVENT_TYPES, type HistoryEvent } from "../event";
 import { isNemesis } from "../nemesis";
 import { spell, type Value } from "../value";

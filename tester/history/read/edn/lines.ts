@@ -1,4 +1,7 @@
-/** Finds the events in the lines of a history in EDN or JSON. */
+/**
+ * Finds the events in the lines of a Jepsen history in EDN (Clojure's data notation) or JSON. An event may span several
+ * lines.
+ */
 import { quote, type FormatReader, type Sink } from "../event";
 import { addThousandsSeparators, LINE_MOST, TOO_DEEP, TOO_MANY } from "../limits";
 import type { Value } from "../value";

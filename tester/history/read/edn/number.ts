@@ -1,3 +1,7 @@
+/**
+ * Parses the numbers of EDN, the notation of Jepsen's histories, into a canonical form, so that values can be compared
+ * as text without losing digits.
+ */
 import { DIGITS_MOST } from "../limits";
 
 /** Number syntax as Clojure reads and prints it: EDN's numbers, fractions, and integers in other bases. */

@@ -1,3 +1,4 @@
+/** A parser for EDN, the Clojure data notation in which Jepsen writes its histories. It also parses JSON. */
 import { DEPTH_MOST, VALUES_MOST } from "../limits";
 import { NIL, spell, textValue, type Value } from "../value";
 import { spellNumber } from "./number";

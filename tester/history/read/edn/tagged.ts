@@ -1,3 +1,6 @@
+/**
+ * Interprets the tagged values of EDN, such as `#inst "2020-01-01T00:00:00Z"`, for the parser of Jepsen's histories.
+ */
 import { textValue, type Value } from "../value";
 
 /** Returns a tagged value. For EDN's built-in tags, equal values are normalized to one form. */

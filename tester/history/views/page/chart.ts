@@ -1,3 +1,7 @@
+/**
+ * Draws the chart on the HTML page of `raftlab check-history`, with a lane for each client and a bar for each
+ * operation. It handles scrolling, zooming and keyboard navigation.
+ */
 import { layOut, type Bar, type HistoryLayout } from "../layout";
 import type { PageOperation } from "../history-report";
 import { clientName } from "../words";

@@ -1,4 +1,7 @@
-/** The script of the history page. It filters the chart, and shows the details of the selected operation. */
+/**
+ * The script of the HTML page that `raftlab check-history` writes. It filters the chart, and shows the details of the
+ * selected operation.
+ */
 import type { PageData, PageOperation } from "../history-report";
 import { clientName } from "../words";
 import { Chart } from "./chart";

@@ -10,7 +10,7 @@
  * Most scenarios cut off a minority and demand progress, so weighted votes must not change the majorities of an
  * odd-sized cluster.
  *
- * A dialect's sentences for the README stand beside its law, so that the two agree.
+ * The text that a dialect adds to the README is in the same file as its law, so that the two agree.
  */
 import type { Law } from "../../../laws/law";
 import type { Protocol } from "../../protocol";

@@ -24,10 +24,12 @@ class FirstCommands {
    */
   private readonly taken = new Map<string, number | undefined>();
 
+  /** Records the command that a server was given. */
   ask({ server, command }: EventOf<"start">): void {
     this.asked.set(server, command);
   }
 
+  /** Records that a leader has accepted the last command that it was given. */
   take({ server, index, term }: EventOf<"started">): void {
     const name = `${index} ${canonical(this.asked.get(server)!)}`;
     const isFirst = !this.begun.has(term) && (!this.taken.has(name) || this.taken.get(name) !== undefined);

@@ -1,8 +1,10 @@
 /**
- * The law that a leader needs the votes of a majority.
+ * The law that a leader needs the votes of a majority. The tester can't read a submission's messages, so it checks who
+ * the leader can have heard from since it entered its term (laws/happened-before.ts).
  *
- * A candidate must raise its term before it asks for votes. Raising it afterward is safe, but looks like appointing
- * oneself. A candidate that asks itself by message counts as a voter, since it may still vote for another server.
+ * A candidate must raise its term before it asks for votes. Raising it afterward is safe, but the tester can't tell
+ * that from a server that makes itself leader. A candidate that asks itself by message counts as a voter, since it may
+ * still vote for another server.
  *
  * A term without an election is reported only at the end of the run, because other laws say more about a double vote.
  */
@@ -69,6 +71,7 @@ class TermArrivals {
     this.cut.push({ server, epoch });
   }
 
+  /** Records that a server has sent a request, so it may be campaigning in its latest term. */
   ask(server: NodeId): void {
     const arrival = this.latest.get(server);
     if (arrival !== undefined) arrival.isSilent = false;

@@ -1,6 +1,7 @@
 /**
- * The cluster view: a caption, the picture, its controls and a legend. A page that uses it must import
- * cluster-view.css.
+ * The cluster view, a browser widget that plays a run as an animation: a caption, the picture of the servers and their
+ * messages, the controls and a legend. A `place` is an index into the run's events. A page that uses the widget must
+ * import cluster-view.css.
  */
 import { element } from "../../element";
 import type { RunAnimation } from "../run-animation";

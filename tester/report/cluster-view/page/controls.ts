@@ -1,4 +1,7 @@
-/** The caption above the picture and the buttons below it. They only display the player's state and report clicks. */
+/**
+ * The cluster view's caption above the picture, and its playback buttons below it. They only display the player's state
+ * and report clicks.
+ */
 import { shownLines } from "../../../base/text/shown";
 import { secondsOf } from "../../../engine/trace/event";
 import { button, element } from "../../element";

@@ -1,4 +1,6 @@
-/** The small menu that opens on a server, a link, a message or a timer. */
+/**
+ * The small menu of actions that opens when the user clicks a server, a link, a message or a timer in the cluster view.
+ */
 import { button, element } from "../../element";
 
 export interface MenuAction {

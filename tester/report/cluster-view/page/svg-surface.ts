@@ -1,5 +1,6 @@
 /**
- * Draws scenes into an SVG element. It updates only the sprites that have changed.
+ * Draws the cluster view's scenes into an SVG element. A scene is a list of sprites (keyed groups of shapes), and only
+ * the sprites that have changed are updated.
  *
  * With SVG elements, servers, links and messages can be named buttons that work with a keyboard.
  */

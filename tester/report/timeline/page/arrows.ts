@@ -1,3 +1,4 @@
+/** Draws the messages of the full timeline, a sequence diagram on a canvas with one lane for each node. */
 import type { FreeSpace } from "../../cluster-view/free-space";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { colours, fitting, LABEL_PX, line, pen, plate, SMALL_FONT } from "./canvas";

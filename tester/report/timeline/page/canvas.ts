@@ -12,7 +12,7 @@ export const READABLE_PX = 13;
 /** A label may be this wide even if it then covers other lanes. */
 export const LABEL_PX = 190;
 
-/** Draws on the page's one timeline. */
+/** The drawing context of the page's timeline canvas. */
 export const pen = find<HTMLCanvasElement>("canvas").getContext("2d", { alpha: false })!;
 
 export const DARK_SCHEME = matchMedia("(prefers-color-scheme: dark)");

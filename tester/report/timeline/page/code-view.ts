@@ -1,4 +1,6 @@
-/** The panel that shows a whole source file, and marks the lines that ran in the selected event. */
+/**
+ * The timeline page's "All code" tab. It shows a whole source file, and marks the lines that ran in the selected event.
+ */
 import { shownLine } from "../../../base/text/shown";
 import { button, find } from "../../element";
 import { sourceItems, type FrameLine } from "../../html-frame";
@@ -24,7 +26,8 @@ export class CodeView {
   show(place: number, when: string, isAtSite: boolean): void {
     const { lines, lists, ofEvents, values, valuesOfEvents, site } = this.listings;
     const isSite = ({ file, line }: FileLine): boolean => file === site?.file && line === site.line;
-    // A line may run several times in an event. For the failure's line, show the same time as the terminal does.
+    // A line may run several times in an event. For the failure's line, show the values of the same execution as the
+    // terminal does.
     this.lines = lists[ofEvents[place]].map((index, i) => ({
       ...lines[index],
       look: isAtSite && isSite(lines[index]) ? site!.look : "ran",

@@ -1,3 +1,4 @@
+/** The timeline page's panel about the selected event. A `place` is an index into the run's events. */
 import { parsedJson } from "../../../base/text/json";
 import { shown } from "../../../base/text/shown";
 import { ALL, nodeOf } from "../../../engine/trace/turns";

@@ -1,10 +1,16 @@
-/** Makes room for the steps, so that the first screen needs no scrolling. */
+/**
+ * Fits the timeline page's "Story" tab on the first screen without scrolling. It makes room for the numbered steps by
+ * hiding or moving the findings (the notes about the failure) that are below them.
+ */
 import { find } from "../../element";
 
-/** The notes that stay as long as the findings can move. The tab "Report" has all of them. */
+/** This many notes are never hidden. The "Report" tab has all of them. */
 const NOTES_KEPT = 2;
 
-/** The findings stand below the steps. If both don't fit, the last notes go, and the rest moves below the code. */
+/**
+ * If the steps and the findings don't both fit, hides the last notes, and then moves the remaining findings below the
+ * code.
+ */
 export function fitFindings(): void {
   const steps = find("steps");
   const home = find("findings");

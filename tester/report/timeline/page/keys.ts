@@ -62,7 +62,7 @@ function isTyping({ target }: KeyboardEvent): boolean {
   return target instanceof HTMLSelectElement;
 }
 
-/** Whether the focused control needs a key, or it should scroll the story or the report. */
+/** Whether the focused control needs this key, or the key should scroll the "Story" or "Report" tab. */
 function hasOwnUse({ key, target }: KeyboardEvent): boolean {
   if (!/^(Arrow|Home|End| $)/.test(key)) return false;
   const users =

@@ -1,4 +1,6 @@
-/** The headings above the lanes, and the buttons that hide and show lanes. */
+/**
+ * The headings above the timeline's lanes (one for each server and client), and the buttons that hide and show lanes.
+ */
 import type { NodeId } from "../../../engine/trace/event";
 import { button, element, find } from "../../element";
 import type { PageRun } from "./run";

@@ -1,5 +1,6 @@
 /**
- * The timeline page's script. It unpacks the run, draws it, and handles the mouse and the keyboard.
+ * The script of the timeline page, on which a student explores a run. It unpacks the run, draws it, and handles the
+ * mouse and the keyboard. A `place` is an index into the run's events.
  *
  * A run can have 50,000 events, of which about fifty are in view. The timeline is a canvas, so the number of elements
  * doesn't grow with the run. Reconsider that if readers need a screen reader for the picture itself.

@@ -1,4 +1,7 @@
-/** Shows the cluster at one step of the story: who can reach whom, and a row for each server's state and log. */
+/**
+ * Renders the timeline page's card that shows the cluster at the selected step of the narrative: who can reach whom,
+ * and a row for each server's state and log.
+ */
 import { brief } from "../../../engine/trace/brief";
 import { secondsOf, type NodeId } from "../../../engine/trace/event";
 import { votersIn } from "../../../engine/trace/voters";
@@ -101,7 +104,8 @@ function stateHtml(
   { id, isUp, isPaused, reach, role, title, term, note }: ServerLook,
   { groups }: Moment,
 ): string {
-  // Votes say nothing about a service.
+  // If the servers run a service, the replica's notes (such as votes) are irrelevant, so show only a pause or a lost
+  // connection.
   const remark = data.replicaClass === undefined ? note : troubleOf(isPaused, reach);
   const group = groups.find(({ servers }) => servers.includes(id))?.name;
   const words = `${isUp && role === "leader" ? "★ " : ""}${title}${term === undefined ? "" : `, ${describer.numbers.term} ${term}`}`;

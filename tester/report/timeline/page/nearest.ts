@@ -1,4 +1,4 @@
-/** Finds the event or message under a click. */
+/** Finds the event or message under a click on the timeline's canvas. */
 import type { TimelineSelection, PageRun } from "./run";
 import type { Segment, View } from "./view";
 

@@ -1,3 +1,4 @@
+/** Draws the minimap beside the full timeline. */
 import { isBad } from "../timeline-data";
 import { colourOfTerm, colours, SMALL_FONT } from "./canvas";
 import type { PageRun } from "./run";

@@ -1,3 +1,7 @@
+/**
+ * Paints the full timeline on its canvas: a lane for each node that shows its role and term over time, then the
+ * operations, messages and notes on top.
+ */
 import type { NodeId } from "../../../engine/trace/event";
 import type { Palette } from "../../cluster-view/colours";
 import { FreeSpace } from "../../cluster-view/free-space";

@@ -1,4 +1,7 @@
-/** Draws the periods between the rows: quiet ones, and folded repeats. */
+/**
+ * Draws the gaps between the timeline's rows: quiet periods, and folds (stretches of repeating rows that are collapsed
+ * into one band).
+ */
 import { counted } from "../../../base/text/counted";
 import type { FreeSpace } from "../../cluster-view/free-space";
 import type { Fold } from "../folds";

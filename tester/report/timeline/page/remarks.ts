@@ -1,3 +1,7 @@
+/**
+ * Draws the annotations of the full timeline: a dot and short notes for each turn (a node's handling of one event),
+ * what the servers printed, banners for the tester's actions, and symbols for the narrative's steps.
+ */
 import { boxAround, type Box, type FreeSpace } from "../../cluster-view/free-space";
 import { notesOf, type Note } from "../notes";
 import type { PlayerStep } from "../../cluster-view/player";
@@ -25,7 +29,7 @@ function fontOf(kind: Note["kind"]): string {
   return `${kind === "role" || kind === "trouble" ? "bold " : ""}${SMALL_FONT}`;
 }
 
-/** Draws the dots on the lanes, their notes, the tester's banners, and the marks. */
+/** Draws the annotations. A text is left out if there is no free space for it. */
 export class Remarks {
   /** The prints of the turns in view, each with the box around its dot and its other notes. */
   private unprinted: { notes: Note[]; beside: Box }[] = [];
@@ -109,7 +113,8 @@ export class Remarks {
   }
 
   /**
-   * Draws the prints of the turns that `turns` has drawn. Call it last, so that they get only the space that is left.
+   * Draws the printed output of the turns whose dots were just drawn. Call it last, so that prints get only the space
+   * that is left.
    */
   prints(space: FreeSpace): void {
     const roomPx = Math.max(PRINT_PX, this.view.lanePx - 16);

@@ -1,3 +1,7 @@
+/**
+ * The timeline page's model of a run: its events, its turns (a node's handling of one event), its messages and
+ * operations, and the lookups between them.
+ */
 import { groupBy } from "../../../base/group-by";
 import type { ObservedState } from "../../../explain/server-state";
 import type { StateFact } from "../../../explain/picture";
@@ -33,7 +37,10 @@ export interface TimelineSelection {
   message?: DrawnMessage;
 }
 
-/** The events of a cluster that only keeps in touch, and those of them that say nothing about what it does. */
+/**
+ * `ROUTINE_KINDS` are the events of a cluster that only exchanges heartbeats. `IGNORED_KINDS` are those among them that
+ * don't affect whether two turns look alike.
+ */
 const SILENT = new Set(["arm", "disarm", "fire", "noreply"]);
 const ROUTINE = new Set([...SILENT, "send", "deliver", "answer", "return", "lose", "save", "log"]);
 
@@ -80,7 +87,10 @@ export class PageRun {
     return this.data.sources?.[this.events[place].n];
   }
 
-  /** Returns what a turn's row looks like, in the form that `foldsOf` needs. */
+  /**
+   * Returns a text that is equal for turns that look alike, so that repeats can be folded. It is undefined for a turn
+   * that must never be folded, and "" for one with only ignored events.
+   */
   lookOf(turn: number): string | undefined {
     const { node, first, last } = this.turns[turn];
     const events = this.events.slice(first, last + 1);

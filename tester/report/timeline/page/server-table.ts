@@ -1,3 +1,7 @@
+/**
+ * Builds the timeline page's "Servers" tab: a table of every server's state at the selected event, and a list of each
+ * server's fields.
+ */
 import type { Known, ObservedState } from "../../../explain/server-state";
 import { titleOf } from "../../cluster-view/moment";
 import { element } from "../../element";
@@ -25,10 +29,13 @@ export function serverTable(run: PageRun, states: readonly ObservedState[]): HTM
   return element("table", "", row("th", "", names), ...rows);
 }
 
-/** The servers whose lists the reader has opened or closed. The choice outlasts the selection. */
+/** Whether the reader has opened or closed each server's list. This persists when another event is selected. */
 const toggled = new Map<number, boolean>();
 
-/** Returns a list of all fields for each server. That of the server which `place` is about comes first, and is open. */
+/**
+ * Returns a list of all fields for each server. The server that the event at `place` is about comes first, and its list
+ * is open.
+ */
 export function fieldLists(run: PageRun, place: number): HTMLElement[] {
   const acting = run.serverAt(place);
   const servers = run.nodes.slice(0, run.servers).sort((a, b) => Number(b === acting) - Number(a === acting));

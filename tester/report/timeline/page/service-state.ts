@@ -1,4 +1,7 @@
-/** Shows a service at one step of the story: one server's own fields, such as its store and its table of duplicates. */
+/**
+ * Renders the timeline page's card that shows a replicated service at the selected step of the narrative: one server's
+ * own fields, such as its store and its table of duplicates.
+ */
 import { secondsOf, type NodeId } from "../../../engine/trace/event";
 import { troubleOf, type Moment, type ServerLook } from "../../cluster-view/moment";
 import { escape } from "../../html-text";

@@ -1,4 +1,4 @@
-/** Shows the code of the selected step. */
+/** The timeline page's card that shows the student's code that ran in the selected step of the narrative. */
 import { find } from "../../element";
 import { stepCodeHtml } from "../step-code-html";
 import type { TimelineData } from "../timeline-data";

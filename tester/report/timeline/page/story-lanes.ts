@@ -1,4 +1,7 @@
-/** Draws the lanes beside one row of the story. Its coordinates are percentages, so they follow the row's text. */
+/**
+ * Draws the slice of the sequence diagram (lanes, arrows and symbols) beside one row of a run's narrative, as SVG. Its
+ * coordinates are percentages, so it stretches to the height of the row's text.
+ */
 import type { NodeId } from "../../../engine/trace/event";
 import { DARK, hueOf, LIGHT } from "../../cluster-view/colours";
 import { isApart } from "../../cluster-view/cuts";

@@ -1,4 +1,7 @@
-/** Adds the lanes and their key to the story's steps, and shows the code and the cluster at the selected step. */
+/**
+ * The timeline page's "Story" tab, which lists the numbered steps of the run's narrative. It draws a sequence diagram
+ * and its legend beside the steps, and shows the code and the cluster at the selected step.
+ */
 import type { NodeId } from "../../../engine/trace/event";
 import { momentOf, type Moment } from "../../cluster-view/moment";
 import { find } from "../../element";
@@ -12,7 +15,7 @@ import { serviceHtml } from "./service-state";
 import type { StepCodeView } from "./step-code-view";
 import { ARROWHEADS, badge, lanesSvg, TERM_STYLES } from "./story-lanes";
 
-/** What the key may explain: a selector that finds the symbol in the story, the symbol, and its meaning. */
+/** The possible entries of the legend: a selector that finds the symbol in the diagram, the symbol, and its meaning. */
 const KEY: readonly [selector: string, symbol: string, meaning: string][] = [
   [".leader, .leads", badge("leader", "★1", 1), "leads TERM 1"],
   [".accepted", badge("accepted", "4", 1), "adds entry 4"],

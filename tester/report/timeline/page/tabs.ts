@@ -1,4 +1,4 @@
-/** The page's tabs. The style sheet arranges the other panels by the body's `data-tab`. */
+/** The timeline page's tabs. The style sheet arranges the other panels by the body's `data-tab`. */
 import { find } from "../../element";
 
 type TabName = "story" | "lines" | "servers" | "code" | "report";

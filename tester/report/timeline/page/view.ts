@@ -1,3 +1,7 @@
+/**
+ * The viewport of the full timeline: the filter, the zoom and the scroll position. It maps nodes to x coordinates, and
+ * turns (a node's handling of one event) to y coordinates.
+ */
 import { ALL, type Span } from "../../../engine/trace/turns";
 import type { NodeId } from "../../../engine/trace/event";
 import { firstFrom } from "../../../base/first-from";
@@ -173,7 +177,7 @@ export class View {
     return { first: Math.max(0, at(-EDGE_PX) - 1), last: Math.min(length - 1, at(this.heightPx + EDGE_PX)) };
   }
 
-  /** Returns the turns in view that have a row, and the next `more` of them. */
+  /** Returns the turns in view that have a row, followed by up to `more` rows below the view. */
   shownInView(more = 0): Int32Array {
     const { first, last } = this.turnsInView();
     const { shown } = this.rows;

@@ -1,4 +1,7 @@
-/** How a walk grows in each dimension, and which tests allow that. */
+/**
+ * A walk (a run with random faults) may be large in one dimension, such as the length of the log or the number of
+ * restarts. This file says how a walk grows in each dimension, and which tests allow that.
+ */
 import type { DimensionName } from "../../../engine/trace/dimensions";
 import type { NodeId } from "../../kit";
 import { SERVERS_MIN } from "../../story";
@@ -32,8 +35,9 @@ export const GROWTHS: Readonly<Record<DimensionName, Growth>> = {
 };
 
 /**
- * Returns the dimensions in which a test's walks may be large. A lab with groups states no ranges. A substitute's walks
- * stay small, because the lab part's other walks test the ranges.
+ * Returns the dimensions in which a test's walks may be large. A lab with groups states no ranges. A test that
+ * substitutes another service for the student's keeps its walks small, because the lab part's other walks test the
+ * ranges.
  */
 export function dimensionsOf(traits: TestTraits): DimensionName[] {
   if (traits.subject === "groups" || traits.isSubstitute || traits.servers < SERVERS_MIN) return [];

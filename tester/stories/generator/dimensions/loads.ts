@@ -1,4 +1,7 @@
-/** The dimensions of work: a long log, a long backlog, large commands, and many clerks that wait. */
+/**
+ * Makes a walk (a run with random faults) large in its amount of work: a long log, a long backlog, large commands, or
+ * many clerks that wait.
+ */
 import { ALL_PPM } from "../../../engine/sim/random";
 import { ELECTION_MS, EVENLY, HEARTBEAT_MS, type NodeId, type StoryContext } from "../../kit";
 import { burst, BURST, VOLUME_MAX } from "../../ranges/backlog";
@@ -36,7 +39,8 @@ export async function longLog(schedule: Schedule, leader: NodeId, count: number)
 export async function longBacklog(schedule: Schedule, leader: NodeId, count: number): Promise<void> {
   const { context } = schedule;
   const { cluster, rng } = context;
-  // Where new leaders add entries or keep only their own, those of a lone leader wouldn't survive.
+  // Committing late works only in plain Raft. In a protocol whose new leaders add entries or keep only their own, the
+  // entries of a lone leader wouldn't survive.
   const isLate = !cluster.hasService && Object.keys(cluster.differences).length === 0;
   const absent = await (isLate ? commitLate : commitAtOnce)(schedule, leader, count);
   const members = rng.chance(EVENLY) ? context.majorityWith([leader, absent]) : context.majorityWith([absent], leader);

@@ -1,4 +1,6 @@
-/** The dimensions of time: how long a server is away, and how long there is no majority. */
+/**
+ * Makes a walk (a run with random faults) large in time: how long a server is away, or how long there is no majority.
+ */
 import { EVENLY, ROUND_TRIP_MS, type NodeId, type StoryContext } from "../../kit";
 import { hasGrown } from "../../outages/long-outage";
 import { checkAll } from "../check";

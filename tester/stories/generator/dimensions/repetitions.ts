@@ -1,4 +1,7 @@
-/** The dimensions of repetition: one round of a fault and a little work, again and again. What it leaks adds up. */
+/**
+ * Makes a walk (a run with random faults) large by repetition: one fault and a little work, again and again. Whatever a
+ * program leaks in each round adds up.
+ */
 import { EVENLY, HEARTBEAT_MS, type NodeId } from "../../kit";
 import { interrupt } from "../../ranges/flapping";
 import { checkAll } from "../check";

@@ -1,6 +1,6 @@
 /**
- * The kit's side of the probes that compiler/probes.ts adds to an inspected script. `Inspected.probed` describes the
- * result.
+ * Collects what a submission's probes report during one turn. A probe is a call that compiler/probes.ts wraps around an
+ * expression, so that a failure report can show the values that the code saw. `Inspected.probed` describes the result.
  */
 import { bare, follow, inherits, keys, PromiseBuiltin } from "../builtins";
 import { isProxy } from "./replica";

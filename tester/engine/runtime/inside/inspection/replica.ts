@@ -131,7 +131,8 @@ function cacheEntry(entry: unknown, last: CachedEntry | undefined): CachedEntry 
 }
 
 /**
- * Returns `[kept, …later]`: the number of unchanged entries, followed by the new ones. Returns "" if nothing changed.
+ * Returns `[unchanged, …newEntries]`: the number of unchanged entries, followed by the new ones. Returns "" if nothing
+ * changed.
  */
 function logJson(log: unknown): string {
   if (!isArray(log) || weakHas(proxies, log)) return "";

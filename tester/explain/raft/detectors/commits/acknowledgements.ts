@@ -1,4 +1,7 @@
-/** Tracks how much of each leader's log its followers have acknowledged: the upper bound for matchIndex (Figure 2). */
+/**
+ * Tracks how much of each leader's log its followers have acknowledged, which is the upper bound for matchIndex (Figure
+ * 2). The diagnosis uses it to tell whether a leader committed too early.
+ */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, endOfAppend } from "../../message";
 import type { World } from "../../world";
@@ -62,6 +65,7 @@ function confirmedBy({ send, reply }: ObservedCall, world: World): number {
   return lastIndex(world.server(send.to).disk ?? NOTHING);
 }
 
+/** A follower's reply that claims more entries than the leader's request reached. */
 export interface Claim {
   at: EventOf<"answer">;
   /** The number of the event in which the reply reached the leader. */

@@ -1,4 +1,7 @@
-/** Tracks which entries one server can know to be committed, during one incarnation. */
+/**
+ * Tracks which entries one Raft server can know to be committed, from one boot to its next crash. The diagnosis blames
+ * a server that applies an entry beyond them.
+ */
 import type { NodeId } from "../../../../engine/trace/event";
 import { endOfAppend, type AppendRequest } from "../../message";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
@@ -42,7 +45,8 @@ export class CommitKnowledge {
   }
 
   /**
-   * `isMerged` means that the request queued up during a pause, so the server's term and log at the time are unknown.
+   * Records a request that has arrived. `isMerged` means that it queued up during a pause, so the server's term and log
+   * at the time are unknown.
    */
   hear({ request, send }: ObservedCall, now: ObservedNode, isMerged: boolean): void {
     if (request === undefined || request.kind === "vote") return;

@@ -1,4 +1,7 @@
-/** Finds the real vote requests in a turn. Pre-votes don't count. */
+/**
+ * Finds the real vote requests in a turn (a server's handling of one event), for the election detectors. Pre-votes
+ * don't count.
+ */
 import type { VoteRequest } from "../../message";
 import type { ObservedCall } from "../../observed-node";
 import type { Scene } from "../../world";

@@ -1,3 +1,7 @@
+/**
+ * Helps the diagnosis tell two mistakes apart when an entry is missing from a follower's disk: the follower stored the
+ * entry but didn't save it, or it never stored it.
+ */
 import type { EventOf, TraceEvent } from "../../../../engine/trace/event";
 import { savedEntry } from "../../saved-state";
 import type { ObservedNode } from "../../observed-node";

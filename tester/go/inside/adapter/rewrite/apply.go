@@ -1,5 +1,8 @@
 package rewrite
 
+// This file rewrites the Raft under a service, so that the tester sees each ApplyMsg. Raft's applyCh is swapped for a
+// channel of the kit's relay (realm/relay.go), which reports each message and then forwards it to the service.
+
 import (
 	"fmt"
 	"go/ast"
@@ -23,7 +26,8 @@ func (p *program) watchApplyChannel() {
 	}
 }
 
-// awaitApplies lets the relay hold each statement or case that sends an ApplyMsg until the service's channel has accepted it.
+// awaitApplies rewrites each statement or select case that sends an ApplyMsg, so that the sender waits until the
+// service's real channel has accepted the message, as it would without the relay.
 func (p *program) awaitApplies() {
 	for file, node := range all[ast.Node](p) {
 		if clause, is := node.(*ast.CommClause); is {

@@ -1,5 +1,8 @@
 package rewrite
 
+// This file has helpers for the analyses of a submission's variables: it gives all kinds of assignment a single form,
+// and tells code that runs during initialization from code that may run later.
+
 import (
 	"go/ast"
 	"go/token"
@@ -50,7 +53,8 @@ func isInit(decl ast.Decl) bool {
 	return is && function.Recv == nil && function.Name.Name == "init"
 }
 
-// walk calls visit for each node, and says whether it may run after the program's initialization.
+// walk calls visit for each node of the submission. isLater says whether the node may run after the program's
+// initialization.
 func (p *program) walk(visit func(node ast.Node, isLater bool)) {
 	for _, file := range p.files {
 		for _, decl := range file.tree.Decls {

@@ -1,5 +1,10 @@
 package rewrite
 
+// This file keeps a program's behavior the same when its counters are shifted. Each simulated server or client has its
+// own copy of the globals, so the kit shifts each global counter into a separate range, such as 3,000,000 and up, to
+// keep ids unique (counters.go). Here, comparisons are rewritten to undo that shift, and variables that must not be
+// shifted are found.
+
 import (
 	"go/ast"
 	"go/token"
@@ -8,8 +13,8 @@ import (
 	"strings"
 )
 
-// compareCounts hides a counter's range from each comparison with a bound. So a test for the first use, for a limit or for an
-// overflow has the result that it would have if the counter hadn't moved.
+// compareCounts rewrites each comparison of a counter with a bound, such as n == 0, to subtract the counter's shift. So
+// a test for the first use, for a limit or for an overflow has the result that it would have without the shift.
 func (f *flow) compareCounts(mayMove func(types.Object) bool) {
 	moved := map[types.Object]bool{}
 	for _, variable := range f.Defs {
@@ -70,7 +75,7 @@ func (f *flow) terms(expr ast.Expr) []ast.Expr {
 	return f.sources(expr)
 }
 
-// sizes returns the variables that must keep their values, because an index, a length or a delay grows with them.
+// sizes returns the variables that must not be shifted, because an index, a length or a delay grows with them.
 func (f *flow) sizes() map[types.Object]bool {
 	var used []ast.Expr
 	for _, node := range all[ast.Node](f.program) {
@@ -87,7 +92,7 @@ func (f *flow) sizes() map[types.Object]bool {
 // narrow lists the types whose ranges are too small for guest.Count to recognize.
 var narrow = []types.BasicKind{types.Int8, types.Uint8, types.Int16, types.Uint16}
 
-// sizesIn returns the operands of a node that would have another effect if they were in a node's range.
+// sizesIn returns the operands of a syntax node that would have another effect if their values were shifted.
 func (f *flow) sizesIn(node ast.Node) []ast.Expr {
 	switch node := node.(type) {
 	case *ast.IndexExpr:

@@ -1,5 +1,9 @@
 package rewrite
 
+// This file instruments a submission, so that a replay can report which code ran. It divides each function into
+// numbered branches, and inserts a note, which is a call such as raftlabProbe.Ran(7), at the start of each. reads.go,
+// steps.go, waits.go and locks.go add the notes for values, calls, writes, waits and locks.
+
 import (
 	"fmt"
 	"go/ast"
@@ -10,7 +14,7 @@ import (
 	"adapter/syntax"
 )
 
-// Branch is a part of the code that may or may not run. wasm/program.ts documents the fields.
+// Branch is a part of the code that may or may not run. tester/engine/realm/program.ts documents the fields.
 type Branch struct {
 	Place
 	Kind      string `json:"kind"`
@@ -30,13 +34,13 @@ type Test struct {
 	IsTrue bool      `json:"isTrue"`
 }
 
-// Notes lists what an instrumented program reports, by number.
+// Notes lists the branches and probes of an instrumented program. The program reports each by its index here.
 type Notes struct {
 	Branches []*Branch `json:"branches,omitempty"`
 	Probes   []Probe   `json:"probes,omitempty"`
 }
 
-// noter inserts the calls of the package raftlab/probe.
+// instrumenter inserts the notes, which are calls to the package raftlab/probe.
 type noter struct {
 	*sharing
 	Notes
@@ -70,7 +74,7 @@ func (n *noter) declaration(decl ast.Decl) {
 		n.code(decl, nil)
 	} else if function.Body != nil && !strings.HasPrefix(syntax.FunctionName(function), "Persister.") {
 		n.function(function, function.Body, nil).Name = function.Name.Name
-		// A function that only wraps a lock leaves it to its caller.
+		// In a function that only wraps a lock, the caller counts as the one that takes the lock.
 		if n.wrappers[function] == "" {
 			n.followLocks(function.Type, function.Body)
 		}
@@ -114,7 +118,7 @@ func (n *noter) block(block *ast.BlockStmt, own *Branch) {
 	n.list(block.List, own)
 }
 
-// list starts a new branch after each statement that may leave the list or wait.
+// list instruments a list of statements. It starts a new branch after each statement that may leave the list or wait.
 func (n *noter) list(all []ast.Stmt, within *Branch) {
 	statements := slices.DeleteFunc(slices.Clone(all), isA[*ast.EmptyStmt])
 	for i, statement := range statements {
@@ -129,7 +133,7 @@ func (n *noter) list(all []ast.Stmt, within *Branch) {
 		case hasWaited || isFollowed && n.mayInterrupt(statement):
 			within = n.add("rest", statement, statement, within)
 			n.file.follow(statement, ";"+within.note())
-			// The line of a wait runs again when it ends.
+			// The waiting statement resumes in this branch, so its line belongs to this branch too.
 			if hasWaited {
 				within.MoreLines = []int{within.Line}
 			}
@@ -137,8 +141,8 @@ func (n *noter) list(all []ast.Stmt, within *Branch) {
 	}
 }
 
-// statement returns the missing else of an if that ends by leaving, because that branch holds the statements that follow.
-// For any other statement, it returns nil.
+// statement instruments one statement. For an if without else whose body ends by leaving, it returns the branch of the
+// missing else, because the statements that follow belong to it. For any other statement, it returns nil.
 func (n *noter) statement(statement ast.Stmt, within *Branch) *Branch {
 	if line := lineOf(statement.Pos()); !isA[*ast.BlockStmt](statement) && !slices.Contains(within.Lines, line) {
 		within.Lines = append(within.Lines, line)
@@ -217,7 +221,7 @@ func (n *noter) header(within *Branch, parts ...ast.Node) {
 	}
 }
 
-// code handles a node whose only blocks are function literals. Outside of any function, within is nil.
+// code instruments a node whose only blocks are function literals. Outside of any function, within is nil.
 func (n *noter) code(tree ast.Node, within *Branch) {
 	inspectOwn(tree, func(node ast.Node) {
 		line := lineOf(node.Pos())

@@ -8,7 +8,8 @@ import (
 	"adapter/syntax"
 )
 
-// watchArguments makes each Call notice if its arguments change (labrpc/changes.go).
+// watchArguments rewrites each ClientEnd.Call to RaftlabCall, which also takes the file and the line of the call. The
+// kit can then say where an RPC's arguments were changed while it was in flight (labrpc/changes.go).
 func (p *program) watchArguments() {
 	for file, call := range all[*ast.CallExpr](p) {
 		selector, is := call.Fun.(*ast.SelectorExpr)

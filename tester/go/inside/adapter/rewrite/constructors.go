@@ -1,5 +1,9 @@
 package rewrite
 
+// This file finds client constructors that use a global, such as a MakeClerk that takes its id from a counter. Under go
+// test, all clients share that global. In the simulator each has its own copy, in its own Go instance (its realm), so
+// all would get the same id.
+
 import (
 	"go/ast"
 	"go/token"
@@ -10,7 +14,8 @@ import (
 // clientConstructors lists the functions with which the course's tests create clients.
 var clientConstructors = []string{"MakeClerk", "MakeLock", "MakeShardCtrler"}
 
-// inertPackages lists the packages whose values give no ids, although debug output keeps them in globals. "" declares error.
+// inertPackages lists the packages whose values can't be a source of ids, although programs keep them in globals for
+// debug output. The empty path stands for the built-in type error.
 var inertPackages = []string{"", "io", "log", "log/slog", "os", "time"}
 
 // announceStatefulConstructors tells the realm if one client's constructor may affect the next one's through a global. The realm

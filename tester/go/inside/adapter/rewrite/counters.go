@@ -1,5 +1,9 @@
 package rewrite
 
+// This file finds the counters from which a program may take ids, such as a global nextID++. Under go test, all servers
+// and clients share such a variable. In the simulator each has its own copy, in its own Go instance (its realm), so the
+// realm shifts each copy into a separate range to keep the ids unique.
+
 import (
 	"fmt"
 	"go/ast"
@@ -11,8 +15,9 @@ import (
 	"adapter/syntax"
 )
 
-// A counter is a number that only moves in one direction, in constant steps, unless it is reset, and that never serves as a size.
-// So it can start at any value. announceCounters tells the realm where they are (guest/counters.go).
+// announceCounters tells the realm where the counters are (realm/counters.go). A counter is a number that only moves in
+// one direction, by constant amounts, unless it is reset, and that never serves as a size. So it can start at any
+// value.
 func (p *program) announceCounters() {
 	f := p.flow()
 	sizes, captured := f.sizes(), p.captured()

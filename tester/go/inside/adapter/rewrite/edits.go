@@ -1,5 +1,8 @@
 package rewrite
 
+// This file collects the text edits that the rewrites make to a source file, and applies them all at the end, without
+// changing the line or column that Go reports for any original token.
+
 import (
 	"cmp"
 	"fmt"

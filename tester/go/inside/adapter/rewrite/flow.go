@@ -1,5 +1,8 @@
 package rewrite
 
+// This file is a simple data-flow analysis of a submission. counters.go, bounds.go and sources.go use it to find the
+// variables from which a program takes ids.
+
 import (
 	"go/ast"
 	"go/token"
@@ -178,7 +181,8 @@ func (f *flow) values(variable types.Object) (found []ast.Expr) {
 	return found
 }
 
-// origins returns the roots of the variables from which some expressions are computed. inputs takes one step back.
+// origins returns the roots of the variables from which some expressions are computed. inputs returns the direct inputs
+// of one expression.
 func (f *flow) origins(inputs func(ast.Expr) []ast.Expr, exprs ...ast.Expr) map[types.Object]bool {
 	found, seen := map[types.Object]bool{}, map[ast.Expr]bool{nil: true}
 	for i := 0; i < len(exprs); i++ {

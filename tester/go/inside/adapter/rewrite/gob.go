@@ -1,5 +1,8 @@
 package rewrite
 
+// This file rewrites a submission's uses of gob and labgob, so that the trace can name each saved value, and so that
+// every server knows every registered type.
+
 import (
 	"go/ast"
 	"go/types"
@@ -16,7 +19,7 @@ func (p *program) nameEncodedValues() {
 		if !is || len(call.Args) != 1 || p.fullName(method) != "(*raftlab/labgob.LabEncoder).Encode" {
 			continue
 		}
-		// An encoder that isn't kept in a variable writes only one value.
+		// An encoder that isn't stored in a variable writes only one value, which needs no name.
 		if name := p.nameOf(call.Args[0]); name != "" && p.variable(method.X) != nil {
 			file.replace(method.Sel, "EncodeAs")
 			file.insert(call.Lparen+1, strconv.Quote(name)+", ")
@@ -60,7 +63,8 @@ func (p *program) isConversion(call *ast.CallExpr) bool {
 
 var registration = regexp.MustCompile(`^raftlab/(lab)?gob\.Register(Name)?$`)
 
-// announceRegisteredTypes tells every node of the types that any node registers. In the course, they share one registry.
+// announceRegisteredTypes tells every server and client of the types that any of them registers. Under go test they
+// share one registry, but in the simulator each has its own.
 func (p *program) announceRegisteredTypes() {
 	for file, call := range all[*ast.CallExpr](p) {
 		if len(call.Args) == 0 || !registration.MatchString(p.fullName(call.Fun)) {

@@ -2,7 +2,8 @@ package rewrite
 
 import "go/ast"
 
-// shuffleGoroutines lets each function that a go statement starts yield first (guest/order.go).
+// shuffleGoroutines inserts a random yield at the top of each function that a go statement starts (realm/order.go).
+// Otherwise, Go on WebAssembly would always start goroutines in the same order.
 func (p *program) shuffleGoroutines() {
 	var functions []ast.Expr
 	for _, statement := range all[*ast.GoStmt](p) {

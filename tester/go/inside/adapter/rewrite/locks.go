@@ -1,5 +1,8 @@
 package rewrite
 
+// This file instruments a submission's use of locks, so that a report can say which goroutine holds a lock, and at
+// which line a function returned without releasing it.
+
 import (
 	"fmt"
 	"go/ast"
@@ -11,8 +14,9 @@ import (
 // takesLock matches the library's methods that take a lock, or that let the program take one in another way.
 var takesLock = regexp.MustCompile(`^\(\*?sync\.\w+\)\.((Try)?R?Lock|RLocker)$|^\(\*sync\.Cond\)\.Wait$`)
 
-// namedLocks returns a pointer expression for the lock that each call takes. The host regards the last goroutine that took a lock
-// as its holder. That would be wrong if it missed one, so the result is empty unless it covers every call.
+// namedLocks returns a pointer expression for the lock that each call takes. The tester regards the last goroutine that
+// took a lock as its holder. That would be wrong if it missed a call, so the result is empty unless it covers every
+// call.
 func (p *program) namedLocks(files []*File) map[ast.Node]string {
 	locks, count := map[ast.Node]string{}, 0
 	for _, file := range files {
@@ -73,7 +77,8 @@ func isPlainPath(expr ast.Expr) bool {
 	return isA[*ast.Ident](expr)
 }
 
-// followLocks makes a function that may take a lock report how it goes on, so that the host knows which exit kept the lock.
+// followLocks makes a function that may take a lock report its entry, its end, and each return, break or continue that
+// it passes. The tester can then tell which exit left the lock held.
 func (n *noter) followLocks(signature *ast.FuncType, body *ast.BlockStmt) {
 	if !n.mayLock(body) {
 		return

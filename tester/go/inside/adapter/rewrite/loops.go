@@ -1,5 +1,8 @@
 package rewrite
 
+// This file makes every loop of a submission count its iterations. The simulator has one thread and no preemption, so a
+// loop that busy-waits would never end. After too many iterations, realm/loops.go puts it to sleep.
+
 import (
 	"fmt"
 	"go/ast"
@@ -96,7 +99,7 @@ func (p *program) operands(tree ast.Node) (found []types.Object) {
 	return found
 }
 
-// stepped returns what a block increases or decreases outside of any inner block.
+// steppedTargets returns the expressions that a block increases or decreases outside of any inner block.
 func stepped(block *ast.BlockStmt) (found []ast.Node) {
 	for _, statement := range block.List {
 		for _, each := range assignmentsIn(statement) {

@@ -1,5 +1,8 @@
 package rewrite
 
+// This file parses the files of a build, and merges the kit's replacements for the course's files into the submission's
+// packages, so that no name is declared twice.
+
 import (
 	"go/ast"
 	"slices"
@@ -9,7 +12,7 @@ import (
 	"adapter/syntax"
 )
 
-// The origins of a file, except for "kit".
+// The values of File.Origin, except for "kit". tester/go/course-files.ts explains them.
 const (
 	submitted = "submission"
 	fallback  = "fallback"
@@ -49,7 +52,8 @@ func (f *File) redirectImports() {
 	}
 }
 
-// dropUnwanted removes the kit's declarations that the submission has itself, or doesn't ask for.
+// dropUnneededDeclarations removes the kit's declarations that the submission has itself, and the on-demand ones that
+// it doesn't use.
 func (pkg *Package) dropUnwanted(used map[string]bool) {
 	for _, file := range pkg.Files {
 		if file.Replaces != nil {
@@ -68,7 +72,8 @@ func (pkg *Package) dropUnwanted(used map[string]bool) {
 	})
 }
 
-// replaceMethods drops the submission's methods that a file of the kit replaces, and keeps only those and their helpers in it.
+// replaceMethods drops the submission's methods that a file of the kit replaces. In that file, it retains only those
+// methods and their helpers.
 func (pkg *Package) replaceMethods(original *File) {
 	signatures, replaced := original.signatures(), map[string]bool{}
 	for _, file := range pkg.Files {
@@ -92,7 +97,8 @@ func (f *File) signatures() map[string]string {
 	return found
 }
 
-// keepOnly renames the other declarations to _. Removing them could leave an import unused.
+// keepOnly renames to _ each declaration whose name fails the test, and returns how many remain. Removing them could
+// leave an import unused.
 func (f *File) keepOnly(isWanted func(string) bool) (kept int) {
 	for name, identifier := range syntax.Declared(f.tree.Decls...) {
 		if isWanted(name) {

@@ -1,5 +1,7 @@
 package rewrite
 
+// This file type-checks a submission, and has the queries about its names, types and calls that all rewrites share.
+
 import (
 	"go/ast"
 	"go/importer"
@@ -127,7 +129,8 @@ func (p *program) declarations(expr ast.Expr) (found []*ast.FuncDecl) {
 	return found
 }
 
-// reaching returns a test of whether a tree has a matching node, either itself or in a function that it may call.
+// reaching returns a predicate that reports whether a tree has a matching node, either itself or in a function that it
+// may call.
 func (p *program) reaching(matches func(ast.Node) bool) func(ast.Node) bool {
 	known := map[*ast.FuncDecl]bool{}
 	reaches := func(tree ast.Node) bool {

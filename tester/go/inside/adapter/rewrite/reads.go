@@ -1,5 +1,8 @@
 package rewrite
 
+// This file instruments a submission to report the values that it reads and the results of its conditions, for a replay
+// that explains a run. For example, rf.term becomes raftlabProbe.Read(7,rf.term), where 7 is the number of the probe.
+
 import (
 	"fmt"
 	"go/ast"
@@ -11,7 +14,8 @@ import (
 	"adapter/syntax"
 )
 
-// Probe is an expression whose evaluations the program reports. ../../../program.ts documents the fields.
+// Probe is an expression whose evaluations the program reports. GoProbe in tester/go/realm/program.ts documents the
+// fields.
 type Probe struct {
 	Place
 	Kind     string    `json:"kind"`
@@ -22,7 +26,7 @@ type Probe struct {
 	WaitsFor string    `json:"waitsFor,omitempty"`
 }
 
-// The built-in functions whose results are worth showing.
+// shownBuiltins lists the built-in functions whose results are worth showing.
 var computing = []string{"len", "cap", "min", "max"}
 
 // addProbe returns the new probe's number.
@@ -43,7 +47,7 @@ func (n *noter) report(kind string, expr ast.Expr) {
 	}
 }
 
-// readsIn handles the expressions of a statement, which may be nil, but not those in its blocks.
+// readsIn instruments the expressions of a statement, which may be nil, but not those in its blocks.
 func (n *noter) readsIn(statement ast.Stmt) {
 	switch statement := statement.(type) {
 	case *ast.ExprStmt:
@@ -106,7 +110,7 @@ func (n *noter) test(condition ast.Expr) {
 	}
 }
 
-// values handles expressions that are evaluated for their values. Some may be nil.
+// values instruments expressions that are evaluated for their values. Some may be nil.
 func (n *noter) values(all ...ast.Expr) {
 	for _, expr := range all {
 		if expr = ast.Unparen(expr); expr == nil || !n.Types[expr].IsValue() || n.Types[expr].Value != nil {
@@ -123,7 +127,8 @@ func (n *noter) values(all ...ast.Expr) {
 func (n *noter) isRead(expr ast.Expr) bool {
 	switch expr := expr.(type) {
 	case *ast.Ident:
-		// The compiler may keep a local slice on the stack, unless it is passed on. That would change when the collector runs.
+		// The compiler may keep a local slice on the stack, unless it is passed to a function. So a probe would change
+		// when the garbage collector runs.
 		_, isSlice := n.underlying(expr).(*types.Slice)
 		return !isSlice && !n.Types[expr].IsNil()
 	case *ast.CallExpr:
@@ -134,7 +139,8 @@ func (n *noter) isRead(expr ast.Expr) bool {
 	return isA[*ast.SelectorExpr](expr) || isA[*ast.IndexExpr](expr) || isA[*ast.StarExpr](expr)
 }
 
-// parts handles the values inside expressions. It doesn't wrap the expressions themselves, which may have to stay addressable.
+// parts instruments the values inside expressions. It doesn't wrap the expressions themselves, which may have to stay
+// addressable.
 func (n *noter) parts(all ...ast.Expr) {
 	for _, expr := range all {
 		switch expr := ast.Unparen(expr).(type) {
@@ -174,7 +180,8 @@ func (n *noter) parts(all ...ast.Expr) {
 
 func (n *noter) arguments(call *ast.CallExpr) {
 	switch name := n.builtin(call); {
-	// The compiler turns a loop that deletes each key into one call, which doesn't draw a random order.
+	// The compiler turns a loop that deletes each key of a map into one call, which draws no random order. A probe
+	// would prevent that, and so change the run.
 	case name == "delete" || n.isPrint(call):
 	case name == "len" || name == "cap":
 		n.parts(call.Args...)

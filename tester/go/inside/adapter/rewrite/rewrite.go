@@ -1,5 +1,8 @@
-// Package rewrite adapts the build's copy of a submission to the simulator. The inserted code calls the functions whose names
-// start with raftlab, which tester/go/glue.ts adds to each package. tester/go/plan.ts documents the request.
+// Package rewrite adapts the build's copy of a submission to the simulator: it adds points at which a goroutine can be
+// stalled, counts loop iterations, connects the persister to the simulated disk, and more. Program lists the rewrites.
+//
+// The inserted code calls the functions whose names start with raftlab, which tester/go/glue.ts adds to each package.
+// tester/go/plan.ts documents the request.
 package rewrite
 
 import (
@@ -18,7 +21,7 @@ type Request struct {
 	IsPlain bool
 	// The names of the files that the grader has put in place of the student's.
 	Substitute []string
-	// The names of the files that report their branches, values and waits.
+	// The names of the files to instrument, so that they report their branches, values and waits.
 	Noted []string
 	// The names and the import paths that `go test` would find, but that the build may lack.
 	TesterNames []string
@@ -53,7 +56,8 @@ type Answer struct {
 	Loops   []Place           `json:"loops"`
 	Unknown []Unknown         `json:"unknown"`
 	Points  []Point           `json:"points"`
-	// The lines on which code for the course's tester has a mistake of its own.
+	// The lines on which code that was written for the course's tester has a compile error that is the student's, not
+	// the kit's.
 	Mistakes []Place `json:"mistakes"`
 	Notes
 }

@@ -5,7 +5,8 @@ import (
 	"slices"
 )
 
-// Shape describes the memory of a type, so that the host can read a value without running any code (../../../values.ts).
+// Shape describes the memory layout of a type, so that the tester can read a value straight from the WebAssembly
+// memory, without running any Go code (tester/go/realm/values.ts).
 type Shape struct {
 	Kind string `json:"kind"`
 	Size int64  `json:"size"`
@@ -19,13 +20,13 @@ type Shape struct {
 const (
 	// Enough for a pointer to a message, its entries, and their fields.
 	shapeDepth = 5
-	// A larger value isn't worth copying, and a struct with more fields is no message or entry.
+	// A larger value isn't worth copying, and a struct with more fields is unlikely to be a message or a log entry.
 	sizeMax, fieldsMax = 256, 12
 )
 
 var wasmSizes = types.SizesFor("gc", "wasm")
 
-// shapeOf returns nil if values of this type aren't shown.
+// shapeOf returns the memory layout of a type, or nil if values of this type aren't shown.
 func shapeOf(typ types.Type) *Shape {
 	return shapeWithin(typ, shapeDepth)
 }
@@ -60,7 +61,7 @@ func shapeWithin(typ types.Type, depth int) *Shape {
 	return shape
 }
 
-// isOfKit reports whether a type is a message that the course declares, such as ApplyMsg.
+// isCourseMessage reports whether a type is a message that the course declares, such as ApplyMsg.
 func isOfKit(name *types.TypeName) bool {
 	return slices.Contains([]string{"raftlab/raftapi", "raftlab/raftapi/killable", "raftlab/kvsrv1/rpc"}, packageOf(name))
 }

@@ -1,5 +1,8 @@
 package rewrite
 
+// This file finds the statements through which goroutines may affect each other: locks, channels, RPCs and uses of
+// shared variables. stalls.go makes each a scheduling point, at which the tester may delay the goroutine.
+
 import (
 	"go/ast"
 	"go/token"
@@ -10,7 +13,8 @@ import (
 	"adapter/syntax"
 )
 
-// sharing knows how a program's goroutines communicate. Go may delay a goroutine anywhere, so a wrong guess is never unfair.
+// sharing is a heuristic analysis of how a program's goroutines communicate. Go may delay a goroutine anywhere, so a
+// stall at a wrongly guessed point is never unfair.
 type sharing struct {
 	*program
 	// The fields that a method changes through its receiver, and the variables that a goroutine changes outside its own function.
@@ -47,7 +51,8 @@ func isDeclaredIn(object types.Object, node ast.Node) bool {
 	return node.Pos() <= object.Pos() && object.Pos() < node.End()
 }
 
-// noteChanges records the variables that a tree assigns, if the first name of the assignment's target passes a test.
+// recordSharedWrites marks as shared the variables that a tree assigns, if the first name of the assignment's target
+// passes a test.
 func (s *sharing) noteChanges(tree ast.Node, isShared func(root types.Object) bool) {
 	for node := range ast.Preorder(tree) {
 		for _, each := range assignmentsIn(node) {

@@ -1,5 +1,9 @@
 package rewrite
 
+// This file finds the globals that may be a source of ids, but aren't plain counters. Each simulated server or client
+// has its own copy of the globals, so such ids may repeat, which they wouldn't under go test. The kit can fix that only
+// for counters (counters.go), so it warns about the others.
+
 import (
 	"fmt"
 	"go/ast"
@@ -11,8 +15,9 @@ import (
 	"adapter/syntax"
 )
 
-// noteOtherSources handles the globals that may give ids, but that ranges don't make unique. A function that uses one tells the
-// realm, so that a failure can mention it. The Raft package is exempt, because it may be the course's secret one.
+// announceOtherIDSources handles the globals that may give ids, but that shifting a counter doesn't make unique. A
+// function that uses one reports that at run time, so that a failure can mention it. The Raft package is exempt,
+// because it may be the course's secret one.
 func (f *flow) noteOtherSources(isUnique func(types.Object) bool) {
 	sources := f.otherSources(isUnique)
 	for file, function := range all[*ast.FuncDecl](f.program) {
@@ -53,8 +58,8 @@ func (f *flow) otherSources(isUnique func(types.Object) bool) map[types.Object]b
 	return found
 }
 
-// holds reports whether a type contains a field that passes a test. The realm doesn't search the elements of a collection or the
-// results of a function, so a second test applies there.
+// containsField reports whether a type contains a field that passes a test. The realm's search for counters doesn't
+// enter the elements of a collection or the results of a function, so the second test, hidden, applies there.
 func holds(typ types.Type, test, hidden func(types.Object) bool, outer []types.Type) bool {
 	if name := typeName(typ); name != nil && !isSubmitted(name) || slices.Contains(outer, typ) {
 		return false

@@ -1,5 +1,8 @@
 package rewrite
 
+// This file inserts the scheduling points: calls such as raftlabPass(7), at which the tester may stall (delay) a
+// goroutine to expose a race.
+
 import (
 	"fmt"
 	"go/ast"
@@ -11,7 +14,8 @@ import (
 	"adapter/syntax"
 )
 
-// Point is a scheduling point: a statement through which goroutines can affect each other. ../../../points.ts lists the kinds.
+// Point is a scheduling point: a statement through which goroutines can affect each other. tester/go/realm/points.ts
+// lists the kinds.
 type Point struct {
 	Place
 	Kind string `json:"kind"`
@@ -30,8 +34,9 @@ type marker struct {
 	points   []Point
 }
 
-// markPoints lets the host stall a goroutine at each scheduling point (guest/stalls.go). A substitute file gets none: its lines are
-// secret, and its bugs aren't the student's. This must be the first rewrite, because others may wrap the start of a statement.
+// markPoints lets the tester stall a goroutine at each scheduling point (realm/stalls.go). A substitute file, which the
+// grader has put in place of the student's, gets none: its lines are secret, and its bugs aren't the student's. This
+// must be the first rewrite, because others may wrap the start of a statement.
 func (p *program) markPoints(substitute []string) []Point {
 	m := marker{sharing: p.sharing(), started: p.startedBodies(), points: []Point{}}
 	for m.file, m.function = range all[*ast.FuncDecl](p) {

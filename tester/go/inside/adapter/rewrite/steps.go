@@ -1,5 +1,8 @@
 package rewrite
 
+// This file instruments a submission to report its recorded steps, which are its calls, its writes and the fields that
+// its literals set, for a replay that explains a run.
+
 import (
 	"fmt"
 	"go/ast"
@@ -7,9 +10,9 @@ import (
 	"go/types"
 )
 
-// steps makes a statement report its calls, the fields that it sets and its writes. A plain assignment reports afterward, with
-// its value. Everything else reports before the statement, because not every expression can be wrapped in a call. The right
-// operand of && or || reports only if it is reached.
+// steps makes a statement report its calls, the fields that it sets and its writes. A plain assignment reports
+// afterward, with its value. Everything else reports before the statement, because not every expression can be wrapped
+// in a call. The right operand of && or || reports only if it is reached.
 func (n *noter) steps(statement ast.Stmt, within *Branch) {
 	n.within = within
 	n.stepsIn(statement, statement, func(kind string, node ast.Node) {
@@ -77,7 +80,8 @@ func (n *noter) callStep(call *ast.CallExpr, before func(string, ast.Node)) {
 	}
 }
 
-// writeAfter reads the target again, if it is a number, a string or a boolean, and reading it has no effect.
+// writeAfter reports a write after its statement. It includes the new value if the target is a number, a string or a
+// boolean, and reading it again has no effect.
 func (n *noter) writeAfter(statement ast.Stmt, target ast.Expr) {
 	isPlain := n.TypeOf(target) != nil && len(assignmentsIn(statement)) == 1
 	for node := range ast.Preorder(target) {

@@ -1,5 +1,8 @@
 package rewrite
 
+// This file removes the code that a student wrote for the course's tester, such as a debug helper that takes a *config.
+// The build doesn't include that tester, so such code wouldn't compile.
+
 import (
 	"go/ast"
 	"go/token"
@@ -31,9 +34,9 @@ type references struct {
 	mistakes []Place
 }
 
-// withoutTestCode returns the new text of each file that has code which needs the course's tester, and which no server can
-// reach. The build lacks the tester, so that code wouldn't compile. The other code keeps its lines. Code with a mistake of
-// its own stays, and the second result says where the mistakes are.
+// withoutTestCode drops the code that needs the course's tester and that no server can reach, and returns the new text
+// of each changed file. The other code keeps its line numbers. Code that also has an unrelated compile error stays, so
+// that the student sees the error, and the second result says where those errors are.
 func (p *program) withoutTestCode(testerNames []string) (map[string]string, []Place) {
 	r := references{p, nil, map[types.Object]ast.Node{}, testerNames, map[ast.Node]bool{}, []Place{}}
 	r.findUnits()
@@ -156,7 +159,8 @@ func (r *references) needed() map[ast.Node]bool {
 	return needed
 }
 
-// noteMistakes records a unit's errors that the tester wouldn't remove, such as a misspelled name, and reports whether it has any.
+// recordMistakes records a unit's errors that it would have even with the course's tester, such as a misspelled name,
+// and reports whether it has any.
 func (r *references) noteMistakes(each unit) (isWrong bool) {
 	for selector := range syntax.All[*ast.SelectorExpr](each.node) {
 		// A type that embeds one of the tester's has members that are unknown here.
@@ -201,7 +205,7 @@ func (p *program) importsUnusedWithout(file *File, nodes []ast.Node) (unused []a
 	return unused
 }
 
-// blanked replaces each node with one of the same kind that declares nothing. The nodes are in source order.
+// blankOut replaces each node with one of the same kind that declares nothing. The nodes are in source order.
 func blanked(text string, nodes []ast.Node) string {
 	result, done := "", 0
 	for _, node := range nodes {

@@ -1,5 +1,8 @@
 package rewrite
 
+// This file instruments each operation that may block with a note, which is a call to the package raftlab/probe, before
+// and after it. A report can then say where each goroutine waits, and for what.
+
 import (
 	"fmt"
 	"go/ast"
@@ -8,7 +11,7 @@ import (
 	"slices"
 )
 
-// blockingCalls says what each library function waits for. ../../../waits.ts reads the words.
+// blockingCalls says what each library function waits for. tester/go/realm/waits.ts reads these strings.
 var blockingCalls = map[string]string{
 	"(*raftlab/labrpc.ClientEnd).Call": "reply",
 	"time.Sleep":                       "timer",
@@ -53,14 +56,14 @@ func (n *noter) hasOneValue(expr ast.Expr) bool {
 	return !isTuple
 }
 
-// expressionWait handles a Call or a receive with one result.
+// expressionWait instruments an RPC or a receive with one result.
 func (n *noter) expressionWait(expr ast.Expr) {
 	if expr = ast.Unparen(expr); n.waitsFor(expr) != "" && n.hasOneValue(expr) {
 		n.file.wrap(expr, fmt.Sprintf("raftlabProbe.After(raftlabProbe.Wait(%d),", n.addWait(expr)), ")")
 	}
 }
 
-// statementWait handles all other waits. The statement must be part of a list.
+// statementWait instruments the waits that expressionWait doesn't. The statement must be part of a list.
 func (n *noter) statementWait(whole ast.Stmt) {
 	statement := unlabeled(whole)
 	switch statement := statement.(type) {
@@ -119,7 +122,8 @@ func wokeNote(probe int) string {
 	return fmt.Sprintf("raftlabProbe.Woke(%d);", probe)
 }
 
-// beginning returns the note that precedes an operation. It names the lock that the operation takes, if that is known.
+// noteBeforeWait returns the note that precedes an operation. It names the lock that the operation takes, if that is
+// known.
 func (n *noter) beginning(probe int, operation ast.Node) string {
 	if lock := n.locks[operation]; lock != "" {
 		return fmt.Sprintf("raftlabProbe.WaitFor(%d,%s);", probe, lock)
@@ -136,7 +140,7 @@ func (n *noter) selectWait(whole ast.Stmt, statement *ast.SelectStmt) {
 	}
 }
 
-// rangeWait begins the wait wherever the loop goes on to its next receive.
+// rangeWait instruments a range over a channel. The wait begins wherever the loop continues to its next receive.
 func (n *noter) rangeWait(whole ast.Stmt, loop *ast.RangeStmt) {
 	number := n.addWait(loop)
 	n.Probes[number].Text = "range " + types.ExprString(loop.X)

@@ -1,5 +1,8 @@
 package summary
 
+// This file extracts a student's own helpers from the course's tester files. The build leaves those files out, but the
+// student's Raft may use something that was added to them.
+
 import (
 	"fmt"
 	"go/ast"
@@ -13,8 +16,9 @@ import (
 // CourseNames lists the names that the course declares in a package. The kit declares the provided ones too.
 type CourseNames struct{ Provided, Missing []string }
 
-// additions returns a file with only what a student added to a tester file or a test file and uses elsewhere, such as a
-// logger in config.go. The declarations keep their line numbers. It returns "" if the package's other files need none.
+// extractAdditions returns a file with only what a student added to a tester file or a test file and uses elsewhere,
+// such as a logger in config.go. The declarations keep their line numbers. It returns "" if the package's other files
+// need none.
 func additions(source Source, tree *ast.File, testers, others []*ast.File) string {
 	var decls []ast.Decl
 	for _, tester := range testers {
@@ -36,7 +40,7 @@ func additions(source Source, tree *ast.File, testers, others []*ast.File) strin
 	return text + "\n"
 }
 
-// added returns the declarations that aren't the course's, and that don't depend on its tester.
+// addedDeclarations returns the declarations that aren't the course's, and that don't depend on its tester.
 func added(tree *ast.File, others []*ast.File, course CourseNames) []ast.Decl {
 	taken := slices.Concat(course.Provided, course.Missing, []string{"_"})
 	for _, other := range others {

@@ -1,5 +1,8 @@
 package summary
 
+// This file detects a student's changes to the course's constants and functions on which the tests rely, and restores
+// the originals.
+
 import (
 	"cmp"
 	"go/ast"
@@ -13,8 +16,8 @@ import (
 	"adapter/syntax"
 )
 
-// Original is the kit's version of a file that the course hands out. Its text isn't the course's, and the course's differs from
-// year to year, so only values and outlines are compared.
+// Original is the kit's version of a file that the course hands out. Its text isn't the course's, and the course's
+// differs from year to year, so only the values of constants and the outlines of functions (outline.go) are compared.
 type Original struct {
 	Text string
 	// The constants, functions and methods that the tests rely on.
@@ -27,8 +30,8 @@ type replacement struct {
 	text     string
 }
 
-// restore returns a file's text with the original constants and functions, and the names that differed. It only reports a
-// method, because the rewrite replaces those of a persister.
+// restore returns a file's text with the original constants and functions, and the names that differed. A changed
+// method is listed but not restored, because package rewrite replaces the persister's methods.
 func restore(source Source) (text string, changed []Mention) {
 	changed = []Mention{}
 	if source.Original == nil {
@@ -140,13 +143,15 @@ func valueOf(literal *ast.BasicLit) constant.Value {
 	return constant.MakeFromLiteral(literal.Value, literal.Kind, 0)
 }
 
-// hasOtherValue reports whether a constant has another value than the course's, which could take its place.
+// hasOtherValue reports whether a constant differs from the course's, and is of the same kind, so that the course's can
+// replace it.
 func (own declarations) hasOtherValue(name string, course declarations) bool {
 	value, original := own.values[name], course.values[name]
 	return value != nil && original != nil && value.Kind() == original.Kind() && constant.Compare(value, token.NEQ, original)
 }
 
-// hasOtherOutline reports whether a function computes something other than the course's, which could take its place.
+// hasOtherOutline reports whether a function computes something other than the course's, and has the same signature, so
+// that the course's can replace it.
 func (own declarations) hasOtherOutline(name string, course declarations) bool {
 	function, original := own.functions[name], course.functions[name]
 	if function == nil || original == nil || syntax.Signature(function) != syntax.Signature(original) {

@@ -1,5 +1,8 @@
 package summary
 
+// This file reduces a function to its outline, a rough fingerprint. originals.go compares outlines to tell whether a
+// student has changed what one of the course's functions computes.
+
 import (
 	"go/ast"
 	"go/constant"
@@ -42,7 +45,8 @@ func outlineOf(function *ast.FuncDecl, constants map[string]constant.Value) map[
 	return outline
 }
 
-// isAside reports whether a statement only makes calls, and none on a local variable. Locks and prints are of this kind.
+// isIgnorable reports whether a statement only makes calls, and none on a local variable. Locks and prints are of this
+// kind.
 func isAside(node ast.Node, locals []string) bool {
 	switch node := node.(type) {
 	case nil, *ast.DeferStmt:
