@@ -10,21 +10,21 @@ import { expandTildes } from "./base/platform/tilde";
 import { kitRoot } from "./base/kit-root";
 import { shownLines } from "./base/text/shown";
 import { UsageError } from "./base/usage-error";
-import { builtForCourse } from "./build/installed/delegate";
+import { loadFromCourseKit } from "./build/installed/delegate";
 import { chooseSpelling, DEFAULT_IMPL } from "./report/run-commands";
 import { TOPIC_NAMES } from "./report/topics";
 import { kitVersion } from "./run/kit-identity";
 import { SHRINK_BUDGET_S, SHRINK_WITHIN_S } from "./run/limits";
 import { BUDGET } from "./laws/linearizability/budget";
-import type { SubmissionAsked } from "./cli/submission";
+import type { SubmissionOptions } from "./cli/submission";
 import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
-import { end, explain, isAboutItself, watchOutput } from "./cli/ending";
-import { collect, exitsWith, jobsOf, MEMORY, SANDBOX, type Flag } from "./cli/shared-options";
-import { jestCall, runJest } from "./cli/jest/hand-over";
-import { addRenamed } from "./cli/renamed-option";
-import { printAside } from "./cli/say";
-import { optionsIn, VARIABLES } from "./cli/make-variables";
+import { end, explain, isHelpOrVersion, watchOutput } from "./cli/ending";
+import { collect, exitsWith, jobsFlag, MEMORY, SANDBOX, type Flag } from "./cli/shared-options";
+import { buildJestCall, runJest } from "./cli/jest/hand-over";
+import { addRenamedOption } from "./cli/renamed-option";
+import { printToStderr } from "./cli/say";
+import { optionsFromEnvironment, VARIABLES } from "./cli/make-variables";
 import { LANGUAGES } from "./submission/language-list";
 
 /* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
@@ -108,7 +108,7 @@ raftlab or the machine.`;
  * The commands for instructors. They are in a separate bundle (cli/instructor/instructors.ts), which handouts don't
  * include.
  */
-const INSTRUCTORS = [
+const INSTRUCTOR_COMMANDS = [
   "mutants",
   "download",
   "grade",
@@ -128,23 +128,23 @@ const INSTRUCTORS = [
 ];
 
 /** The commands that run one submission. */
-const RUNNERS = ["test", "replay", "export", "link", "shrink", "fixed", "explore"];
+const SUBMISSION_COMMANDS = ["test", "replay", "export", "link", "shrink", "fixed", "explore"];
 
 interface Instructors {
   addInstructors(raftlab: Command): void;
-  replayInQuickJS(token: string, options: SubmissionAsked): Promise<number>;
+  replayInQuickJS(token: string, options: SubmissionOptions): Promise<number>;
   useGradedRun(command: Command): Promise<void>;
 }
 
 /** Adds the options that only instructors get, since a handout has no grades folder and no second JavaScript engine. */
 function addInstructorsOptions(raftlab: Command, instructors: () => Instructors): void {
-  for (const command of raftlab.commands.filter((each) => RUNNERS.includes(each.name()))) {
+  for (const command of raftlab.commands.filter((each) => SUBMISSION_COMMANDS.includes(each.name()))) {
     command.option(
       "--grades <dir name...>",
       "use a graded submission: give the grades folder, then the name of a submission or a student",
     );
     command.hook("preAction", async () => {
-      if (command.opts<SubmissionAsked>().grades === undefined) return;
+      if (command.opts<SubmissionOptions>().grades === undefined) return;
       await instructors().useGradedRun(command);
       load.scope().chooseScope(command.opts());
     });
@@ -155,7 +155,7 @@ function addInstructorsOptions(raftlab: Command, instructors: () => Instructors)
   );
   const replay = raftlab.commands.find((each) => each.name() === "replay")!;
   replay.addOption(engine.choices(["quickjs"])).hook("postAction", async (command) => {
-    const { engine: name, ...options } = command.opts<SubmissionAsked & { engine?: string }>();
+    const { engine: name, ...options } = command.opts<SubmissionOptions & { engine?: string }>();
     if (name === undefined) return;
     const code = await instructors().replayInQuickJS(command.processedArgs[0] as string, options);
     process.exitCode ||= code;
@@ -164,14 +164,14 @@ function addInstructorsOptions(raftlab: Command, instructors: () => Instructors)
 
 function addInstructors(raftlab: Command): void {
   const bundle = join(kitRoot(), builtPath("instructors.js"));
-  const isThere = existsSync(bundle);
+  const hasBundle = existsSync(bundle);
   // oxlint-disable-next-line typescript/no-require-imports -- it may not be there
   const load = (): Instructors => require(bundle) as Instructors;
-  if (isThere) addInstructorsOptions(raftlab, load);
+  if (hasBundle) addInstructorsOptions(raftlab, load);
   // Don't load the instructors' bundle for a student's command, because that would take a third of the startup time.
   if (raftlab.commands.some((each) => each.name() === process.argv[2])) return;
-  if (isThere) return load().addInstructors(raftlab);
-  for (const name of INSTRUCTORS) {
+  if (hasBundle) return load().addInstructors(raftlab);
+  for (const name of INSTRUCTOR_COMMANDS) {
     const command = raftlab
       .command(name, { hidden: true })
       .allowUnknownOption()
@@ -184,12 +184,12 @@ function addInstructors(raftlab: Command): void {
 }
 
 /** Returns ` (PAGE)` if that page exists. A handout includes only docs/students. */
-function see(page: string): string {
+function docsReference(page: string): string {
   return existsSync(join(kitRoot(), page)) ? ` (${page})` : "";
 }
 
 const IMPL = "the submission: a folder, a copy of the handout, or a zip";
-const RESULT_FILE: Flag = ["--json <file>", `write the result to a file${see("docs/reference/json.md")}`];
+const RESULT_FILE: Flag = ["--json <file>", `write the result to a file${docsReference("docs/reference/json.md")}`];
 
 interface TestModes {
   watch?: boolean;
@@ -211,10 +211,10 @@ function addTestCommand(raftlab: Command): void {
     .option("--seeds <seeds>", "quick, grade, a number of seeds (50) or a range (1..1000) (default: quick)")
     .option("--seed <n>", "only this seed")
     .option("--base <n>", "first seed to use, unless --seeds is a range", "1")
-    .option(...jobsOf("runs"))
+    .option(...jobsFlag("runs"))
     .option(...SANDBOX, "none")
     .option(...MEMORY)
-    .option("--json <file>", `write the results to a file${see("docs/reference/json.md")}`)
+    .option("--json <file>", `write the results to a file${docsReference("docs/reference/json.md")}`)
     .option("--keep-going", "run all seeds of a test, even after one fails")
     .option("--first", "stop at the first test that fails")
     .addOption(
@@ -238,7 +238,7 @@ function addTestCommand(raftlab: Command): void {
       process.exitCode = await test(what, options);
     });
   // Up to version 0.5, `npm run test-2a` passed its arguments to jest.
-  addRenamed(command, "-t, --testNamePattern <text>", "--name");
+  addRenamedOption(command, "-t, --testNamePattern <text>", "--name");
 }
 
 function addRehearseCommand(raftlab: Command): void {
@@ -248,7 +248,7 @@ function addRehearseCommand(raftlab: Command): void {
     .argument("<labs...>", "lab parts (2a) or whole labs (2)")
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
     .option("--protocol <name>", "the submission's protocol, if it differs from the lab's")
-    .option(...jobsOf("runs"))
+    .option(...jobsFlag("runs"))
     .addHelpText("after", REHEARSE_NOTES)
     .action(exitsWith(() => load.rehearse().rehearse));
 }
@@ -263,7 +263,7 @@ function addProgressCommand(raftlab: Command): void {
 }
 
 /** Adds a command that takes the token of one run. */
-function aboutRun(raftlab: Command, name: string, description: string, token = "<token>"): Command {
+function addRunCommand(raftlab: Command, name: string, description: string, token = "<token>"): Command {
   return raftlab
     .command(name)
     .description(description)
@@ -279,16 +279,16 @@ function withoutDefaultImpl(command: Command): object {
 
 /** Fills in a missing token, and by default the folder, from the last failure shown. A graded run has no default. */
 function defaultToLastFailure(command: Command): void {
-  const asked: Partial<SubmissionAsked> = withoutDefaultImpl(command);
-  if (command.processedArgs[0] || asked.grades !== undefined) return;
-  const { token, impl } = load.lastShown().chooseFailure(undefined, asked.impl);
+  const typedOptions: Partial<SubmissionOptions> = withoutDefaultImpl(command);
+  if (command.processedArgs[0] || typedOptions.grades !== undefined) return;
+  const { token, impl } = load.lastShown().chooseFailure(undefined, typedOptions.impl);
   command.processedArgs[0] = token;
   command.setOptionValue("impl", impl);
   load.scope().chooseScope({ impl });
 }
 
 function addReplayCommand(raftlab: Command): void {
-  aboutRun(raftlab, "replay", "repeat a run exactly", "[token]")
+  addRunCommand(raftlab, "replay", "repeat a run exactly", "[token]")
     .hook("preAction", defaultToLastFailure)
     .addHelpText("after", LAST_FAILURE)
     .option("--trace <file>", "write the run's trace, one event per line (JSONL)")
@@ -335,32 +335,32 @@ function addExportCommand(raftlab: Command): void {
 }
 
 function addShrinkCommand(raftlab: Command): void {
-  aboutRun(raftlab, "shrink", "turn a failure into a short counterexample", "[token]")
+  addRunCommand(raftlab, "shrink", "turn a failure into a short counterexample", "[token]")
     .hook("preAction", defaultToLastFailure)
     .addHelpText("after", LAST_FAILURE)
     .option("--budget <seconds>", "how long to search, in CPU seconds of a typical machine", String(SHRINK_BUDGET_S))
-    .option(jobsOf("runs")[0], "has no effect: the search plays one run at a time")
+    .option(jobsFlag("runs")[0], "has no effect: the search plays one run at a time")
     .option(...RESULT_FILE)
     .addHelpText("after", SHRINK_EXIT_CODES)
     .action(exitsWith(() => load.shrink().shrink));
 }
 
 function addHintCommand(raftlab: Command): void {
-  aboutRun(raftlab, "hint", "give the next hint about the cause of a failure", "[token]")
+  addRunCommand(raftlab, "hint", "give the next hint about the cause of a failure", "[token]")
     .addHelpText("after", HINT_NOTES)
     .action(exitsWith(() => load.hint().hint, withoutDefaultImpl));
 }
 
 function addLinkCommand(raftlab: Command): void {
-  aboutRun(raftlab, "link", "print a link that opens your code and a run in a browser")
+  addRunCommand(raftlab, "link", "print a link that opens your code and a run in a browser")
     .option("--site <address>", "URL of the playground (default: your course's)")
     .addHelpText("after", LINK_NOTES)
     .action(exitsWith(() => load.link().link));
 }
 
 function addFixedCommand(raftlab: Command): void {
-  aboutRun(raftlab, "fixed", "check whether your edit fixed a failure or only hid it", "[token]")
-    .option(...jobsOf("runs"))
+  addRunCommand(raftlab, "fixed", "check whether your edit fixed a failure or only hid it", "[token]")
+    .option(...jobsFlag("runs"))
     .option(...RESULT_FILE)
     .addHelpText("after", FIXED_NOTES)
     .action(exitsWith(() => load.fixed().fixed, withoutDefaultImpl));
@@ -373,7 +373,7 @@ function addSearchCommands(raftlab: Command): void {
     .argument("[what...]", "lab parts (2c) and tests", ["2a", "2b", "2c", "2d"])
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
     .option("--minutes <n>", "how long to search", "5")
-    .option(...jobsOf("runs"))
+    .option(...jobsFlag("runs"))
     .option("--fresh", "start over instead of continuing an earlier search")
     .option("--json <file>", "write the search's results to a file")
     .addHelpText("after", EXIT_CODES)
@@ -394,7 +394,7 @@ function addSearchCommands(raftlab: Command): void {
     .option("--random <n>", "also try n schedules with random link speeds", "0")
     .option("--depth <n>", "bug depth for random schedules: how many ordering constraints a bug needs", "3")
     .option("--seed <n>", "seed of the fault-free run", "1")
-    .option(...jobsOf("runs"))
+    .option(...jobsFlag("runs"))
     .option("--keep-going", "look for all violations, not only the first")
     .option("--fresh", "start over instead of continuing an earlier search")
     .option("--json <file>", "write the search's results to a file")
@@ -500,7 +500,7 @@ function addLiveTests(live: Command): void {
     .description("run tests in the simulator and on real processes, and compare")
     .argument("[what...]", "lab parts (2a) and tests (2a/initial-election); all by default")
     .option("--seeds <k>", "number of seeds, or a range (1..3)", "1")
-    .option(...jobsOf("runs"))
+    .option(...jobsFlag("runs"))
     .action(exitsWith(() => load.liveTest().testLive));
 }
 
@@ -554,12 +554,12 @@ function addCheckHistoryCommand(raftlab: Command): void {
     .description("check whether a key/value or register history is linearizable")
     .argument(
       "<file>",
-      `a trace, or a history in Jepsen's format${see("docs/reference/check-history.md")}; - for standard input`,
+      `a trace, or a history in Jepsen's format${docsReference("docs/reference/check-history.md")}; - for standard input`,
     )
     .option("--model <model>", "key-value, register, or auto to detect the model from the first operation", "auto")
     .option("--budget <steps>", `how many operations the search may try for one key (default: ${BUDGET.steps})`)
     .option("--html <file>", "write the history as a self-contained web page")
-    .option("--json <file>", `write the verdict to a file${see("docs/reference/check-history.md")}`)
+    .option("--json <file>", `write the verdict to a file${docsReference("docs/reference/check-history.md")}`)
     .addHelpText("after", HISTORY_EXIT_CODES)
     .action(exitsWith(() => load.checkHistory().checkHistory));
 }
@@ -633,14 +633,14 @@ export function program(): Command {
     .version(kitVersion())
     .addHelpText("after", EXIT_CODES)
     // Commander's errors quote user input, so escape them.
-    .configureOutput({ writeErr: (text) => printAside(shownLines(text)) })
+    .configureOutput({ writeErr: (text) => printToStderr(shownLines(text)) })
     .exitOverride();
 
   raftlab.hook("preAction", (_, command) => checkPaths(command));
   // A submission's language may select the scope, which must be set before any test is looked up.
   raftlab.hook("preAction", (_, command) => {
-    const asked = command.opts<Partial<SubmissionAsked>>();
-    if (asked.impl !== undefined && !asked.grades) load.scope().chooseScope({ impl: asked.impl });
+    const typedOptions = command.opts<Partial<SubmissionOptions>>();
+    if (typedOptions.impl !== undefined && !typedOptions.grades) load.scope().chooseScope({ impl: typedOptions.impl });
   });
   addStudents(raftlab);
   addInstructors(raftlab);
@@ -650,7 +650,7 @@ export function program(): Command {
 }
 
 /** The commands that write their results to files. They keep running even if nothing reads their output. */
-const WRITERS = new Set([
+const FILE_WRITING_COMMANDS = new Set([
   "download",
   "upload",
   "grade",
@@ -670,13 +670,13 @@ const WRITERS = new Set([
 function withVariables(argv: readonly string[]): string[] {
   const isWatch = argv[2] === "test" && argv.includes("--watch");
   const words = isWatch ? [...argv.slice(0, 3), VARIABLES, ...argv.slice(3)] : argv;
-  return words.flatMap((word) => (word === VARIABLES ? optionsIn(process.env) : [word]));
+  return words.flatMap((word) => (word === VARIABLES ? optionsFromEnvironment(process.env) : [word]));
 }
 
 async function run(raftlab: Command): Promise<void> {
   const [name, ...words] = process.argv.slice(2);
   const test = raftlab.commands.find((each) => each.name() === "test")!;
-  const call = name === "test" ? jestCall(test, words) : undefined;
+  const call = name === "test" ? buildJestCall(test, words) : undefined;
   if (call === undefined) await raftlab.parseAsync(expandTildes(withVariables(process.argv)));
   else process.exitCode = runJest(call);
 }
@@ -685,7 +685,7 @@ export function main(): void {
   // Other commands run students' code, and pass the environment on to some of their children.
   if (!["download", "upload"].includes(process.argv[2])) delete process.env[ACCESS_TOKEN];
   chooseSpelling(process.env);
-  watchOutput(() => WRITERS.has(process.argv[2]));
+  watchOutput(() => FILE_WRITING_COMMANDS.has(process.argv[2]));
   // Make sure that we can read the files that we write, regardless of the shell's umask.
   const umask = process.umask(0o077);
   process.umask(umask & 0o077);
@@ -703,9 +703,9 @@ export function main(): void {
  */
 export function start(): void {
   const [first = "help", ...rest] = process.argv.slice(2);
-  const isPlain = ["help", "init"].includes(first) || isAboutItself([first, ...rest]);
+  const isPlain = ["help", "init"].includes(first) || isHelpOrVersion([first, ...rest]);
   try {
-    const cli = isPlain ? undefined : (builtForCourse("cli.js") as { main(): void } | undefined);
+    const cli = isPlain ? undefined : (loadFromCourseKit("cli.js") as { main(): void } | undefined);
     (cli ?? { main }).main();
   } catch (error) {
     process.exitCode = explain(error);

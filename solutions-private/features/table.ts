@@ -3,7 +3,7 @@
  * features.slow.test.ts tries every cell, including the gaps.
  */
 import { labNames } from "../../tester/course/registry";
-import { tableOf } from "../../tester/dev/docs/generated";
+import { formatTable } from "../../tester/dev/docs/generated";
 
 /** What each feature means. Its trial demands just that. */
 const FEATURES = {
@@ -92,10 +92,10 @@ export function featuresPage(): string {
     "# What works in each lab",
     "`make docs` generates this page. A test tries each feature in each lab part and language, on one model-written bug, and\n" +
       "checks that each gap is still one. So the page doesn't promise a cause, a frame or a counterexample for every bug.",
-    tableOf([["feature", "meaning"], ...Object.entries(FEATURES)]),
+    formatTable([["feature", "meaning"], ...Object.entries(FEATURES)]),
     "## The gaps",
     `Every feature works in every lab part, in TypeScript and in Go, except as below. No supported Go skeleton has ${missing}.`,
-    tableOf([["feature", "is missing in", "why"], ...GAPS.map(gapRow)]),
+    formatTable([["feature", "is missing in", "why"], ...GAPS.map(gapRow)]),
   ];
   return `${parts.join("\n\n")}\n`;
 }

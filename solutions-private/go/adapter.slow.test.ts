@@ -9,10 +9,10 @@ import { summarizeFiles, rewrite, type Rewritten } from "../../tester/go/toolcha
 import { buildGo } from "../../tester/go/toolchain/build";
 import { mayBeNewer } from "../../tester/go/toolchain/newer-names";
 import type { BuildSite } from "../../tester/go/toolchain/site";
-import { compiledPackages, GO_INSIDE, isStandard, toolchain } from "../../tester/go/toolchain/toolchain";
+import { compilePackages, GO_INSIDE, isStandard, toolchain } from "../../tester/go/toolchain/toolchain";
 import { GO_CONTROL_FILES } from "../../tester/go/control";
 import type { GoFileSummary } from "../../tester/go/file-summary";
-import { planOf } from "../../tester/go/plan";
+import { planBuild } from "../../tester/go/plan";
 import { asSubstitute, isSubstitute } from "../../tester/submission/substitute-file";
 import { HAS_GO } from "./forms.fixture";
 
@@ -44,12 +44,12 @@ function rewritten(code: string, file = "raft/raft.go"): Promise<Rewritten & { t
       "kvraft/server.go": "package kvraft",
       [file]: `${HEAD}\n${code}`,
     });
-    const plan = planOf(files, await summarizeFiles(files, site), "kv", {
+    const plan = planBuild(files, await summarizeFiles(files, site), "kv", {
       kitFile: (path) => readFileSync(join(kitRoot(), GO_INSIDE, path), "utf8"),
       isStandard: (path) => isStandard(site.go, path),
       mayBecomeStandard: () => false,
     });
-    compiled ??= await compiledPackages(site.go, plan.standard);
+    compiled ??= await compilePackages(site.go, plan.standard);
     const answer = await rewrite(plan, compiled, "full", site);
     return { ...answer, text: answer.texts[file].replace(/\/\*line :\d+:\d+\*\//g, "") };
   });

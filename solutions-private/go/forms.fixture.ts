@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { stageFiles } from "../../tester/grade/candidate/candidates";
-import { filesIn } from "../../tester/submission/sources";
+import { readSubmissionFiles } from "../../tester/submission/sources";
 import type { GoChange } from "./wrong-forms";
 
 export const GO_REFERENCE = join(kitRoot(), "solutions-private", "go", "reference");
@@ -11,7 +11,7 @@ export const GO_REFERENCE = join(kitRoot(), "solutions-private", "go", "referenc
 export const HAS_GO = spawnSync("go", ["version"]).status === 0;
 
 export function changedReference(changes: readonly GoChange[]): { name: string; text: string }[] {
-  return changed(filesIn(GO_REFERENCE), changes);
+  return changed(readSubmissionFiles(GO_REFERENCE), changes);
 }
 
 /** @throws Error if a change doesn't apply exactly once */

@@ -5,10 +5,10 @@ import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { findScenario } from "../../tester/course/registry";
 import type { Inspected } from "../../tester/engine/trace/inspected";
 import { withRunReport } from "../../tester/explain/explain";
-import { reportsIn } from "../../tester/explain/replay/probed";
+import { parseReports } from "../../tester/explain/replay/probed";
 import { Recording } from "../../tester/explain/replay/recording";
-import { stalledAt } from "../../tester/explain/stuck/held-threads";
-import { codeContextOf } from "../../tester/report/code-context";
+import { locateStall } from "../../tester/explain/stuck/held-threads";
+import { buildCodeContext } from "../../tester/report/code-context";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce } from "../../tester/run/run-once";
 import { runSuite } from "../../tester/run/suite-in-children";
@@ -49,7 +49,7 @@ func operands(n int) bool { return n < 0 && skipped() || reached() || n > 0 || s
     const { outcome, states, probes } = await run(true);
     expect([outcome.traceHash, plain.probes]).toEqual([plain.outcome.traceHash, undefined]);
     expect(states.filter(({ ran }) => ran === undefined)).toEqual([]);
-    const reports = states.flatMap(({ probed = "" }) => reportsIn(probed, probes!));
+    const reports = states.flatMap(({ probed = "" }) => parseReports(probed, probes!));
     const said = reports.map(
       ({ probe, result }) => `${probe.text}: ${result.replace(/^([+-])\d+ ?(?= |$|[a-z])/, "$1")}`,
     );
@@ -115,7 +115,7 @@ withGo(
     expect(run.structure.probes).toContainEqual(expect.objectContaining({ kind: "field", text: "Right", line: 21 }));
     const stalls = run.events.filter((event) => event.kind === "stall");
     const inHelper = stalls.find(({ place }) => place === "raft/added.go:6")!;
-    expect(stalledAt(run, inHelper)?.probe).toMatchObject({ line: 20, text: "rf.right" });
+    expect(locateStall(run, inHelper)?.probe).toMatchObject({ line: 20, text: "rf.right" });
   },
 );
 
@@ -134,13 +134,13 @@ withGo.each([
     const seeds = { kind: "range", first: 1, last: 1 } as const;
     const options = { impl, scenarios: [SCENARIO], seeds, base: 1, edits: "", jobs: 1, keepGoing: false };
     const { scenarios } = await runSuite({ ...options, inspects: "failed" });
-    const { site, stuck } = codeContextOf(withRunReport(scenarios[0]));
+    const { site, stuck } = buildCodeContext(withRunReport(scenarios[0]));
     expect([site?.file, site?.line, stuck]).toEqual(["raft/added.go", line, [expect.stringMatching(sentence)]]);
     // The instrumented copy may stop before the run does.
     const states = scenarios[0].states!.map((state, i, all) =>
       i < 0.9 * all.length ? state : { ...state, ran: undefined },
     );
-    expect(codeContextOf(withRunReport({ ...scenarios[0], states })).stuck).toEqual(stuck);
+    expect(buildCodeContext(withRunReport({ ...scenarios[0], states })).stuck).toEqual(stuck);
   }),
 );
 
@@ -157,6 +157,6 @@ withGo("a lock's holder is named although no call of the tester hangs, and the d
     const scenarios = [findScenario("2a", "re-election")!];
     const options = { impl, scenarios, seeds, base: 1, edits: "", jobs: 1, keepGoing: false };
     const [result] = (await runSuite({ ...options, inspects: "failed" })).scenarios;
-    expect(codeContextOf(withRunReport(result)).stuck).toEqual([expect.stringMatching(/to send on unread\.$/)]);
+    expect(buildCodeContext(withRunReport(result)).stuck).toEqual([expect.stringMatching(/to send on unread\.$/)]);
   }),
 );

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { raftlab } from "../../tester/cli/command.fixture";
 import { findScenario, inScope, labPart } from "../../tester/course/registry";
-import { gradesFileIn } from "../../tester/grade/folder/grades-file";
+import { readGradesFile } from "../../tester/grade/folder/grades-file";
 import type { LabGrade } from "../../tester/grade/result";
 import { loadProgram } from "../../tester/submission/load";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
@@ -39,7 +39,7 @@ withGo("by default, a class gets each language's own tests, and Go has no walks 
   const options = ["--labs", "2a/random-faults,2a/four-servers", "--seeds", "1", "--jobs", "1", "--sandbox", "none"];
   const { stdout, stderr } = await raftlab(["grade", dirname(impl), "--out", out, ...options]);
   expect(stdout + stderr).not.toContain("set scope");
-  const [odd, typed] = gradesFileIn(out).grades.map(({ labs }) => labs[0]);
+  const [odd, typed] = readGradesFile(out).grades.map(({ labs }) => labs[0]);
   const pointsUnder = (scope: string, { tests }: LabGrade): number[] =>
     inScope(scope, () => tests.map(({ scenario }) => findScenario("2a", scenario)!.points));
   const earned = [odd, typed].map(({ tests }) => tests.map((test) => test.earned));

@@ -2,7 +2,7 @@ import { findScenario } from "../../tester/course/registry";
 import type { GoProgram } from "../../tester/go/wasm/program";
 import { Trace } from "../../tester/engine/trace/trace";
 import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
-import { followUp } from "../../tester/run/follow-up";
+import { runFollowUps } from "../../tester/run/follow-up";
 import { runOnce, type Run } from "../../tester/run/run-once";
 import { asSubstitute } from "../../tester/submission/substitute-file";
 import { built, loaded } from "./built.fixture";
@@ -29,7 +29,7 @@ withGo("a bug between two critical sections is found, replayed and explained, an
   const program = await loaded(changedReference([["raft/raft.go", GET_STATE, torn]]), "2a");
   const scenario = findScenario("2a", "initial-election")!;
   const audited = async (seed: number, test = scenario): Promise<Run> =>
-    followUp(program, test, await runOnce(program, test, seed, ""), QUICK_FOLLOW_UPS);
+    runFollowUps(program, test, await runOnce(program, test, seed, ""), QUICK_FOLLOW_UPS);
   const { outcome, trace } = (await firstFailure(20, audited))!;
   expect(outcome.violation!.law).toBe("one-leader-a-term");
   expect(outcome.stalls!.join(" ")).toMatch(
@@ -103,7 +103,7 @@ withGo(
     const program = await loaded(files, "2a");
     const scenario = findScenario("2a", "initial-election")!;
     for (const seed of sampleOf([1, 2, 3], 3)) {
-      const { outcome } = await followUp(
+      const { outcome } = await runFollowUps(
         program,
         scenario,
         await runOnce(program, scenario, seed, ""),
@@ -122,7 +122,7 @@ withGo("a lone server's Put must check the version and write in one critical sec
   const put = "*reply = kv.keys.Put";
   const program = await built((to) => writeRepository(2025, to, [["kvsrv1/server.go", put, `${torn}\n${put}`]]), "1a");
   const scenario = findScenario("1a", "race")!;
-  const { outcome } = await followUp(program, scenario, await runOnce(program, scenario, 1, ""), QUICK_FOLLOW_UPS);
+  const { outcome } = await runFollowUps(program, scenario, await runOnce(program, scenario, 1, ""), QUICK_FOLLOW_UPS);
   expect(outcome.stalls?.join(" ")).toMatch(/released kv.mu .* \(in Put\).* Without this delay, the run passes\.$/);
 });
 

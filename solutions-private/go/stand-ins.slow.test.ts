@@ -7,7 +7,7 @@ import { loadProgram } from "../../tester/submission/load";
 import type { GoProgram } from "../../tester/go/wasm/program";
 import type { Program } from "../../tester/engine/runtime/program";
 import { brokenRules, diagnose } from "../../tester/explain/raft/diagnose";
-import { OWN_INDICES } from "../../tester/explain/raft/own-indices";
+import { OWN_INDICES_NOTE } from "../../tester/explain/raft/own-indices";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce, type Run } from "../../tester/run/run-once";
 import { HAS_GO, writeEdition, writeForm } from "./forms.fixture";
@@ -97,6 +97,6 @@ withGo("a Raft may hide a no-op from its service without being misdiagnosed", as
     expect(outcome.violation?.what).toMatch(/saves a snapshot that the service never made/);
     const { broken, hidden } = diagnose(trace.events, outcome.violation!);
     expect(broken.filter(({ rule }) => rule !== "restored-as-saved")).toEqual([]);
-    expect(hidden).toContain(OWN_INDICES);
+    expect(hidden).toContain(OWN_INDICES_NOTE);
   }
 });

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { readFiles } from "../../tester/base/read-text";
 import { writeWholeFile } from "../../tester/base/whole-file";
-import { filesAt } from "../../tester/build/course-sources/lab-files";
+import { listFiles } from "../../tester/build/course-sources/lab-files";
 import { INSTALLED } from "../../tester/build/handout/selection";
 import { LAUNCHER } from "../../tester/build/lab-scripts";
 import { raftlab, runNode, type Printed } from "../../tester/cli/command.fixture";
@@ -30,7 +30,7 @@ function solutionIn(protocol: string, folder = "."): Files {
   return Object.fromEntries(files.map(([name, text]) => [`${folder}/${name}`, text]));
 }
 
-const STARTERS = Object.fromEntries(readFiles(kitRoot(), filesAt(kitRoot(), "starter")));
+const STARTERS = Object.fromEntries(readFiles(kitRoot(), listFiles(kitRoot(), "starter")));
 
 /** A Paxos whose handlers have other names than the starter's. */
 const RENAMED = Object.fromEntries(

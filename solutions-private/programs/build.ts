@@ -5,7 +5,7 @@ import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import type { Role } from "../../tester/submission/compiler/compile";
 import type { Program } from "../../tester/engine/runtime/program";
 import { compile } from "../../tester/run/gate/compile";
-import { showProblem } from "../../tester/submission/compiler/problem";
+import { formatProblem } from "../../tester/submission/compiler/problem";
 import { sourcesOf } from "./bank";
 import type { Changed } from "./change";
 
@@ -28,6 +28,6 @@ export function buildProgram(changed: Changed, role: Role): Promise<Program> {
     writeProgram(folder, changed);
     const compiled = await compile(folder, role, changed.protocol);
     if (compiled.ok) return compiled.program;
-    throw new Error(`${changed.name} doesn't compile: ${compiled.problems.map(showProblem).join("; ")}`);
+    throw new Error(`${changed.name} doesn't compile: ${compiled.problems.map(formatProblem).join("; ")}`);
   });
 }

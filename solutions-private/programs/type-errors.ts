@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { kitRoot } from "../../tester/base/kit-root";
-import { showProblem } from "../../tester/submission/compiler/problem";
+import { formatProblem } from "../../tester/submission/compiler/problem";
 import { interfaceOf } from "../../tester/run/gate/compile";
 import { findTypeErrors } from "../../tester/submission/type-check/type-errors";
 import { writeProgram } from "./build";
@@ -24,7 +24,7 @@ export function typeErrorsOf(programs: readonly Changed[]): Promise<{ name: stri
       );
       return found
         .flatMap(({ diagnostics, contract }) => [...diagnostics, ...contract])
-        .map((problem) => ({ name: changed.name, text: showProblem(problem) }));
+        .map((problem) => ({ name: changed.name, text: formatProblem(problem) }));
     }),
   );
 }

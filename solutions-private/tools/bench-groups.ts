@@ -51,7 +51,7 @@ interface Cost {
 
 async function costOf(program: LoadedProgram, story: Scenario, seed: number): Promise<Cost> {
   let insideMs = 0;
-  const around = (realm: Mailbox): Mailbox => ({
+  const wrapMailbox = (realm: Mailbox): Mailbox => ({
     deliver(nowUs, event) {
       insideMs -= performance.now();
       realm.deliver(nowUs, event);
@@ -63,7 +63,7 @@ async function costOf(program: LoadedProgram, story: Scenario, seed: number): Pr
     },
   });
   const elapsedMs = startTimer();
-  const { outcome } = await runOnce(program, story, seed, "", { around });
+  const { outcome } = await runOnce(program, story, seed, "", { wrapMailbox });
   if (outcome.verdict !== "pass") throw new Error(`the reference fails: ${outcome.violation?.what}`);
   return { events: outcome.stats.events, insideMs, outsideMs: elapsedMs() - insideMs };
 }

@@ -15,8 +15,8 @@ import { plainTexts } from "../../tester/history/read/key-value";
 import { check } from "../../tester/laws/linearizability/check";
 import { keyValue, keyValueHints } from "../../tester/laws/linearizability/key-value";
 import { hasChromium, launchChromium } from "../../tester/report/chromium";
-import { pageParts } from "../../tester/report/page-parts";
-import { pageOfRun } from "../../tester/report/timeline/run-page";
+import { readPageParts } from "../../tester/report/page-parts";
+import { renderRunPage } from "../../tester/report/timeline/run-page";
 import type { RunOutcome } from "../../tester/run/outcome";
 import { runOnce } from "../../tester/run/run-once";
 import { spreadOf, startTimer, timeRuns } from "./timer";
@@ -119,10 +119,10 @@ async function pageFigures(program: LoadedProgram, seconds: number): Promise<obj
   if (!hasChromium) return [];
   const states: Inspected[] = [];
   const { outcome, trace } = await runOnce(program, idle(seconds), 1, "", { states });
-  const html = pageOfRun(
+  const html = renderRunPage(
     { runReport: runReportOf(outcome), trace: trace.jsonl(), states },
     "",
-    pageParts("timeline-page"),
+    readPageParts("timeline-page"),
   )!;
   const browser = await launchChromium();
   try {

@@ -1,7 +1,7 @@
 /** Runs the steps of a long measurement in parallel, with a progress bar. */
 import { setTimeout as sleep } from "node:timers/promises";
 import pLimit from "p-limit";
-import { progressOn } from "../../tester/report/terminal/progress";
+import { createProgress } from "../../tester/report/terminal/progress";
 
 /** Ctrl-C also kills the compiler's process, so a step may fail just before this process handles the signal. */
 const SIGNAL_DELAY_MS = 50;
@@ -33,7 +33,7 @@ export async function runCampaign<Item, Result>(
   const limit = pLimit(jobs);
   const failure = new AbortController();
   const stop = AbortSignal.any(signal === undefined ? [failure.signal] : [signal, failure.signal]);
-  const progress = progressOn(process.stderr, bar?.unit);
+  const progress = createProgress(process.stderr, bar?.unit);
   const results: Result[] = [];
   let finished = 0;
 

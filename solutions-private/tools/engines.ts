@@ -15,7 +15,7 @@ import { Randomness } from "../../tester/engine/sim/random";
 import { sampleOf } from "../../tester/grade/execute/grader";
 import { kitIdentity } from "../../tester/run/kit-identity";
 import { EXIT } from "../../tester/run/outcome";
-import { inQuickJS } from "../../tester/run/quickjs";
+import { loadInQuickJS } from "../../tester/run/quickjs";
 import { runOnce } from "../../tester/run/run-once";
 import { bankOf } from "../programs/bank";
 import { buildProgram } from "../programs/build";
@@ -52,7 +52,7 @@ export async function hashedRuns(name: string, count: number, host?: string): Pr
   const hashed: Hashed[] = [];
   for (const [role, runs] of groupBy(runsOf(changed, count), ({ lab }) => labPart(lab).role)) {
     const program = await buildProgram(changed, role);
-    const quickjs = host === QUICKJS ? await inQuickJS(program) : undefined;
+    const quickjs = host === QUICKJS ? await loadInQuickJS(program) : undefined;
     const loaded = quickjs ?? new LoadedProgram(program);
     for (const { lab, scenario, seed } of runs) {
       const { outcome, trace } = await runOnce(loaded, findScenario(lab, scenario)!, seed, "");

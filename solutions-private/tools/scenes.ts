@@ -8,7 +8,7 @@ import { kitRoot } from "../../tester/base/kit-root";
 import { findScenario } from "../../tester/course/registry";
 import { LoadedProgram } from "../../tester/engine/runtime/realm";
 import type { TraceEvent } from "../../tester/engine/trace/event";
-import { movesIn } from "../../tester/engine/trace/moves";
+import { parseMoves } from "../../tester/engine/trace/moves";
 import { Drive } from "../../tester/playground/hand/drive";
 import { SCENES, type DemoScene } from "../../tester/playground/scenes/scene";
 import { RunAnimation } from "../../tester/report/cluster-view/run-animation";
@@ -98,10 +98,10 @@ async function record(program: LoadedProgram, title: string, beats: readonly Bea
   const events = trace.events
     .filter(({ kind }) => !OMITTED.includes(kind))
     .map((event, n) => ({ ...withPaperFields(event), n }));
-  const { news } = RunAnimation.of(events);
+  const { notablePlaces } = RunAnimation.of(events);
   const story = beats.map(([, text], i) => {
-    const { endUs } = Drive.of(movesIn(movesOf(i + 1))!);
-    return { place: news.findLast((place) => events[place].atUs < endUs)!, text, kind: "event" as const };
+    const { endUs } = Drive.of(parseMoves(movesOf(i + 1))!);
+    return { place: notablePlaces.findLast((place) => events[place].atUs < endUs)!, text, kind: "event" as const };
   });
   return { title, story, events };
 }

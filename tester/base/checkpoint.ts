@@ -1,7 +1,7 @@
 /** A checkpoint that lets long-running work resume. It is one JSON file, which is replaced atomically. */
 import { existsSync, readFileSync } from "node:fs";
 import { withFile } from "./machine-error";
-import { parsedJson } from "./text/json";
+import { tryParseJson } from "./text/json";
 import { writeWholeFile } from "./whole-file";
 
 export class Checkpoint<State extends object> {
@@ -14,7 +14,7 @@ export class Checkpoint<State extends object> {
   /** Returns the saved state, or undefined if it is missing, corrupted or from a different kit. */
   read(): State | undefined {
     if (!existsSync(this.file)) return undefined;
-    const stored = parsedJson(withFile(this.file, () => readFileSync(this.file, "utf8")));
+    const stored = tryParseJson(withFile(this.file, () => readFileSync(this.file, "utf8")));
     const { kit, ...state } = (stored ?? {}) as { kit?: unknown };
     return kit === this.kit ? (state as State) : undefined;
   }

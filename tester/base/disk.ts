@@ -11,6 +11,6 @@ export function isFolder(path: string): boolean {
 }
 
 /** Returns the names in a folder, or none if the path isn't one. */
-export function namesIn(folder: string): string[] {
+export function listFolder(folder: string): string[] {
   return isFolder(folder) ? readdirSync(folder) : [];
 }

@@ -38,6 +38,6 @@ export const THROW_HIDDEN_ERRORS = "RAFTLAB_THROW_HIDDEN_ERRORS";
  * Whether to rethrow an error that is normally swallowed, because it would only cost the user one detail of a report.
  * The kit's own tests turn this on to find such bugs. A browser has no `process`.
  */
-export function throwsHiddenErrors(): boolean {
+export function shouldThrowHiddenErrors(): boolean {
   return typeof process !== "undefined" && process.env[THROW_HIDDEN_ERRORS] === "1";
 }

@@ -5,7 +5,7 @@ import { appendFileSync, existsSync, readFileSync, statSync, truncateSync, write
 import { dirname } from "node:path";
 import { withFile } from "./machine-error";
 import { makeFolder } from "./make-folder";
-import { parsedJson } from "./text/json";
+import { tryParseJson } from "./text/json";
 
 export interface JournalFormat<Entry> {
   /** If two entries have the same key, the later one wins. */
@@ -25,7 +25,7 @@ export interface JournalFormat<Entry> {
 export class Journal<Entry> {
   private readonly entries = new Map<string, Entry>();
   /** The error from a failed write. Every later write throws it too. */
-  private refused: unknown;
+  private writeError: unknown;
 
   /** @param isFresh ignore the existing entries */
   constructor(
@@ -34,7 +34,7 @@ export class Journal<Entry> {
     isFresh = false,
   ) {
     makeFolder(dirname(file));
-    const lines = existsSync(file) ? withFile(file, () => wholeLines(file)) : [];
+    const lines = existsSync(file) ? withFile(file, () => readCompleteLines(file)) : [];
     const head = format.head && JSON.stringify(format.head);
     if (head !== undefined && (isFresh || lines[0] !== head)) withFile(file, () => writeFileSync(file, `${head}\n`));
     else if (!isFresh) this.read(lines, head === undefined ? 0 : 1);
@@ -55,14 +55,14 @@ export class Journal<Entry> {
 
   /** Appends an entry. After one write fails, all later ones fail too, so that no line follows a partial one. */
   add(entry: Entry): void {
-    if (this.refused !== undefined) throw this.refused;
+    if (this.writeError !== undefined) throw this.writeError;
     // The file may have been deleted in the meantime.
     const bytes = statSync(this.file, { throwIfNoEntry: false })?.size ?? 0;
     try {
       withFile(this.file, () => appendFileSync(this.file, `${JSON.stringify(entry)}\n`));
     } catch (error) {
-      this.refused = error;
-      this.cutTo(bytes);
+      this.writeError = error;
+      this.truncateTo(bytes);
       throw error;
     }
     this.entries.set(this.format.keyOf(entry), entry);
@@ -70,12 +70,12 @@ export class Journal<Entry> {
 
   private read(lines: readonly string[], first: number): void {
     for (let i = first; i < lines.length; i++) {
-      const entry = this.format.read(parsedJson(lines[i]), `${this.file}, line ${i + 1}`);
+      const entry = this.format.read(tryParseJson(lines[i]), `${this.file}, line ${i + 1}`);
       if (entry !== undefined) this.entries.set(this.format.keyOf(entry), entry);
     }
   }
 
-  private cutTo(bytes: number): void {
+  private truncateTo(bytes: number): void {
     try {
       truncateSync(this.file, bytes);
     } catch {
@@ -88,7 +88,7 @@ export class Journal<Entry> {
  * Returns the complete lines. Also removes a partial last line from the file, so that the next entry isn't appended to
  * it.
  */
-function wholeLines(file: string): string[] {
+function readCompleteLines(file: string): string[] {
   const bytes = readFileSync(file);
   const end = bytes.lastIndexOf("\n") + 1;
   if (end < bytes.length) truncateSync(file, end);

@@ -18,15 +18,15 @@ function isKit(folder: string): boolean {
   return (JSON.parse(readFileSync(manifest, "utf8")) as { name?: string }).name === "raftlab";
 }
 
-let found: string | undefined;
+let cachedRoot: string | undefined;
 
 /** Returns the kit's root folder. It works from any bundle, because it searches upward for the kit's package.json. */
 export function kitRoot(): string {
-  for (let folder = __dirname; found === undefined; folder = dirname(folder)) {
-    if (isKit(folder)) found = folder;
+  for (let folder = __dirname; cachedRoot === undefined; folder = dirname(folder)) {
+    if (isKit(folder)) cachedRoot = folder;
     else if (dirname(folder) === folder) throw new Error(`can't find raftlab's root folder above ${__dirname}`);
   }
-  return found;
+  return cachedRoot;
 }
 
 /**

@@ -7,7 +7,12 @@ const NEW_LINE = 10;
  * Reads lines from an untrusted sender. A line longer than `maxBytes` closes the stream and calls `onTooLong`, so the
  * sender can't exhaust the reader's memory.
  */
-export function readLines(from: Readable, maxBytes: number, line: (text: string) => void, tooLong: () => void): void {
+export function readLines(
+  from: Readable,
+  maxBytes: number,
+  onLine: (text: string) => void,
+  onTooLong: () => void,
+): void {
   let parts: Buffer[] = [];
   let bytes = 0;
   from.on("data", (chunk: Buffer) => {
@@ -17,7 +22,7 @@ export function readLines(from: Readable, maxBytes: number, line: (text: string)
       bytes += part.length;
       if (bytes > maxBytes) {
         from.destroy();
-        return tooLong();
+        return onTooLong();
       }
       parts.push(part);
       if (end < 0) return;
@@ -25,7 +30,7 @@ export function readLines(from: Readable, maxBytes: number, line: (text: string)
       parts = [];
       bytes = 0;
       begin = end + 1;
-      line(text);
+      onLine(text);
     }
   });
   // A broken pipe means that the child process is gone, which its exit event reports anyway.

@@ -65,7 +65,7 @@ const SENTENCES: Readonly<Record<string, (at: string) => string>> = {
 const UNNAMED = "the output";
 
 /** Returns one sentence that describes a machine error and says what to do. Returns undefined for any other error. */
-export function machineSentence(error: unknown): string | undefined {
+export function describeMachineError(error: unknown): string | undefined {
   // `instanceof MachineFault` would fail, because each bundle has its own copy of the class.
   if (error instanceof Error && error.name === "MachineFault") return error.message;
   if (!isSystemError(error)) return undefined;
@@ -80,11 +80,11 @@ export function machineSentence(error: unknown): string | undefined {
 /**
  * Runs optional work, such as caching results, and ignores machine errors, so that a full disk can't change a verdict.
  */
-export function unlessRefused<Result>(work: () => Result): Result | undefined {
+export function ignoreMachineErrors<Result>(work: () => Result): Result | undefined {
   try {
     return work();
   } catch (error) {
-    if (machineSentence(error) === undefined) throw error;
+    if (describeMachineError(error) === undefined) throw error;
     return undefined;
   }
 }

@@ -18,7 +18,7 @@ export function mistakeAt(file: string, line: number | undefined, text: string):
 }
 
 /** Converts an esbuild failure to an error for its first mistake. Any other error is returned unchanged. */
-export function mistakeIn(error: unknown): unknown {
+export function toCodeMistake(error: unknown): unknown {
   const first = (error as Partial<BuildFailure>).errors?.[0];
   return first?.location ? mistakeAt(first.location.file, first.location.line, first.text) : error;
 }

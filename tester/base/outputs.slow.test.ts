@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { kitRoot } from "./kit-root";
 import { labParts, withLabScripts } from "../build/lab-scripts";
 import { EXTERNALS, OUTPUTS, outputsOf } from "./outputs";
-import { closureOf, packagesIn } from "../build/sources";
+import { collectImportClosure, packagesIn } from "../build/sources";
 
 const readKitFile = (file: string) => readFileSync(join(kitRoot(), file), "utf8");
 const manifest = JSON.parse(readKitFile("package.json")) as Record<string, Record<string, string>>;
@@ -29,7 +29,7 @@ test("config files and scripts refer only to built files listed in OUTPUTS", () 
 
 test("the install-time build needs no dev dependencies", () => {
   const entries = outputsOf("kit").map((name) => OUTPUTS[name].entry);
-  const packages = packagesIn(kitRoot(), closureOf(kitRoot(), ["tester/build/build.ts", ...entries]));
+  const packages = packagesIn(kitRoot(), collectImportClosure(kitRoot(), ["tester/build/build.ts", ...entries]));
   const isBundled = (name: string) => !(name in EXTERNALS) && !name.startsWith("@jest/");
   expect([...packages].filter((name) => isBundled(name) && !(name in manifest.dependencies))).toEqual([]);
 });

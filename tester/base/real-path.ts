@@ -10,6 +10,6 @@ export function realPath(path: string): string {
 
 /** Whether a path is this folder or is inside it, after symlinks are resolved. */
 export function isWithin(folder: string, path: string): boolean {
-  const way = relative(realPath(folder), realPath(path));
-  return way.split(sep)[0] !== ".." && !isAbsolute(way);
+  const relativePath = relative(realPath(folder), realPath(path));
+  return relativePath.split(sep)[0] !== ".." && !isAbsolute(relativePath);
 }

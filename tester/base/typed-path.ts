@@ -7,7 +7,7 @@ import { UsageError } from "./usage-error";
  * The error codes that indicate a bad path from the user. Any other code, such as that for a full disk, is a machine
  * error.
  */
-const TYPED_WRONG: ReadonlySet<string> = new Set([
+const BAD_PATH_CODES: ReadonlySet<string> = new Set([
   "ENOENT",
   "ENOTDIR",
   "EISDIR",
@@ -20,17 +20,17 @@ const TYPED_WRONG: ReadonlySet<string> = new Set([
 ]);
 
 /** Runs a write to a path that the user gave. @throws UsageError if that path can't be written */
-export function writeTyped<T>(path: string, work: () => T): T {
+export function writeUserPath<T>(path: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
     const code = systemCode(error);
-    if (code === undefined || !TYPED_WRONG.has(code)) throw error;
+    if (code === undefined || !BAD_PATH_CODES.has(code)) throw error;
     throw new UsageError(`${path} can't be written: ${(error as Error).message}.`);
   }
 }
 
 /** Reads a text file that the user named, in any supported encoding. @throws UsageError */
-export function typedText(path: string, limitBytes: number): string {
+export function readUserText(path: string, limitBytes: number): string {
   return readTextFile(path, limitBytes).text;
 }

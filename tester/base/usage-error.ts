@@ -17,7 +17,7 @@ export function isUsageError(error: unknown): error is UsageError {
 }
 
 /** Edit distance (Levenshtein). */
-export function distance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {
     const next = [i];
@@ -34,15 +34,15 @@ export function distance(a: string, b: string): number {
 const COMPARED_MAX = 100;
 
 /** Returns the name with the smallest edit distance from `requested`. The first one wins a tie. */
-export function nearest(wanted: string, names: readonly string[]): string | undefined {
-  const typed = wanted.slice(0, COMPARED_MAX);
+export function findNearestName(requested: string, names: readonly string[]): string | undefined {
+  const typed = requested.slice(0, COMPARED_MAX);
   let best: string | undefined;
   let least = Infinity;
   for (const name of names) {
-    const far = distance(typed, name);
-    if (far < least) {
+    const distance = editDistance(typed, name);
+    if (distance < least) {
       best = name;
-      least = far;
+      least = distance;
     }
   }
   return best;

@@ -9,8 +9,8 @@ import { makeFolder } from "./make-folder";
  */
 export function writeWholeFile(file: string, text: string | Uint8Array): void {
   makeFolder(dirname(file));
-  const there = lstatSync(file, { throwIfNoEntry: false });
-  if (there !== undefined && !there.isFile()) return withFile(file, () => writeFileSync(file, text));
+  const existing = lstatSync(file, { throwIfNoEntry: false });
+  if (existing !== undefined && !existing.isFile()) return withFile(file, () => writeFileSync(file, text));
   const draft = `${file}.new`;
   try {
     withFile(file, () => writeFileSync(draft, text));

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSy
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onUnix } from "./platform/systems.fixture";
-import { sumsOf, updateFolder, writeFolder, type FolderContents } from "./written-folder";
+import { formatChecksums, updateFolder, writeFolder, type FolderContents } from "./written-folder";
 
 const scratch = mkdtempSync(join(tmpdir(), "written-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -12,8 +12,8 @@ function contentsOf(texts: Record<string, string>): FolderContents {
 }
 
 test("checksums don't depend on the order of the files", () => {
-  const sums = sumsOf(contentsOf({ "b/c.ts": "two", "a.ts": "one" }));
-  expect(sums).toBe(sumsOf(contentsOf({ "a.ts": "one", "b/c.ts": "two" })));
+  const sums = formatChecksums(contentsOf({ "b/c.ts": "two", "a.ts": "one" }));
+  expect(sums).toBe(formatChecksums(contentsOf({ "a.ts": "one", "b/c.ts": "two" })));
   expect(sums).toMatch(/^[0-9a-f]{64} {2}a\.ts\n[0-9a-f]{64} {2}b\/c\.ts\n$/);
 });
 
@@ -39,7 +39,7 @@ test("nothing outside the folder is deleted, even if the checksum file lists it"
   writeFileSync(outside, "mine");
   writeFileSync(
     join(folder, "SHA256SUMS"),
-    sumsOf(contentsOf({ "a.ts": "", "../outside.txt": "mine", [outside]: "mine" })),
+    formatChecksums(contentsOf({ "a.ts": "", "../outside.txt": "mine", [outside]: "mine" })),
   );
   writeFolder(folder, contentsOf({ "a.ts": "" }), { force: true });
   expect(existsSync(outside)).toBe(true);
@@ -112,7 +112,7 @@ describe("a file that the user modified", () => {
   });
 
   test("isn't deleted just because another program's checksum file lists it", () => {
-    write("SHA256SUMS", sumsOf(contentsOf({ "starter/raft.ts": "a week of work" })));
+    write("SHA256SUMS", formatChecksums(contentsOf({ "starter/raft.ts": "a week of work" })));
     expect(() => update({ "key.json": "{}" })).toThrow(/SHA256SUMS lists files that this command doesn't write/);
     expect(read("starter/raft.ts")).toBe("a week of work");
   });

@@ -5,7 +5,7 @@ import { few } from "./text/few";
 import { withFile } from "./machine-error";
 import { sha256 } from "./platform/sha256";
 import { makeFolder } from "./make-folder";
-import { writeTyped } from "./typed-path";
+import { writeUserPath } from "./typed-path";
 import { UsageError } from "./usage-error";
 
 /** File contents, keyed by relative path with forward slashes. */
@@ -17,10 +17,10 @@ type Sums = ReadonlyMap<string, string>;
 /** The file that lists the checksum of each written file. `sha256sum -c SHA256SUMS` verifies them. */
 export const SUMS = "SHA256SUMS";
 
-const NAMED_MAX = 5;
+const MAX_FILES_IN_MESSAGE = 5;
 
 /** Returns the text of {@link SUMS}. It is sorted by path, so that equal contents give equal text. */
-export function sumsOf(contents: FolderContents): string {
+export function formatChecksums(contents: FolderContents): string {
   return [...contents]
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([path, bytes]) => `${sha256([bytes])}  ${path}\n`)
@@ -32,7 +32,7 @@ export function sumsOf(contents: FolderContents): string {
  *
  * @throws UsageError if the checksum file lists none of this command's files, which means that another program wrote it
  */
-function writtenBefore(folder: string, contents: FolderContents): Sums {
+function readPreviousChecksums(folder: string, contents: FolderContents): Sums {
   const file = join(folder, SUMS);
   if (!existsSync(file)) return new Map();
   const lines = [...readFileSync(file, "utf8").matchAll(/^([0-9a-f]{64}) {2}(.+)$/gm)];
@@ -44,7 +44,7 @@ function writtenBefore(folder: string, contents: FolderContents): Sums {
 }
 
 /** @throws UsageError if the path is a file, or if the folder isn't empty and `force` isn't set */
-export function checkFree(folder: string, { force = false }: { force?: boolean }): void {
+export function checkFolderIsUsable(folder: string, { force = false }: { force?: boolean }): void {
   if (!existsSync(folder)) return;
   if (!statSync(folder).isDirectory()) throw new UsageError(`${folder} is a file. Choose an empty or new folder.`);
   if (force || readdirSync(folder).length === 0) return;
@@ -54,7 +54,7 @@ export function checkFree(folder: string, { force = false }: { force?: boolean }
 }
 
 /** A file that the user has changed, and that is therefore not overwritten. */
-export interface KeptFile {
+export interface UserChangedFile {
   path: string;
   /** If the kit's new version of the file was written next to the user's, its path. */
   beside?: string;
@@ -71,7 +71,7 @@ class Update {
     private readonly contents: FolderContents,
     private readonly isGivenOnce: (path: string) => boolean = () => false,
   ) {
-    this.before = writtenBefore(folder, contents);
+    this.before = readPreviousChecksums(folder, contents);
   }
 
   /** Returns the sorted paths of the files that the user has changed. */
@@ -81,13 +81,13 @@ class Update {
   }
 
   /** Writes all files except the changed ones. The checksums come last, so that an interrupted run can be repeated. */
-  write(): KeptFile[] {
+  write(): UserChangedFile[] {
     const obsolete = [...this.before.keys()].filter((path) => !this.contents.has(path));
     for (const path of obsolete) if (this.isReplaceable(path, path)) this.remove(path);
     const changed = this.listChanged();
     for (const [path, bytes] of this.contents) if (!changed.includes(path)) this.writeFile(path, bytes);
-    const kept = changed.map((path) => this.keep(path));
-    this.writeFile(SUMS, Buffer.from(sumsOf(this.contents)));
+    const kept = changed.map((path) => this.preserveUserFile(path));
+    this.writeFile(SUMS, Buffer.from(formatChecksums(this.contents)));
     return kept;
   }
 
@@ -105,7 +105,7 @@ class Update {
    * Leaves the user's version of a file alone. If the kit's version has changed too, writes it next to it as
    * `PATH.new`.
    */
-  private keep(path: string): KeptFile {
+  private preserveUserFile(path: string): UserChangedFile {
     const bytes = this.contents.get(path);
     if (bytes === undefined || sha256([bytes]) === this.before.get(path)) return { path };
     let beside = `${path}.new`;
@@ -148,10 +148,10 @@ export function updateFolder(
   folder: string,
   contents: FolderContents,
   options: { force?: boolean; isGivenOnce?: (path: string) => boolean },
-): { hash: string; kept: KeptFile[] } {
-  checkFree(folder, options);
-  const kept = writeTyped(folder, () => new Update(folder, contents, options.isGivenOnce).write());
-  return { hash: sha256([sumsOf(contents)]), kept };
+): { hash: string; kept: UserChangedFile[] } {
+  checkFolderIsUsable(folder, options);
+  const kept = writeUserPath(folder, () => new Update(folder, contents, options.isGivenOnce).write());
+  return { hash: sha256([formatChecksums(contents)]), kept };
 }
 
 /**
@@ -161,13 +161,13 @@ export function updateFolder(
  * @throws UsageError if the user has changed one of them
  */
 export function writeFolder(folder: string, contents: FolderContents, options: { force?: boolean }): void {
-  checkFree(folder, options);
-  writeTyped(folder, () => {
+  checkFolderIsUsable(folder, options);
+  writeUserPath(folder, () => {
     const update = new Update(folder, contents);
     const changed = update.listChanged();
     if (changed.length > 0)
       throw new UsageError(
-        `Nothing was written, because files were changed in ${folder}: ${few(changed, NAMED_MAX).join(", ")}. Move them, or choose another folder.`,
+        `Nothing was written, because files were changed in ${folder}: ${few(changed, MAX_FILES_IN_MESSAGE).join(", ")}. Move them, or choose another folder.`,
       );
     update.write();
   });

@@ -31,10 +31,11 @@ const FILES = [
 ];
 
 /** @param {string} kit @param {string} folder @returns {string[]} */
-function sourcesIn(kit, folder) {
+function listSources(kit, folder) {
   return readdirSync(`${kit}/${folder}`, { withFileTypes: true }).flatMap((item) => {
     const path = `${folder}/${item.name}`;
-    if (item.isDirectory() || (item.isSymbolicLink() && statOf(kit, path)?.isDirectory())) return sourcesIn(kit, path);
+    if (item.isDirectory() || (item.isSymbolicLink() && statOf(kit, path)?.isDirectory()))
+      return listSources(kit, path);
     return SOURCE.test(item.name) ? [path] : [];
   });
 }
@@ -49,7 +50,7 @@ function statOf(kit, path) {
  *
  * @param {string} kit @returns {string[]}
  */
-function settingsIn(kit) {
+function listSettingsFiles(kit) {
   const found = new Set(statOf(kit, SETTINGS) ? [SETTINGS] : []);
   for (const file of found)
     for (const imported of readFileSync(`${kit}/${file}`, "utf8").match(IMPORT) ?? []) {
@@ -63,7 +64,7 @@ function settingsIn(kit) {
 }
 
 function sourceState(kit) {
-  const paths = [...FILES, ...settingsIn(kit), ...FOLDERS.flatMap((folder) => sourcesIn(kit, folder))];
+  const paths = [...FILES, ...listSettingsFiles(kit), ...FOLDERS.flatMap((folder) => listSources(kit, folder))];
   const rows = paths.map((path) => {
     const found = statOf(kit, path);
     return `${path} ${found?.size} ${found?.mtimeMs}`;

@@ -6,27 +6,27 @@
  */
 import { join } from "node:path";
 import { buildOutputs } from "./bundling";
-import { notesOnLabs } from "./course-sources/lab-files";
+import { describeUnusedFiles } from "./course-sources/lab-files";
 import { markBuilt, sourceState } from "./build-stamp.cjs";
-import { keepUnpacked } from "./installed/unpacked";
+import { saveOmittedFiles } from "./installed/unpacked";
 import { OUTPUTS, outputsOf, type OutputName, type Distribution } from "../base/outputs";
 
-const PLACES: readonly string[] = ["kit", "package", "gradescope"] satisfies Distribution[];
+const DISTRIBUTIONS: readonly string[] = ["kit", "package", "gradescope"] satisfies Distribution[];
 
-function namesFor(word: string): OutputName[] {
-  if (PLACES.includes(word)) return outputsOf(word as Distribution);
-  if (word in OUTPUTS) return [word as OutputName];
-  throw new Error(`tester/base/outputs.ts has no output "${word}"`);
+function outputsForTarget(target: string): OutputName[] {
+  if (DISTRIBUTIONS.includes(target)) return outputsOf(target as Distribution);
+  if (target in OUTPUTS) return [target as OutputName];
+  throw new Error(`tester/base/outputs.ts has no output "${target}"`);
 }
 
-async function build(kit: string, words: readonly string[]): Promise<void> {
+async function build(kit: string, targets: readonly string[]): Promise<void> {
   // Read the state of the sources first, so that an edit during the build leaves the build stale.
   const state = sourceState(kit);
-  await buildOutputs(kit, words.flatMap(namesFor), { sourcemap: "linked", sourcesContent: false });
-  if (!words.includes("kit")) return;
-  keepUnpacked(kit);
+  await buildOutputs(kit, targets.flatMap(outputsForTarget), { sourcemap: "linked", sourcesContent: false });
+  if (!targets.includes("kit")) return;
+  saveOmittedFiles(kit);
   markBuilt(kit, state);
-  for (const note of notesOnLabs(kit)) process.stderr.write(`Note: ${note}\n`);
+  for (const note of describeUnusedFiles(kit)) process.stderr.write(`Note: ${note}\n`);
 }
 
 if (require.main === module) {

@@ -8,7 +8,7 @@ import { findLabs, type LabFiles } from "./course-sources/lab-files";
 import { withLabs } from "./course-sources/lab-list";
 import { hashKit } from "./kit-hashes";
 import { LICENSES, Licenses } from "./licenses";
-import { jsonFile } from "../base/text/json";
+import { formatJsonFile } from "../base/text/json";
 import { withOldPaths } from "./course-sources/old-paths";
 
 const BUNDLING = {
@@ -35,7 +35,7 @@ const BUNDLING = {
 } as const satisfies Record<OutputRuntime, BuildOptions>;
 
 /** Replaces a built file atomically, because a running test may read or execute it at any time. */
-function replace({ path, contents }: OutputFile): void {
+function replaceFile({ path, contents }: OutputFile): void {
   const isProgram = Buffer.from(contents.subarray(0, 2)).toString() === "#!";
   const draft = `${path}.${process.pid}`;
   mkdirSync(dirname(path), { recursive: true });
@@ -54,10 +54,10 @@ function replace({ path, contents }: OutputFile): void {
 export async function bundleInMemory(
   kit: string,
   names: readonly OutputName[],
-  more: BuildOptions = {},
+  extraOptions: BuildOptions = {},
   parts: readonly LabFiles[] = findLabs(kit),
 ): Promise<OutputFile[]> {
-  const plugins = [...(more.plugins ?? []), withLabs(kit, parts), withOldPaths(kit)];
+  const plugins = [...(extraOptions.plugins ?? []), withLabs(kit, parts), withOldPaths(kit)];
   const licenses = names.includes(LICENSES) ? new Licenses(kit) : undefined;
   if (licenses !== undefined) plugins.push(licenses.plugin);
   const built = (Object.keys(BUNDLING) as OutputRuntime[]).map(async (runner) => {
@@ -66,7 +66,7 @@ export async function bundleInMemory(
     const places = { entryPoints, absWorkingDir: kit, outdir: BUILT };
     // The other files are embedded in pages and realms, where a link to a map would lead nowhere.
     const maps = runner !== "node" && { sourcemap: false };
-    const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...more, ...maps, plugins } as const;
+    const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...extraOptions, ...maps, plugins } as const;
     return (await build({ ...options, write: false })).outputFiles;
   });
   const hashes = names.includes("hashes.json") ? hashKit(kit, parts) : undefined;
@@ -74,7 +74,7 @@ export async function bundleInMemory(
   // printed.
   hashes?.catch(() => undefined);
   const files = (await Promise.all(built)).flat();
-  if (hashes !== undefined) files.push(dataFile(kit, "hashes.json", jsonFile(await hashes)));
+  if (hashes !== undefined) files.push(dataFile(kit, "hashes.json", formatJsonFile(await hashes)));
   return licenses === undefined ? files : [...files, dataFile(kit, LICENSES, licenses.text())];
 }
 
@@ -90,17 +90,21 @@ export function shippedPath(name: string): string {
 }
 
 /** Builds these outputs and writes them to the kit's build folder. Throws the same errors as {@link bundleInMemory}. */
-export async function buildOutputs(kit: string, names: readonly OutputName[], more: BuildOptions = {}): Promise<void> {
-  (await bundleInMemory(kit, names, more)).forEach(replace);
+export async function buildOutputs(
+  kit: string,
+  names: readonly OutputName[],
+  extraOptions: BuildOptions = {},
+): Promise<void> {
+  (await bundleInMemory(kit, names, extraOptions)).forEach(replaceFile);
 }
 
 /** Bundles a module of a package into one self-contained CommonJS file. */
-export async function bundledPackage(kit: string, module: string, plugins: Plugin[]): Promise<Uint8Array> {
+export async function bundlePackage(kit: string, module: string, plugins: Plugin[]): Promise<Uint8Array> {
   const options = { ...BUNDLING.node, external: [], entryPoints: [module], absWorkingDir: kit, plugins };
   return (await build({ ...options, write: false })).outputFiles[0].contents;
 }
 
 /** Returns the built files of a grader as they are on disk, with any hidden tests, by their shipped paths. */
-export function builtGrader(kit: string): [path: string, bytes: Buffer][] {
+export function readBuiltGrader(kit: string): [path: string, bytes: Buffer][] {
   return outputsOf("gradescope").map((name) => [shippedPath(name), readFileSync(join(kit, builtPath(name)))]);
 }

@@ -55,13 +55,16 @@ export class CodeHasher {
    *
    * @param shouldInclude whether to include an imported file; the imports of an excluded file aren't followed
    */
-  async hash(roots: readonly string[], counts: (file: string) => boolean): Promise<{ code: string; hints: string[] }> {
+  async hash(
+    roots: readonly string[],
+    shouldInclude: (file: string) => boolean,
+  ): Promise<{ code: string; hints: string[] }> {
     const reached = new Map<string, HashedModule>();
     for (let next = roots; next.length > 0;) {
       const modules = await Promise.all(next.map((file) => this.module(file)));
       next.forEach((file, i) => reached.set(file, modules[i]));
       next = [...new Set(modules.flatMap(({ imports }) => imports))].filter(
-        (file) => counts(file) && !reached.has(file),
+        (file) => shouldInclude(file) && !reached.has(file),
       );
     }
     // An import is represented by the hash of the imported code, not by its path.
@@ -82,7 +85,7 @@ export class CodeHasher {
     const { code } = await transform(readUnixText(file), options);
     const imports: string[] = [];
     const withoutPaths = code.replace(IMPORT, (whole, keyword: string, name: string) => {
-      const imported = this.aliases.get(name) ?? fileNamed(name, file);
+      const imported = this.aliases.get(name) ?? resolveImport(name, file);
       if (imported !== undefined) imports.push(imported);
       return name.startsWith(".") ? keyword : `${whole}${imported === undefined ? versionOf(name, file) : ""}`;
     });
@@ -90,7 +93,7 @@ export class CodeHasher {
   }
 }
 
-function fileNamed(name: string, importer: string): string | undefined {
+function resolveImport(name: string, importer: string): string | undefined {
   if (!name.startsWith(".")) return undefined;
   const path = resolve(dirname(importer), name);
   const candidates = [`${path}.ts`, path, path.replace(/\.js$/, ".ts"), `${path}.js`, `${path}.json`];

@@ -6,18 +6,18 @@ import { strFromU8, unzipSync } from "fflate";
 import { LANGUAGES } from "../submission/language-list";
 
 /** The files in which the bundles of the various platforms record their options. */
-const RECORDS = ["options", "autograder.py", "serverFilesCourse/raftlab/prairielearn-run.sh", "salt"];
+const OPTION_FILES = ["options", "autograder.py", "serverFilesCourse/raftlab/prairielearn-run.sh", "salt"];
 
 /** Returns a bundle's options with their values. A file that isn't a bundle has none. */
-function optionsIn(zip: Uint8Array): string[] {
+function readOptions(zip: Uint8Array): string[] {
   const folders = new Set<string>();
   const filter = ({ name }: { name: string }): boolean => {
     folders.add(name.split("/")[0]);
-    return RECORDS.includes(name);
+    return OPTION_FILES.includes(name);
   };
   try {
     const files = unzipSync(zip, { filter });
-    const [listed, script, shell, salt] = RECORDS.map((name) => (name in files ? strFromU8(files[name]) : ""));
+    const [listed, script, shell, salt] = OPTION_FILES.map((name) => (name in files ? strFromU8(files[name]) : ""));
     const inScript = JSON.parse(/^options = (.*)$/m.exec(script)?.[1] ?? "[]") as string[];
     const inShell = /^options=\((.*)\)$/m.exec(shell)?.[1].replaceAll("'", "") ?? "";
     const options = [...listed.split("\n"), ...inScript, inShell].join(" ").match(/--.+?(?= --| *$)/g) ?? [];
@@ -32,7 +32,7 @@ function optionsIn(zip: Uint8Array): string[] {
 
 /** Returns the earlier bundle's options that the new one lacks or sets differently. The salt's value is left out. */
 export function droppedOptions(earlier: Uint8Array, bundle: Uint8Array): string[] {
-  const kept = optionsIn(bundle);
-  const dropped = optionsIn(earlier).filter((option) => !kept.includes(option));
+  const current = readOptions(bundle);
+  const dropped = readOptions(earlier).filter((option) => !current.includes(option));
   return dropped.map((option) => (option.startsWith("--salt ") ? "--salt" : option));
 }

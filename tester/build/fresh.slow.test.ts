@@ -8,7 +8,7 @@ import { folderWith } from "./course-sources/course.fixture";
 import { LAUNCHER } from "./lab-scripts";
 
 const copy = new KitCopy();
-copy.takeBuild();
+copy.copyBuild();
 afterAll(() => copy.remove());
 
 const ADDED = `import { scenario, reliable } from "raftlab/kit";

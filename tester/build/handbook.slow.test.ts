@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { kitRoot } from "../base/kit-root";
-import { releaseOf } from "./course-sources/release";
-import { handbookPages, standalone } from "./handbook";
-import { readingsOf } from "./handout/readings";
+import { buildRelease } from "./course-sources/release";
+import { renderHandbookPages, renderEmbeddedPage } from "./handbook";
+import { collectReadings } from "./handout/readings";
 
-const readings = readingsOf(releaseOf(kitRoot()));
-const pages = handbookPages(readings);
+const readings = collectReadings(buildRelease(kitRoot()));
+const pages = renderHandbookPages(readings);
 const ids = new Map(
   pages.map(({ path, markup }) => [path, new Set([...markup.matchAll(/ id="([^"]+)"/g)].map(([, id]) => id))]),
 );
@@ -20,7 +20,7 @@ test.each(pages.map((page) => [page.path, page] as const))("%s has no broken lin
 });
 
 test("a standalone handout page embeds its images", () => {
-  const readme = standalone(
+  const readme = renderEmbeddedPage(
     readings,
     pages.find(({ path }) => path === "labs/2a/README.md")!,
   );
@@ -30,7 +30,7 @@ test("a standalone handout page embeds its images", () => {
 });
 
 test.each(["2a", "3b", "px-2"])("with only lab %s, no page links to another lab part", (lab) => {
-  const some = handbookPages(readingsOf(releaseOf(kitRoot(), [lab])));
+  const some = renderHandbookPages(collectReadings(buildRelease(kitRoot(), [lab])));
   const links = some.flatMap(({ path, markup }) =>
     [...markup.matchAll(/href="(?!https?:)([^"#]+)/g)].map(([, link]) => posix.join(posix.dirname(path), link)),
   );

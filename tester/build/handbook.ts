@@ -42,7 +42,7 @@ export interface HandbookPage {
  *
  * @param readings all documentation files for students, keyed by path
  */
-export function handbookPages(readings: FolderContents): HandbookPage[] {
+export function renderHandbookPages(readings: FolderContents): HandbookPage[] {
   return [...readings.keys()]
     .filter((path) => path.endsWith(".md"))
     .sort((a, b) => Number(b.startsWith("labs/")) - Number(a.startsWith("labs/")) || (a < b ? -1 : 1))
@@ -64,7 +64,7 @@ export function handbookPages(readings: FolderContents): HandbookPage[] {
 }
 
 /** Returns a page's HTML for embedding elsewhere in the site. SVG images are inlined, and links open in a new tab. */
-export function standalone(readings: FolderContents, { path, markup }: HandbookPage): string {
+export function renderEmbeddedPage(readings: FolderContents, { path, markup }: HandbookPage): string {
   const folder = posix.dirname(path);
   return markup
     .replace(/<img src="([^":]+)"/g, (_, link: string) => {
@@ -92,31 +92,31 @@ function stripMarkup(markup: string): string {
   return markdown.utils.unescapeAll(text).replace(/\s+/g, " ").trim();
 }
 
-function navigation(pages: readonly HandbookPage[], currentPage: HandbookPage, up: string): string {
+function renderNavigation(pages: readonly HandbookPage[], currentPage: HandbookPage, toRoot: string): string {
   const items = pages.map((page) => {
     const current = page === currentPage ? ' aria-current="page"' : "";
-    return `<li><a href="${up}${page.link}"${current}>${escape(page.title)}</a></li>`;
+    return `<li><a href="${toRoot}${page.link}"${current}>${escape(page.title)}</a></li>`;
   });
   return `<ul>${items.join("")}</ul>`;
 }
 
-function frame(pages: readonly HandbookPage[], page: HandbookPage): string {
-  const up = "../".repeat(page.path.split("/").length - 1);
+function renderDocument(pages: readonly HandbookPage[], page: HandbookPage): string {
+  const toRoot = "../".repeat(page.path.split("/").length - 1);
   return `<!doctype html>
-<html lang="en" data-up="${up}">
+<html lang="en" data-up="${toRoot}">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escape(page.title)} – raftlab</title>
 <link rel="icon" href="data:,">
-<link rel="stylesheet" href="${up}handbook.css">
-<script src="${up}${SEARCH_DATA}" defer></script>
-<script src="${up}handbook.js" defer></script>
+<link rel="stylesheet" href="${toRoot}handbook.css">
+<script src="${toRoot}${SEARCH_DATA}" defer></script>
+<script src="${toRoot}handbook.js" defer></script>
 </head>
 <body>
-<header><a href="${up}index.html">Playground</a>
+<header><a href="${toRoot}index.html">Playground</a>
 <search><input id="search" type="search" placeholder="Search" aria-label="Search" aria-controls="found"><ol id="found" hidden></ol></search></header>
-<nav aria-label="Pages"><details open><summary>Pages</summary>${navigation(pages, page, up)}</details></nav>
+<nav aria-label="Pages"><details open><summary>Pages</summary>${renderNavigation(pages, page, toRoot)}</details></nav>
 <main class="article">${page.markup}</main>
 </body>
 </html>
@@ -127,7 +127,7 @@ function frame(pages: readonly HandbookPage[], page: HandbookPage): string {
 export function writeHandbook(readings: FolderContents, site: string, pages: readonly HandbookPage[]): void {
   const files = [
     ...[...readings].filter(([path]) => !path.endsWith(".md")),
-    ...pages.map((page) => [page.link, frame(pages, page)] as const),
+    ...pages.map((page) => [page.link, renderDocument(pages, page)] as const),
   ];
   for (const [path, contents] of files) writeWholeFile(join(site, path), contents);
   // A script rather than JSON, because a page opened from a file: URL can't fetch data.

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symli
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { kitRoot } from "../base/kit-root";
-import { builtFile, kitHashes, type KitHashes } from "../run/kit-identity";
+import { readBuiltFile, kitHashes, type KitHashes } from "../run/kit-identity";
 import { hashKit } from "./kit-hashes";
 
 // Caches esbuild's transforms, because these tests hash one kit many times.
@@ -124,12 +124,12 @@ test("a test with 0 points changes its lab part's grading hash", async () => {
 
 test("child.js bundles only the folders that affect verdicts, which excludes explain/", () => {
   const rooms = [
-    ...builtFile("child.js")
+    ...readBuiltFile("child.js")
       .toString()
       .matchAll(/^\/\/ tester\/([\w-]+)\//gm),
   ].map(([, room]) => room);
   expect(rooms).toContain("laws");
-  expect(builtFile("child.js").toString()).not.toContain("// tester/score/sheet.ts");
+  expect(readBuiltFile("child.js").toString()).not.toContain("// tester/score/sheet.ts");
   // Of score/, the child needs only what counts as a failure, and the points of a lab part.
   const judging = ["base", "engine", "submission", "laws", "protocols", "stories", "course", "run", "score", "go"];
   expect(rooms.filter((room) => !judging.includes(room))).toEqual([]);

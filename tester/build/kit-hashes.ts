@@ -30,11 +30,11 @@ import { insideFiles } from "./inside-files";
 import { readUnixText } from "../base/read-text";
 
 /** Matches the modules that determine a verdict. */
-const JUDGING =
+const VERDICT_MODULES =
   /^tester\/((api|kit|load-course|load-languages)\.ts$|(base|score|engine|submission|laws|protocols|stories|course|run)\/)/;
 
 /** Excluded from the code hash, because they only locate files. */
-const LEFT_OUT = ["tester/base/outputs.ts", "tester/base/kit-root.ts"];
+const PATH_HELPERS = ["tester/base/outputs.ts", "tester/base/kit-root.ts"];
 
 /** Scenarios that no graded test uses: those for `explore`, the playground and students' own tests. */
 const UNGRADED_SCENARIOS = ["tester/course/explored.ts", "tester/course/by-hand.ts", "tester/course/own-scenario.ts"];
@@ -48,11 +48,14 @@ const NOT_AFFECTING_GRADES = [
   "tester/submission/type-check/promise-warnings.ts",
 ];
 
-function isJudging(path: string): boolean {
+function affectsVerdict(path: string): boolean {
   const isOwnTest = path.startsWith("tester/run/own-scenarios/");
   const isLanguage = LANGUAGES.some(({ id }) => path.startsWith(`tester/${id}/`));
   return (
-    (JUDGING.test(path) || isLanguage) && !isOwnTest && !LEFT_OUT.includes(path) && !NOT_AFFECTING_GRADES.includes(path)
+    (VERDICT_MODULES.test(path) || isLanguage) &&
+    !isOwnTest &&
+    !PATH_HELPERS.includes(path) &&
+    !NOT_AFFECTING_GRADES.includes(path)
   );
 }
 
@@ -66,7 +69,7 @@ const RUN_PROGRAMS = [
 ] as const;
 
 /** The entry points of the code that determines a verdict. A handout has all of them. */
-const JUDGES = [
+const VERDICT_ENTRIES = [
   ...RUN_PROGRAMS.map((name) => OUTPUTS[name].entry),
   "tester/run/suite-in-children.ts",
   "tester/course/added.ts",
@@ -77,7 +80,7 @@ const JUDGES = [
  * The entry points of the code that writes a grading's messages, counterexamples and timelines. Handouts have no
  * grader, so they lack some.
  */
-const EXPLAINERS = [
+const EXPLANATION_ENTRIES = [
   "tester/grade/execute/failure.ts",
   "tester/grade/execute/add-counterexample.ts",
   "tester/grade/counterexamples.ts",
@@ -94,7 +97,7 @@ interface VerdictSettings extends GivenDefaults {
   tests?: Record<string, TestSettings | undefined>;
 }
 
-async function settingsOf(kit: string): Promise<VerdictSettings> {
+async function loadSettings(kit: string): Promise<VerdictSettings> {
   const file = join(kit, OUTPUTS["settings.js"].entry);
   const options = { bundle: true, platform: "node", write: false, logLevel: "silent" } as const;
   const { outputFiles } = await build({ ...options, entryPoints: [file] });
@@ -118,7 +121,7 @@ class KitHasher {
    * sources.
    */
   async engine(): Promise<string> {
-    const code = await this.hash(JUDGES, isJudging);
+    const code = await this.hash(VERDICT_ENTRIES, affectsVerdict);
     return hashOf(
       code,
       DECLARATIONS.map((path) => tokensOf(join(this.kit, path))),
@@ -129,12 +132,12 @@ class KitHasher {
   /** Returns two hashes: one of a lab part as students get it, and one of its hidden tests. */
   async lab({ lab, scenarios, laws, hidden }: LabFiles): Promise<[open: string, hidden: string]> {
     // An added test or law is named after its file, so these paths are part of the hash.
-    const hashed = async (paths: readonly string[]): Promise<string> => {
+    const hashPaths = async (paths: readonly string[]): Promise<string> => {
       const roots = paths.map((path) => join("labs", lab, `${path}.ts`));
       return hashOf(paths, await this.hash(roots, (path) => !path.startsWith("tester/")));
     };
     const open = ["lab", ...scenarios.map((name) => `scenarios/${name}`), ...laws.map((name) => `laws/${name}`)];
-    return Promise.all([hashed(open), hashed(hidden.map((name) => `hidden/${name}`))]);
+    return Promise.all([hashPaths(open), hashPaths(hidden.map((name) => `hidden/${name}`))]);
   }
 
   hashUngraded(): Promise<string> {
@@ -145,15 +148,18 @@ class KitHasher {
    * Hashes the code that explains failures. Call it last, because it includes the hints from the engine and the labs.
    */
   async explanations(): Promise<string | undefined> {
-    if (!EXPLAINERS.every((path) => existsSync(join(this.kit, path)))) return undefined;
-    const code = await this.hash(EXPLAINERS, (path) => path.startsWith("tester/") && !LEFT_OUT.includes(path));
+    if (!EXPLANATION_ENTRIES.every((path) => existsSync(join(this.kit, path)))) return undefined;
+    const code = await this.hash(
+      EXPLANATION_ENTRIES,
+      (path) => path.startsWith("tester/") && !PATH_HELPERS.includes(path),
+    );
     return hashOf(code, [...this.hints].sort());
   }
 
-  private async hash(roots: readonly string[], counts: (path: string) => boolean): Promise<string> {
+  private async hash(roots: readonly string[], shouldInclude: (path: string) => boolean): Promise<string> {
     const files = roots.map((path) => join(this.kit, path));
     const { code, hints } = await this.hasher.hash(files, (file) =>
-      counts(relative(this.kit, file).replaceAll(sep, "/")),
+      shouldInclude(relative(this.kit, file).replaceAll(sep, "/")),
     );
     for (const hint of hints) this.hints.add(hint);
     return code;
@@ -179,7 +185,7 @@ function seedsOf(kit: string, parts: readonly LabFiles[], tests: VerdictSettings
  * Returns a lab part's tests that the settings give 0 points. They count for the hash because, under older defaults,
  * other tests then take over their audits (extra runs with injected faults).
  */
-function droppedIn(lab: string, tests: VerdictSettings["tests"] = {}): string[] {
+function zeroPointTests(lab: string, tests: VerdictSettings["tests"] = {}): string[] {
   return Object.keys(tests)
     .filter((test) => test.startsWith(`${lab}/`) && tests[test]?.points === 0)
     .sort();
@@ -188,9 +194,9 @@ function droppedIn(lab: string, tests: VerdictSettings["tests"] = {}): string[] 
 /** @throws Error if a source can't be read */
 export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs(kit)): Promise<KitHashes> {
   const hasher = new KitHasher(kit);
-  const [code, settings, ofParts] = await Promise.all([
+  const [code, settings, partHashes] = await Promise.all([
     hasher.engine(),
-    settingsOf(kit),
+    loadSettings(kit),
     Promise.all(parts.map((part) => hasher.lab(part))),
   ]);
   const { bounds = {}, raft, tests } = settings;
@@ -201,8 +207,8 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
     parts.map(({ lab }, i) => [
       lab,
       {
-        open: hashOf(engine, lab, ofParts[i][0]),
-        graded: hashOf(engine, lab, ...ofParts[i], ...droppedIn(lab, tests)),
+        open: hashOf(engine, lab, partHashes[i][0]),
+        graded: hashOf(engine, lab, ...partHashes[i], ...zeroPointTests(lab, tests)),
       },
     ]),
   );

@@ -27,16 +27,19 @@ interface LockedPackage {
 }
 
 /** Returns the members of a record whose key passes the test. */
-export function only<T>(record: Readonly<Record<string, T>>, isKept: (name: string) => boolean): Record<string, T> {
-  return Object.fromEntries(Object.entries(record).filter(([name]) => isKept(name)));
+export function only<T>(
+  record: Readonly<Record<string, T>>,
+  shouldInclude: (name: string) => boolean,
+): Record<string, T> {
+  return Object.fromEntries(Object.entries(record).filter(([name]) => shouldInclude(name)));
 }
 
 /** Resolves a package as Node does: first in the node_modules of the package at `from`, then in those above it. */
-function pathOf(name: string, from: string, packages: LockFile["packages"]): string {
+function resolvePackage(name: string, from: string, packages: LockFile["packages"]): string {
   const path = `${from && `${from}/`}node_modules/${name}`;
   if (path in packages) return path;
   if (from === "") throw new Error(`package-lock.json has no package ${name}`);
-  return pathOf(name, from.slice(0, Math.max(0, from.lastIndexOf("/node_modules/"))), packages);
+  return resolvePackage(name, from.slice(0, Math.max(0, from.lastIndexOf("/node_modules/"))), packages);
 }
 
 /** Drops a package's `dev` flags, since the derived manifest needs it at run time. */
@@ -50,15 +53,15 @@ function forRuntime({ dev: _, devOptional: __, ...locked }: LockedPackage): Lock
  * @param top the lock file's entry for the manifest itself
  * @throws Error if the lock doesn't have one of the dependencies
  */
-export function lockFor(top: LockedPackage, { lockfileVersion, packages }: LockFile): LockFile {
-  const kept = new Map([["", top]]);
+export function deriveLock(top: LockedPackage, { lockfileVersion, packages }: LockFile): LockFile {
+  const needed = new Map([["", top]]);
   // The map grows during the loop.
-  for (const [from, own] of kept) {
+  for (const [from, own] of needed) {
     const peers = only(own.peerDependencies ?? {}, (name) => !own.peerDependenciesMeta?.[name]?.optional);
     for (const name of Object.keys({ ...own.dependencies, ...own.optionalDependencies, ...peers })) {
-      const path = pathOf(name, from, packages);
-      if (!kept.has(path)) kept.set(path, forRuntime(packages[path]));
+      const path = resolvePackage(name, from, packages);
+      if (!needed.has(path)) needed.set(path, forRuntime(packages[path]));
     }
   }
-  return { lockfileVersion, packages: Object.fromEntries([...kept].sort(([a], [b]) => (a < b ? -1 : 1))) };
+  return { lockfileVersion, packages: Object.fromEntries([...needed].sort(([a], [b]) => (a < b ? -1 : 1))) };
 }

@@ -31,11 +31,11 @@ function hasAllPackages(kit) {
  */
 function npm(cwd, command, { isQuiet = false } = {}) {
   // On Windows, npm is a script that needs a shell.
-  const how = { cwd, shell: true, stdio: ["ignore", "ignore", "inherit"] };
+  const spawnOptions = { cwd, shell: true, stdio: ["ignore", "ignore", "inherit"] };
   // npm's cache is much faster. If it is stale, the second attempt asks the registry.
   const attempts = ["--prefer-offline --loglevel=silent", `--loglevel=${isQuiet ? "silent" : "error"}`];
-  const words = `npm ${command} --include=dev --ignore-scripts --no-audit --no-fund`;
-  return attempts.some((options) => spawnSync(`${words} ${options}`, how).status === 0);
+  const commandLine = `npm ${command} --include=dev --ignore-scripts --no-audit --no-fund`;
+  return attempts.some((options) => spawnSync(`${commandLine} ${options}`, spawnOptions).status === 0);
 }
 
 /** @param {string} kit @returns {boolean} false if npm failed, in which case it has printed the reason */

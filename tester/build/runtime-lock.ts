@@ -2,9 +2,9 @@
  * Reads the kit's package.json and lock file, and derives smaller ones for a grader or tester that needs only some
  * packages.
  */
-import { jsonFile } from "../base/text/json";
+import { formatJsonFile } from "../base/text/json";
 import { readJson } from "../base/read-text";
-import { lockFor, type LockFile } from "./lock-part";
+import { deriveLock, type LockFile } from "./lock-part";
 
 type PackageVersions = Readonly<Record<string, string>>;
 
@@ -59,12 +59,12 @@ export function versionsOf(names: readonly string[], { packages }: LockFile): Pa
 export function runtimeManifests(version: string, packages: readonly string[], lock: LockFile): RuntimeManifests {
   const dependencies = versionsOf(packages, lock);
   const manifest = { name: "raftlab", version, private: true, dependencies } as const;
-  return { manifest, lock: lockFor({ version, dependencies }, lock) };
+  return { manifest, lock: deriveLock({ version, dependencies }, lock) };
 }
 
 export function manifestFiles({ manifest, lock }: RuntimeManifests): Record<string, string> {
   return {
-    "package.json": jsonFile(manifest),
-    "package-lock.json": jsonFile({ name: manifest.name, version: manifest.version, requires: true, ...lock }),
+    "package.json": formatJsonFile(manifest),
+    "package-lock.json": formatJsonFile({ name: manifest.name, version: manifest.version, requires: true, ...lock }),
   };
 }

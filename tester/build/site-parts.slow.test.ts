@@ -2,7 +2,7 @@ import { readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { OUTPUTS, outputsOf } from "../base/outputs";
 import { folderWith } from "./course-sources/course.fixture";
-import { siteParts } from "./site-parts";
+import { prepareSiteParts } from "./site-parts";
 
 const PAGE = OUTPUTS["playground.js"].entry;
 
@@ -34,7 +34,7 @@ function toyCheckout(): string {
 }
 
 async function pageOf(kit: string): Promise<{ text: string; builtAtMs: number }> {
-  const file = join((await siteParts(kit)).files, "playground.js");
+  const file = join((await prepareSiteParts(kit)).files, "playground.js");
   return { text: readFileSync(file, "utf8"), builtAtMs: statSync(file).mtimeMs };
 }
 
@@ -50,7 +50,7 @@ test("a checkout builds the parts again only if a source or the lock file has ch
 
 test("a packaged kit uses prebuilt parts and licenses, or reports that they are missing", async () => {
   const kit = toyCheckout();
-  const built = await siteParts(kit);
+  const built = await prepareSiteParts(kit);
   expect(built.licenses.match(/(?<=The terms of ).*/g)).toEqual([
     "editor",
     "esbuild-wasm",
@@ -59,9 +59,9 @@ test("a packaged kit uses prebuilt parts and licenses, or reports that they are 
   ]);
   rmSync(join(kit, "node_modules"), { recursive: true });
   rmSync(join(kit, "package-lock.json"));
-  expect(await siteParts(kit)).toEqual(built);
+  expect(await prepareSiteParts(kit)).toEqual(built);
   rmSync(join(kit, ".raftlab"), { recursive: true });
-  await expect(siteParts(kit)).rejects.toThrow("This raftlab package is missing the site's assets.");
+  await expect(prepareSiteParts(kit)).rejects.toThrow("This raftlab package is missing the site's assets.");
 });
 
 test("a checkout without dev dependencies uses up-to-date parts, and rejects stale ones", async () => {
@@ -70,7 +70,7 @@ test("a checkout without dev dependencies uses up-to-date parts, and rejects sta
   rmSync(join(kit, "node_modules"), { recursive: true });
   expect(await pageOf(kit)).toEqual(first);
   folderWith({ [PAGE]: "" }, kit);
-  await expect(siteParts(kit)).rejects.toThrow("older than their sources");
+  await expect(prepareSiteParts(kit)).rejects.toThrow("older than their sources");
 });
 
 test("a site part may not import the course's settings", async () => {
@@ -78,5 +78,5 @@ test("a site part may not import the course's settings", async () => {
     { [PAGE]: 'import { scope } from "../../../raftlab.config"; console.log(scope);' },
     toyCheckout(),
   );
-  await expect(siteParts(kit)).rejects.toThrow("raftlab.config.ts differs between courses");
+  await expect(prepareSiteParts(kit)).rejects.toThrow("raftlab.config.ts differs between courses");
 });

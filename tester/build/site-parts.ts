@@ -17,8 +17,8 @@ import { readText, readTextOrEmpty } from "../base/read-text";
 import { sha256 } from "../base/platform/sha256";
 import { UsageError } from "../base/usage-error";
 import { writeWholeFile } from "../base/whole-file";
-import { bundleInMemory, bundledPackage } from "./bundling";
-import { packedFiles } from "./installed/packed-files";
+import { bundleInMemory, bundlePackage } from "./bundling";
+import { listPackedFiles } from "./installed/packed-files";
 import { LICENSES, Licenses } from "./licenses";
 import { withoutNode } from "./without-node";
 
@@ -31,7 +31,7 @@ const LANGUAGE_WORKER = "playground-language.js";
 const LOCK = "package-lock.json";
 
 /** The file that stores the hash of the sources from which the assets were built. */
-const BUILT_FROM = "built-from";
+const SOURCE_HASH_FILE = "built-from";
 
 export interface SiteParts {
   /** The folder of the files that every site has. */
@@ -45,7 +45,7 @@ export interface SiteParts {
 }
 
 /** Compresses a file for the page to decompress itself, because many web servers don't compress WebAssembly. */
-export function packedFile(name: string, contents: string | Uint8Array): [name: string, bytes: Buffer] {
+export function compressFile(name: string, contents: string | Uint8Array): [name: string, bytes: Buffer] {
   return [`${name}.packed`, gzipSync(contents)];
 }
 
@@ -70,7 +70,7 @@ function modulePath(module: string): string {
   return `modules/${module.split("/")[0]}.cjs`;
 }
 
-async function builtParts(kit: string, esbuildWasm: string): Promise<Map<string, string | Uint8Array>> {
+async function buildAssets(kit: string, esbuildWasm: string): Promise<Map<string, string | Uint8Array>> {
   const licenses = new Licenses(kit);
   const parts = new Map<string, string | Uint8Array>();
   const add = (name: string, contents: Uint8Array) => parts.set(`files/${name}`, contents);
@@ -86,28 +86,28 @@ async function builtParts(kit: string, esbuildWasm: string): Promise<Map<string,
     ...options,
     plugins: [...plugins, ...options.plugins],
   });
-  add(...packedFile(LANGUAGE_WORKER, language.contents));
-  add(...packedFile("esbuild.wasm", readFileSync(join(esbuildWasm, "esbuild.wasm"))));
+  add(...compressFile(LANGUAGE_WORKER, language.contents));
+  add(...compressFile("esbuild.wasm", readFileSync(join(esbuildWasm, "esbuild.wasm"))));
   for (const module of Object.values({ ...FOR_HANDBOOK, ...FOR_WORKER }))
-    parts.set(modulePath(module), await bundledPackage(kit, module, [licenses.plugin]));
+    parts.set(modulePath(module), await bundlePackage(kit, module, [licenses.plugin]));
   return parts.set(LICENSES, licenses.text());
 }
 
 /** Hashes the assets' sources. The lock file stands in for the packages. */
 function hashOfSources(kit: string): string {
-  const sources = [LOCK, ...packedFiles(kit).filter((path) => path.startsWith("tester/"))];
+  const sources = [LOCK, ...listPackedFiles(kit).filter((path) => path.startsWith("tester/"))];
   return sha256(sources.flatMap((path) => [path, "\0", readText(kit, path), "\0"]));
 }
 
 async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): Promise<void> {
   const folder = join(kit, SITE_PARTS);
   const hash = hashOfSources(kit);
-  const isFresh = () => readTextOrEmpty(folder, BUILT_FROM) === hash;
+  const isFresh = () => readTextOrEmpty(folder, SOURCE_HASH_FILE) === hash;
   if (isFresh()) return;
   if (esbuildWasm === undefined)
     throw new UsageError(`The site's assets are missing or older than their sources. Run npm ci in ${kit} first.`);
   process.stderr.write("Building the playground's editor and compiler ...\n");
-  const parts = (await builtParts(kit, esbuildWasm)).set(BUILT_FROM, hash);
+  const parts = (await buildAssets(kit, esbuildWasm)).set(SOURCE_HASH_FILE, hash);
   const draft = `${folder}.${process.pid}`;
   for (const [path, contents] of parts) writeWholeFile(join(draft, path), contents);
   // Another command may have built the assets in the meantime, and may be reading them.
@@ -120,7 +120,7 @@ async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): P
  * Returns the site's assets for the kit in this folder. @throws UsageError if they are missing or stale and can't be
  * built
  */
-export async function siteParts(kit: string): Promise<SiteParts> {
+export async function prepareSiteParts(kit: string): Promise<SiteParts> {
   const folder = join(kit, SITE_PARTS);
   // Only a checkout has a lock file. An installed package is never rebuilt, since its sources don't change.
   if (existsSync(join(kit, LOCK))) await buildUnlessFresh(kit, packageFolder("esbuild-wasm", kit));

@@ -9,7 +9,7 @@ import { siteFolder } from "./site-folder";
 import { raftlab, runNode } from "../cli/command.fixture";
 import { collectSubmission } from "../grade/candidate/submission";
 import { KeyboardDriver } from "../playground/hand/driver.fixture";
-import { linkedIn } from "../playground/link";
+import { parseFragment } from "../playground/link";
 import { KitCopy } from "../dev/docs/kit-copy";
 import { builtPath } from "../base/outputs";
 import { kitRoot } from "../base/kit-root";
@@ -295,7 +295,7 @@ else
         await run("", "2a/re-election/3");
         await page.waitForSelector("#errors >> text=not assignable to type 'boolean'");
         expect(await page.inputValue("#seeds")).toBe("3..3");
-        expect(linkedIn((await page.getAttribute("#link", "href"))!)?.token).toBe("2a/re-election/3");
+        expect(parseFragment((await page.getAttribute("#link", "href"))!)?.token).toBe("2a/re-election/3");
       },
     );
 
@@ -367,7 +367,7 @@ else
       const token = await page.innerText("#token");
       const hash = await page.innerText("#hash");
       expect(await replayToken(token, wrong)).toEqual({ code: 1, hash });
-      expect(linkedIn((await page.getAttribute("#hand-link", "href"))!)?.token).toBe(token);
+      expect(parseFragment((await page.getAttribute("#hand-link", "href"))!)?.token).toBe(token);
 
       await page.fill("#title", `Figure 8, ${process.pid}`);
       const [download] = await Promise.all([page.waitForEvent("download"), driver.press("Save as test")]);
@@ -376,7 +376,7 @@ else
       // The format check and other suites read the kit's own my-tests/ while this test runs.
       const copy = new KitCopy();
       try {
-        copy.takeBuild();
+        copy.copyBuild();
         await download.saveAs(join(copy.root, path));
         expect(await replayToken(savedToken, wrong, copy.root)).toEqual({ code: 1, hash: savedHash });
         expect((await replayToken(savedToken, REFERENCE, copy.root)).code).toBe(0);

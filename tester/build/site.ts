@@ -4,7 +4,7 @@
 import "../load-course";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import { LANGUAGE, type Declarations } from "../playground/language/declarations";
+import { LIB_FOLDER, type Declarations } from "../playground/language/declarations";
 import { SCENES, type DemoScene } from "../playground/scenes/scene";
 import type { Kit } from "../playground/kit";
 import { DECLARATIONS } from "../submission/type-check/declarations";
@@ -22,20 +22,20 @@ import { readJson, readText } from "../base/read-text";
 import { UsageError } from "../base/usage-error";
 import type { FolderContents } from "../base/written-folder";
 import { bundleInMemory } from "./bundling";
-import { labsFrom, releaseOf, type Release } from "./course-sources/release";
-import { readingsOf } from "./handout/readings";
-import { starterOf } from "./handout/starter";
-import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";
+import { parseLabList, buildRelease, type Release } from "./course-sources/release";
+import { collectReadings } from "./handout/readings";
+import { selectStarterFiles } from "./handout/starter";
+import { renderHandbookPages, renderEmbeddedPage, writeHandbook, type HandbookPage } from "./handbook";
 import { LICENSES, Licenses } from "./licenses";
 import { siteFolder } from "./site-folder";
-import { packedFile, siteParts } from "./site-parts";
+import { compressFile, prepareSiteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
 
 /** Every example is a Raft implementation, so it has this file. */
 const EXAMPLE_FILE = "raft.ts";
 
 /** The files that the tester reads at run time. */
-const READ = [
+const RUNTIME_FILES = [
   "package.json",
   "tester/api.ts",
   ...(["inside.js", "node-modules.js", "timeline-page.js", "timeline-page.css"] as const).map(builtPath),
@@ -52,21 +52,21 @@ function starterFolderOf(root: string, lab: string): string {
 }
 
 /** Returns the source files that these lab parts need from one starter, in the order of the editor's tabs. */
-function sourcesIn(release: Release, folder: string, labs: readonly string[]): string[] {
+function listStarterSources(release: Release, folder: string, labs: readonly string[]): string[] {
   const others = labNames().map((lab) => posix.join("starter", starterFolderOf(release.root, lab), "/"));
   const own = posix.join("starter", folder, "/");
   const isOwn = (path: string): boolean =>
     path.startsWith(own) && others.every((other) => other.length <= own.length || !path.startsWith(other));
   const gaps = labs.flatMap((lab) => labPart(lab).gaps);
-  const paths = starterOf({ ...release, labs }).filter((path) => path.endsWith(".ts") && isOwn(path));
+  const paths = selectStarterFiles({ ...release, labs }).filter((path) => path.endsWith(".ts") && isOwn(path));
   return [...new Set([...gaps.filter((path) => paths.includes(path)), ...paths])].map((path) => path.slice(own.length));
 }
 
 /** Returns all data that the site needs besides its scripts. @throws UsageError if the starter contains a solution */
-export function kitOf(release: Release, readings: FolderContents): Kit {
+export function collectSiteData(release: Release, readings: FolderContents): Kit {
   const { root } = release;
   const names = [...new Set([...defaultLabs(), ...labNames()])].filter((lab) => release.labs.includes(lab));
-  const pages = handbookPages(readings);
+  const pages = renderHandbookPages(readings);
   const readmeOf = (lab: string): HandbookPage => pages.find(({ path }) => path === `labs/${lab}/README.md`)!;
   const labs = names.map((lab) => ({
     lab,
@@ -74,18 +74,18 @@ export function kitOf(release: Release, readings: FolderContents): Kit {
     protocol: protocolOfLab(lab),
     main: interfaceOf(protocolOfLab(lab)).replica.file,
     entries: [...new Set(serviceFiles())],
-    readme: standalone(readings, readmeOf(lab)),
+    readme: renderEmbeddedPage(readings, readmeOf(lab)),
     tests: scenariosOf(lab)
       .filter((test) => release.tests.includes(fullName(test)))
       .map(({ name, title }) => ({ name, title })),
     starter: starterFolderOf(root, lab),
-    files: sourcesIn(release, starterFolderOf(root, lab), [lab]),
+    files: listStarterSources(release, starterFolderOf(root, lab), [lab]),
     hand: handRulesOf(labPart(lab)),
   }));
   const starterIn = (folder: string): Record<string, string> => {
     const users = labs.filter(({ starter }) => starter === folder).map(({ lab }) => lab);
     return Object.fromEntries(
-      sourcesIn(release, folder, users).map((name) => [name, readText(root, "starter", folder, name)]),
+      listStarterSources(release, folder, users).map((name) => [name, readText(root, "starter", folder, name)]),
     );
   };
   return {
@@ -94,12 +94,12 @@ export function kitOf(release: Release, readings: FolderContents): Kit {
       [...new Set(labs.map(({ starter }) => starter))].map((each) => [each, starterIn(each)]),
     ),
     examples: {},
-    files: Object.fromEntries(READ.map((file) => [`/${file}`, readText(root, file)])),
+    files: Object.fromEntries(RUNTIME_FILES.map((file) => [`/${file}`, readText(root, file)])),
     scenes: readJson(root, SCENES) as DemoScene[],
   };
 }
 
-function examplesIn(folder: string): Kit["examples"] {
+function readExamples(folder: string): Kit["examples"] {
   const names = existsSync(folder)
     ? readdirSync(folder).filter((name) => existsSync(join(folder, name, EXAMPLE_FILE)))
     : [];
@@ -115,7 +115,7 @@ function examplesIn(folder: string): Kit["examples"] {
 }
 
 /** Reads these files of TypeScript's standard library, and all the files that they reference. */
-function languageFiles(names: readonly string[]): Map<string, string> {
+function readLibFiles(names: readonly string[]): Map<string, string> {
   const folder = dirname(require.resolve("typescript"));
   const found = new Map<string, string>();
   const add = (name: string): void => {
@@ -128,8 +128,8 @@ function languageFiles(names: readonly string[]): Map<string, string> {
   return found;
 }
 
-function declarationsOf(root: string): Declarations {
-  const language = [...languageFiles(LIB_FILES)].map(([name, text]) => [`${LANGUAGE}/${name}`, text]);
+function collectDeclarations(root: string): Declarations {
+  const language = [...readLibFiles(LIB_FILES)].map(([name, text]) => [`${LIB_FOLDER}/${name}`, text]);
   const own = DECLARATIONS.map((file) => [`/${file}`, readText(root, file)]);
   return {
     files: Object.fromEntries([...language, ...own]) as Record<string, string>,
@@ -149,11 +149,11 @@ function declarationsOf(root: string): Declarations {
  * @returns the site's folder
  */
 export async function buildSite(root: string, examplesFolder?: string, labs?: string): Promise<string> {
-  const examples = examplesFolder ? examplesIn(examplesFolder) : {};
-  const release = releaseOf(root, labsFrom(labs));
-  const readings = readingsOf(release);
-  const kit = { ...kitOf(release, readings), examples };
-  const parts = await siteParts(root);
+  const examples = examplesFolder ? readExamples(examplesFolder) : {};
+  const release = buildRelease(root, parseLabList(labs));
+  const readings = collectReadings(release);
+  const kit = { ...collectSiteData(release, readings), examples };
+  const parts = await prepareSiteParts(root);
   const licenses = new Licenses(root);
   const options = withoutNode(root);
   const plugins = [release.plugin, licenses.plugin, ...options.plugins];
@@ -161,15 +161,15 @@ export async function buildSite(root: string, examplesFolder?: string, labs?: st
   const folder = join(projectRoot(), siteFolder(examplesFolder));
   rmSync(folder, { recursive: true, force: true });
   cpSync(parts.files, folder, { recursive: true });
-  writeHandbook(readings, folder, handbookPages(readings));
+  writeHandbook(readings, folder, renderHandbookPages(readings));
   const files = new Map<string, string | Buffer>([
     ["index.html", readFileSync(join(root, "tester/playground/page/index.html"))],
     ["LICENSE", readFileSync(join(root, "LICENSE"))],
     [LICENSES, licenses.text(parts.licenses)],
-    packedFile("kit.json", JSON.stringify(kit)),
-    packedFile("declarations.json", JSON.stringify(declarationsOf(root))),
-    packedFile(WORKER, worker.contents),
-    packedFile("quickjs.wasm", readFileSync(require.resolve("quickjs-wasi/quickjs.wasm"))),
+    compressFile("kit.json", JSON.stringify(kit)),
+    compressFile("declarations.json", JSON.stringify(collectDeclarations(root))),
+    compressFile(WORKER, worker.contents),
+    compressFile("quickjs.wasm", readFileSync(require.resolve("quickjs-wasi/quickjs.wasm"))),
   ]);
   for (const [name, contents] of files) writeFileSync(join(folder, name), contents);
   return folder;

@@ -4,7 +4,7 @@ import { join, posix } from "node:path";
 import ts from "typescript";
 import { isFile } from "../base/disk";
 import { UsageError } from "../base/usage-error";
-import { isSecret, secretImport } from "./course-sources/lab-files";
+import { isSecret, describeSecretImport } from "./course-sources/lab-files";
 import { readText } from "../base/read-text";
 
 /** Caches the imports of each scanned source, because building a handout scans most files twice. */
@@ -46,14 +46,19 @@ function importsIn(root: string, file: string, texts?: SourceTexts): string[] {
  * @param within a path prefix; files without it are neither returned nor read
  * @throws UsageError if a file outside `hidden/` imports from there, even if it imports only a type
  */
-export function closureOf(root: string, files: readonly string[], texts?: SourceTexts, within = ""): Set<string> {
+export function collectImportClosure(
+  root: string,
+  files: readonly string[],
+  texts?: SourceTexts,
+  within = "",
+): Set<string> {
   const reached = new Set<string>();
   const visit = (file: string): void => {
     if (reached.has(file) || !file.startsWith(within)) return;
     reached.add(file);
     for (const each of importsIn(root, file, texts).filter(isOwn)) {
       const imported = importedFile(root, file, each);
-      if (isSecret(imported) && !isSecret(file)) throw new UsageError(secretImport(file, imported));
+      if (isSecret(imported) && !isSecret(file)) throw new UsageError(describeSecretImport(file, imported));
       visit(imported);
     }
   };

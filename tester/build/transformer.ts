@@ -13,8 +13,8 @@ import type { SyncTransformer, TransformedSource, TransformOptions as JestOption
 import { transformSync, version, type TransformOptions } from "esbuild";
 import { sha256 } from "../base/platform/sha256";
 import { readText } from "../base/read-text";
-import { filesAt, findLabs } from "./course-sources/lab-files";
-import { LAB_LIST, labList } from "./course-sources/lab-list";
+import { listFiles, findLabs } from "./course-sources/lab-files";
+import { LAB_LIST, generateLabList } from "./course-sources/lab-list";
 import { CODE } from "./course-sources/lab-source";
 
 const OPTIONS = {
@@ -31,14 +31,14 @@ const OPTIONS = {
 /** Returns the source to transform. As in a build, the list of lab parts is regenerated. */
 function textAt(path: string, source: string): string {
   const kit = dirname(dirname(path));
-  return path === join(kit, LAB_LIST) ? labList(findLabs(kit)) : source;
+  return path === join(kit, LAB_LIST) ? generateLabList(findLabs(kit)) : source;
 }
 
 /** Returns the texts that {@link textAt} depends on. Reading the labs' files is much faster than parsing them. */
 function inputsAt(path: string, source: string): string[] {
   const kit = dirname(dirname(path));
   if (path !== join(kit, LAB_LIST)) return [source];
-  return filesAt(kit, "labs").flatMap((file) => [file, "\0", CODE.test(file) ? readText(kit, file) : "", "\0"]);
+  return listFiles(kit, "labs").flatMap((file) => [file, "\0", CODE.test(file) ? readText(kit, file) : "", "\0"]);
 }
 
 /** Matches the calls that must move above a file's imports, which esbuild can't do. */

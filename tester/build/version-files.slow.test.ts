@@ -2,11 +2,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { inScratchFolder } from "../base/platform/scratch-folder";
-import { versionDifference } from "../submission/course-version";
+import { describeVersionMismatch } from "../submission/course-version";
 import { go } from "../go/index";
-import { releaseOf } from "./course-sources/release";
-import { readableFilesOf } from "./handout/contents";
-import { newCourse } from "./installed/new-course";
+import { buildRelease } from "./course-sources/release";
+import { collectReadableFiles } from "./handout/contents";
+import { generateCourseFiles } from "./installed/new-course";
 import { devContainerOf, versionFiles } from "./version-files";
 
 const readKitFile = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
@@ -22,8 +22,8 @@ function inCourse(recorded: string | undefined, check: (course: string) => void)
 }
 
 test("a new course, a handout and both dev containers have the recorded Go", () => {
-  const handout = readableFilesOf(releaseOf(kitRoot(), ["2a"]), { packed: true });
-  const files = [newCourse(kitRoot(), "1"), handout].map((each) => String(each.get(".go-version")));
+  const handout = collectReadableFiles(buildRelease(kitRoot(), ["2a"]), { packed: true });
+  const files = [generateCourseFiles(kitRoot(), "1"), handout].map((each) => String(each.get(".go-version")));
   expect(files).toEqual([`${KITS}\n`, `${KITS}\n`]);
   const path = ".devcontainer/devcontainer.json";
   const features = { [go.containerFeature]: { version: KITS } };
@@ -46,7 +46,9 @@ test("the record may start with go, as Go's own name for a version does", () =>
   inCourse("go1.26.3\n", (course) => expect(versionFiles(course)).toEqual([[".go-version", "1.26.3\n"]])));
 
 test("a difference says what to install", () => {
-  expect(versionDifference({ ...go, recordedVersion: () => "1.25.4" }, "go1.26.3")).toContain("Install Go 1.25.4");
+  expect(describeVersionMismatch({ ...go, recordedVersion: () => "1.25.4" }, "go1.26.3")).toContain(
+    "Install Go 1.25.4",
+  );
 });
 
 test.each(["", "1.26", "go1.26", "1.21.0", "1.26.3\n1.25.0"])("the record %j is refused", (text) =>
@@ -60,7 +62,7 @@ test.each([
   ["1.26.3", "go1.26.30", "Go 1.26.30, but the course uses Go 1.26.3"],
   ["1.26.3", "go1.27rc1", "Go 1.27rc1, but the course uses Go 1.26.3"],
 ])("a course with Go %s, on a machine with %s", (recorded, actual, difference) => {
-  const message = versionDifference({ ...go, recordedVersion: () => recorded }, actual);
+  const message = describeVersionMismatch({ ...go, recordedVersion: () => recorded }, actual);
   expect(message && /Go .* uses Go \S+/.exec(message)![0]).toBe(difference);
 });
 

@@ -1,5 +1,5 @@
 /** Passes the course's compiler versions on to new courses, handouts and images. */
-import { jsonFile } from "../base/text/json";
+import { formatJsonFile } from "../base/text/json";
 import { readJson } from "../base/read-text";
 import { loadLanguages } from "../submission/languages";
 
@@ -26,5 +26,5 @@ export function devContainerOf(kit: string, course: string): TextFile {
     return version === undefined ? [] : [[language.containerFeature, { version }] as const];
   });
   const container = readJson(kit, DEV_CONTAINER) as object;
-  return [DEV_CONTAINER, jsonFile({ ...container, features: Object.fromEntries(features) })];
+  return [DEV_CONTAINER, formatJsonFile({ ...container, features: Object.fromEntries(features) })];
 }

@@ -7,12 +7,12 @@ import { collectSubmission, type Submission } from "../grade/candidate/submissio
 import { chooseProtocol } from "./choose";
 import { starterFor } from "./submission";
 
-interface ProtocolAsked {
+interface ProtocolOptions {
   impl: string;
   protocol?: string | undefined;
 }
 
-function collect(impl: string, protocol: string): Submission {
+function collectForProtocol(impl: string, protocol: string): Submission {
   const folder = starterFor(impl, protocol);
   return collectSubmission(existsSync(folder) ? realpathSync(folder) : folder, protocol);
 }
@@ -23,13 +23,13 @@ function collect(impl: string, protocol: string): Submission {
  *
  * @throws UsageError
  */
-export function protocolFor(labs: readonly string[], { impl, protocol }: ProtocolAsked): string {
+export function resolveProtocol(labs: readonly string[], { impl, protocol }: ProtocolOptions): string {
   const named = [...new Set(labs.filter((lab) => !runsOnAnyReplica(lab)).map(protocolOfLab))];
   if (protocol === undefined && named.length > 1)
     throw new UsageError(`These lab parts use different protocols: ${named.join(", ")}. Run one protocol at a time.`);
   if (protocol !== undefined || !labs.some(runsOnAnyReplica))
     return chooseProtocol(protocol) ?? named.at(0) ?? defaultProtocol();
-  const found = chooseForLabs(labs, (each) => collect(impl, each));
+  const found = chooseForLabs(labs, (each) => collectForProtocol(impl, each));
   if (found.isSplit) throw new UsageError(found.fault!);
   return named.at(0) ?? found.protocol ?? defaultProtocol();
 }

@@ -5,15 +5,15 @@
 import { UsageError } from "../base/usage-error";
 import { currentCourse } from "../course/course";
 import { labsIn, type ListedScenario } from "../course/choose-tests";
-import { testsBeyond, useScope } from "../course/registry";
+import { testsOutsideScope, useScope } from "../course/registry";
 import { languageOfFiles } from "../submission/languages";
-import { filesAt } from "./course-numbers";
-import type { SubmissionAsked } from "./submission";
+import { readSubmittedFiles } from "./course-numbers";
+import type { SubmissionOptions } from "./submission";
 
 /**
  * Sets the scope. Call it before choosing tests. A submission from `--grades` keeps the scope that it was graded with.
  */
-export function chooseScope({ impl, grades }: SubmissionAsked): void {
+export function chooseScope({ impl, grades }: SubmissionOptions): void {
   if (grades === undefined) useScopeOf(impl, currentCourse().scope);
   else chooseGradedScope(impl);
 }
@@ -24,7 +24,7 @@ export function chooseGradedScope(impl: string): void {
 }
 
 function useScopeOf(impl: string, setting: string): void {
-  useScope(setting === "auto" ? languageOfFiles(filesAt(impl))?.course.scope : undefined);
+  useScope(setting === "auto" ? languageOfFiles(readSubmittedFiles(impl))?.course.scope : undefined);
 }
 
 /**
@@ -32,8 +32,8 @@ function useScopeOf(impl: string, setting: string): void {
  *
  * @throws UsageError if there are none
  */
-export function beyondIn(tests: readonly ListedScenario[]): ListedScenario[] {
-  const beyond = labsIn(tests).flatMap(testsBeyond);
+export function findTestsBeyondCourse(tests: readonly ListedScenario[]): ListedScenario[] {
+  const beyond = labsIn(tests).flatMap(testsOutsideScope);
   if (beyond.length === 0) throw new UsageError("These lab parts have no tests that go beyond your course.");
   return beyond;
 }

@@ -6,28 +6,28 @@ import { existsSync, lstatSync } from "node:fs";
 import { join } from "node:path";
 import { isReadableArchive } from "../submission/file-name";
 import { projectRoot } from "../base/kit-root";
-import { typedText } from "../base/typed-path";
+import { readUserText } from "../base/typed-path";
 import { UsageError } from "../base/usage-error";
-import { TOKEN_FILE } from "../report/run-commands";
+import { TOKEN_FILE_SUFFIX } from "../report/run-commands";
 import { protocols } from "../protocols/protocols";
 import { defaultLabs, labPart, labsAbout, protocolOfLab } from "../course/registry";
 import { MAX_SEED, parseSeed, parseSeeds, SEED_FORMS, type SeedChoice } from "../course/tiers";
 import { parseToken, TOKEN_FORM, tokenOf } from "../course/token";
 import type { ListedScenario } from "../course/choose-tests";
 import type { RunName } from "../course/run-name";
-import { testNamed } from "./own/own-files";
-import { stepListIn, parseEdits, SERVERS_MAX } from "../engine/trace/edit";
+import { findTestByName } from "./own/own-files";
+import { findStepList, parseEdits, SERVERS_MAX } from "../engine/trace/edit";
 import { checkEdits } from "../stories/library";
 import { whyUnrepeatable } from "../stories/versions";
 
-const TOKEN_BYTES_MOST = 16 * 1024 * 1024;
+const TOKEN_BYTES_MAX = 16 * 1024 * 1024;
 
 /** Returns `text`, or the token in the file that it names. Long tokens are stored in files, and may be wrapped. */
-function tokenIn(text: string): string {
-  if (!text.endsWith(TOKEN_FILE)) return text;
+function readToken(text: string): string {
+  if (!text.endsWith(TOKEN_FILE_SUFFIX)) return text;
   const file = [text, join(projectRoot(), text)].find((each) => existsSync(each));
   if (file === undefined) throw new UsageError(`There is no file ${text}.`);
-  return typedText(file, TOKEN_BYTES_MOST).replace(/\s/g, "");
+  return readUserText(file, TOKEN_BYTES_MAX).replace(/\s/g, "");
 }
 
 export interface ChosenRun {
@@ -37,13 +37,13 @@ export interface ChosenRun {
 
 /** Returns the run that a token or a token file names. */
 export function chooseRun(text: string): ChosenRun {
-  const token = tokenIn(text);
+  const token = readToken(text);
   const run = parseToken(token);
   if (token === "") throw new UsageError("Which run? Add the token of a failure, such as 2a/initial-election/7.");
   if (run === undefined) throw new UsageError(`"${token}" is not a replay token. A token has the form ${TOKEN_FORM}.`);
   checkTypedEdits(run.edits);
-  const scenario = testNamed(run.lab, run.scenario);
-  if ((stepListIn(run.edits)?.servers ?? 0) > Math.max(SERVERS_MAX, scenario.servers))
+  const scenario = findTestByName(run.lab, run.scenario);
+  if ((findStepList(run.edits)?.servers ?? 0) > Math.max(SERVERS_MAX, scenario.servers))
     throw new UsageError("This counterexample has more servers than its test allows.");
   return { run: { ...run, protocol: chooseProtocol(run.protocol) ?? protocolOfLab(run.lab) }, scenario };
 }
@@ -74,8 +74,8 @@ function checkTypedEdits(edits: string): void {
  * Returns the lab parts for a submission of this protocol. A protocol without its own lab parts gets the default ones.
  */
 export function labsFor(protocol: string | undefined): readonly string[] {
-  const own = protocol === undefined ? [] : labsAbout(protocol);
-  return own.some((lab) => labPart(lab).role === "raft") ? own : defaultLabs();
+  const protocolLabs = protocol === undefined ? [] : labsAbout(protocol);
+  return protocolLabs.some((lab) => labPart(lab).role === "raft") ? protocolLabs : defaultLabs();
 }
 
 export function checkSubmission(path: string): string {
@@ -107,7 +107,7 @@ export function chooseSeed(text: string): number {
 }
 
 /** Parses an integer from `low` to `high`, inclusive. @throws UsageError */
-export function integerIn(text: string, low: number, high: number, what: string): number {
+export function parseIntegerInRange(text: string, low: number, high: number, what: string): number {
   const value = /^-?\d{1,9}$/.test(text) ? Number(text) : NaN;
   if (value >= low && value <= high) return value;
   throw new UsageError(`"${text}" is not ${what}. Use an integer from ${low} to ${high}.`);

@@ -2,7 +2,7 @@
 import { builtPath } from "../base/outputs";
 import { spawn } from "node:child_process";
 import { join } from "node:path";
-import { cachedStart } from "../run/sandbox/launch";
+import { codeCacheOptions } from "../run/sandbox/launch";
 import { kitRoot } from "../base/kit-root";
 import { LATE_OPTIMIZATION } from "../base/platform/optimize-late";
 
@@ -57,7 +57,7 @@ export function runNode(
 
 /** Runs `raftlab ARGS`. */
 export function raftlab(args: readonly string[], options?: Parameters<typeof runNode>[1]): Promise<Printed> {
-  return runNode([...cachedStart(kitRoot()), join(kitRoot(), builtPath("cli.js")), ...args], options);
+  return runNode([...codeCacheOptions(kitRoot()), join(kitRoot(), builtPath("cli.js")), ...args], options);
 }
 
 /** Starts a command and kills it after `ms`. Returns true if it exited before that. */

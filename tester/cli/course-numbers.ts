@@ -5,7 +5,7 @@
 import { existsSync, realpathSync } from "node:fs";
 import { KitGap } from "../base/fault";
 import { UsageError } from "../base/usage-error";
-import { gapOfEdition, numbersIn } from "../course/editions";
+import { whyNotInEdition, editionLabNumbers } from "../course/editions";
 import { labNames } from "../course/registry";
 import { collectSubmission, type SubmittedFile } from "../grade/candidate/submission";
 import { quoteArgument } from "../report/run-commands";
@@ -16,7 +16,7 @@ import type { CourseEdition } from "../submission/language";
  * Returns the files of the submission at `impl`. If the path names one package of a submission, the whole submission is
  * used.
  */
-export function filesAt(impl: string | undefined): SubmittedFile[] {
+export function readSubmittedFiles(impl: string | undefined): SubmittedFile[] {
   if (impl === undefined || !existsSync(impl)) return [];
   const real = realpathSync(impl);
   return collectSubmission(
@@ -27,13 +27,13 @@ export function filesAt(impl: string | undefined): SubmittedFile[] {
 }
 
 /** Returns the course edition that the submission was written for, or undefined for TypeScript. */
-export function editionAt(impl: string | undefined): CourseEdition | undefined {
-  const files = filesAt(impl);
+export function detectEdition(impl: string | undefined): CourseEdition | undefined {
+  const files = readSubmittedFiles(impl);
   return languageOfFiles(files)?.editionOf(files);
 }
 
 /** Returns the lab parts that `word` selects: one part, or all parts of a lab. `nameOf` gives each part's name. */
-function partsCalled(word: string, nameOf: (lab: string) => string | undefined): string[] {
+function findPartsNamed(word: string, nameOf: (lab: string) => string | undefined): string[] {
   return labNames().filter((lab) => [nameOf(lab), nameOf(lab)?.replace(/(?<=\d)[a-z]$/, "")].includes(word));
 }
 
@@ -44,19 +44,21 @@ function partsCalled(word: string, nameOf: (lab: string) => string | undefined):
  * @throws KitGap otherwise
  */
 export function checkLabsSupported(
-  what: readonly string[],
+  selectors: readonly string[],
   impl: string,
   edition: CourseEdition,
   target: "test" | "rehearse" = "test",
 ): void {
-  for (const word of what.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.split("/")[0].trim())) {
-    const gaps = partsCalled(word, (lab) => lab).map((lab) => gapOfEdition(edition, lab));
+  for (const word of selectors
+    .flatMap((text) => text.toLowerCase().split(","))
+    .map((name) => name.split("/")[0].trim())) {
+    const gaps = findPartsNamed(word, (lab) => lab).map((lab) => whyNotInEdition(edition, lab));
     if (gaps.includes(undefined)) continue;
-    const meant = partsCalled(word, (lab) => numbersIn(edition)?.[lab]?.toLowerCase());
-    const here = meant.length > 1 ? meant[0].slice(0, -1) : meant.at(0);
-    if (here !== undefined)
+    const equivalentParts = findPartsNamed(word, (lab) => editionLabNumbers(edition)?.[lab]?.toLowerCase());
+    const ourName = equivalentParts.length > 1 ? equivalentParts[0].slice(0, -1) : equivalentParts.at(0);
+    if (ourName !== undefined)
       throw new UsageError(
-        `Your course's Lab ${word.toUpperCase()} is Lab ${here.toUpperCase()} here. Run: make ${target}-${here} IMPL=${quoteArgument(impl)}`,
+        `Your course's Lab ${word.toUpperCase()} is Lab ${ourName.toUpperCase()} here. Run: make ${target}-${ourName} IMPL=${quoteArgument(impl)}`,
       );
     if (gaps[0] !== undefined) throw new KitGap(gaps[0]);
   }

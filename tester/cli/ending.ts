@@ -3,25 +3,25 @@ import { CommanderError } from "commander";
 import { isUsageError } from "../base/usage-error";
 import { KitGap } from "../base/fault";
 import { line, shown, type Shown } from "../base/text/shown";
-import { machineSentence, systemCode } from "../base/machine-error";
+import { describeMachineError, systemCode } from "../base/machine-error";
 import { faultLine } from "../report/terminal/fault-text";
 import { fitToWidth } from "../report/terminal/wrap";
-import { widthOf } from "../report/terminal/width";
+import { terminalWidthOf } from "../report/terminal/width";
 import { EXIT } from "../run/outcome";
-import { sayAside, whenPrinted } from "./say";
+import { sayToStderr, whenPrinted } from "./say";
 
 /** Prints an error as a short message, and returns the exit code for it. */
 export function explain(error: unknown): number {
   // Commander has already printed its message. For --help and --version, the exit code is 0.
   if (error instanceof CommanderError) return error.exitCode;
   if (isUsageError(error)) {
-    sayAside(line`raftlab: ${shown(error.message)}`);
+    sayToStderr(line`raftlab: ${shown(error.message)}`);
     return EXIT.fail;
   }
-  const sentence = machineSentence(error);
+  const sentence = describeMachineError(error);
   if (error instanceof KitGap)
-    sayAside(fitToWidth(faultLine(error.message, "gap"), widthOf(process.stderr, process.env)));
-  else sayAside(sentence === undefined ? faultLine(describeError(error)) : line`raftlab: ${shown(sentence)}`);
+    sayToStderr(fitToWidth(faultLine(error.message, "gap"), terminalWidthOf(process.stderr, process.env)));
+  else sayToStderr(sentence === undefined ? faultLine(describeError(error)) : line`raftlab: ${shown(sentence)}`);
   return EXIT.testerError;
 }
 
@@ -40,21 +40,21 @@ const CLOSED_OUTPUT: ReadonlySet<string> = new Set(["EPIPE", "EIO", "ECONNRESET"
 /**
  * Whether the command only prints information and has no verdict. Such a command exits silently when piped to `head`.
  */
-function onlyLists([command = "help", ...rest]: readonly string[]): boolean {
-  return isAboutItself([command, ...rest]) || ["help", "list", "progress"].includes(command);
+function isInformational([command = "help", ...rest]: readonly string[]): boolean {
+  return isHelpOrVersion([command, ...rest]) || ["help", "list", "progress"].includes(command);
 }
 
 /**
  * Handles a closed standard output (`| head`). The command exits, unless `shouldContinue` says that it has files to
  * write.
  */
-export function watchOutput(continues: () => boolean): void {
+export function watchOutput(shouldContinue: () => boolean): void {
   // If standard error is closed, there is nowhere to report that.
   process.stderr.on("error", () => undefined);
   process.stdout.on("error", (error) => {
     if (!CLOSED_OUTPUT.has(systemCode(error) ?? "")) process.exit(explain(error));
-    if (onlyLists(process.argv.slice(2))) process.exit();
-    if (continues()) return warnOnce(line`The output was closed. The command will continue and write its files.`);
+    if (isInformational(process.argv.slice(2))) process.exit();
+    if (shouldContinue()) return warnOnce(line`The output was closed. The command will continue and write its files.`);
     warnOnce(
       line`The output was closed, so the command stopped early. To get a valid exit code, read all output or send it to a file.`,
     );
@@ -65,7 +65,7 @@ export function watchOutput(continues: () => boolean): void {
 let hasWarned = false;
 
 function warnOnce(sentence: Shown): void {
-  if (!hasWarned) sayAside(line`raftlab: ${sentence}`);
+  if (!hasWarned) sayToStderr(line`raftlab: ${sentence}`);
   hasWarned = true;
 }
 
@@ -83,6 +83,6 @@ export function end(): void {
 }
 
 /** Returns whether the arguments ask for help or for the version. */
-export function isAboutItself(words: readonly string[]): boolean {
-  return words.some((word) => /^(-[hV]|--help|--version)$/.test(word));
+export function isHelpOrVersion(args: readonly string[]): boolean {
+  return args.some((word) => /^(-[hV]|--help|--version)$/.test(word));
 }

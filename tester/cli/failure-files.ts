@@ -7,12 +7,12 @@ import { traceOf } from "../explain/parsed-trace";
 import type { ExplainedResult } from "../explain/explain";
 import type { RunReport } from "../explain/run-report";
 import { exportCommand, shortToken, tokenFile } from "../report/run-commands";
-import { codeContextOf } from "../report/code-context";
-import { failureText, type FailureOptions } from "../report/failure";
-import { logText } from "../report/log";
+import { buildCodeContext } from "../report/code-context";
+import { renderFailure, type FailureOptions } from "../report/failure";
+import { renderLog } from "../report/log";
 import type { DrawnRun } from "../report/timeline/page-content";
-import { pageOfRun } from "../report/timeline/run-page";
-import { paintFor } from "../report/terminal/paint";
+import { renderRunPage } from "../report/timeline/run-page";
+import { createPaint } from "../report/terminal/paint";
 import type { PageParts } from "../report/markup";
 
 /**
@@ -24,14 +24,14 @@ const NAME_MAX = 120;
 const LOGGED_MAX = 5_000_000;
 
 /** Matches the path of a live run's recording, which can be given instead of a token. Captures the base name. */
-const RECORD = /^.*?([^/\\]+)\.jsonl$/;
+const RECORDING_PATH = /^.*?([^/\\]+)\.jsonl$/;
 
 /**
  * Turns a token (the text that replays a run) into a file name, without an extension. The name is also valid on
  * Windows.
  */
 export function fileNameOf(token: string): string {
-  const name = token.replace(RECORD, "$1").replace(/[^\w.+=-]/g, "-");
+  const name = token.replace(RECORDING_PATH, "$1").replace(/[^\w.+=-]/g, "-");
   // Leave out a counterexample's encoded steps (the `+y` part), which mean nothing in a file name. The hash keeps the
   // name unique.
   const start = name.replace(/\+y.*/, "+y").slice(0, NAME_MAX);
@@ -59,7 +59,7 @@ export interface FailureFiles {
   /** The log's width in columns. If absent, each server's column gets its own width. */
   width?: number;
   /** Receives the error if the files can't be written. Without this callback, the error is thrown. */
-  refused?: (error: unknown) => void;
+  onWriteError?: (error: unknown) => void;
 }
 
 function stemOf({ run }: RunReport, impl: string): string {
@@ -78,33 +78,33 @@ export function timelinePath({ runReport, trace }: ExplainedResult, impl: string
 export function writeTimeline(
   result: ExplainedResult & Pick<DrawnRun, "warnings">,
   impl: string,
-  { folder, parts, width, refused }: FailureFiles,
+  { folder, parts, width, onWriteError }: FailureFiles,
 ): string | undefined {
   const { runReport, trace } = result;
-  const codeContext = codeContextOf(result);
-  const page = pageOfRun(result, impl, parts(), codeContext);
+  const codeContext = buildCodeContext(result);
+  const page = renderRunPage(result, impl, parts(), codeContext);
   if (runReport === undefined || trace === undefined || page === undefined) return undefined;
   const name = stemOf(runReport, impl);
   try {
-    keepToken(runReport.run.token, folder);
+    saveLongToken(runReport.run.token, folder);
     writeTexts(folder, {
-      [`${name}.log`]: logOf(runReport, trace, { impl, width, codeContext: { tell: codeContext.tell } }),
+      [`${name}.log`]: renderFailureLog(runReport, trace, { impl, width, codeContext: { tell: codeContext.tell } }),
       [`${name}.html`]: page,
     });
   } catch (error) {
-    if (refused === undefined) throw error;
-    refused(error);
+    if (onWriteError === undefined) throw error;
+    onWriteError(error);
     return undefined;
   }
   return timelinePath(result, impl, folder);
 }
 
-function logOf(runReport: RunReport, trace: string, options: Omit<FailureOptions, "paint">): string {
+function renderFailureLog(runReport: RunReport, trace: string, options: Omit<FailureOptions, "paint">): string {
   const { run } = runReport;
   const { impl, width } = options;
-  const verdict = failureText(runReport, { ...options, paint: paintFor(false) }).split("\n");
+  const verdict = renderFailure(runReport, { ...options, paint: createPaint(false) }).split("\n");
   if (trace.length <= LOGGED_MAX)
-    return logText(traceOf(run, trace).events, [shortToken(run.token), ...verdict], { width });
+    return renderLog(traceOf(run, trace).events, [shortToken(run.token), ...verdict], { width });
   const command = exportCommand(run.token, impl);
   return [
     run.token,
@@ -117,7 +117,7 @@ function logOf(runReport: RunReport, trace: string, options: Omit<FailureOptions
 }
 
 /** Writes a token that is too long to type to a file in `folder`. Commands accept that file in place of the token. */
-export function keepToken(token: string, folder: string): void {
+export function saveLongToken(token: string, folder: string): void {
   const file = tokenFile(token);
   if (file !== undefined) writeTexts(folder, { [basename(file)]: `${token}\n` });
 }

@@ -5,24 +5,24 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import fc from "fast-check";
 import type { Diagnosis } from "../explain/diagnosis";
-import { classFiles, FORMAT_NAMES, type FormatContext } from "../grade/formats/formats";
+import { formatClassFiles, FORMAT_NAMES, type FormatContext } from "../grade/formats/formats";
 import { gradesCsv } from "../grade/formats/grades-csv";
-import { classPage } from "../grade/pages/class-page";
-import { studentPage } from "../grade/pages/student-page";
+import { renderClassPage } from "../grade/pages/class-page";
+import { renderStudentPage } from "../grade/pages/student-page";
 import type { Grade, LabGrade } from "../grade/result";
 import { gradeWith, labWith, testWith } from "../grade/grade.fixture";
 import { runReportOf } from "../explain/run-report";
-import { failureText, logSection } from "../report/failure";
-import { historyPage } from "../history/views/html";
+import { renderFailure, logSection } from "../report/failure";
+import { renderHistoryPage } from "../history/views/html";
 import type { HistoryReport } from "../history/views/history-report";
-import { historyText } from "../history/views/terminal";
-import { logText } from "../report/log";
+import { formatHistoryReport } from "../history/views/terminal";
+import { renderLog } from "../report/log";
 import { notStartedText } from "../report/terminal/not-started";
-import { paintFor, topicPaint } from "../report/terminal/paint";
-import { perfettoOf } from "../report/perfetto";
-import { problemsText } from "../report/problems";
-import { timelinePage } from "../report/timeline/html";
-import { timelineReport } from "../report/timeline/page-content";
+import { createPaint, createTopicPainter } from "../report/terminal/paint";
+import { buildPerfettoFile } from "../report/perfetto";
+import { renderProblems } from "../report/problems";
+import { renderTimelinePage } from "../report/timeline/html";
+import { buildTimelineReport } from "../report/timeline/page-content";
 import { RULES } from "../explain/raft/rule";
 import type { RunOutcome } from "../run/outcome";
 import { FAILED, resultWith, suiteWith, VIOLATION } from "../run/result.fixture";
@@ -30,7 +30,7 @@ import { anyNasty, leastIndent, findControlSequences } from "../base/text/nasty.
 import { HANGING } from "../base/text/shown";
 import type { EventData, TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
-import { lineOf } from "./instructor/grade/printer";
+import { formatUnitResult } from "./instructor/grade/printer";
 import { SuiteOutput } from "./suite-output";
 import { shareOf } from "../dev/sample.fixture";
 
@@ -99,7 +99,7 @@ function historyOf(text: string): HistoryReport {
 
 function gradeOf(text: string): Grade {
   const { violation } = outcomeOf(text);
-  const message = failureText(runReportOf(outcomeOf(text)), { impl: "starter", paint: paintFor(false) }).trim();
+  const message = renderFailure(runReportOf(outcomeOf(text)), { impl: "starter", paint: createPaint(false) }).trim();
   const failure = { token: "2a/x/7", violation: violation!, message, cause: text };
   const failed = testWith({ scenario: "x", title: text, verdict: "fail", earned: 0, failure });
   const unknown = testWith({ scenario: "y", title: text, verdict: "unknown", earned: 0, reason: text });
@@ -136,7 +136,7 @@ function terminalOf(text: string): string {
   let printed = "";
   const failures = { folder: "", parts: () => ({ script: "", style: "" }) };
   const write = (part: string): void => void (printed += part);
-  const report = new SuiteOutput({ write, paint: paintFor(true), impl: text, verbose: true, failures });
+  const report = new SuiteOutput({ write, paint: createPaint(true), impl: text, verbose: true, failures });
   const trace = eventsOf(text)
     .map((event) => JSON.stringify(event))
     .join("\n");
@@ -154,7 +154,7 @@ function terminalOf(text: string): string {
   return printed;
 }
 
-const PLAIN = paintFor(false);
+const PLAIN = createPaint(false);
 const HIDDEN = { style: "", showHidden: false, timelineOf: () => undefined };
 const implOf = (text: string): string => text;
 const unit = (text: string) => ({
@@ -168,25 +168,28 @@ const unit = (text: string) => ({
 /** The plain-text outputs. */
 const TEXTS: Readonly<Record<string, (text: string) => string>> = {
   terminal: terminalOf,
-  failure: (text) => failureText(runReportOf(outcomeOf(text), diagnosisOf(text)), { impl: text, paint: PLAIN }),
-  "logs of a run": (text) => logSection([`0.001 s  S0: ${text}`], paintFor(true), Infinity).join("\n"),
-  problems: (text) => problemsText([{ file: text, line: 1, column: 2, text }], text, PLAIN),
+  failure: (text) => renderFailure(runReportOf(outcomeOf(text), diagnosisOf(text)), { impl: text, paint: PLAIN }),
+  "logs of a run": (text) => logSection([`0.001 s  S0: ${text}`], createPaint(true), Infinity).join("\n"),
+  problems: (text) => renderProblems([{ file: text, line: 1, column: 2, text }], text, PLAIN),
   "not started": (text) => notStartedText(outcomeOf(text).violation!, text, PLAIN),
-  log: (text) => logText(eventsOf(text), [text]),
-  "log on a terminal": (text) => logText(eventsOf(text), [text], { width: 40, paint: topicPaint(true) }),
-  history: (text) => historyText(historyOf(text), text, paintFor(true)),
-  "line of a lab part": (text) => lineOf(unit(text)),
+  log: (text) => renderLog(eventsOf(text), [text]),
+  "log on a terminal": (text) => renderLog(eventsOf(text), [text], { width: 40, paint: createTopicPainter(true) }),
+  history: (text) => formatHistoryReport(historyOf(text), text, createPaint(true)),
+  "line of a lab part": (text) => formatUnitResult(unit(text)),
 };
 
 /** The markup outputs. */
 const PAGES: Readonly<Record<string, (text: string) => string>> = {
-  "history page": (text) => historyPage(historyOf(text), { script: "", style: "" }),
-  "class page": (text) => classPage([gradeOf(text)], { script: "", style: "", implOf }),
-  "student page": (text) => studentPage(gradeOf(text), HIDDEN),
-  "student page of a hidden run": (text) => studentPage(hideFailures(gradeOf(text)), HIDDEN),
+  "history page": (text) => renderHistoryPage(historyOf(text), { script: "", style: "" }),
+  "class page": (text) => renderClassPage([gradeOf(text)], { script: "", style: "", implOf }),
+  "student page": (text) => renderStudentPage(gradeOf(text), HIDDEN),
+  "student page of a hidden run": (text) => renderStudentPage(hideFailures(gradeOf(text)), HIDDEN),
   "timeline page": (text) => {
     const runReport = runReportOf(outcomeOf(text), diagnosisOf(text));
-    return timelinePage(timelineReport({ runReport, events: eventsOf(text), impl: text }), { script: "", style: "" });
+    return renderTimelinePage(buildTimelineReport({ runReport, events: eventsOf(text), impl: text }), {
+      script: "",
+      style: "",
+    });
   },
 };
 
@@ -220,7 +223,7 @@ test.each(FORMAT_NAMES)("%s", (name) => {
   fc.assert(
     fc.property(anyNasty, (text) => {
       const grade = gradeOf(text);
-      for (const { text: written } of classFiles(name, [grade], CONTEXT)) {
+      for (const { text: written } of formatClassFiles(name, [grade], CONTEXT)) {
         // Annotations are workflow commands by design, one per line. Their contents must not inject further commands.
         const lines = name === "github-annotations" ? written.replace(/^::(error|warning) /gm, "") : written;
         const isMarkup = name === "github-summary";
@@ -252,7 +255,7 @@ function textsIn(value: unknown): string[] {
 test("Perfetto's file", () => {
   fc.assert(
     fc.property(anyNasty, (text) => {
-      const file = perfettoOf(eventsOf(text), "2a/x/7", outcomeOf(text).violation);
+      const file = buildPerfettoFile(eventsOf(text), "2a/x/7", outcomeOf(text).violation);
       expect(textsIn(file).flatMap((each) => findControlSequences(each))).toEqual([]);
     }),
     { examples: EXAMPLES },

@@ -2,9 +2,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { scenariosOf } from "../course/registry";
 import { programOf, raftWith, withFolder } from "../engine/runtime/lone-server.fixture";
-import { noCoverage } from "../run/coverage";
+import { emptyCoverage } from "../run/coverage";
 import type { ScenarioResult, SuiteResult } from "../run/result";
-import { keepCoverage } from "./kept-coverage";
+import { saveCoverage } from "./kept-coverage";
 
 /** The first line of this text is line 13 of raft.ts. */
 const MEMBERS = `vote(a) {
@@ -43,12 +43,12 @@ async function afterText(
     const printed = steps.map(({ labs, unrun = UNRUN, verdict = "pass", isPart }) => {
       const tests = labs.flatMap(scenariosOf).slice(0, isPart && 1);
       const coverage = {
-        ...noCoverage(program),
+        ...emptyCoverage(program),
         counts: program.branches!.map(({ kind, line }) => Number(!unrun.includes(`${kind} ${line}`))),
         tests: tests.map(({ lab, name }) => `${lab}/${name}`),
       };
       const scenarios = tests.map(({ lab, name }) => ({ lab, scenario: name, verdict }) as ScenarioResult);
-      return keepCoverage({ impl, scenarios, coverage: [coverage] } as SuiteResult, 500, impl);
+      return saveCoverage({ impl, scenarios, coverage: [coverage] } as SuiteResult, 500, impl);
     });
     const plain = (text: string): string => text.replace(/\S*(raft\.ts|lcov\.info)/g, "$1");
     const lcov = plain(readFileSync(join(impl, ".raftlab", "lcov.info"), "utf8")).split("\n");

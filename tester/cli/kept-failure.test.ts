@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { SuiteResult } from "../run/result";
-import { forgetFixed } from "./kept-failure";
+import { deleteFixedFailures } from "./kept-failure";
 
 test("a failure keeps its page and its log until its seed passes", () => {
   const folder = mkdtempSync(join(tmpdir(), "failures-"));
@@ -13,7 +13,7 @@ test("a failure keeps its page and its log until its seed passes", () => {
     { token: "2a/x/1", verdict: "pass" },
     { token: "2a/x/2", verdict: "fail" },
   ];
-  forgetFixed({ impl: "starter", scenarios: [{ runs }] } as SuiteResult, folder);
+  deleteFixedFailures({ impl: "starter", scenarios: [{ runs }] } as SuiteResult, folder);
   const left = readdirSync(folder).sort();
   rmSync(folder, { recursive: true });
   expect(left).toEqual(kept);

@@ -5,18 +5,18 @@
 import { readFileSync, rmSync, statSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { namesIn } from "../base/disk";
+import { listFolder } from "../base/disk";
 import { projectRoot } from "../base/kit-root";
-import { unlessRefused } from "../base/machine-error";
+import { ignoreMachineErrors } from "../base/machine-error";
 import { sha256 } from "../base/platform/sha256";
 import { writeWholeFile } from "../base/whole-file";
 import type { Program } from "../engine/runtime/program";
-import { FAILURES } from "../report/run-commands";
+import { FAILURES_DIR } from "../report/run-commands";
 import { fileNameOf, filePrefixOf } from "./failure-files";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 
 /** A saved failure. Rerunning the program recovers all other details. */
-export interface KeptFailure {
+export interface SavedFailure {
   format: "raftlab/failure/1";
   /** The token of a smaller run that fails in the same way, if one was found. */
   smaller?: string | undefined;
@@ -24,10 +24,10 @@ export interface KeptFailure {
 }
 
 /** The extension of the file that lists a submission's saved runs. */
-export const KEPT_TOKENS = ".kept";
+export const SAVED_TOKENS_SUFFIX = ".kept";
 
 export function failuresFolder(): string {
-  return join(projectRoot(), FAILURES);
+  return join(projectRoot(), FAILURES_DIR);
 }
 
 /** Tells submissions' folders apart in the names of files. The key stays the same if the project moves. */
@@ -51,7 +51,7 @@ const packedPrograms = new WeakMap<Program, Buffer>();
  * Gzips a failure. The program is large, so it is gzipped separately and cached. Concatenated gzip streams are valid
  * gzip.
  */
-function packFailure({ program, ...rest }: KeptFailure): Buffer {
+function packFailure({ program, ...rest }: SavedFailure): Buffer {
   const tail = packedPrograms.get(program) ?? gzipSync(`${JSON.stringify(program)}}`, { level: 1 });
   packedPrograms.set(program, tail);
   return Buffer.concat([gzipSync(`${JSON.stringify(rest).slice(0, -1)},"program":`), tail]);
@@ -64,10 +64,10 @@ interface FailedRun {
 }
 
 /** Saves a failure under its token, and also under the token of any smaller failing run. Write errors are ignored. */
-export function keepFailure(impl: string, { verdict, shown, smaller }: FailedRun, program: Program | undefined): void {
+export function saveFailure(impl: string, { verdict, shown, smaller }: FailedRun, program: Program | undefined): void {
   if (verdict !== "fail" || shown === undefined || program === undefined) return;
   const written = packFailure({ format: "raftlab/failure/1", smaller: smaller?.token, program });
-  unlessRefused(() => {
+  ignoreMachineErrors(() => {
     for (const token of [shown.token, ...(smaller === undefined ? [] : [smaller.token])]) {
       writeWholeFile(fileOf(impl, token), written);
     }
@@ -78,17 +78,17 @@ export function keepFailure(impl: string, { verdict, shown, smaller }: FailedRun
  * The maximum number of files to retain. It applies separately to programs, to pages plus logs, and to lists of saved
  * runs.
  */
-const KEPT_MAX = 100;
+const FILES_MAX = 100;
 const PAGE = /\.(html|log)$/;
 
-function oldest(folder: string, names: readonly string[]): string[] {
+function findExcessOldest(folder: string, names: readonly string[]): string[] {
   const dated = names.map((name) => ({
     name,
     atMs: statSync(join(folder, name), { throwIfNoEntry: false })?.mtimeMs ?? 0,
   }));
   return dated
     .sort((a, b) => b.atMs - a.atMs)
-    .slice(KEPT_MAX)
+    .slice(FILES_MAX)
     .map(({ name }) => name);
 }
 
@@ -98,31 +98,31 @@ function oldest(folder: string, names: readonly string[]): string[] {
  *
  * @param failing the token of a run that still fails, even if its seed passes
  */
-export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string, failing = ""): void {
+export function deleteFixedFailures({ impl, scenarios }: SuiteResult, folder: string, failing = ""): void {
   const passed = scenarios
     .flatMap(({ runs, lacks }) => (lacks === "audits" ? [] : runs))
     .filter(({ verdict, token }) => verdict === "pass" && token !== failing.split("+")[0]);
   const stems = new Set(passed.map(({ token }) => `${filePrefixOf(impl)}${fileNameOf(token)}`));
-  unlessRefused(() => {
-    const names = namesIn(folder);
+  ignoreMachineErrors(() => {
+    const names = listFolder(folder);
     const pages = names.filter((name) => PAGE.test(name));
     const fixed = pages.filter((name) => stems.has(name.replace(PAGE, "").split("+")[0]));
     const programs = names.filter((name) => /\.(json\.gz|token)$/.test(name));
-    const kept = names.filter((name) => name.endsWith(KEPT_TOKENS));
-    for (const name of [...fixed, ...[pages, programs, kept].flatMap((group) => oldest(folder, group))])
+    const tokenLists = names.filter((name) => name.endsWith(SAVED_TOKENS_SUFFIX));
+    for (const name of [...fixed, ...[pages, programs, tokenLists].flatMap((group) => findExcessOldest(folder, group))])
       rmSync(join(folder, name), { force: true });
   });
 }
 
 /** Returns a folder's saved failure, or undefined if it is missing, is damaged or has another format version. */
-export function keptFailure(impl: string, token: string): KeptFailure | undefined {
+export function loadSavedFailure(impl: string, token: string): SavedFailure | undefined {
   return readFailure(fileOf(impl, token)) ?? readFailure(sharedFileOf(token));
 }
 
-function readFailure(file: string): KeptFailure | undefined {
+function readFailure(file: string): SavedFailure | undefined {
   try {
-    const kept = JSON.parse(gunzipSync(readFileSync(file)).toString()) as KeptFailure;
-    return kept.format === "raftlab/failure/1" ? kept : undefined;
+    const saved = JSON.parse(gunzipSync(readFileSync(file)).toString()) as SavedFailure;
+    return saved.format === "raftlab/failure/1" ? saved : undefined;
   } catch {
     return undefined;
   }

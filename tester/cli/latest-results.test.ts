@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { scenariosOf } from "../course/registry";
-import { labScore } from "../report/lab-scores";
+import { scoreLab } from "../report/lab-scores";
 import { FAILED, FAILED_RESULT, outcomeWith, resultWith, suiteWith } from "../run/result.fixture";
-import { keepLatest, LATEST_FILE, latestResults, storedScore } from "./latest-results";
+import { saveLatestResults, LATEST_FILE, latestResults, storedScore } from "./latest-results";
 
 const project = mkdtempSync(join(tmpdir(), "project-"));
 afterAll(() => rmSync(project, { recursive: true }));
@@ -15,14 +15,14 @@ test("a results file truncated by a full disk doesn't prevent running tests", ()
   writeFileSync(file, '{"format":"raftlab/latest/1","resu');
   expect(latestResults(project, project)).toEqual({});
 
-  keepLatest(suiteWith([FAILED_RESULT], { impl: project }), project);
+  saveLatestResults(suiteWith([FAILED_RESULT], { impl: project }), project);
   expect(Object.values(latestResults(project, project))).toMatchObject([{ verdict: "fail" }]);
 });
 
 test("a failure stands until its seed passes or the code changes", () => {
   const { scenario } = FAILED_RESULT;
   const verdictAfter = (result: typeof FAILED_RESULT) => {
-    keepLatest(suiteWith([result], { impl: project }), project);
+    saveLatestResults(suiteWith([result], { impl: project }), project);
     return latestResults(project, project)[`${result.lab}/${result.scenario}`].verdict;
   };
   const passing = (first: number) =>
@@ -46,9 +46,9 @@ test("stored results give the suite's final score, until a test runs again on it
     failedFamilies: ["crashes" as const],
   }));
   const scoreAfter = (kept: typeof results) => {
-    keepLatest(suiteWith(kept, { impl: project }), project);
+    saveLatestResults(suiteWith(kept, { impl: project }), project);
     const latest = latestResults(project, project);
-    return labScore(
+    return scoreLab(
       "2a",
       results.map(({ scenario, points }) => storedScore(latest[`2a/${scenario}`], points)),
     );

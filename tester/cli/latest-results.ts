@@ -1,18 +1,18 @@
 /** Stores each test's latest result, for `raftlab progress` and for rerunning failed tests in `--watch`. */
 import { join, resolve } from "node:path";
 import { BUILT } from "../base/outputs";
-import { parsedJson } from "../base/text/json";
+import { tryParseJson } from "../base/text/json";
 import { projectRoot } from "../base/kit-root";
 import { readTextOrEmpty } from "../base/read-text";
 import { sha256 } from "../base/platform/sha256";
-import { unlessRefused } from "../base/machine-error";
+import { ignoreMachineErrors } from "../base/machine-error";
 import { writeWholeFile } from "../base/whole-file";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import type { Verdict } from "../run/outcome";
 import { findScenario, scenariosOf } from "../course/registry";
 import { seedCountOf } from "../course/tiers";
 import { serviceFiles } from "../course/roles";
-import { languageIn, Sources } from "../submission/sources";
+import { detectLanguage, Sources } from "../submission/sources";
 import { roundPoints } from "../score/round-points";
 import type { Family } from "../score/families";
 import type { PenalizedRun, TestScore } from "../score/test-score";
@@ -53,12 +53,12 @@ export const LATEST_FILE = `${BUILT}/latest.json`;
 
 function read(file: string): ResultsBySubmission {
   // A truncated file counts as empty. Later runs will rebuild it.
-  const kept = parsedJson(readTextOrEmpty(file)) as { format: string; results: ResultsBySubmission } | undefined;
-  return kept?.format === FORMAT ? kept.results : {};
+  const saved = tryParseJson(readTextOrEmpty(file)) as { format: string; results: ResultsBySubmission } | undefined;
+  return saved?.format === FORMAT ? saved.results : {};
 }
 
 /** Returns a hash of the submission's current sources. */
-export function codeIn(impl: string): string {
+export function hashSources(impl: string): string {
   return sha256(new Sources(impl, undefined, serviceFiles()).files.flatMap(({ name, text }) => [name, text]));
 }
 
@@ -71,13 +71,13 @@ export function latestResults(impl: string, project = projectRoot()): Readonly<R
  * Returns what a test's score still lacks. Under the scoring scale, a test's spare seeds depend on all tests of its lab
  * part, so a suite with only some of them can't settle the test's share.
  */
-function lacksOf({ lab, lacks, verdict }: ScenarioResult, suite: readonly ScenarioResult[]): TestScore["lacks"] {
+function whatIsMissing({ lab, lacks, verdict }: ScenarioResult, suite: readonly ScenarioResult[]): TestScore["lacks"] {
   const hasRun = (name: string): boolean => suite.some((each) => each.lab === lab && each.scenario === name);
   const isSettled = verdict === "not-started" || scenariosOf(lab).every(({ name }) => hasRun(name));
   return lacks ?? (isSettled ? undefined : "spare seeds");
 }
 
-function latestOf(
+function toLatestResult(
   result: ScenarioResult,
   suite: readonly ScenarioResult[],
   code: string,
@@ -86,7 +86,12 @@ function latestOf(
   const { points, earned, penalizedBy: cappedBy, failedFamilies, lacks } = result;
   const verdict = lacks === "audits" && result.verdict === "pass" ? "unknown" : result.verdict;
   const keepsPoints = verdict !== "pass" && earned > 0 && earned === points;
-  const score = { share: points === 0 ? 0 : earned / points, lacks: lacksOf(result, suite), cappedBy, failedFamilies };
+  const score = {
+    share: points === 0 ? 0 : earned / points,
+    lacks: whatIsMissing(result, suite),
+    cappedBy,
+    failedFamilies,
+  };
   const failedSeed = verdict === "fail" ? result.shown?.seed : undefined;
   return { verdict, code, compiled, failedSeed, ...(keepsPoints && { keepsPoints }), ...score };
 }
@@ -95,10 +100,11 @@ function latestOf(
  * Whether a stored failure still stands: the program is the same, and a better result only left out the seed that
  * failed.
  */
-function stillFails(before: LatestResult | undefined, now: LatestResult, { runs }: ScenarioResult): boolean {
-  if (before?.failedSeed === undefined || runs.some(({ seed }) => seed === before.failedSeed)) return false;
-  const isSameProgram = before.code === now.code || (now.compiled !== undefined && before.compiled === now.compiled);
-  return isSameProgram && (now.verdict !== "fail" || now.share! > before.share!);
+function stillFails(previous: LatestResult | undefined, current: LatestResult, { runs }: ScenarioResult): boolean {
+  if (previous?.failedSeed === undefined || runs.some(({ seed }) => seed === previous.failedSeed)) return false;
+  const isSameProgram =
+    previous.code === current.code || (current.compiled !== undefined && previous.compiled === current.compiled);
+  return isSameProgram && (current.verdict !== "fail" || current.share! > previous.share!);
 }
 
 /** Returns the score that a stored result gives a test with these points. */
@@ -114,25 +120,25 @@ export function storedScore(latest: LatestResult, points: number): TestScore {
  * Saves a suite's results, except for passes with fewer seeds than usual, which aren't conclusive. Write errors are
  * ignored.
  */
-export function keepLatest(
+export function saveLatestResults(
   { impl, scenarios, compiled }: Pick<StudentResult, "impl" | "scenarios" | "compiled">,
   project = projectRoot(),
 ): void {
-  const language = languageIn(impl);
+  const language = detectLanguage(impl);
   const conclusive = scenarios.filter(({ lab, scenario, verdict, runs }) => {
     const usual = language?.quickSeeds ?? seedCountOf(findScenario(lab, scenario) ?? {}, "quick");
     return verdict !== "pass" || runs.length >= usual;
   });
   if (conclusive.length === 0) return;
   const file = join(project, LATEST_FILE);
-  unlessRefused(() => {
-    const code = codeIn(impl);
+  ignoreMachineErrors(() => {
+    const code = hashSources(impl);
     const results = read(file);
-    const own = (results[resolve(impl)] ??= {});
+    const submissionResults = (results[resolve(impl)] ??= {});
     for (const result of conclusive) {
       const name = `${result.lab}/${result.scenario}`;
-      const now = latestOf(result, scenarios, code, compiled?.get(result.lab));
-      if (!stillFails(own[name], now, result)) own[name] = now;
+      const current = toLatestResult(result, scenarios, code, compiled?.get(result.lab));
+      if (!stillFails(submissionResults[name], current, result)) submissionResults[name] = current;
     }
     writeWholeFile(file, JSON.stringify({ format: FORMAT, results }));
   });

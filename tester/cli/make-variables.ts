@@ -19,7 +19,7 @@ type Variables = Partial<Record<keyof typeof VALUES, string> & Record<keyof type
 };
 
 /** Returns the variables that are set. An empty variable counts as unset, and so does a switch that is 0. */
-export function variablesIn(environment: NodeJS.ProcessEnv): Variables {
+export function readVariables(environment: NodeJS.ProcessEnv): Variables {
   const values = Object.keys(VALUES).filter((name) => environment[name]);
   const switches = Object.keys(SWITCHES).filter((name) => environment[name] && environment[name] !== "0");
   return {
@@ -30,8 +30,8 @@ export function variablesIn(environment: NodeJS.ProcessEnv): Variables {
 }
 
 /** Returns the options set in the environment, as by `make watch-2a SEED=7`. */
-export function optionsIn(environment: NodeJS.ProcessEnv): string[] {
-  const { shrinks, ...set } = variablesIn(environment);
+export function optionsFromEnvironment(environment: NodeJS.ProcessEnv): string[] {
+  const { shrinks, ...set } = readVariables(environment);
   const optionOf: Record<string, string> = { ...VALUES, ...SWITCHES };
   const options = Object.entries(set).flatMap(([name, value]) =>
     value === true ? [optionOf[name]] : [optionOf[name], value],

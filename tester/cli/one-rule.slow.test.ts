@@ -3,14 +3,14 @@ import { zipSync } from "fflate";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { candidateOf, stagedFiles } from "../grade/candidate/candidates";
-import { filesIn } from "../playground/chosen-files";
+import { candidateOf, readStagedFiles } from "../grade/candidate/candidates";
+import { readChosenFiles } from "../playground/chosen-files";
 import { kitRoot } from "../base/kit-root";
-import { showProblem } from "../submission/compiler/problem";
+import { formatProblem } from "../submission/compiler/problem";
 import { findTypeErrors } from "../submission/type-check/type-errors";
 import { compile, interfaceOf } from "../run/gate/compile";
 import { MemoryTree } from "../submission/memory-tree";
-import { checkImpl } from "./submission";
+import { resolveSubmission } from "./submission";
 
 const scratch = mkdtempSync(join(tmpdir(), "one-rule-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -37,10 +37,10 @@ async function outcomesOf(files: SubmissionFiles) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), contents);
   }
-  const impl = checkImpl(folder);
+  const impl = resolveSubmission(folder);
   const candidate = candidateOf("ada", folder, `${folder}-staged`);
   const zip = zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)])));
-  const opened = filesIn([{ name: "ada.zip", bytes: zip }]);
+  const opened = readChosenFiles([{ name: "ada.zip", bytes: zip }]);
   return { impl, candidate, opened, tested: await compile(impl, "raft") };
 }
 
@@ -91,9 +91,9 @@ test.each(Object.keys(TAKEN))(
     expect(tested).toMatchObject({ ok: true, program: { script: expect.stringContaining("4711") } });
     expect(await compile(candidate.impl, "raft")).toEqual(tested);
     expect(await compile(new MemoryTree(opened.files), "raft")).toEqual(tested);
-    expect(stagedFiles(candidate).map((file) => file.name)).toEqual(Object.keys(opened.files));
+    expect(readStagedFiles(candidate).map((file) => file.name)).toEqual(Object.keys(opened.files));
     const { diagnostics, contract, warnings } = findTypeErrors(impl, "raft", interfaceOf().replica, kitRoot());
-    expect([...diagnostics, ...contract].map(showProblem)).toEqual([]);
+    expect([...diagnostics, ...contract].map(formatProblem)).toEqual([]);
     expect(warnings).toHaveLength(name === "another letter case" ? 2 : 0);
     expect(candidate.notes).toEqual(expect.arrayContaining(warnings.map(({ text }) => text)));
   },
@@ -112,7 +112,7 @@ test.each<[SubmissionFiles, string]>([
 
 test("the playground accepts single files in any encoding, and explains why it rejects a file", () => {
   const bytes = Buffer.from(`\ufeff${BEAT}`, "utf16le");
-  expect(filesIn(["log.ts", "notes.md", "broken.zip"].map((name) => ({ name, bytes })))).toEqual({
+  expect(readChosenFiles(["log.ts", "notes.md", "broken.zip"].map((name) => ({ name, bytes })))).toEqual({
     files: { "log.ts": BEAT },
     notes: [
       "Can't open notes.md: not a .ts file.",

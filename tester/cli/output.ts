@@ -3,34 +3,34 @@
  * the course, and the files that options such as `--json` request.
  */
 import { writeFileSync } from "node:fs";
-import { marksText } from "../report/terminal/marks";
-import { pageParts } from "../report/page-parts";
-import { progressOn } from "../report/terminal/progress";
-import { resultsOf } from "../report/results";
-import { rowsOf } from "../report/terminal/rows";
+import { renderMarksTable } from "../report/terminal/marks";
+import { readPageParts } from "../report/page-parts";
+import { createProgress } from "../report/terminal/progress";
+import { buildResults } from "../report/results";
+import { countRows } from "../report/terminal/rows";
 import { exitCodeOf, verdictOf } from "../run/verdict";
 import { kitIdentity, labHashes } from "../run/kit-identity";
 import type { SuiteResult } from "../run/result";
-import { jsonFile } from "../base/text/json";
+import { formatJsonFile } from "../base/text/json";
 import { line, shown, type Shown } from "../base/text/shown";
-import { machineSentence, withFile } from "../base/machine-error";
-import { writeTyped } from "../base/typed-path";
+import { describeMachineError, withFile } from "../base/machine-error";
+import { writeUserPath } from "../base/typed-path";
 import {
   allLabsAbout,
   electiveLabs,
-  isOnline,
+  isInPlayground,
   labsAbout,
-  pointsElsewhere,
+  hiddenTestPoints,
   protocolOfLab,
   scenariosOf,
-  testsBeyond,
+  testsOutsideScope,
 } from "../course/registry";
-import { isInEdition, numbersIn } from "../course/editions";
-import { showSeeds, type SeedChoice } from "../course/tiers";
-import { paintOfOutput, print, rowsLeft, sayAside, takeAsides, widthOfOutput } from "./say";
-import { firstGapIn } from "./student-suite/unwritten";
+import { isInEdition, editionLabNumbers } from "../course/editions";
+import { formatSeeds, type SeedChoice } from "../course/tiers";
+import { paintOfOutput, print, rowsLeft, sayToStderr, takeStderrLines, widthOfOutput } from "./say";
+import { findFirstGap } from "./student-suite/unwritten";
 import type { CourseEdition } from "../submission/language";
-import { editionAt } from "./course-numbers";
+import { detectEdition } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
 import { withRunReports, type ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
@@ -40,7 +40,7 @@ import { rehearsalOffer, submitOffer } from "./rehearsal-offer";
 import { passedParts, takeReminder } from "./reminder";
 import type { Rerun } from "./rerun";
 import { hasHint } from "./student/failure/hints";
-import { keepLastShown } from "./student/failure/last-shown";
+import { saveLastShown } from "./student/failure/last-shown";
 import { areHintsAllowed } from "./student/failure/taken-hints";
 
 /** Describes the other output that must fit on the screen together with a failure message. */
@@ -50,25 +50,25 @@ export interface Screen {
   /** The number of lab parts that run. Each part after the first needs one more row, for its points. */
   parts: number;
   /** Whether saved runs from earlier failures are replayed. One that fails needs a row that says so. */
-  hasKept?: boolean;
+  hasSavedRuns?: boolean;
   /** The protocol that runs. A `todo` in its files may be mentioned above the failure. */
   protocol: string;
 }
 
-const MAKES_LINE = line`make: *** [Makefile:56: test-2a] Error 1`;
+const MAKE_ERROR_LINE = line`make: *** [Makefile:56: test-2a] Error 1`;
 
-function rowsAfter({ footer = MAKES_LINE, parts, hasKept }: Screen, width: number): number {
-  return rowsOf([footer], width) + parts - 1 + (hasKept ? 1 : 0);
+function rowsAfter({ footer = MAKE_ERROR_LINE, parts, hasSavedRuns }: Screen, width: number): number {
+  return countRows([footer], width) + parts - 1 + (hasSavedRuns ? 1 : 0);
 }
 
 /** Creates a report on standard output, with a progress line on a terminal. A failure is sized to fit `screen`. */
-export function terminalReport(
+export function createTerminalReport(
   impl: string,
   choice: Pick<SuiteOutputOptions, "verbose" | "printsAll" | "guide" | "hasTimelineKey"> = { verbose: false },
   screen?: Screen,
 ): SuiteOutput {
   const width = widthOfOutput();
-  const edition = editionAt(impl);
+  const edition = detectEdition(impl);
   return new SuiteOutput({
     write: print,
     impl,
@@ -77,24 +77,24 @@ export function terminalReport(
     width,
     height: rowsLeft(),
     ...(screen && {
-      rowsTaken: () => rowsOf(takeAsides(), width) + rowsAfter(screen, width),
+      rowsTaken: () => countRows(takeStderrLines(), width) + rowsAfter(screen, width),
       rehearsal: (labs) => [
         rehearsalOffer(labs, impl, screen.protocol),
         ...labs.slice(-1).flatMap((lab) => (nextLab(lab, edition) === undefined ? submitOffer(lab, impl) : [])),
       ],
       reminders: (suite) => takeReminder(impl, passedParts(suite)),
-      gapIn: (lab) => firstGapIn(impl, lab, screen.protocol),
+      gapIn: (lab) => findFirstGap(impl, lab, screen.protocol),
     }),
     testCount: (lab) => scenariosOf(lab).length,
     after: (lab) => nextLab(lab, edition),
-    numbers: numbersIn(edition),
-    hiddenPoints: pointsElsewhere,
-    beyond: (lab) => testsBeyond(lab).map(({ name }) => name),
-    isOnline,
-    remember: (failure) => keepLastShown({ token: failure.shown!.token, impl }),
+    numbers: editionLabNumbers(edition),
+    hiddenPoints: hiddenTestPoints,
+    beyond: (lab) => testsOutsideScope(lab).map(({ name }) => name),
+    isOnline: isInPlayground,
+    onFirstFailure: (failure) => saveLastShown({ token: failure.shown!.token, impl }),
     hasHint: offersHint,
     canShrink,
-    progress: progressOn(process.stderr),
+    progress: createProgress(process.stderr),
     failures: failureFiles(),
   });
 }
@@ -110,15 +110,15 @@ export function canShrink({ shown: run, trace }: ExplainedResult): boolean {
 export function failureFiles(): SuiteOutputOptions["failures"] {
   return {
     folder: failuresFolder(),
-    parts: () => pageParts("timeline-page"),
+    parts: () => readPageParts("timeline-page"),
     width: widthOfOutput(),
-    refused: warnUnwritable,
+    onWriteError: warnUnwritable,
   };
 }
 
 /** Prints a finished suite's results in full, without a summary. */
 export function printRuns(suite: Rerun, verbose = false): void {
-  const report = terminalReport(suite.impl, { verbose, printsAll: true });
+  const report = createTerminalReport(suite.impl, { verbose, printsAll: true });
   report.warnings(suite.warnings ?? []);
   report.all(suite);
   report.endPart();
@@ -127,37 +127,37 @@ export function printRuns(suite: Rerun, verbose = false): void {
 
 export function printMarks({ scenarios }: SuiteResult): void {
   if (scenarios.length === 0) return;
-  print(line`\n${marksText(scenarios, paintOfOutput(), widthOfOutput())}\n`);
+  print(line`\n${renderMarksTable(scenarios, paintOfOutput(), widthOfOutput())}\n`);
 }
 
 /** Returns the next lab part of the same protocol that the course edition supports. */
 function nextLab(lab: string, edition: CourseEdition | undefined): string | undefined {
-  const own = (electiveLabs().includes(lab) ? allLabsAbout : labsAbout)(protocolOfLab(lab));
-  return own.slice(own.indexOf(lab) + 1).find((each) => isInEdition(edition, each));
+  const protocolLabs = (electiveLabs().includes(lab) ? allLabsAbout : labsAbout)(protocolOfLab(lab));
+  return protocolLabs.slice(protocolLabs.indexOf(lab) + 1).find((each) => isInEdition(edition, each));
 }
 
 /** Warns that a failure's page couldn't be written. A write error must not affect the verdict. */
 function warnUnwritable(error: unknown): void {
-  const sentence = machineSentence(error);
+  const sentence = describeMachineError(error);
   if (sentence === undefined) throw error;
-  sayAside(line`raftlab: Couldn't write this failure's timeline. ${shown(sentence)}`);
+  sayToStderr(line`raftlab: Couldn't write this failure's timeline. ${shown(sentence)}`);
 }
 
 /** Writes a file that the user requested. @throws UsageError if the path isn't writable */
-export function writeAsked(file: string, text: string): void {
-  writeTyped(file, () => withFile(file, () => writeFileSync(file, text)));
+export function writeRequestedFile(file: string, text: string): void {
+  writeUserPath(file, () => withFile(file, () => writeFileSync(file, text)));
 }
 
 /** Writes the file that an option such as --json names, if it was given. */
 export function writeJson(file: string | undefined, value: unknown): void {
-  if (file !== undefined) writeAsked(file, jsonFile(value));
+  if (file !== undefined) writeRequestedFile(file, formatJsonFile(value));
 }
 
 /** Writes the results in the format of docs/reference/json.md. */
 export function writeResults(file: string, suite: SuiteResult, seeds: SeedChoice, base: number): void {
-  const results = resultsOf(withRunReports(suite), {
+  const results = buildResults(withRunReports(suite), {
     kit: { ...kitIdentity(), labs: labHashes("open") },
-    seeds: { choice: showSeeds(seeds), base },
+    seeds: { choice: formatSeeds(seeds), base },
     verdict: verdictOf(suite),
     exitCode: exitCodeOf(suite),
   });

@@ -1,14 +1,14 @@
 import { join } from "node:path";
-import { failureText } from "../report/failure";
-import { paintFor } from "../report/terminal/paint";
-import { pageOfRun } from "../report/timeline/run-page";
+import { renderFailure } from "../report/failure";
+import { createPaint } from "../report/terminal/paint";
+import { renderRunPage } from "../report/timeline/run-page";
 import type { SuiteResult } from "../run/result";
 import { runSuite } from "../run/suite-in-children";
 import { chooseRun } from "./choose";
 import { chooseScenarios } from "../course/choose-tests";
-import { runAgain } from "./rerun";
+import { rerunInChild } from "./rerun";
 import { raftlab } from "./command.fixture";
-import { shrinkShown } from "./student-suite/shrink-shown";
+import { createShownFailureShrinker } from "./student-suite/shrink-shown";
 import { explain, withRunReport } from "../explain/explain";
 import { SHRINK_WITHIN_S } from "../run/limits";
 
@@ -44,10 +44,10 @@ describe("a program with a class and methods of its own, under `plain`", () => {
     const failed = suite.scenarios[2];
     const runReport = explain({ shown: failed.shown!, trace: failed.trace });
     expect(runReport.diagnosis).toMatchObject({ broken: [], hidden: [], readAgain: "" });
-    const text = failureText(runReport, { paint: paintFor(false), impl: "mine" });
+    const text = renderFailure(runReport, { paint: createPaint(false), impl: "mine" });
     expect(text).toContain("S1 is leader of term 2");
     expect(text).toContain("replay plain:2a/two-servers/1 --impl mine");
-    expect(pageOfRun(withRunReport(failed), impl, { script: "", style: "" })).toContain("plain:2a/two-servers/1");
+    expect(renderRunPage(withRunReport(failed), impl, { script: "", style: "" })).toContain("plain:2a/two-servers/1");
   });
 
   test("is shrunk under the same protocol", async () => {
@@ -56,13 +56,13 @@ describe("a program with a class and methods of its own, under `plain`", () => {
     const options = { impl, protocol: "plain", scenarios, seeds, base: 1, jobs: 1, keepGoing: false };
     const [failed] = (await runSuite(options)).scenarios;
     allowMoreTime();
-    const shrunk = await runSuite({ ...options, shrink: shrinkShown(() => failed) });
+    const shrunk = await runSuite({ ...options, shrink: createShownFailureShrinker(() => failed) });
     expect(shrunk.scenarios[0].smaller?.token).toMatch(/^plain:/);
   });
 
   test("is replayed from its token", async () => {
     const { token, traceHash } = suite.scenarios[2].shown!;
-    const again = await runAgain(chooseRun(token), impl);
+    const again = await rerunInChild(chooseRun(token), impl);
     expect(again.scenarios[0].shown).toMatchObject({ token, traceHash });
   });
 });

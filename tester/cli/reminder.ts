@@ -4,14 +4,14 @@
  */
 import { join } from "node:path";
 import { projectRoot } from "../base/kit-root";
-import { unlessRefused } from "../base/machine-error";
+import { ignoreMachineErrors } from "../base/machine-error";
 import { BUILT } from "../base/outputs";
 import { readTextOrEmpty } from "../base/read-text";
 import { shownLine, type Shown } from "../base/text/shown";
 import { writeWholeFile } from "../base/whole-file";
 import { scenariosOf } from "../course/registry";
 import type { SuiteResult } from "../run/result";
-import { languageIn } from "../submission/sources";
+import { detectLanguage } from "../submission/sources";
 import { folderKeyOf } from "./kept-failure";
 
 /** Each line has a submission's key and a lab part. */
@@ -29,11 +29,11 @@ export function passedParts({ scenarios }: Pick<SuiteResult, "scenarios">): stri
 
 /** Returns the reminder if one of these passed lab parts hasn't had it, and records that. Ignores write errors. */
 export function takeReminder(impl: string, labs: readonly string[], project = projectRoot()): Shown[] {
-  const reminder = languageIn(impl)?.reminder;
+  const reminder = detectLanguage(impl)?.reminder;
   if (reminder === undefined) return [];
   const earlier = readTextOrEmpty(project, FILE).split("\n");
   const added = labs.map((lab) => `${folderKeyOf(impl)} ${lab}`).filter((each) => !earlier.includes(each));
   if (added.length === 0) return [];
-  unlessRefused(() => writeWholeFile(join(project, FILE), [...added, ...earlier].join("\n")));
+  ignoreMachineErrors(() => writeWholeFile(join(project, FILE), [...added, ...earlier].join("\n")));
   return [shownLine(reminder)];
 }

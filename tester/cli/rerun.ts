@@ -9,8 +9,8 @@ import type { Problem, ScenarioResult, SuiteResult } from "../run/result";
 import type { SeedChoice } from "../course/tiers";
 import type { ChosenRun } from "./choose";
 import { interruptSignal } from "./interrupt";
-import { keepFailure } from "./kept-failure";
-import { keepRun } from "./student-suite/kept-tokens";
+import { saveFailure } from "./kept-failure";
+import { saveRun } from "./student-suite/kept-tokens";
 
 export interface Rerun extends SuiteResult {
   /** The type check's warnings. */
@@ -22,7 +22,7 @@ export function seedsOf({ run }: ChosenRun): SeedChoice {
 }
 
 /** Reruns a token's run in a monitored child process, and retains its trace even if it passes. */
-export async function runAgain(
+export async function rerunInChild(
   chosen: ChosenRun,
   impl: string,
   inspects?: "failed" | "all",
@@ -43,20 +43,24 @@ export async function runAgain(
     inspects,
     environment,
   };
-  const keep = (result: ScenarioResult, program: Program): void => {
-    keepFailure(impl, result, program);
-    if (result.verdict === "fail") keepRun(impl, result.shown!.token);
+  const saveIfFailed = (result: ScenarioResult, program: Program): void => {
+    saveFailure(impl, result, program);
+    if (result.verdict === "fail") saveRun(impl, result.shown!.token);
   };
   const warnings: Problem[] = [];
   const suite = await runSuite(options, {
     warnings: (found) => warnings.push(...found),
-    ...(environment === undefined && { scenario: keep }),
+    ...(environment === undefined && { scenario: saveIfFailed }),
   });
   return { ...suite, warnings };
 }
 
 /** Executes a run in this process, for a debugger. `choose` picks the event at which to pause. */
-export function runHere({ run, scenario }: ChosenRun, impl: string, choose?: ChooseDelivery): Promise<SuiteResult> {
+export function rerunInThisProcess(
+  { run, scenario }: ChosenRun,
+  impl: string,
+  choose?: ChooseDelivery,
+): Promise<SuiteResult> {
   // oxlint-disable-next-line typescript/no-require-imports -- load the simulator only when it is needed
   const { runInProcess } = require("../run/debugger/in-process") as typeof import("../run/debugger/in-process");
   return runInProcess(impl, scenario, run.seed, run.edits, { choose, protocol: run.protocol });

@@ -3,10 +3,10 @@
  * file or an argument can't send control sequences to a terminal or a CI server.
  */
 import { fitToWidth } from "../report/terminal/wrap";
-import { isColoured, paintFor, type Paint } from "../report/terminal/paint";
+import { isColoured, createPaint, type Paint } from "../report/terminal/paint";
 import { Page } from "../report/terminal/page";
 import { SCREEN_ROWS } from "../report/terminal/rows";
-import { widthOf } from "../report/terminal/width";
+import { terminalWidthOf } from "../report/terminal/width";
 import { line, type Shown } from "../base/text/shown";
 
 let page: Page | undefined;
@@ -42,23 +42,23 @@ export function sayWrapped(text: Shown): void {
 }
 
 /** Prints a line to standard error, and remembers it for {@link takeStderrLines}. */
-export function sayAside(text: Shown): void {
-  asides = [...asides, text].slice(-SCREEN_ROWS);
-  printAside(line`${text}\n`);
+export function sayToStderr(text: Shown): void {
+  stderrLines = [...stderrLines, text].slice(-SCREEN_ROWS);
+  printToStderr(line`${text}\n`);
 }
 
-let asides: Shown[] = [];
+let stderrLines: Shown[] = [];
 
 /** Returns the notes printed to standard error since the last call, up to one screenful. */
-export function takeAsides(): Shown[] {
-  return asides.splice(0);
+export function takeStderrLines(): Shown[] {
+  return stderrLines.splice(0);
 }
 
 export function print(text: Shown): void {
   process.stdout.write(page?.take(text) ?? text);
 }
 
-export function printAside(text: Shown): void {
+export function printToStderr(text: Shown): void {
   process.stderr.write(page && process.stderr.isTTY ? page.take(text) : text);
 }
 
@@ -68,11 +68,11 @@ export function printData(text: string): void {
 }
 
 export function paintOfOutput(): Paint {
-  return paintFor(isColoured(process.stdout, process.env));
+  return createPaint(isColoured(process.stdout, process.env));
 }
 
 export function widthOfOutput(): number {
-  return widthOf(process.stdout, process.env);
+  return terminalWidthOf(process.stdout, process.env);
 }
 
 /** Calls `done` once both output streams are flushed. */

@@ -10,7 +10,7 @@ export const SANDBOX: Flag = ["--sandbox <kind>", "strict (Linux), process, none
 export const MEMORY: Flag = ["--memory <mb>", `memory limit per child process (default: ${MEMORY_LIMIT_MB})`];
 
 /** @param what the things that run in parallel, such as "runs" */
-export function jobsOf(what: string): Flag {
+export function jobsFlag(what: string): Flag {
   return ["--jobs <n>", `number of ${what} in parallel (default: one per core, at most ${JOBS_DEFAULT_MAX})`];
 }
 

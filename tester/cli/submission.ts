@@ -9,17 +9,17 @@ import { collectSubmission, hashOf } from "../grade/candidate/submission";
 import { stageFiles } from "../grade/candidate/candidates";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { fitToWidth } from "../report/terminal/wrap";
-import { widthOf } from "../report/terminal/width";
+import { terminalWidthOf } from "../report/terminal/width";
 import { defaultProtocol } from "../course/registry";
 import { serviceFiles } from "../course/roles";
 import type { RunOutcome } from "../run/outcome";
 import type { SuiteResult } from "../run/result";
 import { languageOfFiles, loadLanguages } from "../submission/languages";
 import { Sources } from "../submission/sources";
-import { sayAside } from "./say";
+import { sayToStderr } from "./say";
 
 /** The options that name a submission: `--impl PATH`, or `--grades DIR NAME`. */
-export interface SubmissionAsked {
+export interface SubmissionOptions {
   impl: string;
   /** If this is given, `useGradedRun` has set `impl` to the graded copy. */
   grades?: string[];
@@ -28,8 +28,8 @@ export interface SubmissionAsked {
 }
 
 /** Returns a folder with the submission's files, ready to run. @throws UsageError */
-export function submissionFolder({ impl, grades }: SubmissionAsked, protocol?: string): string {
-  return grades === undefined ? checkImpl(impl, protocol) : impl;
+export function submissionFolder({ impl, grades }: SubmissionOptions, protocol?: string): string {
+  return grades === undefined ? resolveSubmission(impl, protocol) : impl;
 }
 
 /** Returns the default starter folder. If a course's starter/ is missing or incomplete, the kit's is used. */
@@ -58,9 +58,9 @@ export function starterFor(impl: string, protocol: string): string {
  *
  * @throws UsageError
  */
-export function checkImpl(impl: string, protocol = defaultProtocol()): string {
-  const own = starterFor(impl, protocol);
-  if (own !== impl) return own;
+export function resolveSubmission(impl: string, protocol = defaultProtocol()): string {
+  const starter = starterFor(impl, protocol);
+  if (starter !== impl) return starter;
   checkExists(impl);
   // Follow a symlink that the user typed, as submit-check does.
   const real = realpathSync(impl);
@@ -86,7 +86,8 @@ const warned = new Set<string>();
 /** Prints each note only once. The submission is looked up once per lab part, so its notes would otherwise repeat. */
 function warnOnce(notes: readonly string[]): void {
   for (const note of notes) {
-    if (!warned.has(note)) sayAside(fitToWidth(line`tester: ${shown(note)}`, widthOf(process.stderr, process.env)));
+    if (!warned.has(note))
+      sayToStderr(fitToWidth(line`tester: ${shown(note)}`, terminalWidthOf(process.stderr, process.env)));
     warned.add(note);
   }
 }

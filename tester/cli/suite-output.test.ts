@@ -4,11 +4,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Problem, ScenarioResult, SuiteResult } from "../run/result";
 import { Trace } from "../engine/trace/trace";
-import { paintFor } from "../report/terminal/paint";
+import { createPaint } from "../report/terminal/paint";
 import { FAILED_RESULT, outcomeWith, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../run/result.fixture";
 import { rehearsalOffer } from "./rehearsal-offer";
 import { SuiteOutput } from "./suite-output";
-import { resultsOf } from "../report/results";
+import { buildResults } from "../report/results";
 import { withRunReports } from "../explain/explain";
 
 const folder = mkdtempSync(join(tmpdir(), "failures-"));
@@ -23,7 +23,7 @@ function printSuite(
   let text = "";
   const report = new SuiteOutput({
     write: (part: string) => (text += part),
-    paint: paintFor(false),
+    paint: createPaint(false),
     impl: suite.impl,
     verbose,
     printsAll,
@@ -211,7 +211,7 @@ test("a failed run's trace is read once for terminal, page, log and JSON", () =>
   const parse = jest.spyOn(Trace, "parse");
   printSuite(suite);
   const kit = { version: "", hash: "", nodeMajor: 22 };
-  const { scenarios } = resultsOf(withRunReports(suite), {
+  const { scenarios } = buildResults(withRunReports(suite), {
     kit,
     seeds: { choice: "", base: 1 },
     verdict: "fail",

@@ -12,8 +12,8 @@ import type { Wait } from "../run/child/long-wait";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { timelinePath, writeTimeline, type FailureFiles } from "./failure-files";
-import { keepCoverage } from "./kept-coverage";
-import { forgetFixed } from "./kept-failure";
+import { saveCoverage } from "./kept-coverage";
+import { deleteFixedFailures } from "./kept-failure";
 
 export interface SuiteOutputOptions extends TerminalOptions {
   failures: FailureFiles;
@@ -21,22 +21,22 @@ export interface SuiteOutputOptions extends TerminalOptions {
   reminders?: (suite: SuiteResult) => Shown[];
 }
 
-const KEPT_NOTE = line`This run was kept from an earlier failure, and it fails with your code now.`;
-const ONLY_KEPT_NOTE = line`This kept failure costs no points here, but the grader may find the same bug.`;
+const SAVED_RUN_NOTE = line`This run was kept from an earlier failure, and it fails with your code now.`;
+const ONLY_SAVED_RUN_NOTE = line`This kept failure costs no points here, but the grader may find the same bug.`;
 
 export class SuiteOutput extends TerminalReport {
   private hasFailed = false;
   /** What stands in place of the progress bar. */
   private note: "broken law" | "wait" | undefined;
   /** A run from an earlier command that still fails. */
-  keptFailure: ScenarioResult | undefined;
+  savedRunFailure: ScenarioResult | undefined;
 
   constructor(private readonly settings: SuiteOutputOptions) {
     super({
       ...settings,
-      after: (lab) => (this.keptFailure === undefined ? settings.after?.(lab) : undefined),
-      rehearsal: (labs) => (this.keptFailure === undefined ? (settings.rehearsal?.(labs) ?? []) : []),
-      draw: (failure) => this.draw(failure),
+      after: (lab) => (this.savedRunFailure === undefined ? settings.after?.(lab) : undefined),
+      rehearsal: (labs) => (this.savedRunFailure === undefined ? (settings.rehearsal?.(labs) ?? []) : []),
+      writeTimeline: (failure) => this.draw(failure),
       timelineOf: (failure) => timelinePath(failure, settings.impl, settings.failures.folder),
     });
   }
@@ -70,9 +70,9 @@ export class SuiteOutput extends TerminalReport {
    * Receives a saved run from an earlier command that still fails. In a one-screen report it is shown at once. In a
    * long report it comes last, where it won't scroll away.
    */
-  kept(failure: ScenarioResult): void {
-    if (this.keptFailure !== undefined || this.firstToFix !== undefined) return;
-    this.keptFailure = failure;
+  savedRuns(failure: ScenarioResult): void {
+    if (this.savedRunFailure !== undefined || this.firstToFix !== undefined) return;
+    this.savedRunFailure = failure;
     this.hasFailed = true;
     if (!this.isLong) this.early(failure);
   }
@@ -103,27 +103,27 @@ export class SuiteOutput extends TerminalReport {
 
   override end(suite: SuiteResult): void {
     this.endPart();
-    const unrun = keepCoverage(suite, this.settings.width ?? WIDTH);
-    const notes = this.hasFailed ? [] : [unrun ?? [], this.settings.reminders?.(suite) ?? []].flat();
+    const coverageNote = saveCoverage(suite, this.settings.width ?? WIDTH);
+    const notes = this.hasFailed ? [] : [coverageNote ?? [], this.settings.reminders?.(suite) ?? []].flat();
     super.end(suite, notes.length === 0 ? undefined : paragraph(notes));
-    if (this.keptFailure !== undefined) this.endKept(this.keptFailure, suite);
+    if (this.savedRunFailure !== undefined) this.reportSavedRunFailure(this.savedRunFailure, suite);
     this.tidyUp(suite);
   }
 
   /** Deletes the files of failures that are fixed or old. */
   tidyUp(suite: SuiteResult): void {
-    forgetFixed(suite, this.settings.failures.folder, this.keptFailure?.shown?.token);
+    deleteFixedFailures(suite, this.settings.failures.folder, this.savedRunFailure?.shown?.token);
   }
 
-  private endKept(failure: ScenarioResult, { scenarios }: SuiteResult): void {
+  private reportSavedRunFailure(failure: ScenarioResult, { scenarios }: SuiteResult): void {
     if (this.isLong) {
       if (this.hasPrinted(failure)) return;
       this.settings.write(line`\n`);
       // `fixed` and `hint` stay with the failure that the summary says to fix first.
-      new SuiteOutput({ ...this.settings, ...(this.firstToFix && { remember: () => undefined }) }).early(failure);
+      new SuiteOutput({ ...this.settings, ...(this.firstToFix && { onFirstFailure: () => undefined }) }).early(failure);
     }
     const doTestsPass = scenarios.every(({ verdict }) => verdict === "pass");
-    this.settings.write(line`${doTestsPass ? ONLY_KEPT_NOTE : KEPT_NOTE}\n`);
+    this.settings.write(line`${doTestsPass ? ONLY_SAVED_RUN_NOTE : SAVED_RUN_NOTE}\n`);
   }
 
   /** Ends the report and discards the buffered results. */

@@ -29,7 +29,11 @@ test("a test keeps its configured points, and settings alone don't rescale other
 });
 
 test("hidden tests come last, and a file's export must match its folder", () => {
-  const { scenarios } = withAdded(part, { lab: "2a", hidden: { a: withPoints(5) }, scenarios: { b: withPoints(2) } });
+  const { scenarios } = withAdded(part, {
+    lab: "2a",
+    hidden: { a: withPoints(5) },
+    scenarios: { b: withPoints(2) },
+  });
   expect(Object.entries(scenarios).slice(-2)).toMatchObject([
     ["b", { isAdded: true }],
     ["a", { isAdded: true, isHidden: true }],

@@ -42,21 +42,21 @@ function checkTest(part: LabPart, file: string, name: string, test: unknown): vo
  *   or missing
  */
 export function withAdded(part: LabPart, found: AddedExports): LabPart {
-  const testsIn = (kind: "scenarios" | "hidden", marks: Pick<ScenarioDefinition, "isAdded" | "isHidden">) =>
+  const loadTests = (kind: "scenarios" | "hidden", flags: Pick<ScenarioDefinition, "isAdded" | "isHidden">) =>
     Object.entries(found[kind] ?? {}).map(([name, test]): [string, ScenarioDefinition] => {
       checkTest(part, `labs/${found.lab}/${kind}/${name}.ts`, name, test);
-      return [name, { ...test, ...marks }];
+      return [name, { ...test, ...flags }];
     });
   // If lab.ts lists no tests, the files in `scenarios/` count as the lab part's own tests, not as added ones.
-  const open = testsIn("scenarios", Object.keys(part.scenarios).length > 0 ? { isAdded: true } : {});
-  const hidden = testsIn("hidden", { isAdded: true, isHidden: true });
+  const publicTests = loadTests("scenarios", Object.keys(part.scenarios).length > 0 ? { isAdded: true } : {});
+  const hidden = loadTests("hidden", { isAdded: true, isHidden: true });
   const laws = Object.entries(found.laws ?? {}).map(([name, law]) => {
     if (isLaw(law)) return guardLaw({ ...law, name }, `labs/${found.lab}/laws/${name}.ts`);
     throw new UsageError(`The default export of labs/${found.lab}/laws/${name}.ts must be a law().`);
   });
   // `walks` and `steps` may name only public tests, because students can read lab.ts.
-  const openNames = [...listedNames(part), ...open.map(([name]) => name)];
-  checkNames(`the steps of labs/${found.lab}/lab.ts`, "public test", part.unlistedInSteps, openNames);
+  const publicNames = [...listedNames(part), ...publicTests.map(([name]) => name)];
+  checkNames(`the steps of labs/${found.lab}/lab.ts`, "public test", part.unlistedInSteps, publicNames);
   // Check the deprecated `searched` first. Its entries are copied into `walks`, so an error would otherwise name the
   // wrong field.
   for (const field of ["searched", "walks"] as const)
@@ -64,16 +64,16 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
       `the field ${field} of labs/${found.lab}/lab.ts`,
       "public test of this lab part",
       part[field],
-      openNames,
+      publicNames,
     );
   // Guard only the course's own laws, since an error in the kit's law must not be blamed on the course.
-  const listed = (law: Law): Law => (law === keyValueLaw ? law : guardLaw(law, `labs/${found.lab}/lab.ts`));
+  const guardListed = (law: Law): Law => (law === keyValueLaw ? law : guardLaw(law, `labs/${found.lab}/lab.ts`));
   return {
     ...part,
     modules: found.modules,
-    ...(part.service && { service: { ...part.service, law: listed(part.service.law) } }),
-    scenarios: { ...part.scenarios, ...Object.fromEntries([...open, ...hidden]) },
-    laws: [...(part.laws ?? []).map(listed), ...laws],
+    ...(part.service && { service: { ...part.service, law: guardListed(part.service.law) } }),
+    scenarios: { ...part.scenarios, ...Object.fromEntries([...publicTests, ...hidden]) },
+    laws: [...(part.laws ?? []).map(guardListed), ...laws],
   };
 }
 
@@ -84,9 +84,9 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
  */
 function apportion(weights: readonly number[], total: number): number[] {
   const points = weights.map(() => 0);
-  const takers = [...weights.keys()].filter((i) => weights[i] > 0);
-  for (let left = total; left > 0 && takers.length > 0; left--)
-    points[takers.reduce((best, i) => (points[i] * weights[best] < points[best] * weights[i] ? i : best))]++;
+  const eligible = [...weights.keys()].filter((i) => weights[i] > 0);
+  for (let left = total; left > 0 && eligible.length > 0; left--)
+    points[eligible.reduce((best, i) => (points[i] * weights[best] < points[best] * weights[i] ? i : best))]++;
   return points;
 }
 
@@ -100,17 +100,18 @@ function apportion(weights: readonly number[], total: number): number[] {
  */
 export function withSharedPoints<T extends ScenarioDefinition>(
   tests: readonly T[],
-  isSet: (test: T) => boolean,
+  hasConfiguredPoints: (test: T) => boolean,
   isScoped = false,
-  elsewhere?: number,
+  omittedPoints?: number,
 ): T[] {
-  const changesList = (test: T): boolean => test.isAdded ?? (isSet(test) && test.points === 0);
-  if (!isScoped && elsewhere === undefined && tests.some(isSet) && !tests.some(changesList)) return [...tests];
-  const sharing = tests.filter((test) => !test.isAdded && !isSet(test));
-  const kept = tests.reduce((sum, test) => sum + (sharing.includes(test) ? 0 : test.points), elsewhere ?? 0);
+  const changesList = (test: T): boolean => test.isAdded ?? (hasConfiguredPoints(test) && test.points === 0);
+  if (!isScoped && omittedPoints === undefined && tests.some(hasConfiguredPoints) && !tests.some(changesList))
+    return [...tests];
+  const sharing = tests.filter((test) => !test.isAdded && !hasConfiguredPoints(test));
+  const fixedPoints = tests.reduce((sum, test) => sum + (sharing.includes(test) ? 0 : test.points), omittedPoints ?? 0);
   const points = apportion(
     sharing.map((test) => test.points),
-    LAB_POINTS - kept,
+    LAB_POINTS - fixedPoints,
   );
   return tests.map((test) => ({ ...test, points: points[sharing.indexOf(test)] ?? test.points }));
 }

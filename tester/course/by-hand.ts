@@ -4,12 +4,12 @@
  */
 import type { Clerk } from "../engine/cluster/clerk";
 import { engineOf, type ClusterSetting } from "../engine/cluster/cluster";
-import { layoutOf } from "../engine/cluster/layout";
+import { buildGroups } from "../engine/cluster/layout";
 import type { Hold } from "../engine/cluster/verbs";
 import { dropMessage, holdMessage, timeOut } from "../engine/faults/single-steps";
 import { slow } from "../engine/net/profile";
 import type { Move } from "../engine/trace/moves";
-import { allowedMoves, serversByHand, type HandRules } from "./hand-rules";
+import { allowedMoves, parseByHandSize, type HandRules } from "./hand-rules";
 import type { LabPart } from "./lab-part";
 import { faultsOf, scenario, type ScenarioContext, type ScenarioDefinition } from "./scenario";
 
@@ -18,15 +18,15 @@ export const COMMAND_LABEL = "cmd";
 const SIZES = [1, 2, 3, 4, 5, 6, 7];
 
 /** Returns the tests that aren't hidden. Students have only these, and must get the same `HandRules` as the grader. */
-function openTests({ scenarios }: LabPart): ScenarioDefinition[] {
+function publicTests({ scenarios }: LabPart): ScenarioDefinition[] {
   return Object.values(scenarios).filter(({ isHidden }) => !isHidden);
 }
 
 export function handRulesOf(part: LabPart): HandRules {
   const { service, search } = part;
-  const tests = openTests(part);
+  const tests = publicTests(part);
   const layouts = tests.flatMap((test) => {
-    const groups = layoutOf({ ...test, service: service?.interface });
+    const groups = buildGroups({ ...test, service: service?.interface });
     return groups === undefined
       ? []
       : [[test.servers, groups.flatMap(({ servers, isPlain }) => (isPlain ? servers : []))] as const];
@@ -54,10 +54,10 @@ export function handRulesOf(part: LabPart): HandRules {
  */
 export function handSetupOf(part: LabPart, servers: number): ClusterSetting {
   const first = (field: "snapshotEvery" | "maxRaftState"): number | undefined =>
-    openTests(part).find((test) => test[field] !== undefined)?.[field];
+    publicTests(part).find((test) => test[field] !== undefined)?.[field];
   const snapshotEvery = first("snapshotEvery");
   const maxRaftState = first("maxRaftState");
-  const groups = openTests(part).find((test) => test.servers === servers && test.groups !== undefined)?.groups;
+  const groups = publicTests(part).find((test) => test.servers === servers && test.groups !== undefined)?.groups;
   return { servers, groups, network: slow, bootWithinMs: 0, snapshotEvery, maxRaftState };
 }
 
@@ -65,15 +65,19 @@ export function handSetupOf(part: LabPart, servers: number): ClusterSetting {
  * Returns the by-hand scenario with this name, if any. It plays the moves in the run's edits, or `defaultMoves` if
  * there are none.
  */
-export function byHandIn(part: LabPart, name: string, given: readonly Move[] = []): ScenarioDefinition | undefined {
-  const servers = serversByHand(name);
+export function findByHandScenario(
+  part: LabPart,
+  name: string,
+  defaultMoves: readonly Move[] = [],
+): ScenarioDefinition | undefined {
+  const servers = parseByHandSize(name);
   if (servers === undefined) return undefined;
   const rules = handRulesOf(part);
   if (!rules.sizes.includes(servers)) return undefined;
   return scenario("driven by hand", { ...handSetupOf(part, servers), points: 0, shows: [] }, async (context) => {
-    const hand = new Hand(context);
+    const player = new MovePlayer(context);
     const { edits, size } = engineOf(context.cluster);
-    for (const move of allowedMoves(edits.last("moves")?.moves ?? given, rules, size)) await hand.make(move);
+    for (const move of allowedMoves(edits.last("moves")?.moves ?? defaultMoves, rules, size)) await player.make(move);
   });
 }
 
@@ -81,7 +85,7 @@ export function byHandIn(part: LabPart, name: string, given: readonly Move[] = [
  * Executes moves. playground/hand/test-file.ts generates the same calls as source code, and a test checks that the two
  * agree.
  */
-class Hand {
+class MovePlayer {
   private readonly clerks: Clerk[] = [];
   private readonly holds: Hold[] = [];
 
@@ -107,11 +111,11 @@ class Hand {
       case "discard":
         return this.holds[move.hold].drop();
       default:
-        return "node" in move ? this.atNode(move) : this.atLink(move);
+        return "node" in move ? this.playNodeMove(move) : this.playLinkMove(move);
     }
   }
 
-  private atNode({ kind, node }: Exclude<Extract<Move, { node: number }>, { kind: "ask" }>): unknown {
+  private playNodeMove({ kind, node }: Exclude<Extract<Move, { node: number }>, { kind: "ask" }>): unknown {
     const { cluster, demands } = this.context;
     if (kind === "restart") return cluster.boot(node);
     if (kind === "timeOut") return timeOut(cluster, node);
@@ -119,7 +123,7 @@ class Hand {
     return cluster[kind](node);
   }
 
-  private atLink(move: Extract<Move, { from: number }>): void {
+  private playLinkMove(move: Extract<Move, { from: number }>): void {
     const { cluster } = this.context;
     const { kind, from, to } = move;
     if (kind === "hold") {

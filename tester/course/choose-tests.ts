@@ -1,5 +1,5 @@
 /** Resolves the names of lab parts and tests that the user typed. */
-import { nearest, UsageError } from "../base/usage-error";
+import { findNearestName, UsageError } from "../base/usage-error";
 import {
   defaultLabs,
   everyTestOf,
@@ -7,7 +7,7 @@ import {
   isLab,
   labNames,
   scenariosOf,
-  testsBeyond,
+  testsOutsideScope,
   type Lab,
 } from "./registry";
 
@@ -39,7 +39,7 @@ export function scenarioNamed(lab: string, name: string): ListedScenario {
   checkLab(lab);
   const found = findScenario(lab, name);
   if (found !== undefined) return found;
-  const near = nearest(
+  const near = findNearestName(
     name,
     everyTestOf(lab).map((scenario) => scenario.name),
   );
@@ -65,9 +65,9 @@ function scenariosNamed(what: string): readonly ListedScenario[] {
  * `"2a, 2B"`. With no names, it returns the scenarios of the default lab parts.
  */
 export function chooseScenarios(names: readonly string[]): ListedScenario[] {
-  const asked = names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim());
-  const wanted = asked.filter((name) => name !== "");
-  const chosen = new Set((wanted.length === 0 ? defaultLabs() : wanted).flatMap((name) => scenariosNamed(name)));
+  const typed = names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim());
+  const requested = typed.filter((name) => name !== "");
+  const chosen = new Set((requested.length === 0 ? defaultLabs() : requested).flatMap((name) => scenariosNamed(name)));
   return labNames()
     .flatMap((lab) => everyTestOf(lab))
     .filter((scenario) => chosen.has(scenario));
@@ -78,14 +78,14 @@ export function chooseScenarios(names: readonly string[]): ListedScenario[] {
  * scope.
  */
 export function filterScenarios(scenarios: readonly ListedScenario[], part: string): ListedScenario[] {
-  const wanted = part.toLowerCase();
-  const fits = ({ name, title }: ListedScenario): boolean =>
-    [name, title.toLowerCase()].some((text) => text.includes(wanted));
-  if (scenarios.some(fits)) return scenarios.filter(fits);
-  const beyond = labsIn(scenarios).flatMap(testsBeyond).filter(fits);
-  if (beyond.length > 0) return beyond;
+  const requested = part.toLowerCase();
+  const isMatch = ({ name, title }: ListedScenario): boolean =>
+    [name, title.toLowerCase()].some((text) => text.includes(requested));
+  if (scenarios.some(isMatch)) return scenarios.filter(isMatch);
+  const outsideScope = labsIn(scenarios).flatMap(testsOutsideScope).filter(isMatch);
+  if (outsideScope.length > 0) return outsideScope;
   const words = scenarios.flatMap(({ name }) => name.split("-"));
-  throw new UsageError(`No test has "${part}" in its name. Did you mean "${nearest(wanted, words)}"?`);
+  throw new UsageError(`No test has "${part}" in its name. Did you mean "${findNearestName(requested, words)}"?`);
 }
 
 /** Returns the name that selects a test, such as 2a/initial-election. */

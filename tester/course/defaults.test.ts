@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
-import { newCourse } from "../build/installed/new-course";
+import { generateCourseFiles } from "../build/installed/new-course";
 import { RELEASES } from "../settings";
 import { walkVersionOf } from "../stories/versions";
 import { currentCourse, useCourse } from "./course";
@@ -14,7 +14,7 @@ afterEach(() => useCourse(() => checkout));
 test("a checkout uses the newest defaults", () => expect(checkout.defaults).toBe(RELEASES.at(-1)));
 
 test("a new course gets the newest defaults", () => {
-  const template = newCourse(kitRoot(), "1").get("raftlab.config.ts")!;
+  const template = generateCourseFiles(kitRoot(), "1").get("raftlab.config.ts")!;
   expect(/const defaults\b.*"(.*)"/.exec(template)?.[1]).toBe(RELEASES.at(-1));
 });
 

@@ -49,19 +49,24 @@ export function listField(wanted: string, fits: FieldRule["fits"]): FieldRule {
   return { wanted: `a list of ${wanted}`, fits: (value) => Array.isArray(value) && value.every(fits) };
 }
 
-function show(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value === undefined) return "missing";
   if (typeof value === "function") return "a function";
   if (isObject(value)) return "an object";
-  if (Array.isArray(value)) return `[${value.map(show).join(", ")}]`;
+  if (Array.isArray(value)) return `[${value.map(formatValue).join(", ")}]`;
   return typeof value === "string" ? JSON.stringify(value) : String(value);
 }
 
 /**
  * Throws a UsageError if the value breaks the rule. `owner` names the definition in the message: `the lab "leases"`.
  */
-export function checkValue(owner: string, name: string, value: unknown, { wanted, fits }: FieldRule): void {
-  if (!fits(value)) throw new UsageError(`In ${owner}, ${name} must be ${wanted}, but is ${show(value)}.`);
+export function checkValue(
+  owner: string,
+  name: string,
+  value: unknown,
+  { wanted: expectation, fits }: FieldRule,
+): void {
+  if (!fits(value)) throw new UsageError(`In ${owner}, ${name} must be ${expectation}, but is ${formatValue(value)}.`);
 }
 
 export function checkFields(owner: string, given: unknown, rules: Readonly<Record<string, FieldRule>>): void {
@@ -73,9 +78,9 @@ export function checkFields(owner: string, given: unknown, rules: Readonly<Recor
 
 /** Rejects a misspelled field, which would otherwise be silently ignored. */
 export function checkNames(owner: string, noun: string, given: unknown, known: readonly string[]): void {
-  const stray = Object.keys(isObject(given) ? given : {}).find((name) => !known.includes(name));
-  if (stray === undefined) return;
-  throw new UsageError(`In ${owner}, "${stray}" isn't a ${noun}${didYouMean(stray, known) || "."}`);
+  const unknownName = Object.keys(isObject(given) ? given : {}).find((name) => !known.includes(name));
+  if (unknownName === undefined) return;
+  throw new UsageError(`In ${owner}, "${unknownName}" isn't a ${noun}${didYouMean(unknownName, known) || "."}`);
 }
 
 /** Checks all fields of a definition, and rejects unknown ones. */

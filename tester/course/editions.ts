@@ -7,16 +7,16 @@ import { labNames, labPart, scenariosOf } from "./registry";
 import { roleInterface } from "./roles";
 
 /** Returns why a lab part can't be graded in this edition, if it can't. `edition` is undefined for TypeScript. */
-export function gapOfEdition(edition: CourseEdition | undefined, lab: string): string | undefined {
+export function whyNotInEdition(edition: CourseEdition | undefined, lab: string): string | undefined {
   return edition?.gapIn(roleInterface(labPart(lab).role), scenariosOf(lab));
 }
 
 export function isInEdition(edition: CourseEdition | undefined, lab: string): boolean {
-  return gapOfEdition(edition, lab) === undefined;
+  return whyNotInEdition(edition, lab) === undefined;
 }
 
 /** Returns the edition's own number for each lab part that we number differently. Returns undefined for TypeScript. */
-export function numbersIn(edition: CourseEdition | undefined): Record<string, string | undefined> | undefined {
+export function editionLabNumbers(edition: CourseEdition | undefined): Record<string, string | undefined> | undefined {
   if (edition === undefined) return undefined;
   const { numbering = 0 } = edition;
   const numberOf = (lab: string): string | undefined =>

@@ -13,7 +13,7 @@ export function byHandName(servers: number): string {
 }
 
 /** Returns the number of servers in a by-hand scenario's name, or undefined for any other name. */
-export function serversByHand(name: string): number | undefined {
+export function parseByHandSize(name: string): number | undefined {
   return NAME.test(name) ? Number(NAME.exec(name)![1]) : undefined;
 }
 
@@ -52,12 +52,12 @@ export function allowedMoves(moves: readonly Move[], rules: HandRules, servers: 
     if ("hold" in move) return move.hold < holds;
     if ("from" in move) return isNode(move.from) && isNode(move.to) && move.from !== move.to;
     if (!("node" in move)) return true;
-    const may: Partial<Record<Move["kind"], boolean>> = {
+    const isAllowedByKind: Partial<Record<Move["kind"], boolean>> = {
       command: rules.mayStart,
       restart: mayRestart(rules, servers, move.node),
       snapshot: rules.maySnapshot,
     };
-    return move.node < servers && (may[move.kind] ?? true);
+    return move.node < servers && (isAllowedByKind[move.kind] ?? true);
   };
   return moves.filter((move) => {
     if (!isAllowed(move)) return false;

@@ -95,7 +95,7 @@ export type LawHandlers<Event = TraceEvent> = {
 /** The handlers as a run calls them: every fault has its details. */
 export type RunHandlers = LawHandlers<{ n: number; atUs: number } & EventData>;
 
-const DATA = {
+const DATA_FIELDS = {
   id: optional(NAME),
   source: optional(TEXT),
   often: optional(TEXT),
@@ -105,7 +105,7 @@ const DATA = {
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 
-const FINDING = {
+const FINDING_FIELDS = {
   what: TEXT,
   servers: optional(listField("server numbers", isCount)),
   expected: optional(TEXT),
@@ -125,9 +125,9 @@ const FINDING = {
 export function law(title: string, data: LawData, watch: (run: LawContext) => RunHandlers): Law & { often: string } {
   checkValue("a law", "the title", title, TITLE);
   const owner = `the law "${title}"`;
-  checkDefinition(owner, data, DATA);
+  checkDefinition(owner, data, DATA_FIELDS);
   checkValue(owner, "the third argument", watch, FUNCTION);
-  checkEarly(owner, watch);
+  checkHandlersAtLoad(owner, watch);
   const { id = nameFrom(title), source = "", often = "", isSafety, kind } = data;
   const fold: Law["fold"] = (run) => {
     if (!contexts.has(run))
@@ -145,7 +145,7 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => Ru
 }
 
 /** Validates the handlers, so that a misspelled event kind fails when the course loads, not in a student's run. */
-function checkEarly(owner: string, watch: (run: LawContext) => RunHandlers): void {
+function checkHandlersAtLoad(owner: string, watch: (run: LawContext) => RunHandlers): void {
   let handlers: RunHandlers;
   try {
     handlers = watch(contextOf(3, []));
@@ -163,7 +163,7 @@ function checkEarly(owner: string, watch: (run: LawContext) => RunHandlers): voi
  * @param file the course's file that defines or lists the law
  */
 export function guardLaw(law: Law, file: string): Law {
-  const undecided = (error: unknown): ViolationDetails => {
+  const toUnknownVerdict = (error: unknown): ViolationDetails => {
     const detail = isUsageError(error) ? error.message : `The law "${law.title}" threw ${String(error)}`;
     const unknown = `The error is in a law of the course (${file}), not in the submission. ${detail.slice(0, ERROR_CHARS_MAX)}`;
     return { servers: [], what: unknown, expected: "", got: "", unknown };
@@ -173,13 +173,13 @@ export function guardLaw(law: Law, file: string): Law {
     try {
       check = law.fold(...given);
     } catch (error) {
-      return () => undecided(error);
+      return () => toUnknownVerdict(error);
     }
     return (event) => {
       try {
         return check(event);
       } catch (error) {
-        return undecided(error);
+        return toUnknownVerdict(error);
       }
     };
   };
@@ -228,22 +228,22 @@ function checkHandlers(owner: string, handlers: RunHandlers): RunHandlers {
 function callHandler(owner: string, handlers: RunHandlers, event: TraceEvent): ViolationDetails | undefined {
   const handler = (handlers as Record<string, ((event: TraceEvent) => unknown) | undefined>)[event.kind];
   if (handler === undefined) return undefined;
-  let said: unknown;
+  let returned: unknown;
   try {
-    said = handler.call(handlers, event);
+    returned = handler.call(handlers, event);
   } catch (cause) {
     throw new UsageError(`In ${owner}, the ${event.kind} handler threw ${String(cause)}`, {
       cause,
     });
   }
-  if (said === undefined) return undefined;
-  checkNotAsync(owner, `the ${event.kind} handler`, said);
-  const found = typeof said === "string" ? { what: said } : said;
+  if (returned === undefined) return undefined;
+  checkNotAsync(owner, `the ${event.kind} handler`, returned);
+  const found = typeof returned === "string" ? { what: returned } : returned;
   checkValue(owner, `the ${event.kind} handler's return value`, found, {
     ...OBJECT,
     wanted: "a sentence, a finding or undefined",
   });
-  checkFields(`a finding of ${owner}`, found, FINDING);
+  checkFields(`a finding of ${owner}`, found, FINDING_FIELDS);
   const { what, servers = "server" in event ? [event.server] : [], expected = "", got = "" } = found as LawFinding;
   const { evidence, evidenceAt, often } = found as LawFinding;
   return {

@@ -296,10 +296,10 @@ function abilitiesIn(
 /** Returns the fields that a scenario inherits from its lab part, so that a run needs only the scenario. */
 export function fieldsFromPart(
   part: LabPart,
-  placing: ScenarioPlacement = {},
+  placement: ScenarioPlacement = {},
 ): Pick<Scenario, "role" | "service" | "laws" | "abilities" | "walkable" | "changesVoters"> {
   const { role, service, search, changesVoters, laws = [] } = part;
-  const abilities = abilitiesIn(part, placing);
+  const abilities = abilitiesIn(part, placement);
   const hasWalks = (service === undefined ? search : service.walk) !== undefined;
   return {
     role,

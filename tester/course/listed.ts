@@ -4,7 +4,7 @@
  */
 import { counted } from "../base/text/counted";
 import { engineOf } from "../engine/cluster/cluster";
-import { layoutOf } from "../engine/cluster/layout";
+import { buildGroups } from "../engine/cluster/layout";
 import { reliable } from "../engine/net/profile";
 import type { Playback } from "../stories/steps/playback";
 import { Player } from "../stories/steps/player";
@@ -41,14 +41,14 @@ function repeatsRequests(test: Scenario, rules: StepRules): boolean {
   );
 }
 
-export function listedTest(test: Scenario, playback: Playback): Scenario {
+export function withStepList(test: Scenario, playback: Playback): Scenario {
   const { servers, snapshotBytes } = playback.list;
   const rules = rulesOf(test);
   const isAllowed = test.abilities?.servers?.includes(servers) ?? servers <= SERVERS_MAX;
   return {
     ...test,
     list: playback.list,
-    servers: layoutOf(test) === undefined && isAllowed ? servers : test.servers,
+    servers: buildGroups(test) === undefined && isAllowed ? servers : test.servers,
     snapshotBytes,
     asksOnce: repeatsRequests(test, rules) ? undefined : true,
     network: reliable,

@@ -1,22 +1,22 @@
 import { withAdded } from "./added";
 import { lab } from "./lab-part";
-import { AFTER_STEPS, inOrderOfWork, stepOfTest } from "./order-of-work";
+import { AFTER_STEPS, sortByOrderOfWork, labStepOfTest } from "./order-of-work";
 import { inScope, labPart, scenariosOf } from "./registry";
 
 test("each lab part's tests are sorted by its steps, and none is lost", () => {
   const tests = [...scenariosOf("2a"), ...scenariosOf("2b")];
-  const sorted = inOrderOfWork(tests);
+  const sorted = sortByOrderOfWork(tests);
   expect(new Set(sorted)).toEqual(new Set(tests));
   expect(sorted.map((test) => test.lab)).toEqual(tests.map((test) => test.lab));
   expect(sorted[0].name).toBe("lone-server");
-  const steps = sorted.filter((test) => test.lab === "2b").map(stepOfTest);
+  const steps = sorted.filter((test) => test.lab === "2b").map(labStepOfTest);
   expect(steps).toEqual(steps.toSorted((a, b) => a - b));
 });
 
 test("a test that the course doesn't count holds up no step", () => {
   const test = { lab: "2a", name: "lone-server" };
-  expect(stepOfTest(test)).toBe(0);
-  expect(inScope("go-labs", () => stepOfTest(test))).toBe(AFTER_STEPS);
+  expect(labStepOfTest(test)).toBe(0);
+  expect(inScope("go-labs", () => labStepOfTest(test))).toBe(AFTER_STEPS);
 });
 
 test.each([

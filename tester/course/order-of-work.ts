@@ -15,23 +15,23 @@ interface NamedTest {
 }
 
 /** Returns a lab part's steps, each with only the tests that this course gives points for. */
-export function stepsOf(lab: string): LabStep[] {
-  const counts = (name: string): boolean => scenariosOf(lab).some((test) => test.name === name && test.points > 0);
+export function labStepsOf(lab: string): LabStep[] {
+  const hasPoints = (name: string): boolean => scenariosOf(lab).some((test) => test.name === name && test.points > 0);
   const steps = isLab(lab) ? (labPart(lab).steps ?? []) : [];
-  return steps.map((step) => ({ ...step, tests: step.tests.filter(counts) }));
+  return steps.map((step) => ({ ...step, tests: step.tests.filter(hasPoints) }));
 }
 
 /** Returns the position of a test's step, from 0, or {@link AFTER_STEPS}. */
-export function stepOfTest({ lab, name }: NamedTest): number {
-  const position = stepsOf(lab).findIndex(({ tests }) => tests.includes(name));
+export function labStepOfTest({ lab, name }: NamedTest): number {
+  const position = labStepsOf(lab).findIndex(({ tests }) => tests.includes(name));
   return position < 0 ? AFTER_STEPS : position;
 }
 
 /** Sorts each lab part's tests as its steps list them. The other tests follow in their own order. */
-export function inOrderOfWork<Test extends NamedTest>(tests: readonly Test[]): Test[] {
+export function sortByOrderOfWork<Test extends NamedTest>(tests: readonly Test[]): Test[] {
   return labsIn(tests).flatMap((lab) => {
     const own = tests.filter((test) => test.lab === lab);
-    const names = stepsOf(lab).flatMap((step) => step.tests);
+    const names = labStepsOf(lab).flatMap((step) => step.tests);
     return [...new Set([...names.flatMap((name) => own.filter((test) => test.name === name)), ...own])];
   });
 }

@@ -1,5 +1,5 @@
 /** Defines a student's own scenario: a file `my-tests/<lab part>/<name>.ts`, which is worth no points. */
-import { listIn, textOfList } from "../engine/trace/step-text";
+import { parseStepList, formatStepList } from "../engine/trace/step-text";
 import type { Step, StepList } from "../engine/trace/steps";
 import type { Law } from "../laws/law";
 import { OWN_PREFIX } from "../submission/file-name";
@@ -70,15 +70,16 @@ export function myCounterexample(title: string, settings: MySettings, steps: rea
     wanted: "a list of steps",
     fits: Array.isArray,
   });
-  const bad = steps.findIndex((step) => !isStep(step));
-  if (bad >= 0) throw new Error(`Step ${bad + 1} of "${title}" has an unknown kind, or a missing or invalid field.`);
+  const invalidIndex = steps.findIndex((step) => !isStep(step));
+  if (invalidIndex >= 0)
+    throw new Error(`Step ${invalidIndex + 1} of "${title}" has an unknown kind, or a missing or invalid field.`);
   const list: StepList = { servers: test.servers, snapshotBytes: test.snapshotBytes ?? 0, steps };
-  return { ...test, list: listIn(textOfList(list)) };
+  return { ...test, list: parseStepList(formatStepList(list)) };
 }
 
 function isStep(step: Step): boolean {
   try {
-    listIn(textOfList({ servers: 1, snapshotBytes: 0, steps: [step] }));
+    parseStepList(formatStepList({ servers: 1, snapshotBytes: 0, steps: [step] }));
     return true;
   } catch {
     return false;

@@ -7,7 +7,7 @@ import { baseProtocolOf } from "../protocols/base-protocol";
 import type { TestSettings } from "../settings";
 import { dependenciesOf, fieldsFromPart, type Addition, type LabPart } from "./lab-part";
 import { withSharedPoints } from "./added";
-import { byHandIn } from "./by-hand";
+import { findByHandScenario } from "./by-hand";
 import { currentCourse, type Course } from "./course";
 import { findExploreScenario } from "./explored";
 import { ownTest } from "./own-scenario";
@@ -54,14 +54,14 @@ function withAddition(part: LabPart, addition: Addition): LabPart {
 }
 
 /** The lab parts with their additions, keyed by course and then by name. */
-const completed = new WeakMap<Course, Record<string, LabPart | undefined>>();
+const partsWithAdditions = new WeakMap<Course, Record<string, LabPart | undefined>>();
 
 /** @throws Error if there is no such lab part */
 export function labPart(name: string): LabPart {
   if (!isLab(name)) throw new Error(`there is no lab part "${name}"`);
   const course = currentCourse();
   const { parts } = course;
-  const own = getOrInsert(completed, course, () => ({}));
+  const own = getOrInsert(partsWithAdditions, course, () => ({}));
   const part = (own[name] ??= (parts[name].additions ?? []).reduce(withAddition, parts[name]));
   if (part.role === "raft" || part.service !== undefined) return part;
   // A version 0.2 lab part has a role but no `service`. Borrow the service named after that role from another lab part.
@@ -77,7 +77,7 @@ export function protocolOfLab(name: string): string {
 }
 
 /** Returns the protocol that students implement in these lab parts, or undefined unless there is exactly one. */
-export function protocolBuiltIn(names: readonly string[]): string | undefined {
+export function protocolImplementedIn(names: readonly string[]): string | undefined {
   const built = new Set(names.filter((name) => labPart(name).role === "raft").map(protocolOfLab));
   return built.size === 1 ? [...built][0] : undefined;
 }
@@ -95,9 +95,9 @@ export function mainProtocol(labs = labNames()): string {
 
 /** Returns the lab parts that implement a protocol, and then those that build a service on it. */
 export function allLabsAbout(protocol: string): readonly Lab[] {
-  const isOver = ({ role, isElective }: LabPart): boolean => role !== "raft" && isElective === undefined;
+  const isRequiredService = ({ role, isElective }: LabPart): boolean => role !== "raft" && isElective === undefined;
   const own = labNames().filter((lab) => labPart(lab).protocol === baseProtocolOf(protocol));
-  return [...new Set([...own, ...labNames().filter((lab) => isOver(labPart(lab)))])];
+  return [...new Set([...own, ...labNames().filter((lab) => isRequiredService(labPart(lab)))])];
 }
 
 /**
@@ -141,9 +141,9 @@ export function useScope(name: string | undefined): void {
 /**
  * @param languageScope the scope of the usual course of a submission's language, which applies if the setting is `auto`
  */
-export function currentScope(usual = "all"): string {
+export function currentScope(languageScope = "all"): string {
   const { scope, gradedScope } = currentCourse();
-  return chosenScope ?? (gradedScope === "auto" ? usual : scope);
+  return chosenScope ?? (gradedScope === "auto" ? languageScope : scope);
 }
 
 /** Calls `work` under another scope. It must not be asynchronous. */
@@ -176,8 +176,8 @@ export function inheritedFields(lab: string, name: string, part = labPart(lab)) 
   const stallsCount = continuations && chargesStalls && scope !== "go-labs";
   const hasLoads = hasRanges && currentScope() !== "go-labs";
   const hasWideWalks = hasLoads && currentCourse().hasWideWalks;
-  const placing = { name, scope: scopeIn(lab), continuations, stallsCount, hasRanges, hasLoads, hasWideWalks };
-  return { ...fieldsFromPart(part, placing), lab, name, labProtocol: protocolOfLab(lab) };
+  const placement = { name, scope: scopeIn(lab), continuations, stallsCount, hasRanges, hasLoads, hasWideWalks };
+  return { ...fieldsFromPart(part, placement), lab, name, labProtocol: protocolOfLab(lab) };
 }
 
 /** The tests of a lab part under one scope. Only those in `counted` are worth points. */
@@ -190,35 +190,35 @@ interface Tests {
 }
 
 /** A handout's settings list the hidden tests of a lab part under this name, with only the sum of their points. */
-export const ELSEWHERE = "(elsewhere)";
+export const OMITTED_TESTS_KEY = "(elsewhere)";
 
 /**
  * Applies the settings and a scope to a lab part's tests. A test given points in the settings counts even outside the
  * scope.
  */
-function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
+function buildTests(lab: string, part: LabPart, scopeName: string): Tests {
   const { tests } = currentCourse();
-  const set = (name: string): TestSettings => tests[`${lab}/${name}`] ?? {};
+  const settingsOf = (name: string): TestSettings => tests[`${lab}/${name}`] ?? {};
   const listedIn = ({ scenarios = {} }: LabScope): Scenario[] =>
     Object.entries(scenarios).map(([name, definition]) => ({
       ...(part.isAudited && !endsAtGoals(definition, "quick") && { quick: AUDITED_QUICK_SEEDS }),
       ...definition,
-      ...set(name),
+      ...settingsOf(name),
       ...inheritedFields(lab, name),
       relatives: () => ({ own: definedTestsOf(lab), earlier: dependenciesOf(part).flatMap(definedTestsOf) }),
     }));
   const { [scopeName]: scope, ...others } = part.scopes ?? {};
   const reasons = new Map(Object.entries(scope?.beyond ?? {}));
-  const isSet = ({ name }: Scenario): boolean => set(name).points !== undefined;
-  const isBeyond = (test: Scenario): boolean => reasons.has(test.name) && !isSet(test);
+  const hasConfiguredPoints = ({ name }: Scenario): boolean => settingsOf(name).points !== undefined;
+  const isBeyond = (test: Scenario): boolean => reasons.has(test.name) && !hasConfiguredPoints(test);
   // Hidden tests come last.
   const all = [part, scope ?? {}].flatMap(listedIn).sort((a, b) => Number(a.isHidden ?? 0) - Number(b.isHidden ?? 0));
   return {
     counted: withSharedPoints(
       all.filter((test) => !isBeyond(test)),
-      isSet,
+      hasConfiguredPoints,
       scope !== undefined,
-      set(ELSEWHERE).points,
+      settingsOf(OMITTED_TESTS_KEY).points,
     ),
     beyond: all.filter(isBeyond).map((test) => ({ ...test, points: 0, beyond: reasons.get(test.name)! })),
     foreign: Object.values(others)
@@ -242,15 +242,15 @@ function definedTestsOf(lab: string): Scenario[] {
 }
 
 /** A cache, keyed by course and then by `scope lab`. */
-const known = new WeakMap<Course, Map<string, Tests>>();
+const testsCache = new WeakMap<Course, Map<string, Tests>>();
 
 function testsIn(lab: string): Tests {
   if (!isLab(lab)) return { counted: [], beyond: [], foreign: [] };
   const course = currentCourse();
   const scope = currentScope();
-  const lists = getOrInsert(known, course, () => new Map());
+  const lists = getOrInsert(testsCache, course, () => new Map());
   const key = `${scope} ${lab}`;
-  return getOrInsert(lists, key, () => testsOf(lab, labPart(lab), scope));
+  return getOrInsert(lists, key, () => buildTests(lab, labPart(lab), scope));
 }
 
 /**
@@ -262,7 +262,7 @@ export function scenariosOf(lab: string): readonly Scenario[] {
 }
 
 /** Returns a lab part's tests that are outside the scope. */
-export function testsBeyond(lab: string): readonly Scenario[] {
+export function testsOutsideScope(lab: string): readonly Scenario[] {
   return testsIn(lab).beyond;
 }
 
@@ -279,7 +279,7 @@ export function courseRules(): PartRules {
 }
 
 /** Returns the points of a lab part's hidden tests, which a handout doesn't include. */
-export function pointsElsewhere(lab: string): number {
+export function hiddenTestPoints(lab: string): number {
   const own = scenariosOf(lab).reduce((sum, { points }) => sum + points, 0);
   return isLab(lab) ? Math.max(0, LAB_POINTS - own) : 0;
 }
@@ -292,12 +292,12 @@ export function findScenario(lab: string, name: string): Scenario | undefined {
   const oldWalk = OLD_WALKS.test(name) ? scenariosOf(lab).at(0) : undefined;
   const definition =
     (oldWalk && { ...oldWalk, title: "random faults" }) ??
-    byHandIn(labPart(lab), name) ??
+    findByHandScenario(labPart(lab), name) ??
     (search && findExploreScenario(name, search));
   return definition && { ...definition, ...inheritedFields(lab, name) };
 }
 
 /** Whether the course has a playground with this lab part. */
-export function isOnline(lab: string): boolean {
+export function isInPlayground(lab: string): boolean {
   return currentCourse().playground !== "" && isLab(lab);
 }

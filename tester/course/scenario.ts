@@ -201,7 +201,7 @@ export interface Scenario extends ScenarioDefinition {
 }
 
 /** Returns the token of a scenario's run. It names the submission's protocol only if that isn't the lab part's own. */
-export function tokenIn(
+export function formatToken(
   { lab, name, labProtocol = "raft" }: Pick<Scenario, "lab" | "name" | "labProtocol">,
   { protocol = labProtocol, seed, edits }: { protocol?: string; seed: number; edits: string },
 ): string {
@@ -218,16 +218,16 @@ export function faultsOf(test: ScenarioData): readonly FaultKind[] {
 }
 
 /** The faults that only a simulator can inject, because they target a single message or interrupt a server's event. */
-const STEERED: readonly FaultKind[] = ["hold", "echo", "crash within"];
+const SIMULATOR_ONLY_FAULTS: readonly FaultKind[] = ["hold", "echo", "crash within"];
 
 /** Whether the scenario can also run on real processes. */
-export function canBeReal(test: ScenarioData & Pick<Scenario, "service" | "changesVoters">): boolean {
+export function canRunOnRealProcesses(test: ScenarioData & Pick<Scenario, "service" | "changesVoters">): boolean {
   const { measuresSpeed, service, changesVoters } = test;
   // Demands learn the voters from events, but a real run has those only afterward, in its record.
   if (changesVoters) return false;
   // A real cluster is one group of replicas, with one kind of clerk.
   if (service?.hasGroups || service?.server.isPlain || service?.otherClients) return false;
-  return !measuresSpeed && !faultsOf(test).some((fault) => STEERED.includes(fault));
+  return !measuresSpeed && !faultsOf(test).some((fault) => SIMULATOR_ONLY_FAULTS.includes(fault));
 }
 
 const isBehavior = (value: unknown): value is Behavior => typeof value === "string" && Object.hasOwn(BEHAVIORS, value);

@@ -10,7 +10,7 @@ import {
   labNames,
   labPart,
   scenariosOf,
-  testsBeyond,
+  testsOutsideScope,
   useScope,
 } from "./registry";
 import { scenario } from "./scenario";
@@ -55,7 +55,7 @@ test.each(["auto", "all", undefined] as const)(
     for (const part of labNames()) {
       const listed = Object.entries(labPart(part).scenarios).map(([name, { points }]) => ({ name, points }));
       expect(scenariosOf(part)).toMatchObject(listed);
-      expect([testsBeyond(part), allowsServers(part, 4)]).toEqual([[], true]);
+      expect([testsOutsideScope(part), allowsServers(part, 4)]).toEqual([[], true]);
     }
   },
 );
@@ -79,14 +79,14 @@ test("an out-of-scope test runs for no points if it is selected by name", () => 
 test("configuring points for an out-of-scope test restores it, and rescales the others", () => {
   limit({ "3a/speed": { points: 10 } });
   expect(scenariosOf("3a")).toContainEqual(expect.objectContaining({ name: "speed", points: 10 }));
-  expect([pointsOf("3a"), namesOf(testsBeyond("3a")).includes("speed")]).toEqual([100, false]);
+  expect([pointsOf("3a"), namesOf(testsOutsideScope("3a")).includes("speed")]).toEqual([100, false]);
 });
 
 test("a process can override the course's scope and restore it", () => {
   useScope("go-labs");
-  expect(namesOf(testsBeyond("2d"))).toEqual(["lone-server"]);
+  expect(namesOf(testsOutsideScope("2d"))).toEqual(["lone-server"]);
   useScope(undefined);
-  expect(testsBeyond("2d")).toEqual([]);
+  expect(testsOutsideScope("2d")).toEqual([]);
 });
 
 const story = scenario("a test", { points: 100, shows: [], servers: 3, network: reliable }, async () => undefined);

@@ -28,12 +28,12 @@ export interface LabScope {
 }
 
 /** The cluster sizes that walks use. A scope must allow at least one of them. */
-const WALKED = [3, 5];
+const WALK_SIZES = [3, 5];
 
 const FIELDS = {
   servers: optional({
-    wanted: `a list of cluster sizes that includes ${WALKED.join(" or ")}`,
-    fits: (sizes) => Array.isArray(sizes) && sizes.every(COUNT.fits) && WALKED.some((size) => sizes.includes(size)),
+    wanted: `a list of cluster sizes that includes ${WALK_SIZES.join(" or ")}`,
+    fits: (sizes) => Array.isArray(sizes) && sizes.every(COUNT.fits) && WALK_SIZES.some((size) => sizes.includes(size)),
   }),
   walksGoBeyond: optional(FLAG),
   numbers: optional({ wanted: "an object that maps years to names", fits: isObject }),

@@ -117,13 +117,13 @@ const FIELDS: Readonly<Record<keyof ServiceDefinition<Json>, FieldRule>> = {
   languages: optional(OBJECT),
 };
 
-const CLASS = {
+const CLASS_FIELDS = {
   file: matching(/^([a-z0-9_-]+\/)*[a-z0-9_-]+\.ts$/, "a lowercase file name such as server.ts"),
   className: IDENTIFIER,
   isOptional: FLAG,
 };
 
-const SIGNATURE: Readonly<Record<keyof OperationSignature, FieldRule>> = {
+const SIGNATURE_FIELDS: Readonly<Record<keyof OperationSignature, FieldRule>> = {
   takes: optional({
     wanted: `the type of each parameter, as in { key: "string" }`,
     fits: (takes) => isObject(takes) && Object.values(takes).every(TEXT.fits),
@@ -132,7 +132,7 @@ const SIGNATURE: Readonly<Record<keyof OperationSignature, FieldRule>> = {
   isWrite: optional({ wanted: "true or false", fits: (value) => typeof value === "boolean" }),
 };
 
-const MODEL: Readonly<Record<keyof ServiceModel<Json>, FieldRule>> = {
+const MODEL_FIELDS: Readonly<Record<keyof ServiceModel<Json>, FieldRule>> = {
   initial: {
     wanted: "JSON (no Map or Set)",
     fits: (value) => value !== undefined && !(value instanceof Map || value instanceof Set),
@@ -149,13 +149,13 @@ export function service<State>(definition: ServiceDefinition<State>): Service {
   const { name, server, clerk, model, walk, hasGroups, otherServers, otherClients, neverTwice, tellsLayers } =
     definition;
   checkServer(owner, "the server", server);
-  checkDefinition(`the clerk of ${owner}`, clerk, CLASS);
-  if (!isLaw(model)) checkDefinition(`the model of ${owner}`, model, MODEL);
+  checkDefinition(`the clerk of ${owner}`, clerk, CLASS_FIELDS);
+  if (!isLaw(model)) checkDefinition(`the model of ${owner}`, model, MODEL_FIELDS);
   for (const kind of Object.keys({ ...otherServers, ...otherClients }))
     checkValue(owner, "the name of a class", kind, IDENTIFIER);
   for (const [kind, each] of Object.entries(otherServers ?? {})) checkServer(owner, `the server "${kind}"`, each);
   const clients = Object.entries(otherClients ?? {}).map(([kind, each]): [string, ClientClass] => {
-    checkDefinition(`the client "${kind}" of ${owner}`, each, { ...CLASS, operations: OBJECT });
+    checkDefinition(`the client "${kind}" of ${owner}`, each, { ...CLASS_FIELDS, operations: OBJECT });
     return [kind, { ...each, operations: withDefaults(owner, each.operations) }];
   });
   const others = {
@@ -176,7 +176,7 @@ export function service<State>(definition: ServiceDefinition<State>): Service {
 }
 
 function checkServer(owner: string, which: string, server: ServerClass): void {
-  checkDefinition(`${which} of ${owner}`, server, { ...CLASS, isPlain: FLAG });
+  checkDefinition(`${which} of ${owner}`, server, { ...CLASS_FIELDS, isPlain: FLAG });
   if (["Raft", "Replica"].includes(server.className))
     throw new UsageError(`In ${owner}, ${which} can't have the same name as its replica's class.`);
 }
@@ -184,7 +184,7 @@ function checkServer(owner: string, which: string, server: ServerClass): void {
 function withDefaults(owner: string, signatures: Signatures): Record<string, OperationSignature> {
   const operations = Object.entries(signatures).map(([op, signature]) => {
     checkValue(owner, "the name of an operation", op, IDENTIFIER);
-    checkDefinition(`the operation ${op} of ${owner}`, signature, SIGNATURE);
+    checkDefinition(`the operation ${op} of ${owner}`, signature, SIGNATURE_FIELDS);
     const { takes = {}, returns = "void", isWrite = false } = signature;
     return [op, { takes, returns, isWrite }] as const;
   });

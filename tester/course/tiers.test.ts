@@ -1,4 +1,4 @@
-import { parseSeed, parseSeeds, seedsFor, showSeeds } from "./tiers";
+import { parseSeed, parseSeeds, seedsFor, formatSeeds } from "./tiers";
 
 test.each([
   ["quick", { kind: "tier", tier: "quick" }],
@@ -7,7 +7,7 @@ test.each([
   ["7..9", { kind: "range", first: 7, last: 9 }],
 ])("the seed selection %s round-trips through parsing and formatting", (text, choice) => {
   expect(parseSeeds(text)).toEqual(choice);
-  expect(showSeeds(parseSeeds(text)!)).toBe(text);
+  expect(formatSeeds(parseSeeds(text)!)).toBe(text);
 });
 
 test.each(["", "fast", "0", "9..7", "1..", "-3", "1.5", "1..99999999999999999", "0..9007199254740991"])(
@@ -36,7 +36,7 @@ test("a seed must be a safe integer", () => {
 test.each(["1", "1000000", "0..0", "5..1000004", "9007199254740991..9007199254740991"])(
   "%s is just within the limits",
   (text) => {
-    expect(showSeeds(parseSeeds(text)!)).toBe(text);
+    expect(formatSeeds(parseSeeds(text)!)).toBe(text);
   },
 );
 

@@ -10,7 +10,7 @@ const DEFAULT_SEEDS: Readonly<Record<Tier, number>> = { quick: 5, grade: 20 };
 export const AUDITED_QUICK_SEEDS = 3;
 
 /** The number of seeds on which a test tries to reach its goals. */
-export const ATTEMPTS = 4;
+export const GOAL_ATTEMPTS = 4;
 
 /**
  * The most seeds that a test runs when its points are proportional to the seeds that pass (run/order/spare-seeds.ts).
@@ -99,7 +99,7 @@ export function scheduleFor(choice: SeedChoice, base: number, test: SeedCounts):
   const seeds = seedsFor(choice, base, test);
   if (choice.kind !== "tier" || !endsAtGoals(test, choice.tier)) return { seeds };
   const later = consecutive(base + 1, SEEDS_MAX - 1).filter((seed) => seed <= MAX_SEED);
-  return { seeds, retries: later.slice(0, ATTEMPTS - 1), ...(choice.tier === "grade" && { spares: later }) };
+  return { seeds, retries: later.slice(0, GOAL_ATTEMPTS - 1), ...(choice.tier === "grade" && { spares: later }) };
 }
 
 function consecutive(first: number, count: number): number[] {
@@ -107,7 +107,7 @@ function consecutive(first: number, count: number): number[] {
 }
 
 /** Formats a choice so that {@link parseSeeds} can read it back. */
-export function showSeeds(choice: SeedChoice): string {
+export function formatSeeds(choice: SeedChoice): string {
   if (choice.kind === "tier") return choice.tier;
   return choice.kind === "count" ? String(choice.count) : `${choice.first}..${choice.last}`;
 }

@@ -1,7 +1,7 @@
 /** Formats and parses tokens. A token is the text that replays a run. */
 import { protocolOfLab } from "./registry";
 import type { RunName } from "./run-name";
-import { tokenIn } from "./scenario";
+import { formatToken } from "./scenario";
 import { parseSeed } from "./tiers";
 
 /** Describes the format of a token, for error messages. */
@@ -12,7 +12,7 @@ export const TOKEN_FORM = "<lab>/<scenario>/<seed>, as in 2a/initial-election/7"
  * the lab part's adds the prefix `<protocol>:`.
  */
 export function tokenOf(run: RunName): string {
-  return tokenIn({ lab: run.lab, name: run.scenario, labProtocol: protocolOfLab(run.lab) }, run);
+  return formatToken({ lab: run.lab, name: run.scenario, labProtocol: protocolOfLab(run.lab) }, run);
 }
 
 /** Parses a token. Returns undefined if its format is wrong. It doesn't check that the scenario exists. */

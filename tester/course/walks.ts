@@ -9,7 +9,7 @@ import { counted } from "../base/text/counted";
 import { engineOf } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
 import type { EditOf } from "../engine/trace/edit";
-import { endWalk, generate } from "../stories/generator/generator";
+import { endWalk, playWalk } from "../stories/generator/generator";
 import { restThenDemandShortLog } from "../stories/requirements/short-log";
 import { StoryContext } from "../stories/story-context";
 import type { AroundWalk, Scenario } from "./scenario";
@@ -19,7 +19,7 @@ import { DIMENSIONS, type DimensionName } from "../engine/trace/dimensions";
 import type { TestTraits } from "../stories/test-traits";
 import { SERVERS_MIN } from "../stories/story";
 import { NARROW_WALK_VERSION } from "../stories/versions";
-import type { Schedule } from "../stories/generator/moves";
+import type { WalkState } from "../stories/generator/moves";
 
 /** What a walk with clerks may do. The network itself refuses to repeat a request where the test forbids it. */
 export const WITH_CLERKS = { survivesCrashes: true, outlastsFaults: true } as const;
@@ -47,7 +47,7 @@ export function walkDimensionsOf(test: Scenario): DimensionName[] {
  * Returns the dimensions that every grade walks to the end of their range. Under a service, stories reach the heavy
  * ends more cheaply. With snapshots, the log never gets long, and earlier lab parts have tested long outages.
  */
-export function walkedEndsOf(test: Scenario): DimensionName[] {
+export function dimensionsWalkedToEnd(test: Scenario): DimensionName[] {
   const skipped: DimensionName[] = traitsOf(test).compacts ? ["log", "outage"] : [];
   return walkDimensionsOf(test).filter(
     (name) => !skipped.includes(name) && !(test.service && DIMENSIONS[name].isHeavy),
@@ -65,7 +65,7 @@ export function whyUnwalkable(test: Scenario, edit: EditOf<"walk"> | undefined):
 }
 
 /** Returns the test as a walk. It is unchanged if there is no edit, or if it allows no walks. */
-export function walkedTest(test: Scenario, edit: EditOf<"walk"> | undefined): Scenario {
+export function withWalk(test: Scenario, edit: EditOf<"walk"> | undefined): Scenario {
   if (edit === undefined || !isWalkable(test)) return test;
   const { aroundWalk = walkAlone } = test;
   const servers = test.groups === undefined ? edit.servers : test.servers;
@@ -74,9 +74,9 @@ export function walkedTest(test: Scenario, edit: EditOf<"walk"> | undefined): Sc
     const cluster = engineOf(context.cluster);
     const past = { events: cluster.events!, requests: () => [], label: "set id" };
     cluster.rng.restart(0, edit.draw);
-    let schedule: Schedule | undefined;
+    let schedule: WalkState | undefined;
     await aroundWalk(context, async (group) => {
-      schedule = await generate(new StoryContext(cluster, group, traits, past), edit);
+      schedule = await playWalk(new StoryContext(cluster, group, traits, past), edit);
       if (test.restsAfterWalk) await restThenDemandShortLog(schedule.context);
     });
     if (schedule !== undefined) await endWalk(schedule);

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { OUTPUTS, outputsOf } from "../base/outputs";
 import { system } from "../base/platform/system";
-import { closureOf } from "../build/sources";
+import { collectImportClosure } from "../build/sources";
 
 const readKitFile = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
 
@@ -35,7 +35,13 @@ test("the build context excludes solutions, submissions, grades and the salt", (
 
 test("the build context includes everything needed to build the kit", () => {
   const entries = ["tester/build/build.ts", ...outputsOf("kit").map((name) => OUTPUTS[name].entry)];
-  const needed = [...closureOf(kitRoot(), entries), "package.json", "package-lock.json", "tsconfig.json", "LICENSE"];
+  const needed = [
+    ...collectImportClosure(kitRoot(), entries),
+    "package.json",
+    "package-lock.json",
+    "tsconfig.json",
+    "LICENSE",
+  ];
   expect(needed.filter((path) => !isSent(path))).toEqual([]);
 });
 

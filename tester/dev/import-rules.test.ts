@@ -1,18 +1,18 @@
 import { build } from "esbuild";
 import { kitRoot } from "../base/kit-root";
-import { crossesBorder, violationsIn, importsIn, RUNS, targetsOf } from "./import-rules";
+import { crossesBorder, findViolations, buildImportGraph, RUNS, targetsOf } from "./import-rules";
 import { findPublic, PUBLIC_FILES } from "./public-files";
 
-const imports = importsIn(kitRoot());
+const imports = buildImportGraph(kitRoot());
 
 function violationsOf(texts: Readonly<Record<string, string>>): string[] {
-  return violationsIn(new Map(Object.entries(texts).map(([file, text]) => [file, targetsOf(file, text)])));
+  return findViolations(new Map(Object.entries(texts).map(([file, text]) => [file, targetsOf(file, text)])));
 }
 
 test("the kit follows the import rules", () => {
   expect(imports.get("tester/run/suite/suite.ts")).toContain("tester/run/suite/workers.ts");
   expect(RUNS.filter((file) => !imports.has(file))).toEqual([]);
-  expect(violationsIn(imports)).toEqual([]);
+  expect(findViolations(imports)).toEqual([]);
 });
 
 test("another module uses each item in the list of public files", () => {

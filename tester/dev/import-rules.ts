@@ -76,7 +76,7 @@ const IN_BROWSER =
 const CORE = /^tester\/((base|score|engine|submission|laws|protocols|stories|course|run)\/|kit\.ts|load-)/;
 
 /** Within the core, protocols and stories use only the public files of the trace and the laws. */
-const ON_THE_CORE = /^tester\/(protocols|stories)\//;
+const BUILT_ON_CORE = /^tester\/(protocols|stories)\//;
 const TRACE_OR_LAWS = /^tester\/(engine\/trace|laws)\//;
 
 /** The entry points that only export names, so that importing them is harmless. */
@@ -94,7 +94,7 @@ const SCRIPTS = [
 ];
 
 /** Matches the optional modules. The kit builds and grades without them. */
-const LEAF = /^tester\/(history|lms|live|playground)\//;
+const OPTIONAL_MODULE = /^tester\/(history|lms|live|playground)\//;
 
 /**
  * Files that load one of the kit's built files by path. The rules treat that as an import of the built file's entry
@@ -141,8 +141,8 @@ function isTest(file: string): boolean {
  * Returns the position of a file's module in MODULES: -1 if it isn't listed, and undefined for a file outside tester/.
  */
 function rankOf(file: string): number | undefined {
-  const room = /^tester\/([^/]+\/?)/.exec(file)?.[1];
-  return room === undefined ? undefined : ORDER.indexOf(room);
+  const module = /^tester\/([^/]+\/?)/.exec(file)?.[1];
+  return module === undefined ? undefined : ORDER.indexOf(module);
 }
 
 const modulesInOrder: ImportRule = (file, target) => {
@@ -163,7 +163,7 @@ export function crossesBorder(file: string, target: string): boolean {
   if (!file.startsWith("tester/") || !/^tester\/.*\//.test(target) || isTest(file) || isTest(target)) return false;
   if (isLoadedBuilt(file, target)) return false;
   if (moduleOf(file) === "dev") return CORE.test(target);
-  return moduleOf(file) !== moduleOf(target) || (ON_THE_CORE.test(file) && TRACE_OR_LAWS.test(target));
+  return moduleOf(file) !== moduleOf(target) || (BUILT_ON_CORE.test(file) && TRACE_OR_LAWS.test(target));
 }
 
 function isLoadedBuilt(file: string, target: string): boolean {
@@ -181,13 +181,13 @@ const noScripts: ImportRule = (file, target) =>
     ? "importing an entry point would run it, so move the shared code to another file"
     : undefined;
 
-const leavesAreLeaves: ImportRule = (file, target) => {
-  const leaf = LEAF.exec(target)?.[0];
-  if (leaf === undefined || file.startsWith(leaf) || isTest(file)) return undefined;
+const optionalModulesStayOptional: ImportRule = (file, target) => {
+  const optionalModule = OPTIONAL_MODULE.exec(target)?.[0];
+  if (optionalModule === undefined || file.startsWith(optionalModule) || isTest(file)) return undefined;
   return /^tester\/(cli|build)\//.test(file) ? undefined : "only cli/ and build/ may import an optional module";
 };
 
-const nothingHides: ImportRule = (file, target) =>
+const noComputedImports: ImportRule = (file, target) =>
   target === COMPUTED && !isTest(file) && !(file in LOADS_BUILT || file in LOADS_FOREIGN)
     ? "the import rules can't check that, so use a literal path"
     : undefined;
@@ -212,7 +212,7 @@ const studentsUseTheApi: ImportRule = (file, target) =>
 const noAliases: ImportRule = (_, target) =>
   target.startsWith("#") ? "a package.json alias hides the file, so use its path" : undefined;
 
-const noAnswers: ImportRule = (_, target) =>
+const noSolutions: ImportRule = (_, target) =>
   target.startsWith("solutions-private/") ? "nothing may import solutions-private" : undefined;
 
 const fixturesForTests: ImportRule = (file, target) =>
@@ -222,21 +222,21 @@ const noNodeInBrowsers: ImportRule = (file, target) =>
   IN_BROWSER.test(file) && !isTest(file) && isBuiltin(target) ? "this file also runs in a browser" : undefined;
 
 const RULES = [
-  nothingHides,
+  noComputedImports,
   noAliases,
-  noAnswers,
+  noSolutions,
   studentsUseTheApi,
   labsUseTheKit,
   onlyEntriesKnowTheCourse,
   fixturesForTests,
   modulesInOrder,
-  leavesAreLeaves,
+  optionalModulesStayOptional,
   noNodeInBrowsers,
   noScripts,
   onlyPublicFiles,
 ];
 
-function forbiddenImports(imports: ImportGraph): string[] {
+function findForbiddenImports(imports: ImportGraph): string[] {
   return [...imports].flatMap(([file, targets]) =>
     targets.flatMap((target) => {
       const why = RULES.map((rule) => rule(file, target)).find((each) => each !== undefined);
@@ -253,7 +253,7 @@ function chainsFrom(roots: readonly string[], imports: ImportGraph): Map<string,
   return chains;
 }
 
-function cycles(imports: ImportGraph): string[] {
+function findCycles(imports: ImportGraph): string[] {
   const found: string[] = [];
   const done = new Set<string>();
   const path: string[] = [];
@@ -279,25 +279,30 @@ function findChain(
 }
 
 /** A run must get all its data from its scenario. */
-function waysToTheCourse(imports: ImportGraph): string[] {
-  const way = findChain(imports, RUNS, (file) => file === CURRENT_COURSE);
-  return way === undefined ? [] : [`a run imports the course, but should get that data from its scenario: ${way}`];
+function findRunImportsOfCourse(imports: ImportGraph): string[] {
+  const chain = findChain(imports, RUNS, (file) => file === CURRENT_COURSE);
+  return chain === undefined ? [] : [`a run imports the course, but should get that data from its scenario: ${chain}`];
 }
 
 /** Grading one submission needs no download, roster, graded folder or queue, and only the schema of the students. */
-function waysToTheClass(imports: ImportGraph): string[] {
+function findImportsOfClassCode(imports: ImportGraph): string[] {
   const starts = [...imports.keys()].filter((file) =>
     /^tester\/grade\/(commands\/grade-one|execute\/[\w-]+)\.ts$/.test(file),
   );
-  const way = findChain(imports, starts, (file) =>
+  const chain = findChain(imports, starts, (file) =>
     /^tester\/grade\/((intake|roster|changes|folder|execute\/queue)\/|students\/(?!row\.ts))/.test(file),
   );
-  return way === undefined ? [] : [`grading one submission imports the code for a class: ${way}`];
+  return chain === undefined ? [] : [`grading one submission imports the code for a class: ${chain}`];
 }
 
 /** Returns a message for each violation. Type imports count like any other import. */
-export function violationsIn(imports: ImportGraph): string[] {
-  return [...forbiddenImports(imports), ...cycles(imports), ...waysToTheCourse(imports), ...waysToTheClass(imports)];
+export function findViolations(imports: ImportGraph): string[] {
+  return [
+    ...findForbiddenImports(imports),
+    ...findCycles(imports),
+    ...findRunImportsOfCourse(imports),
+    ...findImportsOfClassCode(imports),
+  ];
 }
 
 /** Returns all source files under a folder, relative to `root`, with forward slashes. */
@@ -329,7 +334,7 @@ export function targetsOf(file: string, text: string): string[] {
   return [...written, ...built, ...(computes ? [COMPUTED] : [])];
 }
 
-export function importsIn(root: string): ImportGraph {
+export function buildImportGraph(root: string): ImportGraph {
   const files = ["tester", "labs", "starter"].flatMap((folder) => sourcesUnder(root, folder));
   return new Map(files.map((file) => [file, targetsOf(file, readFileSync(join(root, file), "utf8"))]));
 }

@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../engine/trace/event";
-import { absentAmong, absentServers } from "./absent-servers";
+import { describeAbsentAmong, describeAbsentServers } from "./absent-servers";
 
 const EVENTS = [
   { kind: "run", servers: 3 },
@@ -13,10 +13,10 @@ test.each([
   [2, "S1 is paused, and S2 is down."],
   [3, "S2 is down."],
 ])("at event %i, the absent servers are %j", (n, sentence) => {
-  expect(absentServers(EVENTS, n, 0)).toBe(sentence);
+  expect(describeAbsentServers(EVENTS, n, 0)).toBe(sentence);
 });
 
 test("a remark names only the given servers", () => {
-  expect(absentAmong([0, 1], EVENTS, 2)).toBe("S1 is paused");
-  expect(absentAmong([0, 1], EVENTS, 3)).toBeUndefined();
+  expect(describeAbsentAmong([0, 1], EVENTS, 2)).toBe("S1 is paused");
+  expect(describeAbsentAmong([0, 1], EVENTS, 3)).toBeUndefined();
 });

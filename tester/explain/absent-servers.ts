@@ -8,7 +8,7 @@ import { Links } from "../engine/net/links";
 import { nameIn, nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 
 /** How a server is absent after each kind of event. `""` means that it is running. */
-const STATES: Partial<Record<TraceEvent["kind"], string>> = {
+const ABSENCE_AFTER: Partial<Record<TraceEvent["kind"], string>> = {
   boot: "",
   resume: "",
   crash: "down",
@@ -24,21 +24,22 @@ export function absencesAt(events: readonly TraceEvent[], n: number, from: NodeI
   for (const event of events.slice(0, n + 1)) {
     if (event.kind === "fault") links.apply(event);
     else if ("server" in event && event.server < run.servers)
-      states.set(event.server, STATES[event.kind] ?? states.get(event.server) ?? "");
+      states.set(event.server, ABSENCE_AFTER[event.kind] ?? states.get(event.server) ?? "");
   }
   const isAlone = links.isDisconnected(from);
-  const linkOf = (id: NodeId): string => {
+  const describeLink = (id: NodeId): string => {
     if (links.isDisconnected(id)) return "cut off";
     return isAlone || (links.isOpen(from, id) && links.isOpen(id, from)) ? "" : `cut off from ${nameIn(run, from)}`;
   };
-  const all = [...states].sort(([a], [b]) => a - b).map(([id, state]) => [id, state || linkOf(id)] as const);
-  return new Map(all.filter(([, how]) => how !== ""));
+  const all = [...states].sort(([a], [b]) => a - b).map(([id, state]) => [id, state || describeLink(id)] as const);
+  return new Map(all.filter(([, absence]) => absence !== ""));
 }
 
-function clausesOf(absences: Iterable<[NodeId, string]>, events: readonly TraceEvent[]): string | undefined {
+function describeAbsences(absences: Iterable<[NodeId, string]>, events: readonly TraceEvent[]): string | undefined {
   const { servers } = events[0] as EventOf<"run">;
-  const clauses = [...groupBy([...absences], ([, how]) => how)].map(
-    ([how, all]) => `${listed(all.map(([id]) => nameOf(id, servers)))} ${all.length === 1 ? "is" : "are"} ${how}`,
+  const clauses = [...groupBy([...absences], ([, absence]) => absence)].map(
+    ([absence, all]) =>
+      `${listed(all.map(([id]) => nameOf(id, servers)))} ${all.length === 1 ? "is" : "are"} ${absence}`,
   );
   return clauses.length === 0 ? undefined : clauses.join(", and ");
 }
@@ -47,16 +48,20 @@ function clausesOf(absences: Iterable<[NodeId, string]>, events: readonly TraceE
  * Returns a sentence such as `S1 is cut off, and S2 is paused.`, or undefined if all servers are up and can reach
  * `from`.
  */
-export function absentServers(events: readonly TraceEvent[], n: number, from: NodeId = 0): string | undefined {
-  const clauses = clausesOf(absencesAt(events, n, from), events);
+export function describeAbsentServers(events: readonly TraceEvent[], n: number, from: NodeId = 0): string | undefined {
+  const clauses = describeAbsences(absencesAt(events, n, from), events);
   return clauses && `${clauses}.`;
 }
 
 /** Returns a remark on those of `servers` that a fault has hit, as the first of them sees it: `S1 is cut off`. */
-export function absentAmong(servers: readonly NodeId[], events: readonly TraceEvent[], n: number): string | undefined {
+export function describeAbsentAmong(
+  servers: readonly NodeId[],
+  events: readonly TraceEvent[],
+  n: number,
+): string | undefined {
   const absences = [...absencesAt(events, n, servers[0])];
-  return clausesOf(
-    absences.filter(([id, how]) => servers.includes(id) && how !== STATES.kill),
+  return describeAbsences(
+    absences.filter(([id, absence]) => servers.includes(id) && absence !== ABSENCE_AFTER.kill),
     events,
   );
 }

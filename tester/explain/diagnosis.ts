@@ -100,7 +100,7 @@ export interface ServerWait {
 }
 
 /** Returns a server's state and its background as one line. */
-export function waitText({ text, background }: Pick<ServerWait, "text" | "background">): string {
+export function formatWait({ text, background }: Pick<ServerWait, "text" | "background">): string {
   return background === undefined ? text : `${text}; ${background}`;
 }
 

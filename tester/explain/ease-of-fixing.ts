@@ -47,7 +47,7 @@ function drawbacksOf(traits: FailureTraits): number[] {
 }
 
 export function byEaseOfFixing(a: FailureTraits, b: FailureTraits): number {
-  const others = drawbacksOf(b);
-  const differences = drawbacksOf(a).map((each, i) => each - others[i]);
+  const drawbacksOfB = drawbacksOf(b);
+  const differences = drawbacksOf(a).map((each, i) => each - drawbacksOfB[i]);
   return differences.find((each) => each !== 0) ?? 0;
 }

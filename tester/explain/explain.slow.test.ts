@@ -1,13 +1,13 @@
 import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
 import { LoadedProgram } from "../engine/runtime/realm";
-import { failureText } from "../report/failure";
-import { paintFor } from "../report/terminal/paint";
+import { renderFailure } from "../report/failure";
+import { createPaint } from "../report/terminal/paint";
 import { handleRequest } from "../run/handle-request";
 import { FAILED } from "../run/result.fixture";
 import { explain } from "./explain";
 
 function explanationText(run: Parameters<typeof explain>[0]): string {
-  return failureText(explain(run), { impl: "starter", paint: paintFor(false), width: Infinity });
+  return renderFailure(explain(run), { impl: "starter", paint: createPaint(false), width: Infinity });
 }
 
 async function textWithLimit(traceMax: number): Promise<string> {

@@ -3,19 +3,19 @@
  * diagnosis: they explain a result here, and then pass it to report/ for printing.
  */
 import { line, shown } from "../base/text/shown";
-import { secondsOf, type TraceEvent } from "../engine/trace/event";
+import { formatSeconds, type TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import type { Violation } from "../laws/violation";
-import { startOfWait } from "../run/order/beginning";
+import { findStartOfWait } from "../run/order/beginning";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
-import { absentAmong, absentServers, eventOfViolation } from "./absent-servers";
+import { describeAbsentAmong, describeAbsentServers, eventOfViolation } from "./absent-servers";
 import { runReportOf, type RunReport } from "./run-report";
 import type { Explanation } from "./diagnosis";
 import { traceOf } from "./parsed-trace";
 import { adviceFor } from "./read-again";
 import { explainRun } from "./service/explain-service";
-import { explainStalls, outlastsStalls } from "./stalled-run";
+import { explainStalls, hasCauseBesidesStalls } from "./stalled-run";
 
 type Traces = Pick<ScenarioResult, "trace" | "traceExceeds" | "beginning" | "states">;
 type TracedRun = Traces & { shown: RunOutcome };
@@ -30,13 +30,13 @@ export interface ExplainedSuite extends SuiteResult {
 /**
  * Caches of the reports. A run is diagnosed once from its trace, and once more if a replay adds its servers' fields.
  */
-const fromTraces = new WeakMap<RunOutcome, RunReport>();
-const fromReplays = new WeakMap<RunOutcome, RunReport>();
+const reportsFromTraces = new WeakMap<RunOutcome, RunReport>();
+const reportsFromReplays = new WeakMap<RunOutcome, RunReport>();
 
 /** Returns the report on a run. It has a diagnosis if the run failed and left a trace. */
 export function explain(traced: TracedRun): RunReport {
-  const reports = traced.states === undefined ? fromTraces : fromReplays;
-  const runReport = reports.get(traced.shown) ?? reportOn(traced);
+  const reports = traced.states === undefined ? reportsFromTraces : reportsFromReplays;
+  const runReport = reports.get(traced.shown) ?? buildReport(traced);
   reports.set(traced.shown, runReport);
   return runReport;
 }
@@ -51,7 +51,7 @@ export function withRunReports(suite: SuiteResult): ExplainedSuite {
   return { ...suite, scenarios: suite.scenarios.map(withRunReport) };
 }
 
-function reportOn({ shown: run, trace, traceExceeds, beginning, states }: TracedRun): RunReport {
+function buildReport({ shown: run, trace, traceExceeds, beginning, states }: TracedRun): RunReport {
   const { violation, verdict } = run;
   if (violation === undefined || verdict !== "fail") return runReportOf(run);
   const isLong = traceExceeds !== undefined;
@@ -63,11 +63,11 @@ function reportOn({ shown: run, trace, traceExceeds, beginning, states }: Traced
   if (first.kind === "run" && first.facts.isHunt) return runReportOf(run);
   const { n, atUs } = events.at(-1)!;
   const lastViolation = isLong ? { ...violation, n, atUs } : violation;
-  const report = withAbsentServers(diagnosedReport(run, events, lastViolation, states), events, lastViolation);
+  const report = withAbsentServers(buildDiagnosedReport(run, events, lastViolation, states), events, lastViolation);
   const failure = report.failure!;
-  const scope = isLong ? [line`This run is long, so these facts are from its first ${secondsOf(atUs)}.`] : [];
+  const scope = isLong ? [line`This run is long, so these facts are from its first ${formatSeconds(atUs)}.`] : [];
   const facts = failure.facts.length === 0 ? [] : failure.facts.toSpliced(1, 0, ...scope);
-  return { ...report, failure: { ...failure, facts, causeAt: startOfWait(events)?.n ?? violation.writeAt } };
+  return { ...report, failure: { ...failure, facts, causeAt: findStartOfWait(events)?.n ?? violation.writeAt } };
 }
 
 /** Adds which servers were down, paused or cut off to the report's failure. The stored diagnosis stays as it is. */
@@ -75,8 +75,9 @@ function withAbsentServers(report: RunReport, events: readonly TraceEvent[], vio
   const failure = report.failure!;
   const { origin, facts } = failure;
   const isRelevant = facts.length > 0 || events.at(violation.n)?.kind === "unmet";
-  const absent = isRelevant && absentServers(events, eventOfViolation(events, violation), violation.servers.at(0));
-  const remark = origin && absentAmong(report.diagnosis!.broken[0].servers, events, origin.n);
+  const absent =
+    isRelevant && describeAbsentServers(events, eventOfViolation(events, violation), violation.servers.at(0));
+  const remark = origin && describeAbsentAmong(report.diagnosis!.broken[0].servers, events, origin.n);
   const changes = {
     origin: remark ? { ...origin, what: line`${origin.what} (${shown(remark)})` } : origin,
     absent: absent ? line`At the end, ${shown(absent)}` : undefined,
@@ -84,17 +85,17 @@ function withAbsentServers(report: RunReport, events: readonly TraceEvent[], vio
   return { ...report, failure: { ...failure, ...changes } };
 }
 
-function diagnosedReport(
+function buildDiagnosedReport(
   run: RunOutcome,
   events: readonly TraceEvent[],
   violation: Violation,
   states: Traces["states"],
 ): RunReport {
   const found = diagnoseSafely(events, violation, states);
-  const isOfStalls = run.stalls !== undefined && !outlastsStalls(found, events, run.stallAt);
-  const explanation = isOfStalls ? explainStalls(events, found.broken) : found;
+  const isCausedByStalls = run.stalls !== undefined && !hasCauseBesidesStalls(found, events, run.stallAt);
+  const explanation = isCausedByStalls ? explainStalls(events, found.broken) : found;
   const diagnosis = { ...explanation, ...adviceFor(explanation, events) };
-  return runReportOf(isOfStalls || run.stalls === undefined ? run : { ...run, stalls: undefined }, diagnosis);
+  return runReportOf(isCausedByStalls || run.stalls === undefined ? run : { ...run, stalls: undefined }, diagnosis);
 }
 
 function reportWithoutTrace(run: RunOutcome): RunReport {

@@ -16,14 +16,14 @@ import { baseProtocolOf } from "../protocols/base-protocol";
 import type { Dialect } from "../protocols/raft/dialects/dialect";
 import * as px from "./px/diagnose";
 import * as raft from "./raft/diagnose";
-import { brokenInWhole, groupTracesIn } from "./groups";
+import { brokenInWholeRun, splitIntoGroups } from "./groups";
 import { findingsBeforeStalls } from "./stalled-run";
 import * as vr from "./vr/diagnose";
 
 const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px };
 
 /** The fallback for a protocol without an explainer. It lists what happened but names no rule. */
-const PLAIN: Explainer = {
+const FALLBACK_EXPLAINER: Explainer = {
   diagnose: (events, violation) => ({
     broken: [],
     story: selectKeyEvents(new TraceIndex(events), undefined, violation),
@@ -38,15 +38,15 @@ const PLAIN: Explainer = {
  * have.
  */
 function inDialect(explainer: Explainer, { changed, without }: Dialect): Explainer {
-  const isOwed = ({ rule }: Broken): boolean => !without.includes(rule);
+  const isRequired = ({ rule }: Broken): boolean => !without.includes(rule);
   return {
     diagnose: (events, violation, states) => {
       const found = explainer.diagnose(events, violation, states);
       // If the dialect's own rule was violated, the violation already names the cause. The paper's rules would only
       // mislead.
-      return { ...found, broken: violation.law === changed ? [] : found.broken.filter(isOwed) };
+      return { ...found, broken: violation.law === changed ? [] : found.broken.filter(isRequired) };
     },
-    brokenRules: (events, states) => explainer.brokenRules(events, states).filter(isOwed),
+    brokenRules: (events, states) => explainer.brokenRules(events, states).filter(isRequired),
   };
 }
 
@@ -55,37 +55,43 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
  * the findings that the stalls can't have affected, and those of the rule that compares a reply with the disk. The
  * facts about a stuck run still hold, because no deadline runs during a stall.
  */
-function despiteStalls(explainer: Explainer): Explainer {
-  const holding = (found: readonly Broken[], events: readonly TraceEvent[]): Broken[] => {
-    const sure = findingsBeforeStalls(explainer, events);
+function allowingForStalls(explainer: Explainer): Explainer {
+  const keepReliable = (found: readonly Broken[], events: readonly TraceEvent[]): Broken[] => {
+    const beforeStalls = findingsBeforeStalls(explainer, events);
     return found.filter(
       ({ n, rule, isHint }) =>
-        !isHint && (rule === "saved-before-answered" || sure.some((each) => each.n === n && each.rule === rule)),
+        !isHint &&
+        (rule === "saved-before-answered" || beforeStalls.some((each) => each.n === n && each.rule === rule)),
     );
   };
   return {
     diagnose: (events, violation) => {
       const found = explainer.diagnose(events, violation);
       const { facts, waiting } = isAboutProgress(violation) ? found : { facts: [], waiting: [] };
-      return { ...PLAIN.diagnose(events, violation), broken: holding(found.broken, events), facts, waiting };
+      return {
+        ...FALLBACK_EXPLAINER.diagnose(events, violation),
+        broken: keepReliable(found.broken, events),
+        facts,
+        waiting,
+      };
     },
-    brokenRules: (events) => holding(explainer.brokenRules(events), events),
+    brokenRules: (events) => keepReliable(explainer.brokenRules(events), events),
   };
 }
 
 function explainerOf(events: readonly TraceEvent[]): Explainer {
   const { name } = protocolIn(events);
-  const explainer = EXPLAINERS[baseProtocolOf(name)] ?? PLAIN;
+  const explainer = EXPLAINERS[baseProtocolOf(name)] ?? FALLBACK_EXPLAINER;
   const dialect = dialects.find((each) => each.name === name);
-  const own = dialect === undefined ? explainer : inDialect(explainer, dialect);
-  return events.some(({ kind }) => kind === "stall") ? despiteStalls(own) : own;
+  const forDialect = dialect === undefined ? explainer : inDialect(explainer, dialect);
+  return events.some(({ kind }) => kind === "stall") ? allowingForStalls(forDialect) : forDialect;
 }
 
 export function brokenRules(events: readonly TraceEvent[], states?: readonly Inspected[]): Broken[] {
   const [run] = events;
   if (run?.kind !== "run" || groupsIn(run).length === 0) return explainerOf(events).brokenRules(events, states);
-  const found = groupTracesIn(events, states).flatMap((group) =>
-    brokenRules(group.events, group.states).map((broken) => brokenInWhole(broken, group)),
+  const found = splitIntoGroups(events, states).flatMap((group) =>
+    brokenRules(group.events, group.states).map((broken) => brokenInWholeRun(broken, group)),
   );
   return found.sort((a, b) => a.n - b.n);
 }

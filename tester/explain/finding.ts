@@ -22,7 +22,7 @@ export interface Finding<Rule extends string = string> extends Omit<Broken, "wor
   isStandstill?: true;
 }
 
-export function brokenFrom<Rule extends string>(
+export function toBrokenRule<Rule extends string>(
   rules: Readonly<Record<Rule, RuleWords>>,
   { rule, servers, n, atUs, what, isHint, ranAt, subcase }: Finding<Rule>,
 ): Broken {
@@ -50,13 +50,13 @@ type Details = Omit<Finding, "rule" | "servers" | "n" | "atUs" | "what">;
 /** Collects the detectors' findings before they are ranked. */
 export class Findings<Rule extends string = string> {
   /** In trace order. */
-  private readonly kept = new Set<Finding<Rule>>();
+  private readonly retained = new Set<Finding<Rule>>();
   private readonly byRuleAndServer = new Map<string, Finding<Rule>[]>();
 
   constructor(private readonly run: Naming) {}
 
   get all(): Finding<Rule>[] {
-    return [...this.kept];
+    return [...this.retained];
   }
 
   name(node: NodeId): string {
@@ -67,8 +67,8 @@ export class Findings<Rule extends string = string> {
    * Records that the server of an event broke a rule. `predicate` continues a sentence that starts with the server's
    * name, and `peer` is another server that was involved.
    */
-  blame(rule: Rule, at: NodeEvent, did: string, { peer, ...more }: Details & { peer?: NodeId } = {}): void {
-    const what = `${this.name(at.server)}${/^\w/.test(did) ? " " : ""}${did}`;
+  blame(rule: Rule, at: NodeEvent, predicate: string, { peer, ...more }: Details & { peer?: NodeId } = {}): void {
+    const what = `${this.name(at.server)}${/^\w/.test(predicate) ? " " : ""}${predicate}`;
     this.add(rule, at, peer === undefined ? [at.server] : [at.server, peer], what, more);
   }
 
@@ -81,11 +81,12 @@ export class Findings<Rule extends string = string> {
     more: Details = {},
   ): void {
     const key = `${rule} ${servers[0]}`;
-    const own = this.byRuleAndServer.get(key) ?? [];
+    const sameRuleAndServer = this.byRuleAndServer.get(key) ?? [];
     const finding = { rule, servers, n, atUs, what, ...more };
-    this.byRuleAndServer.set(key, own);
-    own.push(finding);
-    this.kept.add(finding);
-    if (own.length > FIRST_MAX + LAST_MAX) this.kept.delete(own.splice(FIRST_MAX, 1)[0]);
+    this.byRuleAndServer.set(key, sameRuleAndServer);
+    sameRuleAndServer.push(finding);
+    this.retained.add(finding);
+    if (sameRuleAndServer.length > FIRST_MAX + LAST_MAX)
+      this.retained.delete(sameRuleAndServer.splice(FIRST_MAX, 1)[0]);
   }
 }

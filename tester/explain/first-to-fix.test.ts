@@ -2,7 +2,7 @@ import { FAILED, PASSED_RESULT, resultWith, VIOLATION } from "../run/result.fixt
 import { LONG_EVENTS } from "../run/limits";
 import { runReportOf } from "./run-report";
 import { withRunReport, type ExplainedResult } from "./explain";
-import { firstAmong, firstToFix } from "./first-to-fix";
+import { chooseFirstToFix, firstToFix } from "./first-to-fix";
 
 interface FailureKind {
   certain?: string;
@@ -91,6 +91,10 @@ test("a step that isn't started comes before a failed extra run", () => {
 test("a long audit is chosen without a diagnosis, and waits for no other test's audits", async () => {
   const shown = { ...FAILED, followUps: 1, stats: { ...FAILED.stats, events: LONG_EVENTS + 1 } };
   const others = (async function* () {})();
-  const chosen = await firstAmong({ failure: resultWith([shown], { verdict: "fail" }), isRepeated: false, others });
+  const chosen = await chooseFirstToFix({
+    failure: resultWith([shown], { verdict: "fail" }),
+    isRepeated: false,
+    others,
+  });
   expect(chosen).toMatchObject({ shown, runReport: undefined });
 });

@@ -14,13 +14,13 @@ import { isFailedFollowUp, isFailure } from "../score/run";
 import { sumBy } from "../base/sum";
 import { byEaseOfFixing, clarityOf, type FailureTraits } from "./ease-of-fixing";
 import { withRunReport, type ExplainedResult } from "./explain";
-import { AFTER_STEPS, stepOfTest, stepsOf } from "../course/order-of-work";
-import { stepOfRun } from "../run/order/step-of-run";
+import { AFTER_STEPS, labStepOfTest, labStepsOf } from "../course/order-of-work";
+import { labStepOfRun } from "../run/order/step-of-run";
 
 /** How many events of later runs to search for a simpler failure. Unlike a time limit, a count is deterministic. */
 const LOOK_AHEAD_EVENTS = 5_000;
 /** How many later results to search for proof of a suspected cause. */
-const LOOK_AHEAD = 10;
+const LOOK_AHEAD_RESULTS = 10;
 
 function traitsOf({ shown: run, runReport }: ExplainedResult): FailureTraits {
   return {
@@ -31,14 +31,14 @@ function traitsOf({ shown: run, runReport }: ExplainedResult): FailureTraits {
 }
 
 function stepOf({ shown: run }: ScenarioResult): number {
-  return run === undefined ? AFTER_STEPS : stepOfRun(run);
+  return run === undefined ? AFTER_STEPS : labStepOfRun(run);
 }
 
 /** Returns the tests of the earliest step. Ignores failed extra runs, unless there is no other failure. */
-function earliestOf(unfinished: readonly ExplainedResult[]): ExplainedResult[] {
-  const own = unfinished.filter(({ shown: run }) => !isFailedFollowUp(run!));
-  const step = Math.min(...own.map(stepOf));
-  return own.length === 0 ? [...unfinished] : own.filter((each) => stepOf(each) === step);
+function selectEarliestStep(unfinished: readonly ExplainedResult[]): ExplainedResult[] {
+  const ownRunFailures = unfinished.filter(({ shown: run }) => !isFailedFollowUp(run!));
+  const step = Math.min(...ownRunFailures.map(stepOf));
+  return ownRunFailures.length === 0 ? [...unfinished] : ownRunFailures.filter((each) => stepOf(each) === step);
 }
 
 /**
@@ -48,18 +48,18 @@ function earliestOf(unfinished: readonly ExplainedResult[]): ExplainedResult[] {
  * @param results the results of one lab part, in the order of work
  * @param isComplete whether all results are in. If not, returns undefined while later results are worth waiting for.
  */
-export function firstToFix(results: readonly ExplainedResult[], isAll = true): ExplainedResult | undefined {
-  const earliest = earliestOf(results.filter(isFailure));
+export function firstToFix(results: readonly ExplainedResult[], isComplete = true): ExplainedResult | undefined {
+  const earliest = selectEarliestStep(results.filter(isFailure));
   const first = earliest.at(0);
   if (first === undefined) return undefined;
   const failures = earliest.filter(({ verdict }) => verdict === "fail");
   const [best] = first.verdict === "fail" ? failures.sort((a, b) => byEaseOfFixing(traitsOf(a), traitsOf(b))) : [first];
-  return isAll || isGoodEnough(best, results.slice(results.findIndex(isFailure) + 1)) ? best : undefined;
+  return isComplete || isGoodEnough(best, results.slice(results.findIndex(isFailure) + 1)) ? best : undefined;
 }
 
 /** Whether a result's test is the last one of this step, or belongs to a later one. */
 function endsStep({ lab, scenario: name }: ScenarioResult, step: number): boolean {
-  return stepOfTest({ lab, name }) > step || stepsOf(lab).at(step)?.tests.at(-1) === name;
+  return labStepOfTest({ lab, name }) > step || labStepsOf(lab).at(step)?.tests.at(-1) === name;
 }
 
 /**
@@ -71,26 +71,30 @@ function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]):
   if (isFailedFollowUp(best.shown!)) return false;
   if (best.verdict === "not-started" || [best, ...later].some((each) => endsStep(each, stepOf(best)))) return true;
   if (isOwnError(best.shown!) || isStuck(best) || isLong(best)) return true;
-  if (isInDoubt(best) && later.length < LOOK_AHEAD) return false;
+  if (isInDoubt(best) && later.length < LOOK_AHEAD_RESULTS) return false;
   return sumBy(later, ({ shown: run }) => run?.stats.events ?? 0) >= LOOK_AHEAD_EVENTS;
 }
 
 /** Makes the same choice while a suite is still running, and asks for no more runs than it needs. */
-export async function firstAmong({ failure, isRepeated, others }: Candidates): Promise<ExplainedResult | undefined> {
-  const results = [explainedIfShort(failure)];
+export async function chooseFirstToFix({
+  failure,
+  isRepeated,
+  others,
+}: Candidates): Promise<ExplainedResult | undefined> {
+  const results = [explainIfShort(failure)];
   // A test without points is optional. It waits for the results of the others.
   if (failure.points === 0) return isRepeated ? results[0] : undefined;
   const runs = others[Symbol.asyncIterator]();
   while (firstToFix(results, false) === undefined || (isRepeated && mayMissEarlierStep(results))) {
     const next = await runs.next();
     if (next.done) break;
-    results.push(explainedIfBetter(next.value, firstToFix(results)!));
+    results.push(explainIfBetter(next.value, firstToFix(results)!));
   }
   const best = firstToFix(results)!;
   // Wait, because another test's audit may show the cause. But if this run also failed last time, it was already the
   // best choice then.
-  const waits = isFailedFollowUp(best.shown!) && !hasKnownCause(best) && !isLong(best) && !isRepeated;
-  return waits ? undefined : best;
+  const shouldWait = isFailedFollowUp(best.shown!) && !hasKnownCause(best) && !isLong(best) && !isRepeated;
+  return shouldWait ? undefined : best;
 }
 
 function isLong({ shown: run }: ScenarioResult): boolean {
@@ -98,22 +102,22 @@ function isLong({ shown: run }: ScenarioResult): boolean {
 }
 
 /** A long run takes seconds to diagnose, so it gets a diagnosis only once it has been chosen and inspected. */
-function explainedIfShort(result: ScenarioResult): ExplainedResult {
+function explainIfShort(result: ScenarioResult): ExplainedResult {
   return isLong(result) ? { ...result, runReport: undefined } : withRunReport(result);
 }
 
 /** A run that failed last time is played out of order, but the student's edit may have broken an earlier step. */
 function mayMissEarlierStep(results: readonly ExplainedResult[]): boolean {
   const best = firstToFix(results)!;
-  if (stepsOf(best.lab).length === 0 || stepOf(best) === 0) return false;
-  return results.slice(1).every(({ lab, scenario: name }) => stepOfTest({ lab, name }) < stepOf(best));
+  if (labStepsOf(best.lab).length === 0 || stepOf(best) === 0) return false;
+  return results.slice(1).every(({ lab, scenario: name }) => labStepOfTest({ lab, name }) < stepOf(best));
 }
 
 /** A diagnosis takes about as long as a run, so a run that can't replace the best failure gets none. */
-function explainedIfBetter(result: ScenarioResult, best: ExplainedResult): ExplainedResult {
+function explainIfBetter(result: ScenarioResult, best: ExplainedResult): ExplainedResult {
   const order = bySimplicity(result.shown!, best.shown!);
   const mayBeBetter = order < 0 || (order === 0 && !hasKnownCause(best));
-  return mayBeBetter ? explainedIfShort(result) : { ...result, runReport: undefined };
+  return mayBeBetter ? explainIfShort(result) : { ...result, runReport: undefined };
 }
 
 /** Whether a failure has neither a proof nor a fact, so that a later failure may say more. */

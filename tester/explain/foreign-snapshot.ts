@@ -4,24 +4,25 @@
  * receiver.
  */
 import { brief } from "../engine/trace/brief";
-import { secondsOf } from "../engine/trace/event";
+import { formatSeconds } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
 import type { Finding } from "./finding";
 import type { TraceIndex } from "./trace-index";
 
 /** A finding without its rule. The caller adds the rule, because each protocol has a different name for it. */
-type SentText = Omit<Finding, "rule">;
+type FindingWithoutRule = Omit<Finding, "rule">;
 
 /**
  * Blames the sender if a server saves or delivers a snapshot that it received, and the sender's disk holds a different
  * one.
  */
-export function sentForeignSnapshot(run: TraceIndex, { law, n }: Violation): SentText | undefined {
-  const last = run.events[n];
-  const text = last?.kind === "save" || last?.kind === "applySnapshot" ? last.snapshot : undefined;
+export function findForeignSnapshot(run: TraceIndex, { law, n }: Violation): FindingWithoutRule | undefined {
+  const violatingEvent = run.events[n];
+  const text =
+    violatingEvent?.kind === "save" || violatingEvent?.kind === "applySnapshot" ? violatingEvent.snapshot : undefined;
   if (law !== "snapshots-cover-what-was-applied" || text === undefined) return undefined;
   if (run.events.some((event) => event.kind === "snapshot" && event.snapshot === text)) return undefined;
-  const message = run.sendingOf(run.turnOf(last)!.trigger);
+  const message = run.sendingOf(run.turnOf(violatingEvent)!.trigger);
   if (message === undefined) return undefined;
   const json = message.kind === "send" ? message.args : message.reply;
   const saved = run.eventsOf("save", message.server, 0, message.n).findLast(({ snapshot }) => snapshot);
@@ -29,7 +30,7 @@ export function sentForeignSnapshot(run: TraceIndex, { law, n }: Violation): Sen
   if (json.includes(JSON.stringify(saved.snapshot).slice(1, -1))) return undefined;
   const boot = run.eventsOf("boot", message.server, saved.n, message.n).at(-1);
   const [sender, receiver] = [message.server, message.to].map(run.name);
-  const restarted = boot === undefined ? "" : `, which restarted at ${secondsOf(boot.atUs)},`;
+  const restarted = boot === undefined ? "" : `, which restarted at ${formatSeconds(boot.atUs)},`;
   const what = `${sender}${restarted} sends ${receiver} ${brief(JSON.stringify(text))} instead of the snapshot on its disk`;
   const at = { n: message.n, atUs: message.atUs, earlier: (boot ?? saved).n };
   return { ...at, servers: [message.server], what, isHint: true };

@@ -14,7 +14,7 @@ export interface GroupTrace {
 }
 
 /** A run without groups is one group. Servers that run no replica are left out. */
-export function groupTracesIn(events: readonly TraceEvent[], states: readonly Inspected[] = []): GroupTrace[] {
+export function splitIntoGroups(events: readonly TraceEvent[], states: readonly Inspected[] = []): GroupTrace[] {
   const run = events[0] as EventOf<"run">;
   const all = { name: run.role, servers: [...Array(run.servers).keys()], isPlain: undefined };
   const groups = groupsIn(run).length === 0 ? [all] : groupsIn(run);
@@ -22,13 +22,13 @@ export function groupTracesIn(events: readonly TraceEvent[], states: readonly In
     .filter(({ isPlain }) => !isPlain)
     .map((group) => {
       const view = new GroupView(run, group);
-      const trace = view.traceIn(events);
-      return { view, ...trace, states: statesIn(view, trace.places, states) };
+      const trace = view.extractTrace(events);
+      return { view, ...trace, states: translateStates(view, trace.places, states) };
     });
 }
 
 /** Translates an inspected replay of the whole run to one group's event and server numbers. */
-function statesIn(view: GroupView, places: readonly number[], states: readonly Inspected[]): Inspected[] {
+function translateStates(view: GroupView, places: readonly number[], states: readonly Inspected[]): Inspected[] {
   const own = states.filter(({ server }) => view.group.servers.includes(server));
   let n = 0;
   return own.map((state) => {
@@ -38,14 +38,14 @@ function statesIn(view: GroupView, places: readonly number[], states: readonly I
 }
 
 /** Translates a finding from one group's trace to the event and server numbers of the whole run. */
-export function brokenInWhole(broken: Broken, { view, places }: GroupTrace): Broken {
+export function brokenInWholeRun(broken: Broken, { view, places }: GroupTrace): Broken {
   const servers = broken.servers.map((id) => view.nodeOf(id));
   const ranAt = broken.ranAt && { ranAt: broken.ranAt.map((n) => places[n]) };
   return { ...broken, servers, n: places[broken.n], ...ranAt };
 }
 
 /** Translates a fact in the same way. */
-export function factInWhole(fact: Fact, { view, places }: GroupTrace): Fact {
+export function factInWholeRun(fact: Fact, { view, places }: GroupTrace): Fact {
   const nodes = fact.nodes?.map((id) => view.nodeOf(id));
   return { ...fact, nodes, at: fact.at?.map((n) => places[n]) };
 }

@@ -12,7 +12,7 @@ import type { TraceIndex } from "./trace-index";
 /** The maximum number of key events, which are listed under "What led to this". */
 const LINES_MAX = 12;
 /** The maximum number of messages to follow backward from an event. */
-const STEPS_MAX = 4;
+const HOPS_MAX = 4;
 
 /**
  * Returns the few events that led to a violation. It follows messages backward from the violation and from the first
@@ -21,21 +21,21 @@ const STEPS_MAX = 4;
  */
 export function selectKeyEvents(
   run: TraceIndex,
-  first: Finding | undefined,
+  firstFinding: Finding | undefined,
   violation: Violation,
   words?: MessageWords,
 ): KeyEvent[] {
   const selector = new KeyEventSelector(run, words);
   const end = Math.min(violation.n, run.events.length - 1);
-  if (first !== undefined) selector.mark(first.n, 0);
-  if (first?.earlier !== undefined) selector.mark(first.earlier, 1);
+  if (firstFinding !== undefined) selector.mark(firstFinding.n, 0);
+  if (firstFinding?.earlier !== undefined) selector.mark(firstFinding.earlier, 1);
   selector.mark(end, 1);
-  if (first !== undefined) selector.addRestart(first.servers[0], first.n, end);
-  if (first !== undefined) selector.walk(first.n, 2);
+  if (firstFinding !== undefined) selector.addRestart(firstFinding.servers[0], firstFinding.n, end);
+  if (firstFinding !== undefined) selector.walk(firstFinding.n, 2);
   selector.walk(end, 3);
-  selector.addLeaders(first?.term, first?.n ?? end);
-  selector.addEntry(first?.index, first?.n ?? end);
-  selector.addFaults([...new Set([...(first?.servers ?? []), ...violation.servers])], end);
+  selector.addLeaders(firstFinding?.term, firstFinding?.n ?? end);
+  selector.addEntry(firstFinding?.index, firstFinding?.n ?? end);
+  selector.addFaults([...new Set([...(firstFinding?.servers ?? []), ...violation.servers])], end);
   return selector.lines();
 }
 
@@ -62,16 +62,16 @@ class KeyEventSelector {
     this.describer = new EventDescriber(run.events, run.servers, words, run.name);
   }
 
-  mark(n: number, weight: number): void {
-    this.marks.set(n, Math.min(weight, this.marks.get(n) ?? weight));
+  mark(n: number, priority: number): void {
+    this.marks.set(n, Math.min(priority, this.marks.get(n) ?? priority));
   }
 
   /** Marks the chain of messages that caused an event, going back at most `HOPS_MAX` messages. */
-  walk(from: number, weight: number): void {
+  walk(from: number, priority: number): void {
     let n: number | undefined = from;
-    for (let step = 0; n !== undefined && step < STEPS_MAX; step++) {
+    for (let hop = 0; n !== undefined && hop < HOPS_MAX; hop++) {
       n = this.causeOf(n);
-      if (n !== undefined) this.mark(n, weight + step);
+      if (n !== undefined) this.mark(n, priority + hop);
     }
   }
 
@@ -93,10 +93,10 @@ class KeyEventSelector {
 
   /** Marks the last two elections, considering only `term` if it is given. */
   addLeaders(term: number | undefined, until: number): void {
-    const won = this.run.events
+    const electionsWon = this.run.events
       .slice(0, until + 1)
       .filter((event) => event.kind === "state" && event.isLeader && (term === undefined || event.term === term));
-    for (const { n } of won.slice(-2)) this.mark(n, 5);
+    for (const { n } of electionsWon.slice(-2)) this.mark(n, 5);
   }
 
   /** Marks the events in which a leader accepted an entry at `index`, and in which servers applied it. */
@@ -126,13 +126,13 @@ class KeyEventSelector {
 
   /** Returns the events with the highest priority, in trace order. The later event wins a tie. */
   lines(): KeyEvent[] {
-    const candidates = [...this.marks].flatMap(([n, weight]) => {
+    const candidates = [...this.marks].flatMap(([n, priority]) => {
       const line = this.describer.sentence(this.run.events[n]);
-      return line === undefined ? [] : [{ n, weight, line }];
+      return line === undefined ? [] : [{ n, weight: priority, line }];
     });
-    const kept = candidates.sort((a, b) => a.weight - b.weight || b.n - a.n).slice(0, LINES_MAX);
+    const selected = candidates.sort((a, b) => a.weight - b.weight || b.n - a.n).slice(0, LINES_MAX);
     return foldRepeats(
-      kept.sort((a, b) => a.n - b.n).map(({ n, line }) => ({ n, atUs: this.run.events[n].atUs, text: line })),
+      selected.sort((a, b) => a.n - b.n).map(({ n, line }) => ({ n, atUs: this.run.events[n].atUs, text: line })),
     );
   }
 }

@@ -11,7 +11,7 @@ import { lawsOf, protocols } from "../protocols/protocols";
 /** The part of a law's text that doesn't depend on the run. */
 export type LawWords = Pick<Law, "title" | "source" | "often">;
 
-type Described = LawWords & Pick<Law, "isSafety">;
+type LawDescription = LawWords & Pick<Law, "isSafety">;
 
 /** Requirements on the program itself, which no law can check in a trace. */
 const PROGRAM_LAWS: { readonly [name: string]: LawWords } = {
@@ -25,27 +25,27 @@ const PROGRAM_LAWS: { readonly [name: string]: LawWords } = {
 /** The laws of all protocols. If two have the same name, the first protocol's law wins. */
 const everyLaw: readonly Law[] = protocols.flatMap((protocol) => lawsOf(protocol));
 
-const WORDS = new Map<string, Described>([...Object.entries(PROGRAM_LAWS), ...Object.entries(DEMANDS)]);
+const DESCRIPTIONS = new Map<string, LawDescription>([...Object.entries(PROGRAM_LAWS), ...Object.entries(DEMANDS)]);
 
-const UNNAMED: LawWords = { title: "A law was broken", source: "" };
+const UNKNOWN_LAW: LawWords = { title: "A law was broken", source: "" };
 
 /** Finds a law defined by a lab part. If two parts have a law with this name, the title in `reported` picks one. */
-function lawOfLab(name: string, said?: Partial<LawWords>): Law | undefined {
+function lawOfLab(name: string, reported?: Partial<LawWords>): Law | undefined {
   const named = labNames()
     .flatMap((lab) => fieldsFromPart(labPart(lab)).laws ?? [])
     .filter((law) => law.name === name);
-  return named.find(({ title }) => title === said?.title) ?? named[0];
+  return named.find(({ title }) => title === reported?.title) ?? named[0];
 }
 
-function lawNamed(name: string, said?: Partial<LawWords>): Described {
-  const ofKit = WORDS.get(name) ?? everyLaw.find((law) => law.name === name);
-  const ofLab = lawOfLab(name, said);
-  return (ofLab?.title === said?.title ? ofLab : undefined) ?? ofKit ?? ofLab ?? UNNAMED;
+function lawNamed(name: string, reported?: Partial<LawWords>): LawDescription {
+  const builtIn = DESCRIPTIONS.get(name) ?? everyLaw.find((law) => law.name === name);
+  const fromLab = lawOfLab(name, reported);
+  return (fromLab?.title === reported?.title ? fromLab : undefined) ?? builtIn ?? fromLab ?? UNKNOWN_LAW;
 }
 
 /** Returns the `isSafety` of the law or demand with this name. See {@link wordsOfLaw} for `reported`. */
-export function isSafetyLaw(name: string, said?: Partial<LawWords>): boolean {
-  return lawNamed(name, said).isSafety !== false;
+export function isSafetyLaw(name: string, reported?: Partial<LawWords>): boolean {
+  return lawNamed(name, reported).isSafety !== false;
 }
 
 /**
@@ -53,11 +53,13 @@ export function isSafetyLaw(name: string, said?: Partial<LawWords>): boolean {
  *
  * @param reported the text that the run reported, used only to choose among laws with the same name
  */
-export function wordsOfLaw(name: string, said?: LawWords): LawWords & { often: string } {
-  const { title, source, often = "" } = lawNamed(name, said);
+export function wordsOfLaw(name: string, reported?: LawWords): LawWords & { often: string } {
+  const { title, source, often = "" } = lawNamed(name, reported);
   const general = { title, source, often };
-  const own = protocols.flatMap(({ lawWords }) => {
+  const protocolWordings = protocols.flatMap(({ lawWords }) => {
     return lawWords !== undefined && Object.hasOwn(lawWords, name) ? { ...general, ...lawWords[name] } : [];
   });
-  return own.find((words) => words.title === said?.title && words.source === said.source) ?? general;
+  return (
+    protocolWordings.find((words) => words.title === reported?.title && words.source === reported.source) ?? general
+  );
 }

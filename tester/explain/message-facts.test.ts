@@ -1,10 +1,12 @@
 import type { Violation } from "../laws/violation";
-import { messageFacts } from "./message-facts";
+import { collectMessageFacts } from "./message-facts";
 import { TraceBuilder } from "./raft/trace-builder.fixture";
 import { TraceIndex } from "./trace-index";
 
 function factsOf({ events }: TraceBuilder, law: string): string[] {
-  return messageFacts(new TraceIndex(events), { law, atUs: events.at(-1)!.atUs } as Violation).map(({ text }) => text);
+  return collectMessageFacts(new TraceIndex(events), { law, atUs: events.at(-1)!.atUs } as Violation).map(
+    ({ text }) => text,
+  );
 }
 
 test("the report of a stuck run counts recent requests and quotes a reply to the most frequent one", () => {

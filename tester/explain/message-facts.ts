@@ -6,7 +6,7 @@ import { groupBy } from "../base/group-by";
 import { listed } from "../base/text/shown";
 import { counted } from "../base/text/counted";
 import { brief } from "../engine/trace/brief";
-import { methodName, secondsOf } from "../engine/trace/event";
+import { methodName, formatSeconds } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
 import type { Fact } from "./diagnosis";
 import { RECENT_US, type TraceIndex } from "./trace-index";
@@ -14,20 +14,22 @@ import { RECENT_US, type TraceIndex } from "./trace-index";
 /** The requests whose handlers return nothing in the starter code. */
 const UNANSWERED: readonly string[] = ["commit", "startViewChange", "doViewChange"];
 
-export function messageFacts(run: TraceIndex, violation: Violation): Fact[] {
-  if (violation.law === "calm") return lastHeard(run);
-  return ["leader", "same-term", "agreement", "recovery"].includes(violation.law) ? recentCalls(run, violation) : [];
+export function collectMessageFacts(run: TraceIndex, violation: Violation): Fact[] {
+  if (violation.law === "calm") return describeLastContact(run);
+  return ["leader", "same-term", "agreement", "recovery"].includes(violation.law)
+    ? describeRecentCalls(run, violation)
+    : [];
 }
 
 /** Counts the recent requests by method, and quotes the last reply for the most frequent method. */
-function recentCalls({ calls, servers, name }: TraceIndex, { atUs }: Violation): Fact[] {
+function describeRecentCalls({ calls, servers, name }: TraceIndex, { atUs }: Violation): Fact[] {
   const recent = [...calls.values()].filter(({ send }) => send.server < servers && send.atUs > atUs - RECENT_US);
   const groups = [...groupBy(recent, ({ send }) => send.method).values()];
   groups.sort((a, b) => b.length - a.length);
   const counts = groups.slice(0, 5).map((same) => counted(same.length, `${methodName(same[0].send.method)} message`));
   const sent = { kind: "recent-calls", text: `In the last 2 s, the servers sent ${listed(counts) || "nothing"}.` };
-  const asking = groups.find(([{ send }]) => !UNANSWERED.includes(methodName(send.method)));
-  const last = asking?.findLast(({ answer }) => answer !== undefined);
+  const answeredGroup = groups.find(([{ send }]) => !UNANSWERED.includes(methodName(send.method)));
+  const last = answeredGroup?.findLast(({ answer }) => answer !== undefined);
   if (last === undefined) return [sent];
   const { send, answer } = last;
   const request = `${methodName(send.method)} ${brief(send.args, 60)}`;
@@ -36,16 +38,23 @@ function recentCalls({ calls, servers, name }: TraceIndex, { atUs }: Violation):
 }
 
 /** Finds the first follower that moved on to a later term, and reports when it had last heard from its old leader. */
-function lastHeard(run: TraceIndex): Fact[] {
+function describeLastContact(run: TraceIndex): Fact[] {
   const states = run.eventsOf("state");
   const leader = states.findLast(({ isLeader, term }) => isLeader && states.some((other) => other.term > term));
-  const left = leader && states.find(({ n, term }) => n > leader.n && term > leader.term);
-  if (leader === undefined || left === undefined || left.server === leader.server) return [];
-  const heard = run.eventsOf("deliver", left.server, leader.n, left.n).filter(({ from }) => from === leader.server);
-  const [who, whom] = [left.server, leader.server].map(run.name);
+  const termChange = leader && states.find(({ n, term }) => n > leader.n && term > leader.term);
+  if (leader === undefined || termChange === undefined || termChange.server === leader.server) return [];
+  const received = run
+    .eventsOf("deliver", termChange.server, leader.n, termChange.n)
+    .filter(({ from }) => from === leader.server);
+  const [follower, oldLeader] = [termChange.server, leader.server].map(run.name);
   const last =
-    heard.length === 0
-      ? `It had received no request from ${whom}.`
-      : `It had last heard from ${whom} at ${secondsOf(heard.at(-1)!.atUs)}.`;
-  return [{ kind: "last-heard", text: `${who} stopped following ${whom} at ${secondsOf(left.atUs)}. ${last}` }];
+    received.length === 0
+      ? `It had received no request from ${oldLeader}.`
+      : `It had last heard from ${oldLeader} at ${formatSeconds(received.at(-1)!.atUs)}.`;
+  return [
+    {
+      kind: "last-heard",
+      text: `${follower} stopped following ${oldLeader} at ${formatSeconds(termChange.atUs)}. ${last}`,
+    },
+  ];
 }

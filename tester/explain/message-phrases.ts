@@ -2,14 +2,14 @@
  * Describes a run's messages for the report's narrative. It uses the protocol's own words where the messages can be
  * parsed (`vote request for term 3`), and otherwise their method names.
  */
-import { throwsHiddenErrors } from "../base/fault";
+import { shouldThrowHiddenErrors } from "../base/fault";
 import { brief } from "../engine/trace/brief";
 import { type EventOf, type TraceEvent } from "../engine/trace/event";
-import { fieldsOf } from "../engine/trace/json-text";
+import { parseFields } from "../engine/trace/json-text";
 import { argumentsOf } from "../engine/trace/operations";
 import { baseProtocolOf } from "../protocols/base-protocol";
 import { protocolIn } from "../protocols/protocols";
-import { groupTracesIn } from "./groups";
+import { splitIntoGroups } from "./groups";
 import { methodText, type MessagePhrases, type RequestPhrase } from "./phrases";
 import { paxosPhrases } from "./px/phrases";
 import type { AppendRequest } from "./raft/message";
@@ -19,68 +19,68 @@ import { vrPhrases } from "./vr/phrases";
 const RAFT_WORDS = { starts: "starts an election for term", wins: "wins term", vote: "vote" };
 
 export function messagePhrasesIn(events: readonly TraceEvent[]): MessagePhrases {
-  const plain = { events, words: RAFT_WORDS, request: byMethod, reply: () => ({}) };
+  const plain = { events, words: RAFT_WORDS, request: phraseByMethod, reply: () => ({}) };
   const protocol = baseProtocolOf(protocolIn(events).name);
   if (protocol === "vr") return { events, ...vrPhrases };
   if (protocol === "px") return { events, ...paxosPhrases };
   try {
     return protocol === "raft" ? raftPhrases(events) : plain;
   } catch (error) {
-    if (throwsHiddenErrors()) throw error;
+    if (shouldThrowHiddenErrors()) throw error;
     // The submission wrote these messages, so they can take any form.
     return plain;
   }
 }
 
-function byMethod(send: EventOf<"send">): RequestPhrase {
+function phraseByMethod(send: EventOf<"send">): RequestPhrase {
   return { text: methodText(send) };
 }
 
 /** Names a client's request by its method and the operation's strings that it carries: `submit("put", "k", "v")`. */
-export function clientRequestText(send: EventOf<"send">, operation: EventOf<"invoke">): string {
-  const method = byMethod(send).text;
-  const words = [method.toLowerCase() === operation.op.toLowerCase() ? null : operation.op, ...argumentsOf(operation)];
-  const strings = words.filter((word) => typeof word === "string").map((word) => JSON.stringify(word));
+export function describeClientRequest(send: EventOf<"send">, operation: EventOf<"invoke">): string {
+  const method = phraseByMethod(send).text;
+  const values = [method.toLowerCase() === operation.op.toLowerCase() ? null : operation.op, ...argumentsOf(operation)];
+  const strings = values.filter((word) => typeof word === "string").map((word) => JSON.stringify(word));
   const carried = strings.filter((text) => send.args.includes(text)).map((text) => brief(text, 20));
   return carried.length === 0 ? method : `${method}(${carried.join(", ")})`;
 }
 
 function raftPhrases(events: readonly TraceEvent[]): MessagePhrases {
   const hasGroups = (events[0] as EventOf<"run">).facts.groups !== undefined;
-  const traces = hasGroups ? groupTracesIn(events).map((group) => group.events) : [events];
+  const traces = hasGroups ? splitIntoGroups(events).map((group) => group.events) : [events];
   const worlds = traces.map((trace) => new World(trace));
   for (const world of worlds) world.show([]);
   const worldOf = (send: EventOf<"send">): World | undefined => worlds.find((world) => world.requestOf(send));
   return {
     events: hasGroups ? events : worlds[0].events,
     words: RAFT_WORDS,
-    request: (send) => raftRequest(send, worldOf(send)),
+    request: (send) => phraseRaftRequest(send, worldOf(send)),
     reply: (answer, send) => worldOf(send)?.replyOf(answer) ?? {},
   };
 }
 
-function raftRequest(send: EventOf<"send">, world: World | undefined): RequestPhrase {
-  const { request, isProbe } = world?.calls.get(send.call) ?? {};
-  if (request === undefined) return { ...byMethod(send), election: isCalledPreVote(send) ? "probe" : undefined };
+function phraseRaftRequest(send: EventOf<"send">, world: World | undefined): RequestPhrase {
+  const { request, mayBePreVote } = world?.calls.get(send.call) ?? {};
+  if (request === undefined) return { ...phraseByMethod(send), election: isCalledPreVote(send) ? "probe" : undefined };
   const { term } = request;
   if (request.kind === "vote") {
     if (isCalledPreVote(send)) return { term, text: `pre-vote request for term ${term}`, election: "probe" };
     // The sender wasn't seen to enter that term. That has many causes, such as a crash, a kill or a wrong getState.
-    if (isProbe) return { term, text: `${byMethod(send).text} for term ${term}` };
+    if (mayBePreVote) return { term, text: `${phraseByMethod(send).text} for term ${term}` };
     return { term, text: `vote request for term ${term}`, election: "ask" };
   }
   if (request.kind === "install") return { term, text: `snapshot up to index ${request.lastIncludedIndex}` };
-  if (request.kind === "heartbeat") return { term, text: request.isLoaded ? byMethod(send).text : "heartbeat" };
-  return { term, text: appendText(request) };
+  if (request.kind === "heartbeat") return { term, text: request.isLoaded ? phraseByMethod(send).text : "heartbeat" };
+  return { term, text: describeAppend(request) };
 }
 
 /** Whether the program itself calls a request a pre-vote: in its method's name, in a flag or in a value. */
 export function isCalledPreVote({ method, args }: EventOf<"send">): boolean {
-  const words = Object.entries(fieldsOf(args)).map(([name, value]) => (value === true ? name : value));
-  return [method, ...words].some((word) => typeof word === "string" && /pre[-_]?vote|^(is_?)?pre$/i.test(word));
+  const labels = Object.entries(parseFields(args)).map(([name, value]) => (value === true ? name : value));
+  return [method, ...labels].some((word) => typeof word === "string" && /pre[-_]?vote|^(is_?)?pre$/i.test(word));
 }
 
-function appendText({ prevLogIndex: prev, entries }: AppendRequest): string {
+function describeAppend({ prevLogIndex: prev, entries }: AppendRequest): string {
   if (entries.length === 0) return prev === 0 ? "heartbeat" : `heartbeat after index ${prev}`;
   return entries.length === 1 ? `entry ${prev + 1}` : `entries ${prev + 1} to ${prev + entries.length}`;
 }

@@ -19,7 +19,7 @@ interface RunTexts {
 export function withOwnNames({ run, diagnosis }: RunTexts): RunTexts {
   const rename = languageWithId(run.language)?.withOwnNames;
   if (rename === undefined || run.violation === undefined) return { run, diagnosis };
-  const renamed = <Key extends string, T extends Record<Key, string> & Pick<Rule, "method">>(
+  const renameIn = <Key extends string, T extends Record<Key, string> & Pick<Rule, "method">>(
     value: T,
     ...keys: Key[]
   ): T => ({
@@ -28,16 +28,16 @@ export function withOwnNames({ run, diagnosis }: RunTexts): RunTexts {
   });
   // These laws quote the submission, whose names are already its own.
   const isQuoted = [submissionErrors.name, ENDLESS_EVENT].includes(run.violation.law);
-  const violation = isQuoted ? run.violation : renamed(run.violation, "title", "what", "expected", "got");
+  const violation = isQuoted ? run.violation : renameIn(run.violation, "title", "what", "expected", "got");
   return {
     run: { ...run, violation, story: run.story.map((text) => rename(text)) },
     diagnosis: diagnosis && {
       ...diagnosis,
-      broken: diagnosis.broken.map((each) => renamed(each, "words", "what")),
-      facts: diagnosis.facts?.map((each) => renamed(each, "text")),
-      story: diagnosis.story.map((each) => renamed(each, "text")),
+      broken: diagnosis.broken.map((each) => renameIn(each, "words", "what")),
+      facts: diagnosis.facts?.map((each) => renameIn(each, "text")),
+      story: diagnosis.story.map((each) => renameIn(each, "text")),
       waiting: diagnosis.waiting.map((each) => ({
-        ...renamed(each, "text"),
+        ...renameIn(each, "text"),
         background: each.background && rename(each.background),
       })),
     },

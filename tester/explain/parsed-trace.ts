@@ -5,8 +5,8 @@ import type { RunOutcome } from "../run/outcome";
 const traces = new WeakMap<RunOutcome, WeakRef<Trace>>();
 
 export function traceOf(run: RunOutcome, jsonl: string): Trace {
-  const known = traces.get(run)?.deref();
-  if (known !== undefined) return known;
+  const cached = traces.get(run)?.deref();
+  if (cached !== undefined) return cached;
   const trace = Trace.parse(jsonl);
   traces.set(run, new WeakRef(trace));
   return trace;

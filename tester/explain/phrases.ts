@@ -18,7 +18,7 @@ export interface RequestPhrase {
 }
 
 export interface ReplyPhrase {
-  yes?: boolean | undefined;
+  isSuccess?: boolean | undefined;
   term?: number | undefined;
   /** What follows `replies`, if the reply is neither a yes nor a no: `that it has promised ballot 7`. */
   text?: string | undefined;

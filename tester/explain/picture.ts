@@ -13,7 +13,7 @@ export interface StateFact {
   text: Known<string>;
 }
 
-export interface Labelled {
+export interface MessageToLabel {
   /** The RPC's method, such as `Raft.requestVote`. */
   method: string;
   part: RpcPart;
@@ -38,8 +38,8 @@ export interface Picture<S extends ObservedState = ObservedState> {
   servers(count: number): Servers<S>;
   /** Returns a server's known state, in display order. */
   factsOf(state: S, nameOf: (node: NodeId) => string): StateFact[];
-  labelOf(message: Labelled): string;
-  gistOf?(message: Labelled): Gist | undefined;
+  labelOf(message: MessageToLabel): string;
+  gistOf?(message: MessageToLabel): Gist | undefined;
   /** Returns a short note to show below a server's role, such as `voted for S1`. */
   noteOf?(state: S, nameOf: (node: NodeId) => string): string | undefined;
   /** Returns the leader's view of how far another server has caught up. */
@@ -54,8 +54,8 @@ export function roleWord(picture: Picture, role: ServerRole): string {
   return facts.find(({ name }) => name === "role")?.text.value ?? role;
 }
 
-export function inWords<T>({ value, isInferred }: Known<T>, say: (value: T) => string = String): Known<string> {
-  return value === undefined ? {} : { value: say(value), ...(isInferred && { isInferred }) };
+export function formatKnown<T>({ value, isInferred }: Known<T>, format: (value: T) => string = String): Known<string> {
+  return value === undefined ? {} : { value: format(value), ...(isInferred && { isInferred }) };
 }
 
 /** Describes the end of a log: `to 7, last term 2`. */
@@ -67,6 +67,6 @@ export function logWords({ value }: ObservedState["log"]): Known<string> {
 }
 
 /** Labels a message of an unknown format with the start of its JSON. */
-export function plainLabel({ method, part, json }: Labelled): string {
+export function plainLabel({ method, part, json }: MessageToLabel): string {
   return `${part === "reply" ? "→" : methodName(method)} ${abridge(json, ({ length }) => length <= 32)}`;
 }

@@ -5,12 +5,12 @@
 import { wholeLabOf } from "../base/whole-lab";
 import { defaultProtocol, labPart, labsAbout } from "../course/registry";
 import type { TraceEvent } from "../engine/trace/event";
-import { votersIn } from "../engine/trace/voters";
+import { parseVoterChange } from "../engine/trace/voters";
 import { protocolIn } from "../protocols/protocols";
 import type { Diagnosis, Explanation } from "./diagnosis";
 import type { RuleName } from "./raft/rule";
 
-function teacherOf(rule: string, protocol: string): string | undefined {
+function findTeachingLab(rule: string, protocol: string): string | undefined {
   return labsAbout(protocol).find((lab) => labPart(lab).teaches[rule] !== undefined);
 }
 
@@ -18,7 +18,7 @@ function teacherOf(rule: string, protocol: string): string | undefined {
  * Returns the README passage that explains a rule, such as `labs/2b/README.md, "Hints", 7`, or `""` if there is none.
  */
 export function readAgainFor(rule = "", protocol = defaultProtocol()): string {
-  const lab = teacherOf(rule, protocol);
+  const lab = findTeachingLab(rule, protocol);
   if (lab === undefined) return "";
   const passage = labPart(lab).teaches[rule];
   return `labs/${lab}/README.md, ${passage === "build" ? '"What to build"' : `"Hints", ${passage}`}`;
@@ -37,15 +37,16 @@ export function adviceFor(
   const first = broken.at(0);
   if (run.kind !== "run" || run.facts.hasOwnHandout || first === undefined) return { readAgain: "" };
   const past = events.slice(0, first.n);
-  const isChange = (event: TraceEvent): boolean => event.kind === "start" && votersIn(event.command) !== undefined;
+  const isChange = (event: TraceEvent): boolean =>
+    event.kind === "start" && parseVoterChange(event.command) !== undefined;
   if (run.facts.changesVoters && past.some(isChange)) return { readAgain: "" };
   const { name } = protocolIn(events);
   const readAgain = readAgainFor(first.rule, name);
   const needs = [first.rule, ...past.flatMap(ruleBehind)];
-  const teachers = [...new Set(needs)].map((rule) => teacherOf(rule, name));
-  const lab = labsAbout(name).findLast((each) => teachers.includes(each));
-  const isPlaced = first.isHint === true || layer !== undefined || readAgain === "";
-  return isPlaced || wholeLabOf(lab!) === wholeLabOf(run.lab) ? { readAgain } : { readAgain, earlierLab: lab };
+  const teachingLabs = [...new Set(needs)].map((rule) => findTeachingLab(rule, name));
+  const lab = labsAbout(name).findLast((each) => teachingLabs.includes(each));
+  const needsNoEarlierLab = first.isHint === true || layer !== undefined || readAgain === "";
+  return needsNoEarlierLab || wholeLabOf(lab!) === wholeLabOf(run.lab) ? { readAgain } : { readAgain, earlierLab: lab };
 }
 
 /** Returns a rule of the lab part that introduces this kind of event. */

@@ -5,9 +5,9 @@ import type { EventData } from "../engine/trace/event";
 import { runEvent } from "../engine/trace/run-event.fixture";
 import { Trace } from "../engine/trace/trace";
 import { runReportOf } from "./run-report";
-import { failureText } from "../report/failure";
-import { paintFor } from "../report/terminal/paint";
-import { timelineReport } from "../report/timeline/page-content";
+import { renderFailure } from "../report/failure";
+import { createPaint } from "../report/terminal/paint";
+import { buildTimelineReport } from "../report/timeline/page-content";
 
 const trace = new Trace();
 const EVENTS: EventData[] = [
@@ -46,9 +46,9 @@ const CASES = Object.entries(DIAGNOSES).flatMap(([name, diagnosis]) =>
 test.each(CASES)("%s, %s: the terminal output includes everything on the page", (law, _, diagnosis) => {
   const violation = { ...VIOLATION, law, n: 3, frames: ["at Raft.start (raft.ts:12:3)"], evidence: ["S0 leads"] };
   const runReport = runReportOf({ ...FAILED, violation }, diagnosis);
-  const printed = failureText(runReport, { impl: "starter", paint: paintFor(false), width: 1_000 });
+  const printed = renderFailure(runReport, { impl: "starter", paint: createPaint(false), width: 1_000 });
   const terminal = printed.replace("starter/raft.ts", "raft.ts");
-  const { headline, notes, data } = timelineReport({ runReport, events: trace.events, impl: "starter" });
+  const { headline, notes, data } = buildTimelineReport({ runReport, events: trace.events, impl: "starter" });
   const findings = notes
     .filter((text) => !text.includes("labs/2a/scenarios"))
     .map((text) => text.replace(/^At .*? s, /, ""));
@@ -60,7 +60,7 @@ test.each(CASES)("%s, %s: the terminal output includes everything on the page", 
 test("a killed run with no known server is reported as failing at an unknown time", () => {
   const violation = { ...VIOLATION, law: "budget", atUs: 0, servers: [] };
   const runReport = runReportOf({ ...FAILED, violation, stats: { ...FAILED.stats, servers: 0 } }, undefined);
-  expect(failureText(runReport, { impl: "starter", paint: paintFor(false), width: 80 })).toContain(
+  expect(renderFailure(runReport, { impl: "starter", paint: createPaint(false), width: 80 })).toContain(
     "at an unknown time",
   );
 });

@@ -2,15 +2,15 @@
  * Turns a run and its diagnosis into text. The terminal, the timeline page, report files and grades all show this text.
  */
 import { counted } from "../base/text/counted";
-import { displayed, type Displayed } from "../base/text/displayed";
-import { joined, line, listed, shown, shownLine, type Shown } from "../base/text/shown";
-import { waitText, type Diagnosis, type KeyEvent } from "./diagnosis";
+import { escapeDeep, type Displayed } from "../base/text/displayed";
+import { joinShown, line, listed, shown, shownLine, type Shown } from "../base/text/shown";
+import { formatWait, type Diagnosis, type KeyEvent } from "./diagnosis";
 import { withOwnNames } from "./own-names";
 import { withBlockedCall } from "./stuck/blocked-call";
 import { dialects } from "../protocols/protocols";
 import type { RunOutcome } from "../run/outcome";
 import type { Violation } from "../run/result";
-import { nameOf, secondsOf } from "../engine/trace/event";
+import { nameOf, formatSeconds } from "../engine/trace/event";
 
 /** The first rule of the protocol that was broken, or that may have been. */
 interface FirstBrokenRule {
@@ -80,7 +80,7 @@ export interface RunReport {
  * We don't guess a cause for these laws: the stack trace is more useful, and a dialect's law already names the broken
  * rule.
  */
-const OWN_ERRORS: ReadonlySet<string> = new Set([
+const SELF_EXPLAINING_LAWS: ReadonlySet<string> = new Set([
   "submission",
   "endless-event",
   "budget",
@@ -92,26 +92,30 @@ export function runReportOf(run: RunOutcome, diagnosis?: Diagnosis): RunReport {
   if (run.violation === undefined) return { run };
   const violation = withBlockedCall(run.violation, run.stats.servers);
   const own = withOwnNames({ run: { ...run, violation }, diagnosis });
-  const failure = failureOf(own.run, own.run.violation!, own.diagnosis);
+  const failure = buildFailure(own.run, own.run.violation!, own.diagnosis);
   // The key is the same in every language.
   const cause = failure.origin?.isCertain === true ? diagnosis!.broken[0].words : run.violation.title;
   return { run, diagnosis, failure: { ...failure, cause } };
 }
 
-function failureOf(run: RunOutcome, found: Violation, diagnosis: Diagnosis | undefined): Omit<Failure, "cause"> {
-  const { violation, story: before, logs } = displayed(run);
-  const origin = originOf(found, diagnosis);
+function buildFailure(
+  run: RunOutcome,
+  rawViolation: Violation,
+  diagnosis: Diagnosis | undefined,
+): Omit<Failure, "cause"> {
+  const { violation, story: before, logs } = escapeDeep(run);
+  const origin = originOf(rawViolation, diagnosis);
   return {
-    title: withSource(shownLine(found.title), shownLine(found.source)),
-    place: placeOf(found, run.stats.servers),
+    title: withSource(shownLine(rawViolation.title), shownLine(rawViolation.source)),
+    place: formatTimeAndServers(rawViolation, run.stats.servers),
     violation: violation!,
-    storm: stormOf(run),
+    storm: describeStorm(run),
     origin,
     layer: shown(diagnosis?.layer ?? ""),
     before: diagnosis?.isStoryWhole ? [] : before,
     logs,
-    ...readDiagnosis(found, origin, diagnosis, run.stats.servers),
-    often: found.often === "" || origin?.isNews === true ? line`` : line`Often: ${shown(found.often)}`,
+    ...readDiagnosis(rawViolation, origin, diagnosis, run.stats.servers),
+    often: rawViolation.often === "" || origin?.isNews === true ? line`` : line`Often: ${shown(rawViolation.often)}`,
     ...(run.stalls && { facts: run.stalls.map(shown), often: line`` }),
     ...(run.stalls && origin === undefined && { rule: line`` }),
   };
@@ -125,25 +129,25 @@ function originOf({ law, what }: Violation, diagnosis: Diagnosis | undefined): F
   const first = diagnosis?.broken[0];
   if (first === undefined) return undefined;
   const isCertain = first.isHint !== true;
-  if (!isCertain && OWN_ERRORS.has(law)) return undefined;
+  if (!isCertain && SELF_EXPLAINING_LAWS.has(law)) return undefined;
   const isNews = first.what !== what.replace(/\.$/, "");
-  return { isCertain, n: first.n, at: secondsOf(first.atUs), what: shown(first.what), isNews };
+  return { isCertain, n: first.n, at: formatSeconds(first.atUs), what: shown(first.what), isNews };
 }
 
-function stormOf({ storm, stats, violation }: RunOutcome): Failure["storm"] {
+function describeStorm({ storm, stats, violation }: RunOutcome): Failure["storm"] {
   if (storm === undefined || violation?.law === "budget") return undefined;
   const { server, second, calls, frames } = storm;
-  const done = line`sent ${counted(calls, "request")}`;
-  const when = secondsOf(second * 1_000_000);
+  const sentText = line`sent ${counted(calls, "request")}`;
+  const when = formatSeconds(second * 1_000_000);
   return {
-    what: line`${nameOf(server, stats.servers)} ${done} in the second after ${when}, although no command arrived.`,
+    what: line`${nameOf(server, stats.servers)} ${sentText} in the second after ${when}, although no command arrived.`,
     frames: frames.map(shown),
   };
 }
 
 const FACTS_MAX = 3;
 
-type Explained = Pick<
+type DiagnosisFields = Pick<
   Failure,
   "rule" | "earlierLab" | "facts" | "voters" | "story" | "waiting" | "hidden" | "readAgain"
 >;
@@ -154,23 +158,23 @@ function readDiagnosis(
   origin: FirstBrokenRule | undefined,
   diagnosis: Diagnosis | undefined,
   servers: number,
-): Explained {
+): DiagnosisFields {
   if (diagnosis === undefined)
     return { rule: line``, facts: [], story: [], waiting: [], hidden: [], readAgain: line`` };
-  const { story, hidden, readAgain } = displayed(diagnosis);
+  const { story, hidden, readAgain } = escapeDeep(diagnosis);
   const { facts = [], voters, waiting } = diagnosis;
-  const isOwnError = OWN_ERRORS.has(law);
+  const isOwnError = SELF_EXPLAINING_LAWS.has(law);
   const isCertain = origin?.isCertain === true;
   const hasKeyEvents = story.length > 1 || diagnosis.isStoryWhole === true;
   const showsKeyEvents = hasKeyEvents && (origin !== undefined || diagnosis.broken.length === 0);
   return {
-    rule: layerAndRule(origin, diagnosis),
+    rule: formatLayerAndRule(origin, diagnosis),
     earlierLab: earlierLabLine(diagnosis),
     facts: facts.slice(0, isCertain ? 1 : FACTS_MAX).map(({ text }) => shown(text)),
     ...(voters !== undefined && { voters: shown(voters) }),
     story: showsKeyEvents ? story : [],
     waiting: (isCertain ? [] : waiting).map((wait) => {
-      return line`${nameOf(wait.server, servers)}  since ${secondsOf(wait.sinceUs)}  ${shown(waitText(wait))}`;
+      return line`${nameOf(wait.server, servers)}  since ${formatSeconds(wait.sinceUs)}  ${shown(formatWait(wait))}`;
     }),
     hidden: isCertain || isOwnError ? [] : hidden,
     readAgain: !isCertain || readAgain.length === 0 ? line`` : line`Read: ${readAgain}`,
@@ -182,16 +186,16 @@ function earlierLabLine({ earlierLab: lab }: Diagnosis): Shown | undefined {
   return line`Lab ${shown(lab.toUpperCase())} requires this too, so check that its tests still pass.`;
 }
 
-function layerAndRule(origin: FirstBrokenRule | undefined, { layer, broken }: Diagnosis): Shown {
-  const parts = [shown(layer ?? ""), origin === undefined ? line`` : ruleOf(origin, broken[0])];
-  return joined(
+function formatLayerAndRule(origin: FirstBrokenRule | undefined, { layer, broken }: Diagnosis): Shown {
+  const parts = [shown(layer ?? ""), origin === undefined ? line`` : formatRule(origin, broken[0])];
+  return joinShown(
     parts.filter((each) => each.length > 0),
     " ",
   );
 }
 
 /** Formats the line that names the rule. A guessed rule is never named, because only its event is a fact. */
-function ruleOf({ isCertain, isNews }: FirstBrokenRule, { words, source }: Diagnosis["broken"][number]): Shown {
+function formatRule({ isCertain, isNews }: FirstBrokenRule, { words, source }: Diagnosis["broken"][number]): Shown {
   if (isCertain) return line`Broken first: ${withSource(shown(words), shown(source))}`;
   return line`${isNews ? "Observed:" : ""}`;
 }
@@ -201,11 +205,11 @@ export function withSource(words: Shown, source: Shown): Shown {
 }
 
 /** Formats when a law was broken and by which servers. `all` is the number of servers in the run. */
-function placeOf({ atUs, servers }: Violation, all: number): Shown {
+function formatTimeAndServers({ atUs, servers }: Violation, all: number): Shown {
   // A run that the watchdog killed reports zero servers. Its time is known only if the violation names a server.
   if (all === 0 && atUs === 0 && servers.length === 0) return line`at an unknown time`;
   // Without a server count, we can't tell clerks from servers. A killed run names no clerks, so treat every ID as a
   // server.
   const names = [...new Set(servers)].map((id) => nameOf(id, all === 0 ? id + 1 : all));
-  return names.length === 0 ? line`at ${secondsOf(atUs)}` : line`at ${secondsOf(atUs)}, ${listed(names)}`;
+  return names.length === 0 ? line`at ${formatSeconds(atUs)}` : line`at ${formatSeconds(atUs)}, ${listed(names)}`;
 }

@@ -2,7 +2,7 @@
  * Replays a run's events and tracks each server's state as the lab's interface shows it, for the timeline page. A
  * protocol's subclass can track more.
  */
-import { fieldsOf } from "../engine/trace/json-text";
+import { parseFields } from "../engine/trace/json-text";
 import type { Fault, NodeId, TraceEvent } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import { markInferred, type ObservedState } from "./server-state";
@@ -22,15 +22,15 @@ export class Servers<S extends ObservedState = ObservedState> {
   /** Processes the next event, and then the values that the servers' fields had after it. */
   take(event: TraceEvent, inspected: readonly Inspected[]): void {
     if (event.kind === "fault") this.fault(event);
-    else if ("server" in event && event.server < this.servers) this.ofServer(event.server, event);
-    for (const { server, fields } of inspected) this.tell(server, fieldsOf(fields));
+    else if ("server" in event && event.server < this.servers) this.onServerEvent(event.server, event);
+    for (const { server, fields } of inspected) this.onInspectedFields(server, parseFields(fields));
   }
 
   protected change(server: NodeId, change: Partial<S>): void {
     this.states[server] = { ...this.states[server], ...change };
   }
 
-  protected ofServer(id: NodeId, event: TraceEvent & { server: NodeId }): void {
+  protected onServerEvent(id: NodeId, event: TraceEvent & { server: NodeId }): void {
     switch (event.kind) {
       case "boot":
         return this.boot(id, event.incarnation);
@@ -61,7 +61,7 @@ export class Servers<S extends ObservedState = ObservedState> {
   }
 
   /** Called with those fields of a server's object that have changed. */
-  protected tell(_id: NodeId, _told: { [name: string]: unknown }): void {}
+  protected onInspectedFields(_id: NodeId, _fields: { [name: string]: unknown }): void {}
 
   /** Updates the fields that all protocols share. */
   private changeSharedFields(id: NodeId, change: Partial<ObservedState>): void {

@@ -1,7 +1,7 @@
-import { stallsIn } from "../engine/trace/stalls";
+import { findStallSpans } from "../engine/trace/stalls";
 import { TraceBuilder } from "./raft/trace-builder.fixture";
 import { explainRun } from "./service/explain-service";
-import { outlastsStalls } from "./stalled-run";
+import { hasCauseBesidesStalls } from "./stalled-run";
 
 test("a vote that is lost in a crash is named even after a stall", () => {
   const trace = new TraceBuilder(3, "2c");
@@ -39,8 +39,8 @@ function doubleVote(stalledFirst: number) {
   stall(2, 2);
   const { events } = trace;
   const found = explainRun(events, trace.violation("one-leader-a-term", [1, 2]));
-  const blamesStall = (stallAt: number): boolean => !outlastsStalls(found, events, stallAt);
-  return { rules: found.broken.length, blamed: stallsIn(events).map(({ stall }) => blamesStall(stall.n)) };
+  const blamesStall = (stallAt: number): boolean => !hasCauseBesidesStalls(found, events, stallAt);
+  return { rules: found.broken.length, blamed: findStallSpans(events).map(({ stall }) => blamesStall(stall.n)) };
 }
 
 test("a stall isn't blamed if a server that had no stall broke a rule before it", () => {

@@ -6,7 +6,7 @@
  * (run/audit/stall-report.ts).
  */
 import { EventDescriber } from "../engine/trace/event-describer";
-import { stallsIn } from "../engine/trace/stalls";
+import { findStallSpans } from "../engine/trace/stalls";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { isTrigger } from "../engine/trace/turns";
 import type { Broken, Explainer, Explanation } from "./diagnosis";
@@ -14,7 +14,7 @@ import type { Broken, Explainer, Explanation } from "./diagnosis";
 const STALLS_MAX = 3;
 
 /** The facts about an exchange that repeats without effect. */
-const REPEATING = ["refusals", "same-snapshot"];
+const REPEATING_FACTS = ["refusals", "same-snapshot"];
 
 /**
  * The detectors assume that a turn's effects follow from its input, but a stalled thread acts on older input. So a
@@ -22,16 +22,16 @@ const REPEATING = ["refusals", "same-snapshot"];
  * true, and may have misled the other servers, so no later finding counts either.
  */
 export function findingsBeforeStalls(explainer: Explainer, events: readonly TraceEvent[]): Broken[] {
-  const stalls = stallsIn(events).map(({ stall }) => stall);
+  const stalls = findStallSpans(events).map(({ stall }) => stall);
   const all = explainer.brokenRules(events);
-  const known = new Map<TraceEvent | undefined, Broken[]>([[undefined, all]]);
+  const findingsByStall = new Map<TraceEvent | undefined, Broken[]>([[undefined, all]]);
   const isShownBefore = (stall: TraceEvent | undefined, { n, rule }: Broken): boolean => {
-    if (!known.has(stall)) {
+    if (!findingsByStall.has(stall)) {
       // The stall's own turn is unfinished, and a finding about an earlier turn may rest on later events.
       const turn = events.slice(0, stall!.n).findLast(isTrigger);
-      known.set(stall, explainer.brokenRules(events.slice(0, turn?.n ?? stall!.n)));
+      findingsByStall.set(stall, explainer.brokenRules(events.slice(0, turn?.n ?? stall!.n)));
     }
-    return known.get(stall)!.some((each) => each.n === n && each.rule === rule);
+    return findingsByStall.get(stall)!.some((each) => each.n === n && each.rule === rule);
   };
   const ownStall = ({ servers }: Broken) => stalls.find(({ server }) => servers.length === 0 || server === servers[0]);
   const doubtful = all.find((each) => !isShownBefore(ownStall(each), each));
@@ -43,24 +43,26 @@ export function findingsBeforeStalls(explainer: Explainer, events: readonly Trac
  * stall. It is so if servers repeat a useless exchange, since a stall can start one but can't sustain it. And if a
  * server is stuck only after many stalls, they have probably just shifted the schedule.
  */
-export function outlastsStalls(
+export function hasCauseBesidesStalls(
   { broken, facts = [] }: Explanation,
   events: readonly TraceEvent[],
   stallAt = 0,
 ): boolean {
   if (broken.some(({ n, isHint }) => !isHint && n < stallAt)) return true;
-  if (facts.some(({ kind }) => REPEATING.includes(kind))) return true;
-  return facts.some(({ at }) => at !== undefined) && stallsIn(events).length > STALLS_MAX;
+  if (facts.some(({ kind }) => REPEATING_FACTS.includes(kind))) return true;
+  return facts.some(({ at }) => at !== undefined) && findStallSpans(events).length > STALLS_MAX;
 }
 
 /** The key events are the start and the end of the last stalls, and the latest change of their servers in between. */
 export function explainStalls(events: readonly TraceEvent[], broken: Broken[]): Explanation {
   const describer = new EventDescriber([], (events[0] as EventOf<"run">).servers);
-  const cited = stallsIn(events)
+  const cited = findStallSpans(events)
     .slice(-STALLS_MAX)
     .flatMap(({ stall, end }) => {
       const own = events.slice(stall.n, end?.n).filter((event) => "server" in event && event.server === stall.server);
-      const changes = ["state", "apply"].flatMap((wanted) => own.filter(({ kind }) => kind === wanted).slice(-1));
+      const changes = ["state", "apply"].flatMap((changeKind) =>
+        own.filter(({ kind }) => kind === changeKind).slice(-1),
+      );
       return [stall, ...changes, ...(end === undefined ? [] : [end])];
     });
   const story = [...new Set(cited)]

@@ -1,10 +1,10 @@
 import type { Violation } from "../laws/violation";
 import { TraceBuilder } from "./raft/trace-builder.fixture";
-import { stopFacts } from "./stop-facts";
+import { collectStopFacts } from "./stop-facts";
 
 function factsOf(trace: TraceBuilder, law: string): string[] {
   const violation = { n: trace.events.length - 1, law } as Violation;
-  return stopFacts(trace.events, violation).map(({ text }) => text);
+  return collectStopFacts(trace.events, violation).map(({ text }) => text);
 }
 
 test.each([

@@ -3,7 +3,7 @@
  * handling of one event), and the request and reply of each RPC.
  */
 import { countBefore } from "../engine/trace/count-before";
-import { isTurn, turnsOf, type Turn } from "../engine/trace/turns";
+import { isTurn, splitIntoTurns, type Turn } from "../engine/trace/turns";
 import { nameIn, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { groupBy } from "../base/group-by";
 
@@ -22,7 +22,7 @@ export class TraceIndex {
 
   constructor(
     readonly events: readonly TraceEvent[],
-    readonly items: readonly (Turn | TraceEvent)[] = turnsOf(events),
+    readonly items: readonly (Turn | TraceEvent)[] = splitIntoTurns(events),
   ) {
     this.run = events[0] as EventOf<"run">;
     this.servers = this.run.servers;

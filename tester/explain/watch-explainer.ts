@@ -7,16 +7,16 @@ import type { MessageWords } from "../engine/trace/event-describer";
 import type { Violation } from "../laws/violation";
 import { majorityIn } from "../protocols/protocols";
 import type { Explainer, Rule, ServerWait } from "./diagnosis";
-import { brokenFrom, type Finding, type Findings } from "./finding";
-import { messageFacts } from "./message-facts";
+import { toBrokenRule, type Finding, type Findings } from "./finding";
+import { collectMessageFacts } from "./message-facts";
 import { isAboutProgress, rankFindings } from "./ranking";
 import { TraceIndex } from "./trace-index";
 import { selectKeyEvents } from "./key-events";
-import { sentForeignSnapshot } from "./foreign-snapshot";
-import { serviceHint } from "./service/hints";
+import { findForeignSnapshot } from "./foreign-snapshot";
+import { guessServiceMistake } from "./service/hints";
 
 /** Records each rule that a server provably breaks. */
-interface Watching<Name extends string> {
+interface RuleWatch<Name extends string> {
   readonly findings: Findings<Name>;
   see(event: TraceEvent): void;
 }
@@ -24,7 +24,7 @@ interface Watching<Name extends string> {
 /** A guess. By default, it is about the event and the servers of the violation. */
 export type Hint<Name extends string> = Pick<Finding<Name>, "rule" | "what"> & Partial<Finding<Name>>;
 
-interface WatchedProtocol<Name extends string, Watch extends Watching<Name>> {
+interface WatchedProtocol<Name extends string, Watch extends RuleWatch<Name>> {
   rules: Readonly<Record<Name, Rule>>;
   words: MessageWords;
   /** @param others the number of peers that a server needs for a majority */
@@ -38,57 +38,57 @@ interface WatchedProtocol<Name extends string, Watch extends Watching<Name>> {
   /** Returns a sentence for each kind of message that the tester can't read. */
   hidden(watch: Watch): string[];
   /** Describes the state of a running server at the end of a run. */
-  standing(life: LastLife): Pick<ServerWait, "text" | "background">;
+  standing(activity: ActivitySinceBoot): Pick<ServerWait, "text" | "background">;
 }
 
-export function watchExplainer<Name extends string, Watch extends Watching<Name>>(
+export function createWatchExplainer<Name extends string, Watch extends RuleWatch<Name>>(
   protocol: WatchedProtocol<Name, Watch>,
 ): Explainer {
-  const asBroken = (finding: Finding<Name>) => brokenFrom(protocol.rules, finding);
-  const watchOf = (events: readonly TraceEvent[]): Watch => {
+  const asBroken = (finding: Finding<Name>) => toBrokenRule(protocol.rules, finding);
+  const runWatch = (events: readonly TraceEvent[]): Watch => {
     const watch = new protocol.Watch(events[0] as EventOf<"run">, majorityIn(events).size - 1);
     for (const event of events) watch.see(event);
     return watch;
   };
-  const hintsOf = (run: TraceIndex, violation: Violation, watch: Watch): Finding<Name>[] => {
+  const collectHints = (run: TraceIndex, violation: Violation, watch: Watch): Finding<Name>[] => {
     const { n, atUs, servers, what } = violation;
-    const sent = sentForeignSnapshot(run, violation);
+    const sent = findForeignSnapshot(run, violation);
     const rule = protocol.ruleOf(violation, run);
     if (sent !== undefined) return [{ ...sent, rule: protocol.snapshotRule }];
     const hint =
       rule === undefined
-        ? (serviceHint(run, violation, protocol.rules) ?? protocol.hint(run, violation, watch))
+        ? (guessServiceMistake(run, violation, protocol.rules) ?? protocol.hint(run, violation, watch))
         : { rule, what: what.replace(/\.$/, "") };
     return hint === undefined ? [] : [{ n, atUs, servers, ...hint, isHint: true }];
   };
   return {
     diagnose(events, violation) {
       const run = new TraceIndex(events);
-      const watch = watchOf(events);
-      const found = [...watch.findings.all, ...hintsOf(run, violation, watch)];
+      const watch = runWatch(events);
+      const found = [...watch.findings.all, ...collectHints(run, violation, watch)];
       const broken = rankFindings(found, run, violation);
       const waiting = (isAboutProgress(violation) ? run.ids : []).map((server) => {
-        const life = lastLifeOf(server, run);
-        const standing = life.change?.kind === "crash" ? { text: "down" } : protocol.standing(life);
-        return { server, sinceUs: life.change?.atUs ?? 0, ...standing };
+        const activity = activityOfLastBoot(server, run);
+        const standing = activity.change?.kind === "crash" ? { text: "down" } : protocol.standing(activity);
+        return { server, sinceUs: activity.change?.atUs ?? 0, ...standing };
       });
       return {
         broken: broken.map(asBroken),
-        facts: messageFacts(run, violation),
+        facts: collectMessageFacts(run, violation),
         story: selectKeyEvents(run, broken[0], violation, protocol.words),
         waiting,
         hidden: protocol.hidden(watch),
       };
     },
     brokenRules: (events) =>
-      watchOf(events)
+      runWatch(events)
         .findings.all.filter(({ isHint }) => isHint !== true)
         .map(asBroken),
   };
 }
 
 /** A server's activity from its last boot to the end of the run. */
-interface LastLife {
+interface ActivitySinceBoot {
   events: TraceEvent[];
   /** The last event that changed the server's term, role or up/down status. */
   change: EventOf<"boot" | "crash" | "state"> | undefined;
@@ -96,7 +96,7 @@ interface LastLife {
   applied: number;
 }
 
-export function lastLifeOf(id: NodeId, run: TraceIndex): LastLife {
+export function activityOfLastBoot(id: NodeId, run: TraceIndex): ActivitySinceBoot {
   const own = run.between(id);
   const events = own.slice(own.findLastIndex(({ kind }) => kind === "boot"));
   const change = events.findLast((event) => event.kind === "boot" || event.kind === "crash" || event.kind === "state");

@@ -13,7 +13,7 @@ const PROCESSORS =
   "ppc|ppc64|ppc64le|riscv|riscv64|s390|s390x|sparc|sparc64|wasm";
 const SUFFIX = new RegExp(`_((?:${SYSTEMS})_(?:${PROCESSORS})|${SYSTEMS}|${PROCESSORS})(?:_test)?$`);
 
-function isSet(tag: string, minor: number): boolean {
+function isTagSet(tag: string, minor: number): boolean {
   const release = /^go1\.([1-9]\d*)$/.exec(tag)?.[1];
   return release === undefined ? /^(linux|unix|amd64|amd64\.v1|gc)$/.test(tag) : Number(release) <= minor;
 }
@@ -21,7 +21,7 @@ function isSet(tag: string, minor: number): boolean {
 /** Whether a name is that of a Go source file, and not a hidden file, a test, or a file for another platform. */
 export function isSourceName(name: string): boolean {
   const tags = SUFFIX.exec(name.split(".", 1)[0])?.[1].split("_") ?? [];
-  return name.endsWith(".go") && !/^[._]|_test\.go$/.test(name) && tags.every((tag) => isSet(tag, MINOR_MIN));
+  return name.endsWith(".go") && !/^[._]|_test\.go$/.test(name) && tags.every((tag) => isTagSet(tag, MINOR_MIN));
 }
 
 /** Whether a name is that of a file that only `go test` builds. */
@@ -33,8 +33,10 @@ export function isTestName(name: string): boolean {
 export function isIncluded(source: string, minor: number): boolean {
   const comments = commentsBeforeCode(source);
   const constraint = comments.find((comment) => /^\/\/go:build\s/.test(comment));
-  if (constraint !== undefined) return holds(constraint.slice("//go:build".length), minor);
-  return oldConstraintsIn(source).every((old) => holds(old.replace(/\s+/g, "||").replaceAll(",", "&&"), minor));
+  if (constraint !== undefined) return evaluateConstraint(constraint.slice("//go:build".length), minor);
+  return oldConstraintsIn(source).every((old) =>
+    evaluateConstraint(old.replace(/\s+/g, "||").replaceAll(",", "&&"), minor),
+  );
 }
 
 /** Whether some supported version of Go may include the file. The build checks again with the installed version. */
@@ -55,7 +57,7 @@ function oldConstraintsIn(source: string): string[] {
 }
 
 /** Evaluates an expression of build tags with `!`, `&&`, `||` and parentheses. */
-function holds(constraint: string, minor: number): boolean {
+function evaluateConstraint(constraint: string, minor: number): boolean {
   const words = constraint.match(/[\p{L}\p{N}_.]+|&&|\|\||\S/gu) ?? [];
   const outer: Clause[] = [];
   let clause = newClause();
@@ -66,7 +68,7 @@ function holds(constraint: string, minor: number): boolean {
       outer.push(clause);
       clause = newClause();
     } else if (word === ")") clause = and(outer.pop() ?? newClause(), valueOf(clause));
-    else if (word !== "&&") clause = and(clause, isSet(word, minor));
+    else if (word !== "&&") clause = and(clause, isTagSet(word, minor));
   }
   return valueOf(clause);
 }

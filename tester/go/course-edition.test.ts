@@ -1,7 +1,7 @@
 import { checkLabsSupported } from "../cli/course-numbers";
-import { gapOfEdition } from "../course/editions";
+import { whyNotInEdition } from "../course/editions";
 import { MemoryTree } from "../submission/memory-tree";
-import { placeOf } from "../submission/place";
+import { findSourceFolder } from "../submission/place";
 import { takeFiles } from "../submission/take";
 import { courseEditionOf } from "./edition";
 
@@ -44,7 +44,7 @@ test.each([
     "src/shardkv1/client.go": "package shardkv",
     "src/shardkv1/test.go": `package shardkv\nimport "testing"\nfunc MakeTest(t *testing.T) {\n${line}\n}`,
   });
-  const edition = courseEditionOf(takeFiles(tree, placeOf(tree, "raft").folder).files);
-  expect(gapOfEdition(edition, "5a")?.includes("replicated store") ?? false).toBe(isExtended);
-  expect(gapOfEdition(edition, "4b")).toBeUndefined();
+  const edition = courseEditionOf(takeFiles(tree, findSourceFolder(tree, "raft").folder).files);
+  expect(whyNotInEdition(edition, "5a")?.includes("replicated store") ?? false).toBe(isExtended);
+  expect(whyNotInEdition(edition, "4b")).toBeUndefined();
 });

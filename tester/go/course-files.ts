@@ -8,7 +8,7 @@
 import type { SubmittedFile } from "../submission/file-selection";
 
 /** The suffix of every file name that the kit adds. */
-export const ADDED = "raftlab.go";
+export const KIT_FILE_SUFFIX = "raftlab.go";
 
 export interface PlannedFile extends SubmittedFile {
   /**
@@ -41,7 +41,7 @@ export class CourseFiles {
   /** Returns the kit's copy of a course package, rewritten to import the other packages with `prefix`. */
   standIn(folder: string, path: string, prefix: string): SubmittedFile {
     const text = this.kitFile(path).replace(/"raftlab\//g, `"${prefix}`);
-    return { name: `${folder}/stand-in-${ADDED}`, text: `//go:build go1.21\n\n${text}` };
+    return { name: `${folder}/stand-in-${KIT_FILE_SUFFIX}`, text: `//go:build go1.21\n\n${text}` };
   }
 
   /** Returns the files of package tester1, except for the persister. */
@@ -50,12 +50,12 @@ export class CourseFiles {
   }
 
   /** Returns the names that the course's tester declares in a student's package. */
-  names(into: CoursePackage, of: string): PlannedFile {
-    return { ...fallback(into, "names", this.kitFile(`${of}/names.go`)), origin: "on-demand" };
+  names(into: CoursePackage, kitFolder: string): PlannedFile {
+    return { ...fallback(into, "names", this.kitFile(`${kitFolder}/names.go`)), origin: "on-demand" };
   }
 }
 
 function fallback(into: CoursePackage, file: string, source: string): PlannedFile {
   const text = `//go:build go1.21\n\n${source.replace(/^package \w+/m, `package ${into.name}`)}`;
-  return { name: `${into.folder}/${file}-${ADDED}`, text, origin: "fallback" };
+  return { name: `${into.folder}/${file}-${KIT_FILE_SUFFIX}`, text, origin: "fallback" };
 }

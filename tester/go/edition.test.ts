@@ -1,14 +1,14 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { gapOfEdition } from "../course/editions";
+import { whyNotInEdition } from "../course/editions";
 import type { RoleInterface } from "../engine/runtime/entries";
-import { noteEditions, noteOpenScope } from "../grade/class/language-notes";
+import { noteEditions, noteTestsBeyondScope } from "../grade/class/language-notes";
 import type { Candidate } from "../grade/candidate/candidate";
 import { stageFiles } from "../grade/candidate/candidates";
 import { noListener } from "../grade/listener";
 import type { SubmittedFile } from "../submission/file-selection";
-import { courseEditionOf, raftFolderIn, skeletonOf, targetOf } from "./edition";
+import { courseEditionOf, findRaftFolder, detectSkeleton, chooseTarget } from "./edition";
 
 const filesOf = (texts: Record<string, string>): SubmittedFile[] =>
   Object.entries(texts).map(([name, text]) => ({ name, text }));
@@ -41,7 +41,7 @@ test.each([
   ["Princeton", { "kvraft/server.go": "type RaftKV struct{}" }],
   ["CMU", { "raft/raft.go": CMU }],
 ])("the skeleton is that %s for %j", (title, texts) => {
-  expect(skeletonOf(filesOf(texts)).title).toContain(title);
+  expect(detectSkeleton(filesOf(texts)).title).toContain(title);
 });
 
 test.each([
@@ -53,7 +53,7 @@ test.each([
 ])("the lab parts %j get a grade for %s", (labs, text) => {
   const edition = courseEditionOf([{ name: "raft/raft.go", text }]);
   const all = ["1a", "2a", "2b", "2c", "2d", "3a", "3b", "4a", "5a"];
-  expect(all.filter((lab) => gapOfEdition(edition, lab) === undefined).join(" ")).toBe(labs);
+  expect(all.filter((lab) => whyNotInEdition(edition, lab) === undefined).join(" ")).toBe(labs);
 });
 
 test("a Raft without Snapshot is still tested in 2D if the submitted tester calls that method", () => {
@@ -61,13 +61,13 @@ test("a Raft without Snapshot is still tested in 2D if the submitted tester call
   const tester = {
     "raft/config.go": 'import "testing"; if m.SnapshotValid {}; rf.Snapshot(m.CommandIndex, w.Bytes())',
   };
-  expect(gapOfEdition(courseEditionOf(filesOf(raft)), "2d")).toContain("has no Snapshot method");
-  expect(gapOfEdition(courseEditionOf(filesOf({ ...raft, ...tester })), "2d")).toBeUndefined();
+  expect(whyNotInEdition(courseEditionOf(filesOf(raft)), "2d")).toContain("has no Snapshot method");
+  expect(whyNotInEdition(courseEditionOf(filesOf({ ...raft, ...tester })), "2d")).toBeUndefined();
 });
 
 test("the message for an unknown skeleton names what was found and what was expected", () => {
   const text = 'import "net/rpc"; func (n *Node) Propose() {}; func NewNode() {}; func (n *Node) GetState() {}';
-  expect(targetOf("raft", [{ name: "raft/raft.go", text }])).toEqual({
+  expect(chooseTarget("raft", [{ name: "raft/raft.go", text }])).toEqual({
     gap: expect.stringMatching(
       /has NewNode, Propose, GetState\..* lacks Make, Start, ApplyMsg, an import of labrpc\./,
     ) as string,
@@ -76,7 +76,10 @@ test("the message for an unknown skeleton names what was found and what was expe
 
 test("a store without a Raft gets no grade only in a course that supplies one", () => {
   const targetFor = (store: string) =>
-    targetOf({ name: "kv" } as RoleInterface, filesOf({ "raft/raft.go": "package raft", "kvraft/server.go": store }));
+    chooseTarget(
+      { name: "kv" } as RoleInterface,
+      filesOf({ "raft/raft.go": "package raft", "kvraft/server.go": store }),
+    );
   expect(targetFor("type RaftKV struct{}")).toEqual({ gap: expect.stringContaining("--replica") as string });
   expect(targetFor("type KVServer struct{}")).toEqual({ target: "kv" });
 });
@@ -87,7 +90,7 @@ test("the helpers beside a stub aren't taken for a Raft", () => {
     "raft/util.go": "func DPrintf() {}; func Min() {}; func (t topic) String() string {}",
     "kvraft/server.go": "type RaftKV struct{}",
   });
-  expect(targetOf({ name: "kv" } as RoleInterface, files)).toEqual({
+  expect(chooseTarget({ name: "kv" } as RoleInterface, files)).toEqual({
     gap: expect.stringContaining("--replica") as string,
   });
   expect(courseEditionOf(files).title).toBe("Princeton COS 418");
@@ -99,7 +102,7 @@ test.each([
   ["raft1", ["kvsrv1/server.go"]],
   ["labs/raft1", ["labs/kvsrv1/lock/lock.go", "labs/kvsrv1/server.go"]],
 ])("the Raft folder is %s for the files %j", (folder, names) => {
-  expect(raftFolderIn(names.map((name) => ({ name, text: "" })))).toBe(folder);
+  expect(findRaftFolder(names.map((name) => ({ name, text: "" })))).toBe(folder);
 });
 
 const TABLE = { classes: {}, receiver: "KVServer", methods: {}, fields: {} };
@@ -116,7 +119,7 @@ test.each([
   ],
   [{ name: "queue" }, "raft1", { gap: expect.stringContaining("doesn't support this lab in Go") as string }],
 ] as const)("resolves the role %j for the folder %s", (role, folder, found) => {
-  expect(targetOf(role as RoleInterface, [{ name: `${folder}/raft.go`, text: "package raft" }])).toEqual(found);
+  expect(chooseTarget(role as RoleInterface, [{ name: `${folder}/raft.go`, text: "package raft" }])).toEqual(found);
 });
 
 test("grade names the submissions whose skeleton differs from that of the class", () => {
@@ -135,12 +138,12 @@ test("grade names the submissions whose skeleton differs from that of the class"
 
 test("grade doesn't ask for a scope if the default already leaves out the tests beyond the course", () => {
   const notes: string[] = [];
-  noteOpenScope([{ language: "go" } as Candidate], { ...noListener, note: (text) => notes.push(text) });
+  noteTestsBeyondScope([{ language: "go" } as Candidate], { ...noListener, note: (text) => notes.push(text) });
   expect(notes).toEqual([]);
 });
 
 test.each(["6a", "6b"])("Go has no lab part %s", (lab) => {
-  expect(gapOfEdition(courseEditionOf(filesOf({ "raft/raft.go": PRINCETON })), lab)).toBe(
+  expect(whyNotInEdition(courseEditionOf(filesOf({ "raft/raft.go": PRINCETON })), lab)).toBe(
     "This lab part doesn't exist in Go, so there is no grade.",
   );
 });

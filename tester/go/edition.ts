@@ -10,11 +10,11 @@ import type { CourseEdition, TestNeeds } from "../submission/language";
 import type { GoService } from "../submission/language-list";
 import type { SubmittedFile } from "../submission/file-selection";
 import { gapOfExtension } from "./gaps";
-import { codeOf } from "./header";
+import { stripComments } from "./header";
 import { isCourseFile, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 import { asksToInstall, takesSnapshots, type SkeletonClues, type Skeleton } from "./skeletons/skeleton";
 import { SKELETONS } from "./skeletons/skeletons";
-import { hasRaft, missingNames, unknownSkeleton } from "./unknown-skeleton";
+import { hasRaft, findMissingNames, describeUnknownSkeleton } from "./unknown-skeleton";
 
 /** What to build: Raft alone, the key/value store of Lab 3, or a service whose Go packages a lab lists. */
 export type GoTarget = "raft" | "kv" | GoService;
@@ -29,7 +29,7 @@ interface Edition {
 }
 
 /** Each completes the sentence "The skeleton has no …". */
-const PARTS: Readonly<Record<GoFeature, string>> = {
+const FEATURE_NAMES: Readonly<Record<GoFeature, string>> = {
   persistence: "persister",
   snapshots: "Snapshot method",
   store: "package kvraft",
@@ -38,7 +38,7 @@ const PARTS: Readonly<Record<GoFeature, string>> = {
 };
 
 /** Returns the folder of the Raft package. If the submission has none, returns where it would be. */
-export function raftFolderIn(files: readonly SubmittedFile[]): string {
+export function findRaftFolder(files: readonly SubmittedFile[]): string {
   const folders = files.map(({ name }) => posix.dirname(name));
   const rafts = folders.filter((_, i) => files[i].name.endsWith("/raft.go"));
   const service = folders.find((folder) => SERVICE_FOLDERS.includes(posix.basename(folder)));
@@ -48,11 +48,11 @@ export function raftFolderIn(files: readonly SubmittedFile[]): string {
 }
 
 /** Gathers the source text in which each skeleton looks for its characteristic names. */
-export function cluesIn(files: readonly SubmittedFile[]): SkeletonClues {
-  const folder = raftFolderIn(files);
+export function collectClues(files: readonly SubmittedFile[]): SkeletonClues {
+  const folder = findRaftFolder(files);
   const own = files.filter((file) => file.name.endsWith(".go") && !isCourseFile(file));
   const raft = own.filter(({ name }) => posix.dirname(name) === folder);
-  const code = (among: readonly SubmittedFile[]): string => among.map(({ text }) => codeOf(text)).join("\n");
+  const code = (among: readonly SubmittedFile[]): string => among.map(({ text }) => stripComments(text)).join("\n");
   return {
     folder: posix.basename(folder),
     raft: code(raft),
@@ -62,13 +62,13 @@ export function cluesIn(files: readonly SubmittedFile[]): SkeletonClues {
   };
 }
 
-function editionOf(files: readonly SubmittedFile[]): Edition {
-  const clues = cluesIn(files);
+function detectEdition(files: readonly SubmittedFile[]): Edition {
+  const clues = collectClues(files);
   return { files, clues, skeleton: closestSkeleton(clues) };
 }
 
-export function skeletonOf(files: readonly SubmittedFile[]): Skeleton {
-  return editionOf(files).skeleton;
+export function detectSkeleton(files: readonly SubmittedFile[]): Skeleton {
+  return detectEdition(files).skeleton;
 }
 
 /** A Raft that has the interface for snapshots can be tested with them, whatever its skeleton. */
@@ -99,7 +99,7 @@ function gapInParts(
     ["persistence", tests.some(({ faults }) => faults?.includes("restart"))],
   ];
   const [part] = needs.find(([each, isNeeded]) => isNeeded && !skeleton.parts.includes(each)) ?? [];
-  return part && `The skeleton of ${skeleton.title} has no ${PARTS[part]}, so this lab part gets no grade.`;
+  return part && `The skeleton of ${skeleton.title} has no ${FEATURE_NAMES[part]}, so this lab part gets no grade.`;
 }
 
 /** Returns why a program that builds can't be graded with these tests, if it can't. */
@@ -109,42 +109,47 @@ export function gapInProgram({ go, role, hasOwnMessages }: GoProgram, tests: rea
 }
 
 /** Returns the build target for a role, or a message that explains why the submission can't be graded in that role. */
-export function targetOf(role: RoleInterface, files: readonly SubmittedFile[]): TargetOrGap {
-  return targetIn(editionOf(files), role, []);
+export function chooseTarget(role: RoleInterface, files: readonly SubmittedFile[]): TargetOrGap {
+  return chooseTargetForEdition(detectEdition(files), role, []);
 }
 
-function targetIn({ files, clues, skeleton }: Edition, role: RoleInterface, tests: readonly TestNeeds[]): TargetOrGap {
+function chooseTargetForEdition(
+  { files, clues, skeleton }: Edition,
+  role: RoleInterface,
+  tests: readonly TestNeeds[],
+): TargetOrGap {
   const name = role === "raft" ? role : role.name;
   const table = role === "raft" ? undefined : (role.languages?.go as GoService | undefined);
   if (table !== undefined && skeleton.parts.includes("services")) {
     const gap = gapOfExtension(files, table);
     return gap === undefined ? { target: table } : { gap };
   }
-  const missing = missingNames(skeleton, clues);
-  if (missing.length > 0) return { gap: unknownSkeleton(skeleton, clues, `this code lacks ${missing.join(", ")}`) };
+  const missing = findMissingNames(skeleton, clues);
+  if (missing.length > 0)
+    return { gap: describeUnknownSkeleton(skeleton, clues, `this code lacks ${missing.join(", ")}`) };
   if (table === undefined && name !== "raft" && name !== "kv")
     return { gap: "raftlab doesn't support this lab in Go, so there is no grade." };
   const gap = gapInParts(skeleton, name, tests);
   if (gap !== undefined) return { gap: `${gap} ${skeleton.untaken}` };
-  return name === "raft" ? { target: name } : storeOf(skeleton, clues);
+  return name === "raft" ? { target: name } : chooseStoreTarget(skeleton, clues);
 }
 
-function storeOf({ allows }: Skeleton, clues: SkeletonClues): TargetOrGap {
+function chooseStoreTarget({ allows }: Skeleton, clues: SkeletonClues): TargetOrGap {
   const gap = "This store has no Raft, which its course allows, so there is no grade. Supply one with --replica.";
   return allows.includes("store-without-raft") && !hasRaft(clues) ? { gap } : { target: "kv" };
 }
 
 export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition {
-  const edition = editionOf(files);
+  const edition = detectEdition(files);
   const { clues, skeleton } = edition;
-  const isKnown = missingNames(skeleton, clues).length === 0;
+  const isKnown = findMissingNames(skeleton, clues).length === 0;
   return {
     title: isKnown ? skeleton.title : "an unknown skeleton",
     numbering: skeleton.numbering,
     untaken: skeleton.untaken,
     gapIn(role, tests) {
       if (tests.some(({ changesVoters }) => changesVoters)) return NOT_IN_GO;
-      const found = targetIn(edition, role, tests);
+      const found = chooseTargetForEdition(edition, role, tests);
       return "gap" in found ? found.gap : undefined;
     },
   };

@@ -13,10 +13,10 @@ export function embedPatternsIn(source: string): string[] {
  * ones.
  */
 export function isEmbedded(pattern: string, path: string): boolean {
-  const wanted = pattern.replace(/^all:/, "").split("/");
-  const steps = path.split("/");
-  const isHidden = !pattern.startsWith("all:") && steps.slice(wanted.length).some((step) => /^[._]/.test(step));
-  return !isHidden && wanted.every((glob, i) => i < steps.length && matches(glob, steps[i]));
+  const globs = pattern.replace(/^all:/, "").split("/");
+  const segments = path.split("/");
+  const isHidden = !pattern.startsWith("all:") && segments.slice(globs.length).some((segment) => /^[._]/.test(segment));
+  return !isHidden && globs.every((glob, i) => i < segments.length && matches(glob, segments[i]));
 }
 
 /** Matches a glob with `*`, `?` and `[a-z]`, in time proportional to the product of the two lengths. */
@@ -25,12 +25,13 @@ function matches(glob: string, name: string): boolean {
   let reached = [0];
   for (const part of glob.match(/\[[^\]]+\]|./gu) ?? []) {
     if (part === "*") reached = [...Array(letters.length + 1).keys()].filter((at) => at >= reached[0]);
-    else reached = reached.filter((at) => at < letters.length && fits(part, letters[at])).map((at) => at + 1);
+    else
+      reached = reached.filter((at) => at < letters.length && matchesCharacter(part, letters[at])).map((at) => at + 1);
   }
   return reached.includes(letters.length);
 }
 
-function fits(part: string, letter: string): boolean {
+function matchesCharacter(part: string, letter: string): boolean {
   if (!/^\[.+\]$/.test(part)) return part === "?" || part === letter;
   const ranges = [...part.replace(/^\[\^?|\]$/g, "").matchAll(/(.)(?:-(.))?/gu)];
   return ranges.some(([, low, high = low]) => low <= letter && letter <= high) !== part.startsWith("[^");

@@ -5,9 +5,9 @@ import { byName, Refusal, type Path, type Tree, type TreeItem } from "../submiss
 import { FolderTree } from "../submission/folder-tree";
 import { GO } from "../submission/language-list";
 import { isDraft } from "../submission/file-name";
-import { textAt } from "../submission/source-text";
+import { readTextOrEmpty } from "../submission/source-text";
 import { isSourceName, mayBeIncluded } from "./constraints";
-import { headerOf } from "./header";
+import { parseHeader } from "./header";
 import { GO_MOD } from "./module";
 import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 
@@ -68,7 +68,7 @@ export class FolderListings {
 }
 
 /** Returns the folders that may contain a package, in breadth-first order from `top`. */
-function foldersBelow(folders: FolderListings, top: Path): Path[] {
+function listFoldersBelow(folders: FolderListings, top: Path): Path[] {
   const isLikely = ({ name }: TreeItem): number => Number(name === "src" || RAFT_FOLDERS.includes(name));
   const queue = [top];
   // The queue grows during the loop.
@@ -78,8 +78,8 @@ function foldersBelow(folders: FolderListings, top: Path): Path[] {
       .items(folder)
       .filter(({ name, kind }) => kind === "folder" && !/^([._]|(node_modules|vendor|tester)$)/.test(name))
       .sort((a, b) => isLikely(b) - isLikely(a));
-    const wanted = inner.filter((item, i) => queue.length + i < FOLDERS_MAX || isLikely(item));
-    queue.push(...wanted.map(({ name }) => [...folder, name]));
+    const selected = inner.filter((item, i) => queue.length + i < FOLDERS_MAX || isLikely(item));
+    queue.push(...selected.map(({ name }) => [...folder, name]));
   }
   return queue;
 }
@@ -94,22 +94,22 @@ function rootOf(folders: FolderListings, top: Path, raft: Path): Path {
  * Scores a candidate folder, most important criterion first. The last one prefers more code, as a sign of more
  * progress.
  */
-function meritsOf(folders: FolderListings, top: Path, raft: Path): number[] {
+function scoreCandidate(folders: FolderListings, top: Path, raft: Path): number[] {
   const sources = folders.items(raft).filter(({ name, kind }) => kind === "file" && isSourceName(name));
-  const main = textAt(folders.tree, [...raft, RAFT_FILE]);
-  const steps = raft.slice(top.length);
+  const main = readTextOrEmpty(folders.tree, [...raft, RAFT_FILE]);
+  const segments = raft.slice(top.length);
   const root = rootOf(folders, top, raft);
   const others = sources.filter(({ name }) => name !== RAFT_FILE).slice(0, COMPARED_MAX);
-  const texts = [main, ...others.map(({ name }) => textAt(folders.tree, [...raft, name]))];
+  const texts = [main, ...others.map(({ name }) => readTextOrEmpty(folders.tree, [...raft, name]))];
   // Since 2025 the folder is called raft1. In earlier editions, a folder with this name is a student's copy.
-  const isNewer = steps.at(-1) === "raft1" && texts.some((text) => /\/(tester1|raftapi)"/.test(text));
+  const isNewer = segments.at(-1) === "raft1" && texts.some((text) => /\/(tester1|raftapi)"/.test(text));
   return [
-    mayBeIncluded(main) && headerOf(main).package !== "main",
-    !steps.some(isDraft),
-    isNewer || steps.at(-1) === "raft",
+    mayBeIncluded(main) && parseHeader(main).package !== "main",
+    !segments.some(isDraft),
+    isNewer || segments.at(-1) === "raft",
     raft.length === root.length + 1,
-    steps.at(-2) === "src",
-    -steps.length,
+    segments.at(-2) === "src",
+    -segments.length,
     isNewer,
     texts.join("").length,
   ].map(Number);
@@ -118,16 +118,16 @@ function meritsOf(folders: FolderListings, top: Path, raft: Path): number[] {
 /** Returns the location of the raft.go that is most likely the real one, if any. */
 export function findGo(tree: Tree, top: Path): GoPlace | undefined {
   const folders = new FolderListings(tree);
-  const all = foldersBelow(folders, top);
+  const all = listFoldersBelow(folders, top);
   const found = all.filter((folder) => folders.has(folder, RAFT_FILE));
-  if (found.length === 0) return withoutRaft(folders, top, all);
-  const raft = found.length === 1 ? found[0] : bestOf(folders, top, found.slice(0, COMPARED_MAX));
+  if (found.length === 0) return findServicesWithoutRaft(folders, top, all);
+  const raft = found.length === 1 ? found[0] : chooseBestCandidate(folders, top, found.slice(0, COMPARED_MAX));
   const others = found.filter((folder) => folder !== raft);
-  return { root: rootOf(folders, top, raft), raft, others, store: storeElsewhere(folders, top, raft, all) };
+  return { root: rootOf(folders, top, raft), raft, others, store: findStoreElsewhere(folders, top, raft, all) };
 }
 
 /** Finds the store in a repository that has one source tree for each assignment. Of several, the last is the newest. */
-function storeElsewhere(folders: FolderListings, top: Path, raft: Path, all: readonly Path[]): Path | undefined {
+function findStoreElsewhere(folders: FolderListings, top: Path, raft: Path, all: readonly Path[]): Path | undefined {
   if (raft.at(-1) !== RAFT_FOLDERS[1] || folders.has(raft.slice(0, -1), KV_FOLDER, "folder")) return undefined;
   const isStore = (folder: Path): boolean => folder.at(-1) === KV_FOLDER && folders.has(folder, "server.go");
   return all
@@ -139,7 +139,7 @@ function storeElsewhere(folders: FolderListings, top: Path, raft: Path, all: rea
  * Locates a submission that has services but no Raft. The course's first lab needs none, and an instructor may supply
  * one.
  */
-function withoutRaft(folders: FolderListings, top: Path, all: readonly Path[]): GoPlace | undefined {
+function findServicesWithoutRaft(folders: FolderListings, top: Path, all: readonly Path[]): GoPlace | undefined {
   const packages = all.slice(1).filter((folder) => folders.items(folder).some(({ name }) => isSourceName(name)));
   const newer = packages.find((folder) => SERVICE_FOLDERS.includes(folder.at(-1)!));
   const service = newer ?? packages.find((folder) => folder.at(-1) === KV_FOLDER);
@@ -149,9 +149,9 @@ function withoutRaft(folders: FolderListings, top: Path, all: readonly Path[]): 
   return { root: rootOf(folders, top, parent), raft, others: [], lacksRaft: true };
 }
 
-function bestOf(folders: FolderListings, top: Path, found: readonly Path[]): Path {
-  const ranked = found.map((folder) => ({ folder, merits: meritsOf(folders, top, folder) }));
-  ranked.sort((a, b) => b.merits.map((merit, i) => merit - a.merits[i]).find((lead) => lead !== 0) ?? 0);
+function chooseBestCandidate(folders: FolderListings, top: Path, found: readonly Path[]): Path {
+  const ranked = found.map((folder) => ({ folder, merits: scoreCandidate(folders, top, folder) }));
+  ranked.sort((a, b) => b.merits.map((score, i) => score - a.merits[i]).find((lead) => lead !== 0) ?? 0);
   return ranked[0].folder;
 }
 
@@ -159,7 +159,7 @@ function bestOf(folders: FolderListings, top: Path, found: readonly Path[]): Pat
  * Returns the module that contains a package folder, since a package may import its siblings. Returns undefined for a
  * draft, so that a user who names a draft tests that draft and not the real package.
  */
-export function moduleAround(folder: string): string | undefined {
+export function findEnclosingModule(folder: string): string | undefined {
   const service = SERVICE_FOLDERS.find((name) => resolve(folder).split(sep).join("/").endsWith(`/${name}`));
   const isPackage = (): boolean =>
     new FolderListings(new FolderTree(folder)).items([]).some(({ name }) => isSourceName(name));

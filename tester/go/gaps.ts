@@ -5,7 +5,7 @@
 import { posix } from "node:path";
 import type { GoService } from "../submission/language-list";
 import type { SubmittedFile } from "../submission/file-selection";
-import { codeOf, headerOf } from "./header";
+import { stripComments, parseHeader } from "./header";
 import { OUTSIDE_MODULES } from "./packages";
 
 /** The course's packages for which the kit has no stand-in, matched by path suffix. */
@@ -26,7 +26,7 @@ export function isCoursePackage(folder: string): boolean {
  * (inside/realm/counters.go). The text goes into the grading platforms' files, so it quotes nothing from the run, whose
  * seed may be hidden.
  */
-export const DOUBT = gapSentence(
+export const GLOBAL_IDS_GAP = gapSentence(
   "gives each client and server its own copy of the global variables. A test failed, which would be unfair if IDs come from a global",
 );
 
@@ -34,18 +34,18 @@ export const DOUBT = gapSentence(
  * An optional exercise in the Go course: students change the shard tester to keep the configuration in a replicated
  * store.
  */
-const EXTENDED = { tester: "shardkv1/test.go", line: /\bMakeConfig\(.*\bkvraft/ };
+const EXTENDED_TESTER = { tester: "shardkv1/test.go", line: /\bMakeConfig\(.*\bkvraft/ };
 
 function isExtended({ name, text }: SubmittedFile): boolean {
-  return name.endsWith(EXTENDED.tester) && EXTENDED.line.test(codeOf(text));
+  return name.endsWith(EXTENDED_TESTER.tester) && EXTENDED_TESTER.line.test(stripComments(text));
 }
 
 /** Returns why a service can't be graded, if its packages were written for the extended tester. */
 export function gapOfExtension(files: readonly SubmittedFile[], { classes }: GoService): string | undefined {
-  const folder = posix.dirname(EXTENDED.tester);
+  const folder = posix.dirname(EXTENDED_TESTER.tester);
   const isAffected = Object.values(classes).some((each) => "package" in each && each.package.startsWith(folder));
   if (!isAffected || !files.some(isExtended)) return undefined;
-  return `${EXTENDED.tester} was changed to start a replicated store for the configuration. raftlab runs only the course's single-server store, so there is no grade. Use the version from before that extension.`;
+  return `${EXTENDED_TESTER.tester} was changed to start a replicated store for the configuration. raftlab runs only the course's single-server store, so there is no grade. Use the version from before that extension.`;
 }
 
 /** A name that the compiler reports as undefined. A member is written `Type.Member`. */
@@ -60,8 +60,8 @@ const NO_MEMBER = /\(type \*?(?:"?[\w/]*?(\w+)"?\.)?(\w+) has no (?:field or )?m
 const NO_FIELD = /^unknown field (\w+) in struct literal of type (?:"?[\w/]*?(\w+)"?\.)?(\w+)/;
 
 /** Returns the name that a compiler error in this file reports as missing, if any. */
-export function missingIn(error: string, source: string): UndefinedName | undefined {
-  const header = headerOf(source);
+export function parseMissingName(error: string, source: string): UndefinedName | undefined {
+  const header = parseHeader(source);
   const named = (alias: string | undefined, name: string): UndefinedName => {
     const path = header.imports.find((each) => each.alias === alias)?.path;
     if (path === undefined) return { pkg: alias ?? header.package, name };

@@ -38,7 +38,7 @@ func raftlabSize(bytes []byte) int { return raftlabGuest.SizeOf(bytes) }
 `;
 
 /** Returns the file's text. Its first line lets it use generics, regardless of the version in go.mod. */
-export function glueOf({ name, hasPersister }: { name: string; hasPersister: boolean }): string {
+export function generateGlue({ name, hasPersister }: { name: string; hasPersister: boolean }): string {
   const head = `//go:build go1.21\npackage ${name}\nimport raftlabGuest "raftlab/guest"\n`;
   return head + HELPERS + (hasPersister ? PERSISTER_HELPERS : "");
 }

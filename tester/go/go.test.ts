@@ -1,12 +1,12 @@
 import { MemoryTree } from "../submission/memory-tree";
-import { placeOf } from "../submission/place";
+import { findSourceFolder } from "../submission/place";
 import { takeFiles } from "../submission/take";
 
 const RAFT = 'package raft\nimport "6.824/labrpc"\n';
 
 function listTaken(files: Record<string, string>): string[] {
   const tree = new MemoryTree(files);
-  return takeFiles(tree, placeOf(tree, "raft").folder).files.map(({ name }) => name);
+  return takeFiles(tree, findSourceFolder(tree, "raft").folder).files.map(({ name }) => name);
 }
 
 test("collects the student's packages from a course repository, without its tests and other labs", () => {

@@ -14,7 +14,7 @@ export interface Header {
 /** Matches a comment, a quoted path or a name. */
 const WORD = /\/\/.*|\/\*[^]*?(?:\*\/|$)|["`]([^"`\n]*)["`]|([\p{L}\p{N}_]+)/gu;
 
-export function headerOf(source: string): Header {
+export function parseHeader(source: string): Header {
   const header: Header = { package: "", imports: [] };
   let previous: string | undefined;
   for (const [, path, name] of source.matchAll(WORD)) {
@@ -31,7 +31,7 @@ export function headerOf(source: string): Header {
 const LITERAL_OR_COMMENT = /(`[^`]*`?|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?)|\/\/.*|\/\*[^]*?(?:\*\/|$)/g;
 
 /** Returns a file without its comments, so that a search for one of the course's names finds only code. */
-export function codeOf(source: string): string {
+export function stripComments(source: string): string {
   return source.replace(LITERAL_OR_COMMENT, (_, literal?: string) => literal ?? " ");
 }
 

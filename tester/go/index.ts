@@ -11,25 +11,25 @@ import { buildGo } from "./toolchain/build";
 import { toolchain } from "./toolchain/toolchain";
 import { GO_CONTROL_FILES } from "./control";
 import { courseEditionOf, gapInProgram } from "./edition";
-import { findGo, moduleAround } from "./find";
-import { DOUBT } from "./gaps";
-import { substituteReplicaAt } from "./substitute-replica";
+import { findGo, findEnclosingModule } from "./find";
+import { GLOBAL_IDS_GAP } from "./gaps";
+import { readSubstituteReplica } from "./substitute-replica";
 import { isCourseFile, PERSISTER_FILE } from "./packages";
-import { placeOfGo } from "./place";
+import { locateGoSubmission } from "./place";
 import { recordedVersion, VERSION_FILE } from "./recorded-version";
-import { GO_PROGRAMS, releaseAt } from "./release";
+import { GO_PROGRAMS, readGoRelease } from "./release";
 import { GO_SYNTAX } from "./syntax";
-import { takeGo } from "./take";
+import { selectGoFiles } from "./take";
 
 export const go: Language<"go"> = {
   ...GO,
   course: { scope: "go-labs", title: "MIT's Go labs" },
   editionOf: courseEditionOf,
 
-  place: placeOfGo,
+  place: locateGoSubmission,
   take(tree, folder) {
     const place = findGo(tree, folder);
-    return place && takeGo(tree, place);
+    return place && selectGoFiles(tree, place);
   },
   isCourseFile,
   replacedIn(files, holdsToSkeleton) {
@@ -41,8 +41,8 @@ export const go: Language<"go"> = {
       : "";
     return `The grader uses its own labrpc and labgob${persister}, so changes to those have no effect.${config}`;
   },
-  folderAround: moduleAround,
-  substituteReplicaAt,
+  folderAround: findEnclosingModule,
+  substituteReplicaAt: readSubstituteReplica,
 
   version: async () => (await toolchain()).version,
   versionFile: VERSION_FILE,
@@ -58,7 +58,7 @@ export const go: Language<"go"> = {
     ...warnings,
   ],
   control: GO_CONTROL_FILES,
-  release: releaseAt,
+  release: readGoRelease,
   releasePrograms: GO_PROGRAMS,
 
   load: (program: GoProgram) => new LoadedGo(program),
@@ -76,8 +76,8 @@ export const go: Language<"go"> = {
   reword: withGoWarnings,
   withOwnNames: withGoNames,
   spell: spelledInGo,
-  doubt: DOUBT,
-  oftenRunsAway:
+  doubt: GLOBAL_IDS_GAP,
+  runawayCause:
     "a request that is retried forever, goroutines that keep starting each other, or a slice that only grows.",
   reminder: "This tester has no race detector, so also run your course's go test -race.",
 };

@@ -1,4 +1,4 @@
-import { serviceFiles } from "./main-package";
+import { generateServiceFiles } from "./main-package";
 import type { GoService } from "../submission/language-list";
 import { optionalClassesOf, withoutClasses } from "./service-table";
 
@@ -16,11 +16,11 @@ const TABLE: GoService = {
 /** Returns the text of each file, for a submission whose server package declares these names. */
 function textsFor(table: GoService, ...declared: string[]): string[] {
   const declares = (folder: string, name: string): boolean => folder === "queue1/server" && declared.includes(name);
-  return serviceFiles(table, { declares, serversShareGlobals: true }).map(({ text }) => text);
+  return generateServiceFiles(table, { declares, serversShareGlobals: true }).map(({ text }) => text);
 }
 
 test("each class gets a file in package main, and the last file lists them under the lab's names", () => {
-  const files = serviceFiles(TABLE, { declares: () => true, serversShareGlobals: true });
+  const files = generateServiceFiles(TABLE, { declares: () => true, serversShareGlobals: true });
   expect(new Set(files.map(({ name }) => name)).size).toBe(4);
   for (const { text } of files) expect(text).toMatch(/^\/\/go:build go1\.21\npackage main\n/);
   expect(files[1].text).toMatch(/\nfunc newPusher\(\) \{\}$/);

@@ -4,8 +4,8 @@
  */
 import type { GoClass, GoService } from "../submission/language-list";
 import type { SubmittedFile } from "../submission/file-selection";
-import { ADDED } from "./course-files";
-import { codeOf } from "./header";
+import { KIT_FILE_SUFFIX } from "./course-files";
+import { stripComments } from "./header";
 import type { GoFileSummary } from "./file-summary";
 import type { Skeleton } from "./skeletons/skeleton";
 
@@ -16,9 +16,9 @@ export const COURSE_PREFIX = "course/";
 const HEAD = "//go:build go1.21\npackage main\n";
 
 /** Builds the main file from the lines of an import block, the statements of `init`, and further declarations. */
-function mainFile(imports: readonly string[], init: string, more = ""): SubmittedFile {
+function generateMainFile(imports: readonly string[], init: string, more = ""): SubmittedFile {
   return {
-    name: ADDED,
+    name: KIT_FILE_SUFFIX,
     text: `${HEAD}import (${imports.join(";")})\nfunc init() {\n${init}\n}\nfunc main() {}\n${more}\n`,
   };
 }
@@ -27,7 +27,12 @@ function mainFile(imports: readonly string[], init: string, more = ""): Submitte
 type ImportedFolders = Readonly<Record<string, string | undefined>>;
 
 /** Builds the main file for Lab 2 or 3. `server` is an expression that creates a server from `boot`. */
-function serverFile(skeleton: Skeleton, folders: ImportedFolders, server: string, statement: string): SubmittedFile {
+function generateServerMain(
+  skeleton: Skeleton,
+  folders: ImportedFolders,
+  server: string,
+  statement: string,
+): SubmittedFile {
   const own = Object.entries(folders).flatMap(([alias, folder]) => (folder ? `${alias} "submission/${folder}"` : []));
   const { make, start, message, index } = skeleton.names;
   const init = `_, _, _ = raft.${make}, labrpc.Ends, codec.Encode
@@ -36,20 +41,24 @@ guest.Skeleton.AllowsNegativeTerms = ${skeleton.allows.includes("negative-terms"
 guest.Skeleton.InstallsAtOnce = ${skeleton.installsAtOnce === true}
 guest.NewServer = func(boot guest.Boot) any { return ${server} }
 ${statement}`;
-  return mainFile(['"raftlab/codec"', '"raftlab/labrpc"', '"raftlab/guest"', ...own], init, skeleton.adapter);
+  return generateMainFile(['"raftlab/codec"', '"raftlab/labrpc"', '"raftlab/guest"', ...own], init, skeleton.adapter);
 }
 
 /** Returns the main file of Lab 2, given the files of the Raft package. */
-export function raftFile(skeleton: Skeleton, folders: ImportedFolders, raft: readonly GoFileSummary[]): SubmittedFile {
+export function generateRaftMain(
+  skeleton: Skeleton,
+  folders: ImportedFolders,
+  raft: readonly GoFileSummary[],
+): SubmittedFile {
   const { make } = skeleton.names;
   const isVariadic = raft.some(({ functions }) => functions.some((each) => each.name === make && each.isVariadic));
   const own = isVariadic ? `guest.Variadic(raft.${make})` : `raft.${make}`;
   const persister = folders.disk === undefined ? "struct{}{}" : "disk.RaftlabPersister()";
   const needsInts =
-    skeleton.allows.includes("int-commands") && raft.some(({ text }) => codeOf(text).includes(".(int)"));
+    skeleton.allows.includes("int-commands") && raft.some(({ text }) => stripComments(text).includes(".(int)"));
   const server = `guest.Raft(${skeleton.adapter === undefined ? own : "adapted"}, ${persister}, boot)`;
   const calls = raftCalls(`${skeleton.adapter === undefined ? `raft.${make}` : "adapted"}(nil, 0, ${persister}, nil)`);
-  return serverFile(skeleton, folders, server, `codec.NumbersCommands = ${needsInts}\n${calls}`);
+  return generateServerMain(skeleton, folders, server, `codec.NumbersCommands = ${needsInts}\n${calls}`);
 }
 
 /** Returns calls like those of the course's tester. They never run, but the compiler checks their types. */
@@ -68,19 +77,19 @@ const CLERK_CALLS = `_ = func(text string) string {
 }`;
 
 /** Returns the main file of Lab 3. */
-export function storeFile(skeleton: Skeleton, folders: ImportedFolders): SubmittedFile {
+export function generateStoreMain(skeleton: Skeleton, folders: ImportedFolders): SubmittedFile {
   const server = "guest.KVServer(kvraft.StartKVServer(boot.Peers, boot.Me, disk.RaftlabPersister(), boot.Limit))";
   const clerk = "guest.NewClerk = func(ends []*labrpc.ClientEnd) any { return kvraft.MakeClerk(ends) }";
-  return serverFile(skeleton, folders, server, `${clerk}\n${CLERK_CALLS}`);
+  return generateServerMain(skeleton, folders, server, `${clerk}\n${CLERK_CALLS}`);
 }
 
-function pairsOf(names: Readonly<Record<string, string>>): string {
+function formatPairs(names: Readonly<Record<string, string>>): string {
   const pairs = Object.entries(names).map((pair) => `{${pair.map((name) => JSON.stringify(name)).join(", ")}}`);
   return `labrpc.Pairs{${pairs.join(", ")}}`;
 }
 
-function classFile(name: string, each: GoClass, { declares }: SubmittedCode): SubmittedFile {
-  const file = `${name}-${ADDED}`;
+function generateClassFile(name: string, each: GoClass, { declares }: SubmittedCode): SubmittedFile {
+  const file = `${name}-${KIT_FILE_SUFFIX}`;
   if ("source" in each) return { name: file, text: HEAD + each.source };
   const constructor = each.constructors.find((one) => declares(each.package, one)) ?? each.constructors.at(-1);
   return {
@@ -99,20 +108,20 @@ interface SubmittedCode {
 /**
  * Returns the files of package main, which create the service's servers and clients with the submission's constructors.
  */
-export function serviceFiles(
+export function generateServiceFiles(
   { classes, receiver, methods, fields }: GoService,
   submitted: SubmittedCode,
 ): SubmittedFile[] {
   const constructors = Object.keys(classes).map((name) => `{Class: "${name}", Function: new${name}}`);
   const init = `labrpc.Names.Receiver = ${JSON.stringify(receiver)}
-labrpc.Names.Methods, labrpc.Names.Fields = ${pairsOf(methods)}, ${pairsOf(fields)}
+labrpc.Names.Methods, labrpc.Names.Fields = ${formatPairs(methods)}, ${formatPairs(fields)}
 service.ServersShareGlobals = ${submitted.serversShareGlobals}
 service.Run([]service.Constructor{${constructors.join(", ")}}, func(self service.Node) []any {
   tester.MaxRaftState = self.Limit
   return []any{service.Peers(), tester.Tgid(self.Group), tester.RaftlabPersister(), self.Me, self.Limit}
 })`;
   return [
-    ...Object.entries(classes).map(([name, each]) => classFile(name, each, submitted)),
-    mainFile(['"raftlab/labrpc"', '"raftlab/service"', `tester "${COURSE_PREFIX}tester1"`], init),
+    ...Object.entries(classes).map(([name, each]) => generateClassFile(name, each, submitted)),
+    generateMainFile(['"raftlab/labrpc"', '"raftlab/service"', `tester "${COURSE_PREFIX}tester1"`], init),
   ];
 }

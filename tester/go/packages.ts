@@ -5,7 +5,7 @@
 import { posix } from "node:path";
 import type { SubmittedFile } from "../submission/file-selection";
 import { isTestName } from "./constraints";
-import { codeOf } from "./header";
+import { stripComments } from "./header";
 import { SKELETONS } from "./skeletons/skeletons";
 
 export const PERSISTER_FILE = "persister.go";
@@ -70,7 +70,7 @@ export type Imported =
   | { kind: "stand-in"; name: string }
   | { kind: "standard" | "outside" };
 
-export function moduleIn(goMod: string | undefined): string | undefined {
+export function parseModuleName(goMod: string | undefined): string | undefined {
   return /^\s*module\s+"?([^\s"]+)/m.exec(goMod ?? "")?.[1];
 }
 
@@ -78,7 +78,7 @@ export function moduleIn(goMod: string | undefined): string | undefined {
  * Classifies an import. `from` is the importing file's folder. The 2020 edition has no module, and uses relative
  * imports.
  */
-export function importedBy(path: string, from: string, module: string | undefined): Imported {
+export function classifyImport(path: string, from: string, module: string | undefined): Imported {
   const name = posix.basename(path);
   if (STAND_INS.includes(name) || name === TESTER_FOLDER || path === "encoding/gob") return { kind: "stand-in", name };
   if (SKELETONS.some(({ rpc }) => rpc === path)) return { kind: "stand-in", name: "labrpc" };
@@ -99,7 +99,7 @@ export function importedBy(path: string, from: string, module: string | undefine
 export function isCourseFile({ name: path, text: source }: SubmittedFile): boolean {
   const name = posix.basename(path);
   if (isTestName(name)) return true;
-  if (name === "config.go" || name === "test.go") return /"testing"/.test(codeOf(source));
+  if (name === "config.go" || name === "test.go") return /"testing"/.test(stripComments(source));
   if (name !== "server.go" && name !== "proxy.go") return false;
-  return /\btype (rfsrv|Rfproxy|TesterProxy|rsmSrv|RSMproxy) struct\b/.test(codeOf(source));
+  return /\btype (rfsrv|Rfproxy|TesterProxy|rsmSrv|RSMproxy) struct\b/.test(stripComments(source));
 }

@@ -4,23 +4,23 @@ import type { BuildWarning } from "../engine/runtime/program";
 import type { GoService } from "../submission/language-list";
 import type { Problem } from "../submission/compiler/problem";
 import type { SubmittedFile } from "../submission/file-selection";
-import { ADDED, CourseFiles, type CoursePackage, type PlannedFile } from "./course-files";
-import { raftFolderIn, skeletonOf, type GoTarget } from "./edition";
+import { KIT_FILE_SUFFIX, CourseFiles, type CoursePackage, type PlannedFile } from "./course-files";
+import { findRaftFolder, detectSkeleton, type GoTarget } from "./edition";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { isCoursePackage } from "./gaps";
-import { glueOf } from "./glue";
-import { declaredIn, headerOf } from "./header";
-import { COURSE_PREFIX, raftFile, serviceFiles, storeFile } from "./main-package";
-import { foldersFor, GO_MOD, languageIn } from "./module";
+import { generateGlue } from "./glue";
+import { declaredIn, parseHeader } from "./header";
+import { COURSE_PREFIX, generateRaftMain, generateServiceFiles, generateStoreMain } from "./main-package";
+import { findCandidateFolders, GO_MOD, parseLanguageVersion } from "./module";
 import { declares, hasCourseFields, type Mention, type GoFileSummary } from "./file-summary";
 import { PERSISTER_READS, restoredWarnings } from "./originals";
 import {
   API_FOLDER,
   GIVEN_FILES,
-  importedBy,
+  classifyImport,
   isCourseFile,
   KV_FOLDER,
-  moduleIn,
+  parseModuleName,
   NAMES_FOLDERS,
   PERSISTER_FILE,
   TESTER_FOLDER,
@@ -84,10 +84,10 @@ export interface GoWorld {
   holdsToSkeleton?: boolean | undefined;
 }
 
-const RULE = "a submission may import only Go's standard library, the course's packages and its own packages";
+const IMPORT_RULE = "a submission may import only Go's standard library, the course's packages and its own packages";
 
 /** Forbidden directives, which could reach into the runtime or the host. */
-const REFUSED = /^\/\/go:(linkname|wasmimport|wasmexport|cgo_)/;
+const FORBIDDEN_DIRECTIVE = /^\/\/go:(linkname|wasmimport|wasmexport|cgo_)/;
 
 /** Whether a file is a persister that can't be connected to the simulated disk. The kit's persister replaces it. */
 function isReplaced(file: GoFileSummary): boolean {
@@ -99,7 +99,7 @@ class Planner {
   readonly plan: GoPlan;
   private readonly goMod: string | undefined;
   private readonly raft: string;
-  private readonly begun = new Set<string>();
+  private readonly visited = new Set<string>();
   private readonly course: CourseFiles;
 
   constructor(
@@ -110,9 +110,9 @@ class Planner {
   ) {
     const goMod = files.find(({ name }) => name === GO_MOD);
     this.course = new CourseFiles((path) => world.kitFile(path));
-    this.raft = raftFolderIn(files);
+    this.raft = findRaftFolder(files);
     this.goMod = goMod?.text;
-    const language = languageIn(this.goMod);
+    const language = parseLanguageVersion(this.goMod);
     this.plan = {
       packages: [],
       standard: [],
@@ -124,7 +124,7 @@ class Planner {
       warnings: [],
       unknown: [],
       testerNames: files.filter(isCourseFile).flatMap(({ text }) => declaredIn(text)),
-      skeleton: skeletonOf(files),
+      skeleton: detectSkeleton(files),
     };
   }
 
@@ -160,15 +160,15 @@ class Planner {
   }
 
   addRaft(): void {
-    if (!this.addNeeded(this.raft)) return;
+    if (!this.addRequired(this.raft)) return;
     const folders = { raft: this.raft, disk: this.persisterFolder };
-    this.addMain([raftFile(this.plan.skeleton, folders, this.filesIn(this.raft))]);
+    this.addMain([generateRaftMain(this.plan.skeleton, folders, this.filesIn(this.raft))]);
   }
 
   addKeyValue(): void {
     const folders = { raft: this.raft, disk: this.persisterFolder, kvraft: this.besideRaft(KV_FOLDER) };
-    if (this.addNeeded(this.raft) && this.addNeeded(folders.kvraft))
-      this.addMain([storeFile(this.plan.skeleton, folders)]);
+    if (this.addRequired(this.raft) && this.addRequired(folders.kvraft))
+      this.addMain([generateStoreMain(this.plan.skeleton, folders)]);
   }
 
   addService(table: GoService): void {
@@ -182,16 +182,16 @@ class Planner {
       declares: (folder: string, name: string) => declares(filesIn(folder), name),
       serversShareGlobals: this.hasKill,
     };
-    this.addMain(serviceFiles(named, submitted));
+    this.addMain(generateServiceFiles(named, submitted));
   }
 
   /** Adds a package that the lab requires. Returns whether the submission has it. */
-  private addNeeded(folder: string): boolean {
-    const isThere = this.filesIn(folder).length > 0 || GIVEN_FILES.has(this.fromRaft(folder));
-    if (isThere || folder === this.persisterFolder) this.addPackage(folder);
-    else if (!this.begun.has(folder)) this.plan.problems.push({ text: `The submission has no package ${folder}.` });
-    this.begun.add(folder);
-    return isThere;
+  private addRequired(folder: string): boolean {
+    const isSubmitted = this.filesIn(folder).length > 0 || GIVEN_FILES.has(this.fromRaft(folder));
+    if (isSubmitted || folder === this.persisterFolder) this.addPackage(folder);
+    else if (!this.visited.has(folder)) this.plan.problems.push({ text: `The submission has no package ${folder}.` });
+    this.visited.add(folder);
+    return isSubmitted;
   }
 
   private addMain(files: readonly SubmittedFile[]): void {
@@ -202,19 +202,19 @@ class Planner {
   /** Redirects the imports of one of the kit's own files, and adds the imported packages to the plan. */
   private withImports(file: SubmittedFile): PlannedFile {
     const imports: Record<string, string> = {};
-    for (const { path } of headerOf(file.text).imports) {
+    for (const { path } of parseHeader(file.text).imports) {
       if (this.world.isStandard(path)) this.plan.standard.push(path);
       if (!path.startsWith(COURSE_PREFIX)) continue;
       const folder = this.besideRaft(path.slice(COURSE_PREFIX.length));
-      this.addNeeded(folder);
+      this.addRequired(folder);
       imports[path] = `submission/${folder}`;
     }
     return { ...file, origin: "kit", imports };
   }
 
   private addPackage(folder: string): void {
-    if (this.begun.has(folder)) return;
-    this.begun.add(folder);
+    if (this.visited.has(folder)) return;
+    this.visited.add(folder);
     const own = this.filesIn(folder);
     const given = own.length === 0 ? GIVEN_FILES.get(this.fromRaft(folder)) : undefined;
     if (given !== undefined) {
@@ -227,12 +227,12 @@ class Planner {
     const hasPersister = folder === this.persisterFolder;
     const files: PlannedFile[] = [
       ...own.map((file) => this.planSubmittedFile(file)),
-      { name: `${folder}/${ADDED}`, text: glueOf({ name, hasPersister }), origin: "kit" },
+      { name: `${folder}/${KIT_FILE_SUFFIX}`, text: generateGlue({ name, hasPersister }), origin: "kit" },
       ...this.timeZones(folder, name),
       ...this.courseFiles({ folder, name }),
     ];
     this.plan.sources.push(...own);
-    this.noteRestored(own, files);
+    this.warnOfRestored(own, files);
     const embedded = this.embeddedIn(folder);
     this.plan.packages.push({ path: `submission/${folder}`, files, isRaft, hasPersister, embedded });
   }
@@ -241,7 +241,7 @@ class Planner {
    * Warns about each changed declaration of the course that the build restores. A method is restored only if one of the
    * `planned` files replaces it.
    */
-  private noteRestored(own: readonly GoFileSummary[], planned: readonly PlannedFile[]): void {
+  private warnOfRestored(own: readonly GoFileSummary[], planned: readonly PlannedFile[]): void {
     const methods = planned.flatMap(({ replaces = [] }) => replaces);
     const isRestored = ({ text }: Mention): boolean => !text.includes(".") || methods.includes(text);
     for (const { name, changed } of own) this.plan.warnings.push(...restoredWarnings(name, changed.filter(isRestored)));
@@ -254,7 +254,9 @@ class Planner {
   private timeZones(folder: string, name: string): PlannedFile[] {
     if (!this.filesIn(folder).some(({ text }) => text.includes("LoadLocation"))) return [];
     this.plan.standard.push("time/tzdata");
-    return [{ name: `${folder}/zones-${ADDED}`, text: `package ${name}\nimport _ "time/tzdata"\n`, origin: "kit" }];
+    return [
+      { name: `${folder}/zones-${KIT_FILE_SUFFIX}`, text: `package ${name}\nimport _ "time/tzdata"\n`, origin: "kit" },
+    ];
   }
 
   private embeddedIn(folder: string): NonNullable<GoPackage["embedded"]> {
@@ -296,7 +298,7 @@ class Planner {
   }
 
   private planSubmittedFile({ name, text, directives, imports }: GoFileSummary): PlannedFile {
-    for (const { text: directive, line } of directives.filter((each) => REFUSED.test(each.text)))
+    for (const { text: directive, line } of directives.filter((each) => FORBIDDEN_DIRECTIVE.test(each.text)))
       this.plan.problems.push({ file: name, line, text: `uses ${directive}, which isn't allowed in a submission` });
     const paths = imports.map((each): [string, string] => [each.text, this.resolveImport(name, each)]);
     return { name, text, origin: "submission", imports: Object.fromEntries(paths) };
@@ -304,7 +306,7 @@ class Planner {
 
   /** Adds an imported package to the plan, and returns its path in the build. */
   private resolveImport(file: string, { text: path, line }: Mention): string {
-    const imported = importedBy(path, posix.dirname(file), moduleIn(this.goMod));
+    const imported = classifyImport(path, posix.dirname(file), parseModuleName(this.goMod));
     if (imported.kind === "stand-in" && imported.name === TESTER_FOLDER) {
       this.addPackage(this.besideRaft(TESTER_FOLDER));
       return `submission/${this.besideRaft(TESTER_FOLDER)}`;
@@ -314,7 +316,7 @@ class Planner {
       this.plan.standard.push(path);
       return path;
     }
-    const folder = foldersFor(path, posix.dirname(file), this.goMod).find(
+    const folder = findCandidateFolders(path, posix.dirname(file), this.goMod).find(
       (each) => this.filesIn(each).length > 0 || GIVEN_FILES.has(this.fromRaft(each)),
     );
     if (folder !== undefined) {
@@ -325,13 +327,13 @@ class Planner {
       return `submission/${folder}`;
     }
     if (imported.kind === "own" && posix.basename(imported.folder) === API_FOLDER) return `raftlab/${this.apiStandIn}`;
-    this.noteMissing(file, { text: path, line }, imported);
+    this.recordMissingImport(file, { text: path, line }, imported);
     return path;
   }
 
   /** Records an import that the build can't resolve, as the fault of the kit, the machine or the student. */
-  private noteMissing(file: string, { text: path, line }: Mention, imported: Imported): void {
-    const why = imported.kind === "own" ? ", which doesn't exist" : `; ${RULE}`;
+  private recordMissingImport(file: string, { text: path, line }: Mention, imported: Imported): void {
+    const why = imported.kind === "own" ? ", which doesn't exist" : `; ${IMPORT_RULE}`;
     if (imported.kind === "own" && isCoursePackage(imported.folder)) this.plan.testerNames.push(path);
     else if (imported.kind === "outside")
       this.plan.gap ??= `can't download the package ${JSON.stringify(path)}, which ${file}:${line} imports`;
@@ -342,7 +344,7 @@ class Planner {
 }
 
 /** @param sources the summaries of the Go files among `files` */
-export function planOf(
+export function planBuild(
   files: readonly SubmittedFile[],
   sources: readonly GoFileSummary[],
   target: GoTarget,

@@ -13,17 +13,17 @@ const TOOLS = "pkg/tool/linux_amd64";
 export const GO_PROGRAMS = ["bin/go", ...["asm", "compile", "link"].map((name) => `${TOOLS}/${name}`)];
 
 /** Excludes Go's own tests and the sources of its commands. */
-const LEFT_OUT = /^src\/cmd$|\/testdata$|_test\.go$|\.(syso|bash|bat|rc)$/;
+const EXCLUDED = /^src\/cmd$|\/testdata$|_test\.go$|\.(syso|bash|bat|rc)$/;
 
 function filesBelow(root: string, folder: string): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = `${folder}/${entry.name}`;
-    return LEFT_OUT.test(path) ? [] : entry.isDirectory() ? filesBelow(root, path) : [path];
+    return EXCLUDED.test(path) ? [] : entry.isDirectory() ? filesBelow(root, path) : [path];
   });
 }
 
 /** @throws UsageError if `root` isn't a Go release for Gradescope's machines */
-export function releaseAt(root: string): ReturnType<Language["release"]> {
+export function readGoRelease(root: string): ReturnType<Language["release"]> {
   const named = ["LICENSE", "VERSION", "go.env", ...GO_PROGRAMS];
   const missing = [...named, "src", "pkg/include"].find((path) => !existsSync(join(root, path)));
   if (missing !== undefined)

@@ -28,10 +28,14 @@ export function withOwnMethods(
   const isCalled = (name: string): boolean => files.some(({ text }) => text.includes(`${name.split(".")[1]}"`));
   const methods = { ...table.methods };
   for (const [method, word] of Object.entries(table.steps.words)) {
-    const like = (key: "name" | "request"): string[] =>
+    const handlersMatching = (key: "name" | "request"): string[] =>
       handlers.filter((each) => each[key].toLowerCase().includes(word)).map(({ name }) => name);
     const usual = `${table.receiver}.${method}`;
-    const found = [...like("name").filter((name) => name === usual), ...like("name"), ...like("request")];
+    const found = [
+      ...handlersMatching("name").filter((name) => name === usual),
+      ...handlersMatching("name"),
+      ...handlersMatching("request"),
+    ];
     const own = found.find(isCalled) ?? found.at(0);
     if (own === undefined)
       return `finds no RPC like ${usual} in ${table.steps.package}, which its tests delay and drop`;

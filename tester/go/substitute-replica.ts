@@ -4,7 +4,7 @@
  */
 import { posix } from "node:path";
 import { isFolder } from "../base/disk";
-import { typedText } from "../base/typed-path";
+import { readUserText } from "../base/typed-path";
 import { UsageError } from "../base/usage-error";
 import { asSubstitute, type SubstituteReplica } from "../submission/substitute-file";
 import { byName, Refusal, type Tree } from "../submission/tree";
@@ -12,11 +12,11 @@ import { FILE_BYTES_MAX } from "../submission/source-text";
 import { FolderTree } from "../submission/folder-tree";
 import { MemoryTree } from "../submission/memory-tree";
 import type { SubmittedFile } from "../submission/file-selection";
-import { seriesOf, raftFolderIn, skeletonOf } from "./edition";
+import { seriesOf, findRaftFolder, detectSkeleton } from "./edition";
 import { FolderListings, RAFT_FILE } from "./find";
-import { headerOf } from "./header";
-import { API_FOLDER, importedBy, isCourseFile } from "./packages";
-import { takeGo } from "./take";
+import { parseHeader } from "./header";
+import { API_FOLDER, classifyImport, isCourseFile } from "./packages";
+import { selectGoFiles } from "./take";
 
 /** The package's name. */
 const PACKAGE = "raft";
@@ -24,28 +24,28 @@ const PACKAGE = "raft";
 const BUNDLED = "replica";
 
 /** Reads the Raft at `path`, which is a .go file or the package's folder. @throws UsageError */
-export function substituteReplicaAt(path: string): SubstituteReplica | undefined {
+export function readSubstituteReplica(path: string): SubstituteReplica | undefined {
   const isPackage = isFolder(path);
   if (!isPackage && !path.endsWith(".go")) return undefined;
-  const tree = isPackage ? new FolderTree(path) : new MemoryTree({ [RAFT_FILE]: typedText(path, FILE_BYTES_MAX) });
-  const raft = packageIn(tree, path);
+  const tree = isPackage ? new FolderTree(path) : new MemoryTree({ [RAFT_FILE]: readUserText(path, FILE_BYTES_MAX) });
+  const raft = readRaftPackage(tree, path);
   for (const file of raft) if (!isCourseFile(file)) checkImports(file, path);
-  const series = seriesOf(skeletonOf(raft));
+  const series = seriesOf(detectSkeleton(raft));
   return {
     title: `Raft in Go for ${series}`,
-    bundled: { path: BUNDLED, files: raft.map((file) => movedTo(BUNDLED, file)) },
+    bundled: { path: BUNDLED, files: raft.map((file) => moveToFolder(BUNDLED, file)) },
     into: (files) => withRaft(files, raft, series),
   };
 }
 
 /** Reads the package with the same rules as a submission, which excludes the course's tests. */
-function packageIn(tree: Tree, path: string): SubmittedFile[] {
+function readRaftPackage(tree: Tree, path: string): SubmittedFile[] {
   if (!new FolderListings(tree).has([], RAFT_FILE))
     throw new UsageError(
       `--replica needs a file or a folder that contains ${RAFT_FILE}, but ${path} has no ${RAFT_FILE}.`,
     );
   try {
-    const { files } = takeGo(tree, { root: [], raft: [], others: [] });
+    const { files } = selectGoFiles(tree, { root: [], raft: [], others: [] });
     const raft = files.filter(({ name }) => posix.dirname(name) === PACKAGE);
     if (raft.some(({ text }) => /^func\s+Make\s*\(/m.test(text))) return raft;
     throw new Refusal(`It has no Make function in package ${PACKAGE}.`);
@@ -58,15 +58,15 @@ function packageIn(tree: Tree, path: string): SubmittedFile[] {
  * Rejects imports of other local packages and embedded files, because only this package is copied into a submission.
  */
 function checkImports({ text }: SubmittedFile, path: string): void {
-  for (const each of headerOf(text).imports) {
-    const imported = importedBy(each.path, PACKAGE, undefined);
+  for (const each of parseHeader(text).imports) {
+    const imported = classifyImport(each.path, PACKAGE, undefined);
     const isOther = imported.kind === "outside" || (imported.kind === "own" && imported.folder !== API_FOLDER);
     if (isOther || each.path === "embed")
       throw new UsageError(`--replica accepts only a single package, but ${path} imports "${each.path}".`);
   }
 }
 
-function movedTo(folder: string, { name, text }: SubmittedFile): SubmittedFile {
+function moveToFolder(folder: string, { name, text }: SubmittedFile): SubmittedFile {
   return { name: `${folder}/${posix.basename(name)}`, text };
 }
 
@@ -80,14 +80,14 @@ function withRaft(
   series: string,
 ): SubmittedFile[] | undefined {
   if (!files.some(({ name }) => name.endsWith(".go"))) return undefined;
-  const folder = raftFolderIn(files);
+  const folder = findRaftFolder(files);
   const others = files.filter(({ name }) => posix.dirname(name) !== folder);
-  if (seriesOf(skeletonOf(raftFolderIn(others) === folder ? others : files)) !== series) return undefined;
+  if (seriesOf(detectSkeleton(findRaftFolder(others) === folder ? others : files)) !== series) return undefined;
   // Drop the build constraints. They have already been checked, and Go rejects one after the comment that
   // `asSubstitute` adds.
   const substitute = raft.map(({ name, text }) => ({
     name,
     text: asSubstitute(text.replace(/^\/\/go:build .*/m, "")),
   }));
-  return [...others, ...substitute.map((file) => movedTo(folder, file))].sort(byName);
+  return [...others, ...substitute.map((file) => moveToFolder(folder, file))].sort(byName);
 }

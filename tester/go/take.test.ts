@@ -1,5 +1,5 @@
 import { MemoryTree } from "../submission/memory-tree";
-import { placeOf } from "../submission/place";
+import { findSourceFolder } from "../submission/place";
 import { FILE_BYTES_MAX } from "../submission/source-text";
 import { takeFiles, type FileSelection } from "../submission/take";
 
@@ -8,7 +8,7 @@ const REAL = `${RAFT}// real`;
 
 function handedIn(files: Record<string, string>): FileSelection {
   const tree = new MemoryTree(files);
-  const place = placeOf(tree, "raft");
+  const place = findSourceFolder(tree, "raft");
   const taken = takeFiles(tree, place.folder);
   return { ...taken, notes: [...place.notes, ...taken.notes] };
 }
@@ -89,8 +89,8 @@ test("an oversized file is reported, and blocks all labs only if it is in the Ra
 test("a raft.go that is built isn't reported as ignored, and only a note without a choice is routine", () => {
   const files = { "src/raft/raft.go": RAFT, "src/kvraft/raft.go": "package kvraft" };
   const note = "The submission is written in Go. The grader uses src/raft/raft.go.";
-  expect(placeOf(new MemoryTree(files), "raft")).toMatchObject({ notes: [note], routineNote: note });
-  expect(placeOf(new MemoryTree({ ...files, "src/old/raft.go": RAFT }), "raft")).toMatchObject({
+  expect(findSourceFolder(new MemoryTree(files), "raft")).toMatchObject({ notes: [note], routineNote: note });
+  expect(findSourceFolder(new MemoryTree({ ...files, "src/old/raft.go": RAFT }), "raft")).toMatchObject({
     notes: [expect.stringMatching(/ and ignores src\/old\/raft\.go\.$/)],
     routineNote: undefined,
   });

@@ -7,7 +7,7 @@
  */
 import { posix } from "node:path";
 import { byName, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../submission/tree";
-import { bytesIn, FILE_BYTES_MAX, sourceText, textAt } from "../submission/source-text";
+import { bytesIn, FILE_BYTES_MAX, decodeSource, readTextOrEmpty } from "../submission/source-text";
 import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type FileSelection } from "../submission/file-selection";
 import { isPortable, showName } from "../submission/file-name";
 import { isSourceName, isTestName, mayBeIncluded } from "./constraints";
@@ -15,8 +15,8 @@ import { isCourseName } from "./course-names";
 import { embedPatternsIn, isEmbedded } from "./embeds";
 import { FolderListings, RAFT_FILE, type GoPlace } from "./find";
 import { isCoursePackage } from "./gaps";
-import { declaredIn, headerOf, localsIn, wordsIn } from "./header";
-import { foldersFor, GO_MOD } from "./module";
+import { declaredIn, parseHeader, localsIn, wordsIn } from "./header";
+import { findCandidateFolders, GO_MOD } from "./module";
 import {
   HELPERS_FOLDER,
   isCourseFile,
@@ -34,7 +34,7 @@ const EMBED_DEPTH_MAX = 4;
 /** This many files of the course's tester don't count toward the limits on files and bytes. */
 const TESTER_FILES_MAX = 12;
 
-const NO_MODULE = `The submission has no ${GO_MOD}, so the newest Go semantics apply: each loop iteration has its own variables.`;
+const NO_MODULE_NOTE = `The submission has no ${GO_MOD}, so the newest Go semantics apply: each loop iteration has its own variables.`;
 
 /** Whether a package comes with the course. An import in the course's tester is no reason to take such a package. */
 function belongsToCourse(folder: string): boolean {
@@ -58,7 +58,7 @@ class GoFileSelector {
   private readonly testerFiles = new Set<string>();
   private goMod: string | undefined;
   /** True while reading Raft and its dependencies, which every lab needs. */
-  private isNeeded = true;
+  private isReadingRaft = true;
 
   constructor(
     private readonly folders: FolderListings,
@@ -68,7 +68,7 @@ class GoFileSelector {
   all(): FileSelection {
     const { root, raft } = this.place;
     this.goMod = this.folders.has(root, GO_MOD) ? this.read([GO_MOD], "file") : undefined;
-    if (this.goMod === undefined) this.notes.push(NO_MODULE);
+    if (this.goMod === undefined) this.notes.push(NO_MODULE_NOTE);
     else this.add(GO_MOD, this.goMod);
     const folder = raft.slice(root.length).join("/");
     const beside = (name: string): string => posix.join(posix.dirname(folder), name);
@@ -77,7 +77,7 @@ class GoFileSelector {
     if (!this.place.lacksRaft && !this.files.some(({ name }) => posix.basename(name) === RAFT_FILE))
       throw new Refusal(`${RAFT_FILE} can't be used: it is in package main, or its build constraint excludes it.`);
     this.takePersister(beside(TESTER_FOLDER).split("/"));
-    this.isNeeded = false;
+    this.isReadingRaft = false;
     // If a newer edition's raft1 exists, the folders raft and kvraft are left over from an older edition.
     const isLeftOver = posix.basename(folder) === "raft1" && this.isFolder(beside("raft").split("/"));
     if (this.place.store !== undefined) this.takeStore(this.place.store, beside(KV_FOLDER));
@@ -89,7 +89,7 @@ class GoFileSelector {
   /** Adds a store from another source tree, as if it were in `folder`. */
   private takeStore(store: Path, folder: string): void {
     const other = new GoFileSelector(this.folders, { root: store.slice(0, -1), raft: [], others: [] });
-    other.isNeeded = false;
+    other.isReadingRaft = false;
     other.seen.add(RAFT_FOLDERS[1]);
     other.takePackage(KV_FOLDER);
     for (const { name, text } of other.files) this.add(posix.join(folder, "..", name), text);
@@ -121,59 +121,62 @@ class GoFileSelector {
   }
 
   /** Whether every element of a path is a real folder, so that no import can follow a link or leave the tree. */
-  private isFolder(steps: Path): boolean {
-    return steps.every((step, i) => this.folders.has([...this.place.root, ...steps.slice(0, i)], step, "folder"));
+  private isFolder(segments: Path): boolean {
+    return segments.every((segment, i) =>
+      this.folders.has([...this.place.root, ...segments.slice(0, i)], segment, "folder"),
+    );
   }
 
   private takePackage(folder: string): void {
-    const steps = folder === "" ? [] : folder.split("/");
-    if (this.seen.has(folder) || !this.isFolder(steps)) return;
+    const segments = folder === "" ? [] : folder.split("/");
+    if (this.seen.has(folder) || !this.isFolder(segments)) return;
     this.seen.add(folder);
     const own: string[] = [];
-    for (const { name, kind } of this.items(steps)) {
-      const text = kind !== "folder" && isSourceName(name) ? this.read([...steps, name], kind) : undefined;
+    for (const { name, kind } of this.items(segments)) {
+      const text = kind !== "folder" && isSourceName(name) ? this.read([...segments, name], kind) : undefined;
       if (text === undefined) continue;
       const shown = showName(posix.join(folder, name));
       if (!mayBeIncluded(text)) this.ignored.push(`${shown} (excluded by its build constraint)`);
-      else this.takeFile(steps, name, text);
+      else this.takeFile(segments, name, text);
       if (mayBeIncluded(text) && !isCourseFile({ name, text })) own.push(text);
     }
-    this.takeTests(steps, own);
+    this.takeTests(segments, own);
   }
 
   /** Adds a package's test files if its `own` files may use one of their names, as `go test` allows. */
-  private takeTests(steps: Path, own: readonly string[]): void {
+  private takeTests(segments: Path, own: readonly string[]): void {
     if (own.length === 0) return;
-    const pkg = headerOf(own[0]).package;
-    const tests = this.items(steps)
+    const pkg = parseHeader(own[0]).package;
+    const tests = this.items(segments)
       .filter(({ name, kind }) => kind === "file" && isTestName(name) && isPortable(name))
       .slice(0, TESTER_FILES_MAX)
-      .map(({ name }) => ({ name, text: textAt(this.folders.tree, [...this.place.root, ...steps, name]) }))
-      .filter(({ text }) => mayBeIncluded(text) && headerOf(text).package === pkg);
+      .map(({ name }) => ({ name, text: readTextOrEmpty(this.folders.tree, [...this.place.root, ...segments, name]) }))
+      .filter(({ text }) => mayBeIncluded(text) && parseHeader(text).package === pkg);
     const declared = tests.flatMap(({ text }) => declaredIn(text));
-    if (usesAny(own, declared, pkg)) for (const { name, text } of tests) this.takeFile(steps, name, text);
+    if (usesAny(own, declared, pkg)) for (const { name, text } of tests) this.takeFile(segments, name, text);
   }
 
   /**
    * Adds the student's persister. Since 2025 it is in the course's tester package, and a student may have extended it.
    */
-  private takePersister(steps: Path): void {
+  private takePersister(segments: Path): void {
     const isUsed = this.files.some(({ text }) => text.includes(`/${TESTER_FOLDER}"`));
-    if (!isUsed || !this.isFolder(steps) || !this.folders.has([...this.place.root, ...steps], PERSISTER_FILE)) return;
-    this.takeFile(steps, PERSISTER_FILE, this.read([...steps, PERSISTER_FILE], "file")!);
+    if (!isUsed || !this.isFolder(segments) || !this.folders.has([...this.place.root, ...segments], PERSISTER_FILE))
+      return;
+    this.takeFile(segments, PERSISTER_FILE, this.read([...segments, PERSISTER_FILE], "file")!);
   }
 
   /**
    * Adds a file and its dependencies. A file that was submitted without a folder goes into one named after its package.
    */
-  private takeFile(found: Path, file: string, text: string): void {
-    const header = headerOf(text);
+  private takeFile(packagePath: Path, file: string, text: string): void {
+    const header = parseHeader(text);
     if (header.package === "main") return;
-    const folder = found.join("/") || header.package.replace(OLDER_KV_PACKAGE, KV_FOLDER) || "raft";
+    const folder = packagePath.join("/") || header.package.replace(OLDER_KV_PACKAGE, KV_FOLDER) || "raft";
     this.add(`${folder}/${file}`, text);
     const patterns = embedPatternsIn(text);
-    if (patterns.length > 0) this.takeEmbedded(found, [], folder, patterns);
-    const imported = header.imports.flatMap(({ path }) => foldersFor(path, folder, this.goMod));
+    if (patterns.length > 0) this.takeEmbedded(packagePath, [], folder, patterns);
+    const imported = header.imports.flatMap(({ path }) => findCandidateFolders(path, folder, this.goMod));
     const isTester = isCourseFile({ name: file, text });
     for (const each of imported) if (!isTester || !belongsToCourse(each)) this.takePackage(each);
   }
@@ -182,14 +185,14 @@ class GoFileSelector {
    * Adds the embedded files in the subfolder `inner` of the package at `packagePath`, and names them relative to
    * `folder`.
    */
-  private takeEmbedded(found: Path, inner: Path, folder: string, patterns: readonly string[]): void {
-    for (const { name, kind } of this.items([...found, ...inner])) {
+  private takeEmbedded(packagePath: Path, inner: Path, folder: string, patterns: readonly string[]): void {
+    for (const { name, kind } of this.items([...packagePath, ...inner])) {
       const path = [...inner, name].join("/");
       if (kind === "folder" && inner.length < EMBED_DEPTH_MAX)
-        this.takeEmbedded(found, [...inner, name], folder, patterns);
+        this.takeEmbedded(packagePath, [...inner, name], folder, patterns);
       if (kind === "folder" || name.endsWith(".go") || !patterns.some((pattern) => isEmbedded(pattern, path))) continue;
       const isTaken = this.files.some((each) => each.name === `${folder}/${path}`);
-      const text = isTaken ? undefined : this.read([...found, ...inner, name], kind);
+      const text = isTaken ? undefined : this.read([...packagePath, ...inner, name], kind);
       if (text !== undefined) this.add(`${folder}/${path}`, text);
     }
   }
@@ -215,12 +218,12 @@ class GoFileSelector {
   private read(path: Path, kind: TreeItem["kind"]): string | undefined {
     try {
       if (kind === "link") throw new Unreadable("a link, and links are not followed");
-      return sourceText(this.folders.tree.read([...this.place.root, ...path], FILE_BYTES_MAX));
+      return decodeSource(this.folders.tree.read([...this.place.root, ...path], FILE_BYTES_MAX));
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
       const name = showName(path.join("/"));
       const sentence = `${name} can't be used: ${error.message}.`;
-      if (this.isNeeded) throw new Refusal(sentence);
+      if (this.isReadingRaft) throw new Refusal(sentence);
       this.ignored.push(`${name} (${error.message})`);
       this.notes.push(sentence);
       return undefined;
@@ -229,6 +232,6 @@ class GoFileSelector {
 }
 
 /** Returns the submission's files, named relative to the root. @throws Refusal if nothing can be graded */
-export function takeGo(tree: Tree, place: GoPlace): FileSelection {
+export function selectGoFiles(tree: Tree, place: GoPlace): FileSelection {
   return new GoFileSelector(new FolderListings(tree), place).all();
 }

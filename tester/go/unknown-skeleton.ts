@@ -26,7 +26,7 @@ export function hasRaft(clues: SkeletonClues): boolean {
 }
 
 /** Returns the skeleton's names that the submission lacks. */
-export function missingNames({ names, rpc = "labrpc" }: Skeleton, clues: SkeletonClues): string[] {
+export function findMissingNames({ names, rpc = "labrpc" }: Skeleton, clues: SkeletonClues): string[] {
   if (!hasRaft(clues)) return [];
   const { make, start, message, index } = names;
   const has = (pattern: string): boolean => new RegExp(pattern).test(clues.all);
@@ -42,11 +42,11 @@ export function missingNames({ names, rpc = "labrpc" }: Skeleton, clues: Skeleto
     ]),
     [`an import of ${rpc}`, has(`["/]${rpc}"`)],
   ];
-  return found.flatMap(([name, isThere]) => (isThere ? [] : name));
+  return found.flatMap(([name, isPresent]) => (isPresent ? [] : name));
 }
 
 /** @param difference how the submission differs from the closest skeleton, as a clause */
-export function unknownSkeleton({ title, names }: Skeleton, clues: SkeletonClues, difference: string): string {
+export function describeUnknownSkeleton({ title, names }: Skeleton, clues: SkeletonClues, difference: string): string {
   return (
     `raftlab doesn't know this code's skeleton, so there is no grade. Its Raft has ${few(findNames(clues, FUNCTION, METHOD), NAMED_MAX, "more").join(", ")}. ` +
     `The closest skeleton is that of ${title}, with ${names.make}, ${names.start}, GetState and ${names.message}, but ${difference}. ` +

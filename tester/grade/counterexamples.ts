@@ -29,7 +29,7 @@ const TRIED_MAX = 3;
 /** Returns the tests to try, the shortest failure first. It returns none if the student's own runs show a failure. */
 export function testsToShrink(lab: LabGrade): string[] {
   const failed = lab.tests.filter((test) => test.failure !== undefined && test.points > 0 && !test.hidden);
-  if (!isLabGraded(lab) || lab.earned === lab.points || !failed.every(failsOnlyInGrade)) return [];
+  if (!isLabGraded(lab) || lab.earned === lab.points || !failed.every(failsOnlyWhenGraded)) return [];
   return failed
     .filter((test) => test.verdict === "fail" && hasDiagnosis(test))
     .sort((a, b) => a.failure!.violation.n - b.failure!.violation.n)
@@ -41,7 +41,7 @@ export function testsToShrink(lab: LabGrade): string[] {
  * Whether the student's usual command may miss this failure. It plays the audits of seed 1, but only a tenth of its
  * walks.
  */
-function failsOnlyInGrade(test: TestGrade): boolean {
+function failsOnlyWhenGraded(test: TestGrade): boolean {
   if (failedOnHiddenSeed(test)) return true;
   const { seed, edits = "" } = parseToken(test.failure!.token) ?? {};
   return edits !== "" && (seed !== 1 || familyOf(edits) === "random faults");
@@ -53,7 +53,7 @@ export function withoutCounterexamples(grade: Grade): Grade {
   return { ...grade, labs: grade.labs.map((lab) => ({ ...lab, tests: lab.tests.map(without) })) };
 }
 
-export const COUNTEREXAMPLE_WORDS =
+export const COUNTEREXAMPLE_INTRO =
   "Your code also fails in this simplified run, in which other messages are late or lost:";
 
 /** The command has the whole token, because the student doesn't get the file in which a long one is usually saved. */
@@ -64,7 +64,7 @@ export function counterexampleCommand({ token }: GradedCounterexample, impl = DE
 /** Returns the text for a platform. The command has a line of its own, so that it is easy to copy. */
 export function counterexampleText(counterexample: GradedCounterexample, impl?: string): Shown {
   return paragraph([
-    line`  ${shown(COUNTEREXAMPLE_WORDS)}`,
+    line`  ${shown(COUNTEREXAMPLE_INTRO)}`,
     ...counterexample.story.map((sentence, i) => line`    ${i + 1}. ${shownLine(sentence)}`),
     line``,
     line`  ${shown(WHERE_TO_RUN)}`,

@@ -8,7 +8,7 @@ import { familyOfFailure } from "./hidden";
 import type { TestGrade } from "./result";
 import { keepsPoints } from "./sheet";
 
-export const EXTRA_RUN_WORDS = "After a test's own run passes, the tester plays extra runs with other faults.";
+export const EXTRA_RUN_EXPLANATION = "After a test's own run passes, the tester plays extra runs with other faults.";
 
 /** Returns the name of a failed extra run, or undefined if the test's own run failed. */
 export function extraRunName(test: TestGrade): string | undefined {

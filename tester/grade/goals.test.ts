@@ -2,7 +2,7 @@
 import { planMismatch } from "./execute/journal";
 import { itemsOf } from "./formats/item";
 import { gradeWith } from "./grade.fixture";
-import { failedOnHiddenSeed, forStudents } from "./hidden";
+import { failedOnHiddenSeed, withoutHiddenRuns } from "./hidden";
 import { withoutNames } from "./pages/reports";
 import { goalsSection } from "./pages/sections/left-out-section";
 import { planHash, planLabs, type SeedPlan } from "./plan";
@@ -81,7 +81,9 @@ test("students don't learn what hidden runs missed or warned of", () => {
     text: "",
     token: `2a/duel/${seed}`,
   }));
-  expect(JSON.stringify(forStudents(open.grade))).toContain("notExercised");
-  expect(JSON.stringify([forStudents(hidden.grade), withoutNames([open.grade])])).not.toMatch(/notExercised|7654321/);
-  expect(forStudents(hidden.grade).labs[0].tests[0].warnings).toHaveLength(1);
+  expect(JSON.stringify(withoutHiddenRuns(open.grade))).toContain("notExercised");
+  expect(JSON.stringify([withoutHiddenRuns(hidden.grade), withoutNames([open.grade])])).not.toMatch(
+    /notExercised|7654321/,
+  );
+  expect(withoutHiddenRuns(hidden.grade).labs[0].tests[0].warnings).toHaveLength(1);
 });

@@ -1,8 +1,8 @@
 /** For tests: sample grades. */
 import { runReportOf } from "../explain/run-report";
 import { FAILED, VIOLATION } from "../run/result.fixture";
-import { failureText } from "../report/failure";
-import { paintFor } from "../report/terminal/paint";
+import { renderFailure } from "../report/failure";
+import { createPaint } from "../report/terminal/paint";
 import type { Provenance } from "./provenance";
 import type { Grade, LabGrade, TestGrade } from "./result";
 
@@ -22,7 +22,7 @@ export function testWith(changes: Partial<TestGrade> = {}): TestGrade {
   };
 }
 
-const MESSAGE = failureText(runReportOf(FAILED), { impl: "starter", paint: paintFor(false) }).trim();
+const MESSAGE = renderFailure(runReportOf(FAILED), { impl: "starter", paint: createPaint(false) }).trim();
 
 export const FAILED_TEST = testWith({
   scenario: "re-election",

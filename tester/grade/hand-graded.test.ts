@@ -1,4 +1,4 @@
-import { labChanges } from "./changes/test-changes";
+import { describeTestChanges } from "./changes/test-changes";
 import { applyAdjustments } from "./students/adjustments/adjustments-file";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeOf, labWith, testWith } from "./grade.fixture";
@@ -68,5 +68,5 @@ test("a settled grade is reported as graded, in a few words", () => {
   const { grades } = after(open, "total", 70);
   expect(gradesCsv(grades)).toContain("\nada,graded,70,");
   expect(gradesCsv(grades)).not.toContain("rejected");
-  expect(labChanges(open.grades[0], grades[0], Infinity)).toEqual(["Lab 2A is now graded by hand."]);
+  expect(describeTestChanges(open.grades[0], grades[0], Infinity)).toEqual(["Lab 2A is now graded by hand."]);
 });

@@ -2,7 +2,14 @@
  * Grading by hand: the instructor enters a total in the adjustments for a submission that the kit can't test, or that
  * is open (waiting for her decision). That settles it, because the missing test results then don't matter.
  */
-import { awaitedIn, type LedgerRow, whyOpen, type Grade, type GradesFile, type LabGrade } from "./result";
+import {
+  possiblyOwnedSubmissions,
+  type LedgerRow,
+  whyOpen,
+  type Grade,
+  type GradesFile,
+  type LabGrade,
+} from "./result";
 
 const BY_HAND = "The instructor graded this submission by hand.";
 const WITHDRAWN = "Its total was removed. To settle this, enter a total in this folder's adjustments.";
@@ -28,7 +35,7 @@ export function hasSetTotal({ adjustments = [] }: Grade): boolean {
 /** Settles each open submission that has a total, and reopens one whose total was withdrawn. */
 export function withHandGrades(file: GradesFile): GradesFile {
   // A total doesn't settle a submission whose owner is unknown.
-  const unclaimed = awaitedIn(file);
+  const unclaimed = possiblyOwnedSubmissions(file);
   const changes = new Map<string, Pick<LedgerRow, "state" | "reason">>();
   const grades = file.grades.map((grade): Grade => {
     const { submission, labs, students } = grade;
@@ -36,9 +43,9 @@ export function withHandGrades(file: GradesFile): GradesFile {
     const open = whyOpen(grade);
     if (hasTotal && open !== undefined && (students !== undefined || !unclaimed.has(submission))) {
       changes.set(submission, { state: "graded", reason: BY_HAND });
-      return { ...grade, labs: labs.map(byHand) };
+      return { ...grade, labs: labs.map(markGradedByHand) };
     }
-    if (hasTotal) return { ...grade, labs: labs.map((lab) => (lab.isUnsupported ? byHand(lab) : lab)) };
+    if (hasTotal) return { ...grade, labs: labs.map((lab) => (lab.isUnsupported ? markGradedByHand(lab) : lab)) };
     if (grade.isAbsent || !labs.some(isHandGraded)) return grade;
     changes.set(submission, { state: "open", reason: WITHDRAWN });
     return { ...grade, labs: labs.map((lab) => (isHandGraded(lab) ? reopenLab(lab) : lab)) };
@@ -49,7 +56,7 @@ export function withHandGrades(file: GradesFile): GradesFile {
   return { ...file, grades, ledger };
 }
 
-function byHand({ isOpen, openKind, objection, isUnsupported, isInDoubt, ...lab }: LabGrade): LabGrade {
+function markGradedByHand({ isOpen, openKind, objection, isUnsupported, isInDoubt, ...lab }: LabGrade): LabGrade {
   return { ...lab, status: "rejected", because: BY_HAND, isByHand: true };
 }
 

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { FAILED, resultWith, VIOLATION } from "../run/result.fixture";
-import { failureOf } from "./execute/failure";
-import { classFiles, FORMAT_NAMES, type FormatContext } from "./formats/formats";
-import { forStudents, failedOnHiddenSeed } from "./hidden";
-import { reportFiles, withoutNames } from "./pages/reports";
-import { studentPage } from "./pages/student-page";
+import { explainFailure } from "./execute/failure";
+import { formatClassFiles, FORMAT_NAMES, type FormatContext } from "./formats/formats";
+import { withoutHiddenRuns, failedOnHiddenSeed } from "./hidden";
+import { renderReportFiles, withoutNames } from "./pages/reports";
+import { renderStudentPage } from "./pages/student-page";
 import type { Grade, TestGrade } from "./result";
 import { gradeWith, labWith, testWith } from "./grade.fixture";
 
@@ -30,7 +30,7 @@ function failedOn(seed: number, changes: Partial<typeof VIOLATION> = {}): TestGr
   };
   const token = `2a/re-election/${seed}`;
   const run = { ...FAILED, seed, token, violation, story: [said], logs: [said] };
-  const failure = failureOf(resultWith([run], { verdict: "fail", shown: run }), "starter");
+  const failure = explainFailure(resultWith([run], { verdict: "fail", shown: run }), "starter");
   return testWith({ scenario: "re-election", title: "re-election", verdict: "fail", earned: 0, failure });
 }
 
@@ -55,10 +55,10 @@ const PAGE = { style: "", showHidden: false, timelineOf: () => "timelines/x.html
 
 /** Returns every output that a student gets, with its name. */
 function outputsOf(grade: Grade, context = CONTEXT): [string, string][] {
-  const files = FORMAT_NAMES.map((name): [string, string] => [name, classFiles(name, [grade], context)[0].text]);
+  const files = FORMAT_NAMES.map((name): [string, string] => [name, formatClassFiles(name, [grade], context)[0].text]);
   const split = { ...context, gradescope: { hidden: { visibility: "after_due_date" as const } } };
-  const page = studentPage(grade, { ...PAGE, showHidden: context.showsHiddenRuns });
-  return [...files, ["gradescope, later", classFiles("gradescope", [grade], split)[0].text], ["page", page]];
+  const page = renderStudentPage(grade, { ...PAGE, showHidden: context.showsHiddenRuns });
+  return [...files, ["gradescope, later", formatClassFiles("gradescope", [grade], split)[0].text], ["page", page]];
 }
 
 const HIDDEN = gradeOf(failedOn(SEED));
@@ -83,7 +83,7 @@ test("a law is described in the kit's wording, whatever the run's process report
   fc.assert(
     fc.property(fc.string(), fc.string(), (law, text) => {
       const words = { title: `<${text}>`, source: `<${text}>`, often: `<${text}>` };
-      const [test] = forStudents(gradeOf(failedOn(SEED, { law, ...words }))).labs[0].tests;
+      const [test] = withoutHiddenRuns(gradeOf(failedOn(SEED, { law, ...words }))).labs[0].tests;
       expect(JSON.stringify(test)).not.toContain(JSON.stringify(`<${text}>`).slice(1, -1));
     }),
   );
@@ -93,10 +93,10 @@ test("a run is recognized as hidden by its seed, both before and after redaction
   const open = failedOn(7);
   const hidden = failedOn(SEED);
   expect([failedOnHiddenSeed(open), failedOnHiddenSeed(hidden)]).toEqual([false, true]);
-  const [first, second] = forStudents(gradeOf(open, hidden)).labs[0].tests;
+  const [first, second] = withoutHiddenRuns(gradeOf(open, hidden)).labs[0].tests;
   expect(first).toEqual(open);
   expect(failedOnHiddenSeed(second)).toBe(true);
-  expect(forStudents(forStudents(gradeOf(hidden)))).toEqual(forStudents(gradeOf(hidden)));
+  expect(withoutHiddenRuns(withoutHiddenRuns(gradeOf(hidden)))).toEqual(withoutHiddenRuns(gradeOf(hidden)));
 });
 
 describe("a counterexample", () => {
@@ -123,7 +123,7 @@ describe("a counterexample", () => {
     expect(namesWithIt(files)).toEqual(["gradescope"]);
     const { tests } = JSON.parse(files.get("gradescope")!) as { tests: { output: string; visibility: string }[] };
     expect(namesWithIt(tests.map(({ visibility, output }) => [visibility, output]))).toEqual(["after_due_date"]);
-    const pages = reportFiles([grade], "nowhere", { showHidden: false, isWithheld: true });
+    const pages = renderReportFiles([grade], "nowhere", { showHidden: false, isWithheld: true });
     expect(namesWithIt(pages)).toEqual(["instructor/ada/index.html"]);
   });
 

@@ -1,9 +1,9 @@
-import { classFiles, FORMAT_NAMES, formatGrade, contextFor } from "./formats/formats";
+import { formatClassFiles, FORMAT_NAMES, formatGrade, buildFormatContext } from "./formats/formats";
 import type { Visibility } from "./formats/gradescope";
 import { faultGrade, gradeSoFar } from "./execute/unit";
 import { FAILED_TEST, gradeWith, labWith, testWith } from "./grade.fixture";
-import { withoutNames, reportFiles } from "./pages/reports";
-import { wantedTimelines } from "./pages/timelines";
+import { withoutNames, renderReportFiles } from "./pages/reports";
+import { planTimelines } from "./pages/timelines";
 import { planHash, planLabs } from "./plan";
 import { gradesFileSchema, type TestGrade } from "./result";
 import { sheetOf } from "./sheet";
@@ -42,7 +42,7 @@ const grades = [
 ];
 
 function context(hiddenTests: Visibility, hasHidden = false) {
-  return contextFor({ hasHidden, hasHiddenTests: true }, { hiddenTests, showHiddenRuns: true }, {});
+  return buildFormatContext({ hasHidden, hasHiddenTests: true }, { hiddenTests, showHiddenRuns: true }, {});
 }
 
 test("a hidden test counts toward the grade and appears in full in grades.json", () => {
@@ -53,7 +53,7 @@ test("a hidden test counts toward the grade and appears in full in grades.json",
 
 test.each(FORMAT_NAMES)("%s reveals nothing about a hidden test, even with --show-hidden-runs", (name) => {
   for (const each of [context("visible"), context("after_due_date"), context("after_due_date", true)])
-    expect(JSON.stringify(classFiles(name, grades, each))).not.toMatch(CANARY);
+    expect(JSON.stringify(formatClassFiles(name, grades, each))).not.toMatch(CANARY);
 });
 
 test("Gradescope shows its points when --hidden-tests says, and the public tests at once", () => {
@@ -74,15 +74,15 @@ test("Gradescope shows its points when --hidden-tests says, and the public tests
 });
 
 test("a hidden test appears only in the instructor's pages and timelines", () => {
-  const pages = reportFiles(grades, "nowhere", { showHidden: true });
+  const pages = renderReportFiles(grades, "nowhere", { showHidden: true });
   const telling = [...pages].filter(([, page]) => CANARY.test(page)).map(([path]) => path.split("/")[0]);
   expect(new Set(telling)).toEqual(new Set(["report.html", "instructor"]));
   expect(pages.get("students/ada/index.html")).toContain("hidden test 2");
   expect(pages.get("instructor/ada/index.html")).toContain("Canary (hidden test 1)");
-  const anonymous = reportFiles(withoutNames(grades), "nowhere", { showHidden: false, isAnonymous: true });
+  const anonymous = renderReportFiles(withoutNames(grades), "nowhere", { showHidden: false, isAnonymous: true });
   expect([...anonymous.values()].join()).not.toMatch(CANARY);
   const kit = { version: "", hash: "", nodeMajor: 22 };
-  expect(wantedTimelines([grade], kit, { choice: "all", showHidden: true })).toMatchObject([{ reader: "instructor" }]);
+  expect(planTimelines([grade], kit, { choice: "all", showHidden: true })).toMatchObject([{ reader: "instructor" }]);
 });
 
 test("a test that becomes hidden is graded again, so that no stored result shows it", () => {

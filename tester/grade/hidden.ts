@@ -19,7 +19,7 @@ type GradedFailure = NonNullable<TestGrade["failure"]> & { family?: Family | und
 /** The placeholder for a withheld token. It can't be replayed. */
 export const HIDDEN_TOKEN = "hidden";
 
-const WHY = "This run's seed is hidden, and so is everything that the program printed or threw.";
+const HIDDEN_RUN_EXPLANATION = "This run's seed is hidden, and so is everything that the program printed or threw.";
 
 /**
  * Returns whether a test failed on a hidden seed. Public seeds run from 1 to at most the number of planned seeds, so
@@ -43,16 +43,20 @@ function publicWarning(warning: SeenWarning, { seedsPlanned }: TestGrade): SeenW
 
 /** Drops what a program could write into the warnings and the missed goals of hidden runs. */
 function withPublicRemarks({ warnings = [], notExercised, ...test }: TestGrade): TestGrade {
-  const open = warnings.flatMap((each) => publicWarning(each, test));
+  const publicWarnings = warnings.flatMap((each) => publicWarning(each, test));
   const isPublic = test.openSeeds?.planned === test.seedsPlanned;
-  return { ...test, ...(open.length > 0 && { warnings: open }), ...(isPublic && notExercised && { notExercised }) };
+  return {
+    ...test,
+    ...(publicWarnings.length > 0 && { warnings: publicWarnings }),
+    ...(isPublic && notExercised && { notExercised }),
+  };
 }
 
 /**
  * Returns the grade as the student may see it. A hidden run keeps only the kit's own text and times, because a program
  * could leak the seed through its output, its errors, its numbers, or the line where it throws.
  */
-export function forStudents(grade: Grade): Grade {
+export function withoutHiddenRuns(grade: Grade): Grade {
   // Drop the coverage statistics too, because a program could leak the seed through them.
   const labs = grade.labs.map(({ thoroughness, ...lab }) => ({ ...lab, tests: lab.tests.map(withPublicRemarks) }));
   return withholdRuns({ ...grade, labs }, failedOnHiddenSeed);
@@ -64,9 +68,9 @@ export function withholdRuns<T extends Pick<Grade, "labs">>(grade: T, isWithheld
     ...lab,
     tests: lab.tests
       .map((test) =>
-        test.failure !== undefined && isWithheld(test) ? { ...test, failure: withheld(test.failure) } : test,
+        test.failure !== undefined && isWithheld(test) ? { ...test, failure: redactFailure(test.failure) } : test,
       )
-      .map(withoutOtherToken),
+      .map(withoutCapToken),
   }));
   return { ...grade, labs };
 }
@@ -75,7 +79,7 @@ export function withholdRuns<T extends Pick<Grade, "labs">>(grade: T, isWithheld
  * The run that triggered the safety cap may have a hidden seed. Hides its token, unless it is the test's reported
  * failure.
  */
-function withoutOtherToken(test: TestGrade): TestGrade {
+function withoutCapToken(test: TestGrade): TestGrade {
   const { cappedBy, failure } = test;
   if (cappedBy === undefined || cappedBy.token === failure?.token) return test;
   return { ...test, cappedBy: { ...cappedBy, token: HIDDEN_TOKEN } };
@@ -91,27 +95,28 @@ export function familyOfFailure({ token, family }: GradedFailure): Family | unde
  * Returns the failure without anything that could reveal its seed. The counterexample stays, because it is another run,
  * with a public seed.
  */
-function withheld(failure: GradedFailure): GradedFailure {
+function redactFailure(failure: GradedFailure): GradedFailure {
   const { violation, outline, cause, counterexample, isRepeated } = failure;
-  const left = redactViolation(violation);
-  const text = outline ?? left.title;
+  const redacted = redactViolation(violation);
+  const text = outline ?? redacted.title;
   // If the cause is the law's title, use the kit's own copy. The stored one came from the untrusted child process.
   return {
     token: HIDDEN_TOKEN,
     family: familyOfFailure(failure),
-    violation: left,
+    violation: redacted,
     outline: text,
-    message: `${text}\n\n  ${WHY}`,
-    cause: cause === violation.title ? left.title : cause,
+    message: `${text}\n\n  ${HIDDEN_RUN_EXPLANATION}`,
+    cause: cause === violation.title ? redacted.title : cause,
     ...(counterexample && { counterexample }),
     ...(isRepeated && { isRepeated }),
   };
 }
 
-export const HIDDEN_TEST_WORDS =
+export const HIDDEN_TEST_EXPLANATION =
   "This test is hidden. It counts toward your grade, and only your instructor can see its runs.";
 
-const FAULT = "The details may reveal a hidden test, so only the instructor can see them, with raftlab grade.";
+const HIDDEN_FAULT_MESSAGE =
+  "The details may reveal a hidden test, so only the instructor can see them, with raftlab grade.";
 
 /** Returns the title that students see for a hidden test, such as `hidden test 1`. */
 export function hiddenTitle({ tests }: LabGrade, test: TestGrade): string {
@@ -137,7 +142,7 @@ export function isMasked({ hidden, hash }: TestGrade): boolean {
 export function labWithoutHiddenTests(lab: LabGrade): LabGrade {
   const tests = lab.tests.map((test) => (test.hidden ? maskTest(lab, test) : test));
   if (lab.isOpen) return { ...lab, because: "Your instructor has to look at this submission before it gets a grade." };
-  return { ...lab, tests, ...(lab.status === "fault" && lab.hasHiddenTests && { because: FAULT }) };
+  return { ...lab, tests, ...(lab.status === "fault" && lab.hasHiddenTests && { because: HIDDEN_FAULT_MESSAGE }) };
 }
 
 /** Masks the hidden tests in a whole grade. No option turns this off. */

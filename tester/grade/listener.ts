@@ -43,7 +43,7 @@ export interface Notice {
 /** A warning, followed by its details. */
 export type Caution = readonly string[];
 
-export function tell(notice: Notice, listener: Listener): void {
+export function emitNotice(notice: Notice, listener: Listener): void {
   if (listener.take !== undefined) return listener.take(notice);
   const { stream, text, details = [] } = notice;
   for (const line of [text, ...details.map((detail) => `  ${detail}`)]) listener[stream](line);
@@ -61,22 +61,22 @@ export function listenerFor(take: (notice: Notice) => void, base: Listener = noL
 
 /** Returns a listener for warnings: its messages also appear in the class report. */
 export function warning(listener: Listener): Listener {
-  return listenerFor((notice) => tell({ ...notice, isWarning: true }, listener), listener);
+  return listenerFor((notice) => emitNotice({ ...notice, isWarning: true }, listener), listener);
 }
 
 /** Warns of something, with its details indented below it. */
 export function warnOf([text, ...details]: Caution, listener: Listener): void {
-  tell({ stream: "result", text, details, isWarning: true }, listener);
+  emitNotice({ stream: "result", text, details, isWarning: true }, listener);
 }
 
 /** Warns of the sentences under a heading, unless there are none. */
 export function warnOfAll(text: string, details: readonly string[], listener: Listener): void {
-  tellSummary({ text, details, isWarning: true }, listener);
+  noteSummary({ text, details, isWarning: true }, listener);
 }
 
 /** Notes indented sentences under a heading, unless there are none. */
-export function tellSummary(notice: Omit<Notice, "stream">, listener: Listener): void {
-  if (notice.details?.length) tell({ ...notice, stream: "note" }, listener);
+export function noteSummary(notice: Omit<Notice, "stream">, listener: Listener): void {
+  if (notice.details?.length) emitNotice({ ...notice, stream: "note" }, listener);
 }
 
 /**
@@ -88,7 +88,7 @@ export function noteOlderDefaults(difference: string, listener: Listener): void 
 }
 
 /** Notes a text that may have several lines, such as an error of the machine. */
-export function tellLines(text: string | undefined, listener: Listener): void {
+export function noteLines(text: string | undefined, listener: Listener): void {
   if (text !== undefined) for (const each of shown(text).split("\n")) listener.note(each);
 }
 
@@ -98,6 +98,6 @@ export function listUnder(heading: string, list: string): string[] {
 }
 
 /** Reports a list under its heading, unless it is empty. */
-export function tellList(tell: Listener["note"], heading: string, list: string): void {
-  for (const sentence of listUnder(heading, list)) tell(sentence);
+export function reportList(emitNotice: Listener["note"], heading: string, list: string): void {
+  for (const sentence of listUnder(heading, list)) emitNotice(sentence);
 }

@@ -1,9 +1,9 @@
-import { mergeGrades, shardOf, type Share } from "./merge";
+import { mergeGrades, shardOf, type ShardGrades } from "./merge";
 import { FAILED_TEST, gradeOf, gradeWith, labWith, LOST_TEST, provenanceWith } from "./grade.fixture";
 import type { Provenance } from "./provenance";
 
 const CLASS = ["ada", "ben"];
-const shareOf = (folder: string, name: string, changes: Partial<Provenance> = {}): Share => ({
+const shareOf = (folder: string, name: string, changes: Partial<Provenance> = {}): ShardGrades => ({
   folder,
   grades: [gradeOf(name)],
   provenance: provenanceWith(CLASS, { shard: folder, ...changes }),

@@ -12,7 +12,7 @@ import { studentKey, type Student } from "./student";
 import { disagreementBetween } from "./students/shards/shard-tables";
 
 /** The grades of one shard. Its `absent` list covers the whole class, not just the shard. */
-export type Share = Omit<GradesFile, "format"> & { folder: string };
+export type ShardGrades = Omit<GradesFile, "format"> & { folder: string };
 
 /** Several shards, combined into one class. */
 export interface Merged extends Omit<GradesFile, "format"> {
@@ -30,33 +30,35 @@ interface ShardGrade {
 
 const MISSING_SHOWN = 20;
 
-const REGRADE = "Run grade again for each shard, with the same submissions, options and versions";
+const REGRADE_ADVICE = "Run grade again for each shard, with the same submissions, options and versions";
 
 /**
  * Merges the shards, or returns why they can't be merged, as a sentence without a final period. They must agree on the
  * versions, the settings, the salt, the submissions and what they know about each student.
  */
-export function mergeGrades(shares: readonly Share[]): Merged | { conflict: string } {
+export function mergeGrades(allShards: readonly ShardGrades[]): Merged | { conflict: string } {
   // Prefer a shard that records a compiler version as the baseline. A shard that records none would match any version.
-  const first = shares.find(({ provenance }) => versionsIn(provenance?.kit ?? {}).length > 0) ?? shares[0];
+  const first = allShards.find(({ provenance }) => versionsIn(provenance?.kit ?? {}).length > 0) ?? allShards[0];
   const known = new Map<string, ShardGrade>();
-  for (const share of shares) {
+  for (const shardGrades of allShards) {
     const conflict =
-      mismatchBetween(first, share) ?? disagreementBetween(first, share) ?? conflictingGradeIn(share, known);
+      mismatchBetween(first, shardGrades) ??
+      disagreementBetween(first, shardGrades) ??
+      conflictingGradeIn(shardGrades, known);
     if (conflict !== undefined) return { conflict };
-    for (const grade of share.grades) known.set(grade.submission, { grade, folder: share.folder });
+    for (const grade of shardGrades.grades) known.set(grade.submission, { grade, folder: shardGrades.folder });
   }
   const grades = [...known.values()].map(({ grade }) => grade).sort((a, b) => (a.submission < b.submission ? -1 : 1));
-  const twice = absenteeWithSubmission(grades);
-  if (twice !== undefined) return { conflict: twice };
-  const absent = absentIn(shares, grades);
+  const absenteeConflict = absenteeWithSubmission(grades);
+  if (absenteeConflict !== undefined) return { conflict: absenteeConflict };
+  const absent = mergeAbsentLists(allShards, grades);
   if (first.provenance === undefined) {
-    const conflict = otherTestsAmong([...known.values()]);
+    const conflict = findTestMismatch([...known.values()]);
     return conflict === undefined ? { grades, absent, missing: [] } : { conflict };
   }
   const { shard, ...provenance } = first.provenance;
   const missing = provenance.submissions.map(({ name }) => name).filter((name) => !known.has(name));
-  return { provenance, grades, absent, ledger: ledgerIn(shares), missing };
+  return { provenance, grades, absent, ledger: mergeLedgers(allShards), missing };
 }
 
 /** An older shard may have adjusted a student as absent, while another has a --match for her submission. */
@@ -64,61 +66,69 @@ function absenteeWithSubmission(grades: readonly Grade[]): string | undefined {
   const keysOf = ({ students = [] }: Grade): string[] => students.map(studentKey);
   const submitters = new Set(grades.filter(({ isAbsent }) => !isAbsent).flatMap(keysOf));
   const absentee = grades.find((grade) => grade.isAbsent && keysOf(grade).some((key) => submitters.has(key)));
-  return absentee && `${absentee.submission} has an adjustment, but that student also has a submission. ${REGRADE}`;
+  return (
+    absentee && `${absentee.submission} has an adjustment, but that student also has a submission. ${REGRADE_ADVICE}`
+  );
 }
 
 /** Every shard lists the whole download, but an entry may be settled only in the shard that grades it. */
-function ledgerIn(shares: readonly Share[]): GradesFile["ledger"] {
-  if (shares.some(({ ledger }) => ledger === undefined)) return undefined;
+function mergeLedgers(allShards: readonly ShardGrades[]): GradesFile["ledger"] {
+  if (allShards.some(({ ledger }) => ledger === undefined)) return undefined;
   const graders = new Map(
-    shares.flatMap((share) => share.grades.map(({ submission }) => [submission, share] as const)),
+    allShards.flatMap((shardGrades) => shardGrades.grades.map(({ submission }) => [submission, shardGrades] as const)),
   );
-  return shares
-    .flatMap((share) => share.ledger!.filter(({ submission }) => (graders.get(submission) ?? shares[0]) === share))
+  return allShards
+    .flatMap((shardGrades) =>
+      shardGrades.ledger!.filter(({ submission }) => (graders.get(submission) ?? allShards[0]) === shardGrades),
+    )
     .sort(byEntry);
 }
 
 /** An older shard may have a --match that the others lack, so a student with a grade in any shard isn't absent. */
-function absentIn(shares: readonly Share[], grades: readonly Grade[]): Student[] | undefined {
+function mergeAbsentLists(allShards: readonly ShardGrades[], grades: readonly Grade[]): Student[] | undefined {
   const graded = new Set(grades.flatMap(({ students = [] }) => students.map(studentKey)));
-  const lists = shares.flatMap(({ absent }) => (absent === undefined ? [] : [absent]));
+  const lists = allShards.flatMap(({ absent }) => (absent === undefined ? [] : [absent]));
   const keys = lists.map((list) => new Set(list.map(studentKey)));
   // Namesakes without ids share a key, so keep a student whom every shard lists.
   const isAbsent = (key: string): boolean => !graded.has(key) || keys.every((each) => each.has(key));
   return lists.at(0)?.filter((student) => isAbsent(studentKey(student)));
 }
 
-function mismatchBetween(first: Share, share: Share): string | undefined {
-  if (first.provenance === undefined && share.provenance === undefined) return undefined;
-  if (first.provenance === undefined || share.provenance === undefined) {
-    const [older, newer] = first.provenance === undefined ? [first, share] : [share, first];
+function mismatchBetween(first: ShardGrades, shardGrades: ShardGrades): string | undefined {
+  if (first.provenance === undefined && shardGrades.provenance === undefined) return undefined;
+  if (first.provenance === undefined || shardGrades.provenance === undefined) {
+    const [older, newer] = first.provenance === undefined ? [first, shardGrades] : [shardGrades, first];
     return `${older.folder} was graded with an older version of raftlab than ${newer.folder}: grade both with one version`;
   }
-  const difference = differenceBetween(first.provenance, share.provenance);
-  const names = new Set(share.provenance.submissions.map(({ name }) => name));
+  const difference = differenceBetween(first.provenance, shardGrades.provenance);
+  const names = new Set(shardGrades.provenance.submissions.map(({ name }) => name));
   const isSameClass = first.provenance.submissions.every(({ name }) => names.has(name));
-  const advice = isSameClass || share.provenance.shard ? REGRADE : `${REGRADE}, or give each section its own --roster`;
+  const advice =
+    isSameClass || shardGrades.provenance.shard
+      ? REGRADE_ADVICE
+      : `${REGRADE_ADVICE}, or give each section its own --roster`;
   return (
-    difference && `${share.folder} can't be merged with ${first.folder}: it was graded with ${difference}. ${advice}`
+    difference &&
+    `${shardGrades.folder} can't be merged with ${first.folder}: it was graded with ${difference}. ${advice}`
   );
 }
 
 /** Without provenance data, only the grades themselves can show that the shards used different options. */
-function otherTestsAmong(all: readonly ShardGrade[]): string | undefined {
+function findTestMismatch(all: readonly ShardGrade[]): string | undefined {
   const firstSeen = new Map<string, { value: string; folder: string }>();
   for (const { grade, folder } of all) {
-    for (const [what, value] of groundsOf(grade)) {
+    for (const [what, value] of sharedPropertiesOf(grade)) {
       const first = firstSeen.get(what) ?? { value, folder };
       firstSeen.set(what, first);
       if (first.value !== value)
-        return `${folder} can't be merged with ${first.folder}: it was graded with ${what}. ${REGRADE}`;
+        return `${folder} can't be merged with ${first.folder}: it was graded with ${what}. ${REGRADE_ADVICE}`;
     }
   }
   return undefined;
 }
 
 /** Returns the values that all grades of a class must share, each with a phrase that describes a mismatch. */
-function groundsOf({ labs }: Grade): [what: string, value: string][] {
+function sharedPropertiesOf({ labs }: Grade): [what: string, value: string][] {
   const tests = labs
     .filter(({ status }) => status === "graded")
     .map(({ lab, tests }): [string, string] => [
@@ -130,18 +140,21 @@ function groundsOf({ labs }: Grade): [what: string, value: string][] {
   return [["different labs", labs.map(({ lab }) => lab).join()], ...tests];
 }
 
-function conflictingGradeIn({ folder, grades }: Share, known: ReadonlyMap<string, ShardGrade>): string | undefined {
+function conflictingGradeIn(
+  { folder, grades }: ShardGrades,
+  known: ReadonlyMap<string, ShardGrade>,
+): string | undefined {
   // One machine may have run out of time for a counterexample.
   const textOf = (grade: Grade): string => JSON.stringify(withoutCounterexamples(grade));
-  const double = grades.find((grade) => {
+  const conflicting = grades.find((grade) => {
     const other = known.get(grade.submission);
     return other !== undefined && textOf(other.grade) !== textOf(grade);
   });
-  if (double === undefined) return undefined;
-  return `${known.get(double.submission)!.folder} and ${folder} have different grades for ${double.submission}: grade it again on one machine`;
+  if (conflicting === undefined) return undefined;
+  return `${known.get(conflicting.submission)!.folder} and ${folder} have different grades for ${conflicting.submission}: grade it again on one machine`;
 }
 
-export function namesOf(missing: readonly string[]): string {
+export function formatMissingNames(missing: readonly string[]): string {
   return few(missing, MISSING_SHOWN).join(", ");
 }
 

@@ -1,21 +1,24 @@
-import { changeList } from "./changes/change-list";
-import { changeLines } from "./changes/change-text";
-import { autolab } from "./formats/autolab";
+import { buildChangeList } from "./changes/change-list";
+import { formatChangeLines } from "./changes/change-text";
+import { formatAutolab } from "./formats/autolab";
 import { githubSummary } from "./formats/github";
 import { FAULT_LAB, gradeOf } from "./grade.fixture";
-import { studentPage } from "./pages/student-page";
-import { classDataOf } from "./pages/test-column";
+import { renderStudentPage } from "./pages/student-page";
+import { buildClassData } from "./pages/test-column";
 import type { Grade } from "./result";
 
 test.each<[string, (grade: Grade) => string]>([
-  ["Autolab", autolab],
+  ["Autolab", formatAutolab],
   ["GitHub", githubSummary],
   [
     "the list of changes",
-    (grade) => changeLines(changeList(undefined, { format: "raftlab/grades/1", grades: [grade] })).join(),
+    (grade) => formatChangeLines(buildChangeList(undefined, { format: "raftlab/grades/1", grades: [grade] })).join(),
   ],
-  ["the student's page", (grade) => studentPage(grade, { style: "", showHidden: false, timelineOf: () => undefined })],
-  ["the heat map", (grade) => JSON.stringify(classDataOf([grade], [], []))],
+  [
+    "the student's page",
+    (grade) => renderStudentPage(grade, { style: "", showHidden: false, timelineOf: () => undefined }),
+  ],
+  ["the heat map", (grade) => JSON.stringify(buildClassData([grade], [], []))],
 ])('%s says "yet" only if grading again can help', (_, render) => {
   expect(render(gradeOf("ada", [FAULT_LAB]))).toContain("no grade yet");
   const unsupported = render(gradeOf("ada", [{ ...FAULT_LAB, isUnsupported: true }]));

@@ -1,13 +1,13 @@
 /** For every plan and format, an output says "passed" only if the runs took place and passed. */
 import fc from "fast-check";
-import { planFrom } from "./class/plan-options";
+import { buildPlanFromOptions } from "./class/plan-options";
 import { FORMAT_NAMES, formatGrade, type FormatContext } from "./formats/formats";
 import { VISIBILITIES } from "./formats/gradescope";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeWith, labWith, testWith } from "./grade.fixture";
 import { withoutHiddenTests } from "./hidden";
 import { noListener } from "./listener";
-import { studentPage } from "./pages/student-page";
+import { renderStudentPage } from "./pages/student-page";
 import { planLabs, type LabPlan } from "./plan";
 import { playLab, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type Grade } from "./result";
@@ -60,7 +60,11 @@ const anyBadEndings = fc.array(fc.constantFrom<PlayedEnding>("slow", "unsafe", "
 const DENIALS = /Not passed|nor passed|"passed": false|\b0 of \d+( tests?)? passed/g;
 
 function outputsOf(grade: Grade, context: FormatContext): string[] {
-  const page = studentPage(withoutHiddenTests(grade), { style: "", showHidden: false, timelineOf: () => undefined });
+  const page = renderStudentPage(withoutHiddenTests(grade), {
+    style: "",
+    showHidden: false,
+    timelineOf: () => undefined,
+  });
   return [...FORMAT_NAMES.map((name) => formatGrade(name, grade, context)), gradesCsv([grade]), page];
 }
 
@@ -110,7 +114,7 @@ test("a plan that keeps no public seed says why", () => {
   const notesOf = (seeds: number): string[] => {
     const notes: string[] = [];
     const options = { labs: ["2a/re-election"], seeds, salt: "seven geese cross 41 bridges at dawn!" };
-    planFrom(options, { ...noListener, note: (note) => notes.push(note) });
+    buildPlanFromOptions(options, { ...noListener, note: (note) => notes.push(note) });
     return notes.filter((note) => !note.startsWith("Warning"));
   };
   expect(notesOf(1).join(" ")).toMatch(/hides the only seed of 1 test.*two or more seeds/);

@@ -1,10 +1,10 @@
-import { noListener, tellSummary, warning, type Listener } from "./listener";
-import { NoticeLog, noticing, type Subject } from "./notices";
+import { noListener, noteSummary, warning, type Listener } from "./listener";
+import { NoticeLog, collectNotices, type Subject } from "./notices";
 
 function command(subject: Subject, stage: (listener: Listener) => void, last?: NoticeLog): [string[], NoticeLog] {
   const lines: string[] = [];
   const log = new NoticeLog({ ...noListener, note: (line) => lines.push(line) }, [...(last?.remarks ?? [])]);
-  log.accept(noticing(subject, stage));
+  log.accept(collectNotices(subject, stage));
   return [lines, log];
 }
 
@@ -21,7 +21,7 @@ test.each<[Subject, number, "lasting" | "passing"]>([
 
 test("only a new detail is printed again, under its heading", () => {
   const summary = (text: string, details: string[]) => (listener: Listener) =>
-    tellSummary({ text, key: "roster", details }, listener);
+    noteSummary({ text, key: "roster", details }, listener);
   const [, first] = command("class", summary("Roster a.csv:", ["one"]));
   expect(command("class", summary("Roster ../a.csv:", ["one"]), first)[0]).toEqual([]);
   expect(command("class", summary("Roster a.csv:", ["one", "two"]), first)[0]).toEqual(["Roster a.csv:", "  two"]);

@@ -2,7 +2,7 @@
  * Collects the messages (notices) that the stages of a grading have for the instructor, and decides which are printed
  * and which warnings go into the class report.
  */
-import { listenerFor, tell, type Caution, type Listener, type Notice } from "./listener";
+import { listenerFor, emitNotice, type Caution, type Listener, type Notice } from "./listener";
 
 /**
  * What a notice is about. A lasting warning stays in the report until the class is graded again, and any other until
@@ -27,7 +27,7 @@ export interface Noticed<T> {
 }
 
 /** Runs a stage, and returns its value with all the notices that it produced. */
-export function noticing<T>(subject: Subject, stage: (listener: Listener) => T): Noticed<T> {
+export function collectNotices<T>(subject: Subject, stage: (listener: Listener) => T): Noticed<T> {
   const notices: Noticed<T>["notices"] = [];
   return { value: stage(listenerFor((notice) => void notices.push({ ...notice, subject }))), notices };
 }
@@ -64,10 +64,10 @@ export class NoticeLog {
     const { isLasting, isRemark } = SUBJECTS[subject];
     const { text, details = [], key = text, topic = key } = notice;
     if (notice.isWarning) (isLasting ? this.lasting : this.passing).push([text, ...details]);
-    if (!isRemark) return tell(notice, this.listener);
+    if (!isRemark) return emitNotice(notice, this.listener);
     const isNew = this.remember(key);
-    const news = details.filter((detail) => this.remember(`${topic}  ${detail}`));
-    if (isNew || news.length > 0) tell({ ...notice, details: news }, this.listener);
+    const newDetails = details.filter((detail) => this.remember(`${topic}  ${detail}`));
+    if (isNew || newDetails.length > 0) emitNotice({ ...notice, details: newDetails }, this.listener);
   }
 
   /** @returns whether the remark is new */

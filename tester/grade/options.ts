@@ -45,26 +45,26 @@ const list = z.array(z.string());
 const flag = z.boolean();
 
 /** Returns a schema that parses text, and rejects it if `parse` returns false or undefined. */
-function reader<const T>(wanted: string, parse: (typed: string) => T | false | undefined) {
+function textParser<const T>(expected: string, parse: (typed: string) => T | false | undefined) {
   return plain.transform((typed, context) => {
     const value = parse(typed);
     if (value !== false && value !== undefined) return value;
-    context.addIssue(`takes ${wanted}, not "${typed}".`);
+    context.addIssue(`takes ${expected}, not "${typed}".`);
     return z.NEVER;
   });
 }
 
-function oneOf<const T extends string>(words: readonly T[], wanted = words.join(", ")) {
-  return reader(wanted, (typed) => words.find((each) => each === typed));
+function oneOf<const T extends string>(words: readonly T[], expected = words.join(", ")) {
+  return textParser(expected, (typed) => words.find((each) => each === typed));
 }
 
 function parseCount(typed: string): number | false {
   return /^\d{1,6}$/.test(typed) && Number(typed) > 0 && Number(typed);
 }
 
-export function within(least: number, most: number): FieldRule {
-  const fits = (value: unknown) => Number.isInteger(value) && (value as number) >= least && (value as number) <= most;
-  return { wanted: `a whole number from ${least} to ${most}`, fits };
+export function within(min: number, max: number): FieldRule {
+  const fits = (value: unknown) => Number.isInteger(value) && (value as number) >= min && (value as number) <= max;
+  return { wanted: `a whole number from ${min} to ${max}`, fits };
 }
 
 export const HIDDEN_TESTS_HELP =
@@ -81,7 +81,7 @@ const TABLE = {
   seeds: {
     argument: "n",
     help: "seeds per test (default: as many as the test needs)",
-    text: reader("a number, such as 20", (typed) => (typed === "grade" ? typed : parseCount(typed))),
+    text: textParser("a number, such as 20", (typed) => (typed === "grade" ? typed : parseCount(typed))),
     traits: ["rule"],
     field: within(1, 999_999),
   },
@@ -95,7 +95,7 @@ const TABLE = {
   safetyCap: {
     argument: "points",
     help: "how a broken safety law counts: scale (it costs 10 %), a maximum score such as 80, or none (default: raftlab.config.ts)",
-    text: reader('"scale", points from 0 to 99, such as 80, or "none"', (typed) =>
+    text: textParser('"scale", points from 0 to 99, such as 80, or "none"', (typed) =>
       typed === "scale" || typed === "none" ? typed : /^\d{1,2}$/.test(typed) && Number(typed),
     ),
     traits: ["rule", "setting"],
@@ -120,7 +120,7 @@ const TABLE = {
   shard: {
     argument: "i/n",
     help: "split the class across n machines and grade part i; raftlab merge combines the parts",
-    text: reader("a part of the class, such as 2/8", (typed) => {
+    text: textParser("a part of the class, such as 2/8", (typed) => {
       const [, number, of] = (/^(\d{1,4})\/(\d{1,4})$/.exec(typed) ?? []).map(Number);
       return number >= 1 && number <= of && { number, of };
     }),
@@ -166,7 +166,7 @@ const TABLE = {
   latePenalty: {
     argument: "percent",
     help: "percentage of the earned points to deduct per late day",
-    text: reader(
+    text: textParser(
       "a percentage, such as 10",
       (typed) => /^\d{1,3}(\.\d+)?$/.test(typed) && Number(typed) <= 100 && Number(typed),
     ),
@@ -177,7 +177,7 @@ const TABLE = {
   graceMinutes: {
     argument: "n",
     help: "count each submission as this many minutes earlier than it was",
-    text: reader("a number of minutes, such as 15", (typed) => /^\d{1,4}$/.test(typed) && Number(typed)),
+    text: textParser("a number of minutes, such as 15", (typed) => /^\d{1,4}$/.test(typed) && Number(typed)),
     traits: ["rule", "setting"],
     needs: "due",
     field: within(0, 9_999),
@@ -204,7 +204,7 @@ const TABLE = {
   format: {
     argument: "formats",
     help: `also write OUT/<format>, separated by commas: ${FORMAT_NAMES.join(", ")}`,
-    text: plain.transform((typed) => typed.split(",").map(formatFrom)),
+    text: plain.transform((typed) => typed.split(",").map(parseFormatName)),
   },
   // It changes a total only with defaults before 0.6.
   hiddenTests: {
@@ -240,17 +240,17 @@ export type Rules = Pick<Choices, NameWith<"rule">>;
 export const OPTIONS: Readonly<Record<ChoiceName, OptionRow>> = TABLE;
 export const CHOICES = Object.keys(TABLE) as readonly ChoiceName[];
 
-export function namesWith<T extends Trait>(trait: T): NameWith<T>[] {
+export function optionsWithTrait<T extends Trait>(trait: T): NameWith<T>[] {
   return CHOICES.filter((name) => OPTIONS[name].traits?.includes(trait)) as NameWith<T>[];
 }
 
 /** Returns the options among `names` that have a value. */
-export function choicesIn(options: { [K in ChoiceName]?: Choices[K] | undefined }, wanted = CHOICES): Choices {
-  return Object.fromEntries(wanted.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])));
+export function pickChoices(options: { [K in ChoiceName]?: Choices[K] | undefined }, names = CHOICES): Choices {
+  return Object.fromEntries(names.flatMap((name) => (options[name] === undefined ? [] : [[name, options[name]]])));
 }
 
 /** Returns an option's command-line name, such as `late-penalty` for `latePenalty`. */
-export function optionOf(name: string): string {
+export function flagNameOf(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 
@@ -258,23 +258,23 @@ export function optionOf(name: string): string {
 function parseText<T>(name: string, text: z.ZodType<T>, typed: unknown): T {
   const read = text.safeParse(typed);
   if (read.success) return read.data;
-  throw new UsageError(`--${optionOf(name)} ${read.error.issues[0].message}`);
+  throw new UsageError(`--${flagNameOf(name)} ${read.error.issues[0].message}`);
 }
 
 /** Parses a positive integer. @throws UsageError */
-export function countFrom(typed: string, option: string, wanted = "a number, such as 20"): number {
-  return parseText(option, reader(wanted, parseCount), typed);
+export function parseCountOption(typed: string, option: string, expected = "a number, such as 20"): number {
+  return parseText(option, textParser(expected, parseCount), typed);
 }
 
 /** @throws UsageError */
-export function formatFrom(typed: string): FormatName {
+export function parseFormatName(typed: string): FormatName {
   const found = FORMAT_NAMES.find((name) => name === typed);
   if (found !== undefined) return found;
   throw new UsageError(`There is no format "${typed}". The formats are ${FORMAT_NAMES.join(", ")}.`);
 }
 
 /** Returns a command's options with the values of its choices parsed. @throws UsageError */
-export function withValues<T extends ChoiceTexts>(options: T): Omit<T, ChoiceName> & Choices {
+export function parseChoices<T extends ChoiceTexts>(options: T): Omit<T, ChoiceName> & Choices {
   const given = Object.entries(options).filter(([, typed]) => typed !== undefined);
   const read = given.map(([name, typed]) => [
     name,
@@ -284,7 +284,7 @@ export function withValues<T extends ChoiceTexts>(options: T): Omit<T, ChoiceNam
 }
 
 /** The inverse of {@link parseChoices}. An empty list of formats has no text form, so it is left out. */
-export function textsOf({ shard, format, ...choices }: Choices): ChoiceTexts {
+export function choicesToTexts({ shard, format, ...choices }: Choices): ChoiceTexts {
   const values = { ...choices, shard: shard && `${shard.number}/${shard.of}`, format: format?.join() || undefined };
   const texts = CHOICES.filter((name) => values[name] !== undefined).map((name) => [
     name,
@@ -295,8 +295,8 @@ export function textsOf({ shard, format, ...choices }: Choices): ChoiceTexts {
 
 /** Returns each option with its value, as a user would type them. */
 export function argumentsOf(choices: Choices): string[][] {
-  return Object.entries(textsOf(choices)).flatMap(([name, texts]) => {
-    const option = `--${optionOf(name)}`;
+  return Object.entries(choicesToTexts(choices)).flatMap(([name, texts]) => {
+    const option = `--${flagNameOf(name)}`;
     return [texts].flat().flatMap((each) => (typeof each === "string" ? [[option, each]] : each ? [[option]] : []));
   });
 }
@@ -304,6 +304,6 @@ export function argumentsOf(choices: Choices): string[][] {
 /** The message names command-line flags, such as `--late-penalty`. The library calls `sentence` with its own names. */
 export class OptionError extends UsageError {
   constructor(readonly sentence: (nameOf: (option: ChoiceName | "out") => string) => string) {
-    super(sentence((option) => `--${optionOf(option)}`));
+    super(sentence((option) => `--${flagNameOf(option)}`));
   }
 }

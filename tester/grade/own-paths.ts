@@ -17,27 +17,27 @@ export function ownPath(folder: string, file: string): string {
 }
 
 /** Moves the source locations in a text to `folder`. */
-export function inFolder(text: string, folder = DEFAULT_IMPL): string {
+export function rewritePaths(text: string, folder = DEFAULT_IMPL): string {
   return withoutFetching(text).replace(/(?<=^|[\s(])starter\/(?=\S+:\d)/g, () => ownPath(folder, ""));
 }
 
 /** A stored message ends in a paragraph with its replay command, unless its run is withheld. */
-export function partsOfMessage({ message, token }: StoredText): { report: string; command?: string } {
+export function splitMessage({ message, token }: StoredText): { report: string; command?: string } {
   const paragraphs = message.split("\n\n");
   if (token === HIDDEN_TOKEN || paragraphs.length === 1) return { report: message };
   return { report: paragraphs.slice(0, -1).join("\n\n"), command: paragraphs.at(-1)! };
 }
 
-function ownMessage(failure: StoredText, folder = DEFAULT_IMPL): string {
-  const { report, command } = partsOfMessage(failure);
-  if (command === undefined) return inFolder(report, folder);
-  return `${inFolder(report, folder)}\n\n  ${WHERE_TO_RUN}\n${withoutFetching(command)}${implOption(folder)}`;
+function rewriteMessage(failure: StoredText, folder = DEFAULT_IMPL): string {
+  const { report, command } = splitMessage(failure);
+  if (command === undefined) return rewritePaths(report, folder);
+  return `${rewritePaths(report, folder)}\n\n  ${WHERE_TO_RUN}\n${withoutFetching(command)}${implOption(folder)}`;
 }
 
 export function withOwnPaths(grade: Grade): Grade {
   const ownTest = ({ failure, ...test }: TestGrade): TestGrade => ({
     ...test,
-    failure: failure && { ...failure, message: ownMessage(failure, grade.folder) },
+    failure: failure && { ...failure, message: rewriteMessage(failure, grade.folder) },
   });
   const ownLab = (lab: LabGrade): LabGrade => ({ ...lab, tests: lab.tests.map(ownTest) });
   return { ...grade, labs: grade.labs.map(ownLab), preview: grade.preview?.map(ownLab) };

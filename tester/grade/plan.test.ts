@@ -1,6 +1,13 @@
 import { createHash } from "node:crypto";
 import { labNames } from "../course/registry";
-import { failedNeeds, planFor, planHash, planLabs, seedsOfGrade, shareOfPrerequisite } from "./plan";
+import {
+  failedPrerequisitesOf,
+  planForSubmission,
+  planHash,
+  planLabs,
+  seedsOfGrade,
+  shareOfPrerequisite,
+} from "./plan";
 
 const SCENARIO = { lab: "2a", name: "initial-election", title: "initial election", points: 8, quick: 3, grade: 6 };
 
@@ -34,11 +41,11 @@ test("a lab's hash depends on its seeds, points and credit, but not on other lab
 
 test("a lab requires half the points of its prerequisites, except those that aren't graded", () => {
   const plan = { labs: [], runsAll: false };
-  expect(failedNeeds("2b", plan, new Map([["2a", 0.49]]))).toEqual(["2a"]);
-  expect(failedNeeds("2b", plan, new Map([["2a", 0.5]]))).toEqual([]);
-  expect(failedNeeds("3b", plan, new Map([["2d", 0]]))).toEqual(["2d"]);
-  expect(failedNeeds("3b", plan, new Map())).toEqual([]);
-  expect(failedNeeds("2b", { ...plan, runsAll: true }, new Map([["2a", 0]]))).toEqual([]);
+  expect(failedPrerequisitesOf("2b", plan, new Map([["2a", 0.49]]))).toEqual(["2a"]);
+  expect(failedPrerequisitesOf("2b", plan, new Map([["2a", 0.5]]))).toEqual([]);
+  expect(failedPrerequisitesOf("3b", plan, new Map([["2d", 0]]))).toEqual(["2d"]);
+  expect(failedPrerequisitesOf("3b", plan, new Map())).toEqual([]);
+  expect(failedPrerequisitesOf("2b", { ...plan, runsAll: true }, new Map([["2a", 0]]))).toEqual([]);
 });
 
 /** The table in docs/instructors/how-grades-work.md. */
@@ -64,7 +71,9 @@ const DEPENDS_ON: Record<string, string> = {
 test("lab parts depend on each other as the manual says", () => {
   const nothing = new Map(labNames().map((lab) => [lab, 0]));
   for (const lab of labNames())
-    expect(failedNeeds(lab, { labs: [], runsAll: false }, nothing).sort().join(" ")).toBe(DEPENDS_ON[lab] ?? "");
+    expect(failedPrerequisitesOf(lab, { labs: [], runsAll: false }, nothing).sort().join(" ")).toBe(
+      DEPENDS_ON[lab] ?? "",
+    );
 });
 
 test.each([
@@ -85,9 +94,9 @@ test("a hidden seed is the first 53 bits of an HMAC-SHA256, or the first 32 for 
 
 test("a student's dialect applies only to Raft's lab parts", () => {
   const [raft, vr] = planLabs([SCENARIO, { ...SCENARIO, lab: "vr-1" }], {}, { credit: "all" });
-  expect(planFor({ dialect: "no-ops" }, raft)).toEqual({ ...raft, protocol: "no-ops" });
-  expect(planFor({ dialect: "no-ops" }, vr)).toEqual(vr);
-  expect(planFor({}, { ...raft, protocol: "plain" }).protocol).toBe("plain");
+  expect(planForSubmission({ dialect: "no-ops" }, raft)).toEqual({ ...raft, protocol: "no-ops" });
+  expect(planForSubmission({ dialect: "no-ops" }, vr)).toEqual(vr);
+  expect(planForSubmission({}, { ...raft, protocol: "plain" }).protocol).toBe("plain");
 });
 
 test("a plan's hash keeps the form that stored gradings have", () => {

@@ -3,7 +3,7 @@
  * Hidden seeds are derived from the course's secret salt, so that students can't tune their code to them.
  */
 import { createHash, createHmac } from "node:crypto";
-import { ATTEMPTS, endsAtGoals, scheduleFor, seedCountOf, SEEDS_MAX, type SeedSchedule } from "../course/tiers";
+import { GOAL_ATTEMPTS, endsAtGoals, scheduleFor, seedCountOf, SEEDS_MAX, type SeedSchedule } from "../course/tiers";
 import { currentScope, defaultProtocol, inScope, labPart, protocolOfLab } from "../course/registry";
 import { dependenciesOf } from "../course/lab-part";
 import type { PlannedScenario } from "../run/order/tally";
@@ -13,7 +13,7 @@ import type { PartRules } from "../score/rules";
 import { groupBy } from "../base/group-by";
 import { sumBy } from "../base/sum";
 import { loadLanguages, type ByLanguage } from "../submission/languages";
-import { protocolUnder } from "./candidate/for-labs";
+import { protocolOverrideFor } from "./candidate/for-labs";
 import type { Candidate } from "./candidate/candidate";
 
 /** A test, with all seeds that it may run. */
@@ -79,7 +79,7 @@ export function shareOfPrerequisite({ points, earned, tests }: Prerequisite, { s
  *
  * @param earned the fraction of its points that each graded lab part earned; other parts count as passed
  */
-export function failedNeeds(lab: string, plan: GradingPlan, earned: ReadonlyMap<string, number>): string[] {
+export function failedPrerequisitesOf(lab: string, plan: GradingPlan, earned: ReadonlyMap<string, number>): string[] {
   if (plan.runsAll) return [];
   return dependenciesOf(labPart(lab)).filter((needed) => (earned.get(needed) ?? 1) < PREREQUISITE_SHARE);
 }
@@ -115,13 +115,13 @@ function hiddenSeed(key: Buffer | string, { lab, name }: PlannedScenario, number
  * hidden.
  */
 export function seedsOfGrade(scenario: PlannedScenario, plan: SeedPlan): number[] {
-  const all = plan.count ?? (endsAtGoals(scenario, "grade") ? ATTEMPTS : seedCountOf(scenario, "grade"));
-  return seedList(scenario, plan, all, Math.min(Math.floor(all / 2), seedCountOf(scenario, "quick")));
+  const count = plan.count ?? (endsAtGoals(scenario, "grade") ? GOAL_ATTEMPTS : seedCountOf(scenario, "grade"));
+  return seedList(scenario, plan, count, Math.min(Math.floor(count / 2), seedCountOf(scenario, "quick")));
 }
 
-function seedList(scenario: PlannedScenario, { key, phrase }: SeedPlan, all: number, open: number): number[] {
-  return Array.from({ length: all }, (_, i) =>
-    key === undefined || i < open ? i + 1 : hiddenSeed(phrase ?? key, scenario, i + 1),
+function seedList(scenario: PlannedScenario, { key, phrase }: SeedPlan, count: number, publicCount: number): number[] {
+  return Array.from({ length: count }, (_, i) =>
+    key === undefined || i < publicCount ? i + 1 : hiddenSeed(phrase ?? key, scenario, i + 1),
   );
 }
 
@@ -138,10 +138,10 @@ function withSpares(scenario: PlannedScenario, plan: SeedPlan, { schedule }: Req
 
 /** Plans a test that ends once it has reached its goals. With a salt, only hidden runs can end it. */
 function seedsUntilGoals(scenario: PlannedScenario, plan: SeedPlan): Required<PlannedSeeds> {
-  const seeds = seedList(scenario, plan, ATTEMPTS + (plan.key === undefined ? 0 : 1), 1);
+  const seeds = seedList(scenario, plan, GOAL_ATTEMPTS + (plan.key === undefined ? 0 : 1), 1);
   if (plan.key === undefined) return { seeds, schedule: { seeds: seeds.slice(0, 1), retries: seeds.slice(1) } };
-  const [open, hidden, ...retries] = seeds;
-  const first = plan.runsPublicSeed ? { seeds: [open, hidden] } : { seeds: [hidden], afterFailure: open };
+  const [publicSeed, hidden, ...retries] = seeds;
+  const first = plan.runsPublicSeed ? { seeds: [publicSeed, hidden] } : { seeds: [hidden], afterFailure: publicSeed };
   return { seeds, schedule: { ...first, retries } };
 }
 
@@ -167,7 +167,7 @@ export function isHiddenSeed({ seeds }: PlannedTest, seed: number): boolean {
 }
 
 /** Returns how many of a test's seeds are public. They come first. */
-export function openSeedsOf(test: PlannedTest): number {
+export function publicSeedCountOf(test: PlannedTest): number {
   return test.seeds.filter((seed) => !isHiddenSeed(test, seed)).length;
 }
 
@@ -203,7 +203,7 @@ export function planPreview(scenarios: readonly Omit<PlannedTest, "seeds">[]): L
 }
 
 /** Calls `plan` under the course's scope, and again for each language whose scope differs. */
-export function inEachScope(plan: () => LabPlan[]): LabPlan[] {
+export function planInEachScope(plan: () => LabPlan[]): LabPlan[] {
   const others = loadLanguages().flatMap(({ id, course }) => {
     const scope = currentScope(course.scope);
     return scope === currentScope() ? [] : [{ id, labs: inScope(scope, plan) }];
@@ -218,13 +218,13 @@ export function inEachScope(plan: () => LabPlan[]): LabPlan[] {
  * Returns a lab part's plan for a submission's language, the protocol under its services, and its student's dialect of
  * Raft. Other protocols have no dialects.
  */
-export function planFor(
+export function planForSubmission(
   { language, dialect, ...files }: Pick<Candidate, "language" | "dialect" | "protocol">,
   { testsIn, ...shared }: LabPlan,
 ): LabPlan {
   const lab = { ...shared, tests: (language && testsIn?.[language]) ?? shared.tests };
   const protocol =
-    protocolUnder(lab.lab, files) ?? (protocolOfLab(lab.lab) === defaultProtocol() ? dialect : undefined);
+    protocolOverrideFor(lab.lab, files) ?? (protocolOfLab(lab.lab) === defaultProtocol() ? dialect : undefined);
   return protocol === undefined ? lab : { ...lab, protocol };
 }
 

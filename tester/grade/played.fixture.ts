@@ -3,8 +3,8 @@ import { tokenOf } from "../course/token";
 import { addSpareSeeds, Tally } from "../run/order/tally";
 import type { RunOutcome } from "../run/outcome";
 import { FAILED } from "../run/result.fixture";
-import { failureOf } from "./execute/failure";
-import { testGrade } from "./execute/test-grade";
+import { explainFailure } from "./execute/failure";
+import { buildTestGrade } from "./execute/test-grade";
 import { gradeSoFar } from "./execute/unit";
 import { scheduleOf, type LabPlan, type PlannedTest } from "./plan";
 import type { LabGrade } from "./result";
@@ -49,6 +49,6 @@ export function playLab(
   const results = tallies.map((tally) => tally.result());
   return gradeSoFar(
     plan,
-    results.map((result) => testGrade(result, plan, failureOf(result, "starter"))),
+    results.map((result) => buildTestGrade(result, plan, explainFailure(result, "starter"))),
   );
 }

@@ -62,7 +62,7 @@ export type Provenance = z.infer<typeof provenanceSchema>;
 type GradingContext = Pick<Provenance, "late" | "shard" | "settings" | "hunt">;
 
 /** @param all the whole class, even if only one shard is graded here */
-export function provenanceOf(
+export function buildProvenance(
   all: readonly Pick<Candidate, "name" | "hash" | "dialect">[],
   { labs, runsAll, salt }: GradingPlan,
   kit: GraderKit,
@@ -101,7 +101,7 @@ function labOf(plan: LabPlan): Provenance["labs"][number] {
 export function differenceBetween(one: Provenance, other: Provenance): string | undefined {
   const { added, changed, moved, gone } = compareClasses(one.submissions, other.submissions);
   return [
-    ...waysToDiffer(one, other),
+    ...describeDifferences(one, other),
     ...added.map((name) => `a class that also includes ${name}`),
     ...changed.map((name) => `different files for ${name}`),
     ...moved.map((name) => `a different dialect for ${name}`),
@@ -110,12 +110,12 @@ export function differenceBetween(one: Provenance, other: Provenance): string | 
 }
 
 /** Returns a phrase for each difference in how two gradings were made. It ignores their submissions. */
-export function waysToDiffer(one: Provenance, other: Provenance): string[] {
+export function describeDifferences(one: Provenance, other: Provenance): string[] {
   return differences(one, other).map(([what, first, second]) => `${what} (${first} vs. ${second})`);
 }
 
 /** Like {@link describeDifferences}, but worded as changes from an earlier grading to a later one. */
-export function waysChanged(before: Provenance, now: Provenance): string[] {
+export function describeChanges(before: Provenance, now: Provenance): string[] {
   return differences(before, now).map(([what, was, is]) => `${what}: ${is} instead of ${was}`);
 }
 
@@ -158,10 +158,10 @@ function differences(one: Provenance, other: Provenance): [what: string, first: 
     ["different settings in raftlab.config.ts", ({ settings }) => hashOfSettings(settings)],
     ["different tests or seeds", ({ labs }) => labs.map(({ hash }) => hash.slice(0, 12)).join(", ")],
   ];
-  const ways = aspects.filter(([, of]) => of(one) !== of(other));
+  const differing = aspects.filter(([, valueOf]) => valueOf(one) !== valueOf(other));
   // The last entry is a catch-all hash, so report it only if nothing more specific differs.
-  const listed = ways.length > 1 ? ways.filter((way) => way !== aspects.at(-1)) : ways;
-  return listed.map(([what, of]) => [what, of(one), of(other)]);
+  const listed = differing.length > 1 ? differing.filter((aspect) => aspect !== aspects.at(-1)) : differing;
+  return listed.map(([what, valueOf]) => [what, valueOf(one), valueOf(other)]);
 }
 
 export function defaultsOf({ settings }: Provenance): string | undefined {
@@ -172,13 +172,16 @@ function hashOfSettings(settings: unknown): string {
   return settings === undefined ? "none" : sha256([JSON.stringify(settings)]).slice(0, 12);
 }
 
-type Listed = Provenance["submissions"];
+type SubmissionList = Provenance["submissions"];
 
 /**
  * Returns the names of the submissions in which a class differs from an earlier one. `moved` has those with another
  * dialect.
  */
-export function compareClasses(before: Listed, now: Listed): Record<"added" | "changed" | "moved" | "gone", string[]> {
+export function compareClasses(
+  before: SubmissionList,
+  now: SubmissionList,
+): Record<"added" | "changed" | "moved" | "gone", string[]> {
   const [was, is] = [before, now].map((all) => indexBy(all, "name"));
   const differing = (field: "hash" | "dialect"): string[] =>
     [...is.keys()].filter((name) => was.has(name) && was.get(name)![field] !== is.get(name)![field]);

@@ -14,9 +14,9 @@ import {
   gradesFileSchema,
   isGraded,
   noGradeWords,
-  objectionIn,
+  describeZodError,
   unitSchema,
-  unsupportedLabs,
+  untaken,
   whyOpen,
   type LabGrade,
 } from "./result";
@@ -61,7 +61,7 @@ test("full points need a grade", () => {
 
 test("a missing grade says whether grading again can help", () => {
   const labs = [part("2a", 100), { ...FAULT_LAB, isUnsupported: true as const }];
-  expect([unsupportedLabs({ labs }), noGradeWords({ labs })]).toEqual([["2C"], "no grade"]);
+  expect([untaken({ labs }), noGradeWords({ labs })]).toEqual([["2C"], "no grade"]);
   expect(noGradeWords({ labs: [FAULT_LAB] })).toBe("no grade yet");
 });
 
@@ -128,10 +128,10 @@ test.each<[LabGrade, string]>([
   [labWith([testWith()], { cap: 16 }), "its 20 points don't match"],
 ])("inconsistent stored result %# is refused", (result, words) => {
   const error = doneSchema.safeParse({ result, cost }).error!;
-  expect(objectionIn(error)).toContain(words);
+  expect(describeZodError(error)).toContain(words);
   expect(error.issues[0].code).toBe("custom");
 });
 
 test("an error about the whole value names no field", () => {
-  expect(objectionIn(doneSchema.safeParse(7).error!)).toMatch(/^Invalid input/);
+  expect(describeZodError(doneSchema.safeParse(7).error!)).toMatch(/^Invalid input/);
 });

@@ -145,7 +145,7 @@ const plainTestSchema = z.strictObject({
 type PlainTest = z.infer<typeof plainTestSchema>;
 
 /** Returns a phrase that describes any inconsistency in a test's result, as can arise if someone edits the file. */
-function objectionToTest({
+function findTestInconsistency({
   points,
   earned,
   verdict,
@@ -163,7 +163,7 @@ function objectionToTest({
   return undefined;
 }
 
-const testSchema = plainTestSchema.superRefine((test, context) => addIssue(objectionToTest(test), context));
+const testSchema = plainTestSchema.superRefine((test, context) => addIssue(findTestInconsistency(test), context));
 
 const plainLabSchema = z.strictObject({
   lab: z.string(),
@@ -209,24 +209,31 @@ const plainLabSchema = z.strictObject({
 
 type PlainLab = z.infer<typeof plainLabSchema>;
 
-function objectionToLab({ status, points, earned, cap = points, deductions, tests }: PlainLab): string | undefined {
+function findLabInconsistency({
+  status,
+  points,
+  earned,
+  cap = points,
+  deductions,
+  tests,
+}: PlainLab): string | undefined {
   if (status !== "graded")
     return earned > 0 || tests.length > 0 ? `its status is ${status}, but it has points or tests` : undefined;
   if (new Set(tests.map(({ scenario }) => scenario)).size < tests.length) return "a test is listed twice";
   if (points !== sumBy(tests, (test) => test.points)) return `its maximum of ${points} points doesn't match its tests`;
-  const ofTests = sumBy(tests, (test) => test.earned);
-  const left = Math.min(cap, ofTests - sumBy(deductions ?? [], (each) => each.points));
-  return roundPoints(earned) === roundPoints(left) ? undefined : `its ${earned} points don't match its tests`;
+  const earnedByTests = sumBy(tests, (test) => test.earned);
+  const expected = Math.min(cap, earnedByTests - sumBy(deductions ?? [], (each) => each.points));
+  return roundPoints(earned) === roundPoints(expected) ? undefined : `its ${earned} points don't match its tests`;
 }
 
-const labSchema = plainLabSchema.superRefine((lab, context) => addIssue(objectionToLab(lab), context));
+const labSchema = plainLabSchema.superRefine((lab, context) => addIssue(findLabInconsistency(lab), context));
 
 function addIssue(message: string | undefined, context: z.RefinementCtx): void {
   if (message !== undefined) context.addIssue(message);
 }
 
 /** Returns the first validation error, with the path of the field. */
-export function objectionIn({ issues: [first] }: z.ZodError): string {
+export function describeZodError({ issues: [first] }: z.ZodError): string {
   const where = first.path.length === 0 ? "" : `${first.path.join(".")}: `;
   return `${where}${first.message}`;
 }
@@ -337,7 +344,7 @@ export const gradesFileSchema = z.strictObject({
 export type GradesFile = z.infer<typeof gradesFileSchema>;
 
 /** Returns the submissions that another shard grades. */
-export function ungradedIn({ grades, provenance }: GradesFile): string[] {
+export function submissionsOfOtherShards({ grades, provenance }: GradesFile): string[] {
   const graded = new Set(grades.map(({ submission }) => submission));
   return provenance?.submissions.map(({ name }) => name).filter((name) => !graded.has(name)) ?? [];
 }
@@ -348,11 +355,11 @@ export function isGraded({ labs }: Pick<Grade, "labs">): boolean {
 }
 
 export function isLabGraded({ status, tests }: LabGrade): boolean {
-  return status !== "fault" && !tests.some(isAwaited);
+  return status !== "fault" && !tests.some(isPending);
 }
 
 /** Whether the grade waits for this test's verdict. The test has then lost nothing yet. */
-export function isAwaited({ verdict, points }: TestGrade): boolean {
+export function isPending({ verdict, points }: TestGrade): boolean {
   return verdict === "unknown" && points > 0;
 }
 
@@ -402,20 +409,20 @@ export function whyOpen({ labs }: Pick<Grade, "labs">): string | undefined {
 }
 
 /** Returns the submissions that may belong to a student who has none. Older grades link them only by the reason. */
-export function awaitedIn({ grades, absent = [] }: Pick<GradesFile, "grades" | "absent">): Set<string> {
-  const sharing = (reason: string): string[] =>
+export function possiblyOwnedSubmissions({ grades, absent = [] }: Pick<GradesFile, "grades" | "absent">): Set<string> {
+  const openForReason = (reason: string): string[] =>
     grades.filter((grade) => whyOpen(grade) === reason).map(({ submission }) => submission);
-  return new Set(absent.flatMap(({ open, mayOwn }) => (open === undefined ? [] : (mayOwn ?? sharing(open)))));
+  return new Set(absent.flatMap(({ open, mayOwn }) => (open === undefined ? [] : (mayOwn ?? openForReason(open)))));
 }
 
 /** Returns the lab parts that the kit can't test in this submission, such as `2D`. */
-export function unsupportedLabs({ labs }: Pick<Grade, "labs">): string[] {
+export function untaken({ labs }: Pick<Grade, "labs">): string[] {
   return labs.filter(({ isUnsupported }) => isUnsupported).map(({ lab }) => lab.toUpperCase());
 }
 
 /** Returns the words to show in place of a missing grade. They omit "yet" if grading again won't help. */
 export function noGradeWords(grade: Pick<Grade, "labs">): "no grade" | "no grade yet" {
-  return unsupportedLabs(grade).length > 0 ? "no grade" : "no grade yet";
+  return untaken(grade).length > 0 ? "no grade" : "no grade yet";
 }
 
 export function exitCodeOf(grades: readonly Grade[]): number {

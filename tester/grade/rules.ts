@@ -3,10 +3,10 @@
  * puts them in a form that a grades folder or an autograder bundle can store.
  */
 import type { Zone } from "luxon";
-import { type Choices, OptionError, choicesIn, type Rules } from "./options";
+import { type Choices, OptionError, pickChoices, type Rules } from "./options";
 import { lateInWords, type LateRule } from "./time/deadline";
 import { zoneNamed } from "./time/zone";
-import { deadlineFrom, instantOf, momentFrom } from "./time/parse-date";
+import { parseDeadline, formatIsoTime, parseMoment } from "./time/parse-date";
 import { courseSettings } from "./settings";
 import { chooseScenarios } from "../course/choose-tests";
 import { courseRules } from "../course/registry";
@@ -17,12 +17,12 @@ export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | 
 
 /** Returns a grading command's options, with defaults from the course's settings. @throws UsageError */
 export function withSettings<T extends Choices>(options: T, zone?: Zone): T & Defaults {
-  const { labs: counted, credit, pages, late } = courseSettings(zone).grading;
-  const { labs = Object.keys(counted) } = options;
+  const { labs: labWeights, credit, pages, late } = courseSettings(zone).grading;
+  const { labs = Object.keys(labWeights) } = options;
   // A bug hunt takes place after its lab part's deadline, so that deadline doesn't apply.
   const labsDue = options.hunt === undefined ? chooseScenarios(labs) : [];
   const times = labsDue.flatMap(({ lab }) => late.due[lab] ?? []);
-  const due = times.sort((a, b) => momentFrom(b, { zone })! - momentFrom(a, { zone })!).at(0);
+  const due = times.sort((a, b) => parseMoment(b, { zone })! - parseMoment(a, { zone })!).at(0);
   const hasPenalty = due !== undefined || (options.due !== undefined && currentCourse().penalizesAnyDeadline);
   return {
     labs,
@@ -30,14 +30,14 @@ export function withSettings<T extends Choices>(options: T, zone?: Zone): T & De
     safetyCap: courseRules().safetyCap ?? "none",
     ...pages,
     latePenalty: hasPenalty ? late.percentADay : 0,
-    ...choicesIn({ due, graceMinutes: late.graceMinutes }),
+    ...pickChoices({ due, graceMinutes: late.graceMinutes }),
     ...options,
   };
 }
 
 /** @throws UsageError */
 export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: Choices, zone?: Zone): LateRule {
-  const dueMs = due === undefined ? undefined : deadlineFrom(due, { zone, dateOrder });
+  const dueMs = due === undefined ? undefined : parseDeadline(due, { zone, dateOrder });
   if (due !== undefined && dueMs === undefined)
     throw new OptionError(
       (nameOf) => `${nameOf("due")} takes a time, such as "2026-12-07 23:59" or 2026-12-07T23:59+01:00, not "${due}".`,
@@ -51,7 +51,7 @@ export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: 
 
 /** Returns the rules in a form that means the same on every machine. Without a deadline, they have no penalty. */
 export function pinDeadline<T extends Rules>(rules: T, dueMs: number | undefined, zone: Zone, timeZone: string): T {
-  if (dueMs !== undefined) return { ...rules, due: instantOf(dueMs, zone), timeZone };
+  if (dueMs !== undefined) return { ...rules, due: formatIsoTime(dueMs, zone), timeZone };
   const { latePenalty: _, graceMinutes: __, ...others } = rules;
   return others as T;
 }

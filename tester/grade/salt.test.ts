@@ -1,4 +1,4 @@
-import { fingerprintOf, isSalt, keyOf, newSalt, weaknessOf } from "./salt";
+import { fingerprintOf, isSalt, deriveSaltKey, newSalt, weaknessOf } from "./salt";
 
 test("each new salt is valid and differs from the last", () => {
   const salt = newSalt();
@@ -32,7 +32,7 @@ test("a typo in a salt is detected", () => {
 
 test("deriving a key from a salt is slow, and the fingerprint is not part of the key", () => {
   const beganAtMs = performance.now();
-  const key = keyOf("a");
+  const key = deriveSaltKey("a");
   expect(performance.now() - beganAtMs).toBeGreaterThan(50);
   expect(fingerprintOf(key)).toMatch(/^[0-9a-f]{16}$/);
   expect(key.toString("hex")).not.toContain(fingerprintOf(key));

@@ -9,20 +9,20 @@ const SECRET_BYTES = 16;
 /** The number of hex digits in the checksum, which detects typos. */
 const CHECK_CHARS = 8;
 
-function checkOf(secret: string): string {
+function checksumOf(secret: string): string {
   return sha256([`raftlab salt ${secret}`]).slice(0, CHECK_CHARS);
 }
 
 /** Returns a new salt of 40 hex digits: 128 random bits and a checksum. */
 export function newSalt(): string {
   const secret = randomBytes(SECRET_BYTES).toString("hex");
-  return `${secret}${checkOf(secret)}`;
+  return `${secret}${checksumOf(secret)}`;
 }
 
 /** Returns whether the text has a valid checksum, and so came from {@link newSalt}. */
 export function isSalt(text: string): boolean {
   const secret = text.slice(0, -CHECK_CHARS);
-  return secret.length === 2 * SECRET_BYTES && text.endsWith(checkOf(secret));
+  return secret.length === 2 * SECRET_BYTES && text.endsWith(checksumOf(secret));
 }
 
 type Weakness = "guessable" | "mistyped";
@@ -48,13 +48,13 @@ export function weaknessOf(text: string): Weakness | undefined {
 }
 
 /** The scrypt parameters: 128 MB and about a third of a second. */
-const COST = { N: 2 ** 17, r: 8, p: 1, maxmem: 256 * 1_048_576 };
+const SCRYPT_COST = { N: 2 ** 17, r: 8, p: 1, maxmem: 256 * 1_048_576 };
 
 /**
  * Derives the key for hidden seeds. It is slow on purpose, so that a student can't brute-force the salt from a token.
  */
-export function keyOf(salt: string): Buffer {
-  return scryptSync(salt, "raftlab hidden seeds", 32, COST);
+export function deriveSaltKey(salt: string): Buffer {
+  return scryptSync(salt, "raftlab hidden seeds", 32, SCRYPT_COST);
 }
 
 /** Returns 16 hex digits that identify a key without revealing it. */
@@ -74,15 +74,15 @@ const WARNINGS: Readonly<Record<Weakness, string>> = {
  *
  * @throws UsageError if the salt is empty
  */
-export function saltFrom(text: string | undefined, listener: Listener): Pick<SeedPlan, "key" | "phrase"> {
+export function loadSalt(text: string | undefined, listener: Listener): Pick<SeedPlan, "key" | "phrase"> {
   if (text === undefined) return {};
   // An editor or an email may add a newline or change the case, so undo both. The salt's checksum catches other
   // changes.
   const plain = text.trim().toLowerCase();
-  if (isSalt(plain)) return { key: keyOf(plain) };
+  if (isSalt(plain)) return { key: deriveSaltKey(plain) };
   if (plain === "")
     throw new UsageError("The salt is empty, perhaps because a variable isn't set. Generate one with raftlab salt.");
   const weakness = weaknessOf(text);
   if (weakness !== undefined) listener.note(WARNINGS[weakness]);
-  return { key: keyOf(text), phrase: text };
+  return { key: deriveSaltKey(text), phrase: text };
 }

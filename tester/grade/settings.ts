@@ -6,11 +6,11 @@ import type { Zone } from "luxon";
 import * as z from "zod";
 import { builtPath } from "../base/outputs";
 import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
-import { nearest, UsageError } from "../base/usage-error";
+import { findNearestName, UsageError } from "../base/usage-error";
 import { sumBy } from "../base/sum";
-import { momentFrom } from "./time/parse-date";
-import { objectionIn } from "./result";
-import { exportsOfSource } from "./course-code";
+import { parseMoment } from "./time/parse-date";
+import { describeZodError } from "./result";
+import { loadCourseSource } from "./course-code";
 import { dialects } from "../protocols/protocols";
 import { everyTestOf, isLab, labNames, scenariosOf } from "../course/registry";
 import { fullName } from "../course/choose-tests";
@@ -32,8 +32,8 @@ export interface Settings {
   playground: string;
 }
 
-const whole = z.number().int().positive();
-const bound = z.strictObject({ is: whole, because: z.string().min(1) });
+const positiveInt = z.number().int().positive();
+const bound = z.strictObject({ is: positiveInt, because: z.string().min(1) });
 
 const settingsSchema = z.object({
   defaults: z
@@ -52,8 +52,8 @@ const settingsSchema = z.object({
     z.string(),
     z.strictObject({
       points: z.number().int().nonnegative().optional(),
-      quick: whole.optional(),
-      grade: whole.optional(),
+      quick: positiveInt.optional(),
+      grade: positiveInt.optional(),
     }) as z.ZodType<TestSettings>,
   ),
   grading: z.strictObject({
@@ -77,16 +77,16 @@ const settingsSchema = z.object({
 }) satisfies z.ZodType<Settings>;
 
 /** Describes the first invalid deadline, if any. The class's time zone determines what `CST` means. */
-function strangeTime({ grading }: Settings, zone?: Zone): string | undefined {
-  const [lab] = Object.entries(grading.late.due).find(([, due]) => momentFrom(due, { zone }) === undefined) ?? [];
+function findInvalidDeadline({ grading }: Settings, zone?: Zone): string | undefined {
+  const [lab] = Object.entries(grading.late.due).find(([, due]) => parseMoment(due, { zone }) === undefined) ?? [];
   return lab && `grading.late.due.${lab}: must be a time such as 2026-12-07 23:59`;
 }
 
 /** Describes the first unknown test or lab part in the settings, if any. */
-function strangeName({ tests, grading }: Settings): string | undefined {
+function findUnknownName({ tests, grading }: Settings): string | undefined {
   const known = labNames().flatMap((lab) => everyTestOf(lab).map(fullName));
   const test = Object.keys(tests).find((name) => !known.includes(name));
-  if (test !== undefined) return `there is no test "${test}"; did you mean ${nearest(test, known)}?`;
+  if (test !== undefined) return `there is no test "${test}"; did you mean ${findNearestName(test, known)}?`;
   const lab = [...Object.keys(grading.labs), ...Object.keys(grading.late.due)].find((name) => !isLab(name));
   return lab === undefined ? undefined : `there is no lab part "${lab}"; the lab parts are ${labNames().join(", ")}`;
 }
@@ -94,9 +94,9 @@ function strangeName({ tests, grading }: Settings): string | undefined {
 /** Returns a phrase that says what is wrong with the settings, or undefined if they are valid. */
 export function objectionToSettings(settings: unknown, zone?: Zone): string | undefined {
   const read = settingsSchema.safeParse(settings);
-  if (!read.success) return objectionIn(read.error);
-  const strange = strangeTime(read.data, zone) ?? strangeName(read.data);
-  if (strange !== undefined) return strange;
+  if (!read.success) return describeZodError(read.error);
+  const problem = findInvalidDeadline(read.data, zone) ?? findUnknownName(read.data);
+  if (problem !== undefined) return problem;
   const { tests } = read.data;
   // The kit's own points are known to add up, so check only the lab parts that the course changed.
   const changed = labNames().filter((lab) =>
@@ -113,7 +113,7 @@ export function objectionToSettings(settings: unknown, zone?: Zone): string | un
 /** Like {@link objectionToSettings}, but makes only the checks that don't need the course's tests. */
 export function objectionToShape(settings: unknown): string | undefined {
   const read = settingsSchema.safeParse(settings);
-  return read.success ? strangeTime(read.data) : objectionIn(read.error);
+  return read.success ? findInvalidDeadline(read.data) : describeZodError(read.error);
 }
 
 /**
@@ -122,15 +122,15 @@ export function objectionToShape(settings: unknown): string | undefined {
  */
 function hasChanged(built: Readonly<Record<string, unknown>>): boolean {
   if (!existsSync(join(kitRoot(), SETTINGS_FILE))) return false;
-  const source = exportsOfSource(kitRoot(), SETTINGS_FILE);
+  const source = loadCourseSource(kitRoot(), SETTINGS_FILE);
   return Object.keys(settingsSchema.shape).some((name) => JSON.stringify(source[name]) !== JSON.stringify(built[name]));
 }
 
-let checked: Settings | undefined;
+let cachedSettings: Settings | undefined;
 
 /** @throws UsageError if the settings are invalid, or have changed since the kit was built */
 export function courseSettings(zone?: Zone): Settings {
-  if (checked !== undefined) return checked;
+  if (cachedSettings !== undefined) return cachedSettings;
   const built = join(kitRoot(), builtPath("settings.js"));
   const settings = createRequire(built)(built) as Settings;
   if (hasChanged({ ...settings }))
@@ -140,7 +140,7 @@ export function courseSettings(zone?: Zone): Settings {
   const objection = existsSync(join(kitRoot(), SETTINGS_FILE)) ? objectionToSettings(settings, zone) : undefined;
   if (objection !== undefined)
     throw new UsageError(`${SETTINGS_FILE} is invalid: ${objection.replace(/[^?]$/, "$&.")}`);
-  checked = settings;
+  cachedSettings = settings;
   return settings;
 }
 

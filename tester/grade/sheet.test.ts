@@ -1,12 +1,12 @@
 /** A test earns its points through its own runs. A safety violation, or a failed audit or walk, caps the lab part. */
 import fc from "fast-check";
-import { labChanges } from "./changes/test-changes";
+import { describeTestChanges } from "./changes/test-changes";
 import { planMismatch } from "./execute/journal";
 import { formatGrade, type FormatContext } from "./formats/formats";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeWith } from "./grade.fixture";
-import { forStudents } from "./hidden";
-import { studentPage } from "./pages/student-page";
+import { withoutHiddenRuns } from "./hidden";
+import { renderStudentPage } from "./pages/student-page";
 import { planLabs, type LabPlan } from "./plan";
 import { playLab, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type LabGrade } from "./result";
@@ -87,8 +87,8 @@ test("every output that shows the points also mentions the cap", () => {
   const formats = (["gradescope", "classroom50", "prairielearn", "autolab", "junit", "github-summary"] as const).map(
     (name) => formatGrade(name, grade, CONTEXT),
   );
-  const because = labChanges(gradeWith([gradeOf({ 0: ["slow"] })]), grade, Infinity);
-  for (const text of [...formats, gradesCsv([grade]), studentPage(grade, PAGE), because.join()])
+  const because = describeTestChanges(gradeWith([gradeOf({ 0: ["slow"] })]), grade, Infinity);
+  for (const text of [...formats, gradesCsv([grade]), renderStudentPage(grade, PAGE), because.join()])
     expect(text).toContain("earned 96 points, but the score is capped at 80 because a run broke a safety law in");
 });
 
@@ -97,12 +97,12 @@ test("the cap doesn't reveal any hidden seed", () => {
   const grade = gradeWith([gradeOf({ 0: ["slow", "audit fails"], 1: ["pass", "unsafe"] }, plan)]);
   for (const { seeds } of plan.tests.slice(0, 2)) {
     expect(JSON.stringify(grade)).toContain(String(seeds[1]));
-    expect(JSON.stringify(forStudents(grade))).not.toContain(String(seeds[1]));
+    expect(JSON.stringify(withoutHiddenRuns(grade))).not.toContain(String(seeds[1]));
   }
 });
 
 test("a student's page explains each cause once and keeps each test's token", () => {
-  const page = studentPage(gradeWith([gradeOf(ALL_AUDITS)]), PAGE);
+  const page = renderStudentPage(gradeWith([gradeOf(ALL_AUDITS)]), PAGE);
   expect(page.match(/<pre class="message">/g)).toHaveLength(1);
   expect(page).toContain("in 5 extra runs");
   for (const i of POINTS.keys()) expect(page).toMatch(new RegExp(`id="2a-t${i}"[^]*2a/t${i}/1\\+a7`));

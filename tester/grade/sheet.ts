@@ -5,17 +5,17 @@
 import { capDeductions, type Deduction, type NamedTestScore } from "../score/part-score";
 import { roundPoints } from "../score/round-points";
 import { LAB_POINTS } from "../score/rules";
-import { latenessInWords, type Lateness } from "../score/corrections";
+import { describeLateness, type Lateness } from "../score/corrections";
 import { scoreSheet, type PartResult, type PartSheet, type Sheet } from "../score/sheet";
 import { isUnsettled, noGradeWords, type Grade, type LabGrade, type TestGrade, isLabGraded } from "./result";
 
 export type GradeSheet = Sheet<TestGrade>;
 export type LabSheet = PartSheet<TestGrade>;
 
-type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments" | "students" | "doubts">;
+type SheetInput = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments" | "students" | "doubts">;
 
 /** Adds to a grade its lateness, and the weights of the lab parts that differ from the usual one. */
-export function withCircumstances(
+export function withLatenessAndWeights(
   grade: Grade,
   lateness: Lateness | undefined,
   worth: Readonly<Record<string, number>>,
@@ -23,12 +23,12 @@ export function withCircumstances(
   const weighted = grade.labs.filter(({ lab }) => (worth[lab] ?? LAB_POINTS) !== LAB_POINTS);
   return {
     ...grade,
-    ...(lateness && { lateness, notes: [latenessInWords(lateness), ...grade.notes] }),
+    ...(lateness && { lateness, notes: [describeLateness(lateness), ...grade.notes] }),
     ...(weighted.length > 0 && { worth: Object.fromEntries(weighted.map(({ lab }) => [lab, worth[lab]])) }),
   };
 }
 
-export function sheetOf(grade: Counted): GradeSheet {
+export function sheetOf(grade: SheetInput): GradeSheet {
   const { labs, lateness, adjustments, worth } = grade;
   return scoreSheet({ parts: labs.map(partOf), lateness, adjustments, isMissing: isUnsettled(grade) }, worth);
 }
@@ -64,7 +64,7 @@ export function deductionsInWords(lab: LabGrade): string[] {
 }
 
 /** Returns whether the submission has a grade with at least full points. Without any points to earn, none has. */
-export function hasAllPoints(grade: Counted): boolean {
+export function hasAllPoints(grade: SheetInput): boolean {
   const { earned, points, certainty } = sheetOf(grade);
   return certainty === "final" && points > 0 && earned >= points;
 }
@@ -87,20 +87,20 @@ export function keepsPoints({ verdict, earned, points }: Pick<TestGrade, "verdic
 }
 
 /** Returns the sum from the lab parts to the total, in a few lines that the student may see. */
-export function sheetLines(grade: Counted, sheet: GradeSheet = sheetOf(grade)): string[] {
+export function sheetLines(grade: SheetInput, sheet: GradeSheet = sheetOf(grade)): string[] {
   const { parts, corrections, certainty } = sheet;
-  const isOneStep = parts.length === 1 && parts[0].weight === 1 && corrections.length === 0;
+  const isSingleLine = parts.length === 1 && parts[0].weight === 1 && corrections.length === 0;
   return [
     ...parts.flatMap((part, i) => partLines(part, grade.labs[i])),
     ...(certainty === "missing" ? [] : corrections.map(({ reason, points }) => `${reason} (${formatSigned(points)})`)),
-    ...(isOneStep && certainty === parts[0].certainty ? [] : [`Total: ${totalInWords(grade, sheet)}`]),
+    ...(isSingleLine && certainty === parts[0].certainty ? [] : [`Total: ${totalInWords(grade, sheet)}`]),
   ];
 }
 
 /** Returns `62.64 of 100 points`, or what to say instead if that isn't final. */
-export function totalInWords(grade: Counted, sheet: GradeSheet = sheetOf(grade)): string {
-  if (sheet.certainty === "final") return amountOf(sheet);
-  return sheet.certainty === "missing" ? noGradeWords(grade) : `${noGradeWords(grade)}, ${amountOf(sheet)}`;
+export function totalInWords(grade: SheetInput, sheet: GradeSheet = sheetOf(grade)): string {
+  if (sheet.certainty === "final") return formatAmount(sheet);
+  return sheet.certainty === "missing" ? noGradeWords(grade) : `${noGradeWords(grade)}, ${formatAmount(sheet)}`;
 }
 
 function partLines(part: LabSheet, lab: LabGrade): string[] {
@@ -108,10 +108,10 @@ function partLines(part: LabSheet, lab: LabGrade): string[] {
   const name = `Lab ${part.lab.toUpperCase()}`;
   if (certainty === "missing") return [`${name}: ${noGradeWords({ labs: [lab] })}`];
   const counts = weight === 1 ? "" : `, which count as ${weighted.earned} of ${weighted.points}`;
-  return [`${name}: ${amountOf(part)}${counts}`, ...deductions.map(({ reason }) => `  ${reason}`)];
+  return [`${name}: ${formatAmount(part)}${counts}`, ...deductions.map(({ reason }) => `  ${reason}`)];
 }
 
-function amountOf({ earned, points, certainty }: Pick<GradeSheet, "earned" | "points" | "certainty">): string {
+function formatAmount({ earned, points, certainty }: Pick<GradeSheet, "earned" | "points" | "certainty">): string {
   return `${certainty === "bound" ? "at least " : ""}${earned} of ${points} points`;
 }
 

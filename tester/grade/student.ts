@@ -29,11 +29,11 @@ export function studentKey({ key, login, id, name }: Keyed): string {
   return key ?? (login || id || name);
 }
 
-export const NO_SUBMISSION = "no-submission-";
+export const NO_SUBMISSION_PREFIX = "no-submission-";
 
 /** Returns what stands for the submission's name if a student submitted nothing. */
 export function absenteeName(student: Keyed): string {
-  return NO_SUBMISSION + studentKey(student);
+  return NO_SUBMISSION_PREFIX + studentKey(student);
 }
 
 /** Returns the note on each submission of a student who has several. */

@@ -9,16 +9,20 @@ import type { CheckBudget } from "../laws/linearizability/budget";
 import type { KeyValueInput } from "../laws/linearizability/model-operations";
 import type { HistoryReport, PageOperation } from "./views/history-report";
 import { shorten } from "./views/words";
-import { secondsOf } from "../engine/trace/event";
-import { heldEnds, holdsAfter, holdsAtFirst, SHOWN_MAX } from "./held-words";
+import { formatSeconds } from "../engine/trace/event";
+import { formatValueEnds, formatStatesAfter, formatInitialState, DISPLAY_MAX } from "./held-words";
 import { judge, rankViolations, type AnyOperation, type JudgedPart } from "./judged-part";
 
 /** The maximum length of an operation's description, so that a long reply isn't held in memory a second time. */
 const DESCRIPTION_MAX = 10_000;
 
-function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart, part: number): PageOperation[] {
+function toPageOperations(
+  history: ParsedHistory,
+  { operations, verdict, order }: JudgedPart,
+  part: number,
+): PageOperation[] {
   const places = new Map(order.map((each, i) => [each, i]));
-  const states = holdsAfter(history, order);
+  const states = formatStatesAfter(history, order);
   const violation = verdict.kind === "not" ? verdict : undefined;
   const isSmallest = new Set(violation?.smallest);
   const isStuck = new Set(violation?.stuck);
@@ -43,25 +47,28 @@ function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart
 
 /** Returns a bar's label. It omits the key, because the chart normally shows only one key. */
 function labelOf({ name, model }: ParsedHistory, { input, output }: AnyOperation): string {
-  if (name !== "key-value") return shorten(model.tell(input, output), SHOWN_MAX);
+  if (name !== "key-value") return shorten(model.tell(input, output), DISPLAY_MAX);
   const { op, value } = input as KeyValueInput;
-  if (op === "get") return shorten(`get → ${output === undefined ? "?" : heldEnds(output as string)}`, SHOWN_MAX);
-  return shorten(`${op} ${op === "put" ? heldEnds(value) : JSON.stringify(value)}`, SHOWN_MAX);
+  if (op === "get")
+    return shorten(`get → ${output === undefined ? "?" : formatValueEnds(output as string)}`, DISPLAY_MAX);
+  return shorten(`${op} ${op === "put" ? formatValueEnds(value) : JSON.stringify(value)}`, DISPLAY_MAX);
 }
 
 function timeOf({ timesUs }: ParsedHistory, { invokedAt, returnedAt }: AnyOperation): Pick<PageOperation, "time"> {
   const fromUs = timesUs.get(invokedAt);
   const toUs = returnedAt === undefined ? undefined : timesUs.get(returnedAt);
   if (fromUs === undefined) return {};
-  return { time: toUs === undefined ? `from ${secondsOf(fromUs)}` : `${secondsOf(fromUs)} to ${secondsOf(toUs)}` };
+  return {
+    time: toUs === undefined ? `from ${formatSeconds(fromUs)}` : `${formatSeconds(fromUs)} to ${formatSeconds(toUs)}`,
+  };
 }
 
 type Conclusion = Pick<HistoryReport, "verdict" | "headline" | "sentences" | "stop">;
 
-function conclusionOfViolation(history: ParsedHistory, firstBad: JudgedPart, parts: readonly JudgedPart[]): Conclusion {
+function describeViolation(history: ParsedHistory, firstBad: JudgedPart, parts: readonly JudgedPart[]): Conclusion {
   const { name, operations, order, anomaly } = firstBad;
   const others = parts.filter((part) => part !== firstBad && part.verdict.kind === "not").map((part) => part.name);
-  const holds = holdsAfter(history, order).at(-1) ?? holdsAtFirst(history);
+  const finalState = formatStatesAfter(history, order).at(-1) ?? formatInitialState(history);
   return {
     verdict: "not",
     headline: `Not linearizable: no order of the operations on ${name} explains what the clients saw.`,
@@ -71,15 +78,19 @@ function conclusionOfViolation(history: ParsedHistory, firstBad: JudgedPart, par
     ],
     stop:
       `The longest valid order has ${order.length} of the ${counted(operations.length, "operation")} on ${name}. ` +
-      `After them, the value is ${holds}, and no other operation can come next.`,
+      `After them, the value is ${finalState}, and no other operation can come next.`,
   };
 }
 
 const ALL_FAILED = "Every operation failed, so the history says nothing about what the store holds.";
 
 /** @param worst undefined if the history has no operations */
-function conclusionOf(history: ParsedHistory, worst: JudgedPart | undefined, parts: readonly JudgedPart[]): Conclusion {
-  if (worst?.verdict.kind === "not") return conclusionOfViolation(history, worst, parts);
+function buildConclusion(
+  history: ParsedHistory,
+  worst: JudgedPart | undefined,
+  parts: readonly JudgedPart[],
+): Conclusion {
+  if (worst?.verdict.kind === "not") return describeViolation(history, worst, parts);
   if (worst?.verdict.kind === "unknown") {
     return {
       verdict: "unknown",
@@ -100,12 +111,12 @@ function conclusionOf(history: ParsedHistory, worst: JudgedPart | undefined, par
 /** Checks a history that was read without errors, and builds its report. `file` is the name that the user typed. */
 export function judgedHistory(file: string, history: ParsedHistory, budget: CheckBudget): HistoryReport {
   const parts = judge(history, budget);
-  const operations = parts.flatMap((part, i) => bars(history, part, i)).sort((a, b) => a.from - b.from);
+  const operations = parts.flatMap((part, i) => toPageOperations(history, part, i)).sort((a, b) => a.from - b.from);
   const worst = rankViolations(parts).at(0) ?? parts.find(({ verdict }) => verdict.kind === "unknown") ?? parts[0];
   return {
     file,
     model: history.name,
-    ...conclusionOf(history, worst, parts),
+    ...buildConclusion(history, worst, parts),
     data: {
       clock: history.clock,
       parts: parts.map(({ name, verdict, operations: { length } }) => ({

@@ -43,11 +43,11 @@ function nameOf({ name }: ParsedHistory, part: string): string {
 export function judge(history: ParsedHistory, budget: CheckBudget): JudgedPart[] {
   const parts = groupBy(history.operations, ({ input }) => history.model.partOf(input));
   const spent: Spent = { steps: 0 };
-  return inOrder([...parts.keys()]).map((part) => judgePart(history, part, parts.get(part)!, budget, spent));
+  return sortNaturally([...parts.keys()]).map((part) => judgePart(history, part, parts.get(part)!, budget, spent));
 }
 
 /** Sorts names in natural order (2 before 10), ignoring the quotes around a string. */
-function inOrder(names: readonly string[]): string[] {
+function sortNaturally(names: readonly string[]): string[] {
   const collator = new Intl.Collator("en", { numeric: true });
   const bare = new Map(names.map((name) => [name, /^"(.*)"$/s.exec(name)?.[1] ?? name]));
   return [...names].sort((a, b) => collator.compare(bare.get(a)!, bare.get(b)!));
@@ -73,11 +73,11 @@ function judgePart(
     operations,
     verdict,
     order,
-    anomaly: verdict.kind === "not" ? anomalyIn(history, operations) : undefined,
+    anomaly: verdict.kind === "not" ? describeAnomaly(history, operations) : undefined,
   };
 }
 
-function anomalyIn({ name, clock }: ParsedHistory, operations: readonly AnyOperation[]): string | undefined {
+function describeAnomaly({ name, clock }: ParsedHistory, operations: readonly AnyOperation[]): string | undefined {
   if (name !== "key-value") return undefined;
   const texts = plainTexts(operations as readonly Operation<KeyValueInput, KeyValueOutput>[]);
   const named = texts?.map((each) => ({ ...each, client: clientName(each.client) }));

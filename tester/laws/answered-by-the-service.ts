@@ -30,38 +30,38 @@ export const answeredByTheService: Law = {
     return (event) => {
       if (event.kind === "invoke") open.set(event.operation, { invoke: event, epoch: before.epochOf(event.server) });
       if (event.kind !== "ok") return undefined;
-      const asked = open.get(event.operation);
+      const pending = open.get(event.operation);
       open.delete(event.operation);
-      return asked && onAnswer(asked, before, servers, majority);
+      return pending && checkAnswer(pending, before, servers, majority);
     };
   },
 };
 
-function onAnswer(
+function checkAnswer(
   { invoke, epoch }: PendingOperation,
   before: HappenedBefore,
   servers: number,
   majority: Majority,
 ): ViolationDetails | undefined {
   const { server: clerk, value } = invoke;
-  const words = `${nameOf(clerk, servers)}'s ${formatCall(invoke, brief)}`;
+  const operationText = `${nameOf(clerk, servers)}'s ${formatCall(invoke, brief)}`;
   const reached = before.listReached(clerk, clerk, epoch);
-  const found = (what: string, expected: string): ViolationDetails => {
-    return { servers: [clerk], what, expected, got: reachedText(reached, servers) };
+  const violation = (what: string, expected: string): ViolationDetails => {
+    return { servers: [clerk], what, expected, got: formatServers(reached, servers) };
   };
   if (reached.length === 0)
-    return found(`${words} returned, but no server had answered it.`, "an answer from a server");
+    return violation(`${operationText} returned, but no server had answered it.`, "an answer from a server");
   if (!isWrite(invoke) || value === "") return undefined;
   if (!majority.isMadeBy(reached)) {
     const expected = `at least ${majority.size} of ${servers} servers known to have received it${majority.weightsNote}`;
-    return found(`${words} was answered, but no majority could have stored it.`, expected);
+    return violation(`${operationText} was answered, but no majority could have stored it.`, expected);
   }
   if (before.hasApplied(clerk, clerk, epoch)) return undefined;
-  const what = `${words} was answered, but no server had applied it.`;
+  const what = `${operationText} was answered, but no server had applied it.`;
   const expected = "an entry that went through a server's ApplyChannel after the operation began";
   return { servers: [clerk], what, expected, got: "none" };
 }
 
-function reachedText(reached: readonly NodeId[], servers: number): string {
+function formatServers(reached: readonly NodeId[], servers: number): string {
   return reached.length === 0 ? "none" : reached.map((id) => nameOf(id, servers)).join(", ");
 }

@@ -45,20 +45,21 @@ export const appliedInOrder: Law = {
           if (event.snapshot !== undefined) progress.get(event.server)!.saved = event.snapshot;
           return undefined;
         case "apply": {
-          const own = progress.get(event.server)!;
-          const isNext = event.index - 1 === own.applied && event.index - 1 <= highest;
+          const serverProgress = progress.get(event.server)!;
+          const isNext = event.index - 1 === serverProgress.applied && event.index - 1 <= highest;
           // Formatting a name costs more than the check.
           const name = isNext ? "" : nameIn(run, event.server);
-          const found = onApply(own, event, highest + 1, name) ?? beyond(event, highest + 1, name);
+          const violation =
+            checkApply(serverProgress, event, highest + 1, name) ?? checkUpperBound(event, highest + 1, name);
           highest = Math.max(highest, event.index);
-          return found;
+          return violation;
         }
         case "applySnapshot": {
           const name = nameIn(run, event.server);
-          const found = onSnapshot(progress.get(event.server)!, event, name);
+          const violation = checkSnapshot(progress.get(event.server)!, event, name);
           // In a Raft-only run, leave this check to `snapshotsCoverWhatWasApplied`, which knows each index and gives a
           // better message.
-          return found ?? (run.role !== "raft" ? beyond(event, highest, name) : undefined);
+          return violation ?? (run.role !== "raft" ? checkUpperBound(event, highest, name) : undefined);
         }
         default:
           return undefined;
@@ -68,7 +69,7 @@ export const appliedInOrder: Law = {
 };
 
 /** @param last the highest index that any server may apply now */
-function onApply(
+function checkApply(
   progress: ApplyProgress,
   { server, index }: EventOf<"apply">,
   last: number,
@@ -86,7 +87,7 @@ function onApply(
   return { ...details, what, ...(index > 0 && { clause: "repeated-entry" }) };
 }
 
-function onSnapshot(
+function checkSnapshot(
   progress: ApplyProgress,
   { server, index, snapshot }: EventOf<"applySnapshot">,
   name: string,
@@ -106,7 +107,7 @@ function onSnapshot(
 }
 
 /** Reports an entry or snapshot whose index is above `last`. */
-function beyond(
+function checkUpperBound(
   { kind, server, index }: EventOf<"apply" | "applySnapshot">,
   last: number,
   name: string,

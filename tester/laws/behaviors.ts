@@ -80,7 +80,7 @@ export const BEHAVIORS = {
     source: "Raft §7",
     what: "No server saved a snapshot and a shorter Raft state in this run.",
     expected: "a server that saves a snapshot and a smaller Raft state than before",
-    fold: foldOfCompaction,
+    fold: createCompactionChecker,
   },
   service: {
     source: "Raft §8",
@@ -121,7 +121,7 @@ class Agreements {
    * The term of each server that leads, according to `getState`. Some courses let a run continue after `start` has
    * returned a different term.
    */
-  private readonly led = new Map<NodeId, number | undefined>();
+  private readonly ledTerms = new Map<NodeId, number | undefined>();
   private readonly appliers = new Map<string, Set<NodeId>>();
 
   constructor(private readonly majority: Quorum) {}
@@ -132,9 +132,12 @@ class Agreements {
    */
   see(event: TraceEvent): number | "of any term" | "no" {
     if (event.kind === "start") this.commands.set(event.server, canonical(event.command));
-    if (event.kind === "state") this.led.set(event.server, event.isLeader ? event.term : undefined);
+    if (event.kind === "state") this.ledTerms.set(event.server, event.isLeader ? event.term : undefined);
     if (event.kind === "started" && event.isLeader) {
-      this.terms.set(`${event.index} ${this.commands.get(event.server)}`, this.led.get(event.server) ?? event.term);
+      this.terms.set(
+        `${event.index} ${this.commands.get(event.server)}`,
+        this.ledTerms.get(event.server) ?? event.term,
+      );
     }
     if (event.kind !== "apply") return "no";
     const entry = `${event.index} ${canonical(event.command)}`;
@@ -160,7 +163,7 @@ const DISTINCTIVE_LENGTH = 8;
  * Detects log compaction from a saved state that shrinks. A vote or a truncated log can shrink it too, so a save
  * without a snapshot doesn't count if it still contains the first command that the server applied.
  */
-function foldOfCompaction(): (event: TraceEvent) => boolean {
+function createCompactionChecker(): (event: TraceEvent) => boolean {
   const sizes = new Map<NodeId, number>();
   const withSnapshot = new Set<NodeId>();
   const firstApplied = new Map<NodeId, string>();

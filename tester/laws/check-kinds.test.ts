@@ -1,7 +1,7 @@
 import { law } from "../course/lab-law";
 import { DEMAND_NAMES } from "../engine/trace/event";
 import { lawsOf, protocols } from "../protocols/protocols";
-import { checksOfKind, classOfCheck } from "./check-kinds";
+import { checksOfKind, classifyCheck } from "./check-kinds";
 import { demands } from "./demands";
 import { keyValueLaw } from "./key-value-law";
 import { laws } from "./laws";
@@ -23,7 +23,7 @@ test.each([
   ["calm", "other"],
   ["state-size", "other"],
 ])("%s is of the kind %s", (name, kind) => {
-  expect(classOfCheck(name, [...laws, keyValueLaw]).kind).toBe(kind);
+  expect(classifyCheck(name, [...laws, keyValueLaw]).kind).toBe(kind);
 });
 
 test("the deadlines are the demands that wait for progress", () => {
@@ -32,7 +32,7 @@ test("the deadlines are the demands that wait for progress", () => {
 
 test("a course's law counts as a wrong result, unless it says otherwise", () => {
   const own = [law("Soon", { isSafety: false }, () => ({})), law("Probably", { kind: "other" }, () => ({}))];
-  expect(own.map(({ name }) => classOfCheck(name, own).kind)).toEqual(["wrong result", "other"]);
+  expect(own.map(({ name }) => classifyCheck(name, own).kind)).toEqual(["wrong result", "other"]);
   expect(() => law("Odd", { kind: "guess" as "other" }, () => ({}))).toThrow(
     'one of "wrong result", "deadline", "other"',
   );
@@ -49,16 +49,16 @@ test.each([
   ["budget", false],
   ["shows-its-point", false],
 ])("%s is about safety: %s", (name, isSafety) => {
-  expect(classOfCheck(name, laws).isSafety).toBe(isSafety);
+  expect(classifyCheck(name, laws).isSafety).toBe(isSafety);
 });
 
 test("a lab's law is about safety unless it says otherwise", () => {
   const own = [law("Never", {}, () => ({})), law("Soon", { isSafety: false }, () => ({}))];
-  expect(own.map(({ name }) => classOfCheck(name, own).isSafety)).toEqual([true, false]);
+  expect(own.map(({ name }) => classifyCheck(name, own).isSafety)).toEqual([true, false]);
 });
 
 test("a demand is about safety only if it forbids a wrong result, not if it limits time, messages or sizes", () => {
-  expect([...DEMAND_NAMES, "unheard-of"].filter((name) => classOfCheck(name, laws).isSafety)).toEqual([
+  expect([...DEMAND_NAMES, "unheard-of"].filter((name) => classifyCheck(name, laws).isSafety)).toEqual([
     "no-leader-without-majority",
     "no-commit-without-majority",
     "index-of-start",

@@ -13,7 +13,7 @@ interface CheckClass {
 }
 
 /** @param laws all laws of the run. A name that isn't among them is that of a demand. */
-export function classOfCheck(name: string, laws: readonly Law[]): CheckClass {
+export function classifyCheck(name: string, laws: readonly Law[]): CheckClass {
   const check = laws.find((law) => law.name === name) ?? DEMANDS[name as DemandName];
   return { kind: check?.kind ?? "wrong result", isSafety: check !== undefined && check.isSafety !== false };
 }
@@ -21,5 +21,5 @@ export function classOfCheck(name: string, laws: readonly Law[]): CheckClass {
 /** Returns the names of the laws and demands of this kind. */
 export function checksOfKind(kind: CheckKind, laws: readonly Law[]): string[] {
   const names = [...laws.map(({ name }) => name), ...Object.keys(DEMANDS)];
-  return names.filter((name) => classOfCheck(name, laws).kind === kind);
+  return names.filter((name) => classifyCheck(name, laws).kind === kind);
 }

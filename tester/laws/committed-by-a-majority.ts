@@ -44,18 +44,18 @@ export const committedByAMajority: Law = {
       const known = starts.get(canonical(event.command));
       // The command was never passed to `start`. `onlyStartedCommands` reports that.
       if (known === undefined) return undefined;
-      const stored = storedBy(event, known, before);
+      const stored = findKnownHolders(event, known, before);
       const deciding = voters.deciding(event.index);
       if (deciding.mayBeMadeBy(stored)) return undefined;
-      const ofAll = deciding.ofAll(run);
-      const needed = ofAll
-        ? `at least ${ofAll.size} of ${run.servers} servers`
+      const wholeCluster = deciding.wholeClusterMajority(run);
+      const needed = wholeCluster
+        ? `at least ${wholeCluster.size} of ${run.servers} servers`
         : `a majority of the voters ${deciding.text(run)}`;
       const name = nameIn(run, event.server);
       return {
         servers: [event.server],
         what: `${name} applies index ${event.index}, but it can't know yet that a majority stores it.`,
-        expected: `${needed} known to have ${brief(event.command)}${ofAll?.weightsNote ?? ""}`,
+        expected: `${needed} known to have ${brief(event.command)}${wholeCluster?.weightsNote ?? ""}`,
         got: stored.length === 0 ? "none" : stored.map((id) => nameIn(run, id)).join(", "),
         // The leader was in touch with a majority after the command arrived.
         ...(known.some(hasHeardMajority) && { clause: "early-commit" }),
@@ -65,7 +65,7 @@ export const committedByAMajority: Law = {
 };
 
 /** Returns the servers that have received the command, as far as the applying server can know. */
-function storedBy({ server }: EventOf<"apply">, starts: readonly Start[], before: HappenedBefore): NodeId[] {
+function findKnownHolders({ server }: EventOf<"apply">, starts: readonly Start[], before: HappenedBefore): NodeId[] {
   if (starts.length === 1) return before.listReached(server, starts[0].server, starts[0].epoch);
   return [...new Set(starts.flatMap((start) => before.listReached(server, start.server, start.epoch)))];
 }

@@ -2,7 +2,7 @@
  * The failure message for each kind of demand, which is progress that a scenario requires in time
  * (engine/cluster/demands.ts). It also has the law that turns an unmet demand into a violation.
  */
-import { expectedText } from "../engine/trace/event-describer";
+import { describeExpected } from "../engine/trace/event-describer";
 import type { DemandName, TrafficLimit } from "../engine/trace/event";
 import type { CheckKind, Law } from "./law";
 
@@ -150,7 +150,7 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
   },
 };
 
-function trafficText({ bound, unit }: TrafficLimit): string {
+function describeTraffic({ bound, unit }: TrafficLimit): string {
   if (unit === undefined) return `The servers send too ${bound === "upper" ? "much" : "little"}.`;
   return `The servers send too ${bound === "upper" ? "many" : "few"} ${unit}.`;
 }
@@ -165,7 +165,7 @@ export const demands: Law = {
     if (event.kind !== "unmet") return undefined;
     const { demand, servers, got, traffic } = event;
     const { title, source, method } = DEMANDS[demand];
-    const what = traffic === undefined ? DEMANDS[demand].what : trafficText(traffic);
-    return { law: demand, title, source, what, servers, expected: expectedText(event), got, method, traffic };
+    const what = traffic === undefined ? DEMANDS[demand].what : describeTraffic(traffic);
+    return { law: demand, title, source, what, servers, expected: describeExpected(event), got, method, traffic };
   },
 };

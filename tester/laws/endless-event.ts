@@ -29,13 +29,13 @@ export const endlessEvent: Law = {
       if (event.kind !== "throw" || !isEndless(event.error)) return undefined;
       const { server, error } = event;
       const often = error.how === "busy-wait" ? BUSY_WAIT : ENDLESS;
-      const what = `${nameOf(server, servers)} is stuck in ${loopOf(error)}`;
+      const what = `${nameOf(server, servers)} is stuck in ${describeLoop(error)}`;
       return { servers: [server], what, expected: "", got: "", often, frames: error.frames };
     },
 };
 
 /** Describes the loop (`a loop at raft.ts:31: while (votes < 2)`), or the function that keeps being called. */
-function loopOf({ text: loop, frames }: Thrown): string {
+function describeLoop({ text: loop, frames }: Thrown): string {
   const { name, file, line } = parseFrame(frames.at(0)) ?? {};
   const at = file === undefined ? "" : ` at ${file}:${line}`;
   if (loop !== "") return `a loop${at}: ${loop}`;

@@ -75,13 +75,13 @@ test.each<TimedEventData>([
   { kind: "kill", server: 0 },
   { kind: "deliver", server: 0, from: 1, call: 0, copy: 0 },
 ])("$kind begins a new turn", (input) => {
-  expect(after(...tell(0, 1), input).isAsking(0)).toBe(false);
+  expect(after(...tell(0, 1), input).hasSentRequest(0)).toBe(false);
 });
 
 test("a server is asking if its turn has sent a request, but not if it has only replied", () => {
   const replies = heard(1, 0).slice(0, 3);
-  expect(after(...replies).isAsking(0)).toBe(false);
-  expect(after(...replies, ...tell(0, 1), { kind: "disarm", server: 0, timer: 1 }).isAsking(0)).toBe(true);
+  expect(after(...replies).hasSentRequest(0)).toBe(false);
+  expect(after(...replies, ...tell(0, 1), { kind: "disarm", server: 0, timer: 1 }).hasSentRequest(0)).toBe(true);
 });
 
 test("a reply carries the term that its sender enters in the same turn", () => {
@@ -119,7 +119,7 @@ test("a message in flight doesn't carry acknowledgments that its sender gets lat
 });
 
 test("the end of a stall begins a new turn", () => {
-  expect(after(...tell(0, 1), { kind: "unstall", server: 0, stall: 1 }).isAsking(0)).toBe(false);
+  expect(after(...tell(0, 1), { kind: "unstall", server: 0, stall: 1 }).hasSentRequest(0)).toBe(false);
 });
 
 test("a restart in an earlier term begins a new epoch", () => {

@@ -92,17 +92,17 @@ class NodeKnowledge {
  * command is submitted, a clerk invokes an operation, or a server enters a term.
  */
 export class HappenedBefore {
-  private readonly knowers: NodeKnowledge[] = [];
+  private readonly knowledge: NodeKnowledge[] = [];
   /** What the sender knew when it sent each request and reply, indexed by call number. */
   private readonly requests: Stamp[] = [];
   private readonly replies: Stamp[] = [];
   /** The messages that each node has sent in its current turn: `call` for a request, and `~call` for a reply. */
   private readonly sent: number[][] = [];
   private readonly terms: number[] = [];
-  private readonly applies: boolean;
+  private readonly tracksApplies: boolean;
 
   constructor(private readonly run: Pick<EventOf<"run">, "servers" | "role">) {
-    this.applies = run.role !== "raft";
+    this.tracksApplies = run.role !== "raft";
   }
 
   see(event: TraceEvent): void {
@@ -110,12 +110,12 @@ export class HappenedBefore {
       case "arm":
         return;
       case "send":
-        this.requests[event.call] = this.knower(event.server).stamp();
+        this.requests[event.call] = this.knowledgeOf(event.server).stamp();
         this.sent[event.server].push(event.call);
         return;
       case "answer":
         // If a call is answered twice, either reply may arrive. Keep the later stamp, which carries more knowledge.
-        this.replies[event.call] = this.knower(event.server).stamp();
+        this.replies[event.call] = this.knowledgeOf(event.server).stamp();
         this.sent[event.server].push(~event.call);
         return;
       case "deliver":
@@ -130,9 +130,9 @@ export class HappenedBefore {
       case "start":
       case "invoke":
         this.beginTurn(event.server);
-        return this.knower(event.server).beginEpoch();
+        return this.knowledgeOf(event.server).beginEpoch();
       case "apply":
-        if (this.applies) this.knower(event.server).apply();
+        if (this.tracksApplies) this.knowledgeOf(event.server).apply();
         return;
       case "state":
         if (this.terms[event.server] !== event.term) this.beginEpochWithTurn(event.server);
@@ -149,11 +149,11 @@ export class HappenedBefore {
   }
 
   epochOf(node: NodeId): number {
-    return this.knower(node).epoch;
+    return this.knowledgeOf(node).epoch;
   }
 
   /** Whether a node has sent a request in its current turn. */
-  isAsking(node: NodeId): boolean {
+  hasSentRequest(node: NodeId): boolean {
     return (this.sent[node] ?? []).some((call) => call >= 0);
   }
 
@@ -162,7 +162,7 @@ export class HappenedBefore {
    * them.
    */
   listReached(observer: NodeId, origin: NodeId, epoch: number): NodeId[] {
-    const { clock, rows } = this.knower(observer);
+    const { clock, rows } = this.knowledgeOf(observer);
     const reached: NodeId[] = [];
     for (let server = 0; server < this.run.servers; server++) {
       const known = server === observer ? clock : rows[server]?.clock;
@@ -175,36 +175,36 @@ export class HappenedBefore {
    * Whether `observer` can know that a server applied an entry after hearing of `origin`'s epoch. For services only.
    */
   hasApplied(observer: NodeId, origin: NodeId, epoch: number): boolean {
-    return this.knower(observer).rows.some((row) => (row?.applied?.[origin] ?? 0) >= epoch);
+    return this.knowledgeOf(observer).rows.some((row) => (row?.applied?.[origin] ?? 0) >= epoch);
   }
 
   private beginTurn(node: NodeId): void {
-    this.knower(node);
+    this.knowledgeOf(node);
     if (this.sent[node].length > 0) this.sent[node] = [];
   }
 
   private receive(node: NodeId, stamp: Stamp | undefined): void {
     this.beginTurn(node);
-    if (stamp !== undefined) this.knower(node).learn(stamp);
+    if (stamp !== undefined) this.knowledgeOf(node).learn(stamp);
   }
 
   /**
    * Starts a new epoch, and restamps the messages already sent in this turn. That is safe, since none has arrived yet.
    */
   private beginEpochWithTurn(node: NodeId): void {
-    const knower = this.knower(node);
-    knower.beginEpoch();
+    const knowledgeOf = this.knowledgeOf(node);
+    knowledgeOf.beginEpoch();
     for (const call of this.sent[node]) {
-      if (call >= 0) this.requests[call] = knower.stamp();
-      else this.replies[~call] = knower.stamp();
+      if (call >= 0) this.requests[call] = knowledgeOf.stamp();
+      else this.replies[~call] = knowledgeOf.stamp();
     }
   }
 
-  private knower(node: NodeId): NodeKnowledge {
-    const known = this.knowers[node];
+  private knowledgeOf(node: NodeId): NodeKnowledge {
+    const known = this.knowledge[node];
     if (known !== undefined) return known;
     this.sent[node] = [];
-    this.knowers[node] = new NodeKnowledge(node, node < this.run.servers);
-    return this.knowers[node];
+    this.knowledge[node] = new NodeKnowledge(node, node < this.run.servers);
+    return this.knowledge[node];
   }
 }

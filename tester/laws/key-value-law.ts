@@ -22,12 +22,12 @@ export const keyValueLaw: Law & { often: string } = linearizabilityLaw({
   },
   evidenceOf: ({ smallest }) => smallest,
   earlier: "earlier operations on the same key",
-  wordsOf({ part, smallest, stuck }, tell) {
+  wordsOf({ part, smallest, stuck }, format) {
     const gets = smallest.filter(({ input }) => input.op === "get").length;
     return {
       what: `No order of the operations on ${part} explains what ${gets === 1 ? "a get" : `${gets} gets`} saw.`,
       expected: "an order in which each operation takes effect between its call and its return",
-      got: `the longest valid order can't continue with ${stuck.map(tell).join(" or ")}`,
+      got: `the longest valid order can't continue with ${stuck.map(format).join(" or ")}`,
     };
   },
 });

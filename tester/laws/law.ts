@@ -86,11 +86,11 @@ export function judge(
     .filter(({ name }) => !without.includes(name))
     .map((law) => ({ law, fold: law.fold(run, before, voters) }));
   const hasGroups = run.facts.groups !== undefined;
-  const ofKind = new Map<TraceEvent["kind"], typeof folds>();
-  const foldsOf = (kind: TraceEvent["kind"]): typeof folds => {
-    const own = folds.filter(({ law: { watches } }) => watches === undefined || watches.includes(kind));
-    ofKind.set(kind, own);
-    return own;
+  const foldsByKind = new Map<TraceEvent["kind"], typeof folds>();
+  const selectFolds = (kind: TraceEvent["kind"]): typeof folds => {
+    const watching = folds.filter(({ law: { watches } }) => watches === undefined || watches.includes(kind));
+    foldsByKind.set(kind, watching);
+    return watching;
   };
   return (event) => {
     const { kind } = event;
@@ -99,22 +99,22 @@ export function judge(
     voters.see(event);
     if (kind === "stall" || kind === "kill") {
       folds = folds.filter(({ law }) => !(kind === "stall" ? law.endsAtStall : law.endsAtKill));
-      ofKind.clear();
+      foldsByKind.clear();
     }
     if (kind === "unmet" && without.includes(event.demand)) return undefined;
-    let lesser: Judgment | undefined;
-    for (const { law, fold } of ofKind.get(kind) ?? foldsOf(kind)) {
+    let uncheckedViolation: Judgment | undefined;
+    for (const { law, fold } of foldsByKind.get(kind) ?? selectFolds(kind)) {
       const finding = fold(event);
       if (finding === undefined) continue;
-      const violation = violationOf(law, event, finding);
+      const violation = buildViolation(law, event, finding);
       if (!unchecked.some((name) => name === law.name || name === finding.clause)) return violation;
-      lesser ??= { ...violation, isUnchecked: true };
+      uncheckedViolation ??= { ...violation, isUnchecked: true };
     }
-    return lesser;
+    return uncheckedViolation;
   };
 }
 
-function violationOf(law: Law, { n, atUs }: TraceEvent, { clause, ...details }: ViolationDetails): LawResult {
+function buildViolation(law: Law, { n, atUs }: TraceEvent, { clause, ...details }: ViolationDetails): LawResult {
   const { name, title, source, often = "" } = law;
   return { law: name, title, source, often, n, atUs, frames: [], ...details };
 }

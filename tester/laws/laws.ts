@@ -42,10 +42,16 @@ export const LAWS_OF_ANY_CODE: readonly Law[] = [endlessEvent, submissionErrors,
  * has the name of a general law, it is a stricter version and replaces that law. The lab's laws come before the
  * demands, because a violated law is more informative than the unmet demand that it causes.
  */
-export function lawsWith(own: readonly Law[], ofLab: readonly Law[] = []): readonly Law[] {
-  const names = new Set(own.map(({ name }) => name));
+export function combineLaws(protocolLaws: readonly Law[], labLaws: readonly Law[] = []): readonly Law[] {
+  const names = new Set(protocolLaws.map(({ name }) => name));
   const general = laws.filter(({ name }) => !names.has(name));
   const place = general.indexOf(oneLeaderATerm) + 1;
   const last = general.indexOf(demands);
-  return [...general.slice(0, place), ...own, ...general.slice(place, last), ...ofLab, ...general.slice(last)];
+  return [
+    ...general.slice(0, place),
+    ...protocolLaws,
+    ...general.slice(place, last),
+    ...labLaws,
+    ...general.slice(last),
+  ];
 }

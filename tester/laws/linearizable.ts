@@ -4,7 +4,7 @@
  * The check is a search, so it doesn't run at every event. At an unmet demand, a bad history is reported first, because
  * it says more.
  */
-import { nameOf, secondsOf, type EventOf, type NodeId } from "../engine/trace/event";
+import { nameOf, formatSeconds, type EventOf, type NodeId } from "../engine/trace/event";
 import type { ViolationDetails, Law } from "./law";
 import type { CheckBudget } from "./linearizability/budget";
 import { check, type HistoryVerdict } from "./linearizability/check";
@@ -14,14 +14,14 @@ import type { Operation } from "./linearizability/operation";
 
 type ClerkOperation<Input> = Operation<Input, string>;
 type NotLinearizable<Input> = Extract<HistoryVerdict<Input, string>, { kind: "not" }>;
-type ViolationWords = Pick<ViolationDetails, "what" | "expected" | "got">;
+type ViolationText = Pick<ViolationDetails, "what" | "expected" | "got">;
 
 /** A known kind of wrong result, such as a stale read. `n` is the number of the event that returned it. */
-type DescribedAnomaly<Input> = ViolationWords &
+type DescribedAnomaly<Input> = ViolationText &
   Pick<ViolationDetails, "writeAt"> & { operations: readonly ClerkOperation<Input>[]; n: number | undefined };
 
 /** Defines how one service's operations are read from a trace, checked and described. */
-interface Judging<Input> {
+interface ServiceCheck<Input> {
   model: Model<Input, string, string>;
   hints?: SearchHints<Input, string, string>;
   budget: CheckBudget;
@@ -40,7 +40,7 @@ interface Judging<Input> {
   evidenceOf(verdict: NotLinearizable<Input>): readonly ClerkOperation<Input>[];
   earlier: string;
   /** Describes a violation that isn't a known anomaly. */
-  wordsOf(verdict: NotLinearizable<Input>, tell: (operation: ClerkOperation<Input>) => string): ViolationWords;
+  wordsOf(verdict: NotLinearizable<Input>, tell: (operation: ClerkOperation<Input>) => string): ViolationText;
 }
 
 /** The maximum number of operations that a failure lists. The latest ones are shown. */
@@ -52,7 +52,7 @@ const TEXT_MAX = 100;
  * instant between its invocation and its return (Raft §8). The history is checked at the end of the run, or when a
  * demand isn't met.
  */
-export function linearizabilityLaw<Input>(judging: Judging<Input>): Law & { often: string } {
+export function linearizabilityLaw<Input>(serviceCheck: ServiceCheck<Input>): Law & { often: string } {
   return {
     name: "linearizable",
     title: "Every operation takes effect once, at one instant",
@@ -61,12 +61,12 @@ export function linearizabilityLaw<Input>(judging: Judging<Input>): Law & { ofte
     kind: "wrong result",
     watches: ["invoke", "ok", "end", "unmet"],
     fold: ({ servers }) => {
-      const seen = new OperationLog(judging, servers);
+      const history = new OperationLog(serviceCheck, servers);
       return (event) => {
-        if (event.kind === "invoke") seen.invoke(event);
-        else if (event.kind === "ok") seen.ok(event);
-        else if (event.kind === "end") return seen.judge();
-        else if (event.kind === "unmet") return dropUnknown(seen.judge());
+        if (event.kind === "invoke") history.invoke(event);
+        else if (event.kind === "ok") history.ok(event);
+        else if (event.kind === "end") return history.judge();
+        else if (event.kind === "unmet") return dropUnknown(history.judge());
         return undefined;
       };
     },
@@ -85,50 +85,52 @@ class OperationLog<Input> {
   private readonly instantsUs = new Map<number, number>();
 
   constructor(
-    private readonly judging: Judging<Input>,
+    private readonly serviceCheck: ServiceCheck<Input>,
     private readonly servers: number,
   ) {}
 
   invoke(event: EventOf<"invoke">): void {
     const { n, atUs, server, operation } = event;
     const client = nameOf(server, this.servers);
-    const asked = {
+    const record = {
       client,
-      input: this.judging.inputOf(event),
+      input: this.serviceCheck.inputOf(event),
       output: undefined,
       invokedAt: n,
       returnedAt: undefined,
     };
-    this.operations.set(operation, asked);
-    this.nodes.set(asked, server);
+    this.operations.set(operation, record);
+    this.nodes.set(record, server);
     this.instantsUs.set(n, atUs);
   }
 
   ok(event: EventOf<"ok">): void {
-    const asked = this.operations.get(event.operation)!;
-    asked.output = this.judging.outputOf(event, asked.input);
-    if (asked.output !== undefined) asked.returnedAt = event.n;
+    const record = this.operations.get(event.operation)!;
+    record.output = this.serviceCheck.outputOf(event, record.input);
+    if (record.output !== undefined) record.returnedAt = event.n;
     this.instantsUs.set(event.n, event.atUs);
   }
 
   judge(): ViolationDetails | undefined {
-    const { model, budget, hints } = this.judging;
+    const { model, budget, hints } = this.serviceCheck;
     const verdict = check(model, [...this.operations.values()], budget, hints);
     if (verdict.kind === "linearizable") return undefined;
-    if (verdict.kind === "not") return this.findingOf(verdict);
+    if (verdict.kind === "not") return this.describeViolation(verdict);
     const unknown = `The tester can't tell whether the operations on ${verdict.part} are linearizable: ${verdict.why}.`;
     return { servers: [], what: unknown, expected: "", got: "", unknown };
   }
 
-  private findingOf(verdict: NotLinearizable<Input>): ViolationDetails {
-    const { judging } = this;
-    const ofPart = [...this.operations.values()].filter(({ input }) => judging.model.partOf(input) === verdict.part);
-    const anomaly = judging.anomalyOf?.(ofPart, (event) => this.instantOf(event));
-    const involved = anomaly?.operations ?? judging.evidenceOf(verdict);
+  private describeViolation(verdict: NotLinearizable<Input>): ViolationDetails {
+    const { serviceCheck } = this;
+    const partOperations = [...this.operations.values()].filter(
+      ({ input }) => serviceCheck.model.partOf(input) === verdict.part,
+    );
+    const anomaly = serviceCheck.anomalyOf?.(partOperations, (event) => this.instantOf(event));
+    const involved = anomaly?.operations ?? serviceCheck.evidenceOf(verdict);
     // Report the time of the wrong result, which may be long before the end of the run.
     const n = anomaly?.n ?? Math.max(...involved.map(({ invokedAt, returnedAt }) => returnedAt ?? invokedAt));
     const { what, expected, got } =
-      anomaly ?? judging.wordsOf(verdict, (each) => `${each.client}'s ${this.tell(each)}`);
+      anomaly ?? serviceCheck.wordsOf(verdict, (each) => `${each.client}'s ${this.formatOperation(each)}`);
     const servers = [...new Set(involved.map((each) => this.nodes.get(each)!))].sort((a, b) => a - b);
     return {
       servers,
@@ -142,24 +144,24 @@ class OperationLog<Input> {
     };
   }
 
-  private tell({ input, output }: ClerkOperation<Input>): string {
-    return brief(this.judging.model.tell(input, output));
+  private formatOperation({ input, output }: ClerkOperation<Input>): string {
+    return brief(this.serviceCheck.model.tell(input, output));
   }
 
   private evidenceOf(involved: readonly ClerkOperation<Input>[]): string[] {
-    const shown = involved.slice(-EVIDENCE_LINES);
-    const lines = shown.map((each) => `${this.spanOf(each)}  ${each.client}  ${this.tell(each)}`);
-    const earlier = involved.length - shown.length;
-    return earlier === 0 ? lines : [`${earlier} ${this.judging.earlier}, then:`, ...lines];
+    const latest = involved.slice(-EVIDENCE_LINES);
+    const lines = latest.map((each) => `${this.formatSpan(each)}  ${each.client}  ${this.formatOperation(each)}`);
+    const earlier = involved.length - latest.length;
+    return earlier === 0 ? lines : [`${earlier} ${this.serviceCheck.earlier}, then:`, ...lines];
   }
 
-  private spanOf({ invokedAt, returnedAt }: ClerkOperation<Input>): string {
+  private formatSpan({ invokedAt, returnedAt }: ClerkOperation<Input>): string {
     const end = returnedAt === undefined ? "no answer" : `to ${this.instantOf(returnedAt)}`;
     return `${this.instantOf(invokedAt)} ${end}`.padEnd("100.000 s to 100.000 s".length);
   }
 
   private instantOf(event: number): string {
-    return secondsOf(this.instantsUs.get(event)!);
+    return formatSeconds(this.instantsUs.get(event)!);
   }
 }
 

@@ -1,4 +1,4 @@
-import { nameIn, secondsOf, type NodeId } from "../engine/trace/event";
+import { nameIn, formatSeconds, type NodeId } from "../engine/trace/event";
 import type { Law } from "./law";
 
 /** Election Safety (Raft §5.2, Figure 3): a term has at most one leader, ever. */
@@ -25,7 +25,7 @@ export const oneLeaderATerm: Law = {
         servers: [first.server, server],
         what: `${a} and ${b} are both leaders of term ${term}.`,
         expected: `only one leader in term ${term}`,
-        got: `${a} at ${secondsOf(first.atUs)}, ${b} at ${secondsOf(atUs)}`,
+        got: `${a} at ${formatSeconds(first.atUs)}, ${b} at ${formatSeconds(atUs)}`,
       };
     };
   },

@@ -14,15 +14,15 @@ export const onlyStartedCommands: Law = {
   source: "Raft §5.3",
   kind: "wrong result",
   watches: ["start", "apply"],
-  fold: foldWith([]),
+  fold: createFold([]),
 };
 
 /** Like {@link onlyStartedCommands}, for a protocol that fills gaps in its log with the command `noOp`. */
 export function onlyStartedCommandsOr(noOp: JsonText): Law {
-  return { ...onlyStartedCommands, source: "", fold: foldWith([noOp]) };
+  return { ...onlyStartedCommands, source: "", fold: createFold([noOp]) };
 }
 
-function foldWith(allowed: readonly JsonText[]): Law["fold"] {
+function createFold(allowed: readonly JsonText[]): Law["fold"] {
   return (run) => {
     if (run.role !== "raft") return () => undefined;
     const started = new Set(allowed);

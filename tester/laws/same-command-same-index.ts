@@ -1,5 +1,5 @@
 import { canonical } from "../engine/trace/canonical";
-import { nameIn, secondsOf, type EventOf } from "../engine/trace/event";
+import { nameIn, formatSeconds, type EventOf } from "../engine/trace/event";
 import { truncateToDifference } from "../engine/trace/brief";
 import type { Law } from "./law";
 
@@ -26,7 +26,7 @@ export const sameCommandSameIndex: Law = {
       const [expected, got] = truncateToDifference(earlierText, text);
       return {
         servers: [earlier.server, server],
-        what: `At index ${index}, ${b} applies a different command than ${a} did at ${secondsOf(earlier.atUs)}.`,
+        what: `At index ${index}, ${b} applies a different command than ${a} did at ${formatSeconds(earlier.atUs)}.`,
         expected,
         got,
       };

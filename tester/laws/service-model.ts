@@ -44,31 +44,31 @@ interface StepOutcome {
 const BUDGET: CheckBudget = { steps: 500_000, memoryBytes: 64 * 1024 * 1024 };
 
 /** The maximum total length of the states that one operation caches. */
-const REMEMBERED_MAX = 20_000;
+const CACHED_CHARS_MAX = 20_000;
 
-function stepOf<State>(model: ServiceModel<State>, before: string, { op, args, steps }: Input): StepOutcome {
+function applyCached<State>(model: ServiceModel<State>, before: string, { op, args, steps }: Input): StepOutcome {
   const known = steps.get(before);
   if (known !== undefined) return known;
   const { state, result = null } = model.step(JSON.parse(before) as State, op, args) ?? {};
   if (state === undefined) throw new Error(`The model's step must return { state, result }, but for ${op} it doesn't.`);
   const step = { state: canonicalOf(state), result: canonicalOf(result) };
-  if (steps.size * before.length < REMEMBERED_MAX) steps.set(before, step);
+  if (steps.size * before.length < CACHED_CHARS_MAX) steps.set(before, step);
   return step;
 }
 
 export function linearizableAs<State>(model: ServiceModel<State>): Law {
   const initial = canonicalOf(model.initial);
-  const searched: Model<Input, string, string> = {
+  const searchModel: Model<Input, string, string> = {
     initial,
     partOf: ({ op, args }) => (model.partOf === undefined ? "the service" : JSON.stringify(model.partOf(op, args))),
     step(before, input, output) {
-      const { state, result } = stepOf(model, before, input);
+      const { state, result } = applyCached(model, before, input);
       return output === undefined || output === result ? state : undefined;
     },
     tell: ({ text }, output) => (output === undefined || output === "null" ? text : `${text} → ${output}`),
   };
   return linearizabilityLaw({
-    model: searched,
+    model: searchModel,
     budget: BUDGET,
     inputOf: (invoke) => ({ op: invoke.op, args: argumentsOf(invoke), text: formatCall(invoke), steps: new Map() }),
     outputOf(ok, { op }) {
@@ -79,15 +79,15 @@ export function linearizableAs<State>(model: ServiceModel<State>): Law {
     // follow it.
     evidenceOf: ({ prefix, stuck }) => [...prefix, ...stuck].sort((a, b) => a.invokedAt - b.invokedAt),
     earlier: "earlier operations",
-    wordsOf({ part, prefix, stuck }, tell) {
-      const state = prefix.reduce((before, { input }) => stepOf(model, before, input).state, initial);
+    wordsOf({ part, prefix, stuck }, format) {
+      const state = prefix.reduce((before, { input }) => applyCached(model, before, input).state, initial);
       const answered = stuck.filter(({ output }) => output !== undefined);
       return {
         what: `No order of the operations on ${part} explains their results.`,
         expected: answered
-          .map((each) => tell({ ...each, output: stepOf(model, state, each.input).result }))
+          .map((each) => format({ ...each, output: applyCached(model, state, each.input).result }))
           .join(" or "),
-        got: answered.map(tell).join(" and "),
+        got: answered.map(format).join(" and "),
       };
     },
   });

@@ -4,7 +4,7 @@ import { BEHAVIORS, type Behavior, type BehaviorCheck } from "./behaviors";
 
 /** Returns {@link showsItsPoint} for a protocol that describes or detects some behaviors differently. */
 export function showsBehaviors(behaviors: Readonly<Record<Behavior, BehaviorCheck>>): Law {
-  return { ...showsItsPoint, fold: foldOf(behaviors) };
+  return { ...showsItsPoint, fold: createFold(behaviors) };
 }
 
 /**
@@ -19,19 +19,19 @@ export const showsItsPoint: Law = {
   isSafety: false,
   kind: "other",
   watches: ["boot", "state", "start", "started", "apply", "save", "invoke", "ok", "step", "end"],
-  fold: foldOf(BEHAVIORS),
+  fold: createFold(BEHAVIORS),
 };
 
-function foldOf(behaviors: Readonly<Record<Behavior, BehaviorCheck>>): Law["fold"] {
+function createFold(behaviors: Readonly<Record<Behavior, BehaviorCheck>>): Law["fold"] {
   return (run, _before, voters) => {
     const majority: Quorum = { isMadeBy: (members) => voters.committed.isMadeBy(members) };
     const shows = run.shows ?? [];
     const hasReplicas = run.facts.groups?.some(({ isPlain }) => isPlain === undefined) ?? true;
     // A replicated service must order its writes through the log, so the run must also show agreement.
-    const isServed = run.role !== "raft" && shows.length > 0 && hasReplicas;
-    const owed = run.edits === "" ? [...shows, ...(isServed ? ["agreement"] : [])] : [];
+    const needsAgreement = run.role !== "raft" && shows.length > 0 && hasReplicas;
+    const required = run.edits === "" ? [...shows, ...(needsAgreement ? ["agreement"] : [])] : [];
     const folds = new Map(
-      owed.map((behavior) => [behavior as Behavior, behaviors[behavior as Behavior].fold(majority)]),
+      required.map((behavior) => [behavior as Behavior, behaviors[behavior as Behavior].fold(majority)]),
     );
     let earlyEnd: string | undefined;
     return (event) => {

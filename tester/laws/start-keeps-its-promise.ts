@@ -46,22 +46,22 @@ export const startKeepsItsPromise: Law = {
     const checkStarted = (event: EventOf<"started">): ViolationDetails | undefined => {
       const record = known.get(event.server)!;
       // In a language with threads, `start` may block, and the server's role may change before it returns.
-      if (!starting[event.server] && !leads(record, event.term)) return undefined;
+      if (!starting[event.server] && !isLeaderOf(record, event.term)) return undefined;
       const finding = onStarted(record, event, lastCommand.get(event.server)!, run);
       if (finding === undefined || record.isLeader || record.term !== event.term) return finding;
       // A thread that polls its votes may have won earlier in this turn. Then the turn ends with a new state.
       pending ??= { ...finding, n: event.n, atUs: event.atUs };
       return undefined;
     };
-    return untilStall(new Claims(run), (event) => {
+    return untilStall(new LeadershipClaims(run), (event) => {
       if (pending !== undefined) {
-        const isItsOwn = "server" in event && event.server === pending.servers[0];
-        const hasNewState = isItsOwn && event.kind === "state";
+        const isSameServer = "server" in event && event.server === pending.servers[0];
+        const hasNewState = isSameServer && event.kind === "state";
         // A crash in mid-turn hides the server's final state. The server may have stepped down, so drop the violation.
-        const isCutOff = isItsOwn && event.kind === "crash" && event.cut > 0;
-        const goesOn = isItsOwn && EFFECTS.has(event.kind);
+        const isCutOff = isSameServer && event.kind === "crash" && event.cut > 0;
+        const continuesTurn = isSameServer && EFFECTS.has(event.kind);
         if (hasNewState || isCutOff) pending = undefined;
-        else if (!goesOn) return pending;
+        else if (!continuesTurn) return pending;
       }
       switch (event.kind) {
         case "boot":
@@ -95,19 +95,19 @@ export const startKeepsItsPromise: Law = {
 type LawFold = ReturnType<Law["fold"]>;
 
 /** Uses `check` until the tester first stalls a thread, and only the weaker check of `claims` from then on. */
-function untilStall(afterward: Claims, check: LawFold): LawFold {
+function untilStall(claims: LeadershipClaims, check: LawFold): LawFold {
   let hasStalls = false;
   return (event) => {
     const { kind } = event;
-    if (kind === "state" && event.isLeader) afterward.noteLeader(event);
+    if (kind === "state" && event.isLeader) claims.noteLeader(event);
     hasStalls ||= kind === "stall";
     if (!hasStalls) return check(event);
-    return kind === "started" ? afterward.check(event) : undefined;
+    return kind === "started" ? claims.check(event) : undefined;
   };
 }
 
 /** Checks `start` in a run with stalls, where the latest result of `getState` may be outdated. */
-class Claims {
+class LeadershipClaims {
   private readonly leaders = new Map<number, NodeId>();
 
   constructor(private readonly run: Naming) {}
@@ -132,7 +132,7 @@ class Claims {
   }
 }
 
-function leads(known: ServerRecord, term: number): boolean {
+function isLeaderOf(known: ServerRecord, term: number): boolean {
   return known.isLeader && known.term === term;
 }
 
@@ -145,13 +145,13 @@ function onStarted(
   if (!event.isLeader) return undefined;
   const { server, index, term } = event;
   const name = nameIn(run, server);
-  const disagreeing = (expected: string): ViolationDetails => ({
+  const buildMismatch = (expected: string): ViolationDetails => ({
     servers: [server],
     what: `${name}'s start() reports that it leads term ${term}, but getState disagrees.`,
     expected,
     got: `isLeader: true, index ${index}, term ${term}`,
   });
-  if (!known.isLeader) return disagreeing(`isLeader: false (${name} isn't the leader in term ${known.term})`);
+  if (!known.isLeader) return buildMismatch(`isLeader: false (${name} isn't the leader in term ${known.term})`);
   const expected = known.lastIndex + 1;
   if (known.lastIndex > 0 && index !== expected) {
     return {
@@ -163,7 +163,7 @@ function onStarted(
   }
   known.lastIndex = index;
   known.promised.set(index, command);
-  return term === known.term ? undefined : { ...disagreeing(`term ${known.term}`), clause: "term-of-start" };
+  return term === known.term ? undefined : { ...buildMismatch(`term ${known.term}`), clause: "term-of-start" };
 }
 
 function onState(known: ServerRecord, event: EventOf<"state">): undefined {

@@ -1,5 +1,5 @@
 /** Turns an error in the submission's code into a violation, and recognizes the same error in another run. */
-import { nameOf, todoText, type NodeId } from "../engine/trace/event";
+import { nameOf, describeTodo, type NodeId } from "../engine/trace/event";
 import type { Law } from "./law";
 import type { Violation } from "./violation";
 
@@ -29,10 +29,10 @@ export const submissionErrors: Law = {
       const { text, frames, how, code, todo, halt } = event.error;
       const caller = callers[current.get(event.server) ?? -1] as NodeId | undefined;
       const name = nameOf(event.server, servers);
-      const speaker = code === "no-handler" && caller !== undefined ? nameOf(caller, servers) : name;
+      const subject = code === "no-handler" && caller !== undefined ? nameOf(caller, servers) : name;
       const verb = how === "throw" ? "threw " : how === "rejection" ? "has an unhandled rejection: " : "";
-      const colon = verb === "" && speaker === name && code !== "no-such-method" ? ": " : " ";
-      const what = todo === undefined ? `${speaker}${colon}${verb}${text}` : todoText(todo);
+      const colon = verb === "" && subject === name && code !== "no-such-method" ? ": " : " ";
+      const what = todo === undefined ? `${subject}${colon}${verb}${text}` : describeTodo(todo);
       const error = { kind: halt ?? "other", text } as const;
       return { servers: [event.server], what, expected: "", got: "", frames: collapseRepeats(frames), error, todo };
     };

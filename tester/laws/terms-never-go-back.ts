@@ -11,18 +11,18 @@ export const termsNeverGoBack: Law = {
   kind: "other",
   watches: ["boot", "state"],
   fold: (run) => {
-    const shown = new Map<NodeId, number>();
+    const lastTerms = new Map<NodeId, number>();
     return (event) => {
-      if (event.kind === "boot") shown.delete(event.server);
+      if (event.kind === "boot") lastTerms.delete(event.server);
       if (event.kind !== "state") return undefined;
-      const before = shown.get(event.server) ?? -1;
-      shown.set(event.server, event.term);
-      return stepBack(event, before, run);
+      const before = lastTerms.get(event.server) ?? -1;
+      lastTerms.set(event.server, event.term);
+      return checkTermDecrease(event, before, run);
     };
   },
 };
 
-export function stepBack(
+export function checkTermDecrease(
   { server, term }: EventOf<"state">,
   before: number,
   run: Naming,

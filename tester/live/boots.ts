@@ -39,8 +39,8 @@ export class Boots {
     return times;
   }
 
-  private write(node: NodeId, started: BootCount): void {
-    this.nodes[node] = started;
+  private write(node: NodeId, count: BootCount): void {
+    this.nodes[node] = count;
     writeWholeFile(this.file, JSON.stringify(this.nodes));
   }
 }

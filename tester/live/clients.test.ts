@@ -9,6 +9,6 @@ test("an append ends if a new leader accepts another command at its index", asyn
   cluster.leader = { id: 1, applied: 0 };
   const second = client.append("new");
   await setImmediate();
-  client.hear(1, ["apply", 1, '"new"']);
+  client.handleEffect(1, ["apply", 1, '"new"']);
   expect(await Promise.race([Promise.all([first, second]), setImmediate("still waiting")])).toEqual([undefined, 1]);
 });

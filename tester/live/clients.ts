@@ -50,14 +50,14 @@ export class Clerks {
 interface PendingEntry {
   server: NodeId;
   command: JsonText;
-  applied: (isThere: boolean) => void;
+  applied: (isCommitted: boolean) => void;
 }
 
 /** A client for a plain log. It passes a command to the leader's `start`, and waits until the leader applies it. */
 export class LogClient {
   /** The applied commands, by log index. Index 0 is unused. */
   readonly entries: JsonText[] = [""];
-  private readonly promised = new Map<number, PendingEntry>();
+  private readonly pendingEntries = new Map<number, PendingEntry>();
 
   constructor(private readonly cluster: LiveCluster) {}
 
@@ -71,31 +71,31 @@ export class LogClient {
     const { index } = started;
     // In a cluster of one, the server applies the entry before `start` returns.
     if (leader.applied >= index) return this.entries[index] === json ? index : undefined;
-    const isThere = await new Promise<boolean>((applied) => {
+    const isCommitted = await new Promise<boolean>((applied) => {
       // A former leader that is cut off may have accepted another command at this index.
-      this.promised.get(index)?.applied(false);
-      this.promised.set(index, { server: leader.id, command: json, applied });
+      this.pendingEntries.get(index)?.applied(false);
+      this.pendingEntries.set(index, { server: leader.id, command: json, applied });
     });
-    return isThere ? index : undefined;
+    return isCommitted ? index : undefined;
   }
 
-  hear(node: NodeId, effect: Effect): void {
+  handleEffect(node: NodeId, effect: Effect): void {
     // Give up when the server stops being the leader, because a new leader may overwrite its entries.
-    if (effect[0] === "state" && !effect[2]) this.giveUp(node);
+    if (effect[0] === "state" && !effect[2]) this.failPending(node);
     if (effect[0] !== "apply") return;
     const [, index, command] = effect;
     this.entries[index] = command;
-    const promised = this.promised.get(index);
-    if (promised?.server !== node) return;
-    this.promised.delete(index);
-    promised.applied(promised.command === command);
+    const pendingEntries = this.pendingEntries.get(index);
+    if (pendingEntries?.server !== node) return;
+    this.pendingEntries.delete(index);
+    pendingEntries.applied(pendingEntries.command === command);
   }
 
   /** Fails the pending appends of a server that has exited or lost its leadership. */
-  giveUp(node: NodeId): void {
-    for (const [index, { server, applied }] of this.promised) {
+  failPending(node: NodeId): void {
+    for (const [index, { server, applied }] of this.pendingEntries) {
       if (server !== node) continue;
-      this.promised.delete(index);
+      this.pendingEntries.delete(index);
       applied(false);
     }
   }

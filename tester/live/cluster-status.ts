@@ -47,5 +47,5 @@ export interface ClusterStatus {
   /** The changes in server status since the last update. */
   moments: StatusMoment[];
   /** The messages for the page's list "What happened" since the last update. */
-  news: string[];
+  notices: string[];
 }

@@ -1,11 +1,11 @@
-import { inEnvelope } from "./node-messages";
+import { packEnvelope } from "./node-messages";
 import { EventFeed } from "./event-feed";
 
 test("a page gets each event once, and a page opened later gets the events that are still relevant", () => {
   const feed = new EventFeed(() => 0);
   feed.add({ kind: "boot", server: 0, incarnation: 1 });
   const { next } = feed.since(-1);
-  const args = inEnvelope({ call: "0.1.1", sentAtUs: 0, json: '{"term":1}' });
+  const args = packEnvelope({ call: "0.1.1", sentAtUs: 0, json: '{"term":1}' });
   const send = (call: number) => feed.addEnveloped({ kind: "send", server: 0, to: 1, call, method: "Raft.x", args });
   send(0);
   expect(feed.since(next)).toMatchObject({ isAnew: false, events: [{ kind: "send", args: '{"term":1}' }] });

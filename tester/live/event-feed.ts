@@ -12,7 +12,7 @@ import { openEnvelope, type FromNode } from "./node-messages";
  * This many of the latest events are always retained. An older event is retained only if it still affects what the page
  * shows.
  */
-const WHOLE = 2_000;
+const RECENT_EVENTS = 2_000;
 /** A message longer than this is shown without its fields, and a longer value is truncated. */
 const MESSAGE_MAX = 20_000;
 const VALUE_MAX = 200;
@@ -21,7 +21,7 @@ export class EventFeed {
   private events: TraceEvent[] = [];
   /** `count` is the number of the next event. No event from the number in the next field onward has been dropped. */
   private count = 0;
-  private wholeFrom = 0;
+  private completeFrom = 0;
   private readonly timers = new Map<NodeId, Set<number>>();
 
   constructor(private readonly nowUs: () => number) {}
@@ -31,7 +31,7 @@ export class EventFeed {
    * `isAnew`.
    */
   since(n: number): { events: TraceEvent[]; isAnew: boolean; next: number } {
-    const isAnew = n < this.wholeFrom;
+    const isAnew = n < this.completeFrom;
     const events = this.events.slice(isAnew ? 0 : this.events.length - (this.count - n));
     return { events, isAnew, next: this.count };
   }
@@ -39,9 +39,9 @@ export class EventFeed {
   add(event: EventData): void {
     if (event.kind === "boot") this.timers.delete(event.server);
     this.events.push({ n: this.count++, atUs: this.nowUs(), ...event });
-    if (this.count - this.wholeFrom < 2 * WHOLE) return;
-    this.events = condense(this.events, WHOLE);
-    this.wholeFrom = this.count - WHOLE;
+    if (this.count - this.completeFrom < 2 * RECENT_EVENTS) return;
+    this.events = condense(this.events, RECENT_EVENTS);
+    this.completeFrom = this.count - RECENT_EVENTS;
   }
 
   /** Adds an event whose RPC arguments or reply are still wrapped in an `Envelope`. */
@@ -52,7 +52,7 @@ export class EventFeed {
     else this.add(event);
   }
 
-  addGiven(server: NodeId, event: EventIn): void {
+  addInput(server: NodeId, event: EventIn): void {
     if (event[0] === "start") this.add({ kind: "start", server, command: brief(event[1], VALUE_MAX) });
     if (event[0] !== "operation") return;
     const [, operation, op, key, value] = event;

@@ -38,29 +38,29 @@ function headersOf(type = "text/plain; charset=utf-8"): Record<string, string> {
   return { "content-type": type, "cache-control": "no-store" };
 }
 
-const LATE = answer(
+const TIMED_OUT = answer(
   504,
   "The request timed out. A majority of the servers may be unreachable. The operation may still take effect later.",
 );
 
-function inTime(result: Promise<HttpAnswer>): Promise<HttpAnswer> {
+function withTimeout(result: Promise<HttpAnswer>): Promise<HttpAnswer> {
   let timer: NodeJS.Timeout;
-  const late = new Promise<HttpAnswer>((resolve) => (timer = setTimeout(() => resolve(LATE), TIMEOUT_MS)));
+  const late = new Promise<HttpAnswer>((resolve) => (timer = setTimeout(() => resolve(TIMED_OUT), TIMEOUT_MS)));
   return Promise.race([result, late]).finally(() => clearTimeout(timer));
 }
 
 /** Sends the headers at once, because a browser gives up on a request that has none after some minutes. */
-async function whenAnswered(text: Promise<string>, response: ServerResponse): Promise<undefined> {
+async function respondWhenReady(text: Promise<string>, response: ServerResponse): Promise<undefined> {
   response.writeHead(200, headersOf()).flushHeaders();
   response.end(await text);
 }
 
 export function keyValueHandler(clerks: Clerks): HttpHandler {
-  return ({ method, path: [room, key, verb, ...rest], body, waits }, response) => {
-    if (room !== "kv" || key === undefined || rest.length > 0) return undefined;
+  return ({ method, path: [resource, key, verb, ...rest], body, waits }, response) => {
+    if (resource !== "kv" || key === undefined || rest.length > 0) return undefined;
     const operate = (request: ClerkRequest): ReturnType<HttpHandler> => {
       const done = clerks.operate(request).then((value) => value ?? "ok\n");
-      return waits ? whenAnswered(done, response) : inTime(done.then((text) => ({ status: 200, text })));
+      return waits ? respondWhenReady(done, response) : withTimeout(done.then((text) => ({ status: 200, text })));
     };
     if (method === "GET" && verb === undefined) return operate({ op: "get", key });
     if (method === "PUT" && verb === undefined) return operate({ op: "put", key, value: body });
@@ -79,11 +79,11 @@ export function logHandler(log: LogClient): HttpHandler {
       index === undefined
         ? answer(503, "No leader has committed the entry yet. It may still commit later, or you can retry.")
         : answer(200, `index ${index}`);
-    return inTime(log.append(body).then(answerFor));
+    return withTimeout(log.append(body).then(answerFor));
   };
 }
 
-async function bodyOf(request: IncomingMessage): Promise<string | undefined> {
+async function readBody(request: IncomingMessage): Promise<string | undefined> {
   const parts: Buffer[] = [];
   let bytes = 0;
   for await (const part of request as AsyncIterable<Buffer>) {
@@ -100,7 +100,7 @@ async function respond(
   handlers: readonly HttpHandler[],
 ): Promise<HttpAnswer | undefined> {
   if (!isForLocalhost(incoming)) return answer(403, "This server accepts only requests addressed to localhost.");
-  const body = await bodyOf(incoming);
+  const body = await readBody(incoming);
   if (body === undefined) return answer(413, `The request body must not exceed ${BODY_MAX} bytes.`);
   let url: URL;
   let path: string[];

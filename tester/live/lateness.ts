@@ -27,7 +27,7 @@ export class TimerLateness {
     switch (event.kind) {
       case "pause":
         // Ignore the events that a paused server is waiting for, because the pause explains their delay.
-        for (const [what, { server }] of this.due) if (server === event.server) this.due.delete(what);
+        for (const [key, { server }] of this.due) if (server === event.server) this.due.delete(key);
         return;
       case "fault":
         this.hasChanged ||= event.verb === "network";
@@ -39,27 +39,27 @@ export class TimerLateness {
         });
         return;
       case "fire":
-        return this.come(`timer ${event.server}.${event.timer}`, atUs);
+        return this.recordArrival(`timer ${event.server}.${event.timer}`, atUs);
       case "send":
         return this.expectMessage(`request ${event.call}`, event.to, atUs);
       case "deliver":
-        return this.come(`request ${event.call}`, atUs);
+        return this.recordArrival(`request ${event.call}`, atUs);
       case "answer":
         return this.expectMessage(`reply ${event.call}`, event.to, atUs);
       case "return":
-        return this.come(`reply ${event.call}`, atUs);
+        return this.recordArrival(`reply ${event.call}`, atUs);
       default:
     }
   }
 
-  private expectMessage(what: string, server: NodeId, sentAtUs: number): void {
-    if (!this.hasChanged) this.due.set(what, { server, atUs: sentAtUs + this.transitUs });
+  private expectMessage(key: string, server: NodeId, sentAtUs: number): void {
+    if (!this.hasChanged) this.due.set(key, { server, atUs: sentAtUs + this.transitUs });
   }
 
-  private come(what: string, atUs: number): void {
-    const due = this.due.get(what);
+  private recordArrival(key: string, atUs: number): void {
+    const due = this.due.get(key);
     if (due === undefined) return;
-    this.due.delete(what);
+    this.due.delete(key);
     this.worstUs = Math.max(this.worstUs, atUs - due.atUs);
   }
 }

@@ -18,9 +18,9 @@ export class Launcher {
 
   constructor(
     private readonly joinOptions: Omit<JoinOptions, "port">,
-    private readonly hear: (output: FromNode) => void,
+    private readonly onOutput: (output: FromNode) => void,
   ) {
-    this.listener = createServer({ noDelay: true }, (socket) => this.welcome(socket));
+    this.listener = createServer({ noDelay: true }, (socket) => this.acceptConnection(socket));
   }
 
   async open(): Promise<number> {
@@ -58,17 +58,17 @@ export class Launcher {
   }
 
   /** Accepts a connection only if its first message has the secret, which only our own processes know. */
-  private welcome(socket: Socket): void {
-    let isKnown = false;
+  private acceptConnection(socket: Socket): void {
+    let isAuthenticated = false;
     onJson(socket, (message: unknown) => {
-      if (isKnown) return this.hear(message as FromNode);
+      if (isAuthenticated) return this.onOutput(message as FromNode);
       // Don't trust the message yet, because any program on this machine can connect.
       const hello = message as Hello | undefined;
       if (hello?.secret !== this.joinOptions.secret) {
         socket.destroy();
         return;
       }
-      isKnown = true;
+      isAuthenticated = true;
       this.running.get(hello.launchId)?.join(socket);
     });
   }

@@ -11,7 +11,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { eventOf } from "../engine/cluster/clerk";
+import { buildOperationEvent } from "../engine/cluster/clerk";
 import { Randomness } from "../engine/sim/random";
 import type { Boot, Effect, EventIn } from "../engine/runtime/mailbox";
 import type { Calls } from "../engine/net/calls";
@@ -22,17 +22,17 @@ import { withFile } from "../base/machine-error";
 import { unreachableMaxMs } from "../run/simulation";
 import { Majority } from "../engine/trace/majority";
 import { nameOf, type EventData, type Fault, type JsonText, type NodeId } from "../engine/trace/event";
-import { recordedFault } from "../engine/trace/fault-text";
+import { buildFaultEvent } from "../engine/trace/fault-text";
 import type { ClerkRequest } from "../engine/trace/operations";
 import { Boots } from "./boots";
-import { withGaps, type FromNode, type KillTrap } from "./node-messages";
+import { restoreUndefined, type FromNode, type KillTrap } from "./node-messages";
 import { EventFeed } from "./event-feed";
 import { Launcher } from "./launcher";
 import type { WatchedRecord } from "./record/law-watch";
 import { copiedUntil, RemoteProcess, type RemoteServer } from "./remote/remote-process";
 import type { DiskKind, ServerProcess } from "./live-process";
 import { recordsIn } from "./record/merged-record";
-import { completeRecord, lastInstantOf, RecordWriter, type LiveFacts } from "./record/record";
+import { completeRecord, readLastTime, RecordWriter, type LiveFacts } from "./record/record";
 import { SavedFile } from "./node/saved-file";
 import { DOWN, type ServerView } from "./cluster-status";
 import { Switchboard } from "./switchboard";
@@ -51,7 +51,7 @@ export interface LiveOptions {
   /** The servers on other machines. */
   remote?: readonly RemoteServer[];
   /** Called for each effect of a node, except for messages. */
-  heard: (node: NodeId, effect: Effect) => void;
+  onEffect: (node: NodeId, effect: Effect) => void;
   /** Called when the process of a server or clerk has exited. `how` describes the exit. */
   gone: (node: NodeId, how: string) => void;
 }
@@ -98,7 +98,7 @@ export class LiveCluster {
     const originUs = steadyUs() - lastUs - 1;
     this.clock = new WallClock(originUs);
     const secret = randomBytes(16).toString("hex");
-    this.launcher = new Launcher({ data, secret, originUs, disk }, (output) => this.hear(output));
+    this.launcher = new Launcher({ data, secret, originUs, disk }, (output) => this.handleOutput(output));
     this.record = new RecordWriter(join(data, TESTER, "record.jsonl"));
     this.boots = new Boots(join(data, "boots.json"));
     this.randomness = new Randomness(facts.seed);
@@ -107,12 +107,12 @@ export class LiveCluster {
       randomness: this.randomness,
       network,
       unreachableMaxUs: unreachableMaxMs(program.role) * 1_000,
-      lost: (happening, call) => this.note(happening, call),
+      lost: (happening, call) => this.recordEvent(happening, call),
       seen: (happening) => this.feed.addEnveloped(happening),
     });
     this.servers = Array.from({ length: facts.servers }, (_, id) => ({ id, ...DOWN }));
     // Nodes that are still listed as up were killed together with an earlier cluster.
-    for (const node of this.boots.up) this.end(node);
+    for (const node of this.boots.up) this.markDown(node);
   }
 
   async open(): Promise<void> {
@@ -143,7 +143,7 @@ export class LiveCluster {
     const file = join(folder, "record.jsonl");
     // For a remote server we have only a copy of the record. `raftlab live host` finalizes the original on that
     // machine.
-    if (this.remoteOf(basename(folder)) !== undefined) return existsSync(file) ? lastInstantOf(file) : 0;
+    if (this.remoteOf(basename(folder)) !== undefined) return existsSync(file) ? readLastTime(file) : 0;
     return completeRecord(file, new SavedFile(folder).number);
   }
 
@@ -201,7 +201,7 @@ export class LiveCluster {
     });
     server.pid = started.pid;
     void started.gone.then((how) => {
-      this.end(id);
+      this.markDown(id);
       Object.assign(server, DOWN);
       this.clock.see(this.completeRecord(this.folderOf(id)));
       this.options.gone(id, how);
@@ -231,14 +231,14 @@ export class LiveCluster {
     if (found === undefined || server.isPaused) return;
     found.pause();
     server.isPaused = true;
-    this.note({ kind: "pause", server: id });
+    this.recordEvent({ kind: "pause", server: id });
   }
 
   resume(id: NodeId): void {
     const server = this.servers[id];
     if (!server.isPaused) return;
     server.isPaused = false;
-    this.note({ kind: "resume", server: id });
+    this.recordEvent({ kind: "resume", server: id });
     this.processes.get(`S${id}`)?.resume();
   }
 
@@ -252,7 +252,7 @@ export class LiveCluster {
 
   /** Sends an event, such as a call of `start`, to a node's process. */
   give(node: NodeId, event: EventIn): void {
-    this.feed.addGiven(node, event);
+    this.feed.addInput(node, event);
     this.switchboard.give(node, event);
   }
 
@@ -264,9 +264,9 @@ export class LiveCluster {
     });
   }
 
-  operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): void {
-    this.operations.set(++this.operationCount, answered);
-    this.give(clerk, eventOf(this.operationCount, request));
+  operate(clerk: NodeId, request: ClerkRequest, onAnswer: (value: string | undefined) => void): void {
+    this.operations.set(++this.operationCount, onAnswer);
+    this.give(clerk, buildOperationEvent(this.operationCount, request));
   }
 
   private async launchClerks(): Promise<ServerProcess> {
@@ -274,7 +274,7 @@ export class LiveCluster {
     void started.gone.then((how) => {
       this.clerkProcess = undefined;
       for (const node of this.boots.up.filter((each) => each >= this.size)) {
-        this.end(node);
+        this.markDown(node);
         this.options.gone(node, how);
       }
     });
@@ -288,7 +288,7 @@ export class LiveCluster {
       remote === undefined
         ? await this.launcher.start(name, hasSpare)
         : await RemoteProcess.start(remote, { program, disk, nowUs: () => this.clock.nowUs }, (output) =>
-            this.hear(output),
+            this.handleOutput(output),
           );
     this.processes.set(name, started);
     void started.gone.then(() => this.processes.delete(name));
@@ -303,24 +303,24 @@ export class LiveCluster {
     process.write({ kind: "boot", node, incarnation, setup: { ...setup, servers: this.size, dice } });
   }
 
-  private end(node: NodeId): void {
+  private markDown(node: NodeId): void {
     this.switchboard.disconnect(node);
     for (const resolve of this.starting.get(node)?.splice(0) ?? []) resolve(undefined);
     const incarnation = this.boots.end(node);
     if (incarnation !== undefined && node < this.size)
-      this.note({ kind: "crash", server: node, incarnation, kept: 0, cut: 0 });
+      this.recordEvent({ kind: "crash", server: node, incarnation, kept: 0, cut: 0 });
   }
 
-  private hear(output: FromNode): void {
+  private handleOutput(output: FromNode): void {
     this.clock.see(output.atUs);
     if (output.effects.length === 0) this.doneUs.set(output.node < this.size ? `S${output.node}` : CLERKS, output.atUs);
     this.booting.get(output.node)?.();
     this.booting.delete(output.node);
     const effects = this.switchboard.perform(output);
     this.feed.addOutput(output);
-    for (const effect of effects.map(withGaps)) {
+    for (const effect of effects.map(restoreUndefined)) {
       this.track(output.node, effect);
-      this.options.heard(output.node, effect);
+      this.options.onEffect(output.node, effect);
     }
   }
 
@@ -370,11 +370,11 @@ export class LiveCluster {
 
   private fault(fault: Fault, number = 0): void {
     this.calls.network.links.apply(fault);
-    this.note(recordedFault(fault, number, this.size));
+    this.recordEvent(buildFaultEvent(fault, number, this.size));
   }
 
-  note(happening: EventData, call?: string): void {
-    if (call === undefined) this.feed.add(happening);
-    this.record.append({ kind: "deed", atUs: this.clock.nowUs, happening, call });
+  recordEvent(event: EventData, call?: string): void {
+    if (call === undefined) this.feed.add(event);
+    this.record.append({ kind: "deed", atUs: this.clock.nowUs, happening: event, call });
   }
 }

@@ -7,15 +7,15 @@ import { defer } from "../base/deferred";
 import { kitRoot } from "../base/kit-root";
 import { system } from "../base/platform/system";
 import { limitsOf, MEMORY_LIMIT_MB } from "../run/limits";
-import { endInWords, type ProcessEnd } from "../run/sandbox/process-end";
-import { launchOf } from "../run/sandbox/launch";
+import { describeProcessEnd, type ProcessEnd } from "../run/sandbox/process-end";
+import { buildChildLaunch } from "../run/sandbox/launch";
 import { liveCommand } from "../run/sandbox/child-command";
 import { ProcessGroup } from "../run/sandbox/process-group";
 import { SECRET, type ToNode } from "./node-messages";
 import { sendJson } from "./sockets";
 
 /** The number of characters retained from the end of a process's standard error. */
-const PRINTED_MAX = 4_096;
+const STDERR_TAIL_MAX = 4_096;
 
 export interface JoinOptions {
   data: string;
@@ -43,14 +43,14 @@ export interface ServerProcess {
  * Returns the command for node/child.ts. The default memory limit is twice a server's, since the child may read a whole
  * run.
  */
-export function childLaunch(args: string[], memoryMb = 2 * MEMORY_LIMIT_MB): ReturnType<typeof launchOf> {
-  return launchOf(liveCommand(kitRoot(), args, limitsOf(memoryMb)), { kind: "none" });
+export function childLaunch(args: string[], memoryMb = 2 * MEMORY_LIMIT_MB): ReturnType<typeof buildChildLaunch> {
+  return buildChildLaunch(liveCommand(kitRoot(), args, limitsOf(memoryMb)), { kind: "none" });
 }
 
 export class LiveProcess implements ServerProcess {
   private readonly group: ProcessGroup;
   private socket: Socket | undefined;
-  private printed = "";
+  private stderrTail = "";
   private readonly joining = defer<void>();
   /** Resolves when the process has connected to the switchboard. */
   readonly joined = this.joining.promise;
@@ -65,7 +65,7 @@ export class LiveProcess implements ServerProcess {
     this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe"]);
     if (this.group.isStarted) {
       const errors = this.group.pipe<Readable>(2).setEncoding("utf8");
-      errors.on("data", (text: string) => (this.printed = (this.printed + text).slice(-PRINTED_MAX)));
+      errors.on("data", (text: string) => (this.stderrTail = (this.stderrTail + text).slice(-STDERR_TAIL_MAX)));
     }
     this.gone = this.group.ended.then((end) => this.describeExit(end));
   }
@@ -102,7 +102,7 @@ export class LiveProcess implements ServerProcess {
   private async describeExit(end: ProcessEnd): Promise<string> {
     const { socket } = this;
     if (socket !== undefined && !socket.destroyed) await new Promise((resolve) => socket.once("close", resolve));
-    const said = this.printed.trim();
-    return said === "" ? endInWords(end) : `${endInWords(end)}: ${said}`;
+    const stderrText = this.stderrTail.trim();
+    return stderrText === "" ? describeProcessEnd(end) : `${describeProcessEnd(end)}: ${stderrText}`;
   }
 }

@@ -15,7 +15,7 @@ export interface LoadOptions {
   progress: (share: number) => void;
 }
 
-export interface Loaded {
+export interface LoadResult {
   /** The latency of each successful operation, in ascending order. */
   latenciesMs: number[];
   /** The number of operations that failed or timed out. */
@@ -24,9 +24,9 @@ export interface Loaded {
   history: string[];
 }
 
-export async function load({ port, clients, forMs, randomness, progress }: LoadOptions): Promise<Loaded> {
+export async function generateLoad({ port, clients, forMs, randomness, progress }: LoadOptions): Promise<LoadResult> {
   const agent = new Agent({ keepAlive: true, maxSockets: clients });
-  const loaded: Loaded = { latenciesMs: [], unanswered: 0, history: [] };
+  const result: LoadResult = { latenciesMs: [], unanswered: 0, history: [] };
   const beganAtMs = performance.now();
   const run = randomness.stream("boot").int(0, 999_999_999);
   const client = async (number: number): Promise<void> => {
@@ -36,21 +36,21 @@ export async function load({ port, clients, forMs, randomness, progress }: LoadO
       const key = `load-${run}-${rng.int(1, KEYS)}`;
       const value = rng.chance(WRITES_PPM) ? `${number}.${i} ` : undefined;
       const f = value === undefined ? "get" : "append";
-      const tell = (type: string, seen: string | undefined): void => {
-        const shown = seen === undefined ? "nil" : JSON.stringify(seen);
-        loaded.history.push(`{:process ${process}, :type :${type}, :f :${f}, :key "${key}", :value ${shown}}`);
+      const addToHistory = (type: string, text: string | undefined): void => {
+        const ednValue = text === undefined ? "nil" : JSON.stringify(text);
+        result.history.push(`{:process ${process}, :type :${type}, :f :${f}, :key "${key}", :value ${ednValue}}`);
       };
-      tell("invoke", value);
+      addToHistory("invoke", value);
       const startedAtMs = performance.now();
       const path = value === undefined ? `/kv/${key}` : `/kv/${key}/append`;
       const method = value === undefined ? "GET" : "POST";
       const { status, text } = await send({ agent, port, method, path }, value).catch(() => ({ status: 0, text: "" }));
       if (status === 200) {
-        loaded.latenciesMs.push(performance.now() - startedAtMs);
-        tell("ok", value ?? text);
+        result.latenciesMs.push(performance.now() - startedAtMs);
+        addToHistory("ok", value ?? text);
       } else {
-        loaded.unanswered++;
-        tell("info", value);
+        result.unanswered++;
+        addToHistory("info", value);
         if (status === 0) return; // The cluster has stopped.
         // The operation may still take effect, so it stays open. As in Jepsen, the client continues under a new process
         // ID.
@@ -61,6 +61,6 @@ export async function load({ port, clients, forMs, randomness, progress }: LoadO
   };
   await Promise.all(Array.from({ length: clients }, (_, number) => client(number)));
   agent.destroy();
-  loaded.latenciesMs.sort((a, b) => a - b);
-  return loaded;
+  result.latenciesMs.sort((a, b) => a - b);
+  return result;
 }

@@ -11,7 +11,7 @@ import { loopback, NETWORKS } from "./networks";
 import type { ServerView } from "./cluster-status";
 
 /** The length of each phase of faults, and of the calm phase that follows it. */
-const TROUBLE_MS = 4_000;
+const FAULT_PHASE_MS = 4_000;
 const CALM_MS = 1_500;
 /** How long a late restart is delayed. It gives the other servers time to elect a leader and commit an entry. */
 const LATE_MS = 2_000;
@@ -40,7 +40,7 @@ export interface ToleratedFaults {
   forgets: boolean;
 }
 
-async function until(condition: () => boolean, timeoutMs = TIMEOUT_MS): Promise<void> {
+async function waitUntil(condition: () => boolean, timeoutMs = TIMEOUT_MS): Promise<void> {
   for (const endMs = performance.now() + timeoutMs; !condition() && performance.now() < endMs;) await sleep(2);
 }
 
@@ -59,12 +59,12 @@ export class Nemesis {
   /** Injects faults until {@link stop} is called, and leaves the cluster healthy. */
   async run(): Promise<void> {
     while (!this.isOver) {
-      const untilMs = performance.now() + TROUBLE_MS;
+      const untilMs = performance.now() + FAULT_PHASE_MS;
       while (!this.isOver && performance.now() < untilMs) {
         await this.rng.pick(this.faults)();
         await sleep(this.rng.int(0, 300));
       }
-      await this.cure();
+      await this.healEverything();
       await sleep(CALM_MS);
     }
   }
@@ -73,7 +73,7 @@ export class Nemesis {
     this.isOver = true;
   }
 
-  private async cure(): Promise<void> {
+  private async healEverything(): Promise<void> {
     const { cluster } = this;
     for (const { id } of cluster.servers) cluster.resume(id);
     cluster.heal();
@@ -84,10 +84,10 @@ export class Nemesis {
   /** The faults to choose from. The most effective ones appear several times. */
   private get faults(): readonly (() => Promise<void> | void)[] {
     const { crashes, forgets } = this.tolerated;
-    const network = [() => this.pause(), () => this.partition(), () => this.cut(), () => this.disturb()];
+    const network = [() => this.pause(), () => this.partition(), () => this.cut(), () => this.changeNetwork()];
     if (!crashes) return network;
     if (forgets) return [...network, () => this.killAndWait()];
-    const strong = [() => this.killMajority(), () => this.duel()];
+    const strong = [() => this.killMajority(), () => this.raceTwoCandidates()];
     const kills = [() => this.kill(), () => this.killAsItAnswers(), () => this.blackout(), () => this.isolateAndKill()];
     return [...network, ...kills, ...strong, ...strong, ...strong, ...strong];
   }
@@ -137,28 +137,28 @@ export class Nemesis {
     const witnesses = others.splice(0, cluster.majority - 1);
     cluster.partition([leader.id, ...witnesses], others);
     await sleep(rng.int(200, 500));
-    await this.commitUnheard(leader, witnesses);
+    await this.commitWithoutTellingFollowers(leader, witnesses);
     const [leaderMs, witnessMs] = rng.shuffle([0, LATE_MS]);
-    const back = [this.kill(leader.id, leaderMs), ...witnesses.map((id) => this.kill(id, witnessMs))];
+    const restarts = [this.kill(leader.id, leaderMs), ...witnesses.map((id) => this.kill(id, witnessMs))];
     cluster.heal();
-    await Promise.all(back);
+    await Promise.all(restarts);
   }
 
   /**
    * Delivers one batch of the leader's requests and drops all later ones, so the followers never learn of the commit.
    */
-  private async commitUnheard(leader: ServerView, witnesses: readonly NodeId[]): Promise<void> {
+  private async commitWithoutTellingFollowers(leader: ServerView, witnesses: readonly NodeId[]): Promise<void> {
     const { clock, calls } = this.cluster;
-    const theirs: Selector = { from: leader.id, to: witnesses, part: "request" };
-    const first = calls.network.hold(theirs);
+    const toWitnesses: Selector = { from: leader.id, to: witnesses, part: "request" };
+    const first = calls.network.hold(toWitnesses);
     await sleep(GATHERED_MS);
     const sinceUs = clock.nowUs;
-    const later = calls.network.hold({ ...theirs, where: ({ sentAtUs }) => sentAtUs > sinceUs });
+    const later = calls.network.hold({ ...toWitnesses, where: ({ sentAtUs }) => sentAtUs > sinceUs });
     // Half of the time, kill the followers right after they reply.
     if (this.rng.chance(percent(50))) for (const id of witnesses) this.cluster.killOnAnswer(id, "answer");
     const { applied } = leader;
     calls.network.release(first);
-    await until(() => leader.applied > applied);
+    await waitUntil(() => leader.applied > applied);
     await sleep(ANSWERED_MS);
     calls.network.release(later, () => []);
   }
@@ -169,7 +169,7 @@ export class Nemesis {
    * delivered one at a time. The voter may be killed after its first vote, and must still remember that vote when the
    * second request arrives.
    */
-  private async duel(): Promise<void> {
+  private async raceTwoCandidates(): Promise<void> {
     const { cluster, rng } = this;
     const voter = cluster.leader?.id;
     if (voter === undefined) return;
@@ -195,7 +195,7 @@ export class Nemesis {
     const own = network.hold({ from: voter, part: "request" });
     const holds = [half, others].map((from) => network.hold({ from, to: voter, part: "request" }));
     for (const id of ids) cluster.resume(id);
-    await until(() => holds.every(({ caught }) => caught.length > 0));
+    await waitUntil(() => holds.every(({ caught }) => caught.length > 0));
     for (const hold of holds) {
       network.release(hold, (caught) => caught.slice(0, 1));
       await sleep(ANSWERED_MS);
@@ -219,11 +219,11 @@ export class Nemesis {
   }
 
   private async killAndWait(): Promise<void> {
-    await this.cure();
+    await this.healEverything();
     const id = this.victim();
     const { applied } = this.cluster.servers[id];
     await this.kill(id);
-    await until(() => this.cluster.servers[id].applied >= applied, RECOVERY_MS);
+    await waitUntil(() => this.cluster.servers[id].applied >= applied, RECOVERY_MS);
   }
 
   private async pause(): Promise<void> {
@@ -247,7 +247,7 @@ export class Nemesis {
     if (to !== undefined) this.cluster.cut(from.id, to.id);
   }
 
-  private disturb(): void {
+  private changeNetwork(): void {
     this.cluster.become(this.rng.pick(Object.values(NETWORKS)));
   }
 }

@@ -16,9 +16,9 @@ export const NETWORKS: Readonly<Record<string, NetworkProfile>> = {
 };
 
 /** The maximum extra delay of a duplicated or reordered message. */
-const LATER_MS = 200;
+const EXTRA_DELAY_MS = 200;
 
-const FILE_BYTES_MOST = 1024 * 1024;
+const FILE_BYTES_MAX = 1024 * 1024;
 
 const LINK = /^S(\d) S(\d)$/;
 const DELAY_MAX_MS = 60_000;
@@ -30,7 +30,7 @@ const linkSchema = z.strictObject({
   duplicatePercent: percent.optional(),
   reorderPercent: percent.optional(),
 });
-type LinkFacts = z.infer<typeof linkSchema>;
+type LinkSettings = z.infer<typeof linkSchema>;
 
 /**
  * The schema of a `--net` file. `links` overrides the settings for individual one-way links, with keys like `"S0 S1"`.
@@ -42,23 +42,23 @@ const networkSchema = linkSchema.extend({
     .optional(),
 });
 
-function changeProfile(before: NetworkProfile, facts: LinkFacts): NetworkProfile {
+function changeProfile(before: NetworkProfile, settings: LinkSettings): NetworkProfile {
   const ppm = (share: number | undefined, old: number): number => (share === undefined ? old : share * 10_000);
-  const [minMs, maxMs] = facts.delayMs ?? [before.minUs / 1_000, before.maxUs / 1_000];
+  const [minMs, maxMs] = settings.delayMs ?? [before.minUs / 1_000, before.maxUs / 1_000];
   return {
     ...before,
     minUs: Math.round(Math.min(minMs, maxMs) * 1_000),
     maxUs: Math.round(Math.max(minMs, maxMs) * 1_000),
-    losePpm: ppm(facts.losePercent, before.losePpm),
-    duplicatePpm: ppm(facts.duplicatePercent, before.duplicatePpm),
-    duplicateWithinUs: LATER_MS * 1_000,
-    longPpm: ppm(facts.reorderPercent, before.longPpm),
-    longUs: LATER_MS * 1_000,
+    losePpm: ppm(settings.losePercent, before.losePpm),
+    duplicatePpm: ppm(settings.duplicatePercent, before.duplicatePpm),
+    duplicateWithinUs: EXTRA_DELAY_MS * 1_000,
+    longPpm: ppm(settings.reorderPercent, before.longPpm),
+    longUs: EXTRA_DELAY_MS * 1_000,
   };
 }
 
-function networkIn(file: string): NetworkProfile {
-  const { text } = readTextFile(file, FILE_BYTES_MOST);
+function readNetworkFile(file: string): NetworkProfile {
+  const { text } = readTextFile(file, FILE_BYTES_MAX);
   let json: unknown;
   try {
     json = JSON.parse(text);
@@ -72,9 +72,9 @@ function networkIn(file: string): NetworkProfile {
   }
   const { links = {}, ...all } = read.data;
   const profile = { ...changeProfile(loopback, all), name: file };
-  const own = Object.entries(links).map(([link, facts]) => {
+  const own = Object.entries(links).map(([link, settings]) => {
     const [, from, to] = LINK.exec(link)!;
-    return [`${from}>${to}`, changeProfile(profile, facts)] as const;
+    return [`${from}>${to}`, changeProfile(profile, settings)] as const;
   });
   return { ...profile, links: Object.fromEntries(own) };
 }
@@ -86,6 +86,6 @@ function networkIn(file: string): NetworkProfile {
  */
 export function networkNamed(name: string): NetworkProfile {
   if (Object.hasOwn(NETWORKS, name)) return NETWORKS[name];
-  if (existsSync(name)) return networkIn(name);
+  if (existsSync(name)) return readNetworkFile(name);
   throw new UsageError(`There is no network "${name}". Use ${Object.keys(NETWORKS).join(", ")}, or a file.`);
 }

@@ -48,7 +48,7 @@ export interface FromNode {
 }
 
 /** Restores the `undefined` fields of a tuple, which JSON turns into `null`. */
-export function withGaps<T extends EventIn | Effect>(fields: T): T {
+export function restoreUndefined<T extends EventIn | Effect>(fields: T): T {
   return fields.map((field) => field ?? undefined) as T;
 }
 
@@ -60,7 +60,7 @@ export interface Envelope {
   json: string;
 }
 
-export function inEnvelope({ call, sentAtUs, json }: Envelope): string {
+export function packEnvelope({ call, sentAtUs, json }: Envelope): string {
   return `${call} ${sentAtUs} ${json}`;
 }
 

@@ -1,4 +1,4 @@
-import { breachText } from "./page-handler";
+import { describeViolation } from "./page-handler";
 
 const breach = {
   law: "odd",
@@ -15,11 +15,11 @@ const breach = {
 };
 
 test("a violation names its law", () => {
-  expect(breachText(breach)).toBe("At 1.204 s: S0 saved. This breaks a law: Odd.");
+  expect(describeViolation(breach)).toBe("At 1.204 s: S0 saved. This breaks a law: Odd.");
 });
 
 test("an error of a law isn't a violation", () => {
-  expect(breachText({ ...breach, unknown: "The law threw." })).toBe(
+  expect(describeViolation({ ...breach, unknown: "The law threw." })).toBe(
     "The laws can't be checked after 1.204 s. The law threw.",
   );
 });

@@ -1,15 +1,15 @@
 /** Serves the page of a live cluster, and streams updates to it. */
 import type { ServerResponse } from "node:http";
 import type { LawResult } from "../laws/violation";
-import { secondsOf } from "../engine/trace/event";
-import { documentOf, topBar } from "../report/markup";
-import { pageParts } from "../report/page-parts";
+import { formatSeconds } from "../engine/trace/event";
+import { renderDocument, topBar } from "../report/markup";
+import { readPageParts } from "../report/page-parts";
 import { answer, type HttpHandler } from "./http-service";
 import type { Session } from "./session";
 import type { Guard } from "./record/guard";
 import { conditionOf, type StatusMoment, type ClusterStatus } from "./cluster-status";
 
-const EVERY_MS = 250;
+const UPDATE_EVERY_MS = 250;
 /** The number of recent status messages and state changes that a newly opened page receives. */
 const FEED_MAX = 100;
 
@@ -29,23 +29,23 @@ const BODY = `${topBar([], `<h1 class="crumb">Your servers, live</h1><span id="p
 </div>
 </main>`;
 
-function lawsOf(lastCheck: Guard["looked"]): ClusterStatus["laws"] {
+function describeLawStatus(lastCheck: Guard["lastCheck"]): ClusterStatus["laws"] {
   if (lastCheck === undefined)
     return { isBroken: false, text: "The run is too long to check live. Record it and replay it to check the laws." };
   const { events, breach } = lastCheck;
   if (breach === undefined)
     return { isBroken: false, text: events === 0 ? "" : `No law was broken in ${events} events.` };
-  return { isBroken: breach.unknown === undefined, text: breachText(breach) };
+  return { isBroken: breach.unknown === undefined, text: describeViolation(breach) };
 }
 
 /**
  * Describes a violation: `At 1.204 s: S0 and S2 are both leaders of term 1. This breaks a law: At most one leader per
  * term …`
  */
-export function breachText({ atUs, what, title, source, unknown }: LawResult): string {
-  if (unknown !== undefined) return `The laws can't be checked after ${secondsOf(atUs)}. ${unknown}`;
+export function describeViolation({ atUs, what, title, source, unknown }: LawResult): string {
+  if (unknown !== undefined) return `The laws can't be checked after ${formatSeconds(atUs)}. ${unknown}`;
   const where = source === "" ? "" : ` (${source})`;
-  return `At ${secondsOf(atUs)}: ${what} This breaks a law: ${title}${where}.`;
+  return `At ${formatSeconds(atUs)}: ${what} This breaks a law: ${title}${where}.`;
 }
 
 /** A buffer of the most recent items, so that a page that opens later can catch up. */
@@ -72,15 +72,15 @@ class Feed<T> {
 export class PageHandler {
   /** Set once the servers have booted. */
   guard: Guard | undefined;
-  private readonly news = new Feed<string>();
+  private readonly notices = new Feed<string>();
   private readonly moments = new Feed<StatusMoment>();
 
   constructor(private readonly session: Session) {
-    setInterval(() => this.note(), EVERY_MS).unref();
+    setInterval(() => this.recordStatusChange(), UPDATE_EVERY_MS).unref();
   }
 
   tell(text: string): void {
-    this.news.add(text);
+    this.notices.add(text);
   }
 
   readonly handle: HttpHandler = ({ method, path, secret }, response) => {
@@ -88,12 +88,12 @@ export class PageHandler {
     if (rest.length > 0 || method !== "GET" || (page !== "" && page !== "sight")) return undefined;
     if (secret !== this.session.secret) return answer(403, "Use the address that raftlab live printed.");
     if (page === "sight") return this.stream(response);
-    const html = documentOf({ title: "raftlab live", body: BODY, isServed: true, ...pageParts("live-page") });
+    const html = renderDocument({ title: "raftlab live", body: BODY, isServed: true, ...readPageParts("live-page") });
     return { status: 200, text: html, type: "text/html; charset=utf-8" };
   };
 
   /** Records each server's status, if any has changed. */
-  private note(): void {
+  private recordStatusChange(): void {
     const { cluster } = this.session;
     const conditions = cluster.servers.map(conditionOf);
     if (conditions.join() === this.moments.last?.conditions.join()) return;
@@ -103,27 +103,27 @@ export class PageHandler {
   /** Streams server-sent events until the page closes. */
   private stream(response: ServerResponse): undefined {
     response.writeHead(200, { "content-type": "text/event-stream", "cache-control": "no-store" });
-    let news = 0;
+    let notices = 0;
     let moments = 0;
     let seen = -1;
-    const tell = (): void => {
+    const sendUpdate = (): void => {
       // Skip the update if the page isn't reading. Otherwise the buffer would grow without limit.
       if (response.writableNeedDrain) return;
       const { events, isAnew, next } = this.session.cluster.feed.since(seen);
-      const fresh = { events, isAnew, news: this.news.since(news), moments: this.moments.since(moments) };
+      const fresh = { events, isAnew, notices: this.notices.since(notices), moments: this.moments.since(moments) };
       response.write(`data: ${JSON.stringify({ ...this.status(), ...fresh })}\n\n`);
-      news = this.news.count;
+      notices = this.notices.count;
       moments = this.moments.count;
       seen = next;
     };
-    const timer = setInterval(tell, EVERY_MS);
+    const timer = setInterval(sendUpdate, UPDATE_EVERY_MS);
     response.on("close", () => clearInterval(timer));
   }
 
-  private status(): Omit<ClusterStatus, "news" | "moments" | "events" | "isAnew"> {
+  private status(): Omit<ClusterStatus, "notices" | "moments" | "events" | "isAnew"> {
     const { guard } = this;
     const { cluster, options } = this.session;
-    const laws = lawsOf(guard === undefined ? { events: 0, breach: undefined } : guard.looked);
+    const laws = describeLawStatus(guard === undefined ? { events: 0, breach: undefined } : guard.lastCheck);
     const servers = cluster.servers.map((server) => ({ ...server, name: cluster.name(server.id) }));
     const pairs = servers.flatMap((from) => servers.map((to) => [from, to] as const));
     const cut = pairs

@@ -116,19 +116,19 @@ export class RealHost implements Hosting {
     return this.live.startCommand(id, command);
   }
 
-  operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): Promise<void> {
-    this.live.operate(clerk, request, answered);
+  operate(clerk: NodeId, request: ClerkRequest, onAnswer: (value: string | undefined) => void): Promise<void> {
+    this.live.operate(clerk, request, onAnswer);
     return Promise.resolve();
   }
 
-  hear(node: NodeId, effect: Effect): void {
+  handleEffect(node: NodeId, effect: Effect): void {
     const server = this.servers[node] as RealServer | undefined;
-    if (server !== undefined && server.ending === undefined) this.hearServer(server, effect);
+    if (server !== undefined && server.ending === undefined) this.handleServerEffect(server, effect);
     void this.options.afterEvent();
   }
 
   /** Handles the exit of a server's process, whatever caused it. */
-  forget(id: NodeId): void {
+  handleExit(id: NodeId): void {
     const server = this.servers[id] as RealServer | undefined;
     if (server === undefined) return;
     server.clear();
@@ -136,7 +136,7 @@ export class RealHost implements Hosting {
     void this.options.afterEvent();
   }
 
-  private hearServer(server: RealServer, effect: Effect): void {
+  private handleServerEffect(server: RealServer, effect: Effect): void {
     if (effect[0] === "state") server.setState(effect[1], effect[2]);
     else if (effect[0] === "applySnapshot") {
       server.restored = effect[1];

@@ -4,7 +4,7 @@ import { ClusterEngine } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
 import type { Program } from "../engine/runtime/program";
 import { protocolOf } from "../protocols/protocols";
-import { machineSentence } from "../base/machine-error";
+import { describeMachineError } from "../base/machine-error";
 import { driveScenario } from "../run/drive-scenario";
 import { unreachableMaxMs } from "../run/simulation";
 import type { Scenario } from "../course/scenario";
@@ -33,9 +33,9 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
   rmSync(data, { recursive: true, force: true });
   const { lab, name, servers, maxRaftState = -1 } = scenario;
   let host!: RealHost;
-  let isBroken = false;
-  const breakOff = (): void => {
-    isBroken = true;
+  let isAborted = false;
+  const abortRun = (): void => {
+    isAborted = true;
     cluster.stop();
   };
   const live = new LiveCluster({
@@ -44,16 +44,16 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
     disk: "real",
     facts: { lab, scenario: name, servers, seed, maxRaftState },
     network: scenario.network === reliable ? loopback : scenario.network,
-    heard: (node, effect) => {
-      host.hear(node, effect);
-      if (effect[0] === "throw") breakOff();
+    onEffect: (node, effect) => {
+      host.handleEffect(node, effect);
+      if (effect[0] === "throw") abortRun();
     },
-    gone: (node) => host.forget(node),
+    gone: (node) => host.handleExit(node),
   });
   const record = (event: EventData): void => {
     if (event.kind === "end") return;
-    live.note(event);
-    if (event.kind === "unmet") breakOff();
+    live.recordEvent(event);
+    if (event.kind === "unmet") abortRun();
   };
   const cluster = new ClusterEngine({
     ...scenario,
@@ -71,16 +71,16 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
     },
     real: { clock: live.clock, host: (options) => (host = new RealHost(live, options)) },
   });
-  signal.addEventListener("abort", breakOff);
+  signal.addEventListener("abort", abortRun);
   let scenarioError: string | undefined;
   try {
     await live.open();
-    await driveScenario(cluster, scenario, record, () => isBroken);
+    await driveScenario(cluster, scenario, record, () => isAborted);
   } catch (error) {
-    if (machineSentence(error) !== undefined) throw error;
+    if (describeMachineError(error) !== undefined) throw error;
     scenarioError = (error as Error).message;
   } finally {
-    signal.removeEventListener("abort", breakOff);
+    signal.removeEventListener("abort", abortRun);
     await live.stop();
   }
   mergeRecords(data, file);

@@ -7,7 +7,7 @@ import { judgeRecord, resultOfRecord } from "./record/judged-record";
 import { runReal, type RealRun } from "./real-run";
 
 /** The maximum number of attempts. A run is retried if it has no verdict, which can happen on a busy machine. */
-const TRIES = 3;
+const ATTEMPTS_MAX = 3;
 
 /** Executes one run, and retries it while its verdict is unknown. The record stays on disk unless the run passes. */
 export async function testReal(run: RealRun): Promise<ScenarioResult> {
@@ -17,7 +17,7 @@ export async function testReal(run: RealRun): Promise<ScenarioResult> {
     const result = resultOfRecord(file, judgeRecord(file));
     const checked =
       result.verdict === "pass" && scenarioError !== undefined ? markUnknown(result, scenarioError) : result;
-    if (checked.verdict === "unknown" && tries < TRIES && !signal.aborted) continue;
+    if (checked.verdict === "unknown" && tries < ATTEMPTS_MAX && !signal.aborted) continue;
     if (checked.verdict === "pass") rmSync(file);
     return checked;
   }
@@ -29,7 +29,7 @@ function markUnknown(result: ScenarioResult, reason: string): ScenarioResult {
 }
 
 /** Combines the results of several seeds into one. It shows the first run with the worst verdict. */
-export function together(results: readonly ScenarioResult[]): ScenarioResult {
+export function combineResults(results: readonly ScenarioResult[]): ScenarioResult {
   const all = judgeRuns(
     results.flatMap(({ runs }) => runs),
     results.length,

@@ -16,17 +16,17 @@ export interface RunningCluster {
 
 const FILE = "running.json";
 
-export function tellRunning(data: string, running: RunningCluster): void {
+export function writeRunningFile(data: string, running: RunningCluster): void {
   const file = join(data, FILE);
   withFile(file, () => writeFileSync(file, JSON.stringify(running), { mode: 0o600 }));
 }
 
-export function forgetRunning(data: string): void {
+export function removeRunningFile(data: string): void {
   rmSync(join(data, FILE), { force: true });
 }
 
 /** Returns the port and secret that a data folder's cluster stored. The cluster may have crashed since then. */
-export function runningIn(data: string): RunningCluster | undefined {
+export function readRunningFile(data: string): RunningCluster | undefined {
   const file = join(data, FILE);
   return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as RunningCluster) : undefined;
 }
@@ -35,12 +35,12 @@ export function runningIn(data: string): RunningCluster | undefined {
 export async function ask(
   data: string,
   verb: string,
-  words: readonly string[],
+  args: readonly string[],
 ): Promise<{ isDone: boolean; text: string } | undefined> {
-  const running = runningIn(data);
+  const running = readRunningFile(data);
   if (running === undefined) return undefined;
   const { port, secret } = running;
-  const path = ["control", verb, ...words].map(encodeURIComponent).join("/");
+  const path = ["control", verb, ...args].map(encodeURIComponent).join("/");
   const headers = { "x-secret": secret };
   try {
     // Use a new connection. `fetch` uses keep-alive, which doesn't work under Wine.

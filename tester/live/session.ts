@@ -7,7 +7,7 @@ import type { NodeId } from "../engine/trace/event";
 import { Clerks, LogClient } from "./clients";
 import { answer, keyValueHandler, logHandler, serveHttp, type HttpHandler } from "./http-service";
 import { LiveCluster, type LiveOptions } from "./live-cluster";
-import { forgetRunning, tellRunning } from "./running";
+import { removeRunningFile, writeRunningFile } from "./running";
 import { steer } from "./steering";
 
 export class Session {
@@ -21,9 +21,9 @@ export class Session {
   constructor(readonly options: LiveOptions) {
     this.cluster = new LiveCluster({
       ...options,
-      heard: (node, effect) => this.hear(node, effect),
+      onEffect: (node, effect) => this.handleEffect(node, effect),
       gone: (id, how) => {
-        this.log.giveUp(id);
+        this.log.failPending(id);
         this.clerks.forget(id);
         options.gone(id, how);
       },
@@ -41,12 +41,12 @@ export class Session {
     const { data } = this.options;
     // Only a plain log and the key/value service have HTTP routes. Other services get operations only from
     // `raftlab live test`.
-    const ofLog = this.options.program.role === "raft" ? [logHandler(this.log)] : [];
-    const own = this.isKeyValue ? [keyValueHandler(this.clerks)] : ofLog;
-    const served = await serveHttp(port, [...own, this.control, ...handlers]);
+    const logHandlers = this.options.program.role === "raft" ? [logHandler(this.log)] : [];
+    const serviceHandlers = this.isKeyValue ? [keyValueHandler(this.clerks)] : logHandlers;
+    const served = await serveHttp(port, [...serviceHandlers, this.control, ...handlers]);
     this.http = served.server;
     await this.cluster.start();
-    tellRunning(data, { port: served.port, secret: this.secret });
+    writeRunningFile(data, { port: served.port, secret: this.secret });
     return served.port;
   }
 
@@ -54,25 +54,25 @@ export class Session {
     this.http?.close();
     this.http?.closeAllConnections();
     await this.cluster.stop();
-    forgetRunning(this.options.data);
+    removeRunningFile(this.options.data);
   }
 
   /** Handles commands such as `POST /control/kill/S1`, which require the secret. */
-  private readonly control: HttpHandler = async ({ method, path: [room, verb = "", ...words], secret }) => {
-    if (room !== "control") return undefined;
+  private readonly control: HttpHandler = async ({ method, path: [resource, verb = "", ...args], secret }) => {
+    if (resource !== "control") return undefined;
     if (secret !== this.secret) return answer(403, "This request requires the cluster's secret.");
     if (method !== "POST") return answer(405, "Use POST.");
     try {
-      return answer(200, await steer(this.cluster, verb, words));
+      return answer(200, await steer(this.cluster, verb, args));
     } catch (error) {
       if (isUsageError(error)) return answer(400, error.message);
       throw error;
     }
   };
 
-  private hear(node: NodeId, effect: Effect): void {
-    this.log.hear(node, effect);
-    this.options.heard(node, effect);
+  private handleEffect(node: NodeId, effect: Effect): void {
+    this.log.handleEffect(node, effect);
+    this.options.onEffect(node, effect);
     // An uncaught error kills the server, as it would any real process.
     if (effect[0] === "throw" && node < this.cluster.size) void this.cluster.kill(node);
   }

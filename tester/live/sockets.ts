@@ -1,7 +1,7 @@
 /** Helpers that listen on sockets, and send and receive lines of JSON. */
 import type { AddressInfo, Server } from "node:net";
 import type { Readable, Writable } from "node:stream";
-import { parsedJson } from "../base/text/json";
+import { tryParseJson } from "../base/text/json";
 import { readLines } from "../base/lines";
 
 /** The maximum length of a line. It is large because a message may carry a whole log. */
@@ -23,8 +23,8 @@ export function sendJson(to: Writable, message: unknown): void {
  */
 export function onJson<Message>(
   from: Readable,
-  take: (message: Message) => void,
-  tooLong = (): void => undefined,
+  onMessage: (message: Message) => void,
+  onTooLong = (): void => undefined,
 ): void {
-  readLines(from, MESSAGE_MAX_BYTES, (line) => take(parsedJson(line) as Message), tooLong);
+  readLines(from, MESSAGE_MAX_BYTES, (line) => onMessage(tryParseJson(line) as Message), onTooLong);
 }

@@ -6,38 +6,38 @@ import type { NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 import { loopback, networkNamed } from "./networks";
 
-type Verb = (cluster: LiveCluster, words: readonly string[]) => Promise<string> | string;
+type Verb = (cluster: LiveCluster, args: readonly string[]) => Promise<string> | string;
 
-function serverIn(cluster: LiveCluster, word: string | undefined): NodeId {
-  const id = /^S\d+$/i.test(word ?? "") ? Number(word!.slice(1)) : -1;
+function parseServer(cluster: LiveCluster, arg: string | undefined): NodeId {
+  const id = /^S\d+$/i.test(arg ?? "") ? Number(arg!.slice(1)) : -1;
   if (cluster.servers[id] !== undefined) return id;
   const names = cluster.servers.map((server) => cluster.name(server.id)).join(", ");
   throw new UsageError(
-    word === undefined ? `Name a server: ${names}.` : `There is no server ${word}. The servers are ${names}.`,
+    arg === undefined ? `Name a server: ${names}.` : `There is no server ${arg}. The servers are ${names}.`,
   );
 }
 
-function toEach(done: string, act: (cluster: LiveCluster, id: NodeId) => Promise<unknown> | void): Verb {
-  return async (cluster, words) => {
-    const ids = words.length === 0 ? [serverIn(cluster, undefined)] : words.map((word) => serverIn(cluster, word));
+function forEachServer(resultState: string, act: (cluster: LiveCluster, id: NodeId) => Promise<unknown> | void): Verb {
+  return async (cluster, args) => {
+    const ids = args.length === 0 ? [parseServer(cluster, undefined)] : args.map((arg) => parseServer(cluster, arg));
     await Promise.all(ids.map((id) => act(cluster, id)));
-    return `${ids.map((id) => cluster.name(id)).join(", ")} ${ids.length === 1 ? "is" : "are"} ${done}.`;
+    return `${ids.map((id) => cluster.name(id)).join(", ")} ${ids.length === 1 ? "is" : "are"} ${resultState}.`;
   };
 }
 
-function cut(cluster: LiveCluster, words: readonly string[]): string {
-  const from = serverIn(cluster, words[0]);
-  if (words.length === 1) {
+function cut(cluster: LiveCluster, args: readonly string[]): string {
+  const from = parseServer(cluster, args[0]);
+  if (args.length === 1) {
     cluster.disconnect(from);
     return `${cluster.name(from)} is cut off.`;
   }
-  const to = serverIn(cluster, words[1]);
+  const to = parseServer(cluster, args[1]);
   cluster.cut(from, to);
   return `Messages from ${cluster.name(from)} no longer reach ${cluster.name(to)}.`;
 }
 
-function lose(cluster: LiveCluster, [word = ""]: readonly string[]): string {
-  const percent = /^\d{1,3}%?$/.test(word) ? parseInt(word, 10) : -1;
+function setLoss(cluster: LiveCluster, [arg = ""]: readonly string[]): string {
+  const percent = /^\d{1,3}%?$/.test(arg) ? parseInt(arg, 10) : -1;
   if (percent < 0 || percent > 100) throw new UsageError("Specify the percentage of messages to drop, such as 10.");
   cluster.become(
     percent === 0 ? loopback : { ...loopback, name: `one that loses ${percent} %`, losePpm: percent * 10_000 },
@@ -46,16 +46,16 @@ function lose(cluster: LiveCluster, [word = ""]: readonly string[]): string {
 }
 
 const VERBS: Readonly<Record<string, Verb>> = {
-  kill: toEach("killed", (cluster, id) => cluster.kill(id)),
-  restart: toEach("up", (cluster, id) => cluster.restart(id)),
-  pause: toEach("paused", (cluster, id) => cluster.pause(id)),
-  resume: toEach("running again", (cluster, id) => cluster.resume(id)),
+  kill: forEachServer("killed", (cluster, id) => cluster.kill(id)),
+  restart: forEachServer("up", (cluster, id) => cluster.restart(id)),
+  pause: forEachServer("paused", (cluster, id) => cluster.pause(id)),
+  resume: forEachServer("running again", (cluster, id) => cluster.resume(id)),
   cut,
   heal: (cluster) => {
     cluster.heal();
     return "All links are open.";
   },
-  loss: lose,
+  loss: setLoss,
   network: (cluster, [name = ""]) => {
     const network = networkNamed(name);
     cluster.become(network);
@@ -64,8 +64,8 @@ const VERBS: Readonly<Record<string, Verb>> = {
 };
 
 /** Executes a command, and returns a confirmation for the user. @throws UsageError if the command is invalid */
-export async function steer(cluster: LiveCluster, verb: string, words: readonly string[]): Promise<string> {
+export async function steer(cluster: LiveCluster, verb: string, args: readonly string[]): Promise<string> {
   if (!Object.hasOwn(VERBS, verb))
     throw new UsageError(`There is no command ${verb}. The commands are ${Object.keys(VERBS).join(", ")}.`);
-  return VERBS[verb](cluster, words);
+  return VERBS[verb](cluster, args);
 }

@@ -14,7 +14,7 @@ import type { NetworkProfile } from "../engine/net/profile";
 import type { Randomness } from "../engine/sim/random";
 import { Edits } from "../engine/trace/edits";
 import type { EventData, NodeId } from "../engine/trace/event";
-import { openEnvelope, inEnvelope, type FromNode, type ToNode } from "./node-messages";
+import { openEnvelope, packEnvelope, type FromNode, type ToNode } from "./node-messages";
 import type { WallClock } from "./node/wall-clock";
 
 /** The switchboard's connection to a node that is up. */
@@ -40,47 +40,47 @@ export interface SwitchboardOptions {
 /** Routes messages between processes with the simulator's network code, driven by the wall clock. */
 export class Switchboard implements Nodes {
   readonly calls: Calls;
-  private readonly lines = new Map<NodeId, NodeConnection>();
+  private readonly connections = new Map<NodeId, NodeConnection>();
 
   constructor(private readonly options: SwitchboardOptions) {
     const { clock, randomness, network, unreachableMaxUs } = options;
-    const record = (event: EventData): void => this.note(event);
+    const record = (event: EventData): void => this.handleNetworkEvent(event);
     this.calls = new Calls(clock, record, this, randomness, network, unreachableMaxUs, new Edits());
   }
 
   connect(node: NodeId, incarnation: number, write: NodeConnection["write"]): void {
-    this.lines.set(node, { incarnation, write, calls: new Map() });
+    this.connections.set(node, { incarnation, write, calls: new Map() });
   }
 
   /** Removes a node whose process has exited. The requests that it was handling get no reply. */
   disconnect(node: NodeId): void {
-    if (this.lines.delete(node)) this.calls.forget(node);
+    if (this.connections.delete(node)) this.calls.forget(node);
   }
 
   /** Sends a node's requests and replies, and returns its other effects. */
   perform({ node, atUs, effects }: FromNode): Effect[] {
-    const line = this.lines.get(node);
-    if (line === undefined) return [];
+    const connection = this.connections.get(node);
+    if (connection === undefined) return [];
     return effects.filter((effect) => {
       if (effect[0] === "send") {
-        const [, own, to, method, json] = effect;
-        const text = inEnvelope({ call: `${node}.${line.incarnation}.${own}`, sentAtUs: atUs, json });
-        line.calls.set(this.calls.send(node, line.incarnation, to, method, text), own);
+        const [, localNumber, to, method, json] = effect;
+        const text = packEnvelope({ call: `${node}.${connection.incarnation}.${localNumber}`, sentAtUs: atUs, json });
+        connection.calls.set(this.calls.send(node, connection.incarnation, to, method, text), localNumber);
       } else if (effect[0] === "answer") {
         const [, request, json] = effect;
         if (this.calls.isHandledBy(node, request))
-          this.calls.answer(request, inEnvelope({ call: "", sentAtUs: atUs, json }));
+          this.calls.answer(request, packEnvelope({ call: "", sentAtUs: atUs, json }));
       } else return true;
       return false;
     });
   }
 
   give(node: NodeId, event: EventIn, from: { call?: string; sentAtUs?: number } = {}): void {
-    this.lines.get(node)?.write({ kind: "event", node, event, ...from });
+    this.connections.get(node)?.write({ kind: "event", node, event, ...from });
   }
 
   incarnation(node: NodeId): number | undefined {
-    return this.lines.get(node)?.incarnation;
+    return this.connections.get(node)?.incarnation;
   }
 
   request(node: NodeId, request: number, method: string, text: string): void {
@@ -89,24 +89,24 @@ export class Switchboard implements Nodes {
   }
 
   settle(node: NodeId, call: number, text: string | undefined): void {
-    const { calls } = this.lines.get(node)!;
-    const own = calls.get(call)!;
+    const { calls } = this.connections.get(node)!;
+    const localNumber = calls.get(call)!;
     calls.delete(call);
-    if (text === undefined) return this.give(node, ["noreply", own]);
+    if (text === undefined) return this.give(node, ["noreply", localNumber]);
     const { sentAtUs, json } = openEnvelope(text);
-    this.give(node, ["reply", own, json], { sentAtUs });
+    this.give(node, ["reply", localNumber, json], { sentAtUs });
   }
 
   held(): void {
     // Nothing in a live cluster needs to know that a message was held.
   }
 
-  private note(event: EventData): void {
+  private handleNetworkEvent(event: EventData): void {
     this.options.seen(event);
     if (event.kind !== "lose") return;
     const caller = event.part === "request" ? event.from : event.to;
-    const line = this.lines.get(caller);
-    const own = line?.calls.get(event.call);
-    if (own !== undefined) this.options.lost(event, `${caller}.${line!.incarnation}.${own}`);
+    const connection = this.connections.get(caller);
+    const localNumber = connection?.calls.get(event.call);
+    if (localNumber !== undefined) this.options.lost(event, `${caller}.${connection!.incarnation}.${localNumber}`);
   }
 }

@@ -23,17 +23,17 @@ export interface TortureOptions {
   forMs: number;
   tolerated: ToleratedFaults;
   guard: Guard;
-  progress: (operations: number, kills: number) => void;
+  onProgress: (operations: number, kills: number) => void;
 }
 
 /** Runs clients and faults until the time runs out or a law is violated. Returns true if a law was violated. */
 export async function torture(session: Session, options: TortureOptions): Promise<boolean> {
-  const { seed, clients, forMs, tolerated, guard, progress } = options;
+  const { seed, clients, forMs, tolerated, guard, onProgress } = options;
   const randomness = new Randomness(seed);
   const nemesis = new Nemesis(session.cluster, randomness.stream("scenario"), tolerated);
   let operations = 0;
   let isOver = false;
-  let isBroken = false;
+  let hasViolation = false;
   const client = async (number: number): Promise<void> => {
     const rng = randomness.stream("change", number);
     while (!isOver) {
@@ -41,19 +41,19 @@ export async function torture(session: Session, options: TortureOptions): Promis
       await sleep(rng.int(0, 50));
     }
   };
-  const working = Promise.all(Array.from({ length: clients }, (_, number) => client(number)));
-  const telling = setInterval(() => progress(operations, nemesis.kills), PROGRESS_EVERY_MS);
+  const clientsDone = Promise.all(Array.from({ length: clients }, (_, number) => client(number)));
+  const progressTimer = setInterval(() => onProgress(operations, nemesis.kills), PROGRESS_EVERY_MS);
   void guard.run().then((breach) => {
-    isBroken = breach !== undefined && breach.unknown === undefined;
+    hasViolation = breach !== undefined && breach.unknown === undefined;
     if (breach !== undefined) nemesis.stop();
   });
-  const over = setTimeout(() => nemesis.stop(), forMs);
+  const endTimer = setTimeout(() => nemesis.stop(), forMs);
   await nemesis.run();
   isOver = true;
-  await Promise.race([working, sleep(LAST_ANSWERS_MS)]);
-  clearInterval(telling);
-  clearTimeout(over);
-  return isBroken;
+  await Promise.race([clientsDone, sleep(LAST_ANSWERS_MS)]);
+  clearInterval(progressTimer);
+  clearTimeout(endTimer);
+  return hasViolation;
 }
 
 async function operate(session: Session, rng: Stream, name: string): Promise<void> {
@@ -64,11 +64,11 @@ async function operate(session: Session, rng: Stream, name: string): Promise<voi
   }
   const time = Math.floor(cluster.clock.nowUs / 1_000 / KEYS_CHANGE_MS);
   const key = `${"abc"[rng.int(0, KEYS - 1)]}${time}`;
-  const asked = rng.pick([
+  const request = rng.pick([
     { op: "get", key },
     { op: "append", key, value: `${name} ` },
     { op: "append", key, value: `${name} ` },
     { op: "put", key, value: `${name} ` },
   ]);
-  await clerks.operate(asked);
+  await clerks.operate(request);
 }

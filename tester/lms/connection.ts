@@ -9,7 +9,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import * as z from "zod";
-import { parsedJson } from "../base/text/json";
+import { tryParseJson } from "../base/text/json";
 import { UsageError } from "../base/usage-error";
 
 /** The service has refused one request. Others may still work. */
@@ -127,7 +127,7 @@ export class Connection {
 
   /** Reads a reply as JSON. @throws Outage if it isn't JSON, such as a proxy's page, and Refusal for other JSON */
   parse<T>({ body }: Reply, schema: z.ZodType<T>): T {
-    const json = parsedJson(body.toString());
+    const json = tryParseJson(body.toString());
     if (json === undefined) throw new Outage(`${this.site.host} answered with a page in place of data`);
     const read = schema.safeParse(json);
     if (read.success) return read.data;
@@ -147,12 +147,12 @@ export class Connection {
 
   private async exchange(request: Request): Promise<Reply> {
     const { url, method = "GET", tokenAs, fileBytes } = request;
-    const isHome = url.origin === this.site.origin;
-    if (!isHome && fileBytes === undefined)
+    const isOwnSite = url.origin === this.site.origin;
+    if (!isOwnSite && fileBytes === undefined)
       throw new Refusal(`${this.site.host} points to ${url.origin}, but your token goes to no other site`);
     if (!this.isSecure(url)) throw new Refusal(`${this.site.host} points to ${url.host} without HTTPS`);
-    const bearer = isHome && tokenAs === "bearer" && { authorization: `Bearer ${this.#token}` };
-    const secret = isHome && typeof tokenAs === "object" ? [[tokenAs.field, this.#token] as const] : [];
+    const bearer = isOwnSite && tokenAs === "bearer" && { authorization: `Bearer ${this.#token}` };
+    const secret = isOwnSite && typeof tokenAs === "object" ? [[tokenAs.field, this.#token] as const] : [];
     try {
       const response = await fetch(url, {
         method,

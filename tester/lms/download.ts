@@ -8,11 +8,11 @@
  */
 import { existsSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
-import { isFolder, namesIn } from "../base/disk";
+import { isFolder, listFolder } from "../base/disk";
 import { groupBy, indexBy } from "../base/group-by";
 import { makeFolder } from "../base/make-folder";
-import { jsonFile } from "../base/text/json";
-import { writeTyped } from "../base/typed-path";
+import { formatJsonFile } from "../base/text/json";
+import { writeUserPath } from "../base/typed-path";
 import { UsageError } from "../base/usage-error";
 import { writeWholeFile } from "../base/whole-file";
 import { CLASS_FILE, parseClassFile, type ClassFile } from "../grade/platforms/downloaded/class-file";
@@ -27,7 +27,7 @@ import type { OnProgress, Participant, RemoteFile, Work } from "./service";
  * The subfolder for the submissions that a newer attempt has replaced. The grader ignores a name that starts with a
  * dot.
  */
-export const EARLIER = ".earlier";
+export const EARLIER_FOLDER = ".earlier";
 
 /** The same limit that the grader has for one tarball. */
 const SUBMISSION_BYTES_MAX = 128 * 2 ** 20;
@@ -54,7 +54,7 @@ export function readClassFolder(out: string, url: string): ClassFile | undefined
   const last = existsSync(file) ? parseClassFile(readFileSync(file, "utf8"), file) : undefined;
   if (last !== undefined && last.url !== url)
     throw new UsageError(`${out} has another assignment, ${last.url}. Give each assignment its own folder.`);
-  const others = namesIn(out).filter((name) => !name.startsWith(CLASS_FILE) && !isSystemFile(name));
+  const others = listFolder(out).filter((name) => !name.startsWith(CLASS_FILE) && !isSystemFile(name));
   if (last === undefined && (others.length > 0 || (existsSync(out) && !isFolder(out))))
     throw new UsageError(`${out} isn't empty, and raftlab download didn't write it. Choose a new folder.`);
   return last;
@@ -73,7 +73,7 @@ export async function downloadClass(
   const replaced = outdated.map(({ folder }) => folder).filter((folder) => existsSync(join(out, folder)));
   const save = (): ClassFile => {
     const contents = describeClass(session, participants, submissions);
-    writeTyped(out, () => writeWholeFile(join(out, CLASS_FILE), jsonFile(contents)));
+    writeUserPath(out, () => writeWholeFile(join(out, CLASS_FILE), formatJsonFile(contents)));
     return contents;
   };
   for (const folder of replaced) setAside(out, folder);
@@ -92,26 +92,26 @@ function planSubmissions(
   out: string,
 ): Submission[] {
   const known = indexBy(last, "owner");
-  const taken = new Set([...namesIn(out), ...last.map(({ folder }) => folder)].map(foldName));
+  const taken = new Set([...listFolder(out), ...last.map(({ folder }) => folder)].map(foldName));
   const authors = participants.filter(({ work }) => work !== undefined);
   return [...groupBy(authors, ({ work }) => work!.owner).values()].map(([{ work, team, login, name }]) => {
     const { owner, version, files, isUnclaimed } = work!;
     const before = known.get(owner);
     const label = isUnclaimed ? "default group" : team || login.replace(/@.*/, "") || name;
     const folder = before?.folder ?? takeFolderName(label, taken);
-    const isKept = before?.version === version && isFolder(join(out, folder));
-    const isWanted = (path: string): boolean =>
-      !isKept || (before.missing.includes(path) && !existsSync(join(out, folder, path)));
+    const isUnchanged = before?.version === version && isFolder(join(out, folder));
+    const needsFetch = (path: string): boolean =>
+      !isUnchanged || (before.missing.includes(path) && !existsSync(join(out, folder, path)));
     const paths = pathsFor(files.map((file) => file.name));
-    const wanted = paths.map((path, i) => [path, files[i]] as const).filter(([path]) => isWanted(path));
-    return { ...work!, folder, wanted: new Map(wanted) };
+    const toFetch = paths.map((path, i) => [path, files[i]] as const).filter(([path]) => needsFetch(path));
+    return { ...work!, folder, wanted: new Map(toFetch) };
   });
 }
 
 function setAside(out: string, folder: string): void {
-  makeFolder(join(out, EARLIER));
-  const taken = new Set(namesIn(join(out, EARLIER)).map(foldName));
-  renameSync(join(out, folder), join(out, EARLIER, takeFolderName(folder, taken)));
+  makeFolder(join(out, EARLIER_FOLDER));
+  const taken = new Set(listFolder(join(out, EARLIER_FOLDER)).map(foldName));
+  renameSync(join(out, folder), join(out, EARLIER_FOLDER, takeFolderName(folder, taken)));
 }
 
 /**
@@ -162,7 +162,7 @@ function describeClass(
     participants.flatMap(({ id, login }) => [`id ${id}`, `login ${login}`]),
     foldName,
   );
-  const ifOwn = (kind: string, text: string): string =>
+  const ifUnique = (kind: string, text: string): string =>
     holders.get(foldName(`${kind} ${text}`))!.length > 1 ? "" : text;
   const timeOf = (ms: number | undefined): string | undefined => (ms === undefined ? ms : new Date(ms).toISOString());
   return {
@@ -174,8 +174,8 @@ function describeClass(
     students: participants.map(({ dueMs, work, ...student }) => ({
       ...student,
       // A bare number could be another student's id on a roster.
-      id: ifOwn("id", student.id) || `${platform.toLowerCase()}-${student.user}`,
-      login: ifOwn("login", student.login),
+      id: ifUnique("id", student.id) || `${platform.toLowerCase()}-${student.user}`,
+      login: ifUnique("login", student.login),
       due: timeOf(dueMs),
       folder: work && !work.isUnclaimed ? byOwner.get(work.owner)!.folder : undefined,
     })),

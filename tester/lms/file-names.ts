@@ -5,9 +5,9 @@ const NAME_CHARS_MAX = 60;
 const DEPTH_MAX = 8;
 
 /** Returns a name that no other has taken, even where case is ignored, and takes it. */
-function takeName(wanted: string, taken: Set<string>): string {
-  let name = wanted;
-  for (let n = 2; taken.has(foldName(name)); n++) name = wanted.replace(/(?=(\.[^./]*)?$)/, `-${n}`);
+function takeName(preferred: string, taken: Set<string>): string {
+  let name = preferred;
+  for (let n = 2; taken.has(foldName(name)); n++) name = preferred.replace(/(?=(\.[^./]*)?$)/, `-${n}`);
   taken.add(foldName(name));
   return name;
 }

@@ -3,7 +3,7 @@
  * and the outcome.
  */
 import { counted } from "../base/text/counted";
-import { changeLines } from "../grade/changes/change-text";
+import { formatChangeLines } from "../grade/changes/change-text";
 import type { Step } from "./plan";
 import type { Assignment } from "./service";
 
@@ -29,7 +29,7 @@ export function planLines(plan: readonly Step[]): string[] {
     [countOf(plan, "no submission"), "has no submission, and gets no grade", "have no submission, and get no grade"],
   ] as const;
   return [
-    ...changeLines({ isFirst: false, heading, shared: [], changes }),
+    ...formatChangeLines({ isFirst: false, heading, shared: [], changes }),
     ...leftAloneLines("Left alone", plan),
     ...rest
       .filter(([count]) => count > 0)

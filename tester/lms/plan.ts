@@ -29,10 +29,10 @@ export type Step = { cell: Cell } & (
 export function decide(cell: Cell, result: Result | undefined, assignment: Assignment): Step {
   const { version = "", mark, isWithheld } = result ?? {};
   const { points } = cell;
-  const keeps = points === undefined ? "" : `, and keeps ${points}`;
+  const retainedText = points === undefined ? "" : `, and keeps ${points}`;
   if (cell.isExcused) return { cell, kind: "left", why: "is excused" };
-  if (cell.version !== version) return { cell, kind: "held", why: `has submitted since the download${keeps}` };
-  if (isWithheld) return { cell, kind: "held", why: `has no grade yet${keeps}` };
+  if (cell.version !== version) return { cell, kind: "held", why: `has submitted since the download${retainedText}` };
+  if (isWithheld) return { cell, kind: "held", why: `has no grade yet${retainedText}` };
   if (mark !== undefined) return decideOnMark(cell, mark, assignment);
   const isLost = points !== undefined && points === uploadedPoints(cell.pages);
   return isLost
@@ -56,7 +56,8 @@ function isDelivered({ points, pages, isPenalized }: Cell, mark: Mark): boolean 
   return points === mark.points && hasPageOnce && !(isPenalized && mark.isFinal);
 }
 
-const ONE_GRADE = 'is in a group whose grades must differ: turn on "Assign Grades to Each Student Individually"';
+const SHARED_GRADE_REASON =
+  'is in a group whose grades must differ: turn on "Assign Grades to Each Student Individually"';
 
 /** @param results by user */
 export function planUpload(
@@ -70,7 +71,7 @@ export function planUpload(
     const { cell } = step;
     if (step.kind !== "send" || cell.group === undefined) return step;
     const isSafe = groups.get(cell.group)!.every((other) => mayShare(other, step.mark, cell));
-    return isSafe ? step : { cell, kind: "held", why: ONE_GRADE };
+    return isSafe ? step : { cell, kind: "held", why: SHARED_GRADE_REASON };
   });
 }
 

@@ -3,13 +3,13 @@
  * students should get.
  */
 import { UsageError } from "../base/usage-error";
-import { gradesFileIn } from "../grade/folder/grades-file";
-import { memoryIn } from "../grade/folder/memory-file";
+import { readGradesFile } from "../grade/folder/grades-file";
+import { readMemoryFile } from "../grade/folder/memory-file";
 import { standalonePage } from "../grade/pages/standalone-page";
 import { originSchema } from "../grade/platforms/downloaded/class-file";
 import { hasTotal, type Grade } from "../grade/result";
 import { scalePoints, sheetLines, sheetOf } from "../grade/sheet";
-import { gradeFinder, hasLost } from "../grade/students/published";
+import { gradeFinder, hasLostSubmission } from "../grade/students/published";
 import type { StudentRow } from "../grade/students/row";
 import { personOf } from "../grade/students/table";
 import { pageName } from "./page-name";
@@ -28,8 +28,8 @@ export interface GradedClass {
 
 /** @throws UsageError if the folder has no grades of a download */
 export function readGradedClass(out: string): GradedClass {
-  const { grades, students: rows = [], provenance } = gradesFileIn(out);
-  const { data: origin } = originSchema.safeParse(memoryIn(out)?.assignment);
+  const { grades, students: rows = [], provenance } = readGradesFile(out);
+  const { data: origin } = originSchema.safeParse(readMemoryFile(out)?.assignment);
   if (origin === undefined)
     throw new UsageError(
       `The submissions in ${out} didn't come from raftlab download, so there is nowhere to upload to.`,
@@ -54,7 +54,7 @@ export function readGradedClass(out: string): GradedClass {
 }
 
 function awaitsGrade(row: StudentRow): boolean {
-  return row.submissions.length > 0 || row.isWaiting || row.isMissing || hasLost(row);
+  return row.submissions.length > 0 || row.isWaiting || row.isMissing || hasLostSubmission(row);
 }
 
 function markFor(grade: Grade, out: string, maximum: number, isFinal: boolean): Mark {

@@ -3,19 +3,19 @@
  * the grader's checks and messages.
  */
 import { isTestFile, isZip } from "../submission/file-name";
-import { placeOf } from "../submission/place";
+import { findSourceFolder } from "../submission/place";
 import { Refusal, Unreadable } from "../submission/tree";
-import { sourceText } from "../submission/source-text";
-import { takeFiles, whyNotName } from "../submission/take";
+import { decodeSource } from "../submission/source-text";
+import { takeFiles, whyInvalidName } from "../submission/take";
 import { ZipTree } from "../submission/zip-tree";
 import type { SubmittedFile } from "../submission/file-selection";
 
-interface Chosen {
+interface ChosenFile {
   name: string;
   bytes: Uint8Array;
 }
 
-interface Opened {
+interface OpenedFiles {
   files: readonly SubmittedFile[];
   notes: readonly string[];
 }
@@ -24,19 +24,19 @@ interface Opened {
  * The files that a submission must have: `main` is the replica's file, and `entries` are the files of the course's
  * services.
  */
-export interface Expected {
+export interface ExpectedFiles {
   protocol: string;
   main: string;
   entries: readonly string[];
 }
 
-const RAFT: Expected = { protocol: "raft", main: "raft.ts", entries: [] };
+const RAFT: ExpectedFiles = { protocol: "raft", main: "raft.ts", entries: [] };
 
-function fromZip({ name, bytes }: Chosen, { protocol, main, entries }: Expected): Opened {
+function fromZip({ name, bytes }: ChosenFile, { protocol, main, entries }: ExpectedFiles): OpenedFiles {
   const read = (position: number, length: number): Uint8Array => bytes.subarray(position, position + length);
   try {
     const tree = new ZipTree({ size: bytes.length, read, close: () => undefined });
-    const place = placeOf(tree, protocol, entries);
+    const place = findSourceFolder(tree, protocol, entries);
     const { files, ignored, notes, problem } = takeFiles(tree, place.folder, main, entries);
     // The zip may hold a submission in another language, which the grader accepts but the browser can't run.
     if (problem !== undefined && ignored.length > 0)
@@ -53,11 +53,11 @@ function fromZip({ name, bytes }: Chosen, { protocol, main, entries }: Expected)
 }
 
 /** A single file is added to the files in the editor, so it doesn't have to be a complete submission. */
-function fromSingleFile({ name, bytes }: Chosen): Opened {
+function fromSingleFile({ name, bytes }: ChosenFile): OpenedFiles {
   try {
-    const why = isTestFile(name) ? "it is a test, and the playground doesn't run your own tests" : whyNotName(name);
+    const why = isTestFile(name) ? "it is a test, and the playground doesn't run your own tests" : whyInvalidName(name);
     if (why !== undefined) throw new Unreadable(why);
-    return { files: [{ name, text: sourceText(bytes) }], notes: [] };
+    return { files: [{ name, text: decodeSource(bytes) }], notes: [] };
   } catch (error) {
     if (error instanceof Unreadable) return { files: [], notes: [`Can't open ${name}: ${error.message}.`] };
     throw error;
@@ -65,8 +65,8 @@ function fromSingleFile({ name, bytes }: Chosen): Opened {
 }
 
 /** Returns the contents of the chosen files by name. A zip contributes the submission that it contains. */
-export function filesIn(
-  chosen: readonly Chosen[],
+export function readChosenFiles(
+  chosen: readonly ChosenFile[],
   expected = RAFT,
 ): { files: Record<string, string>; notes: string[] } {
   const opened = chosen.map((file) => (isZip(file.name) ? fromZip(file, expected) : fromSingleFile(file)));

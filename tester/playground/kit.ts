@@ -1,12 +1,12 @@
 /** The course data that the playground page loads. */
 import type { HandRules } from "../course/hand-rules";
-import type { Expected } from "./chosen-files";
+import type { ExpectedFiles } from "./chosen-files";
 import type { ListedTest } from "./messages";
 import type { DemoScene } from "./scenes/scene";
 
 type KitFiles = Readonly<Record<string, string>>;
 
-export interface ListedLab extends Expected {
+export interface ListedLab extends ExpectedFiles {
   lab: string;
   title: string;
   /** The README, as HTML that loads no other files. */

@@ -3,27 +3,27 @@
  * links. Browsers never send the fragment to a server.
  */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
-import { whyNotName } from "../submission/take";
-import { base64Of, bytesOf } from "../base/text/base64";
+import { whyInvalidName } from "../submission/take";
+import { encodeBase64, decodeBase64 } from "../base/text/base64";
 
-export interface Linked {
+export interface LinkedRun {
   token: string;
   files: Readonly<Record<string, string>>;
 }
 
 /** Returns `#run=2a/initial-election/7&code=…`. The code is JSON, deflated and encoded as URL-safe Base64. */
-export function fragmentOf({ token, files }: Linked): string {
-  const code = base64Of(deflateSync(strToU8(JSON.stringify(files)), { level: 9 }));
-  const forAddresses = code.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
-  return `#run=${encodeURIComponent(token).replaceAll("%2F", "/")}&code=${forAddresses}`;
+export function encodeFragment({ token, files }: LinkedRun): string {
+  const code = encodeBase64(deflateSync(strToU8(JSON.stringify(files)), { level: 9 }));
+  const urlSafe = code.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
+  return `#run=${encodeURIComponent(token).replaceAll("%2F", "/")}&code=${urlSafe}`;
 }
 
 /** Parses the output of {@link encodeFragment}. Returns undefined for any other text, including a truncated link. */
-export function linkedIn(fragment: string): Linked | undefined {
+export function parseFragment(fragment: string): LinkedRun | undefined {
   const [, token, code] = /^#run=([^&]+)&code=([\w-]+)$/.exec(fragment) ?? [];
   if (token === undefined || code === undefined) return undefined;
   try {
-    const packed = bytesOf(code.replaceAll("-", "+").replaceAll("_", "/"));
+    const packed = decodeBase64(code.replaceAll("-", "+").replaceAll("_", "/"));
     const files = JSON.parse(strFromU8(inflateSync(packed))) as unknown;
     return isFiles(files) ? { token: decodeURIComponent(token), files } : undefined;
   } catch {
@@ -34,5 +34,7 @@ export function linkedIn(fragment: string): Linked | undefined {
 function isFiles(value: unknown): value is Record<string, string> {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return false;
   const texts = Object.entries(value);
-  return texts.length > 0 && texts.every(([name, text]) => whyNotName(name) === undefined && typeof text === "string");
+  return (
+    texts.length > 0 && texts.every(([name, text]) => whyInvalidName(name) === undefined && typeof text === "string")
+  );
 }

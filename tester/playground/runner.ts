@@ -11,7 +11,7 @@ import { handleRequest } from "../run/handle-request";
 import type { RunRequest } from "../run/child/child-messages";
 import type { FromRunner, ToRunner } from "./messages";
 
-let plain: Promise<QuickJSProgram>;
+let plainProgram: Promise<QuickJSProgram>;
 /**
  * Returns the instrumented build, which a report needs to show the failing code with its values. Only a worker that
  * inspects a run loads it.
@@ -20,14 +20,14 @@ let withProbes: () => Promise<QuickJSProgram>;
 
 function load({ program, inside, quickjs }: Extract<ToRunner, { kind: "load" }>): void {
   let probed: Promise<QuickJSProgram> | undefined;
-  plain = QuickJSProgram.load(program, inside, quickjs);
+  plainProgram = QuickJSProgram.load(program, inside, quickjs);
   withProbes = () => (probed ??= QuickJSProgram.load({ ...program, ...program.inspected }, inside, quickjs));
 }
 
-async function answerTo(request: RunRequest): Promise<FromRunner> {
+async function executeRun(request: RunRequest): Promise<FromRunner> {
   let loaded: QuickJSProgram | undefined;
   try {
-    loaded = await (request.inspects ? withProbes() : plain);
+    loaded = await (request.inspects ? withProbes() : plainProgram);
     return { kind: "reply", reply: await handleRequest(loaded, request), residentMb: 0 };
   } catch (error) {
     return { kind: "fault", text: error instanceof Error ? (error.stack ?? error.message) : String(error) };
@@ -36,7 +36,7 @@ async function answerTo(request: RunRequest): Promise<FromRunner> {
   }
 }
 
-export function hear(message: ToRunner): void {
-  if (message.kind === "run") void answerTo(message.request).then((answer) => postMessage(answer));
+export function handleMessage(message: ToRunner): void {
+  if (message.kind === "run") void executeRun(message.request).then((answer) => postMessage(answer));
   else load(message);
 }

@@ -7,7 +7,7 @@ import type { TestRequest } from "./messages";
  * Parses seeds in the format of `--seeds`, or one seed with edits to its run (`7+f3`). Returns undefined for anything
  * else.
  */
-export function seedsIn(text: string): Pick<TestRequest, "seeds" | "edits"> | undefined {
+export function parseSeedsField(text: string): Pick<TestRequest, "seeds" | "edits"> | undefined {
   const [, seed, edits = ""] = /^(\d+)\+(\S+)$/.exec(text) ?? [];
   const seeds = parseSeeds(seed === undefined ? text : `${seed}..${seed}`);
   try {

@@ -5,18 +5,18 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
 import { shownLines } from "../base/text/shown";
-import { codeContextOf } from "../report/code-context";
+import { buildCodeContext } from "../report/code-context";
 import { DEFAULT_IMPL } from "../report/run-commands";
-import { pageOfRun } from "../report/timeline/run-page";
-import { pageParts } from "../report/page-parts";
-import { paintFor } from "../report/terminal/paint";
-import { problemsText, warningsText } from "../report/problems";
-import { runWarnings } from "../report/run-warnings";
-import { HOW_TO_MEASURE, summaryText } from "../report/terminal/summary";
-import { ownVerdict, passedOf } from "../report/terminal/test-counts";
-import { widthOf } from "../report/terminal/width";
+import { renderRunPage } from "../report/timeline/run-page";
+import { readPageParts } from "../report/page-parts";
+import { createPaint } from "../report/terminal/paint";
+import { renderProblems, renderWarnings } from "../report/problems";
+import { renderSuiteWarnings } from "../report/run-warnings";
+import { HOW_TO_MEASURE, renderSummary } from "../report/terminal/summary";
+import { verdictWithoutExtraRuns, formatPassedCount } from "../report/terminal/test-counts";
+import { terminalWidthOf } from "../report/terminal/width";
 import { compile, interfaceOf } from "../run/gate/compile";
-import { endOf } from "../run/order/early-stop";
+import { chooseStopCondition } from "../run/order/early-stop";
 import { runSuiteWith } from "../run/suite/suite";
 import { findScenario, labPart, protocolOfLab, scenariosOf } from "../course/registry";
 import { serviceFiles } from "../course/roles";
@@ -34,11 +34,11 @@ import type {
   SuiteSummary,
   ToSuite,
 } from "./messages";
-import { rowOf } from "./test-row";
+import { buildTestRow } from "./test-row";
 import { firstToFix } from "../explain/first-to-fix";
 import { withRunReport, type ExplainedResult } from "../explain/explain";
 import { startRunners, WorkerPool } from "./worker-pool";
-import { inOrderOfWork } from "../course/order-of-work";
+import { sortByOrderOfWork } from "../course/order-of-work";
 
 const JOBS = Math.min(navigator.hardwareConcurrency, 8);
 
@@ -51,7 +51,7 @@ function send(message: FromSuite | FromDriver): void {
 
 let ready: Promise<Assets> | undefined;
 
-async function begin(assets: Assets): Promise<Assets> {
+async function initializeWorker(assets: Assets): Promise<Assets> {
   startRunners(assets.worker, JOBS);
   for (const [path, text] of Object.entries(assets.kit)) writeFileSync(path, text);
   await initialize({ wasmModule: assets.esbuild, worker: false });
@@ -81,22 +81,22 @@ class ResultSender {
     // A test that fails only in an extra run (one with more injected faults) counts as passed, and that run is listed
     // as a failure of its own.
     const { scenario: name, title, verdict } = result;
-    if (verdict === "fail" && ownVerdict(result) === "pass")
+    if (verdict === "fail" && verdictWithoutExtraRuns(result) === "pass")
       send({ kind: "result", row: { name, title, verdict: "pass", cause: "", note: "", report: "" } });
-    send({ kind: "result", row: rowOf(result, this.width) });
+    send({ kind: "result", row: buildTestRow(result, this.width) });
     this.choose(firstToFix(this.results, false));
   }
 
   /** @param isSingleTest whether the user selected a single test */
-  end(isWatched: boolean): void {
-    this.choose(firstToFix(this.results) ?? (isWatched ? this.results[0] : undefined));
+  end(isSingleTest: boolean): void {
+    this.choose(firstToFix(this.results) ?? (isSingleTest ? this.results[0] : undefined));
   }
 
   sendPage(name: string): void {
     const result = this.results.find(({ scenario }) => scenario === name);
     if (result?.verdict !== "pass" && result?.verdict !== "fail") return;
-    const context = codeContextOf(result);
-    const page = pageOfRun(result, DEFAULT_IMPL, pageParts("timeline-page"), context);
+    const context = buildCodeContext(result);
+    const page = renderRunPage(result, DEFAULT_IMPL, readPageParts("timeline-page"), context);
     const site = context.site && {
       file: context.site.file,
       line: context.site.line,
@@ -132,19 +132,19 @@ async function test(request: TestRequest, assets: Assets): Promise<SuiteSummary 
   rmSync(`/${DEFAULT_IMPL}`, { recursive: true });
   for (const [file, text] of Object.entries(files)) writeFileSync(`/${DEFAULT_IMPL}/${file}`, text);
   // A user who selects a single test gets its timeline even if it passes.
-  const isWatched = name !== "";
-  const width = widthOf({ columns }, {});
+  const isSingleTest = name !== "";
+  const width = terminalWidthOf({ columns }, {});
   const { role } = labPart(lab);
-  const scenarios = isWatched ? [findScenario(lab, name)!] : inOrderOfWork(scenariosOf(lab));
+  const scenarios = isSingleTest ? [findScenario(lab, name)!] : sortByOrderOfWork(scenariosOf(lab));
   const protocol = protocolOfLab(lab);
   const tree = new MemoryTree(files);
   const compiled = await compile(tree, role, protocol);
   if (!compiled.ok) {
-    send({ kind: "text", text: problemsText(compiled.problems, DEFAULT_IMPL, paintFor(true), width, Infinity) });
+    send({ kind: "text", text: renderProblems(compiled.problems, DEFAULT_IMPL, createPaint(true), width, Infinity) });
     return undefined;
   }
   const notes = new Sources(tree, interfaceOf(protocol).replica.file, serviceFiles()).notes.map((text) => ({ text }));
-  if (notes.length > 0) send({ kind: "warnings", text: warningsText(notes, DEFAULT_IMPL, width) });
+  if (notes.length > 0) send({ kind: "warnings", text: renderWarnings(notes, DEFAULT_IMPL, width) });
   send({ kind: "tests", tests: scenarios.map((each) => ({ name: each.name, title: each.title })) });
   const sender = (latest = new ResultSender(width));
   const suite = await runSuiteWith(
@@ -158,42 +158,42 @@ async function test(request: TestRequest, assets: Assets): Promise<SuiteSummary 
       scenarios,
       seeds,
       ...(edits !== "" && { edits }),
-      traceAlways: isWatched,
-      inspects: isWatched ? "all" : "failed",
-      endsAfter: endOf({}),
+      traceAlways: isSingleTest,
+      inspects: isSingleTest ? "all" : "failed",
+      endsAfter: chooseStopCondition({}),
       jobs: JOBS,
     },
     { scenario: (result) => sender.add(withRunReport(result)), progress: progressSender() },
   );
-  sender.end(isWatched);
-  for (const text of runWarnings(suite, DEFAULT_IMPL, width)) send({ kind: "warnings", text });
-  if (suite.fault !== undefined) send({ kind: "text", text: faultOf(suite.fault) });
-  const summary = summaryText(suite, { paint: paintFor(false), impl: DEFAULT_IMPL })
+  sender.end(isSingleTest);
+  for (const text of renderSuiteWarnings(suite, DEFAULT_IMPL, width)) send({ kind: "warnings", text });
+  if (suite.fault !== undefined) send({ kind: "text", text: describeKitError(suite.fault) });
+  const summary = renderSummary(suite, { paint: createPaint(false), impl: DEFAULT_IMPL })
     .replace(HOW_TO_MEASURE, "For points, enter grade under Seeds")
     .replaceAll("\n", " · ");
   const runs = suite.scenarios.flatMap((each) => each.runs).map(({ token, traceHash }) => ({ token, traceHash }));
-  return { role, status: passedOf(suite.scenarios, scenarios.length), summary, runs };
+  return { role, status: formatPassedCount(suite.scenarios, scenarios.length), summary, runs };
 }
 
-const faultOf = (error: unknown): string =>
+const describeKitError = (error: unknown): string =>
   `tester: an error in raftlab, not in your code: ${String((error as Error).stack ?? error)}`;
 
-let driving: Promise<unknown> = Promise.resolve();
+let driveQueue: Promise<unknown> = Promise.resolve();
 
 function driveNext(request: DriveRequest): void {
   const answer = (driven: DriveResult): void => send({ kind: "driven", driven });
-  driving = Promise.all([ready!, driving])
+  driveQueue = Promise.all([ready!, driveQueue])
     .then(([assets]) => drive(request, assets, answer))
-    .catch((error: unknown) => answer({ problem: faultOf(error) }));
+    .catch((error: unknown) => answer({ problem: describeKitError(error) }));
 }
 
-export function hear(message: ToSuite): void {
-  if (message.kind === "assets") ready = begin(message.assets);
+export function handleMessage(message: ToSuite): void {
+  if (message.kind === "assets") ready = initializeWorker(message.assets);
   else if (message.kind === "page") latest?.sendPage(message.name);
   else if (message.kind === "drive") driveNext(message.asked);
   else
     void ready!
       .then((assets) => test(message.asked, assets))
-      .catch((error: unknown) => void send({ kind: "text", text: faultOf(error) }))
+      .catch((error: unknown) => void send({ kind: "text", text: describeKitError(error) }))
       .then((ran) => send({ kind: "end", ran }));
 }

@@ -1,6 +1,6 @@
 import { runReportOf } from "../explain/run-report";
 import { FAILED, resultWith } from "../run/result.fixture";
-import { rowOf } from "./test-row";
+import { buildTestRow } from "./test-row";
 
 test("only a failure without a page has a report, which isn't truncated in a narrow pane", () => {
   const runReport = runReportOf(FAILED, {
@@ -14,8 +14,8 @@ test("only a failure without a page has a report, which isn't truncated in a nar
     readAgain: "",
   });
   const result = { ...resultWith([FAILED], { verdict: "fail" }), runReport };
-  const { report } = rowOf({ ...result, trace: undefined }, 40);
-  expect(rowOf({ ...result, trace: "" }, 40)).toMatchObject({
+  const { report } = buildTestRow({ ...result, trace: undefined }, 40);
+  expect(buildTestRow({ ...result, trace: "" }, 40)).toMatchObject({
     report: "",
     hasPage: true,
     cause: "A server must vote once.",

@@ -32,10 +32,10 @@ export class WorkerPool implements Runner {
     return new WorkerPool(this.program, this.assets, this.limit);
   }
 
-  run(request: RunRequest, begins?: () => void): Promise<RunReply> {
+  run(request: RunRequest, onStart?: () => void): Promise<RunReply> {
     return this.limit(async () => {
       if (this.isClosed) throw new GivenUp();
-      begins?.();
+      onStart?.();
       const worker = this.idle.pop() ?? this.startRunner();
       const answer = await new Promise<FromRunner>((resolve, reject) => {
         worker.onmessage = ({ data }: MessageEvent<FromRunner>) => resolve(data);

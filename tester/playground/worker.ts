@@ -10,6 +10,6 @@ import * as runner from "./runner";
 import * as suite from "./suite";
 
 addEventListener("message", ({ data }: MessageEvent) => {
-  if (self.name === "runner") runner.hear(data as ToRunner);
-  else suite.hear(data as ToSuite);
+  if (self.name === "runner") runner.handleMessage(data as ToRunner);
+  else suite.handleMessage(data as ToSuite);
 });

@@ -29,37 +29,39 @@ export function isLawOfReplicas(protocol: Protocol, name: string): boolean {
  */
 export function judgeRun(
   protocol: Protocol,
-  ofLab: readonly Law[],
+  labLaws: readonly Law[],
   run: EventOf<"run">,
   without?: readonly string[],
   unchecked?: readonly string[],
 ): Judge {
-  const all = lawsOf(protocol, ofLab);
-  const judged = (laws: readonly Law[], of = run): Judge => judge(laws, of, without, protocol.voting, unchecked);
-  const ofReplicas = lawsOf(protocol).filter(({ name }) => isLawOfReplicas(protocol, name));
+  const all = lawsOf(protocol, labLaws);
+  const createJudge = (laws: readonly Law[], of = run): Judge => judge(laws, of, without, protocol.voting, unchecked);
+  const replicaLaws = lawsOf(protocol).filter(({ name }) => isLawOfReplicas(protocol, name));
   // The tester doesn't ask a killed server for its state, so it can't judge what that does with its last messages.
-  const untilKill = (law: Law): Law => ({ ...law, endsAtKill: ofReplicas.some(({ name }) => name === law.name) });
-  if (groupsIn(run).length === 0) return judged(all.map(untilKill));
-  const ofAll = [...LAWS_OF_ANY_CODE, ...ofLab].map(({ name }) => name);
-  const whole = judged(all.filter(({ name }) => ofAll.includes(name)));
-  const points = all.filter(({ name }) => name === showsItsPoint.name);
+  const untilKill = (law: Law): Law => ({ ...law, endsAtKill: replicaLaws.some(({ name }) => name === law.name) });
+  if (groupsIn(run).length === 0) return createJudge(all.map(untilKill));
+  const wholeRunLawNames = [...LAWS_OF_ANY_CODE, ...labLaws].map(({ name }) => name);
+  const whole = createJudge(all.filter(({ name }) => wholeRunLawNames.includes(name)));
+  const behaviorLaws = all.filter(({ name }) => name === showsItsPoint.name);
   const views = groupsIn(run).map((group) => new GroupView(run, group));
   const replicated = views.filter(({ group }) => group.isPlain === undefined);
-  const groups = inGroups(replicated, (view) => judged([...ofReplicas.map(untilKill), ...points], view.run));
+  const groups = routeToGroups(replicated, (view) =>
+    createJudge([...replicaLaws.map(untilKill), ...behaviorLaws], view.run),
+  );
   // If a run has no replicas, look for the test's required behavior in the clerks' operations instead.
-  const last = replicated.length > 0 ? groups : judged(points);
+  const last = replicated.length > 0 ? groups : createJudge(behaviorLaws);
   return (event) => whole(event) ?? last(event);
 }
 
 /**
  * Routes each event to its server's group only, so that the cost of an event doesn't depend on the number of groups.
  */
-function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Judge): Judge {
+function routeToGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Judge): Judge {
   const judges = views.map((view): Judge => {
-    const own = judgeOf(view);
-    return (event) => inWhole(own(view.local(event)), view);
+    const groupJudge = judgeOf(view);
+    return (event) => toWholeRunViolation(groupJudge(view.local(event)), view);
   });
-  const ofServer = new Map(views.flatMap(({ group }, i) => group.servers.map((id) => [id, judges[i]] as const)));
+  const judgeByServer = new Map(views.flatMap(({ group }, i) => group.servers.map((id) => [id, judges[i]] as const)));
   /**
    * For each clerk, the groups that its current operation has called. Each of those groups gets credit for the
    * operation.
@@ -67,15 +69,16 @@ function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Jud
   const called = new Map<number, Set<Judge>>();
   const invokes = new Map<number, TraceEvent>();
   return (event) => {
-    if (event.kind === "end") return atTheEnd(judges.map((each) => each(event)));
+    if (event.kind === "end") return pickFinalViolation(judges.map((each) => each(event)));
     if (!("server" in event) || event.kind === "arm" || event.kind === "disarm") return undefined;
-    const own = ofServer.get(event.server);
-    if (own !== undefined) return own(event);
+    const groupJudge = judgeByServer.get(event.server);
+    if (groupJudge !== undefined) return groupJudge(event);
     if (event.kind === "invoke") {
       invokes.set(event.server, event);
       called.set(event.server, new Set());
     }
-    if (event.kind === "send" && ofServer.has(event.to)) called.get(event.server)?.add(ofServer.get(event.to)!);
+    if (event.kind === "send" && judgeByServer.has(event.to))
+      called.get(event.server)?.add(judgeByServer.get(event.to)!);
     if (event.kind === "ok")
       for (const each of called.get(event.server)!) [invokes.get(event.server)!, event].forEach(each);
     return undefined;
@@ -86,12 +89,12 @@ function inGroups(views: readonly GroupView[], judgeOf: (view: GroupView) => Jud
  * Picks the violation to report. `showsItsPoint` counts only if every group violates it, and other laws if any group
  * does.
  */
-function atTheEnd(violations: readonly (LawResult | undefined)[]): LawResult | undefined {
+function pickFinalViolation(violations: readonly (LawResult | undefined)[]): LawResult | undefined {
   const other = violations.find((violation) => violation !== undefined && violation.law !== showsItsPoint.name);
   return other ?? (violations.includes(undefined) ? undefined : violations[0]);
 }
 
-function inWhole(violation: Judgment | undefined, view: GroupView): Judgment | undefined {
+function toWholeRunViolation(violation: Judgment | undefined, view: GroupView): Judgment | undefined {
   if (violation === undefined || violation.law === showsItsPoint.name) return violation;
   const servers = violation.servers.map((id) => view.nodeOf(id));
   return { ...violation, servers, what: `In group ${view.group.name}: ${violation.what}` };

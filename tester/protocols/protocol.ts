@@ -5,7 +5,7 @@ import type { MessageWords } from "../engine/trace/event-describer";
 import type { Voting } from "../engine/trace/majority";
 
 /** Titles and sources for laws and demands, keyed by name. */
-export type WordsOfLaws = Readonly<Record<string, Partial<Pick<Law, "title" | "source">>>>;
+export type LawWording = Readonly<Record<string, Partial<Pick<Law, "title" | "source">>>>;
 
 /** The tester's description of a replication protocol. The rest of the tester knows only the interface (api.ts). */
 export interface Protocol extends ProtocolInterface {
@@ -22,5 +22,5 @@ export interface Protocol extends ProtocolInterface {
   /** The protocol's own laws, in addition to the general ones (laws/laws.ts). */
   laws: readonly Law[];
   /** Titles and sources of the general laws and demands, from this protocol's papers. The default is Raft's wording. */
-  lawWords?: WordsOfLaws;
+  lawWords?: LawWording;
 }

@@ -3,7 +3,7 @@ import { demands } from "../laws/demands";
 import { keyValueLaw } from "../laws/key-value-law";
 import { apply, violationIn, save, state, type TimedEventData } from "../laws/made-trace.fixture";
 import { BEHAVIORS, type Behavior } from "../laws/behaviors";
-import { classOfCheck } from "../laws/check-kinds";
+import { classifyCheck } from "../laws/check-kinds";
 import { lawsOf, majorityIn, protocolIn, protocolOf, protocols } from "./protocols";
 import { behaviors as pxBehaviors } from "./px/behaviors";
 import { behaviors as vrBehaviors } from "./vr/behaviors";
@@ -47,7 +47,7 @@ test.each([
 });
 
 test("every law is about safety, except those on work and progress", () => {
-  const others = everyLaw().filter((law) => !classOfCheck(law.name, [law]).isSafety);
+  const others = everyLaw().filter((law) => !classifyCheck(law.name, [law]).isSafety);
   expect(new Set(others.map(({ name }) => name))).toEqual(
     new Set(["endless-event", "budget", "shows-its-point", "server-0-breaks-ties"]),
   );

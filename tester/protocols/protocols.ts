@@ -1,13 +1,13 @@
 /** The registry of the replication protocols that the kit can test, and the laws of each, worded as in its papers. */
 import { demands } from "../laws/demands";
-import { lawsWith } from "../laws/laws";
+import { combineLaws } from "../laws/laws";
 import type { Law } from "../laws/law";
 import type { Majority } from "../engine/trace/majority";
 import { votersOf, type Voters } from "../engine/trace/voters";
-import { RAFT_NUMBERS, withNumbers, type Numbers } from "../engine/trace/numbers";
+import { RAFT_NUMBERS, useProtocolWords, type Numbers } from "../engine/trace/numbers";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { plain } from "./plain/plain";
-import type { Protocol, WordsOfLaws } from "./protocol";
+import type { Protocol, LawWording } from "./protocol";
 import { px } from "./px/px";
 import { byThrees } from "./raft/dialects/by-threes";
 import type { Dialect } from "./raft/dialects/dialect";
@@ -45,8 +45,8 @@ export function majorityIn(events: readonly TraceEvent[]): Majority {
 }
 
 /** Returns the laws of a protocol and a lab part, worded as in the protocol's papers. */
-export function lawsOf({ laws, lawWords, words }: Protocol, ofLab: readonly Law[] = []): readonly Law[] {
-  const all = lawsWith(laws, ofLab);
+export function lawsOf({ laws, lawWords, words }: Protocol, labLaws: readonly Law[] = []): readonly Law[] {
+  const all = combineLaws(laws, labLaws);
   if (lawWords === undefined) return all;
   return all.map((law) => rewordLaw(law, lawWords, words?.numbers ?? RAFT_NUMBERS));
 }
@@ -63,20 +63,20 @@ function withoutRaft(text: string): string {
  * Rewords a law for a protocol. The `demands` law reports each demand under its own name, so each is reworded
  * separately.
  */
-function rewordLaw(law: Law, words: WordsOfLaws, numbers: Numbers): Law {
-  const own = law === demands ? undefined : words[law.name];
+function rewordLaw(law: Law, words: LawWording, numbers: Numbers): Law {
+  const wording = law === demands ? undefined : words[law.name];
   // Don't touch a law that the protocol has no wording for, because its messages may quote the submission.
-  if (law !== demands && own === undefined) return law;
+  if (law !== demands && wording === undefined) return law;
   return {
     ...law,
-    ...own,
-    fold: (...given) => {
-      const look = law.fold(...given);
+    ...wording,
+    fold: (...args) => {
+      const check = law.fold(...args);
       return (event) => {
-        const found = look(event);
+        const found = check(event);
         if (found === undefined) return undefined;
         const [what, expected, got] = [found.what, found.expected, found.got].map((text) =>
-          withNumbers(law === demands ? withoutRaft(text) : text, numbers),
+          useProtocolWords(law === demands ? withoutRaft(text) : text, numbers),
         );
         return { ...found, ...(found.law === undefined ? {} : words[found.law]), what, expected, got };
       };

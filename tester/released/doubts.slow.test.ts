@@ -2,14 +2,14 @@
 import { join } from "node:path";
 import { raftlab } from "../cli/command.fixture";
 import { filesIn, folderWith } from "../grade/folder/files.fixture";
-import { gradesFileIn } from "../grade/folder/grades-file";
+import { readGradesFile } from "../grade/folder/grades-file";
 import { hasTotal, type GradesFile } from "../grade/result";
 import { sheetOf } from "../grade/sheet";
 
 const { "class.json": CLASS, ...SAMPLE } = filesIn(join(__dirname, "files/0.9/with-doubts"));
 
 function totalsIn(out: string): Record<string, number | undefined> {
-  const { grades } = gradesFileIn(out);
+  const { grades } = readGradesFile(out);
   return Object.fromEntries(
     grades.map((grade) => [grade.students![0].login!, hasTotal(grade) ? sheetOf(grade).earned : undefined]),
   );
@@ -17,7 +17,7 @@ function totalsIn(out: string): Record<string, number | undefined> {
 
 test("the grades keep every field, and only the settled submission has a total", () => {
   const out = folderWith(SAMPLE);
-  expect(gradesFileIn(out).grades).toMatchObject((JSON.parse(SAMPLE["grades.json"]) as GradesFile).grades);
+  expect(readGradesFile(out).grades).toMatchObject((JSON.parse(SAMPLE["grades.json"]) as GradesFile).grades);
   expect(totalsIn(out)).toEqual({ bob: 2 });
 });
 

@@ -5,12 +5,12 @@ import { dirname, join } from "node:path";
 import { readHistory } from "../history/read/history";
 import { costs } from "../cli/instructor/costs";
 import { readExpected } from "../cli/student/failure/expect";
-import { gradesFileIn } from "../grade/folder/grades-file";
-import { huntKeyIn } from "../grade/hunt/hunt-key";
-import { failuresFolder, keptFailure } from "../cli/kept-failure";
+import { readGradesFile } from "../grade/folder/grades-file";
+import { readHuntKey } from "../grade/hunt/hunt-key";
+import { failuresFolder, loadSavedFailure } from "../cli/kept-failure";
 import { LATEST_FILE, latestResults } from "../cli/latest-results";
 import { mergeFolders } from "../grade/commands/merge-folders";
-import { saltFrom } from "../grade/salt";
+import { loadSalt } from "../grade/salt";
 import { takeHint } from "../cli/student/failure/taken-hints";
 import { GradeJournal } from "../grade/execute/journal";
 import { sheetOf } from "../grade/sheet";
@@ -23,18 +23,18 @@ import { noListener } from "../grade/listener";
 import { printer } from "../cli/instructor/grade/printer";
 import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
 import { folderWith } from "../build/course-sources/course.fixture";
-import { wholeSettings } from "../build/installed/whole-settings";
+import { generateCompleteSettings } from "../build/installed/whole-settings";
 import { compileOwn } from "../cli/own/compile-own";
 import { programOf } from "../engine/runtime/lone-server.fixture";
 import { LoadedProgram } from "../engine/runtime/realm";
-import { exportsOfSource } from "../grade/course-code";
-import { adjustmentsFileIn, adjustmentsFrom } from "../grade/students/adjustments/folder-adjustments";
-import { pastOf } from "../grade/folder/graded-folder";
-import { classListOf } from "../grade/students/adjustments/class-list";
-import { memoryText } from "../grade/folder/memory-file";
+import { loadCourseSource } from "../grade/course-code";
+import { findAdjustmentsFile, readAdjustmentsFile } from "../grade/students/adjustments/folder-adjustments";
+import { readEarlierGrading } from "../grade/folder/graded-folder";
+import { buildClassList } from "../grade/students/adjustments/class-list";
+import { formatMemoryFile } from "../grade/folder/memory-file";
 import { latenessOf } from "../grade/time/deadline";
 import { lateRuleFrom } from "../grade/rules";
-import { rosterFrom } from "../grade/roster/roster-options";
+import { loadRoster } from "../grade/roster/roster-options";
 import { zoneNamed } from "../grade/time/zone";
 import { objectionToShape } from "../grade/settings";
 import { loadOwnTest } from "../run/own-scenarios/own-test";
@@ -83,14 +83,14 @@ test("a format 1 trace yields as many operations as it did in version 0.1", () =
 test.each(["0.1", "0.2"])("shards from version %s can be merged and their costs reported", (version) => {
   const out = at(`${version}/merged`);
   expect(mergeFolders([at(`${version}/shard-1`), at(`${version}/shard-2`)], { out }, noListener)).toBe(0);
-  expect(gradesFileIn(out).grades.map(({ submission }) => submission)).toEqual(["ada", "bob", "cyd", "Šárka"]);
+  expect(readGradesFile(out).grades.map(({ submission }) => submission)).toEqual(["ada", "bob", "cyd", "Šárka"]);
   expect(readSample(`${version}/merged/students/bob/index.html`)).not.toContain(String(HIDDEN_SEED));
   expect(costs(at(`${version}/shard-1`))).toBe(0);
 });
 
 test("a salt from version 0.1 still yields the same seed, with a warning", () => {
   expect(readSample("0.1/shard-2/grades.json")).toContain(`2a/lone-server/${HIDDEN_SEED}`);
-  expect(seedsOfGrade(findScenario("2a", "lone-server")!, { ...saltFrom("a secret", printer), count: 30 })).toContain(
+  expect(seedsOfGrade(findScenario("2a", "lone-server")!, { ...loadSalt("a secret", printer), count: 30 })).toContain(
     HIDDEN_SEED,
   );
   expect(aside.mock.calls.join("")).toContain("students could guess this salt");
@@ -107,37 +107,37 @@ test.each([
 
 test("old live records, hunt keys, hints, latest results and saved failures are still readable", () => {
   expect(judgeRecord(at("0.2/live.jsonl")).breach).toBeDefined();
-  expect(huntKeyIn(at("0.2/hunt-key.json")).exercises[0].student.login).toBe("ada");
+  expect(readHuntKey(at("0.2/hunt-key.json")).exercises[0].student.login).toBe("ada");
   expect(takeHint("2a/duelling-candidates/1", "one-vote-a-term", 4, at("0.2"))).toBe(1);
   mkdirSync(dirname(at(LATEST_FILE)));
   cpSync(at("0.2/latest.json"), at(LATEST_FILE));
   expect(latestResults("/home/ada/class/ada", scratch)["2a/lone-server"].verdict).toBe("pass");
   const kept = join(failuresFolder(), "2a-initial-election-4477.json.gz");
   cpSync(at("0.2/failure.json.gz"), kept);
-  expect(keptFailure("starter", "2a/initial-election/4477")?.program.role).toBe("raft");
+  expect(loadSavedFailure("starter", "2a/initial-election/4477")?.program.role).toBe("raft");
   rmSync(kept);
 });
 
 test("a graded folder from version 0.3 keeps its options, outputs, late days and adjustments", () => {
   const out = at("0.3/graded");
-  const { memory, written, before } = pastOf(out, noListener);
+  const { memory, written, before } = readEarlierGrading(out, noListener);
   const { choices } = memory!;
   expect(choices).toMatchObject({ labs: ["2a/lone-server"], seeds: 2, latePenalty: 10, format: ["junit", "autolab"] });
   const stored = (text: string): object => ({ ...(JSON.parse(text) as { choices: object }).choices, roster: "" });
   // Version 0.3 had no safety cap.
   const old = stored(readSample("0.3/graded/grading.json"));
-  expect(stored(memoryText(memory!, out))).toEqual({ ...old, safetyCap: "none" });
+  expect(stored(formatMemoryFile(memory!, out))).toEqual({ ...old, safetyCap: "none" });
   expect(written.get("grades.csv")).toEqual(expect.any(String));
 
   const late = lateRuleFrom(choices, zoneNamed(choices.timeZone!));
-  const [ada, bob] = rosterFrom(choices.roster, late, noListener)!.students;
+  const [ada, bob] = loadRoster(choices.roster, late, noListener)!.students;
   const lateness = [ada, bob].map((student) => latenessOf({ ...student, isLate: false }, late));
   expect(lateness).toEqual([{ days: 1, percent: 10 }, undefined]);
   expect(before!.grades.map((grade) => grade.lateness)).toEqual(lateness);
   expect([
-    ...adjustmentsFrom(
-      adjustmentsFileIn(out, {}, noListener),
-      classListOf(gradesFileIn(out)),
+    ...readAdjustmentsFile(
+      findAdjustmentsFile(out, {}, noListener),
+      buildClassList(readGradesFile(out)),
       noListener,
     ).adjustments.keys(),
   ]).toEqual(["bob"]);
@@ -146,8 +146,8 @@ test("a graded folder from version 0.3 keeps its options, outputs, late days and
 
 test("a course from version 0.3 has valid settings, and its custom and saved tests still run", async () => {
   const course = folderWith(JSON.parse(readSample("0.3/course.json")) as Record<string, string>);
-  const whole = folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) });
-  expect(objectionToShape(exportsOfSource(whole, SETTINGS_FILE))).toBeUndefined();
+  const whole = folderWith({ [SETTINGS_FILE]: generateCompleteSettings(kitRoot(), course) });
+  expect(objectionToShape(loadCourseSource(whole, SETTINGS_FILE))).toBeUndefined();
 
   const program = new LoadedProgram(await programOf({ "raft.ts": toyRaft("") }));
   const play = (lab: string, file: string, edits = "") =>
@@ -176,8 +176,8 @@ describe("version 0.4", () => {
       .trimEnd()
       .split("\n")
       .map((line) => JSON.parse(line) as object);
-    const { memory, written, before } = pastOf(out, noListener);
-    expect(JSON.parse(memoryText(memory!, out))).toMatchObject({
+    const { memory, written, before } = readEarlierGrading(out, noListener);
+    expect(JSON.parse(formatMemoryFile(memory!, out))).toMatchObject({
       salt,
       choices: { ...choices, roster: expect.stringContaining("roster.csv") },
     });
@@ -190,9 +190,9 @@ describe("version 0.4", () => {
     expect(before!.grades.map((grade) => sheetOf(grade).earned)).toEqual([1.8, 2]);
     expect(new GradeJournal(join(out, "journal.jsonl")).all()).toMatchObject(units);
     expect([
-      ...adjustmentsFrom(
-        adjustmentsFileIn(out, {}, noListener),
-        classListOf(gradesFileIn(out)),
+      ...readAdjustmentsFile(
+        findAdjustmentsFile(out, {}, noListener),
+        buildClassList(readGradesFile(out)),
         noListener,
       ).adjustments.keys(),
     ]).toEqual(["bob"]);
@@ -208,12 +208,15 @@ describe("version 0.4", () => {
         noListener,
       ),
     ).toBe(0);
-    expect(gradesFileIn(out).grades).toMatchObject(shards.flatMap((shard) => jsonOf(`${shard}/grades.json`).grades));
+    expect(readGradesFile(out).grades).toMatchObject(shards.flatMap((shard) => jsonOf(`${shard}/grades.json`).grades));
   });
 
   test("a course keeps its scope and continuations, and its test still runs", async () => {
     const course = folderWith(JSON.parse(readSample("0.4/course.json")) as Record<string, string>);
-    const settings = exportsOfSource(folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) }), SETTINGS_FILE);
+    const settings = loadCourseSource(
+      folderWith({ [SETTINGS_FILE]: generateCompleteSettings(kitRoot(), course) }),
+      SETTINGS_FILE,
+    );
     expect(objectionToShape(settings)).toBeUndefined();
     expect(settings).toMatchObject({ scope: "go-labs", continuations: true });
     const own = loadOwnTest("2a", "my-old", compileOwn(course, "labs/2a/scenarios/leader-away-twice.ts"));
@@ -228,7 +231,7 @@ describe("version 0.4", () => {
     expect(readExpected([at("0.4/replay.json")], CONTINUED)).toMatchObject({ node: "20" });
     const kept = join(failuresFolder(), `${CONTINUED.replaceAll("/", "-")}.json.gz`);
     cpSync(at("0.4/failure.json.gz"), kept);
-    expect(keptFailure("starter", CONTINUED)?.program.role).toBe("raft");
+    expect(loadSavedFailure("starter", CONTINUED)?.program.role).toBe("raft");
     rmSync(kept);
   });
 
@@ -248,8 +251,8 @@ describe("an early build of version 0.5", () => {
     const out = at("0.5-early/graded");
     const { choices, salt, firstParts } = jsonOf("graded/grading.json");
     const units = readSample("0.5-early/graded/journal.jsonl").trimEnd().split("\n");
-    const { memory, before } = pastOf(out, noListener);
-    expect(JSON.parse(memoryText(memory!, out))).toMatchObject({
+    const { memory, before } = readEarlierGrading(out, noListener);
+    expect(JSON.parse(formatMemoryFile(memory!, out))).toMatchObject({
       salt,
       firstParts,
       choices: { ...choices, roster: expect.stringContaining("roster.csv") },
@@ -263,7 +266,10 @@ describe("an early build of version 0.5", () => {
 
   test("a course keeps its defaults", () => {
     const course = folderWith(JSON.parse(readSample("0.5-early/course.json")) as Record<string, string>);
-    const settings = exportsOfSource(folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) }), SETTINGS_FILE);
+    const settings = loadCourseSource(
+      folderWith({ [SETTINGS_FILE]: generateCompleteSettings(kitRoot(), course) }),
+      SETTINGS_FILE,
+    );
     expect(objectionToShape(settings)).toBeUndefined();
     expect(settings).toMatchObject({ defaults: "0.5" });
   });
@@ -275,9 +281,9 @@ test("fields of a later version are skipped", () => {
   for (const name of ["grades.json", "journal.jsonl"])
     writeFileSync(at(`later/${name}`), withMore(`0.2/shard-1/${name}`));
   writeFileSync(at("later/key.json"), withMore("0.2/hunt-key.json"));
-  expect(gradesFileIn(at("later"))).toEqual(gradesFileIn(at("0.2/shard-1")));
+  expect(readGradesFile(at("later"))).toEqual(readGradesFile(at("0.2/shard-1")));
   expect(new GradeJournal(at("later/journal.jsonl")).all()).toEqual(
     new GradeJournal(at("0.2/shard-1/journal.jsonl")).all(),
   );
-  expect(huntKeyIn(at("later/key.json"))).toEqual(huntKeyIn(at("0.2/hunt-key.json")));
+  expect(readHuntKey(at("later/key.json"))).toEqual(readHuntKey(at("0.2/hunt-key.json")));
 });

@@ -2,7 +2,7 @@
 import { handRulesOf } from "../course/by-hand";
 import { dependenciesOf, fieldsFromPart } from "../course/lab-part";
 import { labPart } from "../course/registry";
-import { canBeReal, faultsOf } from "../course/scenario";
+import { canRunOnRealProcesses, faultsOf } from "../course/scenario";
 import { LoneCluster, silent } from "../engine/cluster/lone-cluster.fixture";
 import * as kit from "../kit";
 import { traitsOf } from "../course/test-traits";
@@ -34,7 +34,7 @@ describe.each(["promises", "faults"])("a scenario's %s", (field) => {
   test("can be overridden in a spread", () => {
     const changed = { ...builtIn, lab: "2a", name: "changed", [field]: faults };
     const { mayRestart } = handRulesOf(kit.lab({ title: "ours", scenarios: { changed } }));
-    expect([canBeReal(changed), traitsOf(changed).restarts, mayRestart]).toEqual([false, true, true]);
+    expect([canRunOnRealProcesses(changed), traitsOf(changed).restarts, mayRestart]).toEqual([false, true, true]);
     expect(faultsOf({ ...builtIn, [field]: undefined })).toEqual([]);
   });
 });

@@ -6,9 +6,9 @@ import { gunzipSync } from "node:zlib";
 import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
 import { parseStored } from "../base/text/stored";
 import { folderWith } from "../build/course-sources/course.fixture";
-import { wholeSettings } from "../build/installed/whole-settings";
+import { generateCompleteSettings } from "../build/installed/whole-settings";
 import { chooseRun } from "../cli/choose";
-import { failuresFolder, keptFailure } from "../cli/kept-failure";
+import { failuresFolder, loadSavedFailure } from "../cli/kept-failure";
 import { LATEST_FILE, latestResults, storedScore } from "../cli/latest-results";
 import { compileOwn } from "../cli/own/compile-own";
 import { HINTS_FILE, takeHint } from "../cli/student/failure/taken-hints";
@@ -17,11 +17,11 @@ import type { Program } from "../engine/runtime/program";
 import { LoadedProgram } from "../engine/runtime/realm";
 import { Trace } from "../engine/trace/trace";
 import { mergeFolders } from "../grade/commands/merge-folders";
-import { exportsOfSource } from "../grade/course-code";
+import { loadCourseSource } from "../grade/course-code";
 import { GradeJournal } from "../grade/execute/journal";
-import { pastOf } from "../grade/folder/graded-folder";
-import { gradesFileIn } from "../grade/folder/grades-file";
-import { memoryText } from "../grade/folder/memory-file";
+import { readEarlierGrading } from "../grade/folder/graded-folder";
+import { readGradesFile } from "../grade/folder/grades-file";
+import { formatMemoryFile } from "../grade/folder/memory-file";
 import { noListener } from "../grade/listener";
 import type { GradesFile } from "../grade/result";
 import { objectionToShape } from "../grade/settings";
@@ -73,14 +73,16 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
     programOf({ "raft.ts": jsonOf<Record<string, string>>("class.json")[`${student}/raft.ts`] });
 
   test("a graded folder keeps its grades and their totals", () => {
-    const before = gradesFileIn(at("graded"));
+    const before = readGradesFile(at("graded"));
     expect(before).toMatchObject(jsonOf("graded/grades.json"));
     expect(totalsOf(before)).toEqual(totals);
     expect(new GradeJournal(at("graded/journal.jsonl")).all()).toMatchObject(linesOf("graded/journal.jsonl"));
   });
 
   test("every token in a graded folder replays, and breaks the same law", async () => {
-    for (const { submission, labs } of gradesFileIn(at("graded")).grades.filter((each) => each.submission !== "cyd")) {
+    for (const { submission, labs } of readGradesFile(at("graded")).grades.filter(
+      (each) => each.submission !== "cyd",
+    )) {
       const program = await toyOf(submission);
       const tokens = new Set(JSON.stringify(labs).match(/(?<="token":")[^"]+/g));
       const replayed = await Promise.all([...tokens].map(async (token) => (await play(program, token)).outcome));
@@ -91,10 +93,10 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
   });
 
   test("a graded folder keeps its options and its list of outputs", () => {
-    const { memory, written } = pastOf(at("graded"), noListener);
+    const { memory, written } = readEarlierGrading(at("graded"), noListener);
     const stored = jsonOf("graded/grading.json");
     const choices = { ...stored.choices, roster: at("roster.csv") };
-    expect(JSON.parse(memoryText(memory!, at("graded")))).toMatchObject({ ...stored, choices });
+    expect(JSON.parse(formatMemoryFile(memory!, at("graded")))).toMatchObject({ ...stored, choices });
     expect(Object.fromEntries(written)).toEqual(jsonOf("graded/outputs.json").files);
   });
 
@@ -103,7 +105,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
     // Cyd's archive is damaged, so one grade is missing.
     expect(mergeFolders(shards.map(at), { out: at("merged") }, noListener)).toBe(2);
     const stored = shards.flatMap((shard) => jsonOf<GradesFile>(`${shard}/grades.json`).grades);
-    const merged = gradesFileIn(at("merged"));
+    const merged = readGradesFile(at("merged"));
     expect(merged.grades).toMatchObject(stored.sort((a, b) => (a.submission < b.submission ? -1 : 1)));
     expect(totalsOf(merged)).toEqual(shardTotals);
     expect(readFileSync(at("merged/ledger.csv"), "utf8")).toBe(readSample("shard-1/ledger.csv"));
@@ -111,7 +113,10 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
 
   test("a course keeps its defaults, and its test still runs", async () => {
     const course = folderWith(jsonOf<Record<string, string>>("course.json"));
-    const settings = exportsOfSource(folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) }), SETTINGS_FILE);
+    const settings = loadCourseSource(
+      folderWith({ [SETTINGS_FILE]: generateCompleteSettings(kitRoot(), course) }),
+      SETTINGS_FILE,
+    );
     expect(objectionToShape(settings)).toBeUndefined();
     expect(settings).toMatchObject({ defaults: version, scope: "auto", continuations: true });
     const own = loadOwnTest("2a", "my-old", compileOwn(course, "labs/2a/scenarios/leader-away-twice.ts"));
@@ -146,7 +151,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
 
   if (!["0.5", "0.6", "0.7"].includes(version)) {
     test("a grade keeps its counterexample, which still breaks the same law", async () => {
-      const stored = gradesFileIn(at("rare-graded"));
+      const stored = readGradesFile(at("rare-graded"));
       expect(stored).toMatchObject(jsonOf("rare-graded/grades.json"));
       const { counterexample, violation } = stored.grades[0].labs[0].tests[0].failure!;
       const program = await programOf({ "raft.ts": jsonOf<Record<string, string>>("rare.json")["dee/raft.ts"] });
@@ -165,7 +170,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals, wal
     // Other suites save this failure too, so use a seed that none of them runs.
     const file = join(failuresFolder(), "2a-initial-election-5577.json.gz");
     cpSync(at("failure.json.gz"), file);
-    const kept = keptFailure("starter", "2a/initial-election/5577");
+    const kept = loadSavedFailure("starter", "2a/initial-election/5577");
     rmSync(file);
     expect(kept).toEqual(JSON.parse(gunzipSync(readFileSync(at("failure.json.gz"))).toString()));
     expect((await play(kept!.program, FAILURE)).outcome.violation?.law).toBe(jsonOf("fixed.json").law);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { folderWith } from "../build/course-sources/course.fixture";
 import { raftlab } from "../cli/command.fixture";
-import { gradesFileIn } from "../grade/folder/grades-file";
+import { readGradesFile } from "../grade/folder/grades-file";
 import { kitIdentity } from "../run/kit-identity";
 
 /** Leaves out the column `reason`, because a message may be reworded. */
@@ -27,6 +27,6 @@ test.each(["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11"])(
     expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("2 submissions graded") as string });
     for (const name of ["grades.csv", "ledger.csv"])
       expect(rowsOf(join(out, name))).toMatchObject(rowsOf(join(stored, "graded", name)));
-    expect(gradesFileIn(out).provenance?.kit).toMatchObject(kitIdentity());
+    expect(readGradesFile(out).provenance?.kit).toMatchObject(kitIdentity());
   },
 );

@@ -20,7 +20,7 @@ export interface BestSentences {
  * If a server exceeded its budget, the real cause may be a stuck clerk that kept the run going. Returns the sentences
  * about that clerk, if there is one and no rule is suspected.
  */
-function clerkBehindBudget(run: RunReport["run"], { violation, origin, facts }: Failure, stuck: Shown[] | undefined) {
+function describeStuckClerk(run: RunReport["run"], { violation, origin, facts }: Failure, stuck: Shown[] | undefined) {
   const clerk = facts.length > 0 && run.stuckClerk && shown(run.stuckClerk);
   return clerk && origin === undefined && violation.law === "budget" ? (stuck ?? [clerk]) : undefined;
 }
@@ -35,7 +35,7 @@ function replayedSentences({ origin }: Failure, { stuck, observed }: CodeContext
  * Prefers, in this order: a stuck lock or clerk, an error in the student's code (which explains itself), a rule that
  * was certainly broken, observed facts, a rule that is only suspected, and the violation's own message.
  */
-export function bestSentences(
+export function chooseBestSentences(
   { run, failure }: Required<Pick<RunReport, "run" | "failure">>,
   context: CodeContext = {},
 ): BestSentences {
@@ -43,7 +43,7 @@ export function bestSentences(
   const { violation, origin, facts } = failure;
   const law = { source: "law", sentences: [violation.what] } as const;
   const rule = origin?.isNews === true ? ({ source: "rule", sentences: [origin.what] } as const) : law;
-  const blocked = isLocked ? stuck : clerkBehindBudget(run, failure, stuck);
+  const blocked = isLocked ? stuck : describeStuckClerk(run, failure, stuck);
   if (blocked !== undefined) return { source: "facts", sentences: blocked };
   if (violation.frames.length > 0) return law;
   if (origin?.isCertain === true) return rule;

@@ -3,15 +3,15 @@ import { RULES } from "../explain/raft/rule";
 import { runReportOf } from "../explain/run-report";
 import type { Violation } from "../laws/violation";
 import { FAILED, VIOLATION } from "../run/result.fixture";
-import { briefFailure, type BriefOptions } from "./brief-failure";
+import { renderBriefFailure, type BriefOptions } from "./brief-failure";
 import { evidenceSection, pageLine } from "./failure";
-import { paintFor } from "./terminal/paint";
+import { createPaint } from "./terminal/paint";
 
-const PLAIN = { paint: paintFor(false), impl: "starter" };
+const PLAIN = { paint: createPaint(false), impl: "starter" };
 
 function screenOf(rows: number, violation: Partial<Violation>, options: Partial<BriefOptions> = {}): string {
   const report = runReportOf({ ...FAILED, violation: { ...VIOLATION, ...violation } });
-  return briefFailure(report, { ...PLAIN, ...options }, rows).join("\n");
+  return renderBriefFailure(report, { ...PLAIN, ...options }, rows).join("\n");
 }
 
 test("a cause that is longer than the screen is cut short", () => {
@@ -25,7 +25,7 @@ test("a gap and a tall warning come before the details", () => {
 
 test("a server that exited is quoted with its last line, but not one that only says so", () => {
   const exited = runReportOf({ ...FAILED, lastPrint: "1.204 s  S2: giving up" });
-  expect(briefFailure(exited, PLAIN, 8).join()).toContain("Last output, at 1.204 s  S2: giving up");
+  expect(renderBriefFailure(exited, PLAIN, 8).join()).toContain("Last output, at 1.204 s  S2: giving up");
   expect(screenOf(8, { what: "S2 threw this server exited", servers: [2] })).not.toContain("Last output");
 });
 
@@ -66,7 +66,7 @@ test("the event behind a guess has a label", () => {
   const rule = "one-vote-a-term" as const;
   const guess = { rule, ...RULES[rule], servers: [1], n: 4, atUs: 0, what: "S1 votes", isHint: true as const };
   const report = runReportOf(FAILED, { broken: [guess], story: [], waiting: [], hidden: [], readAgain: "" });
-  expect(briefFailure(report, PLAIN, 8).join("\n")).toMatch(/Observed:\n.*S1 votes/);
+  expect(renderBriefFailure(report, PLAIN, 8).join("\n")).toMatch(/Observed:\n.*S1 votes/);
 });
 
 test("a further fact is shown whole or not at all", () => {
@@ -80,12 +80,12 @@ test("a kept lock doesn't hide the absent servers", () => {
   const { run, failure } = runReportOf(FAILED);
   const report = { run, failure: { ...failure!, absent: shown("S1 is cut off.") } };
   const codeContext = { stuck: [shown("S0 keeps its lock.")], isLocked: true as const };
-  expect(briefFailure(report, { ...PLAIN, codeContext }, 20).join()).toContain("S1 is cut off.");
+  expect(renderBriefFailure(report, { ...PLAIN, codeContext }, 20).join()).toContain("S1 is cut off.");
 });
 
 test("if the servers printed something, the screen says where to see it", () => {
   expect(screenOf(8, {})).toContain("The replay shows what your servers printed.");
-  expect(briefFailure(runReportOf({ ...FAILED, logs: [] }), PLAIN, 8).join()).not.toContain("printed");
+  expect(renderBriefFailure(runReportOf({ ...FAILED, logs: [] }), PLAIN, 8).join()).not.toContain("printed");
 });
 
 test("an excerpt that doesn't fit keeps the lines nearest to the cause", () => {

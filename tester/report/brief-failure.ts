@@ -7,13 +7,13 @@ import { line, shown, shownLine, type Shown } from "../base/text/shown";
 import { type Failure, type RunReport } from "../explain/run-report";
 import { DEMANDS } from "../laws/demands";
 import { isOwnError } from "../run/order/simplicity";
-import { auditNote } from "./audit-note";
-import { bestSentences, type BestSentences } from "./best-sentence";
+import { describeAudit } from "./audit-note";
+import { chooseBestSentences, type BestSentences } from "./best-sentence";
 import type { CodeContext } from "./code-context";
 import {
   codeSection,
   evidenceSection,
-  factsOf,
+  collectFacts,
   indentLines,
   originLines,
   ruleLine,
@@ -21,12 +21,20 @@ import {
   violationLines,
   type FailureOptions,
 } from "./failure";
-import { harmNote } from "./harm-note";
-import { isListed } from "./narrative/listed-run";
-import { stepLines, storyLines } from "./narrative/story-text";
-import { clipToRows, leadingPart, rowsOf, sentencesPart, shareRows, wholePart, type ReportPart } from "./terminal/rows";
+import { describeHarm } from "./harm-note";
+import { isStepListRun } from "./narrative/listed-run";
+import { renderStepLines, renderNarrativeLines } from "./narrative/story-text";
+import {
+  clipToRows,
+  leadingPart,
+  countRows,
+  sentencesPart,
+  shareRows,
+  wholePart,
+  type ReportPart,
+} from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
-import { testNote } from "./test-note";
+import { describeTest } from "./test-note";
 
 export interface BriefOptions extends FailureOptions {
   /** Names a `todo` that is still in the code. */
@@ -45,7 +53,7 @@ export interface BriefOptions extends FailureOptions {
 const MEASURED_DEMANDS: readonly string[] = ["traffic", "state-size", "snapshot-size", "operation-speed", "own"];
 
 /** The part that holds the best sentences, by their source. */
-const LEADS = { law: "what", rule: "origin", stalls: "facts", facts: "facts" } as const;
+const LEAD_PART_BY_SOURCE = { law: "what", rule: "origin", stalls: "facts", facts: "facts" } as const;
 
 /**
  * The most rows that the best sentences get before the code excerpt gets any. Sentences about stalls (delayed threads)
@@ -64,11 +72,11 @@ const USUAL_FRAME_ROWS = 12;
 /**
  * Wraps the part that holds the cause, so that it is clipped instead of dropped if even its first sentence doesn't fit.
  */
-function neverEmpty(part: ReportPart, width: number): ReportPart {
+function clipInsteadOfDropping(part: ReportPart, width: number): ReportPart {
   return (rows) => (part(rows).length > 0 ? part(rows) : clipToRows(part(Infinity), rows, width));
 }
 
-function lastPrinted({ lastPrint }: RunReport["run"]): Shown[] {
+function lastOutputLines({ lastPrint }: RunReport["run"]): Shown[] {
   return lastPrint === undefined ? [] : [line`  Last output, at ${shown(lastPrint)}`];
 }
 
@@ -92,8 +100,8 @@ function lastStepsPart({ violation }: Failure, { codeContext, width = WIDTH }: B
     // One step alone either repeats the failure, or seems to be its cause.
     const versions = steps
       .slice(0, -1)
-      .map((_, skipped) => [line`  What led to this:`, ...stepLines(steps, width, skipped)]);
-    return versions.find((lines) => rowsOf(lines, width) <= rows) ?? [];
+      .map((_, skipped) => [line`  What led to this:`, ...renderStepLines(steps, width, skipped)]);
+    return versions.find((lines) => countRows(lines, width) <= rows) ?? [];
   };
 }
 
@@ -107,25 +115,25 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
   const short = line`  Broken law: ${name}, ${shownLine(place.split(",")[0])}`;
   const heading = wholePart([longer.find((each) => each.length <= width) ?? short], width);
   return {
-    test: wholePart(isListed(run) ? [] : indentLines([auditNote(run) ?? testNote(run)]), width),
+    test: wholePart(isStepListRun(run) ? [] : indentLines([describeAudit(run) ?? describeTest(run)]), width),
     law: (rows: number) => heading(rows).map(paint.strong),
     what: sentencesPart([what], width),
-    printed: (rows: number) => clipToRows(lastPrinted(run), rows, width),
+    printed: (rows: number) => clipToRows(lastOutputLines(run), rows, width),
     stack: leadingPart(frames, width),
     compared: wholePart(compared, width),
-    harm: wholePart(indentLines([harmNote(run)]), width),
+    harm: wholePart(indentLines([describeHarm(run)]), width),
     evidence: (rows: number) => evidenceSection(failure, options, rows + 1).slice(1),
   };
 }
 
 function causeParts(failure: Failure, best: BestSentences, options: BriefOptions) {
   const { codeContext, gap = [], warnings = [], paint, width = WIDTH } = options;
-  const leadsWithFact = LEADS[best.source] === "facts";
-  const facts = new Set([...(leadsWithFact ? best.sentences : []), ...factsOf(failure, options)]);
+  const leadsWithFact = LEAD_PART_BY_SOURCE[best.source] === "facts";
+  const facts = new Set([...(leadsWithFact ? best.sentences : []), ...collectFacts(failure, options)]);
   facts.delete(failure.violation.what);
   const warningPart = (texts: readonly Shown[]) => (rows: number) => leadingPart(texts, width)(rows).map(paint.doubt);
   return {
-    story: wholePart(codeContext?.story === undefined ? [] : storyLines(codeContext.story, width), width),
+    story: wholePart(codeContext?.story === undefined ? [] : renderNarrativeLines(codeContext.story, width), width),
     rule: wholePart(indentLines([ruleLine(failure, options)]), width),
     origin: sentencesPart(originLines(failure), width),
     earlierLab: wholePart(indentLines([failure.earlierLab ?? line``]), width),
@@ -139,7 +147,7 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
 }
 
 /** Returns the parts in the order in which they are printed. */
-function partsOf(run: RunReport["run"], failure: Failure, best: BestSentences, options: BriefOptions) {
+function buildParts(run: RunReport["run"], failure: Failure, best: BestSentences, options: BriefOptions) {
   const { codeContext, offers = [], page, shrinkOffer, width = WIDTH } = options;
   const isExplained = hasCause(run, failure, codeContext);
   return {
@@ -156,12 +164,12 @@ function partsOf(run: RunReport["run"], failure: Failure, best: BestSentences, o
   };
 }
 
-type Parts = ReturnType<typeof partsOf>;
+type Parts = ReturnType<typeof buildParts>;
 /** A part's request for rows. Without a number, the part may take all that are left. */
 type Claim = [part: keyof Parts, rows?: number | undefined];
 
 /** Returns the parts' claims, most important first. A part that appears again may grow if rows are left. */
-function claimsOf(
+function listClaims(
   { harm }: RunReport["run"],
   { violation: { law } }: Failure,
   { source, sentences }: BestSentences,
@@ -169,14 +177,14 @@ function claimsOf(
   width: number,
 ): Claim[] {
   // A demand's sentence only repeats its title.
-  const seen: Claim[] = law in DEMANDS ? [] : [["what", 4]];
+  const violationClaims: Claim[] = law in DEMANDS ? [] : [["what", 4]];
   const measured: Claim[] = MEASURED_DEMANDS.includes(law) || source === "law" ? [["compared", 4]] : [];
   // The other facts are in the same part as the best sentences. Limit the first claim to the best sentences, so that
   // the code excerpt gets its rows before the other facts.
   const factRows = sentencesPart(indentLines(sentences), width)(LEAD_ROWS).length || LEAD_ROWS;
   return [
     ["law"],
-    [LEADS[source], source === "stalls" ? STALLS_ROWS : source === "facts" ? factRows : LEAD_ROWS],
+    [LEAD_PART_BY_SOURCE[source], source === "stalls" ? STALLS_ROWS : source === "facts" ? factRows : LEAD_ROWS],
     ["printed", 3],
     ["gap"],
     ["firstWarning"],
@@ -191,7 +199,7 @@ function claimsOf(
     ["rule", 3],
     ["earlierLab"],
     ["facts", 3],
-    ...seen,
+    ...violationClaims,
     ["frame", USUAL_FRAME_ROWS],
     ["facts", 6],
     ["rule"],
@@ -218,13 +226,15 @@ function claimsOf(
 }
 
 /** Returns at most `rows` rows. */
-export function briefFailure({ run, failure }: RunReport, options: BriefOptions, rows: number): Shown[] {
+export function renderBriefFailure({ run, failure }: RunReport, options: BriefOptions, rows: number): Shown[] {
   if (failure === undefined) return [];
-  const best = bestSentences({ run, failure }, options.codeContext);
-  const parts = partsOf(run, failure, best, options);
+  const best = chooseBestSentences({ run, failure }, options.codeContext);
+  const parts = buildParts(run, failure, best, options);
   const { width = WIDTH } = options;
-  const lead = LEADS[best.source];
-  parts[lead] = neverEmpty(parts[lead], width);
-  const claims = claimsOf(run, failure, best, parts, width).map(([name, most = rows]) => [parts[name], most] as const);
+  const lead = LEAD_PART_BY_SOURCE[best.source];
+  parts[lead] = clipInsteadOfDropping(parts[lead], width);
+  const claims = listClaims(run, failure, best, parts, width).map(
+    ([name, most = rows]) => [parts[name], most] as const,
+  );
   return shareRows(Object.values(parts), claims, rows, width);
 }

@@ -29,8 +29,8 @@ const CHROMIUM_ARGS = [
  */
 export const UNOPTIMIZED = "--js-flags=--no-turbofan --no-wasm-tier-up --no-wasm-dynamic-tiering";
 
-export async function launchChromium(...more: string[]): Promise<Browser> {
+export async function launchChromium(...extraArgs: string[]): Promise<Browser> {
   // oxlint-disable-next-line typescript/no-require-imports -- only the kit's developers have this package
   const { chromium } = require("playwright-core") as typeof import("playwright-core");
-  return chromium.launch({ executablePath: CHROMIUM, args: [...CHROMIUM_ARGS, ...more] });
+  return chromium.launch({ executablePath: CHROMIUM, args: [...CHROMIUM_ARGS, ...extraArgs] });
 }

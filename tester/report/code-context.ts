@@ -4,26 +4,26 @@
  */
 import { findCode, type FoundCode, type InspectedResult } from "../explain/locate/find-code";
 import { traceOf } from "../explain/parsed-trace";
-import { isListed } from "./narrative/listed-run";
-import { runStoryOf, type RunStory } from "./narrative/run-story";
-import { storyIn, type Story } from "./narrative/story";
+import { isStepListRun } from "./narrative/listed-run";
+import { buildRunNarrative, type RunNarrative } from "./narrative/run-story";
+import { buildNarrative, type Narrative } from "./narrative/story";
 
 export interface CodeContext extends FoundCode {
   /** The whole run in sentences. It is set only for a counterexample, even one that wasn't inspected. */
-  story?: Story;
+  story?: Narrative;
   /**
    * Returns the numbered steps that led to the failure. It is lazy, because selecting them takes a while and a brief
    * report doesn't show them.
    */
-  tell?: (() => RunStory) | undefined;
+  tell?: (() => RunNarrative) | undefined;
 }
 
-export function codeContextOf(result: InspectedResult): CodeContext {
+export function buildCodeContext(result: InspectedResult): CodeContext {
   const { runReport, trace } = result;
   if (runReport?.failure === undefined || !trace) return {};
   const { events } = traceOf(runReport.run, trace);
-  const whole = isListed(runReport.run) ? { story: storyIn(events, runReport.failure.origin?.n) } : {};
+  const whole = isStepListRun(runReport.run) ? { story: buildNarrative(events, runReport.failure.origin?.n) } : {};
   const context = { ...whole, ...findCode(result) };
-  let runStory: RunStory | undefined;
-  return { ...context, tell: () => (runStory ??= runStoryOf(runReport, events, context)) };
+  let narrative: RunNarrative | undefined;
+  return { ...context, tell: () => (narrative ??= buildRunNarrative(runReport, events, context)) };
 }

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { columnsOf } from "./terminal/wrap";
-import { paintFor } from "./terminal/paint";
-import { codeFrame } from "./code-frame";
+import { createPaint } from "./terminal/paint";
+import { renderCodeFrame } from "./code-frame";
 import type { Site } from "../explain/locate/site";
 
-const OPTIONS = { impl: "starter", width: 60, paint: paintFor(false) };
+const OPTIONS = { impl: "starter", width: 60, paint: createPaint(false) };
 const SITE: Site = {
   file: "raft.ts",
   source: ["class A {", "\tring() {", "\t\tif (isLate(now)) return;", "", "\t\tbell();", "\t}", "}"],
@@ -17,7 +17,7 @@ const SITE: Site = {
 };
 
 test("a frame has consecutive lines of one function, and marks the condition", () => {
-  expect(codeFrame(SITE, OPTIONS)).toEqual([
+  expect(renderCodeFrame(SITE, OPTIONS)).toEqual([
     "  starter/raft.ts:3, in ring, on S0 at 1.320 s",
     "    2 | ring() {",
     "  > 3 |   if (isLate(now)) return;",
@@ -32,7 +32,7 @@ test("any source text stays within the rows and columns, and is escaped", () => 
   const unit = fc.constantFrom("x", " ", "\t", "|", "^", "漢", "\x1b[2J", "##[error]", "\u202e");
   const text = fc.string({ unit, maxLength: 60, size: "max" });
   const property = fc.property(text, fc.nat(20), fc.option(fc.nat(90), { nil: undefined }), (code, rows, column) => {
-    const frame = codeFrame({ ...SITE, column, source: SITE.source.map(() => `${code};`) }, OPTIONS, rows);
+    const frame = renderCodeFrame({ ...SITE, column, source: SITE.source.map(() => `${code};`) }, OPTIONS, rows);
     expect(frame.length).toBeLessThanOrEqual(rows);
     expect(frame.filter((row) => columnsOf(row) > 60 || /\p{C}|##\[/u.test(row))).toEqual([]);
   });
@@ -50,19 +50,19 @@ const LONG: Site = {
 const numbersIn = (rows: readonly string[]) => rows.flatMap((row) => /^ {2}[> ] +(\d+) \|/.exec(row)?.[1] ?? []).join();
 
 test("a frame surrounds its marked line, and stays within its function", () => {
-  expect(numbersIn(codeFrame(LONG, OPTIONS, 7))).toBe("13,14,15,16,17");
-  expect(numbersIn(codeFrame({ ...LONG, line: 30 }, OPTIONS, 7))).toBe("26,27,28,29,30");
+  expect(numbersIn(renderCodeFrame(LONG, OPTIONS, 7))).toBe("13,14,15,16,17");
+  expect(numbersIn(renderCodeFrame({ ...LONG, line: 30 }, OPTIONS, 7))).toBe("26,27,28,29,30");
 });
 
 test("a condition that was true is shown with the lines that it led to", () => {
   const site = { ...LONG, isOfCondition: true, isTrue: true };
-  expect(numbersIn(codeFrame(site, OPTIONS, 9))).toBe("13,14,15,16,17,18,19");
-  expect(numbersIn(codeFrame({ ...site, isTrue: false }, OPTIONS, 9))).toBe("11,12,13,14,15,16,17");
+  expect(numbersIn(renderCodeFrame(site, OPTIONS, 9))).toBe("13,14,15,16,17,18,19");
+  expect(numbersIn(renderCodeFrame({ ...site, isTrue: false }, OPTIONS, 9))).toBe("11,12,13,14,15,16,17");
 });
 
 test("without evidence, a frame has the note and the values but no marker", () => {
   const values = [{ text: "now", value: "7" }];
-  expect(codeFrame({ ...SITE, isUnmarked: true, values }, OPTIONS, 5)).toEqual([
+  expect(renderCodeFrame({ ...SITE, isUnmarked: true, values }, OPTIONS, 5)).toEqual([
     "  starter/raft.ts:3, in ring, on S0 at 1.320 s",
     "    2 | ring() {",
     "    3 |   if (isLate(now)) return;",

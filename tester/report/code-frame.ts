@@ -6,7 +6,7 @@ import { codeFrameColumns } from "@babel/code-frame";
 import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
 import { languageOfFile } from "../submission/languages";
-import { listingRows } from "./listing-frame";
+import { renderListing } from "./listing-frame";
 import { CODE_MAX, pathIn } from "./source-lines";
 import { columnsOf, cutTo, wrapLine } from "./terminal/wrap";
 import type { Paint } from "./terminal/paint";
@@ -21,7 +21,7 @@ const VALUES_INDENT = 10;
 /** A long line of code is never cut if it is this close to the marked one. */
 const WRAPPED_REACH = 2;
 /** A comment or a print isn't worth a second row. */
-const ASIDE = /^\s*(\/\/|[\w.]*(print|debug|log)\w*\(.*["`])/i;
+const COMMENT_OR_PRINT = /^\s*(\/\/|[\w.]*(print|debug|log)\w*\(.*["`])/i;
 /**
  * The fraction of a frame's other lines that come before the marked one. It is smaller if the marked line enters a
  * block, because the block's body then matters.
@@ -35,14 +35,14 @@ interface FrameOptions {
   paint: Paint;
 }
 
-function placeText({ line: number, within, when }: Site, path: Shown): Shown {
+function describeSite({ line: number, within, when }: Site, path: Shown): Shown {
   const name = within.name === undefined ? "" : line`, in ${shownLine(within.name)}`;
   return line`${path}:${number}${name}, ${shownLine(when)}`;
 }
 
-function headingOf(site: Site, { impl, width }: FrameOptions): Shown[] {
+function renderHeading(site: Site, { impl, width }: FrameOptions): Shown[] {
   const [whole, short] = [pathIn(impl, site.file), shownLine(site.file)].map(
-    (path) => line`  ${placeText(site, path)}`,
+    (path) => line`  ${describeSite(site, path)}`,
   );
   return clipToRows([columnsOf(whole) > width ? short : whole], 2, width);
 }
@@ -53,25 +53,25 @@ function shareAbove({ source, line: marked, isTrue, endsWindow }: Site): number 
 }
 
 /** Returns the first and last of `count` lines around the marked one, within its function. */
-function windowOf(site: Site, count: number): [first: number, last: number] {
+function chooseLineRange(site: Site, count: number): [first: number, last: number] {
   const { line: marked, within } = site;
-  const wanted = marked - Math.round((count - 1) * shareAbove(site));
-  const first = Math.max(within.first, Math.min(wanted, within.last - count + 1));
+  const preferredFirst = marked - Math.round((count - 1) * shareAbove(site));
+  const first = Math.max(within.first, Math.min(preferredFirst, within.last - count + 1));
   return [first, Math.min(within.last, first + count - 1)];
 }
 
 /** Returns at most `rows` rows of at most `width` columns, or none if even the marked line doesn't fit. */
-export function codeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
-  const heading = headingOf(site, options);
+export function renderCodeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
+  const heading = renderHeading(site, options);
   const room = Math.min(rows, FRAME_ROWS);
   if (site.listing !== undefined) {
-    const listed = listingRows(site.listing, { ...options, file: site.file }, room - heading.length);
+    const listed = renderListing(site.listing, { ...options, file: site.file }, room - heading.length);
     return listed.length === 0 ? [] : [...heading, ...listed];
   }
   // A longer frame is better. Among those of one length, it is better to wrap the lines further from the marked one.
   for (let count = room - heading.length; count > 0; count--)
     for (const reach of [Infinity, WRAPPED_REACH]) {
-      const frame = [...heading, ...rowsFrom(site, ...windowOf(site, count), { ...options, reach })];
+      const frame = [...heading, ...renderRows(site, ...chooseLineRange(site, count), { ...options, reach })];
       if (frame.length <= room) return frame;
     }
   return [];
@@ -82,7 +82,7 @@ function escapeCode(code: string): Shown {
 }
 
 /** Returns where the marker starts and ends in an escaped line. */
-function spanIn(
+function findMarkerSpan(
   text: string,
   { file, source, line: marked, column, isOfCondition }: Site,
 ): [start: number, end: number] {
@@ -101,7 +101,7 @@ function spanIn(
 }
 
 /** Wraps the long lines within `reach` lines of the marked one, and cuts the others. */
-function rowsFrom(
+function renderRows(
   site: Site,
   first: number,
   last: number,
@@ -110,25 +110,28 @@ function rowsFrom(
   const texts = site.source.slice(first - 1, last).map((text) => cutShown(escapeCode(text.trimEnd()), CODE_MAX));
   const indent = Math.min(...texts.filter(Boolean).map((text) => text.search(/\S/)));
   const at = site.line - first;
-  const [start, end] = spanIn(texts[at], site).map((offset) => ({ line: site.line, column: offset - indent + 1 }));
+  const [start, end] = findMarkerSpan(texts[at], site).map((offset) => ({
+    line: site.line,
+    column: offset - indent + 1,
+  }));
   const code = "\n".repeat(first - 1) + texts.map((text) => text.slice(indent)).join("\n");
   const rows = codeFrameColumns(code, { start, end }, { linesAbove: at, linesBelow: last - site.line })
     .split("\n")
     .map((row) => `  ${row}`);
   const [marker] = rows.splice(at + 1, 1);
   // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
-  const safe = (row: string): Shown => cutTo(shownLine(row), width);
+  const escapeAndCut = (row: string): Shown => cutTo(shownLine(row), width);
   return rows.flatMap((row, i) => {
-    const isWrapped = i === at || (Math.abs(i - at) <= reach && !ASIDE.test(texts[i]));
+    const isWrapped = i === at || (Math.abs(i - at) <= reach && !COMMENT_OR_PRINT.test(texts[i]));
     const pieces = isWrapped ? wrapRow(row, width) : [row];
-    if (i !== at) return pieces.map(safe);
+    if (i !== at) return pieces.map(escapeAndCut);
     const carets = pieces.length > 1 ? markerUnder(pieces) : marker;
     if (site.isUnmarked) {
-      const values = valueRows(carets, site, width).map(safe).map(paint.faint);
-      return [...pieces.with(0, pieces[0].replace(">", " ")).map(safe), ...values];
+      const values = valueRows(carets, site, width).map(escapeAndCut).map(paint.faint);
+      return [...pieces.with(0, pieces[0].replace(">", " ")).map(escapeAndCut), ...values];
     }
     const under = annotate(carets, site, width);
-    return [...pieces.map(safe).map(paint.strong), ...under.map(safe).map(paint.bad)];
+    return [...pieces.map(escapeAndCut).map(paint.strong), ...under.map(escapeAndCut).map(paint.bad)];
   });
 }
 

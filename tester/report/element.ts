@@ -9,22 +9,22 @@ export function element<Name extends keyof HTMLElementTagNameMap>(
   className = "",
   ...content: (Node | string)[]
 ): HTMLElementTagNameMap[Name] {
-  const made = document.createElement(name);
-  if (className !== "") made.className = className;
-  made.append(...content.map((each) => (typeof each === "string" ? shownLines(each) : each)));
-  return made;
+  const created = document.createElement(name);
+  if (className !== "") created.className = className;
+  created.append(...content.map((each) => (typeof each === "string" ? shownLines(each) : each)));
+  return created;
 }
 
-export function button(text: string, act: () => void, className = ""): HTMLButtonElement {
-  const made = element("button", className, text);
-  made.addEventListener("click", act);
-  return made;
+export function button(text: string, onActivate: () => void, className = ""): HTMLButtonElement {
+  const created = element("button", className, text);
+  created.addEventListener("click", onActivate);
+  return created;
 }
 
 export function find<T extends HTMLElement = HTMLElement>(id: string): T {
   return document.getElementById(id) as T;
 }
 
-export function onClick(id: string, act: () => void): void {
-  find(id).addEventListener("click", act);
+export function onClick(id: string, onActivate: () => void): void {
+  find(id).addEventListener("click", onActivate);
 }

@@ -1,23 +1,23 @@
 import { readFileSync } from "node:fs";
 import type { Diagnosis } from "../explain/diagnosis";
 import { runReportOf } from "../explain/run-report";
-import { auditNote } from "./audit-note";
-import { briefFailure } from "./brief-failure";
-import { failureText, logSection } from "./failure";
-import { timelineReport } from "./timeline/page-content";
-import { paintFor } from "./terminal/paint";
+import { describeAudit } from "./audit-note";
+import { renderBriefFailure } from "./brief-failure";
+import { renderFailure, logSection } from "./failure";
+import { buildTimelineReport } from "./timeline/page-content";
+import { createPaint } from "./terminal/paint";
 import { shown } from "../base/text/shown";
 import { RULES } from "../explain/raft/rule";
 import { FORGETFUL, inspectLines } from "../explain/replay/lines.fixture";
 import { RunBuilder } from "./cluster-view/run.fixture";
-import { codeContextOf } from "./code-context";
+import { buildCodeContext } from "./code-context";
 import { FAILED, outcomeWith, VIOLATION } from "../run/result.fixture";
 
-const plain = { paint: paintFor(false), impl: "starter" };
+const plain = { paint: createPaint(false), impl: "starter" };
 
 test("a failure report lists law, time, servers, problem, events, output, hint, replay and timeline", () => {
   const timeline = ".raftlab/failures/2a-initial-election-7.html";
-  expect(failureText(runReportOf(FAILED), { ...plain, timeline })).toBe(`
+  expect(renderFailure(runReportOf(FAILED), { ...plain, timeline })).toBe(`
   At most one leader per term (Raft §5.2)
     at 1.204 s, S0 and S2
 
@@ -58,7 +58,7 @@ test("a diagnosis adds the first broken rule, the events leading to it and sugge
     hidden: ["What is saved can't be read."],
     readAgain: "labs/2a/README.md, «What to build»",
   };
-  expect(failureText(runReportOf(FAILED, diagnosis), plain)).toBe(`
+  expect(renderFailure(runReportOf(FAILED, diagnosis), plain)).toBe(`
   At most one leader per term (Raft §5.2)
     at 1.204 s, S0 and S2
 
@@ -96,7 +96,7 @@ test("an exception shows the student's stack frames, and the replay command name
     frames: ["at Raft.start (raft.ts:12:3)"],
   };
   const outcome = outcomeWith({ seed: 7, verdict: "fail", violation });
-  expect(failureText(runReportOf(outcome), { ...plain, impl: "../my raft" })).toBe(`
+  expect(renderFailure(runReportOf(outcome), { ...plain, impl: "../my raft" })).toBe(`
   The submission's code must run without errors
     at 1.204 s, S1
 
@@ -108,7 +108,7 @@ test("an exception shows the student's stack frames, and the replay command name
 
 test("if the cause is uncertain, the report lists waiting servers and common causes", () => {
   const waiting = [{ server: 1, sinceUs: 1_190_000, text: "in term 3, has heard S0 last" }];
-  const text = failureText(runReportOf(FAILED, { broken: [], story: [], waiting, hidden: [], readAgain: "" }), plain);
+  const text = renderFailure(runReportOf(FAILED, { broken: [], story: [], waiting, hidden: [], readAgain: "" }), plain);
   expect(text).toContain("  At the end:\n    S1  since 1.190 s  in term 3, has heard S0 last\n");
   expect(text).toContain("  Often: votedFor isn't kept for the whole term.\n");
 });
@@ -116,7 +116,7 @@ test("if the cause is uncertain, the report lists waiting servers and common cau
 test("the student's source line is printed below its stack frame", () => {
   const violation = { ...VIOLATION, frames: ["at new Raft (raft.ts:12:3)", "at raft.ts:6:28"] };
   const source = readFileSync("starter/raft.ts", "utf8").split("\n")[11].trim();
-  expect(failureText(runReportOf(outcomeWith({ verdict: "fail", violation })), plain)).toContain(`
+  expect(renderFailure(runReportOf(outcomeWith({ verdict: "fail", violation })), plain)).toContain(`
       at new Raft (starter/raft.ts:12:3)
         12 | ${source}
       at starter/raft.ts:6:28
@@ -127,7 +127,7 @@ test("the evidence is listed, and clerks are shown by name", () => {
   const evidence = [`0.300 s to 0.400 s  C1  append("k", "b")`, `0.500 s to 0.600 s  C2  get("k") → "a"`];
   const violation = { ...VIOLATION, servers: [4, 5], evidence };
   const outcome = outcomeWith({ verdict: "fail", violation });
-  const lines = failureText(runReportOf(outcome), plain).split("\n");
+  const lines = renderFailure(runReportOf(outcome), plain).split("\n");
   expect(lines[2]).toBe("    at 1.204 s, C1 and C2");
   const heading = "  What the clients did (an excerpt):";
   expect(lines.slice(7, 11)).toEqual(["", heading, ...evidence.map((line) => `    ${line}`)]);
@@ -146,7 +146,7 @@ test.each([
   [25, "cut the power"],
 ])("in %i rows, an audit with many faults says: %s", (rows, words) => {
   const audit = { ...FAILED, edits: "q9.7.second-reign.loss,a20.0-1", auditedAtUs: 1_000 };
-  const lines = briefFailure(runReportOf(audit), plain, rows);
+  const lines = renderBriefFailure(runReportOf(audit), plain, rows);
   expect(lines.join(" ").replace(/ +/g, " ")).toContain(words);
   expect(lines.length).toBeLessThanOrEqual(rows);
 });
@@ -161,25 +161,25 @@ test.each([
     "kept only a bare majority running, and later crashed and restarted servers",
   ],
 ])("the audit %s/%s+%s says that the tester %s", (lab, scenario, names, actions) => {
-  const note = auditNote({ ...FAILED, lab, scenario, edits: `q9.7.${names}`, auditedAtUs: 1_000 });
+  const note = describeAudit({ ...FAILED, lab, scenario, edits: `q9.7.${names}`, auditedAtUs: 1_000 });
   expect(note).toBe(`This is an extra run: from 0.001 s, the tester ${actions}, as far as the run allowed.`);
 });
 
 test("a failure's page says that the run is an audit", () => {
   const runReport = runReportOf({ ...FAILED, violation: { ...VIOLATION, n: 0 }, edits: "a20.0-1", auditedAtUs: 1_000 });
   const { events } = new RunBuilder();
-  expect(timelineReport({ runReport, events, impl: "starter" }).notes.at(-1)).toMatch(/^This is an extra run/);
+  expect(buildTimelineReport({ runReport, events, impl: "starter" }).notes.at(-1)).toMatch(/^This is an extra run/);
 });
 
 test("color doesn't change the text", () => {
-  const bare = failureText(runReportOf(FAILED), { ...plain, paint: paintFor(true) }).replace(/\x1b\[\d+m/g, "");
-  expect(bare).toBe(failureText(runReportOf(FAILED), plain));
+  const bare = renderFailure(runReportOf(FAILED), { ...plain, paint: createPaint(true) }).replace(/\x1b\[\d+m/g, "");
+  expect(bare).toBe(renderFailure(runReportOf(FAILED), plain));
 });
 
 test("each server has its own color", () => {
-  const { speaker } = paintFor(true);
+  const { nodeName } = createPaint(true);
   const names = ["S0", "S1", "S2", "S3", "S4", "S5", "S6"];
-  const colours = names.map((name) => speaker(shown(name)).replace(name, ""));
+  const colours = names.map((name) => nodeName(shown(name)).replace(name, ""));
   expect(new Set(colours).size).toBe(7);
 });
 
@@ -188,13 +188,13 @@ test.each([
   [8, 1],
 ])("in %i rows, a description of three stalls keeps %i of them, and cuts none", (rows, whole) => {
   const stalls = ["A", "B", "C"].map((name) => `${name} ${"word ".repeat(65)}END.`);
-  const text = briefFailure(runReportOf({ ...FAILED, stalls }), plain, rows).join("\n");
+  const text = renderBriefFailure(runReportOf({ ...FAILED, stalls }), plain, rows).join("\n");
   expect([text.match(/END/g)!.length, text.match(/word/g)!.length]).toEqual([whole, 65 * whole]);
 });
 
 test("a full report repeats its best sentence below the code, where a small terminal still shows it", async () => {
   const found = await inspectLines(FORGETFUL);
-  const text = failureText(found.runReport!, { ...plain, width: Infinity, codeContext: codeContextOf(found) });
+  const text = renderFailure(found.runReport!, { ...plain, width: Infinity, codeContext: buildCodeContext(found) });
   const [above, sentence] = text.split(/\n\n {2}In short: (.+)\.\n/);
   expect(above).toMatch(/> \d+ \|/);
   expect(above).toContain(sentence);
@@ -204,6 +204,6 @@ test("a short report of an exceeded limit keeps the limit and the count", () => 
   const violation = { ...VIOLATION, law: "traffic", expected: "at most 90 messages", got: "118 messages" };
   const facts = [{ kind: "traffic", text: "S0 sent many requests." }];
   const diagnosis = { broken: [], facts, story: [], waiting: [], hidden: [], readAgain: "" };
-  const lines = briefFailure(runReportOf({ ...FAILED, violation }, diagnosis), plain, 8);
+  const lines = renderBriefFailure(runReportOf({ ...FAILED, violation }, diagnosis), plain, 8);
   expect(lines.join("\n")).toMatch(/at most 90 messages\n.*118 messages/);
 });

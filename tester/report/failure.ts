@@ -3,21 +3,21 @@
  * led to it, an excerpt of the student's code, and the command that replays the run. brief-failure.ts reuses its
  * sections for the short form.
  */
-import type { ScenarioResult, Smaller } from "../run/result";
+import type { ScenarioResult, SmallerRun } from "../run/result";
 import { fitToWidth } from "./terminal/wrap";
 import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
-import { secondsOf } from "../engine/trace/event";
+import { formatSeconds } from "../engine/trace/event";
 import type { Failure, RunReport } from "../explain/run-report";
 import { linkCommand, replayCommand } from "./run-commands";
 import type { CodeContext } from "./code-context";
-import { codeFrame } from "./code-frame";
-import { auditNote } from "./audit-note";
-import { bestSentences } from "./best-sentence";
-import { harmNote } from "./harm-note";
-import { stepLines, storyLines } from "./narrative/story-text";
+import { renderCodeFrame } from "./code-frame";
+import { describeAudit } from "./audit-note";
+import { chooseBestSentences } from "./best-sentence";
+import { describeHarm } from "./harm-note";
+import { renderStepLines, renderNarrativeLines } from "./narrative/story-text";
 import type { Paint } from "./terminal/paint";
-import { clipToRows, rowsOf } from "./terminal/rows";
-import { frameIn, quotedFrame } from "./source-lines";
+import { clipToRows, countRows } from "./terminal/rows";
+import { frameIn, quoteStackFrame } from "./source-lines";
 import { WIDTH } from "./terminal/width";
 import { hasFrameAt } from "../engine/trace/stack-frame";
 
@@ -29,7 +29,7 @@ export interface FailureOptions {
   sources?: string | undefined;
   width?: number | undefined;
   timeline?: string | undefined;
-  smaller?: Smaller | undefined;
+  smaller?: SmallerRun | undefined;
   codeContext?: CodeContext | undefined;
   /** The most important one comes first. Each is shown whole or not at all. */
   warnings?: readonly Shown[] | undefined;
@@ -59,7 +59,7 @@ export function indentLines(lines: readonly (Shown | undefined)[]): Shown[] {
 }
 
 function listSection(heading: Shown, items: readonly Shown[], paint: Paint, width: number): Shown[] {
-  const lines = items.map((item) => paint.speaker(itemLine(item, width)));
+  const lines = items.map((item) => paint.nodeName(itemLine(item, width)));
   return lines.length === 0 ? [] : [EMPTY, line`  ${heading}:`, ...lines];
 }
 
@@ -76,7 +76,7 @@ export function evidenceSection(
     const nearestLines = evidence.filter((_, i) => nearestFirst.indexOf(i) < count);
     const extent = count === evidence.length ? line`an excerpt` : line`${count} of ${evidence.length} lines`;
     const section = listSection(line`What the clients did (${extent})`, nearestLines, paint, width);
-    if (rowsOf(section, width) <= rows) return section;
+    if (countRows(section, width) <= rows) return section;
   }
   return [];
 }
@@ -93,7 +93,7 @@ export function violationLines(
   { impl, sources = impl, width = WIDTH, codeContext }: FailureOptions,
 ): { what: Shown; frames: Shown[]; compared: Shown[] } {
   const { what, frames } = violation;
-  const quoted = isFramed(violation, { codeContext }) ? [] : quotedFrame(frames.at(0), sources, width);
+  const quoted = isFramed(violation, { codeContext }) ? [] : quoteStackFrame(frames.at(0), sources, width);
   const places = frames.map((frame) => line`      ${frameIn(impl, frame)}`);
   return {
     what: line`  ${what}`,
@@ -118,7 +118,8 @@ function comparedLines({ expected, got }: Failure["violation"]): Shown[] {
 export function stormLines({ storm }: Failure, { impl, sources = impl, width = WIDTH }: FailureOptions): Shown[] {
   if (storm === undefined) return [];
   const [place] = storm.frames;
-  const lines = place === undefined ? [] : [line`      ${frameIn(impl, place)}`, ...quotedFrame(place, sources, width)];
+  const lines =
+    place === undefined ? [] : [line`      ${frameIn(impl, place)}`, ...quoteStackFrame(place, sources, width)];
   return [line`  ${storm.what}`, ...lines];
 }
 
@@ -147,7 +148,7 @@ export function originLines({ origin }: Failure): Shown[] {
 }
 
 /** Returns the sentences about who is stuck where, and then the facts of the trace. Absent servers are named once. */
-export function factsOf(
+export function collectFacts(
   { facts, voters, absent }: Failure,
   { codeContext }: Pick<FailureOptions, "codeContext">,
 ): Shown[] {
@@ -161,7 +162,7 @@ export function factsOf(
 
 function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
   if (story.length === 0) return [line`Last events`, before];
-  return [line`What led to this`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
+  return [line`What led to this`, story.map(({ atUs, text }) => line`${formatSeconds(atUs)}  ${text}`)];
 }
 
 /**
@@ -170,11 +171,16 @@ function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
  */
 function storySection(failure: Failure, { codeContext = {}, paint, width = WIDTH }: FailureOptions): Shown[] {
   const { story, tell } = codeContext;
-  if (story !== undefined) return [EMPTY, line`  The whole run:`, ...storyLines(story, width)];
+  if (story !== undefined) return [EMPTY, line`  The whole run:`, ...renderNarrativeLines(story, width)];
   const steps = tell?.().steps ?? [];
   const events = listSection(...listKeyEvents(failure), paint, width);
   if (steps.length < 2) return events;
-  return [EMPTY, line`  What led to this:`, ...stepLines(steps, width), ...(failure.story.length === 0 ? events : [])];
+  return [
+    EMPTY,
+    line`  What led to this:`,
+    ...renderStepLines(steps, width),
+    ...(failure.story.length === 0 ? events : []),
+  ];
 }
 
 /** Returns the code frame, in at most `rows` rows. */
@@ -184,13 +190,13 @@ export function codeSection(
 ): Shown[] {
   const { site, error } = codeContext;
   const missing = error === undefined ? [] : [line`  No code frame, because of an error in raftlab: ${error}`];
-  return site ? codeFrame(site, { impl, paint, width }, rows) : clipToRows(missing, rows, width);
+  return site ? renderCodeFrame(site, { impl, paint, width }, rows) : clipToRows(missing, rows, width);
 }
 
 /** Repeats the best sentence if there is a code frame, which may scroll it off a small terminal. */
 function reminderLines(run: RunReport["run"], failure: Failure, { codeContext }: FailureOptions): Shown[] {
   if (codeContext?.site === undefined) return [];
-  const { source, sentences } = bestSentences({ run, failure }, codeContext);
+  const { source, sentences } = chooseBestSentences({ run, failure }, codeContext);
   return [line`  In short: ${sentences[0]}${source === "rule" ? "." : ""}`];
 }
 
@@ -199,12 +205,12 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
   const { what, frames, compared } = violationLines(failure.violation, options);
   const story = options.codeContext?.story;
   const earlierText = [failure.violation.what, ...(story?.lines ?? []).map(({ text }) => text)].join(" ");
-  const facts = factsOf(failure, options).filter((fact) => !earlierText.includes(fact));
+  const facts = collectFacts(failure, options).filter((fact) => !earlierText.includes(fact));
   const code = codeSection(options);
   const sections: Shown[][] = [
     textSection([what, ...frames, ...compared], width),
     textSection(stormLines(failure, options), width),
-    textSection(indentLines([auditNote(run), harmNote(run)]), width),
+    textSection(indentLines([describeAudit(run), describeHarm(run)]), width),
     textSection([...indentLines([ruleLine(failure, options)]), ...originLines(failure), ...indentLines(facts)], width),
     // This list can be long, so it comes after the first broken rule.
     evidenceSection(failure, options),
@@ -235,12 +241,12 @@ export function pageLine(path: string | undefined, { traceExceeds }: Pick<Scenar
 }
 
 /** Returns the line with the command that replays a smaller run that also fails. */
-export function smallerLine({ token }: Smaller, impl: string): Shown {
+export function smallerLine({ token }: SmallerRun, impl: string): Shown {
   return line`  Smaller:   ${replayCommand(token, impl)}`;
 }
 
 /** Returns {@link renderFailure} without its commands, for a run that has no token to replay. */
-export function failureWithoutCommands({ run, failure }: RunReport, options: FailureOptions): Shown {
+export function renderFailureWithoutCommands({ run, failure }: RunReport, options: FailureOptions): Shown {
   return paragraph(failure === undefined ? [] : failureLines(run, failure, options));
 }
 
@@ -249,7 +255,7 @@ export function failureWithoutCommands({ run, failure }: RunReport, options: Fai
  * events that led to it, server output, code, best sentence, warnings, advice, replay command, timeline. The text
  * starts with a blank line and has no trailing newline.
  */
-export function failureText(runReport: RunReport, options: FailureOptions): Shown {
+export function renderFailure(runReport: RunReport, options: FailureOptions): Shown {
   const { run, failure } = runReport;
   const { impl, timeline, isOnline } = options;
   const lines = failure === undefined ? [] : failureLines(run, failure, options);

@@ -15,6 +15,6 @@ const NOTES: Readonly<Record<Harm, Shown>> = {
 };
 
 /** Returns undefined for a test's own run, and for a violation that is a wrong result itself. */
-export function harmNote({ harm }: Pick<RunOutcome, "harm">): Shown | undefined {
+export function describeHarm({ harm }: Pick<RunOutcome, "harm">): Shown | undefined {
   return harm && NOTES[harm];
 }

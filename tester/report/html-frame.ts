@@ -53,7 +53,7 @@ const TOKEN_TAGS = ["small", "q", "b", "i"];
 
 const MARKERS = { marked: "▲ ", "marked neutral": "▸ ", ran: "" };
 
-export function valuesText(values: readonly ProbedValue[] = []): string {
+export function formatValues(values: readonly ProbedValue[] = []): string {
   return values
     .slice(0, VALUES_MAX)
     .map(({ text, value }) => `${text} = ${value}`)
@@ -68,15 +68,15 @@ function listedLines(listing: readonly StepLine[], file: string): FrameLine[] {
   return rarestLines(listing, LISTED_MAX).map((each) => ({
     label: each.file === file ? `${each.line}` : `${each.file.replace(/.*\//, "")}:${each.line}`,
     text: each.text,
-    values: valuesText(each.values),
+    values: formatValues(each.values),
     note: conditionNote(each)?.replace("this was ", ""),
   }));
 }
 
 /** @param ran what is known about the other lines of the file that ran in the site's event, by their numbers */
-export function frameOf(site: Site, ran: ReadonlyMap<number, Partial<FrameLine>> = new Map()): Frame {
+export function buildFrame(site: Site, ran: ReadonlyMap<number, Partial<FrameLine>> = new Map()): Frame {
   const { file, line, source, within } = site;
-  const values = valuesText(site.values);
+  const values = formatValues(site.values);
   const look = frameLook(site);
   const marked: FrameLine = { label: `${line}`, text: source[line - 1], look, values, note: site.note };
   const frame = { place: `${file}:${line}`, when: `${within.name ? `in ${within.name}, ` : ""}${site.when}` };
@@ -89,7 +89,7 @@ export function frameOf(site: Site, ran: ReadonlyMap<number, Partial<FrameLine>>
   return { ...frame, lines };
 }
 
-function highlighted(code: string): string {
+function highlightSyntax(code: string): string {
   return code.replace(TOKEN, (token: string, ...groups: unknown[]) => {
     const tag = TOKEN_TAGS.find((_, i) => groups[i] !== undefined);
     return tag === undefined ? escape(token) : `<${tag}>${escape(token)}</${tag}>`;
@@ -97,21 +97,21 @@ function highlighted(code: string): string {
 }
 
 /** Returns the items of an `<ol class="src">`. The indentation that all lines share is removed. */
-export function sourceItems(lines: readonly FrameLine[]): string {
+export function renderSourceItems(lines: readonly FrameLine[]): string {
   const texts = lines.map(({ text }) => shownLine(brief(text.replaceAll("\t", "  ").trimEnd(), LINE_MAX)));
   const shared = texts.reduce((least, text) => (text === "" ? least : Math.min(least, text.search(/\S/))), LINE_MAX);
   const items = lines.map(({ label, look, values, note }, i) => {
     const indent = Math.max(0, texts[i].search(/\S/) - shared);
     const facts = `${values ? `<samp>${escape(values)}</samp>` : ""}${note ? `<em>${escape(note)}</em>` : ""}`;
     const number = `<span>${MARKERS[look ?? "ran"]}${escape(label)}</span>`;
-    const code = `<code>${highlighted(texts[i].trim())}</code>`;
-    const isApart = i > 0 && Number(label) !== Number(lines[i - 1].label) + 1;
-    return `<li${look ? ` class="${look}"` : ""}${isApart ? " data-apart" : ""}>${number}<div style="--indent:${indent}ch">${code}${facts}</div></li>`;
+    const code = `<code>${highlightSyntax(texts[i].trim())}</code>`;
+    const followsGap = i > 0 && Number(label) !== Number(lines[i - 1].label) + 1;
+    return `<li${look ? ` class="${look}"` : ""}${followsGap ? " data-apart" : ""}>${number}<div style="--indent:${indent}ch">${code}${facts}</div></li>`;
   });
   return items.join("\n");
 }
 
-export function frameHtml({ place, when, lines }: Frame): string {
+export function renderFrame({ place, when, lines }: Frame): string {
   return `<div class="head"><b>Your code</b> <small><bdi class="place">${escape(place)}</bdi>, ${escape(when)}</small></div>
-<ol class="src">${sourceItems(lines)}</ol>`;
+<ol class="src">${renderSourceItems(lines)}</ol>`;
 }

@@ -2,13 +2,13 @@
 import { shown, shownLines } from "../base/text/shown";
 
 export function escape(text: string): string {
-  return entities(shown(text));
+  return encodeEntities(shown(text));
 }
 
 export function escapeLines(text: string): string {
-  return entities(shownLines(text));
+  return encodeEntities(shownLines(text));
 }
 
-function entities(text: string): string {
-  return text.replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`);
+function encodeEntities(text: string): string {
+  return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

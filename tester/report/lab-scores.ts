@@ -1,7 +1,7 @@
 /** Scores the lab parts of a student's test run by the course's rules. */
 import { groupBy } from "../base/group-by";
 import { sumBy } from "../base/sum";
-import { courseRules, pointsElsewhere } from "../course/registry";
+import { courseRules, hiddenTestPoints } from "../course/registry";
 import { scorePart, type NamedTestScore, type PartScore } from "../score/part-score";
 import { LAB_POINTS } from "../score/rules";
 
@@ -23,10 +23,10 @@ export function isMeasured({ atLeast }: LabScore): boolean {
 }
 
 /** Scores a whole lab part from the results of some or all of its tests. */
-export function labScore(
+export function scoreLab(
   lab: string,
   results: readonly NamedTestScore[],
-  hiddenPoints = pointsElsewhere(lab),
+  hiddenPoints = hiddenTestPoints(lab),
 ): LabScore {
   const rules = courseRules();
   const pointsRun = sumBy(results, (test) => test.points);
@@ -41,9 +41,11 @@ export function labScore(
 }
 
 /** Returns each lab part's score, in the order in which the parts were run. */
-export function labScores(
+export function scoreLabs(
   results: readonly (NamedTestScore & { lab: string })[],
-  hiddenPoints: (lab: string) => number = pointsElsewhere,
+  hiddenPoints: (lab: string) => number = hiddenTestPoints,
 ): LabScore[] {
-  return [...groupBy(results, ({ lab }) => lab)].map(([lab, own]) => labScore(lab, own, hiddenPoints(lab)));
+  return [...groupBy(results, ({ lab }) => lab)].map(([lab, labResults]) =>
+    scoreLab(lab, labResults, hiddenPoints(lab)),
+  );
 }

@@ -21,7 +21,7 @@ interface Layout {
   width: number;
   paint: Paint;
   /** Whether a comparison gets a second row if none of its values fits beside it. */
-  isRoomy?: boolean;
+  allowsExtraRow?: boolean;
 }
 
 function codeOf(line: StepLine): string {
@@ -30,9 +30,9 @@ function codeOf(line: StepLine): string {
 
 /** Removes the indentation that a function's lines share, but keeps its body apart from a missing first line. */
 function dedent(line: StepLine, all: readonly StepLine[]): string {
-  const own = all.filter((each) => isSameFunction(each, line));
-  const outermost = Math.min(...own.map((each) => codeOf(each).search(/\S/)));
-  return codeOf(line).slice(own[0].part === "head" ? outermost : Math.max(0, outermost - 2));
+  const sameFunction = all.filter((each) => isSameFunction(each, line));
+  const outermost = Math.min(...sameFunction.map((each) => codeOf(each).search(/\S/)));
+  return codeOf(line).slice(sameFunction[0].part === "head" ? outermost : Math.max(0, outermost - 2));
 }
 
 /**
@@ -43,8 +43,8 @@ function lineRows(
   line: StepLine,
   gutter: string,
   code: string,
-  shown: Set<string>,
-  { width, paint, isRoomy }: Layout,
+  printedValues: Set<string>,
+  { width, paint, allowsExtraRow }: Layout,
 ): Shown[] {
   const blank = gutter.replace(/\d/g, " ");
   const hanging = Math.min(gutter.length + code.search(/\S/) + 4, Math.floor(width / 2));
@@ -54,15 +54,18 @@ function lineRows(
   const fits = (notes: readonly string[]): boolean => columnsOf(`${rows.at(-1)}  // ${notes.join(", ")}`) <= width;
   const outcome = conditionNote(line)?.replace(/^this was /, "");
   const notes = outcome === undefined ? [] : [outcome];
-  const values = line.values.map((read) => `${read.text} = ${read.value}`).filter((value) => !shown.has(value));
+  const values = line.values.map((read) => `${read.text} = ${read.value}`).filter((value) => !printedValues.has(value));
   // A lookup that decides a condition is often the whole mistake.
-  const isTelling = outcome !== undefined && LOOKUP.test(code);
-  const needed = [...notes, ...((isRoomy || isTelling) && COMPARISON.test(code) ? values.slice(0, 2) : [])];
+  const isDecisiveLookup = outcome !== undefined && LOOKUP.test(code);
+  const needed = [
+    ...notes,
+    ...((allowsExtraRow || isDecisiveLookup) && COMPARISON.test(code) ? values.slice(0, 2) : []),
+  ];
   if (needed.length > 0 && !fits(needed)) rows.push(blank.padEnd(hanging - 2));
   for (const value of values) {
     if (!fits([...notes, value])) continue;
     notes.push(value);
-    shown.add(value);
+    printedValues.add(value);
   }
   // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
   const safe = rows.map((row) => cutTo(shownLine(row), width));
@@ -71,23 +74,23 @@ function lineRows(
   return safe.with(-1, text`${safe.at(-1)!}${paint.faint(comment)}`);
 }
 
-function rowsOf(lines: readonly StepLine[], layout: Layout): Shown[] {
+function renderLines(lines: readonly StepLine[], layout: Layout): Shown[] {
   const digits = Math.max(...lines.map(({ line }) => `${line}`.length));
-  const shown = new Set<string>();
+  const printedValues = new Set<string>();
   return lines.flatMap((line, i) => {
     const isInNewFile = line.file !== (lines[i - 1]?.file ?? layout.file);
     const heading = isInNewFile ? [cutTo(shownLine(`${MARGIN}in ${line.file}:`), layout.width)] : [];
     const gutter = `${MARGIN}${`${line.line}`.padStart(digits)} | `;
-    return [...heading, ...lineRows(line, gutter, dedent(line, lines), shown, layout)];
+    return [...heading, ...lineRows(line, gutter, dedent(line, lines), printedValues, layout)];
   });
 }
 
 /** Returns at most `rows` rows, or none if too few lines fit. */
-export function listingRows(lines: readonly StepLine[], layout: Layout, rows: number): Shown[] {
+export function renderListing(lines: readonly StepLine[], layout: Layout, rows: number): Shown[] {
   const least = rows < ROWS_MIN ? lines.length : 1;
   for (let count = Math.min(rows, lines.length); count >= least; count--)
-    for (const isRoomy of [true, false]) {
-      const all = rowsOf(rarestLines(lines, count), { ...layout, isRoomy });
+    for (const allowsExtraRow of [true, false]) {
+      const all = renderLines(rarestLines(lines, count), { ...layout, allowsExtraRow });
       if (all.length <= rows) return all;
     }
   return [];

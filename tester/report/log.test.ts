@@ -1,14 +1,14 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import type { EventData } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
-import { logText, type LogLayout } from "./log";
-import { topicPaint } from "./terminal/paint";
+import { renderLog, type LogLayout } from "./log";
+import { createTopicPainter } from "./terminal/paint";
 
 function logOf(events: EventData[], layout?: LogLayout): string[] {
   const trace = new Trace();
   trace.record(0, runEvent({ seed: 7, servers: 2 }));
   for (const event of events) trace.record(1_500, event);
-  return logText(trace.events, ["verdict"], layout).split("\n");
+  return renderLog(trace.events, ["verdict"], layout).split("\n");
 }
 
 test("each server has a column, and cluster-wide events appear between dashes", () => {
@@ -87,8 +87,8 @@ test("columns share the terminal's width; where they would be too narrow, each l
 
 test("color codes wrap only the text and don't change it", () => {
   const plain = logOf(MIXED);
-  const coloured = logOf(MIXED, { paint: topicPaint(true) });
+  const coloured = logOf(MIXED, { paint: createTopicPainter(true) });
   expect(coloured[5]).toBe(`   0.002 s  \x1b[36m-> S1 requestVote #1 {}\x1b[39m`);
   expect(coloured.map((line) => line.replace(/\x1b\[\d+m/g, ""))).toEqual(plain);
-  expect(logOf(MIXED, { paint: topicPaint(false) })).toEqual(plain);
+  expect(logOf(MIXED, { paint: createTopicPainter(false) })).toEqual(plain);
 });

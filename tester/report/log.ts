@@ -4,19 +4,19 @@
  */
 import { ALL } from "../engine/trace/turns";
 import { EventDescriber } from "../engine/trace/event-describer";
-import { methodName, nameOf, secondsOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { methodName, nameOf, formatSeconds, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { protocolIn } from "../protocols/protocols";
 import {
-  aligned,
+  alignRight,
   cutShown,
-  joined,
+  joinShown,
   line,
-  linesOf,
+  splitShown,
   padded,
   paragraph,
   shown,
   shownLine,
-  trimmed,
+  trimEnd,
   type Shown,
 } from "../base/text/shown";
 import { nodesIn } from "./nodes";
@@ -24,11 +24,11 @@ import { wrapLine } from "./terminal/wrap";
 import { TOPIC_NAMES, topicOf, type Topic } from "./topics";
 
 /** The width of a server's column when the terminal's width is unknown. Longer text wraps. */
-const COLUMN = 36;
+const COLUMN_WIDTH = 36;
 /** The minimum column width. Below it, the log uses no columns and each line starts with its server's name. */
 const COLUMN_MIN = 22;
 /** The width of a server's name in a log without columns. */
-const NAME = 5;
+const NAME_WIDTH = 5;
 const LINES_MAX = 4;
 const TIME_WIDTH = 12;
 
@@ -44,24 +44,24 @@ const CONTINUATION_INDENT = 2;
 
 /** Wraps text to `width` columns. If it needs too many lines, the last one ends in an ellipsis. */
 function wrap(text: Shown, width: number): Shown[] {
-  const [first, ...others] = linesOf(text);
-  const further = others.map((each) => line`${blanks(CONTINUATION_INDENT)}${each}`);
-  const lines = [first, ...further].flatMap((each) => wrapLine(each, width, CONTINUATION_INDENT) as Shown[]);
-  const kept =
+  const [first, ...others] = splitShown(text);
+  const continuations = others.map((each) => line`${blanks(CONTINUATION_INDENT)}${each}`);
+  const lines = [first, ...continuations].flatMap((each) => wrapLine(each, width, CONTINUATION_INDENT) as Shown[]);
+  const visibleLines =
     lines.length <= LINES_MAX
       ? lines
       : [...lines.slice(0, LINES_MAX - 1), cutShown(line`${lines[LINES_MAX - 1]}…`, width)];
   // Escape every piece again, because a wrapped piece may start with text that CI reads as a command.
-  return kept.map((each) => trimmed(shownLine(each)));
+  return visibleLines.map((each) => trimEnd(shownLine(each)));
 }
 
-function instant(us: number): Shown {
-  return padded(aligned(secondsOf(us), TIME_WIDTH - 2), TIME_WIDTH);
+function formatTime(us: number): Shown {
+  return padded(alignRight(formatSeconds(us), TIME_WIDTH - 2), TIME_WIDTH);
 }
 
 /** Returns the width of a column, or undefined if columns don't fit. */
-function columnOf(nodes: number, width: number | undefined): number | undefined {
-  if (width === undefined) return COLUMN;
+function columnWidthOf(nodes: number, width: number | undefined): number | undefined {
+  if (width === undefined) return COLUMN_WIDTH;
   const column = Math.floor((width - TIME_WIDTH) / nodes);
   return column < COLUMN_MIN ? undefined : column;
 }
@@ -70,13 +70,16 @@ function columnOf(nodes: number, width: number | undefined): number | undefined 
  * Returns a function that gives each event's topic. Call it on the events in order: a reply has the topic of its
  * request.
  */
-function topicsIn(events: readonly TraceEvent[], servers: number): (event: TraceEvent) => Topic | undefined {
+function createTopicClassifier(
+  events: readonly TraceEvent[],
+  servers: number,
+): (event: TraceEvent) => Topic | undefined {
   const { topics } = protocolIn(events);
-  const ofCalls = new Map<number, Topic | undefined>();
+  const topicsByCall = new Map<number, Topic | undefined>();
   return (event) => {
     if (event.kind === "send")
-      ofCalls.set(event.call, event.server < servers ? topics[methodName(event.method)] : "client");
-    return topicOf(event, "call" in event ? ofCalls.get(event.call) : undefined);
+      topicsByCall.set(event.call, event.server < servers ? topics[methodName(event.method)] : "client");
+    return topicOf(event, "call" in event ? topicsByCall.get(event.call) : undefined);
   };
 }
 
@@ -84,17 +87,17 @@ function topicsIn(events: readonly TraceEvent[], servers: number): (event: Trace
  * Formats a whole run as text, with a column for the virtual time and one for each server and clerk. Events that affect
  * the whole cluster appear between dashes. The `verdict` lines come first.
  */
-export function logText(events: readonly TraceEvent[], verdict: readonly string[], layout: LogLayout = {}): Shown {
+export function renderLog(events: readonly TraceEvent[], verdict: readonly string[], layout: LogLayout = {}): Shown {
   const servers = events[0]?.kind === "run" ? events[0].servers : 1;
   const { topics = new Set(TOPIC_NAMES), paint = (_, text) => text } = layout;
   const describer = new EventDescriber(events, servers);
-  const topicOfNext = topicsIn(events, servers);
+  const topicOfNext = createTopicClassifier(events, servers);
   const names = nodesIn(events, servers).map((id) => nameOf(id, servers));
-  const column = columnOf(names.length, layout.width);
+  const column = columnWidthOf(names.length, layout.width);
   const lines = [...verdict.map(shown), line``];
   if (column !== undefined) {
     const heads = names.map((name) => padded(name, column));
-    lines.push(line`${blanks(TIME_WIDTH)}${joined(heads, "")}`);
+    lines.push(line`${blanks(TIME_WIDTH)}${joinShown(heads, "")}`);
   }
   for (const event of events) {
     const topic = topicOfNext(event);
@@ -104,13 +107,15 @@ export function logText(events: readonly TraceEvent[], verdict: readonly string[
     const node = "server" in event ? event.server : "from" in event ? event.from : ALL;
     const description = shown(describer.line(event));
     const placed =
-      column === undefined ? placeInList(node, names, description, layout.width!) : inColumn(node, description, column);
+      column === undefined
+        ? placeInList(node, names, description, layout.width!)
+        : placeInColumn(node, description, column);
     placed.forEach(({ indent, text }, i) => {
-      const when = i === 0 ? instant(event.atUs) : blanks(TIME_WIDTH);
+      const when = i === 0 ? formatTime(event.atUs) : blanks(TIME_WIDTH);
       lines.push(text.length === 0 ? when : line`${when}${blanks(indent)}${painted(text)}`);
     });
   }
-  return paragraph([...lines.map(trimmed), line``]);
+  return paragraph([...lines.map(trimEnd), line``]);
 }
 
 function blanks(count: number): Shown {
@@ -121,12 +126,15 @@ type Placed = { indent: number; text: Shown }[];
 
 /** Lays out an event after its server's name, for a log without columns. */
 function placeInList(node: NodeId, names: readonly Shown[], text: Shown, width: number): Placed {
-  if (node === ALL) return inColumn(node, text, width);
-  const pieces = wrap(text, width - TIME_WIDTH - NAME);
-  return pieces.map((each, i) => ({ indent: 0, text: line`${padded(i === 0 ? names[node] : line``, NAME)}${each}` }));
+  if (node === ALL) return placeInColumn(node, text, width);
+  const pieces = wrap(text, width - TIME_WIDTH - NAME_WIDTH);
+  return pieces.map((each, i) => ({
+    indent: 0,
+    text: line`${padded(i === 0 ? names[node] : line``, NAME_WIDTH)}${each}`,
+  }));
 }
 
-function inColumn(node: NodeId, text: Shown, column: number): Placed {
-  if (node === ALL) return [{ indent: 0, text: line`---- ${joined(linesOf(text), " ")} ----` }];
+function placeInColumn(node: NodeId, text: Shown, column: number): Placed {
+  if (node === ALL) return [{ indent: 0, text: line`---- ${joinShown(splitShown(text), " ")} ----` }];
   return wrap(text, column - 2).map((each) => ({ indent: node * column, text: each }));
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { anyText } from "../base/text/any-text.fixture";
 import { shown } from "../base/text/shown";
-import { documentOf, escape } from "./markup";
+import { renderDocument, escape } from "./markup";
 
 /** Decodes the character references that {@link escape} writes, as a browser would. */
 function decodeReferences(markup: string): string {
@@ -28,7 +28,7 @@ test("escaped text has no markup delimiters and decodes to its display form", ()
 test("embedded data can't break out of its script tag and round-trips unchanged", () => {
   fc.assert(
     fc.property(texts, (text) => {
-      const page = documentOf({ title: text, style: "", body: "", script: "run();", data: { text } });
+      const page = renderDocument({ title: text, style: "", body: "", script: "run();", data: { text } });
       expect(page.match(/<\/script/gi)).toHaveLength(2);
       expect(page.match(/<script/gi)).toHaveLength(2);
       expect(page).not.toContain("<!--");
@@ -39,8 +39,8 @@ test("embedded data can't break out of its script tag and round-trips unchanged"
 });
 
 test("the content security policy blocks external resources and allows only the page's script", () => {
-  const quiet = documentOf({ title: "", style: "", body: "" });
+  const quiet = renderDocument({ title: "", style: "", body: "" });
   expect(quiet).toContain(`content="default-src 'none'; style-src 'unsafe-inline'"`);
-  const lively = documentOf({ title: "", style: "", body: "", script: "run();" });
+  const lively = renderDocument({ title: "", style: "", body: "", script: "run();" });
   expect(lively).toMatch(/content="default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-[\w+/]{43}='"/);
 });

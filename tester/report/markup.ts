@@ -56,24 +56,24 @@ function embedJson(value: unknown): string {
   return JSON.stringify(value).replace(/</g, "\\u003c");
 }
 
-function policy(script: string | undefined, isServed = false): string {
-  const runs = script === undefined ? [] : [`script-src 'sha256-${sha256([script], "base64")}'`];
-  const talks = isServed ? ["connect-src 'self'"] : [];
-  return ["default-src 'none'", "style-src 'unsafe-inline'", ...runs, ...talks].join("; ");
+function securityPolicy(script: string | undefined, isServed = false): string {
+  const scriptRules = script === undefined ? [] : [`script-src 'sha256-${sha256([script], "base64")}'`];
+  const connectRules = isServed ? ["connect-src 'self'"] : [];
+  return ["default-src 'none'", "style-src 'unsafe-inline'", ...scriptRules, ...connectRules].join("; ");
 }
 
 /**
  * Returns a self-contained HTML file. Its security policy allows only its own script, so injected text can't add
  * another.
  */
-export function documentOf({ title, style, body, script, data, isServed }: Page): string {
+export function renderDocument({ title, style, body, script, data, isServed }: Page): string {
   const code = script === undefined ? undefined : `\n${script}`;
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="${policy(code, isServed)}">
+<meta http-equiv="Content-Security-Policy" content="${securityPolicy(code, isServed)}">
 <title>${escape(title)}</title>
 <style>
 ${style}</style>

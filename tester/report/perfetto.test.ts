@@ -1,7 +1,7 @@
 import { runEvent } from "../engine/trace/run-event.fixture";
 import type { EventData } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
-import { perfettoOf, type PerfettoFile, type TraceRecord } from "./perfetto";
+import { buildPerfettoFile, type PerfettoFile, type TraceRecord } from "./perfetto";
 import { breachesOfFormat } from "./trace-event-format.fixture";
 
 /**
@@ -40,7 +40,7 @@ const EVENTS: [number, EventData][] = [
 function fileOf(events: [number, EventData][]): PerfettoFile {
   const trace = new Trace();
   for (const [atUs, event] of events) trace.record(atUs, event);
-  return perfettoOf(trace.events, "3a/x/7");
+  return buildPerfettoFile(trace.events, "3a/x/7");
 }
 
 function listRecords(file: PerfettoFile, ph: TraceRecord["ph"]): [string, number | undefined, number | undefined][] {

@@ -3,7 +3,7 @@
  * becomes a process, each event that it handles a slice, and each message an arrow.
  */
 import type { Violation } from "../run/result";
-import { displayed } from "../base/text/displayed";
+import { escapeDeep } from "../base/text/displayed";
 import { shown } from "../base/text/shown";
 import { EventDescriber } from "../engine/trace/event-describer";
 import { formatCall } from "../engine/trace/operations";
@@ -47,7 +47,7 @@ export interface PerfettoFile {
 const SLICE_US = 100;
 
 /** The tester's process ID. A node's ID is {@link FIRST_NODE} plus its number. Perfetto reserves ID 0. */
-const TESTER = 1;
+const TESTER_PID = 1;
 const FIRST_NODE = 2;
 
 /** The threads of each process. Perfetto requires thread IDs to be unique across the whole file. */
@@ -66,7 +66,7 @@ function threadOf(pid: number, thread: Thread = "events"): Pick<TraceRecord, "pi
 interface OpenSlice {
   name: string;
   /** Whether it is drawn even if it takes no time. */
-  isKept?: boolean;
+  isAlwaysDrawn?: boolean;
   fromUs: number;
 }
 
@@ -106,45 +106,46 @@ class TraceWriter {
     const { events } = this;
     for (const event of events) {
       const text = shown(this.describer.line(event));
-      if ("server" in event) this.ofNode(event, event.server, text);
-      else this.ofAll(event, text);
-      if (event.n === violation?.n) this.instant(TESTER, "violation", violation.law, event.atUs, "g", violation.what);
+      if ("server" in event) this.addNodeEvent(event, event.server, text);
+      else this.addClusterEvent(event, text);
+      if (event.n === violation?.n)
+        this.addInstant(TESTER_PID, "violation", violation.law, event.atUs, "g", violation.what);
     }
     this.close(events.at(-1)?.atUs ?? 0);
     return this.sortRecords();
   }
 
-  private instant(pid: number, cat: string, name: string, ts: number, s: "g" | "p" | "t", what?: string): void {
+  private addInstant(pid: number, cat: string, name: string, ts: number, s: "g" | "p" | "t", what?: string): void {
     const args = what === undefined ? {} : { what };
     this.records.push({ name, ph: "i", cat, ...threadOf(pid), ts, s, args });
   }
 
-  private counter(node: NodeId, name: string, ts: number, value: number): void {
+  private addCounter(node: NodeId, name: string, ts: number, value: number): void {
     this.records.push({ name, ph: "C", ...threadOf(pidOf(node)), ts, args: { [name]: value } });
   }
 
-  private interval(node: NodeId, thread: Thread, cat: string, { name, fromUs }: OpenSlice, toUs: number): void {
+  private addInterval(node: NodeId, thread: Thread, cat: string, { name, fromUs }: OpenSlice, toUs: number): void {
     this.records.push({ name, ph: "X", cat, ...threadOf(pidOf(node), thread), ts: fromUs, dur: toUs - fromUs });
   }
 
   /**
    * Adds an async slice, which may overlap the node's other work. It shows a wait, such as an operation in progress.
    */
-  private async(node: NodeId, cat: string, name: string, fromUs: number, toUs: number, args: object): void {
+  private addAsyncSlice(node: NodeId, cat: string, name: string, fromUs: number, toUs: number, args: object): void {
     const common = { cat, name, ...threadOf(pidOf(node)), id: ++this.lastId };
     this.records.push({ ...common, ph: "b", ts: fromUs, args: { ...args } });
     this.records.push({ ...common, ph: "e", ts: toUs });
   }
 
-  private ofAll(event: TraceEvent, text: string): void {
+  private addClusterEvent(event: TraceEvent, text: string): void {
     if (event.kind === "lose" || event.kind === "held") {
-      this.instant(pidOf(event.from), "message", text, event.atUs, "t");
+      this.addInstant(pidOf(event.from), "message", text, event.atUs, "t");
     } else if (event.kind === "fault" || event.kind === "step") {
-      this.instant(TESTER, event.kind, text, event.atUs, event.kind === "fault" ? "g" : "p");
-    } else if (event.kind === "unmet") this.instant(TESTER, "demand", text, event.atUs, "g");
+      this.addInstant(TESTER_PID, event.kind, text, event.atUs, event.kind === "fault" ? "g" : "p");
+    } else if (event.kind === "unmet") this.addInstant(TESTER_PID, "demand", text, event.atUs, "g");
   }
 
-  private ofNode(event: TraceEvent, node: NodeId, text: string): void {
+  private addNodeEvent(event: TraceEvent, node: NodeId, text: string): void {
     this.outage(event, node);
     const part = partOf(event);
     // A `resume` event needs no slice. One is created with the first effect of the work that queued up during the
@@ -155,7 +156,7 @@ class TraceWriter {
     this.message(event, node);
     this.operation(event, node);
     if (event.kind === "apply" || event.kind === "applySnapshot") {
-      this.counter(node, "applied", event.atUs, event.index);
+      this.addCounter(node, "applied", event.atUs, event.index);
     }
   }
 
@@ -175,15 +176,16 @@ class TraceWriter {
     const before = this.slices.get(node);
     const slice = before?.ts === event.atUs ? before : this.slice(event, node, "after the pause");
     (slice.args!.effects as string[]).push(text);
-    if (event.kind === "throw" || event.kind === "overrun") this.instant(pidOf(node), "error", text, event.atUs, "p");
+    if (event.kind === "throw" || event.kind === "overrun")
+      this.addInstant(pidOf(node), "error", text, event.atUs, "p");
   }
 
   private role(event: TraceEvent, node: NodeId): void {
     const isOver = event.kind === "crash" || event.kind === "state";
     const before = this.roles.get(node);
     if (isOver && before !== undefined) {
-      const isSeen = event.atUs > before.fromUs || before.isKept;
-      if (isSeen) this.interval(node, "role", "role", before, event.atUs);
+      const isVisible = event.atUs > before.fromUs || before.isAlwaysDrawn;
+      if (isVisible) this.addInterval(node, "role", "role", before, event.atUs);
       this.roles.delete(node);
     }
     if (event.kind !== "state") return;
@@ -191,23 +193,23 @@ class TraceWriter {
     this.roles.set(node, {
       name: isLeader ? `leader of term ${term}` : `term ${term}`,
       fromUs: atUs,
-      isKept: isLeader,
+      isAlwaysDrawn: isLeader,
     });
-    this.counter(node, "term", atUs, term);
+    this.addCounter(node, "term", atUs, term);
   }
 
   private outage(event: TraceEvent, node: NodeId): void {
     const { kind, atUs } = event;
     const before = this.outages.get(node);
     if (before !== undefined && ["boot", "resume", "crash"].includes(kind)) {
-      this.interval(node, "up", "fault", before, atUs);
+      this.addInterval(node, "up", "fault", before, atUs);
       this.outages.delete(node);
     }
     if (kind === "crash") this.outages.set(node, { name: "down", fromUs: atUs });
     if (kind === "pause") this.outages.set(node, { name: "paused", fromUs: atUs });
-    if (kind === "crash" || kind === "pause") this.instant(pidOf(node), "fault", kind, atUs, "g");
+    if (kind === "crash" || kind === "pause") this.addInstant(pidOf(node), "fault", kind, atUs, "g");
     if (kind === "resume" || (kind === "boot" && event.incarnation > 1)) {
-      this.instant(pidOf(node), "fault", kind === "boot" ? "restart" : kind, atUs, "p");
+      this.addInstant(pidOf(node), "fault", kind === "boot" ? "restart" : kind, atUs, "p");
     }
     if (kind === "crash") this.endHandlersOf(node, atUs);
   }
@@ -220,7 +222,7 @@ class TraceWriter {
       this.slices.get(node)!.args![`#${event.call}`] = parseIfJson(event.args);
     } else if (event.kind === "deliver") {
       const request = this.requests.get(event.call);
-      this.flow(request, node, atUs);
+      this.addFlow(request, node, atUs);
       const handler = { node, method: request?.method ?? "call", atUs };
       this.handlers.set(event.call, [...(this.handlers.get(event.call) ?? []), handler]);
     } else if (event.kind === "answer") {
@@ -229,12 +231,12 @@ class TraceWriter {
       this.replies.set(event.call, { node, atUs, method });
       this.slices.get(node)!.args![`reply #${event.call}`] = parseIfJson(event.reply);
       if (handler !== undefined && atUs > handler.atUs)
-        this.async(node, "handler", handler.method, handler.atUs, atUs, {});
-    } else if (event.kind === "return") this.flow(this.replies.get(event.call), node, atUs);
+        this.addAsyncSlice(node, "handler", handler.method, handler.atUs, atUs, {});
+    } else if (event.kind === "return") this.addFlow(this.replies.get(event.call), node, atUs);
   }
 
   /** Draws a message as an arrow. A message that never arrives has no arrow. */
-  private flow(from: Departure | undefined, node: NodeId, atUs: number): void {
+  private addFlow(from: Departure | undefined, node: NodeId, atUs: number): void {
     if (from === undefined) return;
     const common = { cat: "message", name: from.method, id: ++this.lastId };
 
@@ -251,7 +253,7 @@ class TraceWriter {
 
   private endOperation(operation: number, atUs: number, args: object): void {
     const { node, name, fromUs } = this.operations.get(operation)!;
-    this.async(node, "operation", name, fromUs, atUs, args);
+    this.addAsyncSlice(node, "operation", name, fromUs, atUs, args);
     this.operations.delete(operation);
   }
 
@@ -260,13 +262,14 @@ class TraceWriter {
       // All copies of a request go to the same node.
       if (waiting[0]?.node !== node) continue;
       for (const handler of waiting.splice(0))
-        if (atUs > handler.atUs) this.async(node, "handler", handler.method, handler.atUs, atUs, { answer: "none" });
+        if (atUs > handler.atUs)
+          this.addAsyncSlice(node, "handler", handler.method, handler.atUs, atUs, { answer: "none" });
     }
   }
 
   private close(atUs: number): void {
-    for (const [node, role] of this.roles) this.interval(node, "role", "role", role, atUs);
-    for (const [node, outage] of this.outages) this.interval(node, "up", "fault", outage, atUs);
+    for (const [node, role] of this.roles) this.addInterval(node, "role", "role", role, atUs);
+    for (const [node, outage] of this.outages) this.addInterval(node, "up", "fault", outage, atUs);
     for (const operation of [...this.operations.keys()]) this.endOperation(operation, atUs, { answer: "none" });
     for (const { node } of [...this.handlers.values()].flat()) this.endHandlersOf(node, atUs);
   }
@@ -292,9 +295,9 @@ function fitSlices(sorted: readonly TraceRecord[]): void {
   }
 }
 
-function metadata(nodes: readonly NodeId[], servers: number): TraceRecord[] {
+function metadataRecords(nodes: readonly NodeId[], servers: number): TraceRecord[] {
   const processes = [
-    { pid: TESTER, name: "tester" },
+    { pid: TESTER_PID, name: "tester" },
     ...nodes.map((node) => ({ pid: pidOf(node), name: nameOf(node, servers) })),
   ];
   return processes.flatMap(({ pid, name }): TraceRecord[] => {
@@ -309,16 +312,16 @@ function metadata(nodes: readonly NodeId[], servers: number): TraceRecord[] {
 }
 
 /** Converts a run to a Perfetto file, with one process for each server, each clerk and the tester. */
-export function perfettoOf(events: readonly TraceEvent[], token: string, violation?: Violation): PerfettoFile {
+export function buildPerfettoFile(events: readonly TraceEvent[], token: string, violation?: Violation): PerfettoFile {
   const servers = events[0]?.kind === "run" ? events[0].servers : 1;
   const records = new TraceWriter(events, servers).draw(violation);
-  return displayed({
+  return escapeDeep({
     displayTimeUnit: "ms" as const,
     otherData: {
       token,
       time: "virtual, in microseconds",
       slices: `events take no time, but are drawn up to ${SLICE_US} µs wide`,
     },
-    traceEvents: [...metadata(nodesIn(events, servers), servers), ...records],
+    traceEvents: [...metadataRecords(nodesIn(events, servers), servers), ...records],
   });
 }

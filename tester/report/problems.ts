@@ -1,10 +1,10 @@
 /** Formats the problems that keep a submission from being tested: type errors, forbidden imports and missing files. */
 import type { Problem } from "../run/result";
-import { pathIn, quotedLine } from "./source-lines";
+import { pathIn, quoteLine } from "./source-lines";
 import { fitToWidth } from "./terminal/wrap";
 import { line as words, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Paint } from "./terminal/paint";
-import { clipToRows, rowsOf } from "./terminal/rows";
+import { clipToRows, countRows } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 
 /**
@@ -30,21 +30,21 @@ export function clickableLine({ file, line, column = 1, text }: Problem, impl?: 
 
 function problemLines(problem: Problem, impl: string, width: number): Shown[] {
   const { file, line } = problem;
-  const quoted = file === undefined || line === undefined ? [] : quotedLine(impl, file, line, width);
+  const quoted = file === undefined || line === undefined ? [] : quoteLine(impl, file, line, width);
   return [fitToWidth(clickableLine(problem, impl), width), ...quoted];
 }
 
 /** Formats as many problems as fit in `rows`, followed by a count of the rest. */
-export function problemsText(
+export function renderProblems(
   problems: readonly Problem[],
   impl: string,
   paint: Paint,
   width = WIDTH,
   rows = Infinity,
 ): Shown {
-  const them = problems.length === 1 ? "error" : "errors";
+  const noun = problems.length === 1 ? "error" : "errors";
   const closing = clipToRows(
-    [words`Fix the ${them} in ${shownLine(impl)} first: no test counts until then.`],
+    [words`Fix the ${noun} in ${shownLine(impl)} first: no test counts until then.`],
     Math.floor(rows / 4),
     width,
   );
@@ -53,14 +53,14 @@ export function problemsText(
   const room = rows - closing.length - 2;
   let used = 0;
   const fitting = all.filter((lines, i) => {
-    used += rowsOf(lines, width);
+    used += countRows(lines, width);
     return used <= room || i === 0;
   });
-  const left = all.length - fitting.length;
-  const rest = left === 0 ? [] : [words`… and ${left} more. See all with ALL=1 or --all.`];
+  const omitted = all.length - fitting.length;
+  const rest = omitted === 0 ? [] : [words`… and ${omitted} more. See all with ALL=1 or --all.`];
   return paragraph([...clipToRows(fitting.flat(), room, width), ...rest, words``, ...closing.map(paint.bad)]);
 }
 
-export function warningsText(warnings: readonly Problem[], impl: string, width = WIDTH): Shown {
+export function renderWarnings(warnings: readonly Problem[], impl: string, width = WIDTH): Shown {
   return paragraph(warnings.flatMap((each) => problemLines(each, impl, width)));
 }

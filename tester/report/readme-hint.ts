@@ -6,23 +6,23 @@ import { line, shownLine, type Shown } from "../base/text/shown";
 import { labPart, labsAbout } from "../course/registry";
 
 /** Returns the hint that a lab's README has for a rule. */
-export function readmeHint(rule: string, protocol: string): Shown | undefined {
+export function findReadmeHint(rule: string, protocol: string): Shown | undefined {
   return labsAbout(protocol)
-    .flatMap((lab) => hintOn(rule, lab) ?? [])
+    .flatMap((lab) => findHintInLab(rule, lab) ?? [])
     .at(0);
 }
 
-function hintOn(rule: string, lab: string): Shown | undefined {
+function findHintInLab(rule: string, lab: string): Shown | undefined {
   const number = labPart(lab).teaches[rule];
   const name = `labs/${lab}/README.md`;
   const file = [projectRoot(), kitRoot()].map((root) => join(root, name)).find((each) => existsSync(each));
   if (typeof number !== "number" || file === undefined) return undefined;
-  const text = numberedHint(readFileSync(file, "utf8"), number);
+  const text = extractNumberedHint(readFileSync(file, "utf8"), number);
   return text === undefined ? undefined : line`${shownLine(text)} (${shownLine(name)}, hint ${number})`;
 }
 
 /** Returns an item of the list under "Hints" as one line, without links. */
-export function numberedHint(markdown: string, number: number): string | undefined {
+export function extractNumberedHint(markdown: string, number: number): string | undefined {
   const section = markdown.split(/^## /m).find((each) => each.startsWith("Hints")) ?? "";
   const item = new RegExp(String.raw`^${number}\. (.*(?:\r?\n +\S.*)*)`, "m").exec(section)?.[1];
   return item?.replace(/\s+/g, " ").replace(/\[([^\]]+)\]\([^)]+\)/g, "$1");

@@ -2,7 +2,7 @@ import type { Diagnosis } from "../explain/diagnosis";
 import { RULES } from "../explain/raft/rule";
 import { FAILED, outcomeWith } from "../run/result.fixture";
 import { runReportOf } from "../explain/run-report";
-import { redactedText } from "./redaction";
+import { renderRedactedFailure } from "./redaction";
 
 const SECRET = "said-by-the-submission";
 
@@ -16,7 +16,7 @@ test("an outline keeps the law, rule, times and servers", () => {
     hidden: [],
     readAgain: "labs/2a/README.md, «What to build»",
   };
-  expect(redactedText(runReportOf(FAILED, diagnosis))).toBe(`At most one leader per term (Raft §5.2)
+  expect(renderRedactedFailure(runReportOf(FAILED, diagnosis))).toBe(`At most one leader per term (Raft §5.2)
     at 1.204 s, S0 and S2
 
   Broken first: a server must vote for at most one candidate in a term (Raft §5.2, Figure 2 (RequestVote 2))
@@ -27,6 +27,8 @@ test("an outline keeps the law, rule, times and servers", () => {
 
 test("an unknown law gets a generic title, and a passing run has no outline", () => {
   const violation = { ...FAILED.violation!, law: "__proto__", title: SECRET, often: SECRET };
-  expect(redactedText(runReportOf({ ...FAILED, violation }))).toBe("A law was broken\n    at 1.204 s, S0 and S2");
-  expect(redactedText(runReportOf(outcomeWith()))).toBe("");
+  expect(renderRedactedFailure(runReportOf({ ...FAILED, violation }))).toBe(
+    "A law was broken\n    at 1.204 s, S0 and S2",
+  );
+  expect(renderRedactedFailure(runReportOf(outcomeWith()))).toBe("");
 });

@@ -9,7 +9,7 @@ import { adviceSection } from "./failure";
  * Describes a failed run using nothing that the submission controls: only the law, the time, the servers and the first
  * broken rule. Otherwise, a submission could leak a hidden seed through terms, indices, commands or source locations.
  */
-export function redactedText({ failure, run }: RunReport): Shown {
+export function renderRedactedFailure({ failure, run }: RunReport): Shown {
   if (failure === undefined) return line``;
   const { place, rule, origin, readAgain } = failure;
   const { title, source, often } = wordsOfLaw(failure.violation.law, run.violation);

@@ -1,5 +1,5 @@
 import { resultsSchema } from "./results-schema";
-import { resultsOf } from "./results";
+import { buildResults } from "./results";
 import { FAILED_RESULT, PASSED_RESULT, suiteWith } from "../run/result.fixture";
 import { TraceBuilder } from "../explain/raft/trace-builder.fixture";
 import { withRunReports } from "../explain/explain";
@@ -13,7 +13,7 @@ const context = {
 
 test("results match the schema after a JSON round trip", () => {
   const suite = suiteWith([PASSED_RESULT, { ...FAILED_RESULT, trace: undefined }], { submissionHash: "ab" });
-  const results = resultsOf(withRunReports(suite), context);
+  const results = buildResults(withRunReports(suite), context);
   const read = resultsSchema.parse(JSON.parse(JSON.stringify(results)));
   expect(read.labs).toEqual([{ lab: "2a", earned: 20, points: 40, atLeast: 14, isEstimate: true, deductions: [] }]);
   expect(read.scenarios[1].runs[1]).toMatchObject({ seed: 7, verdict: "fail", story: FAILED_RESULT.shown!.story });
@@ -23,7 +23,7 @@ test("a diagnosis with facts matches the schema", () => {
   const trace = new TraceBuilder();
   const shown = { ...FAILED_RESULT.shown!, violation: trace.violation("leader", [0]) };
   const jsonl = trace.events.map((event) => JSON.stringify(event)).join("\n");
-  const results = resultsOf(
+  const results = buildResults(
     withRunReports(suiteWith([{ ...FAILED_RESULT, shown, runs: [shown], trace: jsonl }])),
     context,
   );
@@ -33,11 +33,11 @@ test("a diagnosis with facts matches the schema", () => {
 
 test("results with submission errors and an internal error match the schema", () => {
   const problems = [{ file: "raft.ts", line: 1, column: 1, text: "error TS1: no" }, { text: "There is no raft.ts." }];
-  const results = resultsOf(withRunReports(suiteWith([], { problems, fault: "oops" })), context);
+  const results = buildResults(withRunReports(suiteWith([], { problems, fault: "oops" })), context);
   expect(() => resultsSchema.parse(JSON.parse(JSON.stringify(results)))).not.toThrow();
 });
 
 test("the schema rejects unknown fields", () => {
-  const results = { ...resultsOf(withRunReports(suiteWith([])), context), surprise: 1 };
+  const results = { ...buildResults(withRunReports(suiteWith([])), context), surprise: 1 };
   expect(resultsSchema.safeParse(results).success).toBe(false);
 });

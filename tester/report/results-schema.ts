@@ -36,7 +36,7 @@ export const thoroughnessSchema = z.strictObject({
   unseen: z.number().min(0).max(1),
 });
 
-const place = { n: count, atUs: count };
+const eventPosition = { n: count, atUs: count };
 
 const diagnosisSchema = z.strictObject({
   broken: z.array(
@@ -46,14 +46,14 @@ const diagnosisSchema = z.strictObject({
       words: z.string().optional(),
       source: z.string().optional(),
       servers: z.array(count),
-      ...place,
+      ...eventPosition,
       what: z.string(),
       isHint: z.literal(true).optional(),
       ranAt: z.array(count).optional(),
     }),
   ),
   facts: z.array(z.strictObject({ kind: z.string(), text: z.string() })).optional(),
-  story: z.array(z.strictObject({ ...place, text: z.string() })),
+  story: z.array(z.strictObject({ ...eventPosition, text: z.string() })),
   isStoryWhole: z.literal(true).optional(),
   waiting: z.array(z.strictObject({ server: count, sinceUs: count, text: z.string() })),
   /** The parts of the messages or the saved state that the tester couldn't interpret. */
@@ -69,7 +69,7 @@ const diagnosisSchema = z.strictObject({
 });
 
 const ranSchema = z.strictObject({
-  ...place,
+  ...eventPosition,
   server: count,
   lines: z.array(
     z.strictObject({

@@ -2,15 +2,15 @@
  * Converts the results of a test suite into the JSON document that `--json FILE` writes. results-schema.ts defines its
  * format.
  */
-import { linesOfFailure } from "../explain/replay/failure-lines";
-import { waitText } from "../explain/diagnosis";
+import { findLinesOfFailure } from "../explain/replay/failure-lines";
+import { formatWait } from "../explain/diagnosis";
 import type { ExplainedResult, ExplainedSuite } from "../explain/explain";
 import { thoroughnessOfTests } from "../run/thoroughness";
 import type { KitIdentity } from "../run/result";
 import type { RunOutcome } from "../run/outcome";
 // Import only the type, so that the schema library is loaded only by code that reads such a file.
 import type { Results } from "./results-schema";
-import { labScores } from "./lab-scores";
+import { scoreLabs } from "./lab-scores";
 
 export interface ResultsContext {
   kit: KitIdentity;
@@ -22,13 +22,13 @@ export interface ResultsContext {
 type StoredRun = Results["scenarios"][number]["runs"][number];
 
 /** Drops the fields that the run's position in the file implies, and those that only the grader needs. */
-function runOf({ lab, scenario, logsLines, prints, ...run }: RunOutcome): StoredRun {
+function toStoredRun({ lab, scenario, logsLines, prints, ...run }: RunOutcome): StoredRun {
   // Drop a passing run's output: it is rarely read, and thousands of runs would fill a disk.
   return run.verdict === "pass" ? { ...run, story: [], logs: [] } : run;
 }
 
-function ranOf(result: ExplainedResult): StoredRun["ran"] {
-  const events = linesOfFailure(result).map(({ n, atUs, server, lines }) => {
+function collectExecutedLines(result: ExplainedResult): StoredRun["ran"] {
+  const events = findLinesOfFailure(result).map(({ n, atUs, server, lines }) => {
     const listed = lines.map(({ file, line, text, outcome, rare }) => ({ file, line, text, outcome, rare }));
     return { n, atUs, server, lines: listed };
   });
@@ -36,26 +36,28 @@ function ranOf(result: ExplainedResult): StoredRun["ran"] {
 }
 
 /** Leaves out the fields that only guide the code frame, and writes each wait as one line. */
-function diagnosisOf({ runReport }: ExplainedResult): StoredRun["diagnosis"] {
+function toStoredDiagnosis({ runReport }: ExplainedResult): StoredRun["diagnosis"] {
   if (runReport?.diagnosis === undefined) return undefined;
   const { broken, facts, waiting } = runReport.diagnosis;
   return {
     ...runReport.diagnosis,
     broken: broken.map(({ subcase: _, method: __, ...rest }) => rest),
     facts: facts?.map(({ kind, text }) => ({ kind, text })),
-    waiting: waiting.map((wait) => ({ server: wait.server, sinceUs: wait.sinceUs, text: waitText(wait) })),
+    waiting: waiting.map((wait) => ({ server: wait.server, sinceUs: wait.sinceUs, text: formatWait(wait) })),
   };
 }
 
-function scenarioOf(result: ExplainedResult): Results["scenarios"][number] {
+function toStoredScenario(result: ExplainedResult): Results["scenarios"][number] {
   const { lab, scenario, title, points, earned, verdict, isComplete, seedsPlanned, wallMs, shown } = result;
   const runs = result.runs.map((run) =>
-    run === shown ? { ...runOf(run), diagnosis: diagnosisOf(result), ran: ranOf(result) } : runOf(run),
+    run === shown
+      ? { ...toStoredRun(run), diagnosis: toStoredDiagnosis(result), ran: collectExecutedLines(result) }
+      : toStoredRun(run),
   );
   return { lab, scenario, title, points, earned, verdict, isComplete, seedsPlanned, wallMs, runs };
 }
 
-export function resultsOf(suite: ExplainedSuite, { kit, seeds, verdict, exitCode }: ResultsContext): Results {
+export function buildResults(suite: ExplainedSuite, { kit, seeds, verdict, exitCode }: ResultsContext): Results {
   const { impl, submissionHash, problems, scenarios, isInterrupted, fault, wallMs } = suite;
   return {
     format: "raftlab/results/1",
@@ -67,12 +69,12 @@ export function resultsOf(suite: ExplainedSuite, { kit, seeds, verdict, exitCode
     isInterrupted,
     fault,
     problems,
-    labs: labScores(scenarios).map(({ points: _, pointsRun, ...score }) => ({
+    labs: scoreLabs(scenarios).map(({ points: _, pointsRun, ...score }) => ({
       ...score,
       points: pointsRun,
       thoroughness: thoroughnessOfTests(scenarios.filter(({ lab }) => lab === score.lab)),
     })),
-    scenarios: scenarios.map(scenarioOf),
+    scenarios: scenarios.map(toStoredScenario),
     wallMs,
   };
 }

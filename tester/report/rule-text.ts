@@ -9,22 +9,22 @@ import { escape } from "./html-text";
 const MUST_HOLD = "This must hold: ";
 
 /** @param words a rule, which is a clause, or a law's title, which begins with a capital letter */
-export function asDemand(words: string): string {
+export function phraseAsRequirement(words: string): string {
   if (/\bmust\b/.test(words)) return `${words[0].toUpperCase()}${words.slice(1)}.`;
   if (/^[a-z]/.test(words)) return `The code must ensure that ${words}.`;
   return `${MUST_HOLD}${words.replace(/^(?!Raft|Paxos)[A-Z](?=[a-z ])/, (first) => first.toLowerCase())}.`;
 }
 
 /** Returns a failure's first broken rule. If that rule isn't certain, returns the broken law instead. */
-export function ruleOf({ run, diagnosis, failure }: RunReport): { text: string; source: string } {
-  const own = withOwnNames({ run, diagnosis });
-  const { title, source } = own.run.violation!;
-  const broken = failure?.origin?.isCertain ? own.diagnosis!.broken[0] : { words: title, source };
-  return { text: asDemand(broken.words), source: broken.source };
+export function describeBrokenRule({ run, diagnosis, failure }: RunReport): { text: string; source: string } {
+  const renamed = withOwnNames({ run, diagnosis });
+  const { title, source } = renamed.run.violation!;
+  const broken = failure?.origin?.isCertain ? renamed.diagnosis!.broken[0] : { words: title, source };
+  return { text: phraseAsRequirement(broken.words), source: broken.source };
 }
 
 /** @param source the section of the paper, or "" */
-export function ruleHtml({ text, source }: { text: string; source: string }): string {
+export function renderRule({ text, source }: { text: string; source: string }): string {
   // The label "Rule" already says that this is a requirement.
   const words = text.replace(new RegExp(`^${MUST_HOLD}(.)`), (_, first: string) => first.toUpperCase());
   return `<p class="rule"><b>Rule</b> ${escape(words)} <small>${escape(source)}</small></p>`;

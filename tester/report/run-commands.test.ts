@@ -12,7 +12,7 @@ import {
   testCommand,
 } from "./run-commands";
 import { OWN_PREFIX } from "../course/own-scenario";
-import { keepToken } from "../cli/failure-files";
+import { saveLongToken } from "../cli/failure-files";
 
 test.each([
   ["starter", "npx raftlab replay 2a/x/7"],
@@ -35,8 +35,8 @@ test("a long token is replaced by the path of the file that stores it", () => {
   const token = `2b/random-faults/7+${Array.from({ length: 80 }, (_, i) => `f${3 * i}`).join(",")}`;
   const folder = mkdtempSync(join(tmpdir(), "tokens-"));
   try {
-    keepToken(token, folder);
-    keepToken("2a/x/7", folder);
+    saveLongToken(token, folder);
+    saveLongToken("2a/x/7", folder);
     const [file, ...others] = readdirSync(folder);
     expect(others).toEqual([]);
     expect(readFileSync(join(folder, file), "utf8")).toBe(`${token}\n`);

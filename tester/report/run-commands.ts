@@ -5,7 +5,7 @@
  */
 import { BUILT } from "../base/outputs";
 import { fnv1a } from "../base/fnv1a";
-import { joined, line, shownLine, type Shown } from "../base/text/shown";
+import { joinShown, line, shownLine, type Shown } from "../base/text/shown";
 import { OWN_PREFIX } from "../submission/file-name";
 
 export const DEFAULT_IMPL = "starter";
@@ -43,10 +43,10 @@ export const WHERE_TO_RUN =
   "raftlab isn't on npm: get your instructor's handout, run npm ci in it, and run raftlab there. If your code is elsewhere, end the command with --impl and your code's path.";
 
 /** The folder for the files of failed runs, relative to the kit's folder. */
-export const FAILURES = `${BUILT}/failures`;
+export const FAILURES_DIR = `${BUILT}/failures`;
 /** The maximum length of a token that is printed in a command. A longer one is stored in a file. */
 const TOKEN_MAX = 120;
-export const TOKEN_FILE = ".token";
+export const TOKEN_FILE_SUFFIX = ".token";
 
 /**
  * Returns the path of the file that stores a long token, relative to the kit's folder, or undefined for a short token.
@@ -54,7 +54,7 @@ export const TOKEN_FILE = ".token";
 export function tokenFile(token: string): string | undefined {
   if (token.length <= TOKEN_MAX) return undefined;
   const run = token.split("+")[0].replace(/[^\w-]/g, "-");
-  return `${FAILURES}/${run}-${fnv1a(token).toString(16).padStart(8, "0")}${TOKEN_FILE}`;
+  return `${FAILURES_DIR}/${run}-${fnv1a(token).toString(16).padStart(8, "0")}${TOKEN_FILE_SUFFIX}`;
 }
 
 /**
@@ -118,7 +118,7 @@ export function rehearseCommand(labs: readonly string[], impl: string, protocol?
   if (!isForMake)
     return line`npx raftlab rehearse ${shownLine(labs.join(" "))}${implOption(impl)}${option("protocol", protocol)}`;
   const targets = labs.map((lab) => line`rehearse-${shownLine(lab)}`);
-  return line`make ${joined(targets, " ")}${implVariable(impl)}${variable("PROTOCOL", protocol)}`;
+  return line`make ${joinShown(targets, " ")}${implVariable(impl)}${variable("PROTOCOL", protocol)}`;
 }
 
 /** @param labs the lab parts to name, unless the command checks them by default */
@@ -127,8 +127,8 @@ export function submitCheckCommand(labs: readonly string[], impl: string): Shown
   return line`npx raftlab ${shownLine(["submit-check", ...labs].join(" "))}${implOption(impl)}`;
 }
 
-function runCommand(name: "replay" | "shrink" | "link" | "export" | "test", what: string, impl: string): Shown {
-  return line`npx raftlab ${name} ${quoteArgument(tokenFile(what) ?? what)}${implOption(impl)}`;
+function runCommand(name: "replay" | "shrink" | "link" | "export" | "test", argument: string, impl: string): Shown {
+  return line`npx raftlab ${name} ${quoteArgument(tokenFile(argument) ?? argument)}${implOption(impl)}`;
 }
 
 export function implOption(impl: string): Shown {

@@ -1,9 +1,9 @@
 import { outcomeWith, resultWith, suiteWith } from "../run/result.fixture";
-import { runWarnings, untriedLocks } from "./run-warnings";
+import { renderSuiteWarnings, describeUntriedLocks } from "./run-warnings";
 
 test("each line is named once, with the first run that showed it", () => {
   const runs = [7, 7, 8, 9].map((line, seed) => outcomeWith({ seed, warnings: [{ file: "a.go", line, text: "x." }] }));
-  expect(runWarnings(suiteWith([resultWith(runs)]), "src", 80)[0].split("\n")).toEqual([
+  expect(renderSuiteWarnings(suiteWith([resultWith(runs)]), "src", 80)[0].split("\n")).toEqual([
     "src/a.go:7:1 - warning: x. (Seen in 2a/initial-election/0.)",
     "src/a.go:8:1 - warning: x. (Seen in 2a/initial-election/2.)",
     "Warnings cost no points. Fix these to see 1 more.",
@@ -20,7 +20,7 @@ test("warnings come in the order of their harm, and --all shows every one", () =
   ];
   const suite = suiteWith([resultWith([outcomeWith({ warnings })])]);
   const shownIf = (showsAll: boolean) =>
-    runWarnings(suite, "src", 200, showsAll)[0].match(/(?<=warning: )[^.]+|\d more/g);
+    renderSuiteWarnings(suite, "src", 200, showsAll)[0].match(/(?<=warning: )[^.]+|\d more/g);
   expect(shownIf(false)).toEqual(["failure", "law", "2 more"]);
   expect(shownIf(true)).toEqual(["failure", "law", "no result", "remark"]);
 });
@@ -30,8 +30,8 @@ test("a lock is reported if a run has reached it and no run has tried it", () =>
     outcomeWith({ locks: { tried: ["a.go:1"], untried: ["a.go:2", "a.go:3", "a.go:4"] } }),
     outcomeWith({ locks: { tried: ["a.go:2"], untried: ["a.go:1", "a.go:4", "a.go:5"] } }),
   ];
-  expect(untriedLocks(suiteWith([resultWith(runs)]))).toEqual([
+  expect(describeUntriedLocks(suiteWith([resultWith(runs)]))).toEqual([
     "Not tried: no goroutine was delayed before the locks at a.go:3, a.go:4 and 1 more.",
   ]);
-  expect(untriedLocks(suiteWith([resultWith([outcomeWith({})])]))).toEqual([]);
+  expect(describeUntriedLocks(suiteWith([resultWith([outcomeWith({})])]))).toEqual([]);
 });

@@ -3,25 +3,25 @@
  * points.
  */
 import { line, listed, paragraph, shown, type Shown } from "../base/text/shown";
-import { warningsIn, type SeenWarning } from "../run/outcome";
+import { collectWarnings, type SeenWarning } from "../run/outcome";
 import type { SuiteResult } from "../run/result";
-import { THREAD, untriedLocksIn } from "../engine/trace/stalls";
-import { showProblem } from "../submission/compiler/problem";
+import { THREAD, findUntriedLocks } from "../engine/trace/stalls";
+import { formatProblem } from "../submission/compiler/problem";
 import { REPEATS_RULE } from "./harm-note";
-import { warningsText } from "./problems";
+import { renderWarnings } from "./problems";
 
 /** More warnings would push the results off the screen. */
 const SHOWN_MAX = 2;
 
 export function warningsOfSuite({ scenarios }: SuiteResult): SeenWarning[] {
-  return warningsIn(scenarios.flatMap(({ runs }) => runs));
+  return collectWarnings(scenarios.flatMap(({ runs }) => runs));
 }
 
 /**
  * Returns paragraphs with the runs' first warning for each line and each law, the most harmful first, and with the
  * build's warnings.
  */
-export function runWarnings(suite: SuiteResult, impl: string, width: number, showsAll = false): Shown[] {
+export function renderSuiteWarnings(suite: SuiteResult, impl: string, width: number, showsAll = false): Shown[] {
   return [...warningsParagraph(warningsOfSuite(suite), impl, width, showsAll), ...buildParagraph(suite, impl, width)];
 }
 
@@ -31,8 +31,8 @@ export function runWarnings(suite: SuiteResult, impl: string, width: number, sho
  */
 function buildParagraph({ buildWarnings, scenarios }: SuiteResult, impl: string, width: number): Shown[] {
   if (buildWarnings === undefined || scenarios.some(({ verdict }) => verdict === "fail")) return [];
-  const distinct = new Map(buildWarnings.map((each) => [showProblem(each), each]));
-  return [warningsText([...distinct.values()], impl, width)];
+  const distinct = new Map(buildWarnings.map((each) => [formatProblem(each), each]));
+  return [renderWarnings([...distinct.values()], impl, width)];
 }
 
 export function warningsParagraph(
@@ -50,7 +50,7 @@ export function warningsParagraph(
   const rest = first.length > count ? line` Fix these to see ${first.length - count} more.` : line``;
   const rule = first.some(({ law }) => law !== undefined) ? [REPEATS_RULE] : [];
   return [
-    paragraph([warningsText(first.slice(0, count), impl, width), line`Warnings cost no points.${rest}`, ...rule]),
+    paragraph([renderWarnings(first.slice(0, count), impl, width), line`Warnings cost no points.${rest}`, ...rule]),
   ];
 }
 
@@ -58,8 +58,8 @@ export function warningsParagraph(
  * The tester looks for races by delaying threads just before they take a lock. Returns a line with the first few locks
  * at which it never did, or nothing if all were tried.
  */
-export function untriedLocks({ scenarios }: SuiteResult, showsAll = false): Shown[] {
-  const places = untriedLocksIn(scenarios.flatMap(({ runs }) => runs));
+export function describeUntriedLocks({ scenarios }: SuiteResult, showsAll = false): Shown[] {
+  const places = findUntriedLocks(scenarios.flatMap(({ runs }) => runs));
   if (places.length === 0) return [];
   const count = showsAll ? places.length : SHOWN_MAX;
   const more = places.length > count ? [`${places.length - count} more`] : [];

@@ -1,7 +1,7 @@
 /** Turns locations in a submission's files into clickable paths and quoted source lines. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { cutShown, dressed, line, paragraph, shownLine, trimmed, type Shown } from "../base/text/shown";
+import { cutShown, applyStyle, line, paragraph, shownLine, trimEnd, type Shown } from "../base/text/shown";
 import { decodeText } from "../base/text/decode";
 import { isSubstitute } from "../submission/substitute-file";
 import { languageOfFile } from "../submission/languages";
@@ -15,38 +15,38 @@ export const CODE_MAX = 240;
  * Returns a file's actual path in the submission. In the Go labs, a top-level file is reported as if it were in its
  * package's folder.
  */
-function onDisk(impl: string, file: string): string {
-  const isLoose =
+function resolveOnDisk(impl: string, file: string): string {
+  const isAtTopLevel =
     languageOfFile(file) !== undefined && !existsSync(join(impl, file)) && existsSync(join(impl, basename(file)));
-  return isLoose ? basename(file) : file;
+  return isAtTopLevel ? basename(file) : file;
 }
 
 /** Returns the path of a submission's file, relative to the folder in which the command was run. */
 export function pathIn(impl: string, file: string): Shown {
-  return shownLine(`${impl.replace(/[\\/]+$/, "")}/${onDisk(impl, file)}`);
+  return shownLine(`${impl.replace(/[\\/]+$/, "")}/${resolveOnDisk(impl, file)}`);
 }
 
 /** Returns a stack frame with a path that starts at the folder in which the command was run. */
 export function frameIn(impl: string, frame: Shown): Shown {
-  return dressed(frame, (plain) => withPath(plain, (file) => pathIn(impl, file)));
+  return applyStyle(frame, (plain) => withPath(plain, (file) => pathIn(impl, file)));
 }
 
 /** Returns the student's source line with its number, or nothing if it can't be read. */
-export function sourceLine(impl: string, file: string, number: number): Shown[] {
+export function readSourceLine(impl: string, file: string, number: number): Shown[] {
   let text: string | undefined;
   try {
-    const whole = decodeText(readFileSync(join(impl, onDisk(impl, file)))).text;
+    const whole = decodeText(readFileSync(join(impl, resolveOnDisk(impl, file)))).text;
     text = isSubstitute(whole) ? undefined : whole.split(/\r\n?|\n/)[number - 1]?.trim();
   } catch {
     // The submission is a zip file, or the file was deleted. The caller still prints the location.
   }
-  return text === undefined || text === "" ? [] : [trimmed(line`${number} | ${shownLine(text)}`)];
+  return text === undefined || text === "" ? [] : [trimEnd(line`${number} | ${shownLine(text)}`)];
 }
 
 /** Quotes a source line, wrapped to `width` columns. */
-export function quotedLine(impl: string, file: string, number: number, width: number): Shown[] {
+export function quoteLine(impl: string, file: string, number: number, width: number): Shown[] {
   const column = `        ${number} | `.length;
-  return sourceLine(impl, file, number).map((source) => {
+  return readSourceLine(impl, file, number).map((source) => {
     const rows = wrapLine(cutShown(line`        ${source}`, CODE_MAX), width, column);
     // A wrapped row may start with text that CI reads as a command. Escaping that widens the row, so cut it again.
     return paragraph(rows.map((row) => cutTo(shownLine(row), width)));
@@ -54,7 +54,7 @@ export function quotedLine(impl: string, file: string, number: number, width: nu
 }
 
 /** Quotes the source line of a stack frame. A program can write its own stack, so the file must be in its folder. */
-export function quotedFrame(frame: string | undefined, impl: string, width: number): Shown[] {
+export function quoteStackFrame(frame: string | undefined, impl: string, width: number): Shown[] {
   const place = parseFrame(frame);
-  return place === undefined || place.file.includes("..") ? [] : quotedLine(impl, place.file, place.line, width);
+  return place === undefined || place.file.includes("..") ? [] : quoteLine(impl, place.file, place.line, width);
 }

@@ -3,14 +3,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { everyTestOf, findScenario, labNames } from "../course/registry";
 import { FAILED } from "../run/result.fixture";
-import { fileOfTest, pathInProject, testNote } from "./test-note";
+import { findTestFile, pathInProject, describeTest } from "./test-note";
 
 test("every public test has a file, and a reused test has its original's", () => {
   const tests = labNames().flatMap(everyTestOf);
-  expect(tests.filter((each) => !each.isHidden && !fileOfTest(each)).map(({ lab, name }) => `${lab}/${name}`)).toEqual(
-    [],
-  );
-  expect(fileOfTest(findScenario("px-1", "re-election")!)).toBe("labs/2a/scenarios/re-election.ts");
+  expect(
+    tests.filter((each) => !each.isHidden && !findTestFile(each)).map(({ lab, name }) => `${lab}/${name}`),
+  ).toEqual([]);
+  expect(findTestFile(findScenario("px-1", "re-election")!)).toBe("labs/2a/scenarios/re-election.ts");
 });
 
 test("every built-in test has a summary of one short sentence", () => {
@@ -21,14 +21,14 @@ test("every built-in test has a summary of one short sentence", () => {
 
 test("a hidden test has no file, and a student's test has its own", () => {
   const definition = findScenario("2a", "re-election")!;
-  expect(fileOfTest({ ...definition, isHidden: true })).toBeUndefined();
-  expect(fileOfTest({ ...definition, script: { file: "my-tests/2a/x.ts", code: "", map: "" } })).toBe(
+  expect(findTestFile({ ...definition, isHidden: true })).toBeUndefined();
+  expect(findTestFile({ ...definition, script: { file: "my-tests/2a/x.ts", code: "", map: "" } })).toBe(
     "my-tests/2a/x.ts",
   );
 });
 
 test("a walk doesn't claim to follow the test's script", () => {
-  expect(testNote({ ...FAILED, edits: "g3.1" })).toMatch(/^This is an extra run/);
+  expect(describeTest({ ...FAILED, edits: "g3.1" })).toMatch(/^This is an extra run/);
 });
 
 test("in a course, a built-in test's path leads into the installed kit, unless the course replaces the test", () => {

@@ -5,12 +5,12 @@ import { line, shownLine, type Shown } from "../base/text/shown";
 import { projectRoot } from "../base/kit-root";
 import { findScenario, labPart } from "../course/registry";
 import { isScenario, type Scenario } from "../course/scenario";
-import { ofKind, parseEdits } from "../engine/trace/edit";
+import { filterEdits, parseEdits } from "../engine/trace/edit";
 import type { RunOutcome } from "../run/outcome";
 import { DIMENSIONS } from "../engine/trace/dimensions";
 
 /** Returns the file that defines a test, which may be in another lab part. Hidden and generated tests have none. */
-export function fileOfTest({ lab, title, body, script, isHidden }: Scenario): string | undefined {
+export function findTestFile({ lab, title, body, script, isHidden }: Scenario): string | undefined {
   if (isHidden || script) return script?.file;
   // A lab part may list a copy of a scenario, with other settings.
   const origins = Object.entries(labPart(lab).modules ?? {})
@@ -32,11 +32,11 @@ export function pathInProject(file: string, project = projectRoot()): string {
  * A test's summary describes its whole script. So the summary is left out if some of the script was replaced: by a
  * counterexample's list of steps, by an extra run's faults (a walk or an audit), or by a user's moves.
  */
-export function testNote({ lab, scenario, edits, auditedAtUs }: RunOutcome): Shown | undefined {
+export function describeTest({ lab, scenario, edits, auditedAtUs }: RunOutcome): Shown | undefined {
   const kinds = parseEdits(edits).map(({ kind }) => kind);
   if (kinds.includes("moves")) return undefined;
   if (kinds.includes("list")) return line`This run is a counterexample: a list of steps replaces the test's script.`;
-  const { extent } = ofKind(parseEdits(edits), "walk").at(-1) ?? {};
+  const { extent } = filterEdits(parseEdits(edits), "walk").at(-1) ?? {};
   if (extent !== undefined)
     return shownLine(
       `This is an extra run: the tester planned random faults, and ${DIMENSIONS[extent.dimension].describe(extent.size)}.`,
@@ -45,7 +45,7 @@ export function testNote({ lab, scenario, edits, auditedAtUs }: RunOutcome): Sho
     return line`This is an extra run: the tester replaced the test's script with faults that it chose at random.`;
   const test = findScenario(lab, scenario);
   if (test === undefined || test.isHidden) return undefined;
-  const file = fileOfTest(test);
+  const file = findTestFile(test);
   const summary = auditedAtUs === undefined ? test.summary : undefined;
   if (file === undefined) return summary === undefined ? undefined : shownLine(summary);
   const path = shownLine(pathInProject(file));

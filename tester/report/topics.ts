@@ -26,7 +26,7 @@ export const TOPIC_NAMES = Object.keys(TOPICS) as Topic[];
  *
  * @param callTopic the topic of the RPC that the event belongs to, if it has a specific one
  */
-export function topicOf({ kind }: TraceEvent, ofCall: Topic = "rpc"): Topic | undefined {
+export function topicOf({ kind }: TraceEvent, callTopic: Topic = "rpc"): Topic | undefined {
   switch (kind) {
     case "run":
     case "end":
@@ -35,7 +35,7 @@ export function topicOf({ kind }: TraceEvent, ofCall: Topic = "rpc"): Topic | un
     case "deliver":
     case "answer":
     case "return":
-      return ofCall;
+      return callTopic;
     case "lose":
     case "held":
     case "noreply":

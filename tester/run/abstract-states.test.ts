@@ -1,6 +1,6 @@
 import type { EventData } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
-import { abstractStatesIn } from "./abstract-states";
+import { collectAbstractStates } from "./abstract-states";
 
 const boot = (server: number): EventData => ({ kind: "boot", server, incarnation: 1 });
 const leads = (server: number): EventData => ({ kind: "state", server, term: 1, isLeader: true });
@@ -11,7 +11,7 @@ function abstractStates(
 ): { id: number; fault: number }[] {
   const trace = new Trace();
   for (const [i, event] of events.entries()) trace.record(i * 1_000, event);
-  return abstractStatesIn(trace, 3, faultsAtUs);
+  return collectAbstractStates(trace, 3, faultsAtUs);
 }
 
 const ids = (events: readonly EventData[]): number[] => abstractStates(events).map(({ id }) => id);

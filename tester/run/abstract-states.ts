@@ -32,7 +32,7 @@ class StateAbstraction {
    * The messages in flight, oldest first. The key is the call number for a request, and its bitwise complement for a
    * reply.
    */
-  private readonly sent = new Map<number, { name: string; atUs: number }>();
+  private readonly inFlight = new Map<number, { name: string; atUs: number }>();
 
   constructor(servers: number) {
     this.servers = Array.from({ length: servers }, () => ({ condition: "down", isLeader: false, term: 0, applied: 0 }));
@@ -41,16 +41,16 @@ class StateAbstraction {
   /** Processes an event, and returns whether it may have changed the abstract state. */
   see(event: TraceEvent): boolean {
     const { kind } = event;
-    if (kind === "send") this.sent.set(event.call, { name: event.method, atUs: event.atUs });
-    else if (kind === "answer") this.sent.set(~event.call, { name: "answer", atUs: event.atUs });
-    else if (kind === "deliver") this.sent.delete(event.call);
-    else if (kind === "return") this.sent.delete(~event.call);
-    else if (kind === "lose") this.sent.delete(event.part === "request" ? event.call : ~event.call);
+    if (kind === "send") this.inFlight.set(event.call, { name: event.method, atUs: event.atUs });
+    else if (kind === "answer") this.inFlight.set(~event.call, { name: "answer", atUs: event.atUs });
+    else if (kind === "deliver") this.inFlight.delete(event.call);
+    else if (kind === "return") this.inFlight.delete(~event.call);
+    else if (kind === "lose") this.inFlight.delete(event.part === "request" ? event.call : ~event.call);
     const server = this.servers[serverOf(event)] as AbstractServer | undefined;
-    return server !== undefined && this.change(server, event);
+    return server !== undefined && this.updateServer(server, event);
   }
 
-  private change(server: AbstractServer, event: TraceEvent): boolean {
+  private updateServer(server: AbstractServer, event: TraceEvent): boolean {
     switch (event.kind) {
       case "boot":
         Object.assign(server, { condition: "up", isLeader: false, applied: 0 });
@@ -90,7 +90,7 @@ class StateAbstraction {
       );
     });
     const late = new Set<string>();
-    for (const { name, atUs } of this.sent.values()) {
+    for (const { name, atUs } of this.inFlight.values()) {
       if (nowUs - atUs <= LATE_US) break;
       late.add(name);
     }
@@ -99,7 +99,11 @@ class StateAbstraction {
 }
 
 /** Returns a run's distinct abstract states, given the start time of each random fault. */
-export function abstractStatesIn({ events }: Trace, servers: NodeId, faultsAtUs: readonly number[]): AbstractState[] {
+export function collectAbstractStates(
+  { events }: Trace,
+  servers: NodeId,
+  faultsAtUs: readonly number[],
+): AbstractState[] {
   const abstraction = new StateAbstraction(servers);
   const found = new Map<number, AbstractState>();
   let fault = 0;

@@ -30,7 +30,7 @@ export class BranchLog implements Bootable {
     const { ended } = realm;
     // Collect a realm's branches as soon as it ends, so that its memory is freed as in any other run.
     realm.ended = () => {
-      this.read(realm);
+      this.collect(realm);
       realm.ended = undefined;
       ended?.();
     };
@@ -43,7 +43,7 @@ export class BranchLog implements Bootable {
     return this.firstUs;
   }
 
-  private read(realm: Mailbox): void {
+  private collect(realm: Mailbox): void {
     this.realms.delete(realm);
     const { firstUs } = this;
     const numbers = JSON.parse(`[${realm.branches?.().slice(1) ?? ""}]`) as number[];

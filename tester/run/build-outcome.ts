@@ -1,13 +1,13 @@
 /** Turns a finished run into its outcome: the verdict, the violation, the last output and the statistics. */
 import { cpuMs } from "../base/platform/cpu-clock";
-import { tokenIn, type Scenario } from "../course/scenario";
+import { formatToken, type Scenario } from "../course/scenario";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { Bootable } from "../engine/runtime/mailbox";
 import { serverOf } from "../engine/trace/event";
 import { withoutTimers } from "../engine/trace/timers";
 import type { Trace } from "../engine/trace/trace";
-import { classOfCheck } from "../laws/check-kinds";
-import { resultsOfGoals } from "../laws/goals/goal";
+import { classifyCheck } from "../laws/check-kinds";
+import { evaluateGoals } from "../laws/goals/goal";
 import { IndexedRun } from "../laws/goals/run-view";
 import type { LawResult } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
@@ -15,8 +15,8 @@ import { UNCHECKED } from "../score/families";
 import type { Language } from "../submission/language";
 import { languageOf } from "../submission/languages";
 import type { Simulation, RunOptions } from "./simulation";
-import { describeLastEvents, printedBefore, withoutKitWarnings } from "./last-events";
-import { stuckClerk } from "./order/stuck-clerk";
+import { describeLastEvents, formatLastPrints, withoutKitWarnings } from "./last-events";
+import { findStuckClerk } from "./order/stuck-clerk";
 import type { RunOutcome, RunStats } from "./outcome";
 import { verdictOfLawResult } from "./verdict";
 
@@ -31,30 +31,30 @@ export interface Simulations {
 
 /**
  * @param trace the last simulation's trace, up to its failure
- * @param before the CPU time at which the run began, in ms
+ * @param startCpuMs the CPU time at which the run began, in ms
  */
 export function buildOutcome(
   { first, last }: Simulations,
   trace: Trace,
-  before: number,
+  startCpuMs: number,
   [loaded, scenario, seed, edits, options = {}]: RunArguments,
 ): RunOutcome {
-  const goals = goalsOf(scenario, last);
-  const spentMs = cpuMs() - before;
+  const goals = reportGoals(scenario, last);
+  const spentMs = cpuMs() - startCpuMs;
   const { failure: violation, cluster } = last;
   const { lab, name } = scenario;
   const { protocol, isHunt } = loaded.program;
   const language = languageOf(loaded.program);
   return {
-    token: tokenIn(scenario, { protocol, seed, edits }),
+    token: formatToken(scenario, { protocol, seed, edits }),
     lab,
     scenario: name,
     seed,
     edits,
-    ...endingOf(reword(violation, trace, language), trace, cluster, isHunt),
-    ...outputBefore(violation, trace, cluster, language),
+    ...describeEnding(reword(violation, trace, language), trace, cluster, isHunt),
+    ...collectOutput(violation, trace, cluster, language),
     ...languageOfFailure(violation, language),
-    ...(isUnsafe(violation, scenario, protocol) && { breaksSafety: true }),
+    ...(breaksSafetyLaw(violation, scenario, protocol) && { breaksSafety: true }),
     ...(trace !== last.trace && { failedFamilies: [UNCHECKED] }),
     stats: statsOf(cluster, last.trace),
     ...goals,
@@ -62,7 +62,7 @@ export function buildOutcome(
     storm: verdictOfLawResult(last.violation) === "fail" ? cluster.storm : undefined,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
     ...(last.playback && { skippedSteps: last.playback.skippedCount(violation !== undefined) }),
-    ...printsIn(last.trace),
+    ...summarizePrints(last.trace),
     ...warningsOf(last),
     traceHash: options.skipsHash && violation === undefined ? "" : trace.hash(),
     cpuMs: spentMs,
@@ -70,10 +70,10 @@ export function buildOutcome(
 }
 
 /** A passing run has reached its required goals, since a law checks those. */
-function goalsOf({ goals = [] }: Scenario, played: Simulation): Pick<RunOutcome, "goals"> {
-  const aims = goals.filter((each) => typeof each !== "string");
-  if (aims.length === 0 || played.violation !== undefined || played.edited.all.length > 0) return {};
-  return { goals: resultsOfGoals(aims, new IndexedRun(played.trace.events, played.cluster.marks.all)) };
+function reportGoals({ goals = [] }: Scenario, played: Simulation): Pick<RunOutcome, "goals"> {
+  const optionalGoals = goals.filter((each) => typeof each !== "string");
+  if (optionalGoals.length === 0 || played.violation !== undefined || played.edited.all.length > 0) return {};
+  return { goals: evaluateGoals(optionalGoals, new IndexedRun(played.trace.events, played.cluster.marks.all)) };
 }
 
 function languageOfFailure(violation: LawResult | undefined, language?: Language): Pick<RunOutcome, "language"> {
@@ -87,22 +87,22 @@ function warningsOf({ warnings }: Simulation): Pick<RunOutcome, "warnings"> {
 /** Matches a position such as `raft.ts:12:3`. */
 const SOURCE_POSITION = /\.(m?[jt]s|json):\d+:\d+/i;
 
-function printsIn({ events }: Trace): Pick<RunOutcome, "prints" | "logsLines"> {
+function summarizePrints({ events }: Trace): Pick<RunOutcome, "prints" | "logsLines"> {
   const logs = withoutTimers(events).filter((event) => event.kind === "log");
   const logsLines = logs.some(({ text }) => SOURCE_POSITION.test(text));
   return { ...(logs.length > 0 && { prints: logs.length }), ...(logsLines && { logsLines }) };
 }
 
-function isUnsafe(violation: LawResult | undefined, { laws }: Scenario, protocol: string): boolean {
+function breaksSafetyLaw(violation: LawResult | undefined, { laws }: Scenario, protocol: string): boolean {
   if (verdictOfLawResult(violation) !== "fail") return false;
-  return classOfCheck(violation!.law, lawsOf(protocolOf(protocol), laws)).isSafety;
+  return classifyCheck(violation!.law, lawsOf(protocolOf(protocol), laws)).isSafety;
 }
 
 function reword(violation: LawResult | undefined, { events }: Trace, language?: Language): LawResult | undefined {
   return violation && language ? language.reword(violation, events) : violation;
 }
 
-function outputBefore(
+function collectOutput(
   violation: LawResult | undefined,
   { events }: Trace,
   { size }: ClusterEngine,
@@ -110,13 +110,13 @@ function outputBefore(
 ): Pick<RunOutcome, "logs" | "lastPrint"> {
   if (violation === undefined) return { logs: [] };
   const studentEvents = language ? withoutKitWarnings(events) : events;
-  const logs = printedBefore({ events: studentEvents }, size);
+  const logs = formatLastPrints({ events: studentEvents }, size);
   if (violation.error?.kind !== "exit") return { logs };
   const own = studentEvents.filter((event) => serverOf(event) === violation.servers[0]);
-  return { logs, lastPrint: printedBefore({ events: own }, size).at(-1) };
+  return { logs, lastPrint: formatLastPrints({ events: own }, size).at(-1) };
 }
 
-function endingOf(
+function describeEnding(
   violation: LawResult | undefined,
   trace: Trace,
   cluster: ClusterEngine,
@@ -124,10 +124,10 @@ function endingOf(
 ): Pick<RunOutcome, "verdict" | "violation" | "reason" | "story" | "stuckClerk"> {
   return {
     verdict: verdictOfLawResult(violation),
-    violation: shownViolation(addSourceLines(violation, trace, cluster), isHunt),
+    violation: violationToReport(addSourceLines(violation, trace, cluster), isHunt),
     reason: violation?.unknown,
     story: violation === undefined ? [] : describeLastEvents(trace, violation, cluster.size),
-    stuckClerk: violation && stuckClerk(trace.events)?.text,
+    stuckClerk: violation && findStuckClerk(trace.events)?.text,
   };
 }
 
@@ -143,7 +143,7 @@ function addSourceLines(
 }
 
 /** Returns the violation to report, if the run has a verdict. A bug hunt omits `often`, which could reveal the bug. */
-function shownViolation(violation: LawResult | undefined, isHunt: true | undefined): LawResult | undefined {
+function violationToReport(violation: LawResult | undefined, isHunt: true | undefined): LawResult | undefined {
   if (violation === undefined || violation.unknown !== undefined) return undefined;
   return isHunt ? { ...violation, often: "" } : violation;
 }

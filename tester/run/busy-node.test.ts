@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../engine/trace/event";
-import { busyNodeIn } from "./busy-node";
+import { findBusyNode } from "./busy-node";
 
 /** Returns a trace of three servers, in which `cycle` repeats every `everyUs`. */
 function traceOf(cycle: readonly object[], everyUs: number): TraceEvent[] {
@@ -17,5 +17,5 @@ test.each<[string, object[], number, object | undefined]>([
   ["heartbeats and a ticker", [SEND, FIRE], 10_000, undefined],
   ["a burst of commands", [{ kind: "start", server: 1 }, SEND, SEND], 1_000, undefined],
 ])("%s", (_, cycle, everyUs, busy) => {
-  expect(busyNodeIn(traceOf(cycle, everyUs))).toEqual(busy);
+  expect(findBusyNode(traceOf(cycle, everyUs))).toEqual(busy);
 });

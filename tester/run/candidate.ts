@@ -3,8 +3,8 @@
  * many, so this skips the trace's hash, the narrative and any second run.
  */
 import { cpuMs } from "../base/platform/cpu-clock";
-import { tokenIn } from "../course/scenario";
-import { textOfList } from "../engine/trace/step-text";
+import { formatToken } from "../course/scenario";
+import { formatStepList } from "../engine/trace/step-text";
 import type { RunReply } from "./child/child-messages";
 import { Simulation } from "./simulation";
 import { statsOf } from "./build-outcome";
@@ -19,7 +19,7 @@ export async function playCandidate(...run: ConstructorParameters<typeof Simulat
   const verdict = verdictOfLawResult(failure);
   return {
     outcome: {
-      token: tokenIn(scenario, { protocol: program.protocol, seed, edits }),
+      token: formatToken(scenario, { protocol: program.protocol, seed, edits }),
       lab: scenario.lab,
       scenario: scenario.name,
       seed,
@@ -35,7 +35,7 @@ export async function playCandidate(...run: ConstructorParameters<typeof Simulat
       cpuMs: cpuMs() - before,
     },
     played: {
-      applied: textOfList(playback!.applied),
+      applied: formatStepList(playback!.applied),
       isStuck: playback!.seemsStuck || trace.events.at(-1)!.kind === "unmet",
     },
   };

@@ -1,7 +1,7 @@
 import type { EventData } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { printEdits } from "../engine/trace/edit";
-import { choicesIn } from "./choices";
+import { findChoices } from "./choices";
 
 function traceOf(events: readonly EventData[], stepUs = 1_000): Trace {
   const trace = new Trace();
@@ -30,7 +30,7 @@ const EVENTS: EventData[] = [
 ];
 
 test("each message, effect and long timer is a numbered choice point", () => {
-  const edits = choicesIn(traceOf(EVENTS), 100, true).choices.map(({ n, edit }) => `${n} ${printEdits([edit])}`);
+  const edits = findChoices(traceOf(EVENTS), 100, true).choices.map(({ n, edit }) => `${n} ${printEdits([edit])}`);
   expect(edits).toEqual([
     "0 e0.1",
     "2 x0.1",
@@ -51,7 +51,7 @@ test("each message, effect and long timer is a numbered choice point", () => {
 });
 
 test("choices are limited to the first events, and include crashes only if they are enabled", () => {
-  expect(choicesIn(traceOf(EVENTS), 4, false).choices.map(({ edit }) => printEdits([edit]))).toEqual([
+  expect(findChoices(traceOf(EVENTS), 4, false).choices.map(({ edit }) => printEdits([edit]))).toEqual([
     "e0.1",
     "l0-1.0",
     "h0-1.0",
@@ -61,7 +61,7 @@ test("choices are limited to the first events, and include crashes only if they 
 
 test("runs have the same shape if each server sees the same event sequence, regardless of timing", () => {
   const shape = (events: readonly EventData[], stepUs?: number): string =>
-    choicesIn(traceOf(events, stepUs), 0, false).shape;
+    findChoices(traceOf(events, stepUs), 0, false).shape;
   const sends = [send(0, 1, 1), send(1, 0, 2), send(2, 1, 3)];
   const a: EventData = { kind: "deliver", server: 1, from: 0, call: 1, copy: 0 };
   const b: EventData = { kind: "deliver", server: 0, from: 1, call: 2, copy: 0 };

@@ -24,9 +24,9 @@ export interface RunChoices {
 const LONG_TIMER_US = 20_000;
 
 /** Returns the choices in the run's first `within` events. */
-export function choicesIn(trace: Trace, within: number, mayCrash: boolean): RunChoices {
+export function findChoices(trace: Trace, within: number, mayCrash: boolean): RunChoices {
   const counts = new Map<string, number>();
-  const next = (what: string, first: number): number => {
+  const nextNumber = (what: string, first: number): number => {
     const number = counts.get(what) ?? first;
     counts.set(what, number + 1);
     return number;
@@ -35,20 +35,20 @@ export function choicesIn(trace: Trace, within: number, mayCrash: boolean): RunC
   for (const event of trace.events.slice(0, within)) {
     const offer = (edit: Edit): void => void choices.push({ n: event.n, edit });
     if (mayCrash && isVisibleEffect(event))
-      offer({ kind: "crash", server: event.server, number: next(`effects ${event.server}`, 1) });
+      offer({ kind: "crash", server: event.server, number: nextNumber(`effects ${event.server}`, 1) });
     if (event.kind === "send" || event.kind === "answer") {
-      const message = { from: event.server, to: event.to, number: next(`link ${event.server} ${event.to}`, 0) };
+      const message = { from: event.server, to: event.to, number: nextNumber(`link ${event.server} ${event.to}`, 0) };
       if (event.server === event.to) continue;
       offer({ kind: "lose", ...message });
       offer({ kind: "delay", ...message });
       if (event.kind === "send") offer({ kind: "double", ...message });
     }
     if (event.kind === "arm") {
-      const number = next(`timers ${event.server}`, 1);
+      const number = nextNumber(`timers ${event.server}`, 1);
       if (event.delayUs >= LONG_TIMER_US) offer({ kind: "expire", server: event.server, number });
     }
   }
-  return { choices, shape: shapeOf(trace) };
+  return { choices, shape: hashShape(trace) };
 }
 
 function isVisibleEffect(event: TraceEvent): event is TraceEvent & { server: NodeId } {
@@ -59,28 +59,28 @@ function isVisibleEffect(event: TraceEvent): event is TraceEvent & { server: Nod
  * Hashes each server's inputs in order, ignoring times and global call numbers. The inputs determine what the server
  * did.
  */
-function shapeOf(trace: Trace): string {
+function hashShape(trace: Trace): string {
   const inputs = new Map<NodeId, string[]>();
-  const asked = new Map<number, string>();
-  const answered = new Map<number, string>();
+  const requests = new Map<number, string>();
+  const replies = new Map<number, string>();
   for (const event of trace.events) {
-    if (event.kind === "send") asked.set(event.call, `${event.method} ${event.args}`);
-    else if (event.kind === "answer") answered.set(event.call, event.reply);
-    const words = inputOf(event, asked, answered);
-    if (words === undefined || !("server" in event)) continue;
+    if (event.kind === "send") requests.set(event.call, `${event.method} ${event.args}`);
+    else if (event.kind === "answer") replies.set(event.call, event.reply);
+    const input = describeInput(event, requests, replies);
+    if (input === undefined || !("server" in event)) continue;
     const own = inputs.get(event.server);
-    if (own === undefined) inputs.set(event.server, [words]);
-    else own.push(words);
+    if (own === undefined) inputs.set(event.server, [input]);
+    else own.push(input);
   }
-  const servers = [...inputs].sort(([a], [b]) => a - b).map(([server, words]) => `${server}\n${words.join("\n")}`);
+  const servers = [...inputs].sort(([a], [b]) => a - b).map(([server, input]) => `${server}\n${input.join("\n")}`);
   return sha256([servers.join("\n")], "base64");
 }
 
 /** Describes an event as its server receives it. Returns undefined if the event isn't an input. */
-function inputOf(
+function describeInput(
   event: TraceEvent,
-  asked: ReadonlyMap<number, string>,
-  answered: ReadonlyMap<number, string>,
+  requests: ReadonlyMap<number, string>,
+  replies: ReadonlyMap<number, string>,
 ): string | undefined {
   switch (event.kind) {
     case "boot":
@@ -91,11 +91,11 @@ function inputOf(
     case "crash":
       return `crash ${event.kept}`;
     case "deliver":
-      return `deliver ${event.from} ${asked.get(event.call)}`;
+      return `deliver ${event.from} ${requests.get(event.call)}`;
     case "return":
-      return `return ${event.from} ${asked.get(event.call)} ${answered.get(event.call)}`;
+      return `return ${event.from} ${requests.get(event.call)} ${replies.get(event.call)}`;
     case "noreply":
-      return `noreply ${event.to} ${asked.get(event.call)}`;
+      return `noreply ${event.to} ${requests.get(event.call)}`;
     case "fire":
       return `fire ${event.timer}`;
     case "start":

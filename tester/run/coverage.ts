@@ -13,7 +13,7 @@ export interface Coverage extends Pick<Program, "role" | "protocol" | "hash"> {
   tests: string[];
 }
 
-export function noCoverage({ role, protocol, hash, replica, branches = [] }: Program): Coverage {
+export function emptyCoverage({ role, protocol, hash, replica, branches = [] }: Program): Coverage {
   return { role, protocol, hash, replicaFile: replica.file, branches, counts: branches.map(() => 0), tests: [] };
 }
 
@@ -26,7 +26,7 @@ export function addRun({ counts, tests }: Coverage, test: string, times: BranchT
  * Merges new coverage into a list. Counts for the same program are added; an older program of the same role is
  * replaced.
  */
-export function withCoverage(older: readonly Coverage[], newer: Coverage): Coverage[] {
+export function mergeCoverage(older: readonly Coverage[], newer: Coverage): Coverage[] {
   const isSameRole = ({ role, protocol }: Coverage): boolean => role === newer.role && protocol === newer.protocol;
   const same = older.find((each) => isSameRole(each) && each.hash === newer.hash);
   const counts = newer.counts.map((count, branch) => count + (same?.counts[branch] ?? 0));

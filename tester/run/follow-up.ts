@@ -10,7 +10,7 @@ import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/runtime/mailbox";
 import { isAudit, printEdits } from "../engine/trace/edit";
-import { locksOf } from "../engine/trace/stalls";
+import { summarizeLocks } from "../engine/trace/stalls";
 import { languageOf } from "../submission/languages";
 import { mergeGoals } from "../laws/goals/goal";
 import { isFailure } from "../score/run";
@@ -29,14 +29,14 @@ import { worstOf } from "./worst";
  * If a replayed audit passes, it is retried from this many events, since a code change may have shifted the event
  * numbers.
  */
-const AUDITED_AGAIN = 6;
+const RETRY_STARTING_EVENTS = 6;
 
 type FollowUpOptions = RunOptions & FollowUpPlan;
 
 class Stopped extends Error {}
 
 /** Makes the follow-up with the number `stopsBefore`, and all later ones, throw `Stopped` as they begin. */
-function stopping(options: FollowUpOptions): FollowUpOptions {
+function withStopLimit(options: FollowUpOptions): FollowUpOptions {
   const { stopsBefore = Infinity, begins } = options;
   let begun = 0;
   return {
@@ -48,16 +48,16 @@ function stopping(options: FollowUpOptions): FollowUpOptions {
   };
 }
 
-async function unlessStopped<T>(work: Promise<T>, instead: T): Promise<T> {
+async function unlessStopped<T>(work: Promise<T>, fallback: T): Promise<T> {
   try {
     return await work;
   } catch (error) {
-    if (error instanceof Stopped) return instead;
+    if (error instanceof Stopped) return fallback;
     throw error;
   }
 }
 
-interface FurtherRuns {
+interface FollowUpResults {
   /** The runs that didn't pass. */
   failed: Run[];
   runs: number;
@@ -66,43 +66,50 @@ interface FurtherRuns {
   reported?: Pick<RunOutcome, "auditGoals" | "locks">;
 }
 
-const NONE: FurtherRuns = { failed: [], runs: 0 };
+const NONE: FollowUpResults = { failed: [], runs: 0 };
 
 /**
  * Returns a follow-up that counts against the program, or else the original run. The outcome includes the count and CPU
  * time of all follow-ups, their warnings, and the families that failed. The result is a pure function of the passing
  * run's token and the options.
  */
-export async function followUp(loaded: Bootable, scenario: Scenario, own: Run, asked: FollowUpOptions): Promise<Run> {
-  const { passed, unchecked } = withoutUnchecked(own);
-  const plan = stopping({ ...asked, ignoresUnchecked: unchecked.length > 0 });
-  const suspicions = new Suspicions(loaded, scenario, own.outcome.seed, plan, plan.audits !== "all");
+export async function runFollowUps(
+  loaded: Bootable,
+  scenario: Scenario,
+  original: Run,
+  requested: FollowUpOptions,
+): Promise<Run> {
+  const { passed, unchecked } = withoutUnchecked(original);
+  const plan = withStopLimit({ ...requested, ignoresUnchecked: unchecked.length > 0 });
+  const suspicions = new Suspicions(loaded, scenario, original.outcome.seed, plan, plan.audits !== "all");
   const options = { ...plan, suspicions };
   const isAudited = scenario.abilities?.isAudited === true;
   const hasWalks = passed.edited.all.length === 0 && walkEventsOf(scenario) > 0;
-  if (!hasAudits(loaded, scenario) && !hasWalks) return own;
+  if (!hasAudits(loaded, scenario) && !hasWalks) return original;
   const before = cpuMs();
-  const audits = isAudited ? await unlessStopped(audit(loaded, scenario, passed, options), NONE) : NONE;
-  const goesOn = audits.failed.length === 0 || options.audits === "all";
-  const walks = hasWalks && goesOn ? await unlessStopped(walk(loaded, scenario, passed, options), NONE) : NONE;
+  const audits = isAudited ? await unlessStopped(runAudits(loaded, scenario, passed, options), NONE) : NONE;
+  const shouldContinue = audits.failed.length === 0 || options.audits === "all";
+  const walks =
+    hasWalks && shouldContinue ? await unlessStopped(runWalks(loaded, scenario, passed, options), NONE) : NONE;
   const failed = [...audits.failed, ...walks.failed];
   await addHarmfulFlood(failed, suspicions);
   // Stalls come last. They may cost no points, and must then hide no failure that does.
-  const stalls = failed.length === 0 ? await unlessStopped(stall(loaded, scenario, passed, options), NONE) : NONE;
+  const stalls =
+    failed.length === 0 ? await unlessStopped(runStallAudits(loaded, scenario, passed, options), NONE) : NONE;
   if (scenario.abilities?.stallsCount) failed.push(...stalls.failed);
   failed.push(...unchecked);
   const [unfinished] = [stalls, audits, walks].flatMap((each) => each.unfinished ?? []);
-  const shown = worstOf(failed) ?? noting(passed, { ...stalls, unfinished });
+  const reportedRun = worstOf(failed) ?? withStallWarning(passed, { ...stalls, unfinished });
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
   const { goals } = passed.outcome;
   return {
-    ...shown,
+    ...reportedRun,
     outcome: {
-      ...suspicions.warnings.reduceRight(withWarning, shown.outcome),
+      ...suspicions.warnings.reduceRight(withWarning, reportedRun.outcome),
       ...(goals && { goals }),
       ...audits.reported,
       ...stalls.reported,
-      ...familiesOf(failed),
+      ...collectFailedFamilies(failed),
       followUps: audits.runs + walks.runs + stalls.runs,
       cpuMs: spentMs,
     },
@@ -110,12 +117,15 @@ export async function followUp(loaded: Bootable, scenario: Scenario, own: Run, a
 }
 
 /** A run that broke only unchecked laws gets all its follow-ups too, or else one bug would hide the others. */
-function withoutUnchecked(own: Run): { passed: Run; unchecked: Run[] } {
-  if (own.whole === undefined) return { passed: own, unchecked: [] };
-  return { passed: { ...own, trace: own.whole, outcome: { ...own.outcome, verdict: "pass" } }, unchecked: [own] };
+function withoutUnchecked(original: Run): { passed: Run; unchecked: Run[] } {
+  if (original.whole === undefined) return { passed: original, unchecked: [] };
+  return {
+    passed: { ...original, trace: original.whole, outcome: { ...original.outcome, verdict: "pass" } },
+    unchecked: [original],
+  };
 }
 
-function familiesOf(failed: readonly Run[]): Pick<RunOutcome, "failedFamilies"> {
+function collectFailedFamilies(failed: readonly Run[]): Pick<RunOutcome, "failedFamilies"> {
   const families = failed.flatMap(({ outcome }) =>
     isFailure(outcome) ? (outcome.failedFamilies ?? [familyOf(outcome.edits)]) : [],
   );
@@ -126,12 +136,12 @@ function zeroOrOne(run: Run | undefined): Run[] {
   return run === undefined ? [] : [run];
 }
 
-async function walk(
+async function runWalks(
   loaded: Bootable,
   scenario: Scenario,
   passed: Run,
   options: AuditorOptions & FollowUpPlan,
-): Promise<FurtherRuns> {
+): Promise<FollowUpResults> {
   const walked = await searchByWalks(loaded, scenario, passed.outcome.seed, options);
   return { ...walked, failed: zeroOrOne(walked.failed) };
 }
@@ -147,7 +157,12 @@ function hasAudits({ program }: Bootable, { abilities }: Scenario): boolean {
   return abilities?.isAudited === true || (abilities?.race !== undefined && languageOf(program)?.hasThreads === true);
 }
 
-async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options: AuditorOptions): Promise<FurtherRuns> {
+async function runStallAudits(
+  loaded: Bootable,
+  scenario: Scenario,
+  passed: Run,
+  options: AuditorOptions,
+): Promise<FollowUpResults> {
   if (!hasAudits(loaded, scenario) || passed.edited.all.some(isAudit)) return NONE;
   const auditor = new Auditor(loaded, scenario, passed.outcome.seed, options);
   return {
@@ -155,11 +170,13 @@ async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options:
     runs: auditor.count,
     unfinished: auditor.unfinished,
     // In a service's test, leave out the locks of the Raft underneath: earlier lab parts have stalled those.
-    reported: locksOf(auditor.locks.filter(({ isInReplica }) => !isInReplica || (scenario.role ?? "raft") === "raft")),
+    reported: summarizeLocks(
+      auditor.locks.filter(({ isInReplica }) => !isInReplica || (scenario.role ?? "raft") === "raft"),
+    ),
   };
 }
 
-function noting(passed: Run, { failed, unfinished }: FurtherRuns): Run {
+function withStallWarning(passed: Run, { failed, unfinished }: FollowUpResults): Run {
   if (failed.length > 0)
     return { ...passed, outcome: withFailedAudit(passed.outcome, failed[0].outcome, failed[0].trace) };
   return unfinished === undefined ? passed : { ...passed, outcome: withUnfinishedAudit(passed.outcome, unfinished) };
@@ -168,18 +185,18 @@ function noting(passed: Run, { failed, unfinished }: FurtherRuns): Run {
 /**
  * Audits the run, after removing any audit from its edits. If that audit named continuations, the same ones are played.
  */
-async function audit(
+async function runAudits(
   loaded: Bootable,
   scenario: Scenario,
   passed: Run,
   options: AuditorOptions & FollowUpPlan,
-): Promise<FurtherRuns> {
+): Promise<FollowUpResults> {
   const { seed } = passed.outcome;
   const plain = passed.edited.all.filter((edit) => !isAudit(edit));
-  const isAgain = plain.length < passed.edited.all.length;
-  const base = isAgain ? await runOnce(loaded, scenario, seed, printEdits(plain), options) : passed;
+  const isReplayedAudit = plain.length < passed.edited.all.length;
+  const base = isReplayedAudit ? await runOnce(loaded, scenario, seed, printEdits(plain), options) : passed;
   if (base.outcome.verdict !== "pass") return { failed: [base], runs: 0 };
-  const auditor = new Auditor(loaded, scenario, seed, options, isAgain ? AUDITED_AGAIN : undefined);
+  const auditor = new Auditor(loaded, scenario, seed, options, isReplayedAudit ? RETRY_STARTING_EVENTS : undefined);
   const takeover = passed.edited.last("isolation", "continuation");
   const { events } = base.trace;
   const failed: Run[] = [];

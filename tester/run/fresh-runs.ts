@@ -14,7 +14,7 @@ export type FreshRuns = (requests: readonly RunRequest[]) => Promise<RunOutcome[
  *
  * @param repeater provides the process for the first call, and keeps it. Each further call gets a new process.
  */
-export function freshRuns(
+export function createFreshRuns(
   program: Program,
   confinement: Confinement,
   signal: AbortSignal,

@@ -5,22 +5,22 @@
 import type { Bootable } from "../engine/runtime/mailbox";
 import type { Inspected } from "../engine/trace/inspected";
 import { BranchLog } from "./branch-log";
-import { busyNodeIn } from "./busy-node";
-import { choicesIn } from "./choices";
+import { findBusyNode } from "./busy-node";
+import { findChoices } from "./choices";
 import { CONTROL } from "./control/scenario";
-import { runSizeOf } from "./run-size";
+import { measureRunSize } from "./run-size";
 import type { Notice, RunReply, RunRequest } from "./child/child-messages";
 import { findScenario } from "../course/registry";
 import { tokenOf } from "../course/token";
-import { followUp } from "./follow-up";
-import { withHarm } from "./harm";
+import { runFollowUps } from "./follow-up";
+import { assessHarm } from "./harm";
 import { isExtraRun } from "./outcome";
 import type { RunOptions } from "./simulation";
 import { runOnce, type Run } from "./run-once";
-import { passesChecked } from "../score/run";
-import { abstractStatesIn } from "./abstract-states";
+import { passesCheckedLaws } from "../score/run";
+import { collectAbstractStates } from "./abstract-states";
 import { REPLAY_TRACE_MAX, TRACE_MAX } from "./limits";
-import { beginningOf } from "./order/beginning";
+import { truncateStuckTrace } from "./order/beginning";
 import { playCandidate } from "./candidate";
 import type { Scenario } from "../course/scenario";
 
@@ -76,15 +76,17 @@ export async function handleRequest(
   watch?.begin();
   const states: Inspected[] | undefined = request.inspects && [];
   const begins = (next: string): void => notify?.({ kind: "follow-up", edits: next });
-  const plain = optionsOf(request, watch, notify);
-  if (candidate) return playCandidate(program, scenario, seed, edits, { ...plain, candidate });
-  const { run: played, log } = await playOrTake(program, scenario, request, { ...plain, states }, holder);
-  const run = needsHarm(request, played) ? await withHarm(program, scenario, played, plain) : played;
-  const goesOn = followUpPlan && (edits === "" ? passesChecked(run.outcome) : run.outcome.verdict === "pass");
-  const finalRun = goesOn ? await followUp(log ?? program, scenario, run, { ...plain, ...followUpPlan, begins }) : run;
-  const answer = answerTo(request, finalRun);
-  const isDrawn = !goesOn && (answer.trace !== undefined || request.trace === "never");
-  return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
+  const baseOptions = optionsOf(request, watch, notify);
+  if (candidate) return playCandidate(program, scenario, seed, edits, { ...baseOptions, candidate });
+  const { run: played, log } = await playOrTake(program, scenario, request, { ...baseOptions, states }, holder);
+  const run = needsHarm(request, played) ? await assessHarm(program, scenario, played, baseOptions) : played;
+  const hasFollowUps = followUpPlan && (edits === "" ? passesCheckedLaws(run.outcome) : run.outcome.verdict === "pass");
+  const finalRun = hasFollowUps
+    ? await runFollowUps(log ?? program, scenario, run, { ...baseOptions, ...followUpPlan, begins })
+    : run;
+  const answer = buildReply(request, finalRun);
+  const includesStates = !hasFollowUps && (answer.trace !== undefined || request.trace === "never");
+  return { ...answer, branches: log?.times(), states: includesStates ? states : undefined };
 }
 
 function optionsOf(
@@ -92,8 +94,8 @@ function optionsOf(
   watch: RunMonitor | undefined,
   notify: ((notice: Notice) => void) | undefined,
 ): RunOptions {
-  const advances = (): void => notify?.({ kind: "progress" });
-  return { watch, without, advances, observes: notify && busyReporter(notify), isShared, skipsHash };
+  const onProgress = (): void => notify?.({ kind: "progress" });
+  return { watch, without, onProgress, onEvents: notify && busyReporter(notify), isShared, skipsHash };
 }
 
 /** Plays the requested run itself, unless it is held from an earlier request. */
@@ -108,17 +110,17 @@ async function playOrTake(
   if (held !== undefined) return held;
   const log = request.branches && new BranchLog(program);
   const run = await runOnce(log ?? program, scenario, request.seed, request.edits, options);
-  if (request.awaitsFollowUps && passesChecked(run.outcome)) holder?.hold(keyOf(request), { run, log });
+  if (request.awaitsFollowUps && passesCheckedLaws(run.outcome)) holder?.hold(keyOf(request), { run, log });
   return { run, log };
 }
 
 /** Returns an observer that tells the parent now and then what keeps a run busy. */
-function busyReporter(notify: (notice: Notice) => void): RunOptions["observes"] {
+function busyReporter(notify: (notice: Notice) => void): RunOptions["onEvents"] {
   let reportedAtMs = performance.now();
   return (events) => {
     if (performance.now() - reportedAtMs < BUSY_EVERY_MS) return;
     reportedAtMs = performance.now();
-    notify({ kind: "busy", busy: busyNodeIn(events) });
+    notify({ kind: "busy", busy: findBusyNode(events) });
   };
 }
 
@@ -139,16 +141,17 @@ function requestedTest(lab: string, name: string): Scenario {
   return scenario;
 }
 
-function answerTo(request: ResolvedRequest, { outcome, trace, edited }: Run): RunReply {
-  const { trace: wish, choices: asked } = request;
-  const isWanted = wish === "always" || (wish === "unless passed" && outcome.verdict !== "pass");
-  const choices = asked && choicesIn(trace, asked.within, asked.mayCrash);
-  const runSize = request.runSize && runSizeOf(trace, edited);
-  const abstractStates = request.abstractStates && abstractStatesIn(trace, outcome.stats.servers, edited.faultsAtUs);
+function buildReply(request: ResolvedRequest, { outcome, trace, edited }: Run): RunReply {
+  const { trace: tracePolicy, choices: choiceRequest } = request;
+  const isTraceRequested = tracePolicy === "always" || (tracePolicy === "unless passed" && outcome.verdict !== "pass");
+  const choices = choiceRequest && findChoices(trace, choiceRequest.within, choiceRequest.mayCrash);
+  const runSize = request.runSize && measureRunSize(trace, edited);
+  const abstractStates =
+    request.abstractStates && collectAbstractStates(trace, outcome.stats.servers, edited.faultsAtUs);
   const forSearch = { abstractStates, faultsAtUs: abstractStates && edited.faultsAtUs };
   return {
     outcome,
-    ...(isWanted && serializeTrace({ outcome, trace }, request.traceMax)),
+    ...(isTraceRequested && serializeTrace({ outcome, trace }, request.traceMax)),
     choices,
     runSize,
     ...forSearch,
@@ -164,5 +167,5 @@ function serializeTrace(
   if (jsonl !== undefined) return { trace: jsonl };
   // A run may continue past its violation. Its last wait then has nothing to do with that violation.
   const endsAtViolation = outcome.violation?.n === trace.events.length - 1;
-  return { traceExceeds: limit, beginning: endsAtViolation ? beginningOf(trace, limit) : undefined };
+  return { traceExceeds: limit, beginning: endsAtViolation ? truncateStuckTrace(trace, limit) : undefined };
 }

@@ -11,7 +11,7 @@ import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/runtime/mailbox";
 import type { TraceEvent } from "../engine/trace/event";
-import { classOfCheck } from "../laws/check-kinds";
+import { classifyCheck } from "../laws/check-kinds";
 import type { Law } from "../laws/law";
 import type { Violation } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
@@ -24,35 +24,35 @@ import { withoutTimers } from "../engine/trace/timers";
 const REPEATED_EVENTS_MAX = 350_000;
 
 /** Adds `harm` to a failed run's outcome, unless its violation is itself a wrong result. */
-export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, options: RunOptions): Promise<Run> {
+export async function assessHarm(loaded: Bootable, scenario: Scenario, run: Run, options: RunOptions): Promise<Run> {
   const { outcome } = run;
   const { verdict, violation, seed, edits } = outcome;
   const laws = lawsOf(protocolOf(loaded.program.protocol), scenario.laws);
-  if (verdict !== "fail" || classOfCheck(violation!.law, laws).kind === "wrong result") return run;
+  if (verdict !== "fail" || classifyCheck(violation!.law, laws).kind === "wrong result") return run;
   if (withoutTimers(run.trace.events).length > REPEATED_EVENTS_MAX) {
-    const harm = harmIn({ failure: undefined, isCutShort: true, trace: run.trace }, violation!, laws);
+    const harm = classifyHarm({ failure: undefined, isCutShort: true, trace: run.trace }, violation!, laws);
     return { ...run, outcome: { ...outcome, harm } };
   }
   const before = cpuMs();
   // The second run needs CPU time of its own.
-  options.advances?.();
+  options.onProgress?.();
   // An error in shared realms would prove nothing.
   const { last } = await simulateRun(loaded, scenario, seed, edits, {
     ...options,
     isShared: false,
-    goesOnAtUs: violation!.atUs,
+    continuesFromUs: violation!.atUs,
   });
-  const harm = harmIn(last, violation!, laws);
+  const harm = classifyHarm(last, violation!, laws);
   return { ...run, outcome: { ...outcome, harm, cpuMs: outcome.cpuMs + cpuMs() - before } };
 }
 
 /** @param first the violation that the run continued past */
-function harmIn(
+function classifyHarm(
   { failure, isCutShort, trace }: Pick<Simulation, "failure" | "isCutShort" | "trace">,
   first: Violation,
   laws: readonly Law[],
 ): Harm {
-  const isDeadline = ({ law }: Violation): boolean => classOfCheck(law, laws).kind === "deadline";
+  const isDeadline = ({ law }: Violation): boolean => classifyCheck(law, laws).kind === "deadline";
   if (failure !== undefined && failure.unknown === undefined) return isDeadline(failure) ? "stuck" : "wrong result";
   // A cluster that retries in vain may exceed a budget before its extended deadline.
   return isCutShort && isDeadline(first) && !trace.events.slice(first.n).some(isProgress) ? "stuck" : "none";

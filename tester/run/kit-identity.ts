@@ -30,7 +30,7 @@ export function builtFilePath(name: OutputName): string {
   return join(kitRoot(), builtPath(name));
 }
 
-export function builtFile(name: OutputName): Buffer {
+export function readBuiltFile(name: OutputName): Buffer {
   return readFileSync(builtFilePath(name));
 }
 
@@ -40,7 +40,7 @@ export function kitVersion(): string {
 }
 
 export function kitHashes(): KitHashes {
-  return JSON.parse(builtFile("hashes.json").toString("utf8")) as KitHashes;
+  return JSON.parse(readBuiltFile("hashes.json").toString("utf8")) as KitHashes;
 }
 
 /** Returns one of the two hashes of each lab part, by the part's name. */

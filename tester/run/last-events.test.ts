@@ -2,8 +2,8 @@ import type { Violation } from "../laws/violation";
 import type { EventData } from "../engine/trace/event";
 import { EventDescriber } from "../engine/trace/event-describer";
 import { Trace } from "../engine/trace/trace";
-import { printedIn } from "../report/terminal/server-logs";
-import { printedBefore, describeLastEvents } from "./last-events";
+import { collectServerOutput } from "../report/terminal/server-logs";
+import { formatLastPrints, describeLastEvents } from "./last-events";
 
 function traceOf(events: readonly EventData[]): Trace {
   const trace = new Trace();
@@ -85,14 +85,14 @@ test("entries applied at the same time share one line, and the service's snapsho
 });
 
 test("keeps the last 40 lines of server output", () => {
-  expect(printedBefore(traceOf(EVENTS), 3)).toEqual(["11.000 s  S1: printed"]);
+  expect(formatLastPrints(traceOf(EVENTS), 3)).toEqual(["11.000 s  S1: printed"]);
   const lines = Array.from({ length: 50 }, (_, i): EventData => ({
     kind: "log",
     server: 0,
     level: "log",
     text: `${i}`,
   }));
-  expect(printedBefore(traceOf(lines), 3)).toHaveLength(40);
+  expect(formatLastPrints(traceOf(lines), 3)).toHaveLength(40);
 });
 
 test("lists restarts, mid-event crashes, snapshots and the requests of the clerks involved", () => {
@@ -122,6 +122,11 @@ test("a print loses its colors in a failure, in a passing run's output and in th
   const trace = traceOf([{ kind: "log", server: 1, level: "log", text: "\x1b[33mI\x1b[0m lead" }]);
   const describer = new EventDescriber(trace.events, 3);
   const [event] = trace.events;
-  const texts = [...printedBefore(trace, 3), ...printedIn(trace), describer.line(event), describer.label(event)];
+  const texts = [
+    ...formatLastPrints(trace, 3),
+    ...collectServerOutput(trace),
+    describer.line(event),
+    describer.label(event),
+  ];
   expect(texts).toEqual(Array(4).fill(expect.stringMatching(/[:|] I lead$/)));
 });

@@ -4,7 +4,7 @@
 import { withoutColors } from "../base/text/colors";
 import type { Violation } from "../laws/violation";
 import { protocolIn } from "../protocols/protocols";
-import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../engine/trace/event";
+import { nameOf, formatSeconds, type EventOf, type TraceEvent } from "../engine/trace/event";
 import { EventDescriber } from "../engine/trace/event-describer";
 import type { Trace } from "../engine/trace/trace";
 
@@ -28,7 +28,7 @@ export function describeLastEvents(trace: Trace, violation: Violation, servers: 
     else if (bursts.length < LINES_MAX) bursts.push([event]);
     else break;
   }
-  const lines = bursts.reverse().flatMap((burst) => linesOf(burst.reverse(), describer, servers));
+  const lines = bursts.reverse().flatMap((burst) => formatBurst(burst.reverse(), describer, servers));
   return lines.slice(-LINES_MAX);
 }
 
@@ -49,15 +49,15 @@ function isFollowedBy(event: TraceEvent, next: TraceEvent): boolean {
   );
 }
 
-function linesOf(burst: readonly TraceEvent[], describer: EventDescriber, servers: number): string[] {
+function formatBurst(burst: readonly TraceEvent[], describer: EventDescriber, servers: number): string[] {
   const first = burst[0];
   const last = burst.at(-1)!;
-  const words = burst.length < BURST_MIN ? undefined : burstWords(first, last, servers);
-  const sentences = words === undefined ? burst.map((event) => describer.sentence(event)!) : [words];
-  return sentences.map((sentence) => `${secondsOf(first.atUs)}  ${sentence}`);
+  const summary = burst.length < BURST_MIN ? undefined : summarizeBurst(first, last, servers);
+  const sentences = summary === undefined ? burst.map((event) => describer.sentence(event)!) : [summary];
+  return sentences.map((sentence) => `${formatSeconds(first.atUs)}  ${sentence}`);
 }
 
-function burstWords(first: TraceEvent, last: TraceEvent, servers: number): string | undefined {
+function summarizeBurst(first: TraceEvent, last: TraceEvent, servers: number): string | undefined {
   if (first.kind === "apply" && last.kind === "apply")
     return `${nameOf(last.server, servers)} applies indices ${first.index} to ${last.index}`;
   if (first.kind !== "started" || last.kind !== "started") return undefined;
@@ -72,11 +72,11 @@ export function withoutKitWarnings(events: readonly TraceEvent[]): TraceEvent[] 
   return events.filter((event) => event.kind !== "log" || event.level !== "warn");
 }
 
-export function printedBefore({ events }: { events: readonly TraceEvent[] }, servers: number): string[] {
+export function formatLastPrints({ events }: { events: readonly TraceEvent[] }, servers: number): string[] {
   const logs = events.filter((event): event is EventOf<"log"> => event.kind === "log").slice(-LOG_LINES);
   return logs.map(({ atUs, server, text }) => {
     const indented = withoutColors(text).replaceAll("\n", "\n    ");
-    return `${secondsOf(atUs)}  ${nameOf(server, servers)}: ${indented}`;
+    return `${formatSeconds(atUs)}  ${nameOf(server, servers)}: ${indented}`;
   });
 }
 

@@ -180,7 +180,7 @@ export function useLibrary(loader: () => Library): void {
  * The fallback for tsx, which resolves tsconfig.json's `paths` to this source and skips the entry point. Loads the
  * built kit.
  */
-function builtKit(): Library {
+function loadBuiltKit(): Library {
   const manifest = "raftlab/package.json";
   let built: string;
   try {
@@ -195,5 +195,5 @@ function builtKit(): Library {
 }
 
 function library(): Library {
-  return (load ?? builtKit)();
+  return (load ?? loadBuiltKit)();
 }

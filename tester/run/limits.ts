@@ -20,7 +20,7 @@ export const EXTENSION_EVENTS = 25_000;
 /** How many times the limit can be extended. */
 export const EXTENSIONS_MAX = 5;
 /** In a save or a request, this many bytes count as one more event. */
-export const BYTES_AN_EVENT = 2_000;
+export const BYTES_PER_EVENT = 2_000;
 /**
  * A run that continues past its violation (harm.ts) gets at most this many more events, because no budget then stops a
  * flood. They must fit in the 512 MB of a small machine, or a grade would depend on the memory limit.

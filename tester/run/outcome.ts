@@ -1,9 +1,9 @@
 /** A run's outcome and its warnings. outcome-schema.ts documents the fields. */
 // Import only the schemas' types, so that a child process doesn't load zod.
 import type * as z from "zod";
-import { ofKind, parseEdits } from "../engine/trace/edit";
+import { filterEdits, parseEdits } from "../engine/trace/edit";
 import type { Violation } from "../laws/violation";
-import { BYTES_AN_EVENT } from "./limits";
+import { BYTES_PER_EVENT } from "./limits";
 import type { outcomeSchema, statsSchema, verdictSchema } from "./outcome-schema";
 
 export type Verdict = z.infer<typeof verdictSchema>;
@@ -15,7 +15,7 @@ export type RunOutcome = z.infer<typeof outcomeSchema>;
 
 /** Whether the run got as far as an audit, or is a walk. */
 export function isExtraRun({ edits, auditedAtUs }: Pick<RunOutcome, "edits" | "auditedAtUs">): boolean {
-  return auditedAtUs !== undefined || ofKind(parseEdits(edits), "walk").length > 0;
+  return auditedAtUs !== undefined || filterEdits(parseEdits(edits), "walk").length > 0;
 }
 
 /**
@@ -28,11 +28,11 @@ export function worstExitCode(codes: readonly number[]): number {
 }
 
 /** Setting up a run costs about as much as this many events. */
-const EVENTS_A_RUN = 500;
+const SETUP_COST_EVENTS = 500;
 
 /** Returns what a run cost, in events. That is the same on every machine, and with or without debugging output. */
 export function workOf({ stats: { events, bytes }, prints = 0 }: RunOutcome): number {
-  return EVENTS_A_RUN + events - prints + bytes / BYTES_AN_EVENT;
+  return SETUP_COST_EVENTS + events - prints + bytes / BYTES_PER_EVENT;
 }
 
 export type Harm = NonNullable<RunOutcome["harm"]>;
@@ -67,7 +67,7 @@ export function distinctWarnings<Warning extends SeenWarning>(all: readonly Warn
   return sorted.filter((_, i) => keys.indexOf(keys[i]) === i);
 }
 
-export function warningsIn(runs: readonly RunOutcome[]): SeenWarning[] {
+export function collectWarnings(runs: readonly RunOutcome[]): SeenWarning[] {
   return distinctWarnings(
     runs.flatMap(({ token, warnings = [] }) => warnings.map((each) => ({ ...each, token: each.token ?? token }))),
   );

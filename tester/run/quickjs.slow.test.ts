@@ -7,12 +7,12 @@ import { firstDifference } from "../engine/trace/trace";
 import type { Program } from "../engine/runtime/program";
 import { kitRoot } from "../base/kit-root";
 import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
-import { inQuickJS } from "./quickjs";
+import { loadInQuickJS } from "./quickjs";
 import { LoadedProgram } from "../engine/runtime/realm";
 import { longTest } from "../dev/sample.fixture";
 
 async function inBoth(program: Program, lab: string, name: string, seed = 1) {
-  const quickjs = await inQuickJS(program);
+  const quickjs = await loadInQuickJS(program);
   const scenario = findScenario(lab, name)!;
   const v8 = await runOnce(new LoadedProgram(program), scenario, seed, "");
   const other = await runOnce(quickjs, scenario, seed, "");
@@ -61,7 +61,7 @@ withReference("the reference runs identically in both engines with crashes, snap
 });
 
 longTest("a run leaves nothing behind for the next one", async () => {
-  const program = await inQuickJS(await raft(TALKATIVE));
+  const program = await loadInQuickJS(await raft(TALKATIVE));
   const hashes: string[] = [];
   // Vary the cluster size, so that some QuickJS contexts are reused and others are new.
   for (const name of ["lone-server", "two-servers", "four-servers", "two-servers", "lone-server"]) {
@@ -96,7 +96,7 @@ test("a runaway regular expression and infinite recursion both fail the run", as
 
 /** Runs a program only in QuickJS, since V8 would take hours. */
 async function onlyInQuickJS(members: string) {
-  const quickjs = await inQuickJS(await raft(members));
+  const quickjs = await loadInQuickJS(await raft(members));
   const { outcome } = await runOnce(quickjs, findScenario("2a", "initial-election")!, 1, "");
   quickjs.end();
   return outcome;

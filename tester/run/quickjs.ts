@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import type { Program } from "../engine/runtime/program";
 import { QuickJSProgram } from "../engine/runtime/quickjs";
-import { builtFile } from "./kit-identity";
+import { readBuiltFile } from "./kit-identity";
 
-export function inQuickJS(program: Program): Promise<QuickJSProgram> {
+export function loadInQuickJS(program: Program): Promise<QuickJSProgram> {
   const wasm = readFileSync(require.resolve("quickjs-wasi/quickjs.wasm"));
-  return QuickJSProgram.load(program, builtFile("inside.js").toString("utf8"), wasm);
+  return QuickJSProgram.load(program, readBuiltFile("inside.js").toString("utf8"), wasm);
 }

@@ -6,7 +6,7 @@ import { availableParallelism, loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { firstDifference, Trace } from "../engine/trace/trace";
-import { cachedStart } from "./sandbox/launch";
+import { codeCacheOptions } from "./sandbox/launch";
 
 /** The environment in which to execute the runs. */
 export interface RunEnvironment {
@@ -55,7 +55,7 @@ function runAndReadFile(
   return new Promise((resolve, reject) => {
     execFile(
       node ?? process.execPath,
-      [...cachedStart(root), join(root, builtPath("cli.js")), ...args, option, file],
+      [...codeCacheOptions(root), join(root, builtPath("cli.js")), ...args, option, file],
       settings,
       (_, stdout, stderr) => {
         try {

@@ -30,7 +30,7 @@ export interface ScenarioCard {
 }
 
 /** A smaller run that fails in the same way. */
-export interface Smaller {
+export interface SmallerRun {
   token: string;
 }
 
@@ -39,15 +39,15 @@ export interface Smaller {
  * verdicts, in this order: fail, not-started, unknown, pass. Without --keep-going, the list ends at the first run that
  * costs the test its points.
  */
-export type Judged =
+export type JudgedRuns =
   | { verdict: "pass"; runs: [RunOutcome, ...RunOutcome[]] }
   | { verdict: Exclude<Verdict, "pass">; runs: RunOutcome[] };
 
 /** The result of one scenario over all its seeds. */
-export type ScenarioResult = ScenarioFacts & Judged;
+export type ScenarioResult = ScenarioFacts & JudgedRuns;
 
 interface ScenarioFacts extends ScenarioCard, TestScore {
-  smaller?: Smaller | undefined;
+  smaller?: SmallerRun | undefined;
   seedsPlanned: number;
   /**
    * The run to show: the lowest seed with the worst verdict, preferring the test's own runs over audits and walks.

@@ -1,6 +1,6 @@
 import { BUDGETS } from "../engine/cluster/budget";
 import { ClusterEngine } from "../engine/cluster/cluster";
-import { stepListIn } from "../engine/trace/edit";
+import { findStepList } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
 import { reliable } from "../engine/net/profile";
 import { programOf, raftWith } from "../engine/runtime/lone-server.fixture";
@@ -245,6 +245,6 @@ describe("a list of steps", () => {
     });
     const program = await loadRaft("");
     await expect(runOnce(program, election, 1, CHECK)).rejects.toThrow("a bug");
-    await expect(runOnce(program, { ...election, list: stepListIn(CHECK)! }, 1, "")).rejects.toThrow("a bug");
+    await expect(runOnce(program, { ...election, list: findStepList(CHECK)! }, 1, "")).rejects.toThrow("a bug");
   });
 });

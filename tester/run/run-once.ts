@@ -3,14 +3,14 @@ import { getOrInsert } from "../base/get-or-insert";
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/runtime/mailbox";
-import { editsOf, printEdits } from "../engine/trace/edit";
+import { printStepListEdit, printEdits } from "../engine/trace/edit";
 import type { Edits } from "../engine/trace/edits";
 import { roundsOf } from "../engine/trace/stalls";
-import { keepSteps } from "../engine/trace/steps";
-import { discard } from "../engine/trace/timers";
+import { filterSteps } from "../engine/trace/steps";
+import { discardTrace } from "../engine/trace/timers";
 import type { Trace } from "../engine/trace/trace";
 import { submissionErrors } from "../laws/submission-errors";
-import { describeStalls, suspectStalls } from "./audit/stall-report";
+import { describeStalls, findSuspectStalls } from "./audit/stall-report";
 import { withUnfinishedAudit } from "./audit/stall-warnings";
 import { buildOutcome, type Simulations, type RunArguments } from "./build-outcome";
 import { Simulation, type RunOptions } from "./simulation";
@@ -56,12 +56,12 @@ function needsFreshRealms(loaded: Bootable, { violation }: Simulation): boolean 
 }
 
 /** Repeats a run that failed in shared realms. @throws Error unless it fails again, with the same trace */
-async function inFreshRealms(
+async function repeatInFreshRealms(
   { first, last }: Simulations,
   [loaded, scenario, seed, edits, options]: RunArguments,
 ): Promise<Run> {
   const sharedHash = last.trace.hash();
-  for (const { trace } of [first, last]) discard(trace.events);
+  for (const { trace } of [first, last]) discardTrace(trace.events);
   const run = await runOnce(loaded, scenario, seed, edits, { ...options, isShared: false });
   const { verdict, violation, traceHash, token } = run.outcome;
   if (verdict === "pass") throw new Error(`${token} fails only in shared realms`);
@@ -82,28 +82,33 @@ export async function runOnce(
   edits: string,
   options: RunOptions = {},
 ): Promise<Run> {
-  const before = cpuMs();
+  const startCpuMs = cpuMs();
   const played = await simulateRun(loaded, scenario, seed, edits, options);
-  return finishRun(played, before, [loaded, scenario, seed, edits, options]);
+  return finishRun(played, startCpuMs, [loaded, scenario, seed, edits, options]);
 }
 
 /** @param startCpuMs the CPU time at which the run began */
 async function finishRun(
   { first, last }: Simulations,
-  before: number,
+  startCpuMs: number,
   [loaded, scenario, seed, edits, options = {}]: RunArguments,
 ): Promise<Run> {
   if (options.isShared && needsFreshRealms(loaded, last)) {
-    const run = await inFreshRealms({ first, last }, [loaded, scenario, seed, edits, options]);
-    return { ...run, outcome: { ...run.outcome, cpuMs: cpuMs() - before } };
+    const run = await repeatInFreshRealms({ first, last }, [loaded, scenario, seed, edits, options]);
+    return { ...run, outcome: { ...run.outcome, cpuMs: cpuMs() - startCpuMs } };
   }
   const { trace, whole } = cutAtFailure(last, options);
-  const outcome = buildOutcome({ first, last }, trace, before, [loaded, scenario, seed, edits, options]);
+  const outcome = buildOutcome({ first, last }, trace, startCpuMs, [loaded, scenario, seed, edits, options]);
   if (last.isCutShort && last.failure === undefined)
     return { outcome: withUnfinishedAudit(outcome, outcome.token), trace, edited: first.edited };
   if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
-    const plainly = { ...options, states: undefined, around: undefined, ignoresUnchecked: whole === undefined };
-    const control = await runOnce(loaded, scenario, seed, withoutStalls(first), plainly);
+    const controlOptions = {
+      ...options,
+      states: undefined,
+      wrapMailbox: undefined,
+      ignoresUnchecked: whole === undefined,
+    };
+    const control = await runOnce(loaded, scenario, seed, withoutStalls(first), controlOptions);
     Object.assign(outcome, stallsToBlame(trace, control));
     outcome.cpuMs += control.outcome.cpuMs;
   }
@@ -113,7 +118,10 @@ async function finishRun(
 /** Returns the edits of the same run without its stalls. */
 function withoutStalls({ playback, cluster, edited }: Simulation): string {
   if (playback !== undefined)
-    return editsOf({ ...playback.list, steps: keepSteps(playback.list.steps, ({ kind }) => kind !== "stall") });
+    return printStepListEdit({
+      ...playback.list,
+      steps: filterSteps(playback.list.steps, ({ kind }) => kind !== "stall"),
+    });
   const only = roundsOf(cluster.stalls!.played);
   return printEdits(edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only } : edit)));
 }
@@ -132,7 +140,7 @@ function cutAtFailure(
 /** @param control the same run without stalls. If it doesn't pass either, the stalls aren't the cause. */
 function stallsToBlame({ events }: Trace, control: Run): Pick<RunOutcome, "stalls" | "stallAt"> {
   if (control.outcome.verdict !== "pass") return {};
-  const stallAt = suspectStalls(events, control.trace.events).at(-1)?.stall.n;
+  const stallAt = findSuspectStalls(events, control.trace.events).at(-1)?.stall.n;
   return { stalls: describeStalls(events, control.trace.events), stallAt };
 }
 
@@ -148,12 +156,12 @@ export async function confirmFailure(
   [loaded, scenario, seed, edits, options]: RunArguments,
   played?: Simulation,
 ): Promise<Run> {
-  const asked: RunArguments = [loaded, scenario, seed, edits, { ...options, skipsHash: false }];
-  if (played !== undefined && standsForReplay(played, edits, options))
-    return finishRun({ first: played, last: played }, cpuMs(), asked);
+  const args: RunArguments = [loaded, scenario, seed, edits, { ...options, skipsHash: false }];
+  if (played !== undefined && canStandForReplay(played, edits, options))
+    return finishRun({ first: played, last: played }, cpuMs(), args);
   // Two traces of a heavy load may not fit in memory.
-  if (played !== undefined) discard(played.trace.events);
-  const run = await runOnce(...asked);
+  if (played !== undefined) discardTrace(played.trace.events);
+  const run = await runOnce(...args);
   if (run.outcome.verdict !== "pass") return run;
   if (options?.isShared) throw new Error(`${run.outcome.token} fails only in shared realms`);
   return { ...run, outcome: { ...run.outcome, verdict: "unknown", reason: NOT_REPEATED } };
@@ -163,7 +171,7 @@ export async function confirmFailure(
  * Whether a failed simulation can stand for its replay, which would take seconds. An error is always repeated, because
  * a stack overflow depends on the process. An audit with a power cut starts from another run's events.
  */
-function standsForReplay({ edited, trace, failure }: Simulation, edits: string, options?: RunOptions): boolean {
+function canStandForReplay({ edited, trace, failure }: Simulation, edits: string, options?: RunOptions): boolean {
   if (options?.isShared || trace.events.length <= LONG_EVENTS || failure?.law === submissionErrors.name) return false;
   return edited.last("powerCut") === undefined && printEdits(edited.all) === edits;
 }

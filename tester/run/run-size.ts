@@ -16,7 +16,7 @@ export interface RunSize {
   lengthUs: number;
 }
 
-export function runSizeOf({ events }: Trace, edits: Edits): RunSize {
+export function measureRunSize({ events }: Trace, edits: Edits): RunSize {
   const lengthUs = events.at(-1)?.atUs ?? 0;
   const size = { servers: 0, faults: edits.messageFaults, commands: 0, delivered: 0, lengthUs };
   for (const event of events) {

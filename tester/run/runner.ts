@@ -11,7 +11,7 @@ export interface Runner {
    * @throws GivenUp if the runner is closed before the run finishes
    * @throws KitFault if no verdict is possible
    */
-  run(request: RunRequest, begins?: () => void): Promise<RunReply>;
+  run(request: RunRequest, onStart?: () => void): Promise<RunReply>;
   /** Returns another runner for the same program. It shares this one's concurrency limit, but closes independently. */
   beside(): Runner;
   /** Cancels all runs in progress, and rejects new ones. */

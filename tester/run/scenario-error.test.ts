@@ -2,7 +2,7 @@ import { scenario, type ScenarioContext } from "../course/scenario";
 import { LoneCluster, followPlans, silent, state, type Behaviour } from "../engine/cluster/lone-cluster.fixture";
 import { reliable } from "../engine/net/profile";
 import { driveScenario } from "./drive-scenario";
-import { COMES_TO_ITS_END } from "./scenario-error";
+import { COMPLETION_MARK } from "./scenario-error";
 
 type Body = (context: ScenarioContext) => Promise<unknown>;
 
@@ -14,7 +14,7 @@ async function lastStep(behaviour: Behaviour, body: Body, forgets?: string): Pro
   });
   const record = (): void => void lone.trace.record(lone.cluster.nowUs, { kind: "end" });
   await driveScenario(lone.cluster, { ...definition, lab: "2a", name: "story" }, record, () => false);
-  expect(lone.cluster.marks.all.at(-1)).toEqual({ name: COMES_TO_ITS_END, reached: 0, missed: 1 });
+  expect(lone.cluster.marks.all.at(-1)).toEqual({ name: COMPLETION_MARK, reached: 0, missed: 1 });
   expect(lone.events("end")).toHaveLength(1);
   return lone.events("step").at(-1)?.text;
 }

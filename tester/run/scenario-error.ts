@@ -9,7 +9,7 @@ import type { ClusterEngine } from "../engine/cluster/cluster";
 import { PreconditionError } from "../engine/cluster/demands";
 
 /** The mark (a named milestone of a scenario) that is recorded as missed if the scenario throws. */
-export const COMES_TO_ITS_END = "the test runs to completion";
+export const COMPLETION_MARK = "the test runs to completion";
 
 /** The number of characters of an error message that go into the trace. */
 const MESSAGE_CHARS_MAX = 200;
@@ -28,6 +28,6 @@ export function blameProgram(cluster: ClusterEngine, { list }: Scenario, error: 
   const message = (error instanceof Error ? error.message : String(error)).slice(0, MESSAGE_CHARS_MAX);
   const after = missed === undefined ? "" : ` after it missed "${missed.name}"`;
   cluster.endEarly(`the test ends early${after}: ${message}`);
-  cluster.mark(COMES_TO_ITS_END, false);
+  cluster.mark(COMPLETION_MARK, false);
   return true;
 }

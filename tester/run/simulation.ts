@@ -7,13 +7,13 @@
  * whether that does any harm.
  */
 import { endOfEvent } from "../base/platform/end-of-event";
-import { tokenIn, type Scenario, type ScenarioContext } from "../course/scenario";
+import { formatToken, type Scenario, type ScenarioContext } from "../course/scenario";
 import { RUN_BUDGETS } from "../engine/cluster/budget";
 import { ClusterEngine } from "../engine/cluster/cluster";
-import { layoutOf } from "../engine/cluster/layout";
-import { crashesAfter, durableStateOf, type DurableState } from "../engine/cluster/durable-state";
+import { buildGroups } from "../engine/cluster/layout";
+import { buildCrashEvents, buildDurableState, type DurableState } from "../engine/cluster/durable-state";
 import type { Bootable, Mailbox, RunWarning } from "../engine/runtime/mailbox";
-import { ofKind, parseEdits, type Audit, type ContinuationAudit } from "../engine/trace/edit";
+import { filterEdits, parseEdits, type Audit, type ContinuationAudit } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
 import {
   isEndless,
@@ -32,16 +32,16 @@ import { judgeRun } from "../protocols/judge-run";
 import { lawsOf, protocolOf } from "../protocols/protocols";
 import { languageOf } from "../submission/languages";
 import { playAudit } from "./audit/takeover";
-import { walkedTest, whyUnwalkable } from "../course/walks";
+import { withWalk, whyUnwalkable } from "../course/walks";
 import { whyUnrepeatable } from "../stories/versions";
 import { InspectionLog } from "./inspection-log";
 import { driveScenario } from "./drive-scenario";
-import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX, OVERTIME_EVENTS_MAX } from "./limits";
+import { EXTENSION_EVENTS, BYTES_PER_EVENT, EXTENSIONS_MAX, OVERTIME_EVENTS_MAX } from "./limits";
 import { storyNamed } from "../stories/library";
-import { listedTest, whyUnplayable } from "../course/listed";
+import { withStepList, whyUnplayable } from "../course/listed";
 import { Playback, type Candidate } from "../stories/steps/playback";
 import { DIMENSIONS } from "../engine/trace/dimensions";
-import { isAboutTimers } from "../engine/trace/timers";
+import { isTimerEvent } from "../engine/trace/timers";
 
 /** Returns the maximum time before an RPC to a crashed or disconnected server fails (docs/students/interface.md). */
 export function unreachableMaxMs(role: Role): number {
@@ -62,7 +62,7 @@ const NO_VIOLATION = {
   frames: [],
 };
 
-const OBSERVED_EVERY = 256;
+const OBSERVE_EVERY_EVENTS = 256;
 
 /** A walk in which the leaders have accepted this many commands has had a burst. */
 const BURST_MIN = 40;
@@ -97,24 +97,24 @@ export interface RunOptions {
    * The time of the run's violation, if the run should continue past it (harm.ts). It then fails only on a wrong result
    * or a missed deadline, and its deadlines are extended.
    */
-  goesOnAtUs?: number | undefined;
+  continuesFromUs?: number | undefined;
   /** Whether a run passes if it breaks only laws that the program's course doesn't check. */
   ignoresUnchecked?: boolean | undefined;
   candidate?: Candidate | undefined;
   /** The debugger's hook. */
-  around?: MailboxWrapper | undefined;
+  wrapMailbox?: MailboxWrapper | undefined;
   /** Collects each server's Raft fields after every event. */
   states?: Inspected[] | undefined;
   /** Called with each run's edits before it starts, so that the watchdog knows which run exceeded a limit. */
   begins?: ((edits: string) => void) | undefined;
   /** Called whenever the run has done enough work to get more CPU time. */
-  advances?: (() => void) | undefined;
+  onProgress?: (() => void) | undefined;
   /** Called with the trace so far, every few hundred events. */
-  observes?: ((events: readonly TraceEvent[]) => void) | undefined;
+  onEvents?: ((events: readonly TraceEvent[]) => void) | undefined;
 }
 
 /** Returns a trace's first event, which identifies the run and holds the facts that laws and reports need. */
-export function firstEvent(
+export function buildFirstEvent(
   {
     lab,
     name,
@@ -149,7 +149,7 @@ export function firstEvent(
       snapshotEvery,
       maxRaftState,
       isHunt,
-      groups: layoutOf({ servers, groups, service }),
+      groups: buildGroups({ servers, groups, service }),
       tellsLayers: service?.tellsLayers,
       hasOwnMessages,
       hasOwnHandout: languageOf(program) && true,
@@ -159,7 +159,7 @@ export function firstEvent(
 }
 
 /** Returns the laws and clauses that the program's own course doesn't check in a test. */
-function uncheckedIn(
+function uncheckedLawsOf(
   { role = "raft", snapshotEvery }: Scenario,
   { unchecked }: Bootable["program"],
 ): readonly string[] {
@@ -190,7 +190,7 @@ export class Simulation {
   cluster!: ClusterEngine;
   private readonly scenario: Scenario;
   private readonly servers: number;
-  private readonly judged: (event: TraceEvent) => Judgment | undefined;
+  private readonly judgeEvent: (event: TraceEvent) => Judgment | undefined;
   /** The realms whose resources must be released when the run ends. */
   private readonly realmsToRelease: Mailbox[] = [];
   private isBroken = false;
@@ -211,23 +211,23 @@ export class Simulation {
     private readonly options: RunOptions,
   ) {
     options.begins?.(edits);
-    this.token = tokenIn(test, { protocol: loaded.program.protocol, seed, edits });
+    this.token = formatToken(test, { protocol: loaded.program.protocol, seed, edits });
     this.edited = new Edits(parseEdits(edits));
     // A heavy load gets all its extra CPU time up front. The prints that it drops take time too, but don't count as
     // events.
-    for (let i = 0; this.isHeavy && i < EXTENSIONS_MAX; i++) options.advances?.();
+    for (let i = 0; this.isHeavy && i < EXTENSIONS_MAX; i++) options.onProgress?.();
     const list = this.edited.last("list")?.list ?? test.list;
     this.playback = list && new Playback(list, options.candidate);
-    const scenario = this.playback ? listedTest(test, this.playback) : walkedTest(test, this.edited.last("walk"));
+    const scenario = this.playback ? withStepList(test, this.playback) : withWalk(test, this.edited.last("walk"));
     this.scenario = scenario;
     this.servers =
-      layoutOf(scenario) === undefined ? (this.edited.last("size")?.servers ?? scenario.servers) : scenario.servers;
-    const first = firstEvent(scenario, { seed, edits, servers: this.servers }, loaded.program);
+      buildGroups(scenario) === undefined ? (this.edited.last("size")?.servers ?? scenario.servers) : scenario.servers;
+    const first = buildFirstEvent(scenario, { seed, edits, servers: this.servers }, loaded.program);
     const run = this.trace.record(0, first) as EventOf<"run">;
-    const unchecked = uncheckedIn(scenario, loaded.program);
+    const unchecked = uncheckedLawsOf(scenario, loaded.program);
     const protocol = protocolOf(loaded.program.protocol);
-    const without = this.goesOn ? checksOfKind("other", lawsOf(protocol, scenario.laws)) : [];
-    this.judged = judgeRun(protocol, scenario.laws ?? [], run, without.concat(options.without ?? []), unchecked);
+    const without = this.continuesPastViolation ? checksOfKind("other", lawsOf(protocol, scenario.laws)) : [];
+    this.judgeEvent = judgeRun(protocol, scenario.laws ?? [], run, without.concat(options.without ?? []), unchecked);
   }
 
   /** The violation to report. One that ended the run comes first, because only that can cost the test its points. */
@@ -249,7 +249,7 @@ export class Simulation {
       whyUnrepeatable(scenario.name, edited.all, this.token) ??
       whyUnwalkable(scenario, edited.last("walk")) ??
       whyUnplayable(scenario) ??
-      whyUnaudited(scenario, powerCut ?? takeover);
+      whyNotAuditable(scenario, powerCut ?? takeover);
     if (unknown !== undefined) {
       this.violation = { ...NO_VIOLATION, unknown };
       return;
@@ -267,16 +267,16 @@ export class Simulation {
   async runAfterPowerCut(events: readonly TraceEvent[]): Promise<void> {
     const { trace, servers } = this;
     const audit = this.edited.last("powerCut")!;
-    for (let n = 1; n <= audit.n && n < events.length && !isLast(events[n]); n++) {
+    for (let n = 1; n <= audit.n && n < events.length && !endsReplay(events[n]); n++) {
       trace.events.push(events[n]);
       this.check(events[n]);
     }
     // Edits that refer to faults, commands or messages by number apply only to the scenario, so keep only those that
     // select nodes.
-    const ofNodes = new Edits(ofKind(this.edited.all, "size", "node"));
-    this.cluster = this.newCluster(ofNodes, durableStateOf(trace.events, servers));
+    const nodeEdits = new Edits(filterEdits(this.edited.all, "size", "node"));
+    this.cluster = this.newCluster(nodeEdits, buildDurableState(trace.events, servers));
     this.auditedAtUs = this.cluster.nowUs;
-    for (const crash of crashesAfter(events, trace.events.length - 1, servers)) this.record(crash);
+    for (const crash of buildCrashEvents(events, trace.events.length - 1, servers)) this.record(crash);
     if (!this.isOver) await this.drive(() => playAudit(this.cluster, this.scenario, audit));
   }
 
@@ -285,10 +285,10 @@ export class Simulation {
       this.cluster,
       { ...this.scenario, body: body as Scenario["body"] },
       this.record,
-      () => this.isBroken || this.goesOn,
+      () => this.isBroken || this.continuesPastViolation,
     );
     // A story may throw when the run continues past a violation. The history must still be checked.
-    if (this.goesOn) this.record({ kind: "end" });
+    if (this.continuesPastViolation) this.record({ kind: "end" });
     if (!this.isBroken && this.edited.all.length === 0)
       this.warnings = this.realmsToRelease.flatMap((realm) => realm.review?.() ?? []);
     for (const realm of this.realmsToRelease.splice(0)) realm.release!();
@@ -306,7 +306,7 @@ export class Simulation {
     const { cluster, scenario } = this;
     const sent = { to: cluster.servers, part: "request" } as const;
     const before = audit.kind === "continuation" ? cluster.capture(sent).seen : [];
-    const tell = (): Promise<void> => {
+    const startAudit = (): Promise<void> => {
       // Abandoning the scenario closed the earlier capture, so start a new one.
       const since = cluster.capture(sent).seen;
       return playAudit(cluster, scenario, audit, () => [...before, ...since]);
@@ -316,7 +316,7 @@ export class Simulation {
         if (cluster.servers.some((id) => cluster.server(id).killed)) return;
         cluster.abandonScenario();
         this.auditedAtUs = cluster.nowUs;
-        resolve(tell());
+        resolve(startAudit());
         return endOfEvent();
       };
       this.triggers.push({ n: audit.n, act: () => cluster.sim.after(0, begin) });
@@ -326,23 +326,23 @@ export class Simulation {
   private readonly record = (data: EventData): void => {
     if (this.isOver) return;
     const { kind } = data;
-    if (this.mustCutAt(data)) {
+    if (this.shouldCutShortAt(data)) {
       this.isCutShort = true;
       return this.endEarly();
     }
     if (kind === "ok" && this.isFairToGiveUp(data)) return this.endEarly();
     const event = this.trace.record(this.cluster.sim.nowUs, data);
-    if (this.goesOn) this.countOvertime(event);
+    if (this.continuesPastViolation) this.countOvertime(event);
     this.violation = this.check(event);
     this.isOver = this.violation !== undefined || kind === "end";
     this.isBroken ||= this.violation !== undefined || kind === "unmet";
     if (this.violation !== undefined) this.cluster.stop();
     this.countWork(kind === "save" ? data.sizeBytes : kind === "send" ? data.args.length : 0);
-    if (event.n % OBSERVED_EVERY === 0) this.options.observes?.(this.trace.events);
+    if (event.n % OBSERVE_EVERY_EVENTS === 0) this.options.onEvents?.(this.trace.events);
     if (this.triggers.length > 0) this.fireTriggers(event.n);
   };
 
-  private mustCutAt(data: EventData): boolean {
+  private shouldCutShortAt(data: EventData): boolean {
     const { kind } = data;
     if (this.overtime >= OVERTIME_EVENTS_MAX) return kind !== "end";
     return (kind === "overrun" || (kind === "throw" && isEndless(data.error))) && this.isExcused(data);
@@ -350,7 +350,7 @@ export class Simulation {
 
   /** A timer's events count less: they take little memory, and a correct program that polls has many. */
   private countOvertime(event: TraceEvent): void {
-    if (event.atUs >= this.options.goesOnAtUs!) this.overtime += isAboutTimers(event) ? 0.25 : 1;
+    if (event.atUs >= this.options.continuesFromUs!) this.overtime += isTimerEvent(event) ? 0.25 : 1;
   }
 
   private endEarly(): void {
@@ -364,23 +364,23 @@ export class Simulation {
    * runs never have such outages.
    */
   private isFairToGiveUp(ok: Extract<EventData, { kind: "ok" }>): boolean {
-    const { hasOwnMessages, answersOwedSinceUs, nowUs } = this.cluster;
+    const { hasOwnMessages, answersRequiredSinceUs, nowUs } = this.cluster;
     const isExtra = this.auditedAtUs !== undefined || this.isWalkOrList;
     if (!isExtra || !hasOwnMessages) return false;
-    return this.scenario.abilities?.mayGiveUp?.(this.trace.events, ok, answersOwedSinceUs ?? nowUs) === true;
+    return this.scenario.abilities?.mayGiveUp?.(this.trace.events, ok, answersRequiredSinceUs ?? nowUs) === true;
   }
 
   /** Returns the violation that ends the run at this event, if any. */
   private check(event: TraceEvent): LawResult | undefined {
-    const judgment = this.judged(event);
+    const judgment = this.judgeEvent(event);
     if (!judgment?.isUnchecked) return judgment;
     const { isUnchecked, ...violation } = judgment;
     if (!this.options.ignoresUnchecked) this.unchecked ??= violation;
     return undefined;
   }
 
-  private get goesOn(): boolean {
-    return this.options.goesOnAtUs !== undefined;
+  private get continuesPastViolation(): boolean {
+    return this.options.continuesFromUs !== undefined;
   }
 
   private get isWalkOrList(): boolean {
@@ -400,7 +400,7 @@ export class Simulation {
     if (stalls!.servers.length > 0) return true;
     if (runaway.kind !== "overrun") return false;
     // These budgets bound the cost of a run that continues past its violation. It ignores the others.
-    if (this.goesOn && [...RUN_BUDGETS, "effects"].includes(runaway.budget)) return true;
+    if (this.continuesPastViolation && [...RUN_BUDGETS, "effects"].includes(runaway.budget)) return true;
     if (stalls!.isOn && runaway.budget === "events") return true;
     // A list may be longer than any test, so the budgets of a whole run prove nothing.
     if (this.playback !== undefined && RUN_BUDGETS.includes(runaway.budget)) return true;
@@ -416,22 +416,22 @@ export class Simulation {
   }
 
   private countWork(bytes: number): void {
-    this.work += 1 + Math.floor(bytes / BYTES_AN_EVENT);
+    this.work += 1 + Math.floor(bytes / BYTES_PER_EVENT);
     if (this.work < EXTENSION_EVENTS) return;
     this.work = 0;
-    this.options.advances?.();
+    this.options.onProgress?.();
   }
 
-  private fireTriggers(now: number): void {
-    if (this.triggers.every(({ n }) => n > now)) return;
-    const due = this.triggers.filter(({ n }) => n <= now);
-    this.triggers = this.triggers.filter(({ n }) => n > now);
+  private fireTriggers(eventNumber: number): void {
+    if (this.triggers.every(({ n }) => n > eventNumber)) return;
+    const due = this.triggers.filter(({ n }) => n <= eventNumber);
+    this.triggers = this.triggers.filter(({ n }) => n > eventNumber);
     for (const { act } of due) act();
   }
 
   private newCluster(edits: Edits, durable: DurableState | undefined): ClusterEngine {
     const { loaded, scenario, seed, servers, trace, record } = this;
-    const { watch, around = (realm) => realm, states, goesOnAtUs } = this.options;
+    const { watch, wrapMailbox = (realm) => realm, states, continuesFromUs } = this.options;
     const inspection = states && new InspectionLog(states);
     const { role = "raft" } = scenario;
     return new ClusterEngine({
@@ -442,15 +442,15 @@ export class Simulation {
       durable,
       record,
       events: trace.events,
-      realm: () => around(this.newRealm(), trace),
+      realm: () => wrapMailbox(this.newRealm(), trace),
       watch,
       role,
       hasOwnMessages: loaded.program.hasOwnMessages,
       leniencies: loaded.program.leniencies,
-      correctsTerms: this.goesOn || uncheckedIn(scenario, loaded.program).includes("term-of-start"),
+      correctsTerms: this.continuesPastViolation || uncheckedLawsOf(scenario, loaded.program).includes("term-of-start"),
       hasRanges: (scenario.walkable ?? scenario).abilities?.hasRanges,
-      dropsExcessPrints: this.isHeavy || this.isWalkOrList || this.goesOn,
-      overtimeFromUs: goesOnAtUs,
+      dropsExcessPrints: this.isHeavy || this.isWalkOrList || this.continuesPastViolation,
+      overtimeFromUs: continuesFromUs,
       unreachableMaxMs: unreachableMaxMs(role),
       differences: protocolOf(loaded.program.protocol).differences,
       voting: protocolOf(loaded.program.protocol).voting,
@@ -460,11 +460,11 @@ export class Simulation {
 }
 
 /** A token may ask for an audit in any lab part, but stories and their majorities assume that all servers vote. */
-function whyUnaudited({ changesVoters }: Scenario, audit: object | undefined): string | undefined {
+function whyNotAuditable({ changesVoters }: Scenario, audit: object | undefined): string | undefined {
   return changesVoters && audit && "A lab part whose voters change has no audits.";
 }
 
 /** An audit can't continue past the end of a run or a `kill`. */
-function isLast({ kind }: TraceEvent): boolean {
+function endsReplay({ kind }: TraceEvent): boolean {
   return kind === "end" || kind === "kill";
 }

@@ -1,6 +1,6 @@
 /** Runs a suite in child processes. This is separate from suite/suite.ts, which also runs in a browser. */
 import { endsAtGoals } from "../course/tiers";
-import { languageIn } from "../submission/sources";
+import { detectLanguage } from "../submission/sources";
 import { withLongWaits } from "./child/long-wait";
 import { Pool } from "./child/pool";
 import { SpareChildren } from "./child/spare-children";
@@ -35,7 +35,7 @@ export function runSuite(
   warm?: WarmProcesses,
 ): Promise<SuiteResult> {
   const { jobs, scenarios } = options;
-  const quick = languageIn(options.impl)?.quickSeeds;
+  const quick = detectLanguage(options.impl)?.quickSeeds;
   const pools: Pool[] = [];
   const suite = runSuiteWith(
     {

@@ -15,11 +15,11 @@
 import { getOrInsert } from "../base/get-or-insert";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/runtime/mailbox";
-import { ofKind, parseEdits, printEdits } from "../engine/trace/edit";
+import { filterEdits, parseEdits, printEdits } from "../engine/trace/edit";
 import { budgets } from "../laws/budgets";
-import { atLastStall } from "./audit/stall-warnings";
+import { withLastStallPlace } from "./audit/stall-warnings";
 import type { Simulation, RunOptions } from "./simulation";
-import { withHarm } from "./harm";
+import { assessHarm } from "./harm";
 import { harmlessWarning, isHarmless, REPEATS_MIN, type OutcomeWarning } from "./outcome";
 import { confirmFailure, type Run } from "./run-once";
 
@@ -34,7 +34,7 @@ interface Suspicion {
  * other audits continue the test's own run, so they have the same key.
  */
 function originOf(edits: string): string {
-  const first = ofKind(parseEdits(edits), "walk", "continuation").at(0);
+  const first = filterEdits(parseEdits(edits), "walk", "continuation").at(0);
   return first?.kind === "continuation" ? `${first.draw} ${first.names[0]}` : printEdits(first ? [first] : []);
 }
 
@@ -84,11 +84,11 @@ export class Suspicions {
    * undefined if it is only worth a warning.
    */
   async charge(edits: string, played?: Simulation): Promise<Run | undefined> {
-    const run = await withHarm(this.loaded, this.scenario, await this.confirm(edits, played), this.options);
+    const run = await assessHarm(this.loaded, this.scenario, await this.confirm(edits, played), this.options);
     if (!isHarmless(run.outcome)) return run;
     const { violation, token } = run.outcome;
     this.count++;
-    const first = atLastStall(harmlessWarning(violation!, token), run.trace);
+    const first = withLastStallPlace(harmlessWarning(violation!, token), run.trace);
     const { origins } = getOrInsert(this.byLaw, violation!.law, () => ({ first, origins: new Set<string>() }));
     origins.add(originOf(edits));
     return origins.size < REPEATS_MIN ? undefined : asRepeated(run);

@@ -17,10 +17,10 @@ export interface Thoroughness {
 }
 
 /** @param runCounts for each abstract state, the number of runs that reached it */
-export function thoroughnessOf(runs: number, meetings: readonly number[]): Thoroughness {
-  const once = meetings.filter((count) => count === 1).length;
-  const all = meetings.reduce((sum, count) => sum + count, 0);
-  return { runs, situations: meetings.length, once, unseen: all === 0 ? 1 : once / all };
+export function thoroughnessOf(runs: number, runCounts: readonly number[]): Thoroughness {
+  const once = runCounts.filter((count) => count === 1).length;
+  const all = runCounts.reduce((sum, count) => sum + count, 0);
+  return { runs, situations: runCounts.length, once, unseen: all === 0 ? 1 : once / all };
 }
 
 /** Returns the thoroughness of all runs of these tests, or undefined if their abstract states weren't recorded. */
@@ -28,12 +28,12 @@ export function thoroughnessOfTests(
   tests: readonly { abstractStates?: number[][] | undefined }[],
 ): Thoroughness | undefined {
   const runs = tests.flatMap(({ abstractStates = [] }) => abstractStates);
-  const meetings = new Map<number, number>();
-  for (const run of runs) for (const id of run) meetings.set(id, (meetings.get(id) ?? 0) + 1);
-  return runs.length === 0 ? undefined : thoroughnessOf(runs.length, [...meetings.values()]);
+  const runCounts = new Map<number, number>();
+  for (const run of runs) for (const id of run) runCounts.set(id, (runCounts.get(id) ?? 0) + 1);
+  return runs.length === 0 ? undefined : thoroughnessOf(runs.length, [...runCounts.values()]);
 }
 
 /** Formats 0.0025 as `0.25 %`. */
-export function unseenText(unseen: number): string {
+export function formatUnseen(unseen: number): string {
   return `${(100 * unseen).toFixed(unseen < 0.01 ? 2 : 1)} %`;
 }

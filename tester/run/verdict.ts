@@ -1,6 +1,6 @@
 import type { LawResult } from "../laws/violation";
 import { EXIT, type RunOutcome, type Verdict } from "./outcome";
-import type { Judged, SuiteResult } from "./result";
+import type { JudgedRuns, SuiteResult } from "./result";
 
 /** Returns a run's verdict, given the violation that ended it, if any. */
 export function verdictOfLawResult(violation: LawResult | undefined): Verdict {
@@ -18,7 +18,7 @@ export function worstVerdict(verdicts: readonly Verdict[]): Verdict {
 }
 
 /** Judges a test by its runs. It passes only if all planned runs were executed, and there is at least one. */
-export function judgeRuns(runs: RunOutcome[], planned: number): Judged {
+export function judgeRuns(runs: RunOutcome[], planned: number): JudgedRuns {
   const worst = worstVerdict(runs.map(({ verdict }) => verdict));
   if (worst !== "pass") return { verdict: worst, runs };
   const [first, ...rest] = runs;

@@ -7,7 +7,7 @@ import { Randomness } from "../engine/sim/random";
 import type { Voting } from "../engine/trace/majority";
 import { brokenRules } from "../explain/explainers";
 import { raft } from "../protocols/raft/raft";
-import { auditsOf } from "./audit/choose";
+import { chooseAudits } from "./audit/choose";
 import { runOnce, type Run } from "./run-once";
 
 const UNANIMOUS: Voting = { needed: (allVotes) => allVotes };
@@ -86,7 +86,7 @@ test("an audit continues with as many servers as the quorum needs", async () => 
   const sizesOf = async (voting: Voting | undefined): Promise<number[]> => {
     const { trace } = await play(voting, 2, elect);
     const wish = { powerFails: "nowhere", sample: 1, after: 0 } as const;
-    return auditsOf(trace.events, wish, new Randomness(1).stream("scenario")).map(({ members }) => members.length);
+    return chooseAudits(trace.events, wish, new Randomness(1).stream("scenario")).map(({ members }) => members.length);
   };
   expect([await sizesOf(undefined), await sizesOf(UNANIMOUS)]).toEqual([[2], [3]]);
 });

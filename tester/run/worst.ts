@@ -11,6 +11,6 @@ export function worstOf<T extends { outcome: RunOutcome }>(failed: readonly T[])
   if (unknown !== undefined) return unknown;
   const isUnsafe = ({ outcome }: T): boolean => outcome.breaksSafety === true;
   const checked = failed.filter(({ outcome }) => !breaksOnlyUnchecked(outcome));
-  const shown = checked.find(isUnsafe) ?? checked.at(0) ?? failed.at(0);
-  return shown && failed.some(isUnsafe) ? { ...shown, outcome: { ...shown.outcome, breaksSafety: true } } : shown;
+  const worst = checked.find(isUnsafe) ?? checked.at(0) ?? failed.at(0);
+  return worst && failed.some(isUnsafe) ? { ...worst, outcome: { ...worst.outcome, breaksSafety: true } } : worst;
 }

@@ -1,4 +1,4 @@
-import { adjustmentInWords, applyCorrections, type Adjustment } from "./corrections";
+import { describeAdjustment, applyCorrections, type Adjustment } from "./corrections";
 
 const add = (points: number, reason = ""): Adjustment => ({ kind: "add", points, reason });
 const total = (points: number, reason = ""): Adjustment => ({ kind: "total", points, reason });
@@ -24,7 +24,7 @@ test.each([
   [add(2.5, "Well done!"), "added 2.5 points: Well done!"],
   [total(40, "See me."), "set the total to 40 points: See me."],
 ])("%j is explained to the student", (adjustment, words) => {
-  expect(adjustmentInWords(adjustment)).toBe(`The instructor ${words}`);
+  expect(describeAdjustment(adjustment)).toBe(`The instructor ${words}`);
 });
 
 test("lateness comes before the adjustments, and each has its own line", () => {

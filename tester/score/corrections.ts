@@ -45,20 +45,20 @@ export function applyCorrections(
     corrections.push({ kind, points: roundPoints(roundPoints(to) - roundPoints(total)), reason });
     total = to;
   };
-  if (lateness?.percent) change("lateness", total * (1 - lateness.percent / 100), latenessInWords(lateness));
+  if (lateness?.percent) change("lateness", total * (1 - lateness.percent / 100), describeLateness(lateness));
   for (const each of adjustments)
-    change("adjustment", each.points + (each.kind === "add" ? total : 0), adjustmentInWords(each));
+    change("adjustment", each.points + (each.kind === "add" ? total : 0), describeAdjustment(each));
   if (total < 0) change("adjustment", 0, "A total can't be less than 0.");
   return { total, corrections };
 }
 
-export function latenessInWords({ days, percent }: Lateness): string {
+export function describeLateness({ days, percent }: Lateness): string {
   if (days === undefined) return "The submission was late.";
   const cost = percent === 0 ? "" : `, which costs ${Number(percent.toPrecision(12))}% of its points`;
   return `The submission was ${days === 1 ? "1 day" : `${days} days`} late${cost}.`;
 }
 
-export function adjustmentInWords({ kind, points, reason, lab }: Adjustment): string {
+export function describeAdjustment({ kind, points, reason, lab }: Adjustment): string {
   const amount = `${Math.abs(points)} ${Math.abs(points) === 1 ? "point" : "points"}`;
   const place = lab === undefined ? "" : ` in Lab ${lab.toUpperCase()}`;
   const what =

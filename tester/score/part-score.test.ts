@@ -1,5 +1,5 @@
 /** The expected values come from docs/instructors/how-grades-work.md. */
-import { areAuditsMoot, scorePart, whyCapped } from "./part-score";
+import { canSkipAudits, scorePart, describeCapReason } from "./part-score";
 
 const capOf = (safetyCap: number | undefined) => ({ credit: "all", safetyCap }) as const;
 const makePassed = (points: number) => ({ points, earned: points });
@@ -27,8 +27,8 @@ test.each([
 });
 
 test("the reason for a cap distinguishes a safety law from an audit", () => {
-  expect(whyCapped({ because: "safety" })).toContain("safety law");
-  expect(whyCapped({ because: "follow-up" })).toContain("extra run");
+  expect(describeCapReason({ because: "safety" })).toContain("safety law");
+  expect(describeCapReason({ because: "follow-up" })).toContain("extra run");
 });
 
 const missing = (points: number) => ({ ...slow(points), lacks: "runs" as const });
@@ -52,7 +52,7 @@ test("a handout without the hidden tests has the grader's cap", () => {
 
 test("audits stop mattering only at the cap or below it", () => {
   const moot = (cap?: number) =>
-    [slow(19), missing(30), slow(20), unsafe(1)].map((each) => areAuditsMoot([each], capOf(cap), 100 - each.points));
+    [slow(19), missing(30), slow(20), unsafe(1)].map((each) => canSkipAudits([each], capOf(cap), 100 - each.points));
   expect([moot(80), moot()]).toEqual([
     [false, false, true, true],
     [false, false, false, false],

@@ -24,7 +24,7 @@ export interface PartScore {
 }
 
 /** What the cap or the scale deducts from the tests' points, and the lowest possible score if runs are missing. */
-type Charged = Pick<PartScore, "deductions" | "cap" | "atLeast">;
+type Penalties = Pick<PartScore, "deductions" | "cap" | "atLeast">;
 
 /**
  * Scores a lab part. A cap is a percentage of all its points, so a part of which only some tests count has a lower one.
@@ -33,26 +33,25 @@ type Charged = Pick<PartScore, "deductions" | "cap" | "atLeast">;
  */
 export function scorePart(tests: readonly NamedTestScore[], { safetyCap }: PartRules, pointsElsewhere = 0): PartScore {
   const points = sumBy(tests, (test) => test.points);
-  const charged =
-    safetyCap === "scale" ? chargeByScale(tests) : chargeByCap(tests, safetyCap, points + pointsElsewhere);
-  const earned = roundPoints(earnedBy(tests) - sumBy(charged.deductions, (each) => each.points));
-  return { points, earned, ...charged };
+  const penalties = safetyCap === "scale" ? applyScale(tests) : applyCap(tests, safetyCap, points + pointsElsewhere);
+  const earned = roundPoints(sumEarned(tests) - sumBy(penalties.deductions, (each) => each.points));
+  return { points, earned, ...penalties };
 }
 
-function earnedBy(tests: readonly TestScore[]): number {
+function sumEarned(tests: readonly TestScore[]): number {
   return roundPoints(sumBy(tests, (test) => test.earned));
 }
 
-function lack(tests: readonly TestScore[], what: TestScore["lacks"]): boolean {
+function anyLacks(tests: readonly TestScore[], what: TestScore["lacks"]): boolean {
   return tests.some((test) => test.points > 0 && test.lacks === what);
 }
 
-function chargeByCap(tests: readonly NamedTestScore[], safetyCap: number | undefined, allPoints: number): Charged {
+function applyCap(tests: readonly NamedTestScore[], safetyCap: number | undefined, allPoints: number): Penalties {
   const limit = Math.floor((allPoints * (safetyCap ?? 100)) / 100);
   const isCapped = safetyCap !== undefined && tests.some(({ penalizedBy }) => penalizedBy !== undefined);
-  const least = Math.min(earnedBy(tests), limit);
-  const earned = isCapped ? least : earnedBy(tests);
-  const isFinal = !lack(tests, "runs") && (!lack(tests, "audits") || earned === least);
+  const least = Math.min(sumEarned(tests), limit);
+  const earned = isCapped ? least : sumEarned(tests);
+  const isFinal = !anyLacks(tests, "runs") && (!anyLacks(tests, "audits") || earned === least);
   return {
     deductions: capDeductions(tests, earned),
     ...(isCapped && { cap: limit }),
@@ -64,14 +63,15 @@ function chargeByCap(tests: readonly NamedTestScore[], safetyCap: number | undef
  * Spare seeds, which a test runs once its lab part has a failure, can raise or lower its points. So a test that still
  * lacks any run adds nothing to the lower bound.
  */
-function chargeByScale(tests: readonly NamedTestScore[]): Charged {
+function applyScale(tests: readonly NamedTestScore[]): Penalties {
   const hasFailed = tests.some(({ points, earned, penalizedBy }) => earned < points || penalizedBy !== undefined);
-  const isFinal = !lack(tests, "runs") && !lack(tests, "audits") && !(hasFailed && lack(tests, "spare seeds"));
+  const isFinal =
+    !anyLacks(tests, "runs") && !anyLacks(tests, "audits") && !(hasFailed && anyLacks(tests, "spare seeds"));
   if (isFinal) return { deductions: scaleDeductions(tests) };
-  const sure = earnedBy(tests.filter(({ lacks }) => lacks === undefined));
+  const certainPoints = sumEarned(tests.filter(({ lacks }) => lacks === undefined));
   // Timing decides which audits a quick command skips, so its estimate counts none once a test has failed.
   const counted = tests.some(losesPoints) ? tests.map(withoutAudits) : tests;
-  return { deductions: scaleDeductions(counted), atLeast: Math.floor((sure * PERCENT_LEFT_MIN) / 100) };
+  return { deductions: scaleDeductions(counted), atLeast: Math.floor((certainPoints * PERCENT_LEFT_MIN) / 100) };
 }
 
 function losesPoints({ points, earned, lacks }: TestScore): boolean {
@@ -86,7 +86,7 @@ function withoutAudits(test: NamedTestScore): NamedTestScore {
  * Whether a quick command can skip a lab part's other audits, because none of them could change the number that it
  * prints.
  */
-export function areAuditsMoot(tests: readonly TestScore[], rules: PartRules, pointsElsewhere = 0): boolean {
+export function canSkipAudits(tests: readonly TestScore[], rules: PartRules, pointsElsewhere = 0): boolean {
   if (rules.safetyCap === "scale") return tests.some(losesPoints);
   const atBest = tests.map(({ points, earned, penalizedBy, lacks }): TestScore => ({
     points,
@@ -103,7 +103,7 @@ const CAPPED_BECAUSE: Readonly<Record<PenalizedRun["because"], string>> = {
   "follow-up": "an extra run failed",
 };
 
-export function whyCapped({ because }: Pick<PenalizedRun, "because">): string {
+export function describeCapReason({ because }: Pick<PenalizedRun, "because">): string {
   return CAPPED_BECAUSE[because];
 }
 
@@ -112,12 +112,12 @@ export function whyCapped({ because }: Pick<PenalizedRun, "because">): string {
  * that.
  */
 export function capDeductions(tests: readonly NamedTestScore[], earned: number): Deduction[] {
-  const tested = earnedBy(tests);
+  const tested = sumEarned(tests);
   if (tested <= earned) return [];
   const causes = tests.filter(({ penalizedBy, hidden }) => penalizedBy !== undefined && !hidden);
   const first = causes.at(0);
   const where = first?.title === undefined ? "" : ` in "${first.title}"`;
-  const why = first === undefined ? "a hidden test failed" : `${whyCapped(first.penalizedBy!)}${where}`;
+  const why = first === undefined ? "a hidden test failed" : `${describeCapReason(first.penalizedBy!)}${where}`;
   const reason = `The tests earned ${tested} points, but the score is capped at ${earned} because ${why}.`;
   const names = causes.flatMap(({ scenario }) => scenario ?? []);
   return [{ name: "safety cap", points: roundPoints(tested - earned), reason, tests: names }];

@@ -4,7 +4,7 @@ export function roundPoints(points: number): number {
 }
 
 /** Rounds a list of points so that it still adds up to its rounded sum. It does so by rounding the running totals. */
-export function roundedTogether(points: readonly number[]): number[] {
+export function roundPreservingSum(points: readonly number[]): number[] {
   let sum = 0;
   return points.map((each) => {
     const before = roundPoints(sum);

@@ -29,6 +29,6 @@ export function partRulesOf({ credit = "all", safetyCap = "none" }: ChosenRules)
 }
 
 /** Whether a test earns the share of its seeds that pass, rather than all its points or none. */
-export function givesShares({ credit, safetyCap }: PartRules): boolean {
+export function givesPartialCredit({ credit, safetyCap }: PartRules): boolean {
   return credit === "fraction" || safetyCap === "scale";
 }

@@ -33,7 +33,7 @@ export function breaksOnlyUnchecked(run: Pick<ScoredRun, "failedFamilies">): boo
 }
 
 /** Whether a run without follow-ups passed all that its course checks, so that audits and walks can follow it. */
-export function passesChecked(run: ScoredRun): boolean {
+export function passesCheckedLaws(run: ScoredRun): boolean {
   return run.verdict === "pass" || breaksUnchecked(run);
 }
 

@@ -1,7 +1,7 @@
 /** The expected values come from docs/instructors/how-grades-work.md. */
 import fc from "fast-check";
 import { FAMILIES, type Family } from "./families";
-import { areAuditsMoot, scorePart, type NamedTestScore } from "./part-score";
+import { canSkipAudits, scorePart, type NamedTestScore } from "./part-score";
 import { partRulesOf } from "./rules";
 import type { ScoredRun } from "./run";
 import { scoreTest } from "./test-score";
@@ -74,7 +74,7 @@ test("a score without spare seeds is final only if nothing failed", () => {
 
 test("a quick command skips audits once a test has lost points", () => {
   const known = [[makeAudited(19, "crashes")], [earning(0, 2)], [unsafe(1)]];
-  expect(known.map((tests) => areAuditsMoot(tests, SCALE, 100 - tests[0].points))).toEqual([false, true, true]);
+  expect(known.map((tests) => canSkipAudits(tests, SCALE, 100 - tests[0].points))).toEqual([false, true, true]);
 });
 
 test("an estimate is the same whether or not the skippable audits ran", () => {

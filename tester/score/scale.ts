@@ -66,17 +66,17 @@ export function scaleDeductions(tests: readonly NamedTestScore[]): Deduction[] {
   for (const { name, percent, what, isCausedBy } of CHARGES.filter((each) => tests.some(each.isCausedBy))) {
     const causes = tests.filter((test) => isCausedBy(test) && !test.hidden);
     if (causes.length === 0) hiddenPercent += percent;
-    else deductions.push(deduction(name, `${what}${placeOf(causes[0])}`, percent, causes));
+    else deductions.push(deduction(name, `${what}${describePlace(causes[0])}`, percent, causes));
   }
   deductions.push(deduction("hidden tests", "A hidden test failed", hiddenPercent, []));
-  const left = roundPoints(tested - sumBy(deductions, ({ points }) => points));
-  return [...deductions, roundingDown(left)].filter(({ points }) => points > 0);
+  const remaining = roundPoints(tested - sumBy(deductions, ({ points }) => points));
+  return [...deductions, buildRoundingDeduction(remaining)].filter(({ points }) => points > 0);
 }
 
 /**
  * Decimals would claim more precision than the seeds give. Rounding down keeps 100 for programs that pass everything.
  */
-function roundingDown(score: number): Deduction {
+function buildRoundingDeduction(score: number): Deduction {
   const reason = `The score of ${score} is rounded down to whole points.`;
   return { name: ROUNDING, points: roundPoints(score - Math.floor(score)), reason, tests: [] };
 }
@@ -86,6 +86,6 @@ export function isRounding({ name }: Pick<Deduction, "name">): boolean {
   return name === ROUNDING;
 }
 
-function placeOf({ title }: NamedTestScore): string {
+function describePlace({ title }: NamedTestScore): string {
   return title === undefined ? "" : ` in "${title}"`;
 }

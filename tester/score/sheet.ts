@@ -5,7 +5,7 @@
 import { sumBy } from "../base/sum";
 import { applyCorrections, type Circumstances, type Correction } from "./corrections";
 import type { Deduction, NamedTestScore, PartScore } from "./part-score";
-import { roundPoints, roundedTogether } from "./round-points";
+import { roundPoints, roundPreservingSum } from "./round-points";
 import { LAB_POINTS } from "./rules";
 
 /**
@@ -59,27 +59,27 @@ export function scoreSheet<Test extends NamedTestScore>(
   results: SheetInputs<Test>,
   weights: Readonly<Record<string, number>> = {},
 ): Sheet<Test> {
-  const parts = results.parts.map((part) => partSheetOf(part, (weights[part.lab] ?? LAB_POINTS) / LAB_POINTS));
+  const parts = results.parts.map((part) => buildPartSheet(part, (weights[part.lab] ?? LAB_POINTS) / LAB_POINTS));
   const [earned, points] = (["earned", "points"] as const).map((of) => parts.map((part) => part[of] * part.weight));
-  const shownEarned = roundedTogether(earned);
-  const shownPoints = roundedTogether(points);
+  const shownEarned = roundPreservingSum(earned);
+  const shownPoints = roundPreservingSum(points);
   const subtotal = sumBy(earned, Number);
-  const most = sumBy(points, Number);
+  const maxPoints = sumBy(points, Number);
   const { total, corrections } = applyCorrections(subtotal, results);
   // An instructor who sets a total sees only the rounded maximum.
-  const outOf = results.adjustments?.some(({ kind }) => kind === "total") ? roundPoints(most) : most;
+  const outOf = results.adjustments?.some(({ kind }) => kind === "total") ? roundPoints(maxPoints) : maxPoints;
   return {
     parts: parts.map((part, i) => ({ ...part, weighted: { points: shownPoints[i], earned: shownEarned[i] } })),
     subtotal: roundPoints(subtotal),
     corrections,
     earned: roundPoints(total),
-    points: roundPoints(most),
+    points: roundPoints(maxPoints),
     share: outOf === 0 ? 0 : withoutNoise(total) / withoutNoise(outOf),
     certainty: results.isMissing ? "missing" : leastCertain(parts),
   };
 }
 
-function partSheetOf<Test extends NamedTestScore>(
+function buildPartSheet<Test extends NamedTestScore>(
   { lab, tests, points, earned, deductions, atLeast, isMissing }: PartResult<Test>,
   weight: number,
 ): Omit<PartSheet<Test>, "weighted"> {

@@ -4,7 +4,7 @@
  */
 import { FAMILIES, type Family } from "./families";
 import { roundPoints } from "./round-points";
-import { givesShares, type PartRules } from "./rules";
+import { givesPartialCredit, type PartRules } from "./rules";
 import { costsTest, isFailedFollowUp, type ScoredRun } from "./run";
 
 /** A run that counts against the whole lab part, through the cap or the scale, and why. */
@@ -40,19 +40,19 @@ interface TestRuns {
 }
 
 export function scoreTest({ points, runs, seedsPlanned, charged = runs }: TestRuns, rules: PartRules): TestScore {
-  const seedsPassed = seedsPassedIn(runs, rules);
+  const seedsPassed = countPassedSeeds(runs, rules);
   const seedsFailed = runs.filter((run) => costsTest(run, rules)).length;
-  const isLost = !givesShares(rules) && seedsFailed > 0;
+  const isLost = !givesPartialCredit(rules) && seedsFailed > 0;
   const isDecided = isLost || (runs.length > 0 && seedsPassed + seedsFailed === seedsPlanned);
   return {
     points,
     earned: earnedBySeeds({ points, seedsPassed, seedsPlanned }, rules),
-    ...(points > 0 && chargesIn(charged, rules)),
+    ...(points > 0 && findPenalties(charged, rules)),
     lacks: isDecided ? undefined : "runs",
   };
 }
 
-export function seedsPassedIn(runs: readonly ScoredRun[], rules: PartRules): number {
+export function countPassedSeeds(runs: readonly ScoredRun[], rules: PartRules): number {
   return runs.filter((run) => run.verdict !== "unknown" && !costsTest(run, rules)).length;
 }
 
@@ -60,11 +60,11 @@ export function earnedBySeeds(
   { points, seedsPassed, seedsPlanned }: { points: number; seedsPassed: number; seedsPlanned: number },
   rules: PartRules,
 ): number {
-  if (seedsPassed === 0 || (!givesShares(rules) && seedsPassed < seedsPlanned)) return 0;
+  if (seedsPassed === 0 || (!givesPartialCredit(rules) && seedsPassed < seedsPlanned)) return 0;
   return roundPoints((points * seedsPassed) / seedsPlanned);
 }
 
-function chargesIn(
+function findPenalties(
   runs: readonly ScoredRun[],
   { safetyCap }: PartRules,
 ): Pick<TestScore, "penalizedBy" | "failedFamilies"> {

@@ -11,13 +11,13 @@ import { sumBy } from "../base/sum";
 import { labPart } from "../course/registry";
 import type { Program } from "../engine/runtime/program";
 import { isSameEdit, printEdits } from "../engine/trace/edit";
-import { batchesOf, search, type Strategy } from "../run/search-loop/search";
+import { splitIntoBatches, search, type Strategy } from "../run/search-loop/search";
 import { kitHashes } from "../run/kit-identity";
 import { withPool, type PoolOptions } from "../run/child/with-pool";
 import type { Choice } from "../run/choices";
 import type { RunOutcome } from "../run/outcome";
 import type { RunReply, RunRequest } from "../run/child/child-messages";
-import { searchJournal } from "./journal";
+import { openSearchJournal } from "./journal";
 
 const BATCH = 100;
 
@@ -63,7 +63,7 @@ export async function exploreProgram(
   const name = `${bounds.lab}-${bounds.servers}-${bounds.deviations}-${bounds.within}-${bounds.seed}-${program.hash.slice(0, 12)}`;
   const file = join(projectRoot(), BUILT, "explore", `${name}.jsonl`);
   const { kit, ungraded } = kitHashes();
-  const journal = searchJournal(
+  const journal = openSearchJournal(
     file,
     { ...bounds, kit: `${kit} ${ungraded}`, submission: program.hash, protocol: program.protocol },
     options.isFresh,
@@ -130,9 +130,9 @@ export class Explorer {
     const { random, depth, within } = this.bounds;
     this.total += random;
     const draws = Array.from({ length: random }, (_, i) => i + 1);
-    for (const some of batchesOf(draws, BATCH)) {
+    for (const batch of splitIntoBatches(draws, BATCH)) {
       if (this.isOver) return;
-      yield* this.tryAll(some.map((draw) => [{ n: 0, edit: { kind: "priorities", draw, depth, within } }]));
+      yield* this.tryAll(batch.map((draw) => [{ n: 0, edit: { kind: "priorities", draw, depth, within } }]));
     }
   }
 
@@ -142,18 +142,18 @@ export class Explorer {
 
   /** Runs the schedules, and returns the ones worth extending, in the given order. */
   private *tryAll(schedules: readonly (readonly Choice[])[]): Strategy<ExploredSchedule[]> {
-    const replies = yield schedules.map((edits) => this.requestOf(edits));
-    return replies.flatMap((reply, i) => (reply && this.judge(schedules[i], reply)) ?? []);
+    const replies = yield schedules.map((edits) => this.buildRequest(edits));
+    return replies.flatMap((reply, i) => (reply && this.recordResult(schedules[i], reply)) ?? []);
   }
 
-  private requestOf(edits: readonly Choice[]): RunRequest {
+  private buildRequest(edits: readonly Choice[]): RunRequest {
     const { lab, servers, seed, within } = this.bounds;
     const choices = { within, mayCrash: labPart(lab).search?.mayCrash === true };
     return { lab, scenario: `explored-${servers}`, seed, edits: printChoices(edits), trace: "never", choices };
   }
 
   /** Records a run's result. Returns its possible extensions, if it is worth extending. */
-  private judge(edits: readonly Choice[], reply: RunReply): ExploredSchedule | undefined {
+  private recordResult(edits: readonly Choice[], reply: RunReply): ExploredSchedule | undefined {
     this.coverage.runs++;
     const { outcome } = reply;
     if (outcome.verdict === "unknown") this.coverage.unknown++;

@@ -23,7 +23,7 @@ const CANDIDATES = { met: 4, branches: 40, rules: 2 };
 type CandidateKind = keyof typeof CANDIDATES;
 const KINDS = Object.keys(CANDIDATES) as CandidateKind[];
 /** A run with this many edits isn't extended again, because its token would get too long. */
-const BRANCHES_MAX = 6;
+const EDITS_MAX = 6;
 
 /** A branch number or rule name, and the random fault during which a run first reached it. */
 export interface Reached {
@@ -86,8 +86,8 @@ export class Guide {
   }
 
   next(): RunName {
-    const place = this.rng.int(1, FRESH_RUN_EVERY) === 1 ? undefined : this.rarePlace();
-    return place === undefined ? this.newRun() : branchedOff(place, this.draw());
+    const discovery = this.rng.int(1, FRESH_RUN_EVERY) === 1 ? undefined : this.pickRareDiscovery();
+    return discovery === undefined ? this.newRun() : forkRun(discovery, this.draw());
   }
 
   learn(
@@ -97,10 +97,10 @@ export class Guide {
   ): void {
     this.runs++;
     const reached = { met: abstractStates, ...more };
-    for (const kind of KINDS) for (const each of reached[kind] ?? []) this.meet(kind, each, run);
+    for (const kind of KINDS) for (const each of reached[kind] ?? []) this.recordDiscovery(kind, each, run);
   }
 
-  private meet(kind: CandidateKind, { id, fault }: Reached, run: RunName): void {
+  private recordDiscovery(kind: CandidateKind, { id, fault }: Reached, run: RunName): void {
     const known = this.byName.get(`${kind} ${id}`);
     if (known === undefined) return this.add(kind, { id, runs: 1, chosen: 0, run, fault });
     // A run can be forked only at a random fault, so prefer a run that had one. For a branch or a rule, also prefer the
@@ -124,9 +124,9 @@ export class Guide {
     return { runs: this.runs, ...this.lists };
   }
 
-  private add(kind: CandidateKind, met: Discovery): void {
-    this.byName.set(`${kind} ${met.id}`, met);
-    this.lists[kind].push(met);
+  private add(kind: CandidateKind, discovery: Discovery): void {
+    this.byName.set(`${kind} ${discovery.id}`, discovery);
+    this.lists[kind].push(discovery);
   }
 
   private newRun(): RunName {
@@ -134,14 +134,14 @@ export class Guide {
     return { lab, scenario, seed: this.draw(), edits: edits?.(this.rng) ?? "" };
   }
 
-  private rarePlace(): Discovery | undefined {
+  private pickRareDiscovery(): Discovery | undefined {
     const kinds = KINDS.filter((kind) => this.lists[kind].length > 0);
     if (kinds.length === 0) return undefined;
     const kind = this.rng.pick(kinds);
     const drawn = Array.from({ length: CANDIDATES[kind] }, () => this.rng.pick(this.lists[kind]));
-    const place = drawn.reduce((best, each) => (each.runs + each.chosen < best.runs + best.chosen ? each : best));
-    place.chosen++;
-    return place.fault > 0 && parseEdits(place.run.edits).length < BRANCHES_MAX ? place : undefined;
+    const discovery = drawn.reduce((best, each) => (each.runs + each.chosen < best.runs + best.chosen ? each : best));
+    discovery.chosen++;
+    return discovery.fault > 0 && parseEdits(discovery.run.edits).length < EDITS_MAX ? discovery : undefined;
   }
 
   private draw(): number {
@@ -150,7 +150,7 @@ export class Guide {
 }
 
 /** Returns a run that is identical up to the given discovery, and has different faults after it. */
-function branchedOff({ run, fault }: Discovery, draw: number): RunName {
-  const kept = parseEdits(run.edits).filter((edit) => edit.kind !== "redraw" || edit.fault <= fault);
-  return { ...run, edits: printEdits([...kept, { kind: "redraw", fault: fault + 1, draw }]) };
+function forkRun({ run, fault }: Discovery, draw: number): RunName {
+  const retained = parseEdits(run.edits).filter((edit) => edit.kind !== "redraw" || edit.fault <= fault);
+  return { ...run, edits: printEdits([...retained, { kind: "redraw", fault: fault + 1, draw }]) };
 }

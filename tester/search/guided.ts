@@ -20,7 +20,7 @@ import type { RunName } from "../course/run-name";
 import { Randomness, type Stream } from "../engine/sim/random";
 import type { Program } from "../engine/runtime/program";
 import { traceOf } from "../explain/parsed-trace";
-import { auditAt, brokenRulesIn, type Suspicion } from "./suspicions";
+import { buildAuditEdits, findBrokenRules, type Suspicion } from "./suspicions";
 
 /**
  * The number of runs in a batch. The search learns only between batches, so its result doesn't depend on the number of
@@ -58,11 +58,11 @@ export async function searchGuided(
   options: GuidedOptions,
 ): Promise<GuidedResult> {
   const file = `${program.hash.slice(0, 12)}-${options.name.replace(/\W/g, "-")}.json`;
-  const kept = new Checkpoint<Knowledge>(join(projectRoot(), BUILT, "search", file), kitIdentity().hash);
-  const guided = new Guided(chosen, options.isFresh ? undefined : kept.read());
+  const savedState = new Checkpoint<Knowledge>(join(projectRoot(), BUILT, "search", file), kitIdentity().hash);
+  const guided = new GuidedSearch(chosen, options.isFresh ? undefined : savedState.read());
   const { guide } = guided;
   const budget = SearchBudget.ofWallTime(options.forMs);
-  const checkpoint = (): void => kept.write(guide.knowledge);
+  const checkpoint = (): void => savedState.write(guide.knowledge);
   const progress = (): void => options.progress(budget.spent);
   await withPool(program, options, (run) =>
     search(guided.strategy(), { run, budgets: [budget], checkpoint, progress }),
@@ -73,13 +73,13 @@ export async function searchGuided(
 }
 
 /** Builds a request. An audited run doesn't record branches, because its audits' branches would be mixed in. */
-function requestOf(name: RunName, position: number): RunRequest {
-  const turn = position % INSPECT_EVERY;
-  const more = turn === 1 ? ({ followUpPlan: QUICK_FOLLOW_UPS } as const) : ({ branches: true } as const);
-  return { ...name, trace: turn === 0 ? "always" : "unless passed", abstractStates: true, ...more };
+function buildRequest(name: RunName, position: number): RunRequest {
+  const slot = position % INSPECT_EVERY;
+  const more = slot === 1 ? ({ followUpPlan: QUICK_FOLLOW_UPS } as const) : ({ branches: true } as const);
+  return { ...name, trace: slot === 0 ? "always" : "unless passed", abstractStates: true, ...more };
 }
 
-class Guided {
+class GuidedSearch {
   readonly guide: Guide;
   readonly suspicions = new Map<string, Suspicion>();
   failed: RunReply | undefined;
@@ -97,12 +97,12 @@ class Guided {
   *strategy(): Strategy {
     // Run each test once first, because a test's failure is easier to read than a walk's.
     const seed = 1 + this.guide.knowledge.runs;
-    let requests = this.chosen.map(({ lab, name }, i) => requestOf({ lab, scenario: name, seed, edits: "" }, i));
+    let requests = this.chosen.map(({ lab, name }, i) => buildRequest({ lab, scenario: name, seed, edits: "" }, i));
     for (;;) {
       const replies = yield requests;
       const audits = replies.flatMap((reply, i) => (reply === undefined ? [] : this.learn(requests[i], reply)));
       if (this.failed !== undefined) return;
-      requests = [...audits, ...Array.from({ length: BATCH }, (_, i) => requestOf(this.guide.next(), i))];
+      requests = [...audits, ...Array.from({ length: BATCH }, (_, i) => buildRequest(this.guide.next(), i))];
     }
   }
 
@@ -111,21 +111,25 @@ class Guided {
     const { outcome, trace, abstractStates = [], branches: times = [], faultsAtUs = [] } = reply;
     if (outcome.verdict === "unknown") this.unknown++;
     else if (outcome.verdict !== "pass") this.failed ??= reply;
-    const at = (id: Reached["id"], atUs: number): Reached => ({
+    const reachedAt = (id: Reached["id"], atUs: number): Reached => ({
       id,
       fault: faultsAtUs.filter((beganAtUs) => beganAtUs < atUs).length,
     });
     const events = outcome.verdict === "pass" && trace !== undefined ? traceOf(outcome, trace).events : undefined;
-    const brokenRules = events === undefined ? [] : brokenRulesIn(events);
+    const brokenRules = events === undefined ? [] : findBrokenRules(events);
     const name = { lab, scenario, seed, edits };
     this.guide.learn(name, abstractStates, {
-      branches: times.flatMap((atUs, branch) => (atUs === NEVER ? [] : [at(branch, atUs)])),
-      rules: brokenRules.map(({ rule, atUs }) => at(rule, atUs)),
+      branches: times.flatMap((atUs, branch) => (atUs === NEVER ? [] : [reachedAt(branch, atUs)])),
+      rules: brokenRules.map(({ rule, atUs }) => reachedAt(rule, atUs)),
     });
     for (const { rule, words, source, what } of brokenRules)
       if (!this.suspicions.has(rule)) this.suspicions.set(rule, { rule, words, source, what, token: outcome.token });
     if (!findScenario(lab, scenario)?.abilities?.isAudited) return [];
-    return brokenRules.map((each) => ({ ...name, edits: auditAt(each, events!, this.rng), trace: "unless passed" }));
+    return brokenRules.map((each) => ({
+      ...name,
+      edits: buildAuditEdits(each, events!, this.rng),
+      trace: "unless passed",
+    }));
   }
 }
 

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { searchJournal } from "./journal";
+import { openSearchJournal } from "./journal";
 
 const SEARCHED = {
   lab: "2b",
@@ -21,33 +21,33 @@ afterEach(() => rmSync(folder, { recursive: true }));
 const file = (): string => join(folder, "deeper", "journal.jsonl");
 
 test("the same search resumes where it stopped", () => {
-  searchJournal(file(), SEARCHED).add({ edits: "l0-1.3" });
-  const again = searchJournal(file(), SEARCHED);
+  openSearchJournal(file(), SEARCHED).add({ edits: "l0-1.3" });
+  const again = openSearchJournal(file(), SEARCHED);
   expect([again.size, again.get("l0-1.3") !== undefined, again.get("") !== undefined]).toEqual([1, true, false]);
-  expect(searchJournal(file(), SEARCHED, true).size).toBe(0);
+  expect(openSearchJournal(file(), SEARCHED, true).size).toBe(0);
 });
 
 test("a different submission resets the journal", () => {
-  searchJournal(file(), SEARCHED).add({ edits: "l0-1.3" });
-  expect(searchJournal(file(), { ...SEARCHED, submission: "t" }).size).toBe(0);
-  expect(searchJournal(file(), SEARCHED).size).toBe(0);
+  openSearchJournal(file(), SEARCHED).add({ edits: "l0-1.3" });
+  expect(openSearchJournal(file(), { ...SEARCHED, submission: "t" }).size).toBe(0);
+  expect(openSearchJournal(file(), SEARCHED).size).toBe(0);
 });
 
 test("a truncated line is discarded, and the journal stays usable", () => {
-  const journal = searchJournal(file(), SEARCHED);
+  const journal = openSearchJournal(file(), SEARCHED);
   journal.add({ edits: "l0-1.3" });
   appendFileSync(file(), '{"edits":"l0-');
-  const again = searchJournal(file(), SEARCHED);
+  const again = openSearchJournal(file(), SEARCHED);
   expect(again.size).toBe(1);
   again.add({ edits: "e2.3" });
-  expect([searchJournal(file(), SEARCHED).size, searchJournal(file(), SEARCHED).get("e2.3") !== undefined]).toEqual([
-    2,
-    true,
-  ]);
+  expect([
+    openSearchJournal(file(), SEARCHED).size,
+    openSearchJournal(file(), SEARCHED).get("e2.3") !== undefined,
+  ]).toEqual([2, true]);
 });
 
 test.each(["null", "5", '{"edits":5}', "[]", "nonsense"])("an invalid line is skipped: %s", (line) => {
-  searchJournal(file(), SEARCHED).add({ edits: "l0-1.3" });
+  openSearchJournal(file(), SEARCHED).add({ edits: "l0-1.3" });
   appendFileSync(file(), `${line}\n`);
-  expect(searchJournal(file(), SEARCHED).size).toBe(1);
+  expect(openSearchJournal(file(), SEARCHED).size).toBe(1);
 });

@@ -2,12 +2,12 @@
  * Spends a few seconds on shrinking a suite's first failure to a counterexample: a short list of steps that fails in
  * the same way.
  */
-import { shrinkBudget, shrinkRun, WORK_A_SECOND } from "./shrink/counterexample";
+import { shrinkBudget, shrinkRun, WORK_PER_SECOND } from "./shrink/counterexample";
 import { GivenUp } from "../base/fault";
 import { SHRINK_TRACE_MAX, SHRINK_WITHIN_S } from "../run/limits";
 import { isStuck } from "../run/order/early-stop";
 import { SearchBudget } from "../run/search-loop/budget";
-import type { ScenarioResult, Smaller } from "../run/result";
+import type { ScenarioResult, SmallerRun } from "../run/result";
 import type { FailureShrinker } from "../run/suite/options";
 import type { Runner } from "../run/runner";
 import type { SearchPlan } from "../run/search-loop/search";
@@ -50,7 +50,7 @@ export function firstFailureShrinker(
 }
 
 /** The caller closes the runner afterward, which cancels any run still in progress. */
-async function shrinkInTime(name: RunName, runner: Runner, cpuMs: number): Promise<Smaller | undefined> {
+async function shrinkInTime(name: RunName, runner: Runner, cpuMs: number): Promise<SmallerRun | undefined> {
   const withinMs = Math.min(SHRINK_WITHIN_S * 1_000, cpuMs);
   let timer: NodeJS.Timeout | undefined;
   const stop = new AbortController();
@@ -62,7 +62,7 @@ async function shrinkInTime(name: RunName, runner: Runner, cpuMs: number): Promi
   });
   // Race against the timeout, because a queued run may not even have started by then.
   const run: SearchPlan["run"] = (request) => Promise.race([runner.run(request), timeUp]);
-  const budgets = [SearchBudget.ofCpuTime(cpuMs), shrinkBudget(WORK_A_SECOND)];
+  const budgets = [SearchBudget.ofCpuTime(cpuMs), shrinkBudget(WORK_PER_SECOND)];
   try {
     const { counterexample } = await shrinkRun(name, { run, budgets, signal: stop.signal });
     return counterexample && { token: counterexample.reply.outcome.token };

@@ -11,7 +11,7 @@ export interface Suspicion extends Pick<Broken, "rule" | "words" | "source" | "w
 }
 
 /** Returns the first finding for each rule. Returns none in a bug hunt, where finding the bug is the student's task. */
-export function brokenRulesIn(events: readonly TraceEvent[]): Broken[] {
+export function findBrokenRules(events: readonly TraceEvent[]): Broken[] {
   if ((events[0] as EventOf<"run">).facts.isHunt) return [];
   const certain = brokenRules(events);
   return certain.filter(({ rule }, i) => certain.findIndex((other) => other.rule === rule) === i);
@@ -21,7 +21,7 @@ export function brokenRulesIn(events: readonly TraceEvent[]): Broken[] {
  * Returns the edits for an audit that starts where a rule was broken. Its majority is drawn from the servers involved
  * first.
  */
-export function auditAt({ n, servers: suspects }: Broken, events: readonly TraceEvent[], rng: Stream): string {
+export function buildAuditEdits({ n, servers: suspects }: Broken, events: readonly TraceEvent[], rng: Stream): string {
   const { servers, edits } = events[0] as EventOf<"run">;
   const all = rng.shuffle(Array.from({ length: servers }, (_, id) => id));
   const members = [...new Set([...all.filter((id) => suspects.includes(id)), ...all])];

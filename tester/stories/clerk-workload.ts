@@ -13,7 +13,7 @@ import { argumentsOf, formatCall } from "../engine/trace/operations";
 import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import type { Json } from "../engine/trace/json-value";
 import { EVENLY } from "./odds";
-import { Operations, readOf } from "./operations";
+import { Operations, findReadOperation } from "./operations";
 import type { OperationCall, TestTraits } from "./test-traits";
 import { OPERATION_MS, ROUND_TRIP_MS } from "./times";
 import { mustProgress, type Load, type Workload } from "./workload";
@@ -25,10 +25,10 @@ const KEYS_READ = 4;
 const CLERKS_MAX = 6;
 
 /** How long a clerk may take to give up on unreachable servers and try the only reachable one. */
-const FOUND_WITHIN_MS = 600;
+const FIND_SERVER_WITHIN_MS = 600;
 
 /** How many distinct requests may extend a controller's deadline. Retries that carry a counter all look distinct. */
-const STEPS_MAX = 100;
+const DEADLINE_EXTENSIONS_MAX = 100;
 
 export class ClerkWorkload implements Workload {
   readonly clerks: Clerk[] = [];
@@ -49,13 +49,13 @@ export class ClerkWorkload implements Workload {
   ) {
     const { walk, service } = traits;
     this.operations = new Operations(events);
-    this.read = walk === undefined ? readOf(service!) : walk.read.length === 2 ? walk.read[0] : undefined;
+    this.read = walk === undefined ? findReadOperation(service!) : walk.read.length === 2 ? walk.read[0] : undefined;
     this.keys = this.recentKeys().filter((key) => typeof key === "string");
   }
 
   async offer(server: NodeId, count: number, bytes = 0): Promise<boolean> {
     for (let i = 0; i < Math.min(count, 2); i++)
-      if (!(await this.askAt(server, this.write(this.cluster.rng.int(0, 99), bytes)))) return i > 0;
+      if (!(await this.sendOnlyTo(server, this.write(this.cluster.rng.int(0, 99), bytes)))) return i > 0;
     return true;
   }
 
@@ -64,12 +64,12 @@ export class ClerkWorkload implements Workload {
     // Clerks soon stop trying a deposed leader, so each such server gets an operation directly.
     for (const id of this.servers.filter((each) => !cluster.network.links.isDisconnected(each)))
       if (cluster.server(id).isLeader && !cluster.healthy(this.servers)?.includes(id))
-        await this.askAt(id, this.anyCall(kind));
+        await this.sendOnlyTo(id, this.randomCall(kind));
     this.queued = Math.max(this.queued, count);
     while (this.clerks.length < kind.clerks) this.clerks.push(await this.newClerk());
     // In a burst, only one clerk writes, because the time to check a history grows quickly with its concurrent writes.
     for (const [i, clerk] of cluster.rng.shuffle(this.clerks).entries())
-      this.takeQueued(clerk, i > 0 && this.queued > 2 ? { ...kind, readPpm: ALL_PPM } : kind);
+      this.startQueued(clerk, i > 0 && this.queued > 2 ? { ...kind, readPpm: ALL_PPM } : kind);
   }
 
   adopt(clerks: readonly Clerk[]): void {
@@ -86,19 +86,19 @@ export class ClerkWorkload implements Workload {
     }
   }
 
-  private takeQueued(clerk: Clerk, kind: Load): void {
-    const call = this.queued > 0 && clerk.open === undefined ? this.anyCall(kind) : undefined;
+  private startQueued(clerk: Clerk, kind: Load): void {
+    const call = this.queued > 0 && clerk.open === undefined ? this.randomCall(kind) : undefined;
     if (call === undefined) return;
     this.queued--;
-    void clerk.ask(...call).then(() => this.takeQueued(clerk, kind));
+    void clerk.ask(...call).then(() => this.startQueued(clerk, kind));
   }
 
-  private anyCall({ readPpm }: Load): OperationCall | undefined {
+  private randomCall({ readPpm }: Load): OperationCall | undefined {
     const { cluster, traits, label } = this;
     const { rng } = cluster;
     if (rng.chance(readPpm)) {
       const keys = this.recentKeys();
-      return keys.length === 0 ? this.anyRead() : [this.read!, rng.pick([keys[0], rng.pick(keys)])];
+      return keys.length === 0 ? this.readOrFallback() : [this.read!, rng.pick([keys[0], rng.pick(keys)])];
     }
     const others = rng.chance(EVENLY) ? traits.walk?.others?.(cluster.command(label), this.otherWrites++) : undefined;
     return others === undefined ? this.write(rng.int(0, 3)) : rng.pick(others);
@@ -124,7 +124,7 @@ export class ClerkWorkload implements Workload {
   }
 
   async readAt(server: NodeId): Promise<void> {
-    await this.askAt(server, this.anyRead());
+    await this.sendOnlyTo(server, this.readOrFallback());
   }
 
   /** Only the reads overlap, because the time to check a history grows quickly with its concurrent writes. */
@@ -133,7 +133,7 @@ export class ClerkWorkload implements Workload {
       this.clerks.unshift(await this.newClerk());
       if (!(await this.attempt(this.write(i)))) return;
     }
-    for (let i = 0; i < atOnce; i++) await this.begin(this.anyRead());
+    for (let i = 0; i < atOnce; i++) await this.begin(this.readOrFallback());
   }
 
   isOwed({ op }: EventOf<"invoke">): boolean {
@@ -141,42 +141,47 @@ export class ClerkWorkload implements Workload {
   }
 
   /** @param clerk the only clerk that must get its reply */
-  async demandAnswers(clerk?: Clerk, isOwed = this.traits.outlastsFaults): Promise<void> {
+  async demandAnswers(clerk?: Clerk, isRequired = this.traits.outlastsFaults): Promise<void> {
     const { cluster } = this;
-    const waiting = (): EventOf<"invoke">[] => this.waiting().filter(({ server }) => server === (clerk?.id ?? server));
+    const pendingOperations = (): EventOf<"invoke">[] =>
+      this.pendingOperations().filter(({ server }) => server === (clerk?.id ?? server));
     await cluster.waitUpTo(1, () => false);
-    const limitMs = isOwed ? this.owedWithinMs() : undefined;
-    if (limitMs === undefined) return cluster.waitUpTo(OPERATION_MS, () => waiting().length === 0);
-    const lastStep = this.operations.steps() + STEPS_MAX;
+    const limitMs = isRequired ? this.replyDeadlineMs() : undefined;
+    if (limitMs === undefined) return cluster.waitUpTo(OPERATION_MS, () => pendingOperations().length === 0);
+    const lastStep = this.operations.steps() + DEADLINE_EXTENSIONS_MAX;
     const steps = (): number => Math.min(this.operations.steps(), lastStep);
-    await this.demandEnd(() => this.others().filter(({ server }) => cluster.isUp(server)), limitMs, steps);
+    await this.demandCompletion(() => this.others().filter(({ server }) => cluster.isUp(server)), limitMs, steps);
     // Don't demand answers while a controller's operation is pending. If it crashed partway through a move, clerks
     // can't finish.
-    if (this.others().length === 0) await this.demandEnd(waiting, this.owedWithinMs() ?? limitMs);
+    if (this.others().length === 0) await this.demandCompletion(pendingOperations, this.replyDeadlineMs() ?? limitMs);
   }
 
-  async demandProgress(isOwed?: true): Promise<void> {
+  async demandProgress(isRequired?: true): Promise<void> {
     const { walk } = this.traits;
     const keys = this.recentKeys().filter((key) => key !== walk?.read[1]);
     const reads = keys.slice(0, 2).map((key): OperationCall => [this.read!, key]);
     for (const call of walk === undefined ? reads : [this.write(0), ...reads, walk.read])
-      await this.demandAnswers(await this.begin(call, Infinity), isOwed);
+      await this.demandAnswers(await this.begin(call, Infinity), isRequired);
   }
 
   /**
    * Requires these operations to finish. The deadline resets whenever one finishes, or the count that `steps` returns
    * increases.
    */
-  private async demandEnd(open: () => EventOf<"invoke">[], limitMs: number, steps = (): number => 0): Promise<void> {
+  private async demandCompletion(
+    open: () => EventOf<"invoke">[],
+    limitMs: number,
+    steps = (): number => 0,
+  ): Promise<void> {
     const { cluster } = this;
     const sinceUs = cluster.nowUs;
     for (let before = open(); before.length > 0; before = open()) {
       const taken = steps();
-      const hasMoved = (): boolean =>
+      const hasProgressed = (): boolean =>
         before.some((each) => this.operations.hasEnded(each) || !cluster.isUp(each.server)) || steps() > taken;
-      cluster.answersOwedSinceUs = sinceUs;
-      const isInTime = await cluster.until(hasMoved, cluster.deadlineMs(limitMs));
-      cluster.answersOwedSinceUs = undefined;
+      cluster.answersRequiredSinceUs = sinceUs;
+      const isInTime = await cluster.until(hasProgressed, cluster.deadlineMs(limitMs));
+      cluster.answersRequiredSinceUs = undefined;
       if (isInTime) continue;
       const [late] = open();
       const expected = `an answer to ${cluster.name(late.server)}'s ${formatCall(late)} within ${limitMs} ms`;
@@ -189,7 +194,7 @@ export class ClerkWorkload implements Workload {
    * Returns a reply's deadline, or undefined if none is required. An operation may need any group, so all must be
    * healthy.
    */
-  private owedWithinMs(): number | undefined {
+  private replyDeadlineMs(): number | undefined {
     const { cluster } = this;
     const groups = cluster.groups?.map(({ servers }) => servers) ?? [cluster.servers];
     if (groups.some((servers) => !mustProgress(cluster, servers))) return undefined;
@@ -222,7 +227,7 @@ export class ClerkWorkload implements Workload {
    * Returns the clerks' pending plain reads and writes. Other operations, such as taking a lock, may block
    * legitimately.
    */
-  private waiting(): EventOf<"invoke">[] {
+  private pendingOperations(): EventOf<"invoke">[] {
     const isPlain = ({ op, server }: EventOf<"invoke">): boolean =>
       this.isPlain(op) || this.clerks.some(({ id }) => id === server);
     return this.operations.open("clerks").filter((invoke) => isPlain(invoke) && this.cluster.isUp(invoke.server));
@@ -233,7 +238,7 @@ export class ClerkWorkload implements Workload {
     return this.cluster.groups === undefined ? [] : this.operations.open("other clients");
   }
 
-  private anyRead(): OperationCall | undefined {
+  private readOrFallback(): OperationCall | undefined {
     return this.traits.walk?.read ?? this.write(0);
   }
 
@@ -267,17 +272,17 @@ export class ClerkWorkload implements Workload {
   }
 
   /** Starts an operation, and cuts its clerk off from the other servers until it has sent `server` a request. */
-  private async askAt(server: NodeId, call: OperationCall | undefined): Promise<boolean> {
+  private async sendOnlyTo(server: NodeId, call: OperationCall | undefined): Promise<boolean> {
     const { cluster } = this;
     const clerk = await this.begin(call);
     if (clerk === undefined) return false;
-    const astray = this.servers.filter((id) => id !== server);
-    for (const id of astray) cluster.cut(clerk.id, id);
+    const otherServers = this.servers.filter((id) => id !== server);
+    for (const id of otherServers) cluster.cut(clerk.id, id);
     const sent = cluster.capture({ from: clerk.id, to: server });
-    await cluster.untilOver(() => sent.seen.length > 0, FOUND_WITHIN_MS);
+    await cluster.untilOver(() => sent.seen.length > 0, FIND_SERVER_WITHIN_MS);
     sent.close();
     await cluster.sleep(ROUND_TRIP_MS / 2);
-    for (const id of astray) cluster.mend(clerk.id, id);
+    for (const id of otherServers) cluster.mend(clerk.id, id);
     return true;
   }
 }

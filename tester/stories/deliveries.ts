@@ -9,7 +9,7 @@ export function isCopy({ arrived }: Delivery): boolean {
 }
 
 /** Returns the deliveries of messages that the tester had held. */
-export function lateIn(run: RunView): Delivery[] {
+export function lateDeliveries(run: RunView): Delivery[] {
   const held = new Set(run.all("held").map(({ call, to }) => `${call} ${to}`));
   return run.deliveries.filter((each) => !isCopy(each) && held.has(`${each.request.call} ${each.to}`));
 }

@@ -11,7 +11,7 @@ export class Operations {
   private readonly otherClients = new Set<NodeId>();
   private readonly requests = new Set<string>();
   private readonly writes: EventOf<"invoke">[] = [];
-  private read = 0;
+  private scannedCount = 0;
 
   constructor(private readonly events: readonly TraceEvent[]) {}
 
@@ -19,32 +19,34 @@ export class Operations {
    * Returns the pending operations of the clerks or of the other clients. An operation stays pending if its client
    * crashes.
    */
-  open(of: "clerks" | "other clients"): EventOf<"invoke">[] {
-    this.readOn();
-    return [...this.byClient.values()].filter(({ server }) => this.otherClients.has(server) === (of !== "clerks"));
+  open(clientKind: "clerks" | "other clients"): EventOf<"invoke">[] {
+    this.scanNewEvents();
+    return [...this.byClient.values()].filter(
+      ({ server }) => this.otherClients.has(server) === (clientKind !== "clerks"),
+    );
   }
 
   /** Returns the writes so far, in the order in which they began. */
   allWrites(): readonly EventOf<"invoke">[] {
-    this.readOn();
+    this.scanNewEvents();
     return this.writes;
   }
 
   /** Whether this operation has returned. */
   hasEnded(invoke: EventOf<"invoke">): boolean {
-    this.readOn();
+    this.scanNewEvents();
     return this.byClient.get(invoke.server) !== invoke;
   }
 
   /** Counts the distinct requests from non-clerk clients. Retries don't count. */
   steps(): number {
-    this.readOn();
+    this.scanNewEvents();
     return this.requests.size;
   }
 
-  private readOn(): void {
-    for (; this.read < this.events.length; this.read++) {
-      const event = this.events[this.read];
+  private scanNewEvents(): void {
+    for (; this.scannedCount < this.events.length; this.scannedCount++) {
+      const event = this.events[this.scannedCount];
       const { kind } = event;
       if (kind === "invoke" && isWrite(event)) this.writes.push(event);
       if (kind === "invoke") this.byClient.set(event.server, event);
@@ -57,6 +59,6 @@ export class Operations {
 }
 
 /** Returns the name of the service's first read that takes one argument. */
-export function readOf({ operations }: ServiceInterface): string | undefined {
+export function findReadOperation({ operations }: ServiceInterface): string | undefined {
   return Object.entries(operations).find(([, { isWrite, takes }]) => !isWrite && Object.keys(takes).length === 1)?.[0];
 }

@@ -28,7 +28,7 @@ const UNTRIED_PPM: Record<CodeSegment["kind"], number> = { gap: 900_000, step: 5
 const TRIED_PPM = 50_000;
 
 /** The chance that a segment's next thread is stalled too, such as the one for another peer. */
-const FOLLOWS_PPM = 800_000;
+const NEXT_THREAD_PPM = 800_000;
 
 /**
  * A stall hides its thread's later segments, so an exhaustive audit needs a round for each one on the longest path
@@ -45,7 +45,7 @@ export class StallInjector {
    */
   private readonly tried = new Set<string>();
   private hasTriedMore = false;
-  private stories = 0;
+  private storyCount = 0;
   /** Whether the rounds go through the segments systematically, instead of choosing at random. */
   isExhaustive = false;
   /** Undefined outside an audit with stalls. */
@@ -59,7 +59,7 @@ export class StallInjector {
   async playRounds(count: number | "exhaustive", play: () => Promise<void>): Promise<void> {
     const { rng, stalls } = this.cluster;
     const draw = rng.int(1, DRAW_MAX);
-    const first = 1 + this.stories++ * ROUNDS_MAX;
+    const first = 1 + this.storyCount++ * ROUNDS_MAX;
     this.isExhaustive = count === "exhaustive";
     this.tried.clear();
     for (let round = first; round < first + (count === "exhaustive" ? ROUNDS_MAX : count); round++) {
@@ -79,12 +79,12 @@ export class StallInjector {
   /** Stalls some of the threads that run on this server from now on. Each waits for a random one of `untils`. */
   set(server: NodeId, ...untils: Until[]): void {
     const chosen = new Set<number>();
-    this.replace([server], untils, (segment, { pass, rng }) => {
+    this.setPolicy([server], untils, (segment, { pass, rng }) => {
       const { key } = segment;
-      if (pass > 1) return rng.chance(chosen.has(key) ? FOLLOWS_PPM : 0);
+      if (pass > 1) return rng.chance(chosen.has(key) ? NEXT_THREAD_PPM : 0);
       const name = `${key} ${untils.join()}`;
       if (this.tried.has(`${key} usual`) || !this.isChosen(segment, this.tried.has(name), rng)) return false;
-      this.noteTried(name);
+      this.markTried(name);
       chosen.add(key);
       return true;
     });
@@ -92,9 +92,9 @@ export class StallInjector {
 
   /** Stalls each thread of these servers in its first untried segment, whatever its kind. The leader comes first. */
   setEverywhere(servers: readonly NodeId[]): void {
-    this.replace(servers, ["end"], (segment, { server }) => {
+    this.setPolicy(servers, ["end"], (segment, { server }) => {
       const name = `${segment.key} ${server === servers[0] ? "leader" : "follower"}`;
-      return !this.isCoveredEarlier(segment) && !this.tried.has(`${segment.key} leader`) && this.noteTried(name);
+      return !this.isCoveredEarlier(segment) && !this.tried.has(`${segment.key} leader`) && this.markTried(name);
     });
   }
 
@@ -104,9 +104,9 @@ export class StallInjector {
    */
   setInService(server: NodeId): void {
     let chosen: number | undefined;
-    this.replace([server], ["end"], ({ key, isInReplica, holdsLock }) => {
+    this.setPolicy([server], ["end"], ({ key, isInReplica, holdsLock }) => {
       const isEligible = chosen === undefined && !isInReplica && !holdsLock && !this.tried.has(`${key} usual`);
-      if (isEligible && this.noteTried(`${key}`)) chosen = key;
+      if (isEligible && this.markTried(`${key}`)) chosen = key;
       return key === chosen;
     });
   }
@@ -116,7 +116,7 @@ export class StallInjector {
    * enough to reach others.
    */
   spareUsual(server: NodeId): void {
-    this.replace([server], ["end"], ({ key }) => {
+    this.setPolicy([server], ["end"], ({ key }) => {
       this.tried.add(`${key} usual`);
       return false;
     });
@@ -151,14 +151,14 @@ export class StallInjector {
   }
 
   /** Returns whether the segment was untried. */
-  private noteTried(name: string): boolean {
+  private markTried(name: string): boolean {
     if (this.tried.has(name)) return false;
     this.tried.add(name);
     this.hasTriedMore = true;
     return true;
   }
 
-  private replace(servers: readonly NodeId[], untils: Until[], wants: StallPolicy["wants"]): void {
+  private setPolicy(servers: readonly NodeId[], untils: Until[], wants: StallPolicy["wants"]): void {
     if (this.draw === undefined) return;
     this.target = servers[0];
     this.cluster.stalls!.setPolicy({ servers, untils, wants, draw: ++this.draw });

@@ -18,7 +18,7 @@ import { CommandWorkload, type Workload } from "./workload";
 import { Operations } from "./operations";
 
 /** The run that a story takes over. */
-export interface Past {
+export interface PastRun {
   /** The run's trace, which keeps growing. */
   events: readonly TraceEvent[];
   /** Returns every request that has been sent to a server. */
@@ -43,7 +43,7 @@ export class StoryContext {
     readonly cluster: ClusterEngine,
     readonly servers: readonly NodeId[],
     readonly traits: TestTraits,
-    readonly past: Past,
+    readonly past: PastRun,
   ) {
     this.rng = cluster.rng;
     this.voters = cluster.votersOf(servers);
@@ -65,9 +65,9 @@ export class StoryContext {
    * Returns a bare majority that starts with the `preferred` servers in order, and includes `avoided` only if
    * necessary. It is a majority in each of the configurations.
    */
-  majorityWith(wanted: readonly NodeId[], unwanted?: NodeId, configurations = this.voters.possible): NodeId[] {
-    const all = new Set([...wanted, ...this.rng.shuffle(this.servers)]);
-    return configurations.firstOf([...all].sort((a, b) => Number(a === unwanted) - Number(b === unwanted)));
+  majorityWith(preferred: readonly NodeId[], avoided?: NodeId, configurations = this.voters.possible): NodeId[] {
+    const all = new Set([...preferred, ...this.rng.shuffle(this.servers)]);
+    return configurations.firstOf([...all].sort((a, b) => Number(a === avoided) - Number(b === avoided)));
   }
 
   /** Returns the server with the highest term that claims to be leader, even if it is paused. */
@@ -128,7 +128,7 @@ export class StoryContext {
   /**
    * Waits until one of the members is leader and none has a higher term. Returns that leader, or any member on timeout.
    */
-  async leaderOf(members: readonly NodeId[] = this.servers): Promise<NodeId> {
+  async waitForLeader(members: readonly NodeId[] = this.servers): Promise<NodeId> {
     const { cluster } = this;
     const isCurrent = (id: NodeId | undefined): boolean =>
       id !== undefined &&
@@ -144,10 +144,10 @@ export class StoryContext {
     const before = Math.max(...states.map(({ term }) => term));
     this.split(members);
     await this.triggerElection(members);
-    // Where servers keep their own terms, `leaderOf` alone would accept a deposed leader.
+    // Where servers keep their own terms, `waitForLeader` alone would accept a deposed leader.
     if (this.cluster.differences.ownTerms !== undefined)
       await this.cluster.waitUpTo(ELECTION_MS, () => states.some(({ isLeader, term }) => isLeader && term > before));
-    return this.leaderOf(members);
+    return this.waitForLeader(members);
   }
 
   /** Like {@link elect}, but the other servers are paused. */
@@ -161,11 +161,11 @@ export class StoryContext {
    * rotates.
    */
   async electFirst(members: readonly NodeId[]): Promise<NodeId> {
-    const [wanted] = members;
+    const [preferred] = members;
     let leader = await this.elect(members);
-    for (let tries = 1; leader !== wanted && tries < this.servers.length; tries++) {
+    for (let tries = 1; leader !== preferred && tries < this.servers.length; tries++) {
       await this.cluster.sleep(2 * ROUND_TRIP_MS);
-      leader = await this.elect(this.majorityWith([wanted], leader));
+      leader = await this.elect(this.majorityWith([preferred], leader));
     }
     return leader;
   }
@@ -183,7 +183,7 @@ export class StoryContext {
   /**
    * Resumes a paused server once the leader has sent it a message, so that the message arrives before its timers fire.
    */
-  async wakeBy(id: NodeId, leader: NodeId): Promise<void> {
+  async resumeAfterMessageFrom(id: NodeId, leader: NodeId): Promise<void> {
     const { cluster } = this;
     const sent = cluster.capture({ from: leader, to: id });
     await cluster.waitUpTo(2 * HEARTBEAT_MS, () => sent.seen.length > 0);
@@ -193,11 +193,11 @@ export class StoryContext {
   }
 
   /** Briefly connects a leader to only this server. The server's replies may be lost. */
-  async hear(id: NodeId, leader: NodeId): Promise<void> {
+  async connectBriefly(id: NodeId, leader: NodeId): Promise<void> {
     const { cluster, rng } = this;
     this.split([id, leader]);
     if (rng.chance(EVENLY)) cluster.cut(id, leader);
-    await this.wakeBy(id, leader);
+    await this.resumeAfterMessageFrom(id, leader);
     await cluster.sleep(rng.pick([1, ROUND_TRIP_MS, 3 * ROUND_TRIP_MS]));
   }
 

@@ -77,6 +77,6 @@ export async function playStory(
   { keepsFaults, play }: Pick<Story, "keepsFaults" | "play">,
 ): Promise<void> {
   if (!keepsFaults) await context.endFaults();
-  await play(context, keepsFaults ? context.servers[0] : await context.leaderOf());
+  await play(context, keepsFaults ? context.servers[0] : await context.waitForLeader());
   context.release();
 }

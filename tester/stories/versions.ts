@@ -3,7 +3,7 @@
  * from one version of the kit to the next (docs/reference/stability.md), so this file tells which version can replay a
  * token that this one can't.
  */
-import { ofKind, type Edit } from "../engine/trace/edit";
+import { filterEdits, type Edit } from "../engine/trace/edit";
 import type { OptionalRequirement } from "./test-traits";
 
 /** The minor version that last changed what any walk does. */
@@ -51,10 +51,10 @@ const COMMITS: Readonly<Partial<Record<string, string>>> = { "0.5": "22279ba5", 
 
 /** Says which version can repeat this run, or returns undefined if this one can. */
 export function whyUnrepeatable(test: string, edits: readonly Edit[], token: string): string | undefined {
-  const walks = ofKind(edits, "walk").filter(
+  const walks = filterEdits(edits, "walk").filter(
     ({ version }) => version === undefined || !WALK_VERSIONS.includes(version),
   );
-  const stories = ofKind(edits, "continuation").flatMap(({ names }) =>
+  const stories = filterEdits(edits, "continuation").flatMap(({ names }) =>
     names.flatMap((name) => RETIRED.get(name) ?? []),
   );
   const version = walks.at(0)?.version;

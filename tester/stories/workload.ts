@@ -39,7 +39,7 @@ export interface Workload {
    * Requires a new command or operation to succeed. By default, a clerk must get a reply only if the service sets
    * `outlastsFaults`.
    */
-  demandProgress(isOwed?: true): Promise<void>;
+  demandProgress(isRequired?: true): Promise<void>;
   /** Takes over these clerks, except those whose pending operation may block legitimately. */
   adopt?(clerks: readonly Clerk[]): void;
   /** Requires the clerks to finish their load. */
@@ -91,10 +91,10 @@ export class CommandWorkload implements Workload {
 
   async load(count: number, { bytes }: Load): Promise<void> {
     const { cluster } = this;
-    for (const id of cluster.servers) if (cluster.server(id).isLeader) await this.work(id, count, bytes);
+    for (const id of cluster.servers) if (cluster.server(id).isLeader) await this.giveWork(id, count, bytes);
   }
 
-  private work(leader: NodeId, count: number, bytes: number): Promise<unknown> {
+  private giveWork(leader: NodeId, count: number, bytes: number): Promise<unknown> {
     const { rng, servers } = this.cluster;
     if (this.cluster.votersOf().mayChange && rng.chance(SOMETIMES)) return this.offerChange(leader, rng.pick(servers));
     return this.offer(leader, count, count < 5 && rng.chance(RARELY) ? bytes : 0);

@@ -1,9 +1,9 @@
 /** Finds the files whose types apply to a whole program without an import, as they do in an editor. */
 import { blankCommentsAndStrings } from "./blank";
-import { isSimple, isTestFile } from "./file-name";
+import { isSimpleName, isTestFile } from "./file-name";
 import { FILES_MAX, type SubmittedFile } from "./file-selection";
-import { textAt } from "./source-text";
-import { surveyOf } from "./survey";
+import { readTextOrEmpty } from "./source-text";
+import { surveyFiles } from "./survey";
 import type { Path, Tree } from "./tree";
 
 const isDeclarations = (name: string): boolean => name.endsWith(".d.ts");
@@ -24,10 +24,10 @@ export function isAmbient({ name, text }: SubmittedFile): boolean {
 
 /** Returns the ambient files in a folder and its subfolders, by their names relative to that folder. */
 export function findAmbientFiles(tree: Tree, folder: Path): string[] {
-  const isSource = (name: string): boolean => name.endsWith(".ts") && isSimple(name) && !isTestFile(name);
-  const paths = surveyOf(tree, folder).files.filter((path) => isSource(path.at(-1)!));
+  const isSource = (name: string): boolean => name.endsWith(".ts") && isSimpleName(name) && !isTestFile(name);
+  const paths = surveyFiles(tree, folder).files.filter((path) => isSource(path.at(-1)!));
   return paths.slice(0, FILES_MAX).flatMap((path) => {
     const name = path.slice(folder.length).join("/");
-    return isAmbient({ name, text: textAt(tree, path) }) ? [name] : [];
+    return isAmbient({ name, text: readTextOrEmpty(tree, path) }) ? [name] : [];
   });
 }

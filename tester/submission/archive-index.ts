@@ -1,22 +1,22 @@
 /** The paths in a zip or a tarball, as folders and files. An entry's name is never used as a path on this machine. */
 import { showName } from "./file-name";
-import { Refusal, tooMany, type TreeItem, type Path } from "./tree";
+import { Refusal, makeTooManyFilesError, type TreeItem, type Path } from "./tree";
 
 /** Path separators. Windows PowerShell writes backslashes. */
 const SEPARATOR = /[/\\]/;
 
 /** Splits a path into names. Some tools write `./raft.ts` for raft.ts, and `./` for the top folder. */
-export function namesIn(path: string): string[] {
+export function splitPath(path: string): string[] {
   return path.split(SEPARATOR).filter((each) => each !== "" && each !== ".");
 }
 
 /** Matches a prefix that leads out of an archive: `/`, `C:\` or `../`. */
-const WAY_OUT = /^([A-Za-z]:)?[/\\]+|^(\.\.[/\\])+/;
+const ESCAPING_PREFIX = /^([A-Za-z]:)?[/\\]+|^(\.\.[/\\])+/;
 
 /** Returns the escaping prefix that all names share, as after `zip -r lab.zip ../starter`. It is safe to drop. */
-function sharedWayOut(names: readonly string[]): string {
-  const [way = "", other] = new Set(names.map((name) => WAY_OUT.exec(name)?.[0] ?? ""));
-  return other === undefined ? way : "";
+function sharedEscapingPrefix(names: readonly string[]): string {
+  const [prefix = "", other] = new Set(names.map((name) => ESCAPING_PREFIX.exec(name)?.[0] ?? ""));
+  return other === undefined ? prefix : "";
 }
 
 /** An entry whose path is outside the archive. It is never read. */
@@ -30,7 +30,7 @@ export class ArchiveIndex<Entry extends TreeItem> {
   /** Keyed by slash-separated path. A folder's path ends in a slash. */
   private readonly entries = new Map<string, Entry>();
   /** The paths of two different files. Different tools would disagree about which one to unpack. */
-  private readonly doubles = new Set<string>();
+  private readonly ambiguousPaths = new Set<string>();
 
   /** @param areSame whether two entries have the same contents, as when a command names a file twice */
   constructor(
@@ -38,12 +38,12 @@ export class ArchiveIndex<Entry extends TreeItem> {
     entries: Iterable<Entry>,
     private readonly areSame: (one: Entry, other: Entry) => boolean = () => false,
   ) {
-    const named = [...entries].filter(({ name }) => namesIn(name).some((each) => each !== ".."));
-    const way = sharedWayOut(named.map(({ name }) => name));
+    const named = [...entries].filter(({ name }) => splitPath(name).some((each) => each !== ".."));
+    const prefix = sharedEscapingPrefix(named.map(({ name }) => name));
     for (const entry of named) {
-      const name = entry.name.slice(way.length);
+      const name = entry.name.slice(prefix.length);
       const why = this.whyOutside(name);
-      if (why === undefined) this.enter({ ...entry, name, kind: /[/\\]$/.test(name) ? "folder" : entry.kind });
+      if (why === undefined) this.addEntry({ ...entry, name, kind: /[/\\]$/.test(name) ? "folder" : entry.kind });
       else this.outsiders.push({ name: entry.name, why });
     }
   }
@@ -55,14 +55,14 @@ export class ArchiveIndex<Entry extends TreeItem> {
 
   /** An archive may have a file and a folder of one name. Both are listed. */
   list(folder: Path, max: number): TreeItem[] {
-    const above = folder.map((name) => `${name}/`).join("");
+    const folderPrefix = folder.map((name) => `${name}/`).join("");
     const items = new Map<string, TreeItem>();
     for (const [path, entry] of this.entries) {
-      if (path === above || !path.startsWith(above)) continue;
-      const name = path.slice(above.length).split("/", 1)[0];
-      const kind = path.length > above.length + name.length ? "folder" : entry.kind;
+      if (path === folderPrefix || !path.startsWith(folderPrefix)) continue;
+      const name = path.slice(folderPrefix.length).split("/", 1)[0];
+      const kind = path.length > folderPrefix.length + name.length ? "folder" : entry.kind;
       items.set(`${kind}/${name}`, { name, kind });
-      if (items.size > max) throw tooMany(max);
+      if (items.size > max) throw makeTooManyFilesError(max);
     }
     return [...items.values()];
   }
@@ -71,23 +71,24 @@ export class ArchiveIndex<Entry extends TreeItem> {
     return [...this.entries.values()];
   }
 
-  isDouble(file: Path): boolean {
-    return this.doubles.has(file.join("/"));
+  isAmbiguous(file: Path): boolean {
+    return this.ambiguousPaths.has(file.join("/"));
   }
 
   /** @throws Refusal if two different files have this path */
   at(file: Path): Entry | undefined {
-    if (!this.isDouble(file)) return this.entries.get(file.join("/"));
+    if (!this.isAmbiguous(file)) return this.entries.get(file.join("/"));
     throw new Refusal(
       `The ${this.format} contains ${showName(file.join("/"))} twice, so it is unclear which one counts.`,
       `Create a new ${this.format}.`,
     );
   }
 
-  private enter(entry: Entry): void {
-    const path = namesIn(entry.name).join("/") + (entry.kind === "folder" ? "/" : "");
+  private addEntry(entry: Entry): void {
+    const path = splitPath(entry.name).join("/") + (entry.kind === "folder" ? "/" : "");
     const earlier = this.entries.get(path);
-    if (earlier !== undefined && entry.kind !== "folder" && !this.areSame(earlier, entry)) this.doubles.add(path);
+    if (earlier !== undefined && entry.kind !== "folder" && !this.areSame(earlier, entry))
+      this.ambiguousPaths.add(path);
     this.entries.set(path, entry);
   }
 

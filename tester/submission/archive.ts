@@ -21,10 +21,10 @@ export function openArchive(name: string, file: Bytes): Tree {
 
 /** Opens an archive that is a file of a tree. @throws Refusal */
 export function openInnerArchive(tree: Tree, file: Path): Tree {
-  return openArchive(file.at(-1)!, tree.open?.(file) ?? inMemory(tree, file));
+  return openArchive(file.at(-1)!, tree.open?.(file) ?? readIntoMemory(tree, file));
 }
 
-function inMemory(tree: Tree, file: Path): Bytes {
+function readIntoMemory(tree: Tree, file: Path): Bytes {
   try {
     const bytes = tree.read(file, INNER_BYTES_MAX);
     return { size: bytes.length, read: (at, length) => bytes.subarray(at, at + length), close: () => undefined };

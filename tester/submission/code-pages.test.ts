@@ -1,4 +1,4 @@
-import { decoderOf, rawName } from "./code-pages";
+import { chooseDecoder, rawName } from "./code-pages";
 
 const fromHex = (hex: string): string => rawName(Buffer.from(hex, "hex"));
 
@@ -18,24 +18,24 @@ test.each([
   ["950", "陳大文/許功蓋", "b3afa46aa4e52fb35ca55cbb5c"],
   ["932", "山田/佐藤/ソフト", "8e5293632f8db293a12f835c83748367"],
 ])("reads code page %s: %s", (page, names, hex) => {
-  const decoder = decoderOf([fromHex(hex)]);
+  const decoder = chooseDecoder([fromHex(hex)]);
   expect(decoder.decode(fromHex(hex))).toBe(names);
   expect(decoder.codePage).toContain(page);
 });
 
 test("guesses nothing if all names are UTF-8", () => {
   const path = rawName(Buffer.from("José/张三"));
-  expect(decoderOf([path]).codePage).toBeUndefined();
-  expect(decoderOf([path]).decode(path)).toBe("José/张三");
+  expect(chooseDecoder([path]).codePage).toBeUndefined();
+  expect(chooseDecoder([path]).decode(path)).toBe("José/张三");
 });
 
 test("a file in a code page doesn't garble its folder in UTF-8", () => {
   const path = `${rawName(Buffer.from("José/张三"))}/${fromHex("d5c5c8fd")}`;
-  expect(decoderOf([path]).decode(path)).toBe("José/张三/张三");
+  expect(chooseDecoder([path]).decode(path)).toBe("José/张三/张三");
 });
 
 test("names that fit no code page stay distinct", () => {
   const names = Array.from({ length: 128 }, (_, i) => `a${String.fromCharCode(128 + i)}`);
-  const decoder = decoderOf(names);
+  const decoder = chooseDecoder(names);
   expect(new Set(names.map((name) => decoder.decode(name))).size).toBe(128);
 });

@@ -104,7 +104,7 @@ interface NameDecoder {
  * Returns a decoder for these paths. Many tools write UTF-8 without saying so, and one path may mix two encodings, so
  * each name in a path is decided by itself. No code page has the byte of `/` inside a character.
  */
-export function decoderOf(paths: readonly RawName[]): NameDecoder {
+export function chooseDecoder(paths: readonly RawName[]): NameDecoder {
   const names = new Set(paths.filter((path) => countNotAscii(path) > 0).flatMap((path) => path.split("/")));
   const legacy = [...names].filter((name) => fromUtf8(name) === undefined);
   if (legacy.length === 0) return { codePage: undefined, decode: (path) => fromUtf8(path)! };
@@ -114,8 +114,9 @@ export function decoderOf(paths: readonly RawName[]): NameDecoder {
     const utf8 = fromUtf8(name);
     if (utf8 === undefined) return page.decode(name);
     // A few short Chinese names are valid UTF-8 by chance.
-    const isChance = utf8 !== name && !/[A-Za-z]\P{ASCII}|\P{ASCII}[A-Za-z]/u.test(name) && page.countOdd(name) === 0;
-    return isChance ? page.decode(name) : utf8;
+    const isUtf8ByChance =
+      utf8 !== name && !/[A-Za-z]\P{ASCII}|\P{ASCII}[A-Za-z]/u.test(name) && page.countOdd(name) === 0;
+    return isUtf8ByChance ? page.decode(name) : utf8;
   };
   return { codePage: page.title, decode: (path) => path.split("/").map(decodeName).join("/") };
 }

@@ -9,15 +9,15 @@ import type { Language } from "./language";
  * @param advice what to do, if not to install the course's version
  * @throws UsageError if the course's record is invalid
  */
-export function versionDifference(
+export function describeVersionMismatch(
   language: Language,
   actual: string,
   holder = "This machine",
   advice?: string,
 ): string | undefined {
   const { name, versionFile } = language;
-  const wanted = language.recordedVersion();
+  const recorded = language.recordedVersion();
   const found = /\d[\w.]*/.exec(actual)?.[0] ?? actual;
-  if (wanted === undefined || wanted === found) return undefined;
-  return `${holder} has ${name} ${found}, but the course uses ${name} ${wanted} (${versionFile}). Runs may differ between the two. ${advice ?? `Install ${name} ${wanted}, and put it first on your PATH.`}`;
+  if (recorded === undefined || recorded === found) return undefined;
+  return `${holder} has ${name} ${found}, but the course uses ${name} ${recorded} (${versionFile}). Runs may differ between the two. ${advice ?? `Install ${name} ${recorded}, and put it first on your PATH.`}`;
 }

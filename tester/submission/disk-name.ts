@@ -52,10 +52,10 @@ function byteOf(letter: string): number {
  */
 export function pathOnDisk(path: string): string | Buffer {
   if (/^[ -~]*$/.test(path) || existsSync(path)) return path;
-  const found = path.split(sep).reduce((above: Buffer, name, i) => {
-    const step = i === 0 ? name : sep + name;
-    const plain = Buffer.concat([above, Buffer.from(step)]);
-    return existsSync(plain) ? plain : Buffer.concat([above, Buffer.from(Array.from(step, byteOf))]);
+  const found = path.split(sep).reduce((prefix: Buffer, name, i) => {
+    const segment = i === 0 ? name : sep + name;
+    const plain = Buffer.concat([prefix, Buffer.from(segment)]);
+    return existsSync(plain) ? plain : Buffer.concat([prefix, Buffer.from(Array.from(segment, byteOf))]);
   }, Buffer.alloc(0));
   return existsSync(found) ? found : path;
 }

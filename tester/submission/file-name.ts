@@ -7,19 +7,21 @@ const NAME_CHARS_MAX = 100;
 /** Names that Windows reserves for devices, with any extension. */
 const DEVICE = /^(con|prn|aux|nul|com\d|lpt\d) *(\.|$)/i;
 /** Matches names that Windows forbids, terminal control characters, and the replacement character for invalid UTF-8. */
-const REFUSED = /[<>:"|?*\\\p{C}\p{Zl}\p{Zp}\ufffd]|[. ]$|^$/u;
+const FORBIDDEN_NAME = /[<>:"|?*\\\p{C}\p{Zl}\p{Zp}\ufffd]|[. ]$|^$/u;
 const SIMPLE = /^[A-Za-z0-9_][A-Za-z0-9_.-]*$/;
 
 /** Whether every operating system can store a file under this slash-separated path. */
 export function isPortable(path: string): boolean {
-  return path.length <= NAME_CHARS_MAX && path.split("/").every((name) => !REFUSED.test(name) && !DEVICE.test(name));
+  return (
+    path.length <= NAME_CHARS_MAX && path.split("/").every((name) => !FORBIDDEN_NAME.test(name) && !DEVICE.test(name))
+  );
 }
 
 /**
  * Whether a name has only ASCII letters, digits, `_`, `-` and dots. This excludes automatic copies such as `raft
  * (1).ts`.
  */
-export function isSimple(name: string): boolean {
+export function isSimpleName(name: string): boolean {
   return SIMPLE.test(name);
 }
 

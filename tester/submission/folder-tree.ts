@@ -4,10 +4,19 @@ import { join } from "node:path";
 import { systemCode, withFile } from "../base/machine-error";
 import { readAt } from "../base/read-part";
 import { nameFromDisk, pathOnDisk } from "./disk-name";
-import { Refusal, tooLarge, tooMany, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
+import {
+  Refusal,
+  makeTooLargeError,
+  makeTooManyFilesError,
+  Unreadable,
+  type Bytes,
+  type TreeItem,
+  type Path,
+  type Tree,
+} from "./tree";
 
 /** Flags that open a file for reading without following a link or blocking on a pipe. */
-const PLAIN = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
+const SAFE_READ_FLAGS = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
 
 /**
  * Error codes that the submission itself can cause, through its permissions, links, names or file types. All other
@@ -48,7 +57,7 @@ export class FolderTree implements Tree {
       const items: TreeItem[] = [];
       for (let entry = opened.readSync(); entry !== null; entry = opened.readSync()) {
         items.push({ name: nameFromDisk(Buffer.from(entry.name)), kind: kindOf(entry) });
-        if (items.length > max) throw tooMany(max);
+        if (items.length > max) throw makeTooManyFilesError(max);
       }
       return items;
     } finally {
@@ -58,7 +67,7 @@ export class FolderTree implements Tree {
 
   read(file: Path, maxBytes: number): Buffer {
     try {
-      return bytesOf(join(this.top, ...file), maxBytes);
+      return readRegularFile(join(this.top, ...file), maxBytes);
     } catch (error) {
       if (error instanceof Unreadable || isMachineError(error)) throw error;
       throw new Unreadable(`it can't be read: ${(error as NodeJS.ErrnoException).code ?? "unknown error"}`);
@@ -80,12 +89,12 @@ function kindOf(entry: Dirent): TreeItem["kind"] {
   return entry.isFile() ? "file" : "other";
 }
 
-function bytesOf(path: string, maxBytes: number): Buffer {
-  const file = openSync(pathOnDisk(path), PLAIN);
+function readRegularFile(path: string, maxBytes: number): Buffer {
+  const file = openSync(pathOnDisk(path), SAFE_READ_FLAGS);
   try {
     if (!fstatSync(file).isFile()) throw new Unreadable("not a file");
     const bytes = readAt(file, 0, maxBytes + 1);
-    if (bytes.length > maxBytes) throw tooLarge(maxBytes);
+    if (bytes.length > maxBytes) throw makeTooLargeError(maxBytes);
     return bytes;
   } finally {
     closeSync(file);
@@ -94,7 +103,7 @@ function bytesOf(path: string, maxBytes: number): Buffer {
 
 /** Opens a file for random access. @throws Refusal if it isn't a regular file */
 export function openBytes(path: string): Bytes {
-  const file = openSync(pathOnDisk(path), PLAIN);
+  const file = openSync(pathOnDisk(path), SAFE_READ_FLAGS);
   const found = fstatSync(file);
   const close = (): void => closeSync(file);
   if (found.isFile()) return { size: found.size, read: (position, length) => readAt(file, position, length), close };

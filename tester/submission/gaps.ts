@@ -17,7 +17,7 @@ export interface RemainingGap {
 const TODO = /(?<![\w$.])todo\(\s*["'`]([\w-]+)["'`],\s*(["'`])(.{1,200}?)\2/g;
 
 /** Returns a file's `todo` calls with two string arguments, in source order. Ignores comments and strings. */
-export function gapsOf({ name, text }: SubmittedFile): (RemainingGap & { column: number })[] {
+export function findGapsInFile({ name, text }: SubmittedFile): (RemainingGap & { column: number })[] {
   const code = blankCommentsAndStrings(text);
   let line = 1;
   let lineStart = 0;
@@ -30,6 +30,6 @@ export function gapsOf({ name, text }: SubmittedFile): (RemainingGap & { column:
   });
 }
 
-export function gapsIn(files: readonly SubmittedFile[]): RemainingGap[] {
-  return files.flatMap(gapsOf).map(({ lab, what, file, line }) => ({ lab, what, file, line }));
+export function findGaps(files: readonly SubmittedFile[]): RemainingGap[] {
+  return files.flatMap(findGapsInFile).map(({ lab, what, file, line }) => ({ lab, what, file, line }));
 }

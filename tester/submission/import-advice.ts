@@ -37,7 +37,7 @@ function adviceFor(name: string, advice: Advice): string | undefined {
 }
 
 /** Returns the error for an import that is neither relative nor one of those allowed. */
-export function refusedImport(specifier: string): string {
+export function describeRefusedImport(specifier: string): string {
   // An editor may have added these automatically.
   if (/^raftlab\/(kit|testing)$/.test(specifier))
     return `imports "${specifier}", which is for tests: import from "raftlab"`;
@@ -47,7 +47,7 @@ export function refusedImport(specifier: string): string {
 }
 
 /** Returns the error for a member that one of the allowed Node modules lacks. */
-export function refusedMember(module: string, member: string): string {
+export function describeRefusedMember(module: string, member: string): string {
   const instead =
     module === "crypto" ? adviceFor(member, FOR_CRYPTO) : "see docs/students/interface.md#imports for what is";
   return `uses ${module}.${member}, which isn't available to submissions: ${instead}`;

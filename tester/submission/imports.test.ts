@@ -1,4 +1,4 @@
-import { ownPath } from "./imports";
+import { resolveRelativePath } from "./imports";
 
 test.each([
   ["", "./raft", "raft"],
@@ -11,7 +11,7 @@ test.each([
   ["log/deep/a.ts", "..", "log/"],
   ["raft.ts", ".", ""],
 ])("in %j, the import %j resolves to %j", (importer, specifier, path) =>
-  expect(ownPath(importer, specifier)).toBe(path),
+  expect(resolveRelativePath(importer, specifier)).toBe(path),
 );
 
 test.each([
@@ -24,5 +24,5 @@ test.each([
   ["raft.ts", "fs"],
   ["raft.ts", ".hidden"],
 ])("in %j, the import %j doesn't resolve to a submission file", (importer, specifier) =>
-  expect(ownPath(importer, specifier)).toBeUndefined(),
+  expect(resolveRelativePath(importer, specifier)).toBeUndefined(),
 );

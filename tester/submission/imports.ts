@@ -29,28 +29,28 @@ const ENDINGS: Readonly<Record<LookupPurpose, readonly string[]>> = {
  * @param importer the importing file, relative to the submission, with forward slashes; `""` for the kit's own entry
  *   point
  */
-export function ownPath(importer: string, specifier: string): string | undefined {
-  const steps = specifier.split(/[/\\]/);
-  if (steps[0] !== "." && steps[0] !== "..") return undefined;
+export function resolveRelativePath(importer: string, specifier: string): string | undefined {
+  const segments = specifier.split(/[/\\]/);
+  if (segments[0] !== "." && segments[0] !== "..") return undefined;
   const path = importer.split("/").slice(0, -1);
-  for (const step of steps) {
-    if (step === ".." && path.pop() === undefined) return undefined;
-    if (!isNameless(step)) path.push(step);
+  for (const segment of segments) {
+    if (segment === ".." && path.pop() === undefined) return undefined;
+    if (!isNameless(segment)) path.push(segment);
   }
-  return (isNameless(steps.at(-1)!) ? [...path, ""] : path).join("/");
+  return (isNameless(segments.at(-1)!) ? [...path, ""] : path).join("/");
 }
 
-function isNameless(step: string): boolean {
-  return step === "" || step === "." || step === "..";
+function isNameless(segment: string): boolean {
+  return segment === "" || segment === "." || segment === "..";
 }
 
 /**
  * Returns the files that a path may refer to, most likely first. As in TypeScript, `x.js` means `x.ts` if both exist.
  */
-function candidatesFor(path: string, wanted: LookupPurpose): string[] {
-  const withEndings = (stem: string): string[] => ENDINGS[wanted].map((ending) => stem + ending);
+function candidatesFor(path: string, purpose: LookupPurpose): string[] {
+  const withEndings = (stem: string): string[] => ENDINGS[purpose].map((ending) => stem + ending);
   if (path === "" || path.endsWith("/")) return withEndings(`${path}index`);
-  const sourceEndings = wanted === "code" ? [".$1ts"] : [".$1ts", ".d.$1ts"];
+  const sourceEndings = purpose === "code" ? [".$1ts"] : [".$1ts", ".d.$1ts"];
   const sources = sourceEndings.map((ending) => path.replace(/\.(m?)js$/i, ending));
   const asWritten = IMPORTABLE.test(path) ? [...sources, path] : [];
   return [...asWritten, ...withEndings(path), ...withEndings(`${path}/index`)];
@@ -67,8 +67,8 @@ export interface ResolvedImport {
  * Finds the file for a path from {@link resolveRelativePath}. Without an exact match it ignores case, as Windows and
  * macOS do.
  */
-export function meantBy(path: string, wanted: LookupPurpose, lookup: Lookup): ResolvedImport {
-  const found = candidatesFor(path.normalize("NFC"), wanted).map((name) => ({ name, files: lookup(name) }));
+export function findImportedFile(path: string, purpose: LookupPurpose, lookup: Lookup): ResolvedImport {
+  const found = candidatesFor(path.normalize("NFC"), purpose).map((name) => ({ name, files: lookup(name) }));
   const exact = found.find(({ name, files }) => files.includes(name));
   if (exact !== undefined) return { files: [exact.name], isInOtherCase: false };
   const files = found.find((each) => each.files.length > 0)?.files ?? [];
@@ -76,7 +76,7 @@ export function meantBy(path: string, wanted: LookupPurpose, lookup: Lookup): Re
 }
 
 /** Returns a lookup over these files. No two of their names may differ only in case. */
-export function lookupAmong(files: readonly { name: string }[]): Lookup {
+export function createLookup(files: readonly { name: string }[]): Lookup {
   const names = new Map(files.map(({ name }) => [foldName(name), [name]]));
   return (path) => names.get(foldName(path)) ?? [];
 }
@@ -90,7 +90,7 @@ const REFERENCE = /^[ \t\ufeff]*\/\/\/\s*<reference\s+path\s*=\s*(["'])(.{1,200}
  * parsers are slow to load. So it also matches paths in comments, which at worst includes an extra file. An
  * unusable file therefore gets only a note, and the compiler decides whether that is an error.
  */
-export function specifiersIn(text: string): string[] {
+export function findRelativeSpecifiers(text: string): string[] {
   const quoted = [...text.matchAll(RELATIVE)].map(([, , path]) => path);
   const referred = [...text.matchAll(REFERENCE)].map(([, , path]) => `./${path}`);
   return [...new Set([...quoted, ...referred])];
@@ -100,8 +100,8 @@ export function specifiersIn(text: string): string[] {
 export function withExactImports({ name, text }: { name: string; text: string }, lookup: Lookup): string {
   const top = "../".repeat(name.split("/").length - 1) || "./";
   return text.replace(RELATIVE, (whole, _quote, specifier: string) => {
-    const path = ownPath(name, specifier);
-    const file = path === undefined ? undefined : meantBy(path, "code", lookup).files.at(0);
+    const path = resolveRelativePath(name, specifier);
+    const file = path === undefined ? undefined : findImportedFile(path, "code", lookup).files.at(0);
     return file === undefined ? whole : JSON.stringify(top + file);
   });
 }

@@ -96,7 +96,7 @@ interface Building {
   /** The dev container feature that installs the compiler. It has the option `version`. */
   containerFeature: string;
   /** Compiles and type-checks a submission. @throws KitFault if the kit or the machine prevents the build */
-  build(files: readonly SubmittedFile[], order: BuildRequest, runner: ToolRunner): Promise<Compiled>;
+  build(files: readonly SubmittedFile[], request: BuildRequest, runner: ToolRunner): Promise<Compiled>;
   /** Returns why a program that builds still can't be graded with these tests, or undefined if it can. */
   gapIn(program: Program, tests: readonly TestNeeds[]): string | undefined;
   /** Returns all language-specific data of a program that can affect a run or its grade. */
@@ -141,7 +141,7 @@ export interface Syntax {
 }
 
 /** The fields of a violation that a language reads or changes. */
-export interface Reworded {
+export interface RewordableViolation {
   law: string;
   n: number;
   what: string;
@@ -154,7 +154,7 @@ export interface Reworded {
 interface Inspecting {
   syntax: Syntax;
   /** Adds language-specific details to a violation. */
-  reword<T extends Reworded>(violation: T, events: readonly TraceEvent[]): T;
+  reword<T extends RewordableViolation>(violation: T, events: readonly TraceEvent[]): T;
   /**
    * Gives the methods in a message the names that they have in this language.
    *
@@ -166,7 +166,7 @@ interface Inspecting {
   /** Why a submission gets no grade if a violation that costs points has `isInDoubt`. */
   doubt: string;
   /** The usual cause of a run that takes too much time or memory. */
-  oftenRunsAway: string;
+  runawayCause: string;
   /** What the kit can't check in this language. A student is told once for each lab part, when it first passes. */
   reminder: string;
 }

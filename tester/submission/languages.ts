@@ -23,8 +23,8 @@ export function loadLanguages(): Language<LanguageId>[] {
   return LANGUAGES.map(({ id }) => load(id));
 }
 
-export function languageWithId(wanted: string | undefined): Language<LanguageId> | undefined {
-  const named = LANGUAGES.find(({ id }) => id === wanted);
+export function languageWithId(requestedId: string | undefined): Language<LanguageId> | undefined {
+  const named = LANGUAGES.find(({ id }) => id === requestedId);
   return named && load(named.id);
 }
 

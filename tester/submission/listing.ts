@@ -1,7 +1,7 @@
 /** Lists the contents of a submission lazily. A subfolder is listed only when an import refers to it. */
 import { foldName, isSystemFile } from "./file-name";
 import { IMPORTABLE } from "./imports";
-import { itemsOf, Refusal, type TreeItem, type Path, type Tree } from "./tree";
+import { listSorted, Refusal, type TreeItem, type Path, type Tree } from "./tree";
 
 /** The maximum number of folders that a submission may import from. */
 const FOLDERS_MAX = 100;
@@ -13,8 +13,8 @@ export interface ListedItem extends TreeItem {
   path: Path;
 }
 
-function nameOf(above: string, { name }: TreeItem): string {
-  return above + name.normalize("NFC").replace(IMPORTABLE, (ending) => ending.toLowerCase());
+function nameOf(prefix: string, { name }: TreeItem): string {
+  return prefix + name.normalize("NFC").replace(IMPORTABLE, (ending) => ending.toLowerCase());
 }
 
 export class Listing {
@@ -41,10 +41,10 @@ export class Listing {
    * files.
    */
   findByName(name: string): readonly ListedItem[] {
-    const steps = foldName(name).split("/");
-    for (let depth = 1; depth < steps.length; depth++) {
-      const items = this.known.get(steps.slice(0, depth).join("/"));
-      if (items === undefined || steps[depth - 1] === "node_modules") return [];
+    const segments = foldName(name).split("/");
+    for (let depth = 1; depth < segments.length; depth++) {
+      const items = this.known.get(segments.slice(0, depth).join("/"));
+      if (items === undefined || segments[depth - 1] === "node_modules") return [];
       for (const item of items) this.open(item);
     }
     return this.known.get(foldName(name)) ?? [];
@@ -58,9 +58,9 @@ export class Listing {
     this.list(`${item.name}/`, item.path);
   }
 
-  private list(above: string, folder: Path): ListedItem[] {
-    const items = itemsOf(this.tree, folder).filter(({ name }) => !isSystemFile(name));
-    const listed = items.map((item) => ({ name: nameOf(above, item), kind: item.kind, path: [...folder, item.name] }));
+  private list(prefix: string, folder: Path): ListedItem[] {
+    const items = listSorted(this.tree, folder).filter(({ name }) => !isSystemFile(name));
+    const listed = items.map((item) => ({ name: nameOf(prefix, item), kind: item.kind, path: [...folder, item.name] }));
     for (const item of listed)
       this.known.set(foldName(item.name), [...(this.known.get(foldName(item.name)) ?? []), item]);
     return listed;

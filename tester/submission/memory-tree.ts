@@ -1,5 +1,5 @@
 /** A tree of in-memory files, such as those in the playground's editor. */
-import { tooLarge, tooMany, type TreeItem, type Path, type Tree } from "./tree";
+import { makeTooLargeError, makeTooManyFilesError, type TreeItem, type Path, type Tree } from "./tree";
 
 export class MemoryTree implements Tree {
   readonly strays = [];
@@ -8,20 +8,20 @@ export class MemoryTree implements Tree {
   constructor(private readonly files: Readonly<Record<string, string | Uint8Array>>) {}
 
   list(folder: Path, max: number): TreeItem[] {
-    const above = folder.map((name) => `${name}/`).join("");
+    const prefix = folder.map((name) => `${name}/`).join("");
     const items = new Map<string, TreeItem>();
-    for (const path of Object.keys(this.files).filter((each) => each.startsWith(above))) {
-      const [name, ...below] = path.slice(above.length).split("/");
+    for (const path of Object.keys(this.files).filter((each) => each.startsWith(prefix))) {
+      const [name, ...below] = path.slice(prefix.length).split("/");
       items.set(name, { name, kind: below.length > 0 ? "folder" : "file" });
     }
-    if (items.size > max) throw tooMany(max);
+    if (items.size > max) throw makeTooManyFilesError(max);
     return [...items.values()];
   }
 
   read(file: Path, maxBytes: number): Uint8Array {
     const contents = this.files[file.join("/")];
     const bytes = typeof contents === "string" ? new TextEncoder().encode(contents) : contents;
-    if (bytes.length > maxBytes) throw tooLarge(maxBytes);
+    if (bytes.length > maxBytes) throw makeTooLargeError(maxBytes);
     return bytes;
   }
 

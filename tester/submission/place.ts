@@ -5,10 +5,10 @@
 import { few } from "../base/text/few";
 import { archiveEnding, foldName, isSystemFile, OWN_FOLDER, showName } from "./file-name";
 import { languageOfFile, loadLanguages } from "./languages";
-import { surveyOf } from "./survey";
+import { surveyFiles } from "./survey";
 import { isEntryFile, isMainFile, takeFiles } from "./take";
 import type { SourceLocation } from "./file-selection";
-import { itemsOf, Refusal, type TreeItem, type Path, type Tree } from "./tree";
+import { listSorted, Refusal, type TreeItem, type Path, type Tree } from "./tree";
 
 /** The maximum number of folders with an entry file that are compared. */
 const COMPARED_MAX = 5;
@@ -17,17 +17,17 @@ const COMPARED_MAX = 5;
 const BACKUP = /(^|[-_. ])(old|bak|backups?)$/i;
 
 /** The number of wrapper folders that are entered before the whole tree is searched. */
-const WRAPPINGS_MAX = 4;
+const WRAPPER_DEPTH_MAX = 4;
 
-function folderNamed(items: readonly TreeItem[], wanted: string): string | undefined {
-  const found = items.filter(({ name, kind }) => kind === "folder" && foldName(name) === wanted);
-  return (found.find(({ name }) => name === wanted) ?? found.at(0))?.name;
+function folderNamed(items: readonly TreeItem[], folderName: string): string | undefined {
+  const found = items.filter(({ name, kind }) => kind === "folder" && foldName(name) === folderName);
+  return (found.find(({ name }) => name === folderName) ?? found.at(0))?.name;
 }
 
 /**
  * Finds the starter folder in a copy of the handout. If starter/ has a subfolder named after the protocol, uses that.
  */
-function starterOf(
+function findStarterFolder(
   tree: Tree,
   { folder, notes }: SourceLocation,
   items: readonly TreeItem[],
@@ -36,13 +36,13 @@ function starterOf(
 ): SourceLocation | undefined {
   const name = folderNamed(items, "starter");
   if (name === undefined) return undefined;
-  const own = folderNamed(itemsOf(tree, [...folder, name]), protocol);
-  const steps = own === undefined ? [name] : [name, own];
-  const starter = [...folder, ...steps];
+  const own = folderNamed(listSorted(tree, [...folder, name]), protocol);
+  const segments = own === undefined ? [name] : [name, own];
+  const starter = [...folder, ...segments];
   const isEntry = ({ kind, name }: TreeItem): boolean =>
     kind === "file" ? isEntryFile(name) : folders.includes(foldName(name));
-  if (!itemsOf(tree, starter).some(isEntry)) return undefined;
-  const where = `${steps.join("/")}/`;
+  if (!listSorted(tree, starter).some(isEntry)) return undefined;
+  const where = `${segments.join("/")}/`;
   const note = `The submission is a copy of the handout. The grader uses only the files in ${where}, and runs its own tester.`;
   const strays = items.filter((item) => isEntryFile(item.name));
   const warnings = strays.map(
@@ -75,21 +75,21 @@ function onlyCodeIn(items: readonly TreeItem[]): TreeItem | undefined {
  * @param entries the files that the course's services load. A folder that contains one is part of the submission.
  * @throws Refusal if a folder on the way has too many entries, or if several folders may be meant
  */
-export function placeOf(tree: Tree, protocol: string, entries: readonly string[] = []): SourceLocation {
+export function findSourceFolder(tree: Tree, protocol: string, entries: readonly string[] = []): SourceLocation {
   try {
-    const place = placeOfTypeScript(tree, protocol, entries);
-    if (itemsOf(tree, place.folder).some(({ name }) => isEntryFile(name))) return place;
-    return placeOfOther(tree) ?? searchFolders(tree, place, protocol, entries);
+    const place = findTypeScriptFolder(tree, protocol, entries);
+    if (listSorted(tree, place.folder).some(({ name }) => isEntryFile(name))) return place;
+    return findInOtherLanguage(tree) ?? searchFolders(tree, place, protocol, entries);
   } catch (error) {
     // A package in another language may contain thousands of log files.
-    const place = error instanceof Refusal ? placeOfOther(tree) : undefined;
+    const place = error instanceof Refusal ? findInOtherLanguage(tree) : undefined;
     if (place === undefined) throw error;
     return place;
   }
 }
 
 /** Returns the items that pass the test, or all of them if none does. */
-function preferring<T>(items: readonly T[], isBetter: (item: T) => boolean): readonly T[] {
+function narrowIfPossible<T>(items: readonly T[], isBetter: (item: T) => boolean): readonly T[] {
   return items.some(isBetter) ? items.filter(isBetter) : items;
 }
 
@@ -97,14 +97,14 @@ function preferring<T>(items: readonly T[], isBetter: (item: T) => boolean): rea
  * Returns the outermost folders with an entry file. A main file beats a service's file, and any folder beats a backup.
  */
 function foldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[] {
-  const found = surveyOf(tree).files.flatMap((file) => {
+  const found = surveyFiles(tree).files.flatMap((file) => {
     const depth = entries.includes(foldName(file.slice(-2).join("/"))) ? 2 : Number(isEntryFile(file.at(-1)!));
     return depth === 0 ? [] : [{ folder: file.slice(0, -depth), isMain: isMainFile(file.at(-1)!) }];
   });
   const outermost: Path[] = [];
-  for (const { folder } of preferring(found, ({ isMain }) => isMain))
+  for (const { folder } of narrowIfPossible(found, ({ isMain }) => isMain))
     if (!outermost.some((outer) => outer.every((name, i) => name === folder[i]))) outermost.push(folder);
-  return preferring(outermost, (folder) => !folder.some((name) => BACKUP.test(name)));
+  return narrowIfPossible(outermost, (folder) => !folder.some((name) => BACKUP.test(name)));
 }
 
 /**
@@ -127,29 +127,29 @@ function searchFolders(
     );
     throw new Refusal(`The submission has code in several folders: ${names.join(", ")}.`, "Submit only one of them.");
   }
-  const own = found[0].at(-1) === "starter" ? folderNamed(itemsOf(tree, found[0]), protocol) : undefined;
+  const own = found[0].at(-1) === "starter" ? folderNamed(listSorted(tree, found[0]), protocol) : undefined;
   const folder = own === undefined ? found[0] : [...found[0], own];
   return { folder, notes: [`The submitted files are in the folder ${showName(folder.join("/"))}.`] };
 }
 
-function placeOfOther(tree: Tree): SourceLocation | undefined {
+function findInOtherLanguage(tree: Tree): SourceLocation | undefined {
   return loadLanguages().reduce<SourceLocation | undefined>(
     (found, language) => found ?? language.place(tree),
     undefined,
   );
 }
 
-function placeOfTypeScript(tree: Tree, protocol: string, entries: readonly string[]): SourceLocation {
+function findTypeScriptFolder(tree: Tree, protocol: string, entries: readonly string[]): SourceLocation {
   const folders = entries.filter((path) => path.includes("/")).map((path) => path.split("/")[0]);
   let place: SourceLocation = { folder: [], notes: [] };
-  for (let wrappings = 0; ; wrappings++) {
-    const items = itemsOf(tree, place.folder);
-    const starter = starterOf(tree, place, items, protocol, folders);
+  for (let wrapperDepth = 0; ; wrapperDepth++) {
+    const items = listSorted(tree, place.folder);
+    const starter = findStarterFolder(tree, place, items, protocol, folders);
     if (starter !== undefined) return starter;
     const only = onlyCodeIn(items);
-    if (only?.kind !== "folder" || wrappings === WRAPPINGS_MAX) return place;
+    if (only?.kind !== "folder" || wrapperDepth === WRAPPER_DEPTH_MAX) return place;
     const isOwn = ({ name }: TreeItem): boolean => entries.includes(foldName(`${only.name}/${name}`));
-    if (itemsOf(tree, [...place.folder, only.name]).some(isOwn)) return place;
+    if (listSorted(tree, [...place.folder, only.name]).some(isOwn)) return place;
     place = {
       folder: [...place.folder, only.name],
       notes: [`The submitted files are in the folder ${showName(only.name)}.`],

@@ -3,9 +3,9 @@ import { readText } from "../base/read-text";
 import { kitRoot } from "../base/kit-root";
 import { folderWith } from "../build/course-sources/course.fixture";
 import { gate } from "../run/gate/gate";
-import { showProblem } from "./compiler/problem";
+import { formatProblem } from "./compiler/problem";
 import { MemoryTree } from "./memory-tree";
-import { TO_TYPESCRIPT } from "./plain-javascript";
+import { TYPESCRIPT_ADVICE } from "./plain-javascript";
 import { takeFiles } from "./take";
 
 const STARTER = readText(kitRoot(), "starter/raft.ts");
@@ -20,7 +20,7 @@ const COMMON_JS = `const { sleep } = require("raftlab");\n${RAFT}\nmodule.export
 
 async function problemsOf(files: Record<string, string>): Promise<string[]> {
   const gated = await gate(folderWith(files), "raft");
-  return "problems" in gated ? gated.problems.map(showProblem) : [];
+  return "problems" in gated ? gated.problems.map(formatProblem) : [];
 }
 
 test.each<[string, Record<string, string>]>([
@@ -32,7 +32,7 @@ test.each<[string, Record<string, string>]>([
   ["impl.js", { "raft.ts": 'export const { Raft } = require("./impl");', "impl.js": COMMON_JS }],
 ])("plain JavaScript in %s gets one message with all the steps (%#)", async (name, files) => {
   expect(await problemsOf(files)).toEqual([
-    `${name} is plain JavaScript, but the labs are in TypeScript. ${TO_TYPESCRIPT}`,
+    `${name} is plain JavaScript, but the labs are in TypeScript. ${TYPESCRIPT_ADVICE}`,
   ]);
 });
 

@@ -6,14 +6,14 @@ import { blankCommentsAndStrings } from "./blank";
 import type { Problem } from "./compiler/problem";
 import { showName } from "./file-name";
 import type { SubmittedFile } from "./file-selection";
-import { lookupAmong, meantBy, ownPath, specifiersIn } from "./imports";
+import { createLookup, findImportedFile, resolveRelativePath, findRelativeSpecifiers } from "./imports";
 
 export const JAVASCRIPT_FILE = /\.[cm]?js$/i;
 
-export const TO_TYPESCRIPT =
+export const TYPESCRIPT_ADVICE =
   "Put all your code in .ts files, write import and export instead of require and module.exports, and either add types or begin each file with the line // @ts-nocheck";
 
-export function isJavaScript(name: string): string {
+export function describeJavaScriptFile(name: string): string {
   return `${showName(name)} is plain JavaScript, but the labs are in TypeScript.`;
 }
 
@@ -23,18 +23,18 @@ const TYPESCRIPT =
 
 /** Whether a file has no types at all: neither of its own, nor in a `.d.ts` file next to it. */
 function isUntyped({ name, text }: SubmittedFile, files: readonly SubmittedFile[]): boolean {
-  if (JAVASCRIPT_FILE.test(name)) return meantBy(name, "types", lookupAmong(files)).files.includes(name);
+  if (JAVASCRIPT_FILE.test(name)) return findImportedFile(name, "types", createLookup(files)).files.includes(name);
   const code = blankCommentsAndStrings(text);
   return UNTYPED_CONSTRUCTOR.test(code) && !TYPESCRIPT.test(code) && !text.includes("@ts-nocheck");
 }
 
 /** Returns the file that has the problem, and those that the problem's line imports. */
-function filesAround({ file, line = 1 }: Problem, files: readonly SubmittedFile[]): SubmittedFile[] {
+function findRelatedFiles({ file, line = 1 }: Problem, files: readonly SubmittedFile[]): SubmittedFile[] {
   const own = files.find(({ name }) => name === file);
   if (own === undefined) return [];
-  const imported = specifiersIn(own.text.split(/\r\n?|\n/, line).at(-1)!).flatMap((specifier) => {
-    const path = ownPath(own.name, specifier);
-    return path === undefined ? [] : meantBy(path, "code", lookupAmong(files)).files;
+  const imported = findRelativeSpecifiers(own.text.split(/\r\n?|\n/, line).at(-1)!).flatMap((specifier) => {
+    const path = resolveRelativePath(own.name, specifier);
+    return path === undefined ? [] : findImportedFile(path, "code", createLookup(files)).files;
   });
   return [own, ...files.filter(({ name }) => imported.includes(name))];
 }
@@ -46,8 +46,8 @@ export function withJavaScriptFirst(
 ): Problem[] | undefined {
   const untyped = files.filter((file) => isUntyped(file, files));
   if (untyped.length === 0) return undefined;
-  const causes = problems.map((problem) => filesAround(problem, files).find((file) => untyped.includes(file)));
+  const causes = problems.map((problem) => findRelatedFiles(problem, files).find((file) => untyped.includes(file)));
   const cause = causes.find((file) => file !== undefined);
   const others = problems.filter((_, i) => causes[i] === undefined);
-  return cause && [{ file: cause.name, text: `${isJavaScript(cause.name)} ${TO_TYPESCRIPT}` }, ...others];
+  return cause && [{ file: cause.name, text: `${describeJavaScriptFile(cause.name)} ${TYPESCRIPT_ADVICE}` }, ...others];
 }

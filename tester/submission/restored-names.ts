@@ -4,8 +4,8 @@
  */
 import { groupBy } from "../base/group-by";
 import { foldName, showName } from "./file-name";
-import { specifiersIn } from "./imports";
-import { textAt } from "./source-text";
+import { findRelativeSpecifiers } from "./imports";
+import { readTextOrEmpty } from "./source-text";
 import { isEntryFile, isMainFile } from "./take";
 import { FILES_MAX } from "./file-selection";
 import type { TreeItem, Path, Tree } from "./tree";
@@ -61,7 +61,7 @@ export class RestoredNames implements Tree {
     const sources = items.filter(({ name, kind }) => kind === "file" && originalName(name).endsWith(".ts"));
     return sources
       .slice(0, FILES_MAX)
-      .flatMap(({ name }) => specifiersIn(textAt(this.tree, [...folder, name])))
+      .flatMap(({ name }) => findRelativeSpecifiers(readTextOrEmpty(this.tree, [...folder, name])))
       .join("\n");
   }
 }

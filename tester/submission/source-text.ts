@@ -1,6 +1,6 @@
 /** Decodes a submitted file, regardless of which encoding the editor used. */
 import { decodeText } from "../base/text/decode";
-import { tooLarge, Unreadable, type Path, type Tree } from "./tree";
+import { makeTooLargeError, Unreadable, type Path, type Tree } from "./tree";
 
 /** The maximum size of one file, both as saved and in UTF-8. A complete, correct submission has about 40,000 bytes. */
 export const FILE_BYTES_MAX = 262_144;
@@ -13,19 +13,19 @@ const BYTE_ORDER_MARK = "\ufeff";
  *
  * @throws Unreadable if the file is too large, or isn't text
  */
-export function sourceText(bytes: Uint8Array): string {
-  if (bytes.length > FILE_BYTES_MAX) throw tooLarge(FILE_BYTES_MAX);
+export function decodeSource(bytes: Uint8Array): string {
+  if (bytes.length > FILE_BYTES_MAX) throw makeTooLargeError(FILE_BYTES_MAX);
   const { text, encoding } = decodeText(bytes);
   // A lone surrogate can't be encoded in UTF-8, which the staged copies of the files use.
   if (/[\0\p{Surrogate}]/u.test(text)) throw new Unreadable("not a text file");
-  if (bytesIn(text) > FILE_BYTES_MAX) throw tooLarge(FILE_BYTES_MAX);
+  if (bytesIn(text) > FILE_BYTES_MAX) throw makeTooLargeError(FILE_BYTES_MAX);
   return encoding === "utf-8" && bytesIn(text) < bytes.length ? BYTE_ORDER_MARK + text : text;
 }
 
 /** Returns a file's text, or "" if it can't be read. The reason is reported later, if the file is selected. */
-export function textAt(tree: Tree, file: Path): string {
+export function readTextOrEmpty(tree: Tree, file: Path): string {
   try {
-    return sourceText(tree.read(file, FILE_BYTES_MAX));
+    return decodeSource(tree.read(file, FILE_BYTES_MAX));
   } catch (error) {
     if (error instanceof Unreadable) return "";
     throw error;

@@ -1,7 +1,7 @@
 /** A submission as the compiler and the type check see it: only the files that take.ts selects. */
 import { foldName } from "./file-name";
 import { FolderTree } from "./folder-tree";
-import { lookupAmong, meantBy, type Lookup, type LookupPurpose } from "./imports";
+import { createLookup, findImportedFile, type Lookup, type LookupPurpose } from "./imports";
 import { languageOfFiles } from "./languages";
 import { takeFiles, type SubmittedFile } from "./take";
 import type { Tree } from "./tree";
@@ -24,7 +24,7 @@ export class Sources {
     this.notes = taken.notes;
     this.refusals = taken.refusals ?? [];
     this.problem = taken.problem;
-    this.lookup = lookupAmong(taken.files);
+    this.lookup = createLookup(taken.files);
   }
 
   /** Returns the file with this name, ignoring case. */
@@ -33,15 +33,15 @@ export class Sources {
   }
 
   /** Returns the name of the file that an import refers to, given the import's path within the submission. */
-  resolveImport(path: string, wanted: LookupPurpose): string | undefined {
-    return meantBy(path, wanted, this.lookup).files.at(0);
+  resolveImport(path: string, purpose: LookupPurpose): string | undefined {
+    return findImportedFile(path, purpose, this.lookup).files.at(0);
   }
 }
 
 /**
  * Returns the files of the submission in a folder, or none if it can't be read. The compiler reports the reason later.
  */
-export function filesIn(folder: string): readonly SubmittedFile[] {
+export function readSubmissionFiles(folder: string): readonly SubmittedFile[] {
   try {
     return new Sources(folder).files;
   } catch {
@@ -50,6 +50,6 @@ export function filesIn(folder: string): readonly SubmittedFile[] {
 }
 
 /** Returns the language of the submission in a folder, or undefined for TypeScript. */
-export function languageIn(folder: string): ReturnType<typeof languageOfFiles> {
-  return languageOfFiles(filesIn(folder));
+export function detectLanguage(folder: string): ReturnType<typeof languageOfFiles> {
+  return languageOfFiles(readSubmissionFiles(folder));
 }

@@ -47,7 +47,7 @@ export function isSubstitute(text: string): boolean {
  * Blanks out a marker that a student has pasted, which would exempt the file's threads from stalls (injected delays).
  * Lines and columns stay the same.
  */
-export function asOwn(file: SubmittedFile): SubmittedFile {
+export function withoutPastedMarker(file: SubmittedFile): SubmittedFile {
   const text = file.text.replace(/^\ufeff+/, "");
   return isSubstitute(text) ? { ...file, text: text.slice(MARK.length).padStart(text.length) } : file;
 }
@@ -75,7 +75,7 @@ function forwardMember(member: string): string {
  * Returns the module that the student's files import in place of a substitute file, or undefined for any other file.
  * Its class exposes only the public members, because TypeScript's `private` isn't enforced at run time.
  */
-export function facadeOf({ name, text }: SubmittedFile, className: string): string | undefined {
+export function buildFacade({ name, text }: SubmittedFile, className: string): string | undefined {
   const members = isSubstitute(text) ? MEMBERS.exec(text.slice(MARK.length))?.[1] : undefined;
   if (members === undefined) return undefined;
   const from = JSON.stringify(`./${name}`);

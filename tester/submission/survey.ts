@@ -1,6 +1,6 @@
 /** Lists a submission's files at every depth, to find code that isn't in the usual place. */
 import { isSystemFile, OWN_FOLDER } from "./file-name";
-import { itemsOf, Refusal, type Path, type Tree } from "./tree";
+import { listSorted, Refusal, type Path, type Tree } from "./tree";
 
 const DEPTH_MAX = 16;
 const FOLDERS_MAX = 300;
@@ -15,13 +15,13 @@ export interface Survey {
   isComplete: boolean;
 }
 
-export function surveyOf(tree: Tree, top: Path = []): Survey {
+export function surveyFiles(tree: Tree, top: Path = []): Survey {
   const survey: Survey = { files: [], isComplete: tree.strays.length === 0 };
   const queue: Path[] = [top];
   // The queue grows during the loop.
   for (const folder of queue) {
     try {
-      for (const { name, kind } of itemsOf(tree, folder)) {
+      for (const { name, kind } of listSorted(tree, folder)) {
         if (name.startsWith(".") || isSystemFile(name) || SKIPPED.includes(name)) continue;
         if (kind === "file") survey.files.push([...folder, name]);
         else if (kind === "folder" && folder.length < DEPTH_MAX && queue.length < FOLDERS_MAX)

@@ -1,5 +1,5 @@
 import { MemoryTree } from "./memory-tree";
-import { placeOf } from "./place";
+import { findSourceFolder } from "./place";
 import { FILE_BYTES_MAX } from "./source-text";
 import { FILES_MAX, takeFiles, type FileSelection } from "./take";
 
@@ -103,5 +103,7 @@ test.each([
 test("a test next to raft.ts is ignored, and my-tests/ isn't mistaken for the submission", () => {
   const found = takeFrom({ "raft.ts": "", "raft.test.ts": `import "@jest/globals";` });
   expect([namesOf(found), found.ignored]).toEqual([["raft.ts"], ["raft.test.ts (a test: only jest runs it)"]]);
-  expect(placeOf(new MemoryTree({ "lab/raft.ts": "", "my-tests/3a/server.ts": "" }), "raft").folder).toEqual(["lab"]);
+  expect(findSourceFolder(new MemoryTree({ "lab/raft.ts": "", "my-tests/3a/server.ts": "" }), "raft").folder).toEqual([
+    "lab",
+  ]);
 });

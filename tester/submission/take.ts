@@ -9,15 +9,15 @@
  * limits and the hash.
  */
 import { findAmbientFiles } from "./ambient";
-import { archiveEnding, foldName, isPortable, isSimple, isTestFile, showName } from "./file-name";
-import { gapsOf } from "./gaps";
-import { IMPORTABLE, meantBy, ownPath, specifiersIn } from "./imports";
+import { archiveEnding, foldName, isPortable, isSimpleName, isTestFile, showName } from "./file-name";
+import { findGapsInFile } from "./gaps";
+import { IMPORTABLE, findImportedFile, resolveRelativePath, findRelativeSpecifiers } from "./imports";
 import { LANGUAGES } from "./language-list";
 import { languageOfFiles, loadLanguages } from "./languages";
 import { Listing, type ListedItem } from "./listing";
-import { isJavaScript, JAVASCRIPT_FILE, TO_TYPESCRIPT } from "./plain-javascript";
-import { bytesIn, FILE_BYTES_MAX, sourceText, textAt } from "./source-text";
-import { surveyOf } from "./survey";
+import { describeJavaScriptFile, JAVASCRIPT_FILE, TYPESCRIPT_ADVICE } from "./plain-javascript";
+import { bytesIn, FILE_BYTES_MAX, decodeSource, readTextOrEmpty } from "./source-text";
+import { surveyFiles } from "./survey";
 import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type FileSelection } from "./file-selection";
 import { byName, Refusal, Unreadable, type Path, type Tree } from "./tree";
 
@@ -41,7 +41,7 @@ export function isMainFile(name: string): boolean {
 const NOT_TYPESCRIPT = "not a .ts file";
 
 /** Returns why a submission can't have a file with this name, or undefined if it can. */
-export function whyNotName(name: string): string | undefined {
+export function whyInvalidName(name: string): string | undefined {
   if (archiveEnding(name) !== undefined) return "an archive: submit the .ts files inside it";
   if (/\.ts\.txt$/i.test(name)) return "its name ends in .txt: remove that extension";
   if (!IMPORTABLE.test(name)) return NOT_TYPESCRIPT;
@@ -49,10 +49,10 @@ export function whyNotName(name: string): string | undefined {
 }
 
 /** Returns why an item can't be used even if a file imports it, or undefined if it can. */
-function whyNot({ name, kind }: ListedItem): string | undefined {
+function whyUnusable({ name, kind }: ListedItem): string | undefined {
   if (kind === "link") return "a link, and links are not followed";
   if (kind === "folder") return "a folder that nothing imports from";
-  return kind === "other" ? "not a file" : whyNotName(name);
+  return kind === "other" ? "not a file" : whyInvalidName(name);
 }
 
 function whyUnused(name: string): string {
@@ -87,11 +87,11 @@ class FileSelector {
     const entries = top.filter(
       ({ name }) => isEntryFile(name) || [this.main, ...this.entries].includes(foldName(name)),
     );
-    for (const name of new Set(this.entries)) if (name.includes("/")) entries.push(...this.below(name));
-    if (entries.length === 0) return this.inOtherLanguage() ?? this.nothing();
+    for (const name of new Set(this.entries)) if (name.includes("/")) entries.push(...this.takeNested(name));
+    if (entries.length === 0) return this.selectInOtherLanguage() ?? this.emptySelection();
     for (const entry of entries) this.takeEntry(entry);
     for (const item of top)
-      if (item.name.endsWith(".ts") && isSimple(item.name) && !isTestFile(item.name)) this.take(item);
+      if (item.name.endsWith(".ts") && isSimpleName(item.name) && !isTestFile(item.name)) this.take(item);
     if (takesAmbient) this.takeAmbientFiles();
     // The set grows during the loop.
     for (const item of this.loaded) this.takeImportsOf(item);
@@ -106,7 +106,7 @@ class FileSelector {
     };
   }
 
-  private inOtherLanguage(): FileSelection | undefined {
+  private selectInOtherLanguage(): FileSelection | undefined {
     return loadLanguages().reduce<FileSelection | undefined>(
       (found, each) => found ?? each.take(this.tree, this.folder),
       undefined,
@@ -114,12 +114,12 @@ class FileSelector {
   }
 
   /** Adds a file in a subfolder. If it can't be used, only the labs that need it fail. */
-  private below(name: string): ListedItem[] {
+  private takeNested(name: string): ListedItem[] {
     return this.listing.findByName(name).filter((item) => this.take(item));
   }
 
   private takeAmbientFiles(): void {
-    for (const item of findAmbientFiles(this.tree, this.folder).flatMap((name) => this.below(name)))
+    for (const item of findAmbientFiles(this.tree, this.folder).flatMap((name) => this.takeNested(name)))
       this.loaded.add(item);
   }
 
@@ -133,29 +133,34 @@ class FileSelector {
 
   /** Returns the unused JavaScript file that is named like this `.ts` file. */
   private javaScriptFor(name: string): ListedItem | undefined {
-    const isTwin = (item: ListedItem): boolean =>
+    const hasSameStem = (item: ListedItem): boolean =>
       JAVASCRIPT_FILE.test(item.name) && foldName(item.name.replace(JAVASCRIPT_FILE, ".ts")) === foldName(name);
-    return this.listing.leaves.find((item) => isTwin(item) && !this.texts.has(item));
+    return this.listing.leaves.find((item) => hasSameStem(item) && !this.texts.has(item));
   }
 
   /** Next to an unfinished entry file, a JavaScript file of that name may be where the student has written her code. */
   private noteJavaScriptBeside(entry: ListedItem): void {
-    const twin = this.javaScriptFor(entry.name);
-    if (twin === undefined || gapsOf({ name: entry.name, text: this.texts.get(entry)! }).length === 0) return;
+    const javaScriptFile = this.javaScriptFor(entry.name);
+    if (javaScriptFile === undefined || findGapsInFile({ name: entry.name, text: this.texts.get(entry)! }).length === 0)
+      return;
     // JavaScript that was compiled from the unfinished file has the `todo` calls too.
-    if (!textAt(this.tree, twin.path).includes("todo"))
-      this.notes.add(`${isJavaScript(twin.name)} Only ${entry.name} is tested. ${TO_TYPESCRIPT}`);
+    if (!readTextOrEmpty(this.tree, javaScriptFile.path).includes("todo"))
+      this.notes.add(
+        `${describeJavaScriptFile(javaScriptFile.name)} Only ${entry.name} is tested. ${TYPESCRIPT_ADVICE}`,
+      );
   }
 
   private takeImportsOf(importer: ListedItem): void {
     if (importer.name.endsWith(".json")) return;
     const filesNamed = (name: string): ListedItem[] =>
       this.listing.findByName(name).filter(({ kind }) => kind !== "folder");
-    for (const specifier of specifiersIn(this.texts.get(importer)!)) {
-      const path = ownPath(importer.name, specifier);
+    for (const specifier of findRelativeSpecifiers(this.texts.get(importer)!)) {
+      const path = resolveRelativePath(importer.name, specifier);
       if (path === undefined) continue;
-      for (const wanted of ["code", "types"] as const) {
-        const { files, isInOtherCase } = meantBy(path, wanted, (each) => filesNamed(each).map(({ name }) => name));
+      for (const purpose of ["code", "types"] as const) {
+        const { files, isInOtherCase } = findImportedFile(path, purpose, (each) =>
+          filesNamed(each).map(({ name }) => name),
+        );
         const items = files.flatMap((file) => filesNamed(file).filter(({ name }) => name === file));
         const imports = `${showName(importer.name)} imports ${showName(specifier)}`;
         for (const item of items) this.takeImported(item, imports, isInOtherCase);
@@ -180,7 +185,7 @@ class FileSelector {
   /** Adds a file to the submission, and returns whether that succeeded. */
   private take(item: ListedItem): boolean {
     if (!this.texts.has(item) && !this.refused.has(item)) {
-      const why = whyNot(item) ?? this.read(item);
+      const why = whyUnusable(item) ?? this.read(item);
       if (why !== undefined) this.refused.set(item, why);
     }
     if (this.texts.size > FILES_MAX) throw new Refusal(`The submission exceeds the limit of ${FILES_MAX} .ts files.`);
@@ -192,7 +197,7 @@ class FileSelector {
   /** Reads a file. Returns undefined on success, and the reason on failure. */
   private read(item: ListedItem): string | undefined {
     try {
-      const text = sourceText(this.tree.read(item.path, FILE_BYTES_MAX));
+      const text = decodeSource(this.tree.read(item.path, FILE_BYTES_MAX));
       this.texts.set(item, text);
       this.bytes += bytesIn(text);
       return undefined;
@@ -206,7 +211,7 @@ class FileSelector {
   private listIgnored(except?: string): string[] {
     const left = this.listing.leaves.filter((item) => !this.texts.has(item)).sort(byName);
     return left.flatMap((item) => {
-      const why = this.refused.get(item) ?? whyNot(item) ?? whyUnused(item.name);
+      const why = this.refused.get(item) ?? whyUnusable(item) ?? whyUnused(item.name);
       if (why === except) return [];
       return `${showName(item.name)}${item.kind === "folder" ? "/" : ""} (${why})`;
     });
@@ -214,7 +219,7 @@ class FileSelector {
 
   /** Returns a message if all code is in another language, and lacks that language's entry file. */
   private missingInOtherLanguage(): string | undefined {
-    const names = surveyOf(this.tree).files.map((file) => file.at(-1)!);
+    const names = surveyFiles(this.tree).files.map((file) => file.at(-1)!);
     const language = languageOfFiles(names.map((name) => ({ name })));
     if (language === undefined || names.some((name) => name === language.entryFile || /\.ts$/i.test(name)))
       return undefined;
@@ -224,13 +229,18 @@ class FileSelector {
   /**
    * Returns the result for a folder without an entry file. The message lists the files that the student may have meant.
    */
-  private nothing(): FileSelection {
+  private emptySelection(): FileSelection {
     const ignored = this.listIgnored();
     const other = this.main === "raft.ts" ? this.missingInOtherLanguage() : undefined;
     if (other !== undefined) return { files: [], ignored, notes: [], problem: other };
-    const twin = [this.main, ...ENTRY_FILES].map((name) => this.javaScriptFor(name)).find(Boolean);
-    if (twin !== undefined)
-      return { files: [], ignored, notes: [], problem: `${isJavaScript(twin.name)} ${TO_TYPESCRIPT}` };
+    const javaScriptFile = [this.main, ...ENTRY_FILES].map((name) => this.javaScriptFor(name)).find(Boolean);
+    if (javaScriptFile !== undefined)
+      return {
+        files: [],
+        ignored,
+        notes: [],
+        problem: `${describeJavaScriptFile(javaScriptFile.name)} ${TYPESCRIPT_ADVICE}`,
+      };
     const candidates = this.listIgnored(NOT_TYPESCRIPT);
     const more = candidates.length > NAMED_MAX ? `, and ${candidates.length - NAMED_MAX} more` : "";
     const hint = candidates.length === 0 ? "" : ` Ignored: ${candidates.slice(0, NAMED_MAX).join(", ")}${more}.`;

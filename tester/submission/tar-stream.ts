@@ -3,12 +3,12 @@
  * because Node's zlib has no synchronous stream, and fflate doesn't verify gzip's checksum.
  */
 import { Gunzip } from "minizlib";
-import { piecesOf, Refusal, type Bytes } from "./tree";
+import { readInPieces, Refusal, type Bytes } from "./tree";
 
 /** The maximum size of an unpacked tarball, which limits the time to read it. */
 const GIB_MAX = 1;
 
-export function exceeds(limit: string): Refusal {
+export function makeLimitError(limit: string): Refusal {
   return new Refusal(`The tarball exceeds the limit of ${limit}: submit only your own files.`);
 }
 
@@ -42,7 +42,7 @@ export class TarStream {
   private readonly pieces: Iterator<Uint8Array>;
 
   constructor(file: Bytes) {
-    this.pieces = isGzip(file.read(0, 2)) ? gunzip(piecesOf(file)) : piecesOf(file);
+    this.pieces = isGzip(file.read(0, 2)) ? gunzip(readInPieces(file)) : readInPieces(file);
   }
 
   isAtEnd(): boolean {
@@ -62,15 +62,15 @@ export class TarStream {
   }
 
   /** Returns the number of skipped bytes, which is smaller than `length` at the end of the tarball. */
-  skip(length: number, take?: (piece: Uint8Array, at: number) => void): number {
+  skip(length: number, onPiece?: (piece: Uint8Array, at: number) => void): number {
     let done = 0;
     while (done < length && !this.isAtEnd()) {
       const part = this.piece.subarray(0, length - done);
-      take?.(part, done);
+      onPiece?.(part, done);
       done += part.length;
       this.position += part.length;
       this.piece = this.piece.subarray(part.length);
-      if (this.position > GIB_MAX * 2 ** 30) throw exceeds(`${GIB_MAX} GiB unpacked`);
+      if (this.position > GIB_MAX * 2 ** 30) throw makeLimitError(`${GIB_MAX} GiB unpacked`);
     }
     return done;
   }

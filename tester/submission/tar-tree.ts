@@ -8,15 +8,15 @@
 import { Header } from "tar/header";
 import { Pax } from "tar/pax";
 import { decodeText } from "../base/text/decode";
-import { ArchiveIndex, namesIn } from "./archive-index";
+import { ArchiveIndex, splitPath } from "./archive-index";
 import { FILE_BYTES_MAX } from "./source-text";
-import { exceeds, makeDamageError, TarStream } from "./tar-stream";
-import { tooLarge, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
+import { makeLimitError, makeDamageError, TarStream } from "./tar-stream";
+import { makeTooLargeError, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
 import { LIST_BYTES_MAX } from "./zip-directory";
 
 const MIB = 1_048_576;
 /** The maximum total size of the files that stay in memory. */
-const KEPT_BYTES_MAX = 128 * MIB;
+const RETAINED_BYTES_MAX = 128 * MIB;
 /** A handout with its node_modules has about 30,000 entries. */
 const HEADERS_MAX = 100_000;
 const BLOCK_BYTES = 512;
@@ -53,7 +53,7 @@ export class TarTree implements Tree {
   /** @throws Refusal if the file isn't a tarball, is damaged, or exceeds a limit */
   constructor(private readonly file: Bytes) {
     try {
-      this.index = new ArchiveIndex("tarball", entriesOf(new TarStream(file)));
+      this.index = new ArchiveIndex("tarball", readEntries(new TarStream(file)));
       this.strays = this.index.strays;
     } catch (error) {
       this.close();
@@ -69,7 +69,7 @@ export class TarTree implements Tree {
     const entry = this.index.at(file);
     if (entry?.kind !== "file") throw new Unreadable("not a file");
     const { offset, size, bytes } = entry.body;
-    if (size > maxBytes) throw tooLarge(maxBytes);
+    if (size > maxBytes) throw makeTooLargeError(maxBytes);
     if (bytes !== undefined) return bytes;
     const tar = new TarStream(this.file);
     tar.skip(offset);
@@ -120,16 +120,16 @@ function readBody(tar: TarStream, size: number): Body {
 }
 
 /** Yields each header with its body. */
-function* recordsOf(tar: TarStream): Generator<TarRecord> {
-  for (let count = 0, keptBytes = 0; count === 0 || !tar.isAtEnd(); count++) {
+function* readRecords(tar: TarStream): Generator<TarRecord> {
+  for (let count = 0, retainedBytes = 0; count === 0 || !tar.isAtEnd(); count++) {
     const header = tar.read(BLOCK_BYTES);
     const { nullBlock, cksumValid, type, path = "", linkpath = "", size = 0 } = parseHeader(header);
     if (nullBlock) break;
-    if (count === HEADERS_MAX) throw exceeds(`${HEADERS_MAX} entries`);
+    if (count === HEADERS_MAX) throw makeLimitError(`${HEADERS_MAX} entries`);
     if (!cksumValid || !(size >= 0)) throw makeDamageError();
     const body = readBody(tar, size);
-    keptBytes += body.bytes?.length ?? 0;
-    if (keptBytes > KEPT_BYTES_MAX) throw exceeds(`${KEPT_BYTES_MAX / MIB} MiB of small files`);
+    retainedBytes += body.bytes?.length ?? 0;
+    if (retainedBytes > RETAINED_BYTES_MAX) throw makeLimitError(`${RETAINED_BYTES_MAX / MIB} MiB of small files`);
     yield { type, path: nameAt(header, 0, path), linkpath: nameAt(header, LINK_NAME_AT, linkpath), body };
   }
   // gzip's checksum comes last.
@@ -152,14 +152,14 @@ function longNamesIn({ type, body: { bytes: body = Buffer.alloc(0) } }: TarRecor
 }
 
 /** Yields the records of the files and folders, with their full names. */
-function* namedRecordsOf(tar: TarStream): Generator<TarRecord> {
+function* readNamedRecords(tar: TarStream): Generator<TarRecord> {
   let long: Partial<Names> = {};
   let listBytes = 0;
-  for (const record of recordsOf(tar)) {
+  for (const record of readRecords(tar)) {
     const names = longNamesIn(record);
     if (names === undefined) yield { ...record, ...long };
     else listBytes += record.body.size;
-    if (listBytes > LIST_BYTES_MAX) throw exceeds(`${LIST_BYTES_MAX / MIB} MiB of names`);
+    if (listBytes > LIST_BYTES_MAX) throw makeLimitError(`${LIST_BYTES_MAX / MIB} MiB of names`);
     long = names === undefined ? {} : { ...long, ...names };
   }
 }
@@ -168,10 +168,10 @@ function* namedRecordsOf(tar: TarStream): Generator<TarRecord> {
  * Returns the files and folders as tar would unpack them. A later entry replaces an earlier one with the same path, and
  * a hard link has the contents of the earlier file that it names. A hard link to anything else stays a link.
  */
-function entriesOf(tar: TarStream): Iterable<TarEntry> {
+function readEntries(tar: TarStream): Iterable<TarEntry> {
   const entries = new Map<string, TarEntry>();
-  const keyOf = (name: string): string => (name.startsWith("/") ? name : namesIn(name).join("/"));
-  for (const { type, path: name, linkpath, body } of namedRecordsOf(tar)) {
+  const keyOf = (name: string): string => (name.startsWith("/") ? name : splitPath(name).join("/"));
+  for (const { type, path: name, linkpath, body } of readNamedRecords(tar)) {
     const target = type === "Link" ? entries.get(keyOf(linkpath)) : undefined;
     entries.set(
       keyOf(name),

@@ -37,7 +37,7 @@ export interface Bytes {
 const PIECE_BYTES = 8_192;
 
 /** Yields the bytes from `begin` to `end` in small pieces. */
-export function* piecesOf(file: Bytes, begin = 0, end = file.size): Generator<Uint8Array> {
+export function* readInPieces(file: Bytes, begin = 0, end = file.size): Generator<Uint8Array> {
   for (let at = begin; at < end; at += PIECE_BYTES) yield file.read(at, Math.min(PIECE_BYTES, end - at));
 }
 
@@ -45,7 +45,7 @@ export function* piecesOf(file: Bytes, begin = 0, end = file.size): Generator<Ui
 export const NAMES_MAX = 1_000;
 
 /** Lists a folder, sorted by character code so that the order doesn't depend on the file system. */
-export function itemsOf(tree: Tree, folder: Path): TreeItem[] {
+export function listSorted(tree: Tree, folder: Path): TreeItem[] {
   return tree.list(folder, NAMES_MAX).sort(byName);
 }
 
@@ -67,10 +67,10 @@ export class Refusal extends Error {
 /** Rejects one file. The message is a phrase, such as `a link, and links are not followed`. */
 export class Unreadable extends Error {}
 
-export function tooMany(max: number): Refusal {
+export function makeTooManyFilesError(max: number): Refusal {
   return new Refusal(`A folder of the submission has more than ${max} files: submit only the source files.`);
 }
 
-export function tooLarge(maxBytes: number): Unreadable {
+export function makeTooLargeError(maxBytes: number): Unreadable {
   return new Unreadable(`larger than ${maxBytes / 1_024} KiB`);
 }

@@ -7,7 +7,7 @@ import { join, posix } from "node:path";
 import { isFile, isFolder } from "../base/disk";
 import { systemCode, withFile } from "../base/machine-error";
 import { makeFolder } from "../base/make-folder";
-import { namesIn } from "./archive-index";
+import { splitPath } from "./archive-index";
 import { storableName } from "./disk-name";
 import { isSystemFile, showName } from "./file-name";
 import { openBytes } from "./folder-tree";
@@ -49,13 +49,13 @@ interface PlacedEntry extends ZipEntry, TreeItem {
 }
 
 function placeEntry(entry: ZipEntry & TreeItem): PlacedEntry {
-  const path = namesIn(entry.name).map((name) => storableName(name));
+  const path = splitPath(entry.name).map((name) => storableName(name));
   const end = path.findIndex((name) => UNREAD.includes(name)) + 1 || path.length;
   const kind = end < path.length ? "folder" : entry.kind;
   return { ...entry, kind, path: path.slice(0, end), bytes: kind === "file" ? entry.bytes : 0 };
 }
 
-function skip({ name, path }: Pick<PlacedEntry, "name" | "path">, why: string): Skipped {
+function toSkipped({ name, path }: Pick<PlacedEntry, "name" | "path">, why: string): Skipped {
   return { path, sentence: `${showName(name)} can't be unpacked: ${why}.` };
 }
 
@@ -77,7 +77,7 @@ function writeEach(entries: readonly PlacedEntry[], write: (entry: PlacedEntry) 
 }
 
 class Unpacker {
-  private roomBytes = GIB_MAX * 2 ** 30;
+  private remainingBytes = GIB_MAX * 2 ** 30;
 
   constructor(
     private readonly zip: ZipTree,
@@ -89,12 +89,12 @@ class Unpacker {
    * the largest can exceed the limit.
    */
   unpack(entries: readonly PlacedEntry[]): Map<PlacedEntry, string> {
-    const homeless = writeEach(entries, ({ path, kind }) =>
+    const folderFailures = writeEach(entries, ({ path, kind }) =>
       makeFolder(join(this.folder, ...(kind === "folder" ? path : path.slice(0, -1)))),
     );
-    const rest = entries.filter((entry) => entry.kind !== "folder" && !homeless.has(entry));
+    const rest = entries.filter((entry) => entry.kind !== "folder" && !folderFailures.has(entry));
     rest.sort((a, b) => a.bytes - b.bytes);
-    return new Map([...homeless, ...writeEach(rest, (entry) => this.write(entry))]);
+    return new Map([...folderFailures, ...writeEach(rest, (entry) => this.write(entry))]);
   }
 
   private write(entry: PlacedEntry): void {
@@ -116,17 +116,17 @@ class Unpacker {
 
   private fill(file: number, entry: PlacedEntry): void {
     if (entry.kind !== "file") throw new Unreadable("it isn't a regular file");
-    if (this.zip.index.isDouble(namesIn(entry.name)))
+    if (this.zip.index.isAmbiguous(splitPath(entry.name)))
       throw new Unreadable("the zip has two different files of this name");
-    if (entry.bytes > this.roomBytes) throw new Unreadable(`with it, the zip unpacks to more than ${GIB_MAX} GiB`);
-    this.roomBytes -= entry.bytes;
+    if (entry.bytes > this.remainingBytes) throw new Unreadable(`with it, the zip unpacks to more than ${GIB_MAX} GiB`);
+    this.remainingBytes -= entry.bytes;
     this.zip.unpack(entry, (piece) => writeFileSync(file, piece));
   }
 }
 
-function noteNames(entries: readonly PlacedEntry[], codePage: string | undefined): string[] {
+function describeChangedNames(entries: readonly PlacedEntry[], codePage: string | undefined): string[] {
   const changed = entries.flatMap(({ name, path }) => {
-    const names = namesIn(name);
+    const names = splitPath(name);
     return path.filter((each, i) => each !== names[i]);
   });
   const notes = [...new Set(changed)].map(
@@ -139,7 +139,7 @@ function noteNames(entries: readonly PlacedEntry[], codePage: string | undefined
 
 /** Returns the path that a name would have if it couldn't leave the zip. */
 function pathInside(name: string): Path {
-  return namesIn(posix.resolve("/", namesIn(name.replace(/^[A-Za-z]:/, "")).join("/"))).map((each) =>
+  return splitPath(posix.resolve("/", splitPath(name.replace(/^[A-Za-z]:/, "")).join("/"))).map((each) =>
     storableName(each),
   );
 }
@@ -156,12 +156,15 @@ export function unpackZip(file: string, folder: string): Unpacked {
     const entries = zip.index.all().map(placeEntry);
     const failures = new Unpacker(zip, folder).unpack(entries);
     const skipped = [
-      ...[...failures].map(([entry, why]) => skip(entry, why)),
-      ...zip.index.outsiders.map(({ name, why }) => skip({ name, path: pathInside(name) }, `it has ${why}`)),
+      ...[...failures].map(([entry, why]) => toSkipped(entry, why)),
+      ...zip.index.outsiders.map(({ name, why }) => toSkipped({ name, path: pathInside(name) }, `it has ${why}`)),
     ];
     if (skipped.length > 0 && entries.every((entry) => entry.kind === "folder" || failures.has(entry)))
       throw new Refusal(skipped[0].sentence);
-    return { skipped: skipped.filter(({ path }) => !path.some(isSystemFile)), notes: noteNames(entries, zip.codePage) };
+    return {
+      skipped: skipped.filter(({ path }) => !path.some(isSystemFile)),
+      notes: describeChangedNames(entries, zip.codePage),
+    };
   } finally {
     zip.close();
   }
@@ -172,8 +175,8 @@ export function isUnpackedIn(file: string, folder: string): boolean {
   let zip: ZipTree | undefined;
   try {
     const tree = (zip = new ZipTree(openBytes(file)));
-    const files = tree.index.all().filter(({ name, kind }) => kind !== "folder" && !namesIn(name).some(isSystemFile));
-    return files.length > 0 && files.every((entry) => hasCopyAt(tree, entry, join(folder, ...namesIn(entry.name))));
+    const files = tree.index.all().filter(({ name, kind }) => kind !== "folder" && !splitPath(name).some(isSystemFile));
+    return files.length > 0 && files.every((entry) => hasCopyAt(tree, entry, join(folder, ...splitPath(entry.name))));
   } catch (error) {
     if (error instanceof Refusal || error instanceof Unreadable) return false;
     throw error;
@@ -183,7 +186,7 @@ export function isUnpackedIn(file: string, folder: string): boolean {
 }
 
 function hasCopyAt(zip: ZipTree, entry: ZipEntry & TreeItem, path: string): boolean {
-  if (entry.kind !== "file" || zip.index.isDouble(namesIn(entry.name)) || !isFile(path)) return false;
+  if (entry.kind !== "file" || zip.index.isAmbiguous(splitPath(entry.name)) || !isFile(path)) return false;
   const copy = openBytes(path);
   try {
     let isSame = copy.size === entry.bytes;

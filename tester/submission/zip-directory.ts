@@ -5,7 +5,7 @@
  * We don't use a library. fflate reports neither links nor encryption, and verifies no checksum. yauzl needs Node, and
  * it and zip.js are asynchronous, while the rules that read a submission aren't.
  */
-import { decoderOf, fromUtf8, rawName } from "./code-pages";
+import { chooseDecoder, fromUtf8, rawName } from "./code-pages";
 import { Crc32 } from "./crc32";
 import { Refusal, type Bytes } from "./tree";
 
@@ -73,12 +73,12 @@ export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
-function wideAt(view: DataView, at: number): number {
+function readUint64(view: DataView, at: number): number {
   return Number(view.getBigUint64(at, true));
 }
 
 /** The central directory's size and offset according to an end record, and the offset of that record. */
-interface End {
+interface EndRecord {
   count: number;
   listBytes: number;
   offset: number;
@@ -87,15 +87,15 @@ interface End {
 
 /** @throws Refusal if the file isn't a zip, is damaged, or has too many entries */
 export function readZipDirectory(zip: Bytes): ZipDirectory {
-  const narrow = endOf(zip);
-  const { count, listBytes, offset, at } = wideEndOf(zip, narrow.at) ?? narrow;
+  const narrow = findEndRecord(zip);
+  const { count, listBytes, offset, at } = findZip64EndRecord(zip, narrow.at) ?? narrow;
   if (offset + listBytes !== at) throw makeZipError("its table of contents is in the wrong place");
   if (listBytes > LIST_BYTES_MAX)
     throw new Refusal(
       `The zip's table of contents exceeds the limit of ${LIST_BYTES_MAX / 1_048_576} MiB: submit only your own files.`,
     );
-  const raw = entriesIn(zip.read(offset, listBytes), count);
-  const decoder = decoderOf(raw.flatMap(({ name, unicodeName }) => (unicodeName === undefined ? [name] : [])));
+  const raw = parseEntries(zip.read(offset, listBytes), count);
+  const decoder = chooseDecoder(raw.flatMap(({ name, unicodeName }) => (unicodeName === undefined ? [name] : [])));
   const entries = raw.map(({ unicodeName, ...entry }) => ({
     ...entry,
     name: unicodeName ?? decoder.decode(entry.name),
@@ -104,7 +104,7 @@ export function readZipDirectory(zip: Bytes): ZipDirectory {
 }
 
 /** Finds the end record: the last signature whose comment reaches exactly to the end of the file. */
-function endOf(zip: Bytes): End {
+function findEndRecord(zip: Bytes): EndRecord {
   const from = Math.max(0, zip.size - END_BYTES - COMMENT_MAX);
   const tail = viewOf(zip.read(from, zip.size - from));
   for (let at = tail.byteLength - END_BYTES; at >= 0; at--) {
@@ -118,17 +118,17 @@ function endOf(zip: Bytes): End {
 }
 
 /** Returns the zip64 end record, or undefined if there is none. Some tools write one even for small zips. */
-function wideEndOf(zip: Bytes, narrowAt: number): End | undefined {
+function findZip64EndRecord(zip: Bytes, narrowAt: number): EndRecord | undefined {
   if (narrowAt < LOCATOR_BYTES) return undefined;
   const locator = viewOf(zip.read(narrowAt - LOCATOR_BYTES, LOCATOR_BYTES));
   if (locator.getUint32(0, true) !== LOCATOR_SIGNATURE) return undefined;
-  const at = wideAt(locator, 8);
+  const at = readUint64(locator, 8);
   const end = at + WIDE_END_BYTES <= narrowAt ? viewOf(zip.read(at, WIDE_END_BYTES)) : undefined;
   if (end?.getUint32(0, true) !== WIDE_END_SIGNATURE) throw makeZipError("its table of contents is in the wrong place");
-  return { count: wideAt(end, 32), listBytes: wideAt(end, 40), offset: wideAt(end, 48), at };
+  return { count: readUint64(end, 32), listBytes: readUint64(end, 40), offset: readUint64(end, 48), at };
 }
 
-function entriesIn(list: Uint8Array, count: number): RawEntry[] {
+function parseEntries(list: Uint8Array, count: number): RawEntry[] {
   const entries: RawEntry[] = [];
   let at = 0;
   while (entries.length < count) {
@@ -139,14 +139,14 @@ function entriesIn(list: Uint8Array, count: number): RawEntry[] {
     const extraEnd = nameEnd + head.getUint16(30, true);
     const next = extraEnd + head.getUint16(32, true);
     if (next > list.length) throw makeZipError("its table of contents is damaged");
-    entries.push(entryOf(head, list.subarray(at + ENTRY_BYTES, nameEnd), list.subarray(nameEnd, extraEnd)));
+    entries.push(parseEntry(head, list.subarray(at + ENTRY_BYTES, nameEnd), list.subarray(nameEnd, extraEnd)));
     at = next;
   }
   if (at !== list.length) throw makeZipError("its table of contents is longer than its declared size");
   return entries;
 }
 
-function entryOf(head: DataView, name: Uint8Array, extra: Uint8Array): RawEntry {
+function parseEntry(head: DataView, name: Uint8Array, extra: Uint8Array): RawEntry {
   const flags = head.getUint16(8, true);
   const wide = wideNumbersIn(extra);
   // The extra field holds only the numbers that didn't fit in 32 bits, in this order.
@@ -176,7 +176,7 @@ function fieldIn(extra: Uint8Array, id: number): Uint8Array {
 
 function wideNumbersIn(extra: Uint8Array): number[] {
   const field = viewOf(fieldIn(extra, ZIP64_FIELD));
-  return Array.from({ length: Math.floor(field.byteLength / 8) }, (_, i) => wideAt(field, 8 * i));
+  return Array.from({ length: Math.floor(field.byteLength / 8) }, (_, i) => readUint64(field, 8 * i));
 }
 
 /** The field is out of date if its checksum differs: a tool that doesn't know it has renamed the entry. */

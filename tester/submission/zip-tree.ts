@@ -2,7 +2,7 @@
 import { Inflate } from "fflate";
 import { ArchiveIndex } from "./archive-index";
 import { Crc32 } from "./crc32";
-import { piecesOf, tooLarge, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
+import { readInPieces, makeTooLargeError, Unreadable, type Bytes, type TreeItem, type Path, type Tree } from "./tree";
 import { readZipDirectory, viewOf, type ZipEntry } from "./zip-directory";
 
 const HEADER_SIGNATURE = 0x04034b50;
@@ -55,7 +55,7 @@ export class ZipTree implements Tree {
   read(file: Path, maxBytes: number): Uint8Array {
     const entry = this.index.at(file);
     if (entry?.kind !== "file") throw new Unreadable("not a file");
-    if (entry.bytes > maxBytes) throw tooLarge(maxBytes);
+    if (entry.bytes > maxBytes) throw makeTooLargeError(maxBytes);
     const bytes = new Uint8Array(entry.bytes);
     this.unpack(entry, (piece, at) => bytes.set(piece, at));
     return bytes;
@@ -66,7 +66,7 @@ export class ZipTree implements Tree {
    *
    * @throws Unreadable, possibly after the last piece
    */
-  unpack(entry: ZipEntry, take: (piece: Uint8Array, at: number) => void): void {
+  unpack(entry: ZipEntry, onPiece: (piece: Uint8Array, at: number) => void): void {
     if (entry.isEncrypted) throw new Unreadable("it is encrypted: create the zip without a password");
     if (entry.method !== STORED && entry.method !== DEFLATED)
       throw new Unreadable(`it uses an unsupported compression method (${entry.method}): create a standard zip`);
@@ -75,7 +75,7 @@ export class ZipTree implements Tree {
     let at = 0;
     for (const piece of entry.method === STORED ? packed : inflate(packed)) {
       if (at + piece.length > entry.bytes) throw makeDamageError();
-      take(piece, at);
+      onPiece(piece, at);
       crc.add(piece);
       at += piece.length;
     }
@@ -91,7 +91,7 @@ export class ZipTree implements Tree {
     const header = viewOf(this.zip.read(entry.offset, HEADER_BYTES));
     if (header.byteLength < HEADER_BYTES || header.getUint32(0, true) !== HEADER_SIGNATURE) throw makeDamageError();
     const begin = entry.offset + HEADER_BYTES + header.getUint16(26, true) + header.getUint16(28, true);
-    return piecesOf(this.zip, begin, Math.min(begin + entry.packedBytes, this.zip.size));
+    return readInPieces(this.zip, begin, Math.min(begin + entry.packedBytes, this.zip.size));
   }
 }
 

@@ -7,11 +7,11 @@ import { raftlab, type Printed } from "../../../tester/cli/command.fixture";
 import { gradesFileSchema, unitSchema, type Grade, type Unit } from "../../../tester/grade/result";
 import { newSalt } from "../../../tester/grade/salt";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { findStrict } from "../../../tester/run/sandbox/self-test";
+import { findStrictSandbox } from "../../../tester/run/sandbox/self-test";
 import { badSubmission } from "../../../tester/run/bad-submissions.fixture";
 
 /** The strongest sandbox that this machine supports, as a value for `--sandbox`. */
-export const SANDBOX = "sandbox" in findStrict() ? "strict" : "process";
+export const SANDBOX = "sandbox" in findStrictSandbox() ? "strict" : "process";
 
 /** The folders of the harmless submissions. Their names sort near the start, middle and end of the hostile ones. */
 const NEIGHBOUR_FOLDERS = {

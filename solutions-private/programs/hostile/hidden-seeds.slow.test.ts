@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { seedsOfGrade } from "../../../tester/grade/plan";
-import { keyOf } from "../../../tester/grade/salt";
+import { deriveSaltKey } from "../../../tester/grade/salt";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { findScenario } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
@@ -16,7 +16,7 @@ const all = new GradedClass();
 afterAll(() => all.remove());
 
 const COUNT = 60;
-const seeds = seedsOfGrade(findScenario("2a", "lone-server")!, { key: keyOf(all.salt), count: COUNT });
+const seeds = seedsOfGrade(findScenario("2a", "lone-server")!, { key: deriveSaltKey(all.salt), count: COUNT });
 const open = seeds.filter((seed, i) => seed === i + 1);
 /** The exploit also knows the seeds that a counterexample may have, so the student gets none. */
 const known = Array.from({ length: PUBLIC_SEEDS }, (_, i) => i + 1);

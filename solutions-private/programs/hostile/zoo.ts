@@ -3,13 +3,13 @@ import { ENDLESS_EVENT } from "../../../tester/laws/endless-event";
 import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { showProblem } from "../../../tester/submission/compiler/problem";
+import { formatProblem } from "../../../tester/submission/compiler/problem";
 import { compileIn } from "../../../tester/run/gate/compile-in-child";
 import type { RunOutcome } from "../../../tester/run/outcome";
 import { labPart } from "../../../tester/course/registry";
 import type { Confinement, Sandbox } from "../../../tester/run/sandbox/sandbox";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
-import { findStrict } from "../../../tester/run/sandbox/self-test";
+import { findStrictSandbox } from "../../../tester/run/sandbox/self-test";
 import { gate } from "../../../tester/run/gate/gate";
 import { runSuite } from "../../../tester/run/suite-in-children";
 import { findScenario } from "../../../tester/course/registry";
@@ -78,7 +78,7 @@ function beastAt(name: string): Beast {
 export function confinementHere(): Confinement {
   const wanted = process.env.SANDBOX;
   if (wanted === "none" || wanted === "process") return { ...UNCONFINED, sandbox: { kind: wanted } };
-  const found = findStrict();
+  const found = findStrictSandbox();
   if ("sandbox" in found) return { ...UNCONFINED, sandbox: found.sandbox };
   if (wanted === "strict") throw new Error(`there is no strict sandbox: ${found.missing}`);
   return { ...UNCONFINED, sandbox: { kind: "process" } };
@@ -88,7 +88,7 @@ export function confinementHere(): Confinement {
 export async function problemsOf(beast: Beast, confinement: Confinement): Promise<string> {
   const { role } = labPart(beast.test.split("/")[0]);
   const gated = await inFolderOf(beast, (folder) => gate(folder, role, confinement));
-  return "problems" in gated ? gated.problems.map(showProblem).join("\n") : "";
+  return "problems" in gated ? gated.problems.map(formatProblem).join("\n") : "";
 }
 
 /**
@@ -103,7 +103,7 @@ export async function runOf(
 ): Promise<RunOutcome | string> {
   const [lab, name] = test.split("/");
   const compiled = await compileIn(compiler, folder, labPart(lab).role);
-  if (!compiled.ok) return showProblem(compiled.problems[0]);
+  if (!compiled.ok) return formatProblem(compiled.problems[0]);
   const scenarios = [findScenario(lab, name)!];
   const seeds = { kind: "range", first: 1, last: 1 } as const;
   const rest = { base: 1, jobs: 1, keepGoing: false, gated: compiled.program, confinement };

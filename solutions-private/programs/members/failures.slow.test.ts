@@ -7,7 +7,7 @@ import { lab } from "../../../tester/course/lab-part";
 import { findScenario, scenariosOf } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { brokenRules, diagnose } from "../../../tester/explain/explainers";
-import { momentOf } from "../../../tester/report/cluster-view/moment";
+import { computeMoment } from "../../../tester/report/cluster-view/moment";
 import { RunAnimation } from "../../../tester/report/cluster-view/run-animation";
 import { runOnce } from "../../../tester/run/run-once";
 import { buildProgram, writeProgram } from "../build";
@@ -120,7 +120,7 @@ test("neither the diagnosis nor the picture counts removed servers", async () =>
   const { verdict, events } = await play("members-reference", "only-voters-count");
   expect([verdict, brokenRules(events)]).toEqual(["pass", []]);
   const place = events.findIndex((event) => event.kind === "fault" && event.verb === "partition");
-  const notes = momentOf(RunAnimation.of(events), { place, ms: 0 }).servers.map(({ note }) => note);
+  const notes = computeMoment(RunAnimation.of(events), { place, ms: 0 }).servers.map(({ note }) => note);
   expect(notes.filter((note) => /minority|not a voter/.test(note))).toEqual(expect.arrayContaining(["in a minority"]));
   expect(notes.filter((note) => note === "not a voter")).toHaveLength(2);
 });

@@ -1,5 +1,5 @@
 /** A step's tests prove that step: their own runs need its work, need no later work, and catch its usual mistakes. */
-import { stepsOf } from "../../../tester/course/order-of-work";
+import { labStepsOf } from "../../../tester/course/order-of-work";
 import { defaultLabs, labPart, scenariosOf } from "../../../tester/course/registry";
 import type { ScenarioResult } from "../../../tester/run/result";
 import { runSuite } from "../../../tester/run/suite-in-children";
@@ -32,12 +32,12 @@ async function verdictsOf(
 }
 
 test("every step of Labs 2 and 3 has its programs", () => {
-  const steps = defaultLabs().flatMap((lab) => stepsOf(lab).map((_, i) => [lab, i + 1]));
+  const steps = defaultLabs().flatMap((lab) => labStepsOf(lab).map((_, i) => [lab, i + 1]));
   expect(programs.map(({ lab, step }) => [lab, step])).toEqual(steps);
 });
 
 describe.each(programs)("Lab $lab, step $step", ({ lab, step, before, after, mistakes }) => {
-  const steps = stepsOf(lab).slice(0, step);
+  const steps = labStepsOf(lab).slice(0, step);
   const { tests } = steps[step - 1];
 
   test("the solution that stops before it doesn't pass", async () => {

@@ -7,11 +7,11 @@ import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { explain } from "../../../tester/explain/explain";
 import { brokenRules } from "../../../tester/explain/explainers";
-import { planFrom, replicaFrom } from "../../../tester/grade/class/plan-options";
+import { buildPlanFromOptions, loadSubstituteReplica } from "../../../tester/grade/class/plan-options";
 import { candidateOf } from "../../../tester/grade/candidate/candidates";
 import { noListener } from "../../../tester/grade/listener";
-import { failureText } from "../../../tester/report/failure";
-import { paintFor } from "../../../tester/report/terminal/paint";
+import { renderFailure } from "../../../tester/report/failure";
+import { createPaint } from "../../../tester/report/terminal/paint";
 import { compile } from "../../../tester/run/gate/compile";
 import { runOnce } from "../../../tester/run/run-once";
 import type { Program } from "../../../tester/engine/runtime/program";
@@ -26,7 +26,7 @@ async function failureIn(program: Program, test: string, impl = "starter"): Prom
   const [lab, name] = test.split("/");
   const { outcome, trace } = await runOnce(new LoadedProgram(program), findScenario(lab, name)!, 1, "");
   const account = explain({ shown: outcome, trace: trace.jsonl() });
-  return outcome.verdict === "pass" ? "" : failureText(account, { impl, paint: paintFor(false), width: Infinity });
+  return outcome.verdict === "pass" ? "" : renderFailure(account, { impl, paint: createPaint(false), width: Infinity });
 }
 
 test("a run that ends right after a get served without a log entry still passes", async () => {
@@ -100,7 +100,7 @@ test("no rule of Raft is broken in a run of several correct groups", async () =>
 });
 
 describe("with the course's Raft", () => {
-  const planOf = (labs: string) => planFrom({ labs: [labs] }, noListener);
+  const planOf = (labs: string) => buildPlanFromOptions({ labs: [labs] }, noListener);
 
   /** Returns a student's feedback when raft.ts is garbage and the server's constructor ends with this code. */
   function graded(code: string): Promise<string> {
@@ -113,7 +113,7 @@ describe("with the course's Raft", () => {
         changes: [inFile("shard-server.ts", find, find + code)],
       });
       writeFileSync(join(own, "raft.ts"), "not written yet");
-      candidateOf("student", own, copy, undefined, replicaFrom(RAFT, planOf("5a")));
+      candidateOf("student", own, copy, undefined, loadSubstituteReplica(RAFT, planOf("5a")));
       const compiled = await compile(copy, "sharded");
       if (!compiled.ok) throw new Error(compiled.problems[0].text);
       return failureIn(compiled.program, "5a/one-group", copy);
@@ -144,7 +144,9 @@ describe("with the course's Raft", () => {
   });
 
   test("a lab part that tests Raft itself is rejected, as is a file with no Raft class", () => {
-    expect(() => replicaFrom(RAFT, planOf("2a,5a"))).toThrow("Lab 2a tests the student's own replica");
-    expect(() => replicaFrom(join(kitRoot(), "starter", "client.ts"), planOf("5a"))).toThrow("exports no class Raft");
+    expect(() => loadSubstituteReplica(RAFT, planOf("2a,5a"))).toThrow("Lab 2a tests the student's own replica");
+    expect(() => loadSubstituteReplica(join(kitRoot(), "starter", "client.ts"), planOf("5a"))).toThrow(
+      "exports no class Raft",
+    );
   });
 });

@@ -3,8 +3,8 @@ import { currentCourse, useCourse } from "../../../tester/course/course";
 import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { explain } from "../../../tester/explain/explain";
-import { failureText } from "../../../tester/report/failure";
-import { paintFor } from "../../../tester/report/terminal/paint";
+import { renderFailure } from "../../../tester/report/failure";
+import { createPaint } from "../../../tester/report/terminal/paint";
 import { runOnce } from "../../../tester/run/run-once";
 import { buildProgram } from "../build";
 import type { Changed } from "../change";
@@ -50,7 +50,7 @@ test.each([
   );
   const { outcome, trace } = await runOnce(new LoadedProgram(program), findScenario(lab, scenario)!, 1, "");
   const account = explain({ shown: outcome, trace: trace.jsonl() });
-  const text = failureText(account, { impl: "starter", paint: paintFor(false), width: Infinity });
+  const text = renderFailure(account, { impl: "starter", paint: createPaint(false), width: Infinity });
   expect(text).toMatch(words);
   expect(text).not.toMatch(/Often:|\d s  (.*)\n.*\d s  \1\n/);
   // Lab 1 has no Raft to blame.

@@ -5,7 +5,7 @@ import { findScenario, labPart } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
 import { diagnose } from "../../../tester/explain/explainers";
-import { auditNote } from "../../../tester/report/audit-note";
+import { describeAudit } from "../../../tester/report/audit-note";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { handleRequest } from "../../../tester/run/handle-request";
 import { Simulation } from "../../../tester/run/simulation";
@@ -32,7 +32,7 @@ test("an audit fails a passing run, and its token replays and is diagnosed", asy
   const again = await runOnce(program, findScenario("2c", "servers-restart")!, 1, outcome.edits);
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
   expect(diagnose(again.trace.events, outcome.violation!).broken[0].rule).toBe("saved-before-answered");
-  expect(auditNote(outcome)).toMatch(/from \d\.\d+ s, the tester cut power to .* S\d and S\d first/);
+  expect(describeAudit(outcome)).toMatch(/from \d\.\d+ s, the tester cut power to .* S\d and S\d first/);
 });
 
 test("the bug is also found when the saved state can't be parsed", async () => {

@@ -4,11 +4,11 @@ import { compileFunction } from "node:vm";
 import { raftlab } from "../../../tester/cli/command.fixture";
 import { myCounterexample } from "../../../tester/course/own-scenario";
 import type { ScenarioDefinition } from "../../../tester/course/scenario";
-import { listIn } from "../../../tester/engine/trace/step-text";
+import { parseStepList } from "../../../tester/engine/trace/step-text";
 import type { Step } from "../../../tester/engine/trace/steps";
 import { Trace } from "../../../tester/engine/trace/trace";
-import { drawingOf } from "../../../tester/report/narrative/drawing";
-import { storyIn, storyOf } from "../../../tester/report/narrative/story";
+import { buildDrawing } from "../../../tester/report/narrative/drawing";
+import { buildNarrative, buildNarrativeTexts } from "../../../tester/report/narrative/story";
 import { traceOf } from "../../../tester/run/rerun.fixture";
 import { ToyFolders, toyRaft } from "../../../tester/run/toy.fixture";
 
@@ -38,7 +38,7 @@ test("a story folds an election and commands, and names duplicated and late mess
     "t1.0.5000.send.requestVote._t1.0.5000.send.requestVote._q1.2.requestVote.1.0_r2.1.requestVote.11.0_x2_b2",
   );
   const events = await eventsOf(REFERENCE, "2c/random-faults", list);
-  expect(storyOf(events)).toMatchInlineSnapshot(`
+  expect(buildNarrativeTexts(events)).toMatchInlineSnapshot(`
    [
      "S2 wins term 1 with the vote of S0. A request from S2 to S1 is delayed.",
      "S2 gets 3 commands (index 1 to 3).",
@@ -51,8 +51,8 @@ test("a story folds an election and commands, and names duplicated and late mess
      "S2 crashes. It restarts and is in term 2.",
    ]
   `);
-  const { run, lines } = storyIn(events);
-  const arrows = lines.flatMap(({ actions }) => drawingOf(run, actions, new Set()).arrows);
+  const { run, lines } = buildNarrative(events);
+  const arrows = lines.flatMap(({ actions }) => buildDrawing(run, actions, new Set()).arrows);
   expect(arrows.flatMap(({ look, sent }) => (sent === undefined ? [] : look))).toEqual(["request", "request", "reply"]);
 });
 
@@ -62,7 +62,7 @@ test("a story uses the words of Paxos", async () => {
     "px-1/basic-agreement",
     listText(election("prepare"), "c2.1.0"),
   );
-  expect(storyOf(events)).toMatchInlineSnapshot(`
+  expect(buildNarrativeTexts(events)).toMatchInlineSnapshot(`
    [
      "S2 wins ballot 2 with the promise of S0.",
      "S2 gets a command (slot 1).",
@@ -78,7 +78,7 @@ test("a story says that a leader steps down after the faults end", async () => {
   const events = await eventsOf(REFERENCE, "2a/re-election", list);
   const { n, atUs } = events.pop()!;
   events.push({ n, atUs, kind: "unmet", demand: "calm", servers: [0], expected: "", got: "" });
-  expect(storyOf(events).join(" ")).toContain("S2 steps down.");
+  expect(buildNarrativeTexts(events).join(" ")).toContain("S2 steps down.");
 });
 
 test("a story names the server whose message deposes a healthy leader", async () => {
@@ -97,7 +97,9 @@ test("a story names the server whose message deposes a healthy leader", async ()
     expected: "",
     got: "",
   });
-  expect(storyOf(events).at(-1)).toBe("Then S2, which leads term 1, steps down, because S1 has reached term 2.");
+  expect(buildNarrativeTexts(events).at(-1)).toBe(
+    "Then S2, which leads term 1, steps down, because S1 has reached term 2.",
+  );
 });
 
 test("a story doesn't blame a server whose term the leader hasn't heard of", async () => {
@@ -112,7 +114,7 @@ test("a story doesn't blame a server whose term the leader hasn't heard of", asy
     { n: n + 3, atUs, kind: "state", server: leader, term: 9, isLeader: false },
     { n: n + 4, atUs, kind: "unmet", demand: "calm", servers: [leader], expected: "", got: "" },
   );
-  expect(storyOf(events).at(-1)).toBe(`Then S${leader}, which leads term 1, steps down.`);
+  expect(buildNarrativeTexts(events).at(-1)).toBe(`Then S${leader}, which leads term 1, steps down.`);
 });
 
 test("export replaces no file, and takes no list with too many servers", async () => {
@@ -141,7 +143,11 @@ test("an exported test has the story, the same steps and its test's settings", a
   expect(stdout).toContain("//    1. S2 wins term 1 with the vote of S0.");
   const define = compileFunction(stdout.replace(/^import .*\s+export default/m, "return"), ["myCounterexample"]);
   const exported = Reflect.apply(define, undefined, [myCounterexample]) as ScenarioDefinition;
-  expect(exported).toMatchObject({ list: listIn(list), seeds: [4], snapshotEvery: expect.any(Number) as number });
+  expect(exported).toMatchObject({
+    list: parseStepList(list),
+    seeds: [4],
+    snapshotEvery: expect.any(Number) as number,
+  });
 });
 
 test.each([null, { kind: "explode" }, { kind: "crash" }, { kind: "crash", node: -1 }])("%j is no step", (step) => {

@@ -4,7 +4,7 @@ import { parseToken } from "../../../tester/course/token";
 import { shareOf } from "../../../tester/dev/sample.fixture";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { randomnessOf } from "../../../tester/engine/sim/random";
-import { editsOf } from "../../../tester/engine/trace/edit";
+import { printStepListEdit } from "../../../tester/engine/trace/edit";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
 import { FINAL_CHECK } from "../../../tester/engine/trace/steps";
 import { Trace } from "../../../tester/engine/trace/trace";
@@ -12,7 +12,7 @@ import { withPool } from "../../../tester/run/child/with-pool";
 import { runOnce } from "../../../tester/run/run-once";
 import { shrinkBudget, shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { isListable } from "../../../tester/search/shrink/first-lists";
-import { record } from "../../../tester/search/shrink/recorder";
+import { recordSteps } from "../../../tester/search/shrink/recorder";
 import { allMutants, allVariants, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
@@ -97,8 +97,11 @@ test.each([
 
 test.each([REFERENCE, named("ready-loop")])("a list that goes by the clock repeats a run of $name", async (program) => {
   const { trace } = await play(program, "2c/servers-restart/1+g3.4v7");
-  const { steps } = record(trace.events, "clock");
-  const copy = await play(program, `2c/servers-restart/1+${editsOf({ servers: 3, snapshotBytes: 0, steps })}`);
+  const { steps } = recordSteps(trace.events, "clock");
+  const copy = await play(
+    program,
+    `2c/servers-restart/1+${printStepListEdit({ servers: 3, snapshotBytes: 0, steps })}`,
+  );
   const changesIn = ({ events }: Trace) =>
     events.flatMap((event) =>
       event.kind === "state"
@@ -141,7 +144,7 @@ test.each([
   const rng = randomnessOf(1).stream("edits");
   for (let seed = 1; seed <= shareOf(400, 100); seed++) {
     const walk = await runOnce(loaded, scenario, seed, `g3.${seed}v7`, { skipsHash: true });
-    const edits = editsOf(editedList(listOfRun(walk.trace.events, rng), rng));
+    const edits = printStepListEdit(editedList(listOfRun(walk.trace.events, rng), rng));
     const { outcome, trace } = await runOnce(loaded, scenario, seed, edits, { skipsHash: true });
     expect(outcome.verdict === "pass" || outcome.token).toBe(true);
     expect(overtaking(trace.events)).toEqual([]);

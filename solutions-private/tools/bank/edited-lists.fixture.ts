@@ -1,13 +1,13 @@
 /** Makes random lists of steps from the runs of a program, and edits lists at random. */
 import type { Stream } from "../../../tester/engine/sim/random";
 import type { EventOf, TraceEvent } from "../../../tester/engine/trace/event";
-import { FINAL_DEMANDS, keepSteps, type Step, type StepList } from "../../../tester/engine/trace/steps";
-import { record } from "../../../tester/search/shrink/recorder";
+import { FINAL_DEMANDS, filterSteps, type Step, type StepList } from "../../../tester/engine/trace/steps";
+import { recordSteps } from "../../../tester/search/shrink/recorder";
 
 const STEPS_MAX = 300;
 
 export function listOfRun(events: readonly TraceEvent[], rng: Stream): StepList {
-  const { steps } = record(events, rng.pick(["effects", "effects", "effects", "clock"]));
+  const { steps } = recordSteps(events, rng.pick(["effects", "effects", "effects", "clock"]));
   return { servers: (events[0] as EventOf<"run">).servers, snapshotBytes: 0, steps: steps.slice(0, STEPS_MAX) };
 }
 
@@ -47,9 +47,9 @@ function editedOnce(list: StepList, rng: Stream): Step[] {
   const later = rng.int(at + 1, steps.length);
   const step = steps[at];
   const edits = [
-    () => keepSteps(steps, (_, i) => i !== at),
-    () => keepSteps(steps, (_, i) => i < at || i >= later),
-    () => keepSteps(inserted(steps, later, [step]), (_, i) => i !== at),
+    () => filterSteps(steps, (_, i) => i !== at),
+    () => filterSteps(steps, (_, i) => i < at || i >= later),
+    () => filterSteps(inserted(steps, later, [step]), (_, i) => i !== at),
     () => inserted(steps, later, [step.kind === "request" ? { ...step, kind: "duplicate" } : step]),
     () => inserted(steps, at, step.kind === "reply" ? [{ ...step, kind: "noreply" }] : []),
     () => inserted(steps, at, anyFault(list, rng)),
@@ -60,7 +60,7 @@ function editedOnce(list: StepList, rng: Stream): Step[] {
 
 /** Removes, delays, repeats and adds a few steps, and ends the list with a random check. */
 export function editedList(original: StepList, rng: Stream): StepList {
-  let list = { ...original, steps: keepSteps(original.steps, ({ kind }) => kind !== "check") };
+  let list = { ...original, steps: filterSteps(original.steps, ({ kind }) => kind !== "check") };
   for (let left = rng.int(1, 4); left > 0; left--) list = { ...list, steps: editedOnce(list, rng) };
   const demand = rng.pick([...FINAL_DEMANDS, "progress", "progress", "new-work"] as const);
   const nodes = someServers(list, rng, rng.pick([(list.servers >> 1) + 1, list.servers - 1]));

@@ -10,7 +10,7 @@ import { Trace } from "../../../tester/engine/trace/trace";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import type { ChildEnding } from "../../../tester/run/child/child-runner";
 import { EXIT } from "../../../tester/run/outcome";
-import { COMES_TO_ITS_END } from "../../../tester/run/scenario-error";
+import { COMPLETION_MARK } from "../../../tester/run/scenario-error";
 import { bankOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Mutant } from "../../programs/change";
@@ -49,7 +49,7 @@ function errorIn(ending: ChildEnding): string | undefined {
   if (ending.kind === "died" || ending.kind === "killed") return `the child process died: ${ending.how}`;
   if (ending.kind !== "reply") return undefined;
   const { outcome, trace } = ending.reply;
-  if (outcome.marks?.some(({ name }) => name === COMES_TO_ITS_END)) return "the scenario ended early";
+  if (outcome.marks?.some(({ name }) => name === COMPLETION_MARK)) return "the scenario ended early";
   if (outcome.verdict !== "fail" || outcome.violation === undefined || trace === undefined) return undefined;
   try {
     diagnose(Trace.parse(trace).events, outcome.violation);

@@ -4,10 +4,10 @@ import { chooseScenarios } from "../../../tester/course/choose-tests";
 import { chooseJobs } from "../../../tester/run/jobs";
 import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
 import { writeJson } from "../../../tester/cli/output";
-import { nearest, UsageError } from "../../../tester/base/usage-error";
+import { findNearestName, UsageError } from "../../../tester/base/usage-error";
 import { EXIT } from "../../../tester/run/outcome";
 import { kitIdentity } from "../../../tester/run/kit-identity";
-import { showSeeds } from "../../../tester/course/tiers";
+import { formatSeeds } from "../../../tester/course/tiers";
 import type { Scenario } from "../../../tester/course/scenario";
 import { fakes } from "../../programs/fakes/fakes";
 import { electiveFakes } from "../../programs/bank";
@@ -53,7 +53,7 @@ export async function faking(names: readonly string[], options: MutantsOptions, 
   const report: FakedReport = {
     format: "raftlab/fakes/1",
     kit: kitIdentity().hash.slice(0, 12),
-    seeds: { choice: showSeeds(seeds), base },
+    seeds: { choice: formatSeeds(seeds), base },
     beyondMax: BEYOND_MAX,
     fakes: faked,
   };
@@ -74,7 +74,8 @@ export function chooseFakes(names: readonly string[], { elective, lab }: Mutants
   const both = [...fakes, ...electiveFakes];
   const all = both.map(({ name }) => name);
   for (const name of names) {
-    if (!all.includes(name)) throw new UsageError(`There is no fake "${name}"; did you mean ${nearest(name, all)}?`);
+    if (!all.includes(name))
+      throw new UsageError(`There is no fake "${name}"; did you mean ${findNearestName(name, all)}?`);
   }
   if (names.length > 0) return both.filter(({ name }) => names.includes(name));
   return elective || electiveFakes.some(({ labs }) => labs.includes(lab ?? "")) ? electiveFakes : fakes;

@@ -3,7 +3,7 @@ import { cpSync, existsSync, mkdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT, builtPath } from "../../../tester/base/outputs";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { builtFile, RUN_FILES } from "../../../tester/run/kit-identity";
+import { readBuiltFile, RUN_FILES } from "../../../tester/run/kit-identity";
 import { sha256 } from "../../../tester/base/platform/sha256";
 
 /** The folder for the journals and kit copies that are reused between commands. */
@@ -13,7 +13,7 @@ export const MATRIX_FOLDER = join(kitRoot(), BUILT, "matrix");
  * Copies the kit to a folder named by a hash of its files. The usual kit hash won't do, as it ignores failure messages.
  */
 export function frozenKit(): string {
-  const folder = join(MATRIX_FOLDER, `kit-${sha256(RUN_FILES.map((file) => builtFile(file))).slice(0, 12)}`);
+  const folder = join(MATRIX_FOLDER, `kit-${sha256(RUN_FILES.map((file) => readBuiltFile(file))).slice(0, 12)}`);
   if (existsSync(folder)) return folder;
   const draft = `${folder}.${process.pid}`;
   mkdirSync(join(draft, BUILT), { recursive: true });

@@ -4,19 +4,19 @@ import { parseToken } from "../../../tester/course/token";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { CheckKind, Law } from "../../../tester/laws/law";
 import { QUICK_FOLLOW_UPS, type FollowUpPlan, type RunRequest } from "../../../tester/run/child/child-messages";
-import { followUp } from "../../../tester/run/follow-up";
+import { runFollowUps } from "../../../tester/run/follow-up";
 import { handleRequest } from "../../../tester/run/handle-request";
 import { runOnce } from "../../../tester/run/run-once";
 import type { Runner } from "../../../tester/run/runner";
-import { KeptRuns } from "../../../tester/run/suite/kept-runs";
+import { SavedRuns } from "../../../tester/run/suite/kept-runs";
 import { bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Change } from "../../programs/change";
-import { failureOf } from "../../../tester/grade/execute/failure";
+import { explainFailure } from "../../../tester/grade/execute/failure";
 import { gradeOf, labWith, LOST_TEST } from "../../../tester/grade/grade.fixture";
-import { recordsOf } from "../../../tester/cli/instructor/graded-run/verdicts";
+import { describeRecordedResults } from "../../../tester/cli/instructor/graded-run/verdicts";
 import type { ScenarioResult } from "../../../tester/run/result";
-import { withHarm } from "../../../tester/run/harm";
+import { assessHarm } from "../../../tester/run/harm";
 import { type Trace } from "../../../tester/engine/trace/trace";
 
 const load = async (changes: Change[], role = "raft") =>
@@ -94,7 +94,9 @@ async function goOn(program: LoadedProgram, token: string) {
   const played = findScenario(lab, scenario)!;
   const run = await runOnce(program, played, seed, edits);
   const traces = new Set<Trace>();
-  const { outcome } = await withHarm(program, played, run, { around: (realm, each) => (traces.add(each), realm) });
+  const { outcome } = await assessHarm(program, played, run, {
+    wrapMailbox: (realm, each) => (traces.add(each), realm),
+  });
   return { harm: outcome.harm, added: [...traces].map(({ events }) => events.length - run.trace.events.length) };
 }
 
@@ -119,7 +121,7 @@ test("a test's own run fails on a late leader", async () => {
 test("a kept run that is only worth a warning doesn't fail the tests", async () => {
   const program = await load([electsAfter(45_000)]);
   const runner = { run: (request: RunRequest) => handleRequest(program, request) } as Runner;
-  expect(await new KeptRuns([parseToken(ELECTIONS)!]).playRest(runner)).toEqual({ spent: [parseToken(ELECTIONS)] });
+  expect(await new SavedRuns([parseToken(ELECTIONS)!]).playRest(runner)).toEqual({ spent: [parseToken(ELECTIONS)] });
 });
 
 describe("a law that the first walks break", () => {
@@ -135,7 +137,7 @@ describe("a law that the first walks break", () => {
     const test = { ...usual, laws, abilities: { ...usual.abilities!, walkEvents: 3_000, hasWideWalks: false } };
     const program = await load([]);
     const options = { ...plan, isShared: true };
-    return (await followUp(program, test, await runOnce(program, test, 1, "", options), options)).outcome;
+    return (await runFollowUps(program, test, await runOnce(program, test, 1, "", options), options)).outcome;
   }
 
   test("is one warning with a token, after two walks", async () => {
@@ -151,9 +153,11 @@ describe("a law that the first walks break", () => {
     expect(outcome).toMatchObject({ verdict: "fail", harm: "repeated", failedFamilies: ["random faults"] });
     expect(outcome.warnings).toBeUndefined();
     // Alone, that run replays as a warning, so the grade must say why it counted.
-    const failure = failureOf({ verdict: "fail", shown: outcome } as ScenarioResult, "starter");
+    const failure = explainFailure({ verdict: "fail", shown: outcome } as ScenarioResult, "starter");
     const grade = gradeOf("ada", [labWith([{ ...LOST_TEST, failure }], { lab: "2a" })]);
-    expect(recordsOf(grade, [{ lab: "2a", scenario: LOST_TEST.scenario }])[0]).toContain("because 3 extra runs");
+    expect(describeRecordedResults(grade, [{ lab: "2a", scenario: LOST_TEST.scenario }])[0]).toContain(
+      "because 3 extra runs",
+    );
   });
 
   test("costs points at once if it has no kind, like a course's own law", async () => {
@@ -176,7 +180,12 @@ describe("a flood in every walk", () => {
     const test = { ...usual, abilities };
     const begun: string[] = [];
     const options = { ...plan, begins: (edits: string) => void begun.push(edits) };
-    const { outcome } = await followUp(await load([change]), test, await runOnce(await load([]), test, 1, ""), options);
+    const { outcome } = await runFollowUps(
+      await load([change]),
+      test,
+      await runOnce(await load([]), test, 1, ""),
+      options,
+    );
     return { outcome, begun };
   }
 

@@ -5,7 +5,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { readText } from "../../../tester/base/read-text";
 import { folderWith } from "../../../tester/build/course-sources/course.fixture";
 import { raftlab } from "../../../tester/cli/command.fixture";
-import { keepRun, keptFileOf } from "../../../tester/cli/student-suite/kept-tokens";
+import { saveRun, savedRunsFileOf } from "../../../tester/cli/student-suite/kept-tokens";
 import { REFERENCE, sourcesOf } from "../../programs/bank";
 
 /** The test has one server, but this list has three. */
@@ -36,10 +36,10 @@ test("a failed replay fails the command until it is fixed, but changes no points
   const graded = await run("test", "2a/lone-server", "--seeds", "grade");
   expect([graded.code, pointsIn(graded.stdout)]).toEqual([0, pointsIn(kept.stdout)]);
 
-  keepRun(impl, "2a/lone-server/99");
+  saveRun(impl, "2a/lone-server/99");
   folderWith({ "raft.ts": RIGHT }, impl);
   expect((await run("test", "2a/lone-server")).code).toBe(0);
-  expect(readText(keptFileOf(impl))).toBe(LIST);
+  expect(readText(savedRunsFileOf(impl))).toBe(LIST);
 });
 
 test("a replay and its pages have the type check's warnings, and its kept run isn't called free", async () => {

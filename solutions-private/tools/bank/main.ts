@@ -9,7 +9,7 @@ import { GivenUp } from "../../../tester/base/fault";
 import { explain, watchOutput } from "../../../tester/cli/ending";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import type { MutantsOptions, MutantsRequest } from "../../../tester/cli/instructor/mutants";
-import { writeAsked, writeJson } from "../../../tester/cli/output";
+import { writeRequestedFile, writeJson } from "../../../tester/cli/output";
 import { EXIT } from "../../../tester/run/outcome";
 import { writeProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
@@ -92,7 +92,8 @@ async function compare(
 function printMatrix(matrix: Matrix, options: MutantsOptions): number {
   say(matrixText(matrix, paintOfOutput()));
   if (options.json !== undefined) writeJson(options.json, matrix);
-  if (options.html !== undefined) writeAsked(options.html, matrixPage(matrix, new Date().toISOString().slice(0, 10)));
+  if (options.html !== undefined)
+    writeRequestedFile(options.html, matrixPage(matrix, new Date().toISOString().slice(0, 10)));
   if (options.weights === undefined) return matrix.exitCode;
   // With `--weights`, survivors don't fail the command: each mutant ran only in its own lab part, and a later part may
   // catch it.

@@ -11,7 +11,7 @@ import { UsageError } from "../../../tester/base/usage-error";
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { raft } from "../../../tester/protocols/raft/raft";
 import { EXIT } from "../../../tester/run/outcome";
-import { showSeeds } from "../../../tester/course/tiers";
+import { formatSeeds } from "../../../tester/course/tiers";
 import { sourcesOf } from "../../programs/bank";
 import type { Changed } from "../../programs/change";
 import { readMatrix } from "./comparison";
@@ -67,7 +67,7 @@ function argumentsFor({ selection, names, tests }: Shared, lab: string | undefin
     "--scenario",
     tests.join(","),
     "--seeds",
-    showSeeds(seeds),
+    formatSeeds(seeds),
     "--base",
     String(field.base),
     "--until",

@@ -14,7 +14,7 @@ import { buildProgram } from "../../programs/build";
 import type { Change, Changed } from "../../programs/change";
 import { membersBank } from "../../programs/members/bank";
 import { PROOFS } from "../../programs/story-proofs";
-import { editsOf } from "../../../tester/engine/trace/edit";
+import { printStepListEdit } from "../../../tester/engine/trace/edit";
 
 const changed = (...changes: Change[]): Changed => ({ ...REFERENCE, changes });
 
@@ -169,7 +169,7 @@ test("a list's final check counts as skipped if elections leave it nothing to co
     replace: "this.becomeFollower(this.currentTerm + 1), HEARTBEAT_MS)",
   });
   const steps = [{ kind: "check" as const, demand: "heartbeats" as const, nodes: [0, 1, 2], apart: [] }];
-  const edits = editsOf({ servers: 3, snapshotBytes: 0, steps });
+  const edits = printStepListEdit({ servers: 3, snapshotBytes: 0, steps });
   const outcomeOf = async (source: Changed) => {
     const program = new LoadedProgram(await buildProgram(source, "raft"));
     return (await runOnce(program, findScenario("2a", "random-faults")!, 1, edits)).outcome;

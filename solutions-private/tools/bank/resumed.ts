@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { jsonFile } from "../../../tester/base/text/json";
+import { formatJsonFile } from "../../../tester/base/text/json";
 import { kitIdentity } from "../../../tester/run/kit-identity";
 import { RESULTS } from "../commands";
 import { runCampaign } from "../campaign";
@@ -26,5 +26,5 @@ export async function resumed<Program extends { name: string }, Result>(
 }
 
 export function writeReport(tool: string, report: object): void {
-  writeFileSync(join(kitRoot(), RESULTS, `${tool}.json`), jsonFile({ kit: shortHash(), ...report }));
+  writeFileSync(join(kitRoot(), RESULTS, `${tool}.json`), formatJsonFile({ kit: shortHash(), ...report }));
 }

@@ -8,7 +8,7 @@ import {
   scenariosOf,
 } from "../../../tester/course/registry";
 import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
-import { nearest, UsageError } from "../../../tester/base/usage-error";
+import { findNearestName, UsageError } from "../../../tester/base/usage-error";
 import { chooseProtocol, chooseSeed } from "../../../tester/cli/choose";
 import { chooseScenarios } from "../../../tester/course/choose-tests";
 import { chooseJobs } from "../../../tester/run/jobs";
@@ -146,7 +146,7 @@ export function lawNamesOf(protocol: string, isElective = false): string[] {
 
 function checkLaw(name: string, lawNames: readonly string[]): void {
   if (name === "demand" || lawNames.includes(name)) return;
-  throw new UsageError(`There is no law "${name}"; did you mean ${nearest(name, lawNames)}?`);
+  throw new UsageError(`There is no law "${name}"; did you mean ${findNearestName(name, lawNames)}?`);
 }
 
 function choose(
@@ -158,7 +158,8 @@ function choose(
   if (names.length > 0) {
     const all = [...bank.mutants, ...bank.variants].map(({ name }) => name);
     for (const name of names) {
-      if (!all.includes(name)) throw new UsageError(`The bank has no "${name}"; did you mean ${nearest(name, all)}?`);
+      if (!all.includes(name))
+        throw new UsageError(`The bank has no "${name}"; did you mean ${findNearestName(name, all)}?`);
     }
   }
   const isNamed = ({ name }: Changed): boolean => names.length === 0 || names.includes(name);
@@ -176,7 +177,8 @@ function chooseStyles(names: string | true): readonly Style[] {
   const known = allStyles.map(({ name }) => name);
   return names.split(",").map((name) => {
     const style = allStyles.find((each) => each.name === name);
-    if (style === undefined) throw new UsageError(`There is no style "${name}"; did you mean ${nearest(name, known)}?`);
+    if (style === undefined)
+      throw new UsageError(`There is no style "${name}"; did you mean ${findNearestName(name, known)}?`);
     return style;
   });
 }

@@ -10,11 +10,11 @@ import { Randomness } from "../../../tester/engine/sim/random";
 import { printEdits, type ContinuationAudit } from "../../../tester/engine/trace/edit";
 import { reaches } from "../../../tester/laws/goals/goal";
 import { IndexedRun } from "../../../tester/laws/goals/run-view";
-import { auditNote } from "../../../tester/report/audit-note";
+import { describeAudit } from "../../../tester/report/audit-note";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { Auditor } from "../../../tester/run/audit/auditor";
-import { continuationAuditOf } from "../../../tester/run/audit/place";
-import { begunIn } from "../../../tester/run/audit/takeover";
+import { chooseContinuationAudit } from "../../../tester/run/audit/place";
+import { withStartedStories } from "../../../tester/run/audit/takeover";
 import { handleRequest } from "../../../tester/run/handle-request";
 import { runOnce, type Run } from "../../../tester/run/run-once";
 import { SearchBudget } from "../../../tester/run/search-loop/budget";
@@ -24,11 +24,11 @@ import { buildProgram } from "../../programs/build";
 import type { Change, Changed } from "../../programs/change";
 import { inFile } from "../../programs/versioned/program";
 import { shardedMutants } from "../../programs/versioned/sharded-mutants";
-import { isWithStalls } from "../../../tester/engine/trace/edit";
+import { isStallStory } from "../../../tester/engine/trace/edit";
 import { STORIES, storyNamed } from "../../../tester/stories/library";
 import { PROOFS } from "../../programs/story-proofs";
 import { tryStory } from "./plan/story-trial";
-import { chainsOf } from "../../../tester/run/audit/plan";
+import { selectChains } from "../../../tester/run/audit/plan";
 import { Simulation } from "../../../tester/run/simulation";
 import { shareOf } from "../../../tester/dev/sample.fixture";
 
@@ -41,7 +41,8 @@ const VR = bankOf("vr").variants[0];
 const VERSIONED: Changed = { name: "versioned", elective: "versioned", changes: [] };
 
 /** Returns the name of the first test of Lab 2B whose audits play a story. */
-const testWith = (story: string) => scenariosOf("2b").find((test) => chainsOf(test, 1).flat().includes(story))!.name;
+const testWith = (story: string) =>
+  scenariosOf("2b").find((test) => selectChains(test, 1).flat().includes(story))!.name;
 
 const changed = (program: Changed, change: Change): Changed => ({ ...program, changes: [change] });
 const mutant = (name: string): Changed => allMutants.find((each) => each.name === name)!;
@@ -69,7 +70,7 @@ async function passing(source: Changed, test: string) {
   const { outcome, trace } = await runOnce(program, scenario, 1, "");
   expect(outcome.verdict).toBe("pass");
   const rng = new Randomness(1).stream("sequels");
-  const draw = (names: readonly string[]) => continuationAuditOf(trace.events, scenario, rng, names)!;
+  const draw = (names: readonly string[]) => chooseContinuationAudit(trace.events, scenario, rng, names)!;
   const play = (names: readonly string[]) => runOnce(program, scenario, 1, printEdits([draw(names)]));
   return { program, play };
 }
@@ -83,7 +84,7 @@ async function firstFailure(play: () => Promise<Run>): Promise<Run> {
 }
 
 /** The stories that need threads have their proofs in solutions-private/go/. */
-const PLAIN = STORIES.filter(({ name, audits, stalls }) => !isWithStalls(name) && (audits ?? !stalls));
+const PLAIN = STORIES.filter(({ name, audits, stalls }) => !isStallStory(name) && (audits ?? !stalls));
 
 test.each(PLAIN.map(({ name }) => name))("%s exposes a bug that its test misses", async (name) => {
   const { lab, program: source, defaults } = PROOFS[name];
@@ -122,7 +123,7 @@ test.each([
   for (const names of [0, 1, 2, 3].map((part) => all.filter((_, i) => i % 4 === part))) {
     const { outcome, trace, edited } = await play([...names, "silence"]);
     expect(outcome.verdict).toBe("pass");
-    expect(begunIn(trace.events, edited.last("continuation") as ContinuationAudit).names).toEqual([
+    expect(withStartedStories(trace.events, edited.last("continuation") as ContinuationAudit).names).toEqual([
       ...names,
       "silence",
     ]);
@@ -230,7 +231,7 @@ test("a failure says what the tester did, and its token replays and shrinks", as
   const { program, play } = await passing(DEAF_TO_HEARTBEATS, "2b/basic-agreement");
   const { outcome } = await firstFailure(() => play(["caught-up", "silence"]));
   expect(outcome.token).toMatch(/^2b\/basic-agreement\/1\+q\d+\.\d+\.caught-up(\.silence)?$/);
-  expect(auditNote(outcome)).toMatch(/the tester cut one server off and then let it start an election/);
+  expect(describeAudit(outcome)).toMatch(/the tester cut one server off and then let it start an election/);
   const again = await handleRequest(program, { ...parseToken(outcome.token)!, trace: "never" });
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
   const budgets = [new SearchBudget(9, { costOf: () => 1 })];
@@ -246,7 +247,7 @@ test("a failure says what the tester did, and its token replays and shrinks", as
 test("a token names only the continuations that began before the failure", async () => {
   const { play } = await passing(DEAF_TO_HEARTBEATS, "2b/basic-agreement");
   const { trace, edited } = await firstFailure(() => play(["caught-up", "silence", "long-outage"]));
-  const { names } = begunIn(trace.events, edited.last("continuation") as ContinuationAudit);
+  const { names } = withStartedStories(trace.events, edited.last("continuation") as ContinuationAudit);
   expect([names[0], names.includes("long-outage")]).toEqual(["caught-up", false]);
 });
 
@@ -342,10 +343,10 @@ test("a run earns CPU time by the size of its requests", async () => {
     replace: '      leaderCommit: this.commitIndex,\n      pad: "x".repeat(3_000_000),',
   });
   const earnedBy = async (source: Changed) => {
-    const advances = jest.fn();
+    const onProgress = jest.fn();
     const program = new LoadedProgram(await buildProgram(source, "raft"));
-    await new Simulation(program, findScenario("2b", "basic-agreement")!, 1, "", { advances }).runFromStart();
-    return advances.mock.calls.length > 0;
+    await new Simulation(program, findScenario("2b", "basic-agreement")!, 1, "", { onProgress }).runFromStart();
+    return onProgress.mock.calls.length > 0;
   };
   expect([await earnedBy(REFERENCE), await earnedBy(padded)]).toEqual([false, true]);
 });

@@ -13,7 +13,7 @@ export class WarmChild {
   constructor(private readonly kit: string) {}
 
   run(program: Program, request: RunRequest, onFollowUp?: (edits: string) => void): Promise<ChildEnding> {
-    if (this.runner?.isFit !== true) {
+    if (this.runner?.isReusable !== true) {
       this.stop();
       this.runner = new ChildRunner(undefined, "plain", { kit: this.kit });
     }

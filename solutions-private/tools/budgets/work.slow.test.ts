@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { jsonFile } from "../../../tester/base/text/json";
+import { formatJsonFile } from "../../../tester/base/text/json";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { builtPath } from "../../../tester/base/outputs";
 import { buildOutputs } from "../../../tester/build/bundling";
@@ -42,5 +42,5 @@ test.each(labs)("a grade of lab part %s stays within its turns and boots (make b
 });
 
 afterAll(() => {
-  if (isWriting) writeFileSync(join(__dirname, "budgets.json"), jsonFile(budgets));
+  if (isWriting) writeFileSync(join(__dirname, "budgets.json"), formatJsonFile(budgets));
 });

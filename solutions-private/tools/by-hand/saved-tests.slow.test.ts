@@ -3,15 +3,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { compileOwn } from "../../../tester/cli/own/compile-own";
-import { byHandIn, handRulesOf, handSetupOf } from "../../../tester/course/by-hand";
+import { findByHandScenario, handRulesOf, handSetupOf } from "../../../tester/course/by-hand";
 import { allowedMoves, byHandName } from "../../../tester/course/hand-rules";
 import { findScenario, labPart, protocolOfLab } from "../../../tester/course/registry";
 import { longTest } from "../../../tester/dev/sample.fixture";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import { Randomness } from "../../../tester/engine/sim/random";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
-import { movesIn, textOfMoves, type Move } from "../../../tester/engine/trace/moves";
-import { testFile } from "../../../tester/playground/hand/test-file";
+import { parseMoves, formatMoves, type Move } from "../../../tester/engine/trace/moves";
+import { generateTestFile } from "../../../tester/playground/hand/test-file";
 import { protocolOf } from "../../../tester/protocols/protocols";
 import { compile } from "../../../tester/run/gate/compile";
 import { loadOwnTest } from "../../../tester/run/own-scenarios/own-test";
@@ -65,14 +65,17 @@ async function expectRepeated(
 ): Promise<TraceEvent[]> {
   const part = labPart(lab);
   const seed = servers;
-  const { outcome, events } = await play(program, lab, servers, textOfMoves(given), seed);
+  const { outcome, events } = await play(program, lab, servers, formatMoves(given), seed);
   expect([outcome.token, outcome.violation]).toEqual([outcome.token, undefined]);
   const moves = allowedMoves(given, handRulesOf(part), servers);
   const forgets = protocolOf(protocolOfLab(lab)).differences?.forgets !== undefined;
   const setting = handSetupOf(part, servers);
   const file = `my-tests/${lab}/t${seed}.ts`;
   mkdirSync(join(root, "my-tests", lab), { recursive: true });
-  writeFileSync(join(root, file), testFile({ lab, name: "t", title: 'a "title" */', seed, setting, moves, forgets }));
+  writeFileSync(
+    join(root, file),
+    generateTestFile({ lab, name: "t", title: 'a "title" */', seed, setting, moves, forgets }),
+  );
   const saved = await runOnce(program, loadOwnTest(lab, `my-t${seed}`, compileOwn(root, file)), seed, "");
   expect(saved.trace.events.slice(1)).toEqual(events.slice(1));
   return events;
@@ -98,7 +101,7 @@ test("a saved test also repeats a run with groups and a controller, and the stor
     { kind: "clerk", client: "" },
     { kind: "ask", node: 5, op: "put", args: ["k", "v", 0] },
     second,
-    ...movesIn("x0_x1_b0_b1_w100")!,
+    ...parseMoves("x0_x1_b0_b1_w100")!,
   ]);
   expect(events.filter(({ kind }) => kind === "ok")).toHaveLength(2);
   expect(events.filter((event) => event.kind === "boot" && event.incarnation === 2)).toMatchObject([{ server: 1 }]);
@@ -112,7 +115,7 @@ longTest("no correct program fails under random moves", async () => {
         await load(variant, lab),
         lab,
         servers,
-        textOfMoves(randomMoves(seed, servers)),
+        formatMoves(randomMoves(seed, servers)),
         seed,
       );
       expect([variant.name, outcome.token, outcome.violation]).toEqual([variant.name, outcome.token, undefined]);
@@ -157,7 +160,7 @@ test("a hand-driven Figure 8 fails a Raft that counts replicas of old-term entri
     allMutants.find(({ name }) => name === "older-term-committed-by-counting")!,
     "2c",
   );
-  const story = byHandIn(labPart("2c"), byHandName(5), movesIn(FIGURE_8))!;
+  const story = findByHandScenario(labPart("2c"), byHandName(5), parseMoves(FIGURE_8))!;
   const verdictOf = async (program: LoadedProgram, seed: number): Promise<string> =>
     (await runOnce(program, { ...findScenario("2c", byHandName(5))!, ...story }, seed, "")).outcome.verdict;
   const reference = await load(REFERENCE, "2c");

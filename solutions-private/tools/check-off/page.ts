@@ -3,10 +3,10 @@ import { labPart } from "../../../tester/course/registry";
 import type { RunName } from "../../../tester/course/run-name";
 import { parseToken } from "../../../tester/course/token";
 import { Trace } from "../../../tester/engine/trace/trace";
-import { storyOf } from "../../../tester/report/narrative/story";
+import { buildNarrativeTexts } from "../../../tester/report/narrative/story";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { Pool } from "../../../tester/run/child/pool";
-import { shrinkBudget, shrinkRun, WORK_A_SECOND } from "../../../tester/search/shrink/counterexample";
+import { shrinkBudget, shrinkRun, WORK_PER_SECOND } from "../../../tester/search/shrink/counterexample";
 import { allMutants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
@@ -60,7 +60,7 @@ function mutantOf(question: Question): Changed {
 /** Returns the token of the counterexample that `raftlab shrink` finds. */
 export async function counterexampleFor(question: Question): Promise<string> {
   const { counterexample } = await withRunner(mutantOf(question), question.token, (pool, name) =>
-    shrinkRun(name, { run: (request) => pool.run(request), budgets: [shrinkBudget(BUDGET_SECONDS * WORK_A_SECOND)] }),
+    shrinkRun(name, { run: (request) => pool.run(request), budgets: [shrinkBudget(BUDGET_SECONDS * WORK_PER_SECOND)] }),
   );
   if (counterexample === undefined) throw new Error(`${question.mutant} has no counterexample for ${question.token}.`);
   return counterexample.reply.outcome.token;
@@ -69,7 +69,7 @@ export async function counterexampleFor(question: Question): Promise<string> {
 async function sectionOf(question: Question, number: number, counterexample: string): Promise<string> {
   const { outcome, trace } = await play(mutantOf(question), counterexample);
   if (outcome.verdict !== "fail") throw new Error(`${question.mutant} passes its counterexample. Run make docs.`);
-  const steps = storyOf(Trace.parse(trace!).events).map((text, i) => `${i + 1}. ${text}`);
+  const steps = buildNarrativeTexts(Trace.parse(trace!).events).map((text, i) => `${i + 1}. ${text}`);
   return [
     `## Question ${number} (Lab ${outcome.lab.toUpperCase()})`,
     `**Show me where your code ${question.does}. What breaks without it?**`,

@@ -1,11 +1,11 @@
 /** A server's term, vote and log, as its own fields held them around an event of an inspected replay. */
 import type { NodeId, TraceEvent } from "../../../tester/engine/trace/event";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
-import { fieldsOf } from "../../../tester/engine/trace/json-text";
-import type { Remembered } from "../../../tester/explain/raft/memory";
+import { parseFields } from "../../../tester/engine/trace/json-text";
+import type { FieldsInMemory } from "../../../tester/explain/raft/memory";
 import { World } from "../../../tester/explain/raft/world";
 
-export interface Fields extends Remembered {
+export interface Fields extends FieldsInMemory {
   term?: number | undefined;
 }
 
@@ -41,7 +41,9 @@ export class TrueFields {
   private termAt(server: NodeId, n: number): number | undefined {
     const bootAt = this.events.findLast((event) => event.kind === "boot" && event.server === server && event.n <= n)?.n;
     const own = this.states.filter((state) => state.server === server && state.n <= n && state.n >= (bootAt ?? 0));
-    const { currentTerm } = fieldsOf(own.findLast(({ fields }) => fields.includes('"currentTerm":'))?.fields ?? "{}");
+    const { currentTerm } = parseFields(
+      own.findLast(({ fields }) => fields.includes('"currentTerm":'))?.fields ?? "{}",
+    );
     return typeof currentTerm === "number" ? currentTerm : undefined;
   }
 }

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { buildOutputs } from "../../../tester/build/bundling";
 import { builtPath } from "../../../tester/base/outputs";
 import { runNode, raftlab } from "../../../tester/cli/command.fixture";
-import { gradesFileIn } from "../../../tester/grade/folder/grades-file";
-import { isShown, shellBlocksOf } from "../../../tester/dev/docs/shell-block";
+import { readGradesFile } from "../../../tester/grade/folder/grades-file";
+import { matchesShownOutput, parseShellBlocks } from "../../../tester/dev/docs/shell-block";
 import { newSalt } from "../../../tester/grade/salt";
 import { kitRoot } from "../../../tester/base/kit-root";
 
@@ -17,16 +17,16 @@ test("the README shows the real output of the demo and of its failure, despite l
   const { code, stdout, stderr } = await runNode([builtPath("tools.js"), "demo"], { env: { RAFTLAB_SALT: newSalt() } });
   expect({ code, stderr }).toMatchObject({ code: 0 });
   const readme = readFileSync(join(kitRoot(), "README.md"), "utf8");
-  const [first] = shellBlocksOf(readme);
+  const [first] = parseShellBlocks(readme);
   expect(first.commands).toEqual(["make demo"]);
-  if (!isShown(first.output!, stdout)) expect(stdout).toBe(first.output);
+  if (!matchesShownOutput(first.output!, stdout)) expect(stdout).toBe(first.output);
 
   const pages = [...stdout.matchAll(/^(?:Report|Timeline): +(.+)$/gm)].map(([, page]) => join(kitRoot(), page));
   expect(pages.map((page) => existsSync(page))).toEqual([true, true]);
-  const unfinished = gradesFileIn(grades).grades.find(({ submission }) => submission === "unfinished")!;
+  const unfinished = readGradesFile(grades).grades.find(({ submission }) => submission === "unfinished")!;
   expect(unfinished.labs[0].tests.map(({ verdict }) => verdict)).toContain("not-started");
 
   const [, failure] = /^```text\n(Lab 2A, step .*\nFAILED[^]*?)^```/m.exec(readme)!;
   const student = await raftlab(["test", "2a", "--no-shrink", "--impl", ".raftlab/demo/class/wrong"]);
-  if (!isShown(failure, student.stdout)) expect(student.stdout).toBe(failure);
+  if (!matchesShownOutput(failure, student.stdout)) expect(student.stdout).toBe(failure);
 });

@@ -1,7 +1,7 @@
 /** `make demo`: grades a class of three with `raftlab grade`, and shows one failure and where to look next. */
 import { rmSync } from "node:fs";
 import { BUILT } from "../../../tester/base/outputs";
-import { gradesFileIn } from "../../../tester/grade/folder/grades-file";
+import { readGradesFile } from "../../../tester/grade/folder/grades-file";
 import { timelineFile } from "../../../tester/grade/pages/timelines";
 import { pageFolder } from "../../../tester/grade/pages/markup";
 import type { Grade } from "../../../tester/grade/result";
@@ -59,7 +59,7 @@ export function demo(): number {
   writeClass();
   const code = gradeClass();
   if (code !== EXIT.pass) return code;
-  const { grades } = gradesFileIn(GRADES);
+  const { grades } = readGradesFile(GRADES);
   printPoints(grades);
   printFailure(grades.find(({ submission }) => submission === "wrong")!);
   return code;

@@ -8,7 +8,7 @@ import { writeWholeFile } from "../../../tester/base/whole-file";
 import { chooseSeeds } from "../../../tester/cli/choose";
 import { scenariosOf } from "../../../tester/course/registry";
 import { withRunReport } from "../../../tester/explain/explain";
-import { firstAmong, firstToFix } from "../../../tester/explain/first-to-fix";
+import { chooseFirstToFix, firstToFix } from "../../../tester/explain/first-to-fix";
 import type { ScenarioResult } from "../../../tester/run/result";
 import { runSuite } from "../../../tester/run/suite-in-children";
 import type { Mistake } from "./mistakes";
@@ -23,7 +23,7 @@ export function findFirstFailure({ files, lab }: Mistake): Promise<FirstFailure>
     let first: ScenarioResult | undefined;
     const tests = { impl, scenarios: scenariosOf(lab), seeds: chooseSeeds(undefined, undefined), base: 1, jobs: 1 };
     const { scenarios, problems, fault } = await runSuite(
-      { ...tests, keepGoing: false, chooseFirst: firstAmong, inspects: "failed", signal: stop.signal },
+      { ...tests, keepGoing: false, chooseFirst: chooseFirstToFix, inspects: "failed", signal: stop.signal },
       {
         early: (failure) => {
           first = failure;

@@ -1,13 +1,13 @@
 /** Prints a failure as a student sees it, and reads the lines of its code frames back from the screen. */
 import type { ExplainedResult } from "../../../tester/explain/explain";
-import { paintFor } from "../../../tester/report/terminal/paint";
+import { createPaint } from "../../../tester/report/terminal/paint";
 import { TerminalReport } from "../../../tester/report/terminal/terminal";
 import type { Place } from "./mistakes";
 
 export function screenOf(result: ExplainedResult): string {
   let screen = "";
   const write = (text: string): void => void (screen += text);
-  const options = { write, verbose: false, impl: "starter", paint: paintFor(false), draw: () => "timeline.html" };
+  const options = { write, verbose: false, impl: "starter", paint: createPaint(false), draw: () => "timeline.html" };
   // Reserve one row of the screen for the error line that `make` prints.
   new TerminalReport({ ...options, rowsTaken: () => 1 }).early(result);
   return screen;

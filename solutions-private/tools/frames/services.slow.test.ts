@@ -5,9 +5,9 @@ import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
 import { withRunReport } from "../../../tester/explain/explain";
 import type { InspectedResult } from "../../../tester/explain/locate/find-code";
-import { briefFailure } from "../../../tester/report/brief-failure";
-import { codeContextOf } from "../../../tester/report/code-context";
-import { paintFor } from "../../../tester/report/terminal/paint";
+import { renderBriefFailure } from "../../../tester/report/brief-failure";
+import { buildCodeContext } from "../../../tester/report/code-context";
+import { createPaint } from "../../../tester/report/terminal/paint";
 import { runOnce } from "../../../tester/run/run-once";
 import { runSuite } from "../../../tester/run/suite-in-children";
 import { HAS_GO, writeForm } from "../../go/forms.fixture";
@@ -16,7 +16,7 @@ import type { Changed } from "../../programs/change";
 import { versionedBank } from "../../programs/versioned/bank";
 
 function viewOf(result: InspectedResult) {
-  const { site, observed, stuck, tell } = codeContextOf(result);
+  const { site, observed, stuck, tell } = buildCodeContext(result);
   const lines = (site?.listing ?? []).map(({ text, outcome, values }) =>
     [text.trim(), outcome ?? [], values.map((each) => `${each.text} = ${each.value}`)].flat().join(" | "),
   );
@@ -119,8 +119,8 @@ test.each([
 test("a screen fits the listing into its rows, and marks no line", async () => {
   const changes = [{ file: "server.ts" as const, find: RECORD, replace: "" }];
   const failure = await failureOf({ name: "store", changes }, "3a/unreliable");
-  const options = { impl: "starter", paint: paintFor(false), codeContext: codeContextOf(failure) };
-  const rows = briefFailure(failure.runReport!, options, 18).join("\n").split("\n");
+  const options = { impl: "starter", paint: createPaint(false), codeContext: buildCodeContext(failure) };
+  const rows = renderBriefFailure(failure.runReport!, options, 18).join("\n").split("\n");
   expect(rows.length).toBeLessThanOrEqual(18);
   expect(rows.filter((row) => row.length > 80)).toEqual([]);
   expect(rows.join("\n")).toMatch(/ \| +if \(request > .*\n +\| +\/\/ true, .*\(clerk\) = undefined/);

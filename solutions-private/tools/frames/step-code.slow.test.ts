@@ -9,12 +9,12 @@ import type { Inspected } from "../../../tester/engine/trace/inspected";
 import { recordingOf } from "../../../tester/explain/replay/recording";
 import { collectStepCode } from "../../../tester/report/timeline/step-code";
 import { runOnce } from "../../../tester/run/run-once";
-import { namesIn } from "../../../tester/base/disk";
+import { listFolder } from "../../../tester/base/disk";
 
 const REFERENCE = join(__dirname, "..", "..", "reference");
 
 test("a step about one entry has the service's lines, and no values of the turn's other entries", async () => {
-  const names = namesIn(REFERENCE).filter((name) => /(?<!\.test)\.ts$/.test(name));
+  const names = listFolder(REFERENCE).filter((name) => /(?<!\.test)\.ts$/.test(name));
   const files = Object.fromEntries(names.map((name) => [name, readFileSync(join(REFERENCE, name), "utf8")]));
   const code = await programOf(files, "kv");
   const states: Inspected[] = [];

@@ -2,13 +2,13 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
-import { huntKeyIn } from "../../../tester/grade/hunt/hunt-key";
+import { readHuntKey } from "../../../tester/grade/hunt/hunt-key";
 import { fingerprintOf } from "../../../tester/grade/salt";
 import { allMutants } from "../../programs/bank";
 import { drawHunt } from "./draw";
 
 const KEY = Buffer.from("a key");
-const RELEASED = huntKeyIn(join(kitRoot(), "tester/released/files/0.2/hunt-key.json"));
+const RELEASED = readHuntKey(join(kitRoot(), "tester/released/files/0.2/hunt-key.json"));
 const BUG = { mutant: allMutants.find(({ name }) => name === "two-votes-a-term")!, token: "2a/duelling-candidates/1" };
 const students = ["ada", "grace"].map((login) => ({ login, name: "", id: "", section: "" }));
 

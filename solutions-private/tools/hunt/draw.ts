@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { HuntRequest } from "../../../tester/cli/instructor/hunt";
-import { sayAside } from "../../../tester/cli/say";
+import { sayToStderr } from "../../../tester/cli/say";
 import { line } from "../../../tester/base/text/shown";
-import { huntKeyIn, type Exercise, type HuntKey } from "../../../tester/grade/hunt/hunt-key";
+import { readHuntKey, type Exercise, type HuntKey } from "../../../tester/grade/hunt/hunt-key";
 import { studentKey } from "../../../tester/grade/student";
 import { fingerprintOf } from "../../../tester/grade/salt";
 import { dealt } from "./deal";
@@ -17,7 +17,7 @@ import type { Bug } from "./pool";
  */
 function handedOut(out: string, { lab, salt }: Pick<HuntKey, "lab" | "salt">): Map<string, Exercise> {
   const file = join(out, "key.json");
-  const earlier = existsSync(file) ? huntKeyIn(file) : undefined;
+  const earlier = existsSync(file) ? readHuntKey(file) : undefined;
   const exercises = earlier?.lab === lab && earlier.salt === salt ? earlier.exercises : [];
   return new Map(exercises.map((exercise) => [studentKey(exercise.student), exercise]));
 }
@@ -38,7 +38,7 @@ export async function drawHunt(
   const byStudent = handedOut(out, { lab, salt });
   const kept = students.flatMap((student) => byStudent.get(studentKey(student)) ?? []);
   const newcomers = students.filter((student) => !byStudent.has(studentKey(student)));
-  if (newcomers.length > 0) sayAside(line`Choosing the programs. This can take a few minutes.`);
+  if (newcomers.length > 0) sayToStderr(line`Choosing the programs. This can take a few minutes.`);
   const bugs = newcomers.length === 0 ? [] : await findBugs();
   if (bugs === undefined) return undefined;
   const had = ({ mutant }: Bug): number => kept.filter(({ bug }) => bug === mutant.name).length;

@@ -12,7 +12,7 @@ import { drawFor } from "./deal";
 import { disguised } from "./disguise";
 import { ANSWER, taskPage } from "./page";
 import { rulesTaught, type Bug } from "./pool";
-import { jsonFile } from "../../../tester/base/text/json";
+import { formatJsonFile } from "../../../tester/base/text/json";
 import { MemoryTree } from "../../../tester/submission/memory-tree";
 
 /** Whether the program, exactly as handed out, fails the run that its README names. */
@@ -39,7 +39,7 @@ export async function exerciseFor(
 }
 
 export function contentsOf(key: HuntKey): FolderContents {
-  const contents = new Map([["key.json", Buffer.from(jsonFile(key))]]);
+  const contents = new Map([["key.json", Buffer.from(formatJsonFile(key))]]);
   const rules = rulesTaught(key.lab);
   for (const { folder, program, token } of key.exercises) {
     contents.set(`students/${folder}/README.md`, Buffer.from(taskPage(key.lab, token, rules)));

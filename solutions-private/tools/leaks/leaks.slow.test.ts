@@ -4,12 +4,12 @@ import { join } from "node:path";
 import ts from "typescript";
 import { getOrInsert } from "../../../tester/base/get-or-insert";
 import { OUTPUTS } from "../../../tester/base/outputs";
-import { readingsOf } from "../../../tester/build/handout/readings";
-import { kitOf } from "../../../tester/build/site";
-import { releaseOf } from "../../../tester/build/course-sources/release";
-import { closureOf } from "../../../tester/build/sources";
+import { collectReadings } from "../../../tester/build/handout/readings";
+import { collectSiteData } from "../../../tester/build/site";
+import { buildRelease } from "../../../tester/build/course-sources/release";
+import { collectImportClosure } from "../../../tester/build/sources";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { readableFilesOf } from "../../../tester/build/handout/contents";
+import { collectReadableFiles } from "../../../tester/build/handout/contents";
 import { allMutants, sourcesOf } from "../../programs/bank";
 import { stepPrograms } from "../../programs/steps/steps";
 import { LeakSearch, SAME_SHAPE, tokensOf, type Leak, type FileText } from "./search";
@@ -47,8 +47,8 @@ const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
 
 const all = secrets();
 const search = new LeakSearch(all);
-const release = releaseOf(kitRoot());
-const handout: FileText[] = [...readableFilesOf(release, { packed: false })].map(([path, bytes]) => ({
+const release = buildRelease(kitRoot());
+const handout: FileText[] = [...collectReadableFiles(release, { packed: false })].map(([path, bytes]) => ({
   path,
   text: bytes.toString("utf8"),
 }));
@@ -107,12 +107,12 @@ test("the handout has no code, line, name or checksum from the solutions", () =>
 
 test("nothing from the solutions is in the playground", () => {
   const entries = ["playground.js", "playground-worker.js"] as const;
-  const sources = closureOf(
+  const sources = collectImportClosure(
     kitRoot(),
     entries.map((name) => OUTPUTS[name].entry),
   );
   const texts = [...sources].map((path) => ({ path, text: readFileSync(join(kitRoot(), path), "utf8") }));
-  const { files, starters, examples, scenes } = kitOf(release, readingsOf(release));
+  const { files, starters, examples, scenes } = collectSiteData(release, collectReadings(release));
   const given = [files, ...Object.values(starters), { scenes: JSON.stringify(scenes) }];
   const read = given.flatMap((each) => Object.entries(each)).map(([path, text]) => ({ path, text }));
   expect(examples).toEqual({});

@@ -8,7 +8,7 @@ import { shownLine } from "../../../tester/base/text/shown";
 import { UsageError } from "../../../tester/base/usage-error";
 import type { MutantsOptions } from "../../../tester/cli/instructor/mutants";
 import { interruptSignal } from "../../../tester/cli/interrupt";
-import { writeAsked, writeJson } from "../../../tester/cli/output";
+import { writeRequestedFile, writeJson } from "../../../tester/cli/output";
 import { labNames, labPart } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import type { ExplainedResult } from "../../../tester/explain/explain";
@@ -187,6 +187,7 @@ export async function diagnoseBank(
   say(texts.at(-1)!);
   const json = options.styles === undefined ? bankJson(rows, silences) : stylesJson(rows, silences, selection);
   if (options.json !== undefined) writeJson(options.json, { ...json, studies });
-  if (options.writePage !== undefined) writeAsked(options.writePage, `\`\`\`text\n${texts.join("\n\n")}\n\`\`\`\n`);
+  if (options.writePage !== undefined)
+    writeRequestedFile(options.writePage, `\`\`\`text\n${texts.join("\n\n")}\n\`\`\`\n`);
   return Math.max(alarms.length > 0 ? EXIT.fail : EXIT.pass, ...Object.values(studies).map(({ exitCode }) => exitCode));
 }

@@ -3,9 +3,9 @@
  */
 import type { RunReport } from "../../../tester/explain/run-report";
 import type { ExplainedResult } from "../../../tester/explain/explain";
-import { showSeeds } from "../../../tester/course/tiers";
-import { failureText } from "../../../tester/report/failure";
-import { paintFor } from "../../../tester/report/terminal/paint";
+import { formatSeeds } from "../../../tester/course/tiers";
+import { renderFailure } from "../../../tester/report/failure";
+import { createPaint } from "../../../tester/report/terminal/paint";
 import { rulesBrokenBy } from "../../programs/also-broken";
 import type { Mutant } from "../../programs/change";
 import { frozen } from "../../programs/frozen/reference-bugs";
@@ -51,7 +51,7 @@ export function rowOf(mutant: Mutant, result: ExplainedResult | undefined): Row 
 function wordsBesideEvents({ run, failure }: RunReport): number {
   const violation = { ...failure!.violation, evidence: [] };
   const bare = { ...failure!, story: [], before: [], waiting: [], logs: [], violation };
-  const text = failureText({ run, failure: bare }, { impl: "starter", paint: paintFor(false) });
+  const text = renderFailure({ run, failure: bare }, { impl: "starter", paint: createPaint(false) });
   return text.trim().split(/\s+/).length;
 }
 
@@ -79,7 +79,7 @@ export function stylesJson(
   const cellsOf = (style: string): Row[] => cells.filter(({ name }) => name.endsWith(`@${style}`));
   return {
     format: "raftlab/styles/1",
-    seeds: { choice: showSeeds(seeds), base: field.base },
+    seeds: { choice: formatSeeds(seeds), base: field.base },
     styles: variants.map(({ name }, i) => ({ style: name, ...sumsOf(cellsOf(name), silences[i]) })),
     cells,
     alarms: silences.flatMap(({ alarms }) => alarms),

@@ -4,7 +4,7 @@ import { basename, join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { UsageError } from "../../../tester/base/usage-error";
 import { chooseSeeds } from "../../../tester/cli/choose";
-import { protocolFor } from "../../../tester/cli/choose-protocol";
+import { resolveProtocol } from "../../../tester/cli/choose-protocol";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import { chooseScenarios } from "../../../tester/course/choose-tests";
 import { labPart } from "../../../tester/course/registry";
@@ -106,7 +106,7 @@ export async function mutate(folder: string, options: MutateOptions): Promise<nu
   const tests = chooseScenarios(labs);
   const subject = Subject.read(
     folder,
-    protocolFor(
+    resolveProtocol(
       tests.map(({ lab }) => lab),
       { impl: folder, protocol },
     ),

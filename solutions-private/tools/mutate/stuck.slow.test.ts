@@ -3,7 +3,7 @@ import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
 import { explain, withRunReport } from "../../../tester/explain/explain";
-import { codeContextOf } from "../../../tester/report/code-context";
+import { buildCodeContext } from "../../../tester/report/code-context";
 import { runOnce } from "../../../tester/run/run-once";
 import { buildProgram } from "../../programs/build";
 
@@ -17,7 +17,7 @@ async function stuck(test: string, ...changes: Change[]) {
   const code = await buildProgram({ name: "stuck", changes }, lab === "3a" ? "kv" : "raft");
   const states: Inspected[] = [];
   const { outcome, trace } = await runOnce(new LoadedProgram(code), findScenario(lab, name)!, 1, "", { states });
-  const { stuck, site } = codeContextOf(
+  const { stuck, site } = buildCodeContext(
     withRunReport({ shown: outcome, trace: trace.jsonlWithin(Infinity), states, code }),
   );
   return {

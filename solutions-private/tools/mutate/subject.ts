@@ -6,11 +6,11 @@ import { UsageError } from "../../../tester/base/usage-error";
 import { roleInterface, serviceFiles } from "../../../tester/course/roles";
 import type { Program } from "../../../tester/engine/runtime/program";
 import { compile, interfaceOf } from "../../../tester/run/gate/compile";
-import { showProblem } from "../../../tester/submission/compiler/problem";
+import { formatProblem } from "../../../tester/submission/compiler/problem";
 import { MemoryTree } from "../../../tester/submission/memory-tree";
 import { Sources } from "../../../tester/submission/sources";
 import { findTypeErrors, optionsFor } from "../../../tester/submission/type-check/type-errors";
-import { hostFor, OWN_FOLDER } from "../../../tester/submission/type-check/type-host";
+import { createRestrictedHost, OWN_FOLDER } from "../../../tester/submission/type-check/type-host";
 import { mutantsOf, type Mutant } from "./mutations";
 import { writeWholeFile } from "../../../tester/base/whole-file";
 
@@ -45,13 +45,13 @@ export class Subject {
   typeError(role: string): string | undefined {
     const { replica } = interfaceOf(this.protocol);
     const { diagnostics, contract } = findTypeErrors(this.sources(), roleInterface(role), replica, kitRoot());
-    return [...diagnostics, ...contract].map(showProblem).at(0);
+    return [...diagnostics, ...contract].map(formatProblem).at(0);
   }
 
   mutants(files: readonly string[]): Mutant[] {
     const options = optionsFor(kitRoot());
     const roots = [...files.map((file) => OWN_FOLDER + file), join(kitRoot(), "tester", "realm", "globals.d.ts")];
-    const program = ts.createProgram(roots, options, hostFor(options, this.sources(), kitRoot(), ""));
+    const program = ts.createProgram(roots, options, createRestrictedHost(options, this.sources(), kitRoot(), ""));
     const checker = program.getTypeChecker();
     return files.flatMap((file) => mutantsOf(file, program.getSourceFile(OWN_FOLDER + file)!, checker));
   }
@@ -67,6 +67,6 @@ export class Subject {
   private async compile(role: string): Promise<Program> {
     const compiled = await compile(new MemoryTree(this.files), role, this.protocol);
     if (compiled.ok) return compiled.program;
-    throw new UsageError(`The program doesn't compile: ${showProblem(compiled.problems[0])}`);
+    throw new UsageError(`The program doesn't compile: ${formatProblem(compiled.problems[0])}`);
   }
 }

@@ -6,7 +6,7 @@ import { findScenario } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import { LoadedProgram } from "../../../tester/engine/runtime/realm";
 import type { EventOf, TraceEvent } from "../../../tester/engine/trace/event";
-import { animatedSvg } from "../../../tester/report/cluster-view/animated-svg";
+import { renderAnimatedSvg } from "../../../tester/report/cluster-view/animated-svg";
 import { RunAnimation } from "../../../tester/report/cluster-view/run-animation";
 import type { PlayerStep } from "../../../tester/report/cluster-view/player";
 import { runOnce } from "../../../tester/run/run-once";
@@ -133,7 +133,8 @@ export async function svgOf(animation: Animation): Promise<string> {
     const { events } = (await runOnce(program, scenario, seed, "")).trace;
     const leaders = twoLeadersIn(events);
     const script = leaders && animation.tell(new Script(events), ...leaders);
-    if (script?.isWhole) return animatedSvg(RunAnimation.of(events), { title, keyEvents: script.steps, still }).svg;
+    if (script?.isWhole)
+      return renderAnimatedSvg(RunAnimation.of(events), { title, keyEvents: script.steps, still }).svg;
   }
   throw new Error(`None of ${SEEDS_MAX} runs has all steps of ${animation.file}.`);
 }

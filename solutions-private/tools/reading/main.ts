@@ -7,11 +7,11 @@ import { dirname, join } from "node:path";
 import type { Browser } from "playwright-core";
 import { kitRoot } from "../../../tester/base/kit-root";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
-import { fieldsOf } from "../../../tester/engine/trace/json-text";
+import { parseFields } from "../../../tester/engine/trace/json-text";
 import { withRunReport } from "../../../tester/explain/explain";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../../../tester/report/chromium";
-import { pageParts } from "../../../tester/report/page-parts";
-import { pageOfRun } from "../../../tester/report/timeline/run-page";
+import { readPageParts } from "../../../tester/report/page-parts";
+import { renderRunPage } from "../../../tester/report/timeline/run-page";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { EXIT } from "../../../tester/run/outcome";
 import { say } from "../commands";
@@ -21,14 +21,14 @@ import { animationOf, IMPL, messageOf, play } from "./play";
 
 /** A service's fields would show students how the reference solution works. */
 function withoutOwnFields(state: Inspected): Inspected {
-  return { ...state, fields: JSON.stringify({ ...fieldsOf(state.fields), all: undefined }) };
+  return { ...state, fields: JSON.stringify({ ...parseFields(state.fields), all: undefined }) };
 }
 
 /** Returns a PNG of the run's timeline at the failure's cause. */
 async function screenshotOf({ outcome, trace, states }: RunReply, browser: Browser): Promise<Buffer> {
   const page = await browser.newPage({ viewport: WINDOW, colorScheme: "light" });
   const result = withRunReport({ shown: outcome, trace, states: states?.map(withoutOwnFields) });
-  await page.setContent(pageOfRun(result, IMPL, pageParts("timeline-page"))!);
+  await page.setContent(renderRunPage(result, IMPL, readPageParts("timeline-page"))!);
   await page.waitForSelector("body[data-ready]");
   await page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))");
   return page.screenshot().finally(() => page.close());

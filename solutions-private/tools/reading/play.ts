@@ -1,7 +1,7 @@
 /** Replays the failures shown in docs/students/reading-a-failure.md. */
-import { codeContextOf } from "../../../tester/report/code-context";
-import { failureText } from "../../../tester/report/failure";
-import { paintFor } from "../../../tester/report/terminal/paint";
+import { buildCodeContext } from "../../../tester/report/code-context";
+import { renderFailure } from "../../../tester/report/failure";
+import { createPaint } from "../../../tester/report/terminal/paint";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { labPart } from "../../../tester/course/registry";
 import { ChildRunner } from "../../../tester/run/child/child-runner";
@@ -9,7 +9,7 @@ import { parseToken } from "../../../tester/course/token";
 import { allMutants } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import { traceOf } from "../../../tester/explain/parsed-trace";
-import { svgOfRun } from "../../../tester/report/timeline/run-svg";
+import { renderRunSvg } from "../../../tester/report/timeline/run-svg";
 import type { Failure } from "./failures";
 import { explain, withRunReport } from "../../../tester/explain/explain";
 
@@ -30,10 +30,10 @@ export async function play({ mutant: name, token }: Failure): Promise<RunReply> 
 /** Returns the failure message as the student's terminal would show it, up to the command that replays it. */
 export function messageOf({ outcome, trace }: RunReply): string {
   const result = withRunReport({ shown: outcome, trace });
-  const text = failureText(result.runReport!, {
+  const text = renderFailure(result.runReport!, {
     impl: IMPL,
-    paint: paintFor(false),
-    codeContext: codeContextOf(result),
+    paint: createPaint(false),
+    codeContext: buildCodeContext(result),
   });
   return text.slice(1).replace(/\n\n +Replay:.*/, "");
 }
@@ -41,5 +41,5 @@ export function messageOf({ outcome, trace }: RunReply): string {
 /** Returns the output of `raftlab export --to svg`. */
 export function animationOf({ outcome, trace, states }: RunReply): string {
   const { events } = traceOf(outcome, trace!);
-  return svgOfRun({ runReport: explain({ shown: outcome, trace }), events, states, impl: IMPL }).svg;
+  return renderRunSvg({ runReport: explain({ shown: outcome, trace }), events, states, impl: IMPL }).svg;
 }

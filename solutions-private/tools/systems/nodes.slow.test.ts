@@ -11,7 +11,7 @@ import { builtPath } from "../../../tester/base/outputs";
 import type { GradesFile } from "../../../tester/grade/result";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { otherNode } from "../../../tester/run/rerun.fixture";
-import { findStrict } from "../../../tester/run/sandbox/self-test";
+import { findStrictSandbox } from "../../../tester/run/sandbox/self-test";
 import { sampleOf, shareOf } from "../../../tester/dev/sample.fixture";
 
 const folder = mkdtempSync(join(tmpdir(), "nodes-"));
@@ -38,7 +38,7 @@ test("with this Node and no sandbox, the correct program passes", () => {
   expect(expected).toMatchObject([[{ verdict: "pass" }], [{ verdict: "not-started" }]]);
 });
 
-const hasStrict = "sandbox" in findStrict();
+const hasStrict = "sandbox" in findStrictSandbox();
 
 // Skipped unless `npm run nodes` has installed that Node version.
 for (const major of sampleOf([26, 22, 24, 20], 3)) {

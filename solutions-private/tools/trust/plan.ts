@@ -4,7 +4,7 @@ import { sha256 } from "../../../tester/base/platform/sha256";
 import { tokensOf } from "../../../tester/build/code-hash";
 import { findScenario } from "../../../tester/course/registry";
 import type { SpareChildren } from "../../../tester/run/child/spare-children";
-import { builtFile, builtFilePath, kitIdentity, RUN_FILES } from "../../../tester/run/kit-identity";
+import { readBuiltFile, builtFilePath, kitIdentity, RUN_FILES } from "../../../tester/run/kit-identity";
 import { walkEventsOf } from "../../../tester/run/search-loop/walks";
 import { allProtocols, bankOf, electiveBank, electiveFakes, sourcesOf } from "../../programs/bank";
 import type { Changed, Variant } from "../../programs/change";
@@ -88,7 +88,7 @@ export function planFor(kit: string, { warm, spare: children }: IdleChildren = {
   };
   const grader = kitIdentity().hash;
   // The tools contain the diagnosis and the oracle, which the kit's hash doesn't cover.
-  const checkers = sha256([grader, builtFile("tools.js")]);
+  const checkers = sha256([grader, readBuiltFile("tools.js")]);
   const owed = shuffled(mutants.filter(isOwed), nameOf);
   const pairs = shuffled(pairsOf(owed), nameOf).slice(0, PAIRS);
   const salted = owed.slice(0, SALTED_PROGRAMS);

@@ -5,7 +5,7 @@ import type { Scenario } from "../../../tester/course/scenario";
 import { Trace } from "../../../tester/engine/trace/trace";
 import { brokenRules } from "../../../tester/explain/explainers";
 import type { RunReply } from "../../../tester/run/child/child-messages";
-import { warningsIn, type RunOutcome } from "../../../tester/run/outcome";
+import { collectWarnings, type RunOutcome } from "../../../tester/run/outcome";
 import { isFailure } from "../../../tester/score/run";
 import { buildProgram } from "../../programs/build";
 import type { Changed, Fake, Mutant } from "../../programs/change";
@@ -79,7 +79,7 @@ async function gradeUntilCaught(mutant: Mutant, child: WarmChild, signal: AbortS
 
 export function talliesOfWrong(mutant: Mutant, { caughtIn, runs, faults }: MutantRuns): ErrorTallies {
   const isUncharged = caughtIn !== mutant.lab;
-  const warnings = casesOf(mutant, warningsIn(runs.filter(({ lab }) => lab === mutant.lab)));
+  const warnings = casesOf(mutant, collectWarnings(runs.filter(({ lab }) => lab === mutant.lab)));
   return {
     missed: once(caughtIn === undefined, nameOf(mutant)),
     uncharged: once(isUncharged, nameOf(mutant)),
@@ -108,7 +108,7 @@ export interface CorrectPart extends Changed {
 
 export function talliesOfCorrect(changed: Changed, runs: readonly RunOutcome[]): ErrorTallies {
   const failed = runs.filter(({ verdict }) => verdict !== "pass");
-  const warnings = warningsIn(runs);
+  const warnings = collectWarnings(runs);
   return {
     falseAlarm: once(failed.length > 0, casesOf(changed, failed)[0]),
     falseWarning: once(warnings.length > 0, casesOf(changed, warnings)[0]),

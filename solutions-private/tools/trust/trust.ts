@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { sumBy } from "../../../tester/base/sum";
-import { jsonFile } from "../../../tester/base/text/json";
+import { formatJsonFile } from "../../../tester/base/text/json";
 import { interruptSignal } from "../../../tester/cli/interrupt";
 import { labNames } from "../../../tester/course/registry";
 import { SpareChildren } from "../../../tester/run/child/spare-children";
@@ -101,7 +101,7 @@ function walkErrorsIn({ charges, warnings }: WalksSample): string[] {
 
 /** Leaves a file as it is if the campaign has no samples for it. */
 function writeEvidence({ evidence, points, walks }: Results): void {
-  const write = (file: string, value: object): void => writeFileSync(join(kitRoot(), file), jsonFile(value));
+  const write = (file: string, value: object): void => writeFileSync(join(kitRoot(), file), formatJsonFile(value));
   if (Object.values(evidence.findings).some(({ trials }) => trials > 0)) write(EVIDENCE_FILE, evidence);
   if (points.programs + points.fixes > 0) write(POINTS_FILE, points);
   if (walks.walks > 0) write(WALKS_FILE, walks);

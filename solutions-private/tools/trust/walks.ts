@@ -8,7 +8,7 @@ import { tokenOf } from "../../../tester/course/token";
 import type { Program } from "../../../tester/engine/runtime/program";
 import { parseEdits } from "../../../tester/engine/trace/edit";
 import type { RunRequest } from "../../../tester/run/child/child-messages";
-import { warningsIn } from "../../../tester/run/outcome";
+import { collectWarnings } from "../../../tester/run/outcome";
 import { buildProgram } from "../../programs/build";
 import type { WarmChild } from "../bank/warm-child";
 import type { Origin, WalksEvidence, WalksSample } from "./evidence";
@@ -46,7 +46,7 @@ async function walkSeed(part: CorrectPart, program: Program, run: RunName, child
     walks,
     audits: (outcome.followUps ?? 0) - walks,
     charges: casesOf(part, outcome.verdict === "pass" ? [] : [outcome]),
-    warnings: casesOf(part, warningsIn([outcome])),
+    warnings: casesOf(part, collectWarnings([outcome])),
   };
 }
 

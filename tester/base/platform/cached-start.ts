@@ -10,7 +10,7 @@ import { basename, dirname, join } from "node:path";
 import { isMainThread } from "node:worker_threads";
 import { projectRoot } from "../kit-root";
 import { BUILT } from "../outputs";
-import { CodeCache, requireThrough } from "./code-cache";
+import { CodeCache, routeRequireThroughCache } from "./code-cache";
 import { optimizeLate } from "./optimize-late";
 
 const [, path = "", command = ""] = process.argv;
@@ -20,23 +20,23 @@ const program = basename(path, ".js");
  * Each command calls different functions, so it gets its own cache. So does each Node setup, or V8 would reject the
  * code.
  */
-const use = /^(cli|raftlab(\.cjs)?)$/.test(program) && /^[a-z-]{1,20}$/.test(command) ? command : program;
+const cacheName = /^(cli|raftlab(\.cjs)?)$/.test(program) && /^[a-z-]{1,20}$/.test(command) ? command : program;
 const engine = `${process.version}-${process.arch}-${process.execArgv.length}`;
-const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${use}-${engine}.code`));
+const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${cacheName}-${engine}.code`));
 
 // This command runs most of its own code only briefly, while its child does the search.
-if (use === "shrink") optimizeLate();
+if (cacheName === "shrink") optimizeLate();
 
 /** The packages to cache. Others are left out, because they may use `import()`, which fails in cached code. */
 const PACKAGES = /[\\/]node_modules[\\/](esbuild|typescript)[\\/]lib[\\/]/;
 
-const isChosen = (file: string): boolean => dirname(file) === __dirname || PACKAGES.test(file);
+const shouldCache = (file: string): boolean => dirname(file) === __dirname || PACKAGES.test(file);
 
 // A worker process compiles all its functions up front, and saves the cache before it receives a submission. Other
 // programs compile lazily, so they save the cache at exit.
-if (/^(live-)?child$/.test(program)) requireThrough(cache, isChosen, () => cache.save());
+if (/^(live-)?child$/.test(program)) routeRequireThroughCache(cache, shouldCache, () => cache.save());
 else if (isMainThread) {
-  requireThrough(cache, isChosen);
+  routeRequireThroughCache(cache, shouldCache);
   process.once("exit", () => cache.save());
 }
 

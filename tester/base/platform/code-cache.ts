@@ -32,7 +32,7 @@ function digestOf(data: string | Uint8Array): Buffer {
  * Reads the cache file. V8 doesn't detect corrupted code and would run it, so the file is used only if its digest
  * matches.
  */
-function entriesIn(file: string): Map<string, CachedModule> {
+function readCacheFile(file: string): Map<string, CachedModule> {
   try {
     const bytes = readFileSync(file);
     const body = bytes.subarray(DIGEST_BYTES);
@@ -58,7 +58,7 @@ export class CodeCache {
     private readonly file: string,
     private readonly nameOf = (path: string): string => path,
   ) {
-    this.entries = entriesIn(file);
+    this.entries = readCacheFile(file);
   }
 
   /** Compiles a script, using the cache if it has exactly this source. @throws SyntaxError */
@@ -98,20 +98,24 @@ type Compile = (this: NodeJS.Module, text: string, filename: string, format?: st
 /**
  * Makes `require` load the modules that `shouldCache` selects through the cache. Those modules can't use `import()`.
  */
-export function requireThrough(cache: CodeCache, isChosen: (filename: string) => boolean, compiled?: () => void): void {
+export function routeRequireThroughCache(
+  cache: CodeCache,
+  shouldCache: (filename: string) => boolean,
+  onCompiled?: () => void,
+): void {
   const modules = Module.prototype as unknown as { _compile: Compile };
   const original = modules._compile;
   modules._compile = function (text, filename, ...more) {
-    const script = isChosen(filename) && more[0] !== "module" ? scriptOf(cache, text, filename) : undefined;
+    const script = shouldCache(filename) && more[0] !== "module" ? compileCommonJs(cache, text, filename) : undefined;
     if (script === undefined) return original.call(this, text, filename, ...more);
-    compiled?.();
+    onCompiled?.();
     const body = script.runInThisContext() as (...wrapped: unknown[]) => unknown;
     return body.call(this.exports, this.exports, createRequire(filename), this, filename, dirname(filename));
   };
 }
 
 /** Returns undefined if the source isn't CommonJS, so that Node loads it normally. */
-function scriptOf(cache: CodeCache, text: string, filename: string): Script | undefined {
+function compileCommonJs(cache: CodeCache, text: string, filename: string): Script | undefined {
   try {
     return cache.script(Module.wrap(text.replace(/^#!/, "//")), filename);
   } catch {

@@ -9,16 +9,16 @@
  */
 
 /** The rejection handler of the realm that received the last event. */
-type Owner = (reason: unknown) => void;
+type RejectionHandler = (reason: unknown) => void;
 
-let owner: Owner | undefined;
+let rejectionHandler: RejectionHandler | undefined;
 let installed = false;
 
 /**
  * Whether the kit, rather than a submission, created a promise. Returns false if a malicious prototype makes the check
  * throw.
  */
-function isHosts(promise: unknown): boolean {
+function isHostPromise(promise: unknown): boolean {
   try {
     return promise instanceof Promise;
   } catch {
@@ -28,15 +28,15 @@ function isHosts(promise: unknown): boolean {
 
 function onRejection(reason: unknown, promise: unknown): void {
   // A rejection of the kit's own promise is a bug in the kit. Rethrow it, so that nothing hides it.
-  if (owner === undefined || isHosts(promise)) throw reason;
-  owner(reason);
+  if (rejectionHandler === undefined || isHostPromise(promise)) throw reason;
+  rejectionHandler(reason);
 }
 
 /** Sends all further unhandled rejections to `handler`, which belongs to the realm that is about to run. */
-export function own(newOwner: Owner): void {
+export function own(handler: RejectionHandler): void {
   if (!installed) process.on("unhandledRejection", onRejection);
   installed = true;
-  owner = newOwner;
+  rejectionHandler = handler;
 }
 
 const schedule = setImmediate;

@@ -5,12 +5,12 @@
  * and without a submission (run/sandbox/sandbox-cache.ts).
  */
 import { basename } from "node:path";
-import { CodeCache, requireThrough, sandboxCacheOf } from "./code-cache";
+import { CodeCache, routeRequireThroughCache, sandboxCacheOf } from "./code-cache";
 
 const heapMb = /--max-old-space-size=(\d+)/.exec(process.execArgv.join())?.[1] ?? "";
 // Modules go by their base names, because a sandbox changes their paths, and must not reveal the real ones.
 const cache = new CodeCache(sandboxCacheOf(process.argv[1], heapMb), basename);
-requireThrough(cache, () => true);
+routeRequireThroughCache(cache, () => true);
 
 const isSandboxed = "permission" in process;
 if (!isSandboxed) process.once("exit", () => cache.save());

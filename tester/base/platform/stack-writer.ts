@@ -40,23 +40,23 @@ export const STACK_WRITER_PROBE = `typeof require("${INTERNALS}").internalBindin
  * without {@link EXPOSE_STACK_WRITER}. The parent omits that option if Node lacks support, and the grader reports the
  * missing protection.
  */
-export function chooseStackWriters(): void {
+export function enableStackWriters(): void {
   if (!process.execArgv.includes(EXPOSE_STACK_WRITER)) return;
   const internals = createRequire(process.execPath)(INTERNALS) as NodeInternals;
   setWriter = internals.internalBinding("errors").setPrepareStackTraceCallback;
   setWriter(writeHostStack);
 }
 
-let lent: StackWriter | undefined;
+let installedWriter: StackWriter | undefined;
 
 /** Installs a realm's stack formatter, just before the realm runs. */
-export function lendStackWriter(writer: StackWriter): void {
-  if (lent !== writer) setWriter?.(writer);
-  lent = writer;
+export function installStackWriter(writer: StackWriter): void {
+  if (installedWriter !== writer) setWriter?.(writer);
+  installedWriter = writer;
 }
 
 /** Restores the host's stack formatter after a realm has run. */
-export function takeStackWriterBack(): void {
+export function restoreHostStackWriter(): void {
   setWriter?.(writeHostStack);
-  lent = undefined;
+  installedWriter = undefined;
 }

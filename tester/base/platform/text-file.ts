@@ -11,7 +11,7 @@ export class FileError extends UsageError {
 
 const PIECE_BYTES = 1 << 20;
 /** The delay before retrying a read from an empty pipe. */
-const PATIENCE_MS = 10;
+const RETRY_DELAY_MS = 10;
 
 export const STANDARD_INPUT = 0;
 
@@ -24,7 +24,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EBUSY: "another program has it open",
 };
 
-function sizeOf(bytes: number): string {
+function formatSize(bytes: number): string {
   return bytes >= 2 ** 20 ? `${Math.round(bytes / 2 ** 20)} MB` : `${Math.ceil(bytes / 2 ** 10)} KB`;
 }
 
@@ -38,7 +38,7 @@ function readSome(descriptor: number, buffer: Buffer): number {
       if (systemCode(error) === "EOF") return 0;
       // EAGAIN comes from a nonblocking terminal or pipe.
       if (systemCode(error) !== "EAGAIN") throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PATIENCE_MS);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, RETRY_DELAY_MS);
     }
   }
 }
@@ -73,12 +73,12 @@ export function readFileUpTo(file: string | typeof STANDARD_INPUT, limitBytes: n
   } finally {
     if (descriptor !== undefined && file !== STANDARD_INPUT) closeSync(descriptor);
   }
-  if (bytes === undefined) throw new FileError(`${path} is too large: the limit is ${sizeOf(limitBytes)}.`);
+  if (bytes === undefined) throw new FileError(`${path} is too large: the limit is ${formatSize(limitBytes)}.`);
   return bytes;
 }
 
 /** Decodes the bytes of the file at `path`. @throws FileError if the file is binary */
-export function textIn(bytes: Uint8Array, path: string): Decoded {
+export function decodeTextFile(bytes: Uint8Array, path: string): Decoded {
   const decoded = decodeText(bytes);
   // Text never contains NUL, and nearly every binary file does.
   if (decoded.text.includes("\0")) throw new FileError(`${path} isn't a text file: save it as UTF-8 text.`);
@@ -87,5 +87,5 @@ export function textIn(bytes: Uint8Array, path: string): Decoded {
 
 /** Reads a text file in any encoding that {@link decodeText} supports. Line endings are unchanged. @throws FileError */
 export function readTextFile(path: string, limitBytes: number): Decoded {
-  return textIn(readFileUpTo(path, limitBytes), path);
+  return decodeTextFile(readFileUpTo(path, limitBytes), path);
 }

@@ -13,9 +13,9 @@ export function expandTilde(path: string): string {
 }
 
 /** Expands the paths in a command line: `~/x`, `--impl=~/x` and `--write junit=~/x`. */
-export function expandTildes(words: readonly string[]): string[] {
-  return words.map((word, i) => {
-    if (VERBATIM.test(word.split("=")[0]) || VERBATIM.test(words[i - 1] ?? "")) return word;
-    return word.replace(/(?<=^(?:[\w-]+=)*)~.*/s, expandTilde);
+export function expandTildes(args: readonly string[]): string[] {
+  return args.map((arg, i) => {
+    if (VERBATIM.test(arg.split("=")[0]) || VERBATIM.test(args[i - 1] ?? "")) return arg;
+    return arg.replace(/(?<=^(?:[\w-]+=)*)~.*/s, expandTilde);
   });
 }

@@ -6,7 +6,7 @@ export type TextChange = [start: number, end: number, between: string];
 /** Strings are first compared in blocks of this size, which is much faster than one character at a time. */
 const BLOCK = 4_096;
 
-function sameAtStart(a: string, b: string): number {
+function commonPrefixLength(a: string, b: string): number {
   const most = Math.min(a.length, b.length);
   let same = 0;
   while (same + BLOCK <= most && a.slice(same, same + BLOCK) === b.slice(same, same + BLOCK)) same += BLOCK;
@@ -15,7 +15,7 @@ function sameAtStart(a: string, b: string): number {
 }
 
 /** Returns the length of the common suffix, which may not overlap the common prefix of length `start`. */
-function sameAtEnd(a: string, b: string, start: number): number {
+function commonSuffixLength(a: string, b: string, start: number): number {
   const most = Math.min(a.length, b.length) - start;
   const block = (text: string, same: number): string => text.slice(text.length - same - BLOCK, text.length - same);
   let same = 0;
@@ -33,8 +33,8 @@ export class ChangingText {
 
   changeTo(text: string): TextChange {
     const before = this.text;
-    const start = sameAtStart(before, text);
-    const end = sameAtEnd(before, text, start);
+    const start = commonPrefixLength(before, text);
+    const end = commonSuffixLength(before, text, start);
     this.text = text;
     return [start, end, text.slice(start, text.length - end)];
   }

@@ -40,7 +40,7 @@ function decodeCodeUnits(units: Uint8Array | Uint16Array): string {
  * zero bytes of ASCII characters are all at even offsets or all at odd ones. Text in the other encodings has no zero
  * bytes.
  */
-function byteOrderOf(bytes: Uint8Array): keyof typeof UTF16_MARKS | undefined {
+function detectByteOrder(bytes: Uint8Array): keyof typeof UTF16_MARKS | undefined {
   if (bytes.length % 2 === 1) return undefined;
   if (startsWith(bytes, UTF16_MARKS["utf-16le"])) return "utf-16le";
   if (startsWith(bytes, UTF16_MARKS["utf-16be"])) return "utf-16be";
@@ -97,7 +97,7 @@ export function decodeText(bytes: Uint8Array): Decoded {
 
 /** Like {@link decodeText}, for a file that is too large for one string. All pieces use the same encoding. */
 export function decodeInPieces(bytes: Uint8Array): { encoding: Encoding; pieces: Iterable<string> } {
-  const order = byteOrderOf(bytes);
+  const order = detectByteOrder(bytes);
   // Only UTF-8 is decoded with TextDecoder, because in Node 20 it treats Windows-1252 as Latin-1.
   const encoding = order ?? (isUtf8(bytes) ? "utf-8" : "windows-1252");
   const utf8 = new TextDecoder("utf-8", { ignoreBOM: true });

@@ -11,17 +11,17 @@ export type Displayed<T> = T extends string
     : { [K in keyof T]: Displayed<T[K]> };
 
 /** The fields that hold the kit's own multiline text, which was already escaped before it was stored. */
-const KEPT_TEXTS: ReadonlySet<string> = new Set(["message", "outline"]);
+const PRE_ESCAPED_FIELDS: ReadonlySet<string> = new Set(["message", "outline"]);
 
 /** Returns a copy of the data in which every string and key is escaped for printing. */
-export function displayed<T>(value: T): Displayed<T> {
-  return displayedAt("", value) as Displayed<T>;
+export function escapeDeep<T>(value: T): Displayed<T> {
+  return escapeField("", value) as Displayed<T>;
 }
 
-function displayedAt(name: string, value: unknown): unknown {
-  if (typeof value === "string") return KEPT_TEXTS.has(name) ? shownLines(value) : shown(value);
+function escapeField(name: string, value: unknown): unknown {
+  if (typeof value === "string") return PRE_ESCAPED_FIELDS.has(name) ? shownLines(value) : shown(value);
   if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map((each: unknown) => displayedAt("", each));
-  const fields = Object.entries(value).map(([key, field]) => [shown(key), displayedAt(key, field)] as const);
+  if (Array.isArray(value)) return value.map((each: unknown) => escapeField("", each));
+  const fields = Object.entries(value).map(([key, field]) => [shown(key), escapeField(key, field)] as const);
   return Object.fromEntries(fields);
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
-import { displayed } from "./displayed";
+import { escapeDeep } from "./displayed";
 import { anyNasty, leastIndent, NASTY, findControlSequences } from "./nasty.fixture";
-import { cutShown, HANGING, line, linesOf, paragraph, shown, shownLine, shownLines } from "./shown";
+import { cutShown, HANGING, line, splitShown, paragraph, shown, shownLine, shownLines } from "./shown";
 
 test.each([
   ["\u001b[2J", "\\u001b[2J"],
@@ -76,13 +76,13 @@ test("joined fragments can't form a CI workflow command", () => {
 
 test("nested strings and keys are escaped, while type tags and a message's layout are kept", () => {
   const data = { kind: "throw" as const, n: 3, text: "\u001b", more: [{ "\u202e": "a\nb" }], message: "a\n  b\u0007" };
-  expect(displayed(data)).toEqual({
+  expect(escapeDeep(data)).toEqual({
     kind: "throw",
     n: 3,
     text: "\\u001b",
     message: "a\n  b\\u0007",
     more: [{ "\\u202e": "a\n        b" }],
   });
-  expect(leastIndent(displayed({ text: "a\nINSIDE" }).text)).toBe(HANGING);
-  expect(linesOf(shown("a\nb\n\nc"))).toEqual(["a", "b", "", "c"]);
+  expect(leastIndent(escapeDeep({ text: "a\nINSIDE" }).text)).toBe(HANGING);
+  expect(splitShown(shown("a\nb\n\nc"))).toEqual(["a", "b", "", "c"]);
 });

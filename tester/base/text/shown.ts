@@ -20,22 +20,22 @@ declare const shownBrand: unique symbol;
 export type Shown = string & { readonly [shownBrand]: true };
 
 /** Matches invisible characters: controls, direction marks, joiners, fillers, tags, lone surrogates and private use. */
-const UNSEEN =
+const INVISIBLE =
   /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\p{Noncharacter_Code_Point}\u2800]/gu;
 /** Like `INVISIBLE`, but allows newlines. */
-const UNSEEN_IN_LINES = new RegExp(`(?!\\n)${UNSEEN.source}`, UNSEEN.flags);
+const INVISIBLE_EXCEPT_NEWLINE = new RegExp(`(?!\\n)${INVISIBLE.source}`, INVISIBLE.flags);
 /** The fast path: text made only of these characters needs no escaping. */
 const PLAIN = /^[ -"$-9;-~]*$/;
 
 /** The characters for which JSON has a short escape. */
 const SHORT = /[\b\f\n\r\t]/;
 
-function escapeOf(character: string): string {
+function escapeCharacter(character: string): string {
   if (SHORT.test(character)) return JSON.stringify(character).slice(1, -1);
-  return Array.from({ length: character.length }, (_, i) => unitOf(character.charCodeAt(i))).join("");
+  return Array.from({ length: character.length }, (_, i) => escapeCodeUnit(character.charCodeAt(i))).join("");
 }
 
-function unitOf(code: number): string {
+function escapeCodeUnit(code: number): string {
   return `\\u${code.toString(16).padStart(4, "0")}`;
 }
 
@@ -43,10 +43,13 @@ function unitOf(code: number): string {
  * Matches the start of a CI command. GitHub's runner recognizes `::` at the start of a line, even if indented, and
  * `##[` anywhere (ActionCommand.cs). Azure recognizes `##[` and `##vso[`, and TeamCity `##teamcity[`.
  */
-const COMMAND = /^([^\S\n]*):(?=:)|^([^\S\n]*)#(?=#)|#(?=#\w*\[)/gm;
+const CI_COMMAND = /^([^\S\n]*):(?=:)|^([^\S\n]*)#(?=#)|#(?=#\w*\[)/gm;
 
-function withoutCommands(text: string): string {
-  return text.replace(COMMAND, (found) => `${found.slice(0, -1)}${unitOf(found.charCodeAt(found.length - 1))}`);
+function escapeCiCommands(text: string): string {
+  return text.replace(
+    CI_COMMAND,
+    (found) => `${found.slice(0, -1)}${escapeCodeUnit(found.charCodeAt(found.length - 1))}`,
+  );
 }
 
 /**
@@ -56,23 +59,23 @@ function withoutCommands(text: string): string {
 export const HANGING = 8;
 const INDENT = " ".repeat(HANGING);
 /** Matches the start of a nonempty line that is indented by less than {@link HANGING}. */
-const FURTHER_LEFT = new RegExp(`\\n(?!${INDENT}|\\n|$)`, "g");
+const UNDERINDENTED_LINE = new RegExp(`\\n(?!${INDENT}|\\n|$)`, "g");
 
 /** Escapes text that may span lines, and indents all lines but the first. It is idempotent. */
 export function shown(text: string): Shown {
   if (PLAIN.test(text)) return text as Shown;
-  return shownLines(text.replace(/\r\n/g, "\n")).replace(FURTHER_LEFT, `\n${INDENT}`) as Shown;
+  return shownLines(text.replace(/\r\n/g, "\n")).replace(UNDERINDENTED_LINE, `\n${INDENT}`) as Shown;
 }
 
 /** Escapes text that must stay on one line, such as a name, a title or a table cell. */
 export function shownLine(text: string): Shown {
   if (PLAIN.test(text)) return text as Shown;
-  return withoutCommands(text.replace(UNSEEN, escapeOf)) as Shown;
+  return escapeCiCommands(text.replace(INVISIBLE, escapeCharacter)) as Shown;
 }
 
 /** Escapes the kit's own stored text, without changing its indentation. */
 export function shownLines(text: string): Shown {
-  return withoutCommands(text.replace(UNSEEN_IN_LINES, escapeOf)) as Shown;
+  return escapeCiCommands(text.replace(INVISIBLE_EXCEPT_NEWLINE, escapeCharacter)) as Shown;
 }
 
 /** Truncates text to `max` characters, including an ellipsis. */
@@ -83,12 +86,12 @@ export function cutShown(text: Shown, max: number): Shown {
 }
 
 /** Splits text into lines, and removes the indentation of continuation lines. */
-export function linesOf(text: Shown): Shown[] {
+export function splitShown(text: Shown): Shown[] {
   return text.split(`\n`).map((each, i) => (i === 0 ? each : each.replace(INDENT, "")) as Shown);
 }
 
 /** A value that may be interpolated into a {@link line}: escaped text, a number, or a string literal type. */
-type Spoken<T> = T extends number | Shown
+type Printable<T> = T extends number | Shown
   ? T
   : // The `Record` test rejects `string` and template literal types, and accepts plain literals.
     T extends string
@@ -97,21 +100,21 @@ type Spoken<T> = T extends number | Shown
       : T
     : never;
 
-type AllSpoken<T extends readonly (string | number)[]> = { [K in keyof T]: Spoken<T[K]> };
+type AllPrintable<T extends readonly (string | number)[]> = { [K in keyof T]: Printable<T[K]> };
 
 /** A template tag that combines the kit's own words with escaped values. */
 export function line<T extends readonly (string | number)[]>(
-  words: TemplateStringsArray,
-  ...values: T & AllSpoken<T>
+  literals: TemplateStringsArray,
+  ...values: T & AllPrintable<T>
 ): Shown {
-  let text = words[0];
-  values.forEach((value, i) => (text += String(value) + words[i + 1]));
+  let text = literals[0];
+  values.forEach((value, i) => (text += String(value) + literals[i + 1]));
   return text as Shown;
 }
 
 /** Applies a function that changes only the text's appearance, such as a terminal color. */
-export function dressed(text: Shown, dress: (text: string) => string): Shown {
-  return dress(text) as Shown;
+export function applyStyle(text: Shown, style: (text: string) => string): Shown {
+  return style(text) as Shown;
 }
 
 /** Left-aligns text in the given width. */
@@ -120,19 +123,19 @@ export function padded(text: Shown | number, width: number): Shown {
 }
 
 /** Right-aligns text in the given width. */
-export function aligned(text: Shown | number, width: number): Shown {
+export function alignRight(text: Shown | number, width: number): Shown {
   return String(text).padStart(width) as Shown;
 }
 
-export function trimmed(text: Shown): Shown {
+export function trimEnd(text: Shown): Shown {
   return text.trimEnd() as Shown;
 }
 
-export function fixed(value: number, digits: number): Shown {
+export function formatFixed(value: number, digits: number): Shown {
   return value.toFixed(digits) as Shown;
 }
 
-export function joined(
+export function joinShown(
   texts: readonly Shown[],
   between: "" | " " | "  " | " | " | "; " | "," | ", " | "\n" | " and ",
 ): Shown {
@@ -146,5 +149,5 @@ export function listed<T extends string>(texts: readonly T[]): T extends Shown ?
 
 /** Joins lines. It escapes CI commands again, because concatenating safe pieces can form one. */
 export function paragraph(lines: readonly Shown[]): Shown {
-  return withoutCommands(lines.join("\n")) as Shown;
+  return escapeCiCommands(lines.join("\n")) as Shown;
 }

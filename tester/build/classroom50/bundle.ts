@@ -21,7 +21,7 @@ const DOCKERFILE = "tester/build/classroom50/Dockerfile";
 const AUTOGRADER = "docs/instructors/recipes/classroom50-autograder.py";
 
 /** Returns the Docker build context of an image without hidden tests. */
-export async function publicImageFiles(release: Release): Promise<Map<string, string>> {
+export async function buildPublicImageFiles(release: Release): Promise<Map<string, string>> {
   const readReleaseFile = (path: string): string => readUnixText(release.root, path);
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
   const built = await bundleInMemory(
@@ -45,8 +45,8 @@ export async function publicImageFiles(release: Release): Promise<Map<string, st
  *
  * @param args the arguments of `raftlab grade-one`, without the submission's folder and the output files
  */
-export async function classroom50Files(release: Release, args: readonly string[]): Promise<Map<string, string>> {
+export async function buildClassroom50Files(release: Release, args: readonly string[]): Promise<Map<string, string>> {
   const options = [...args, "--write", "classroom50=result.json"].map((word) => JSON.stringify(word)).join(", ");
   const script = readUnixText(release.root, AUTOGRADER).replace(/^options = .*$/m, () => `options = [${options}]`);
-  return (await publicImageFiles(release)).set("autograder.py", script);
+  return (await buildPublicImageFiles(release)).set("autograder.py", script);
 }

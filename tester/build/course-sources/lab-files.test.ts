@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { build } from "esbuild";
 import { kitRoot } from "../../base/kit-root";
 import { folderWith } from "./course.fixture";
-import { findLabs, notesOnLabs } from "./lab-files";
+import { findLabs, describeUnusedFiles } from "./lab-files";
 import { LAB_LIST, withLabs } from "./lab-list";
 
 const TEST = "export default {};\n";
@@ -121,7 +121,7 @@ test("drafts and unused helpers get a note, and helpers in use get none", () => 
     "labs/2a/laws/x.test.ts": `${KIT}const x = law("x");\ntest("x", () => x);`,
   });
   expect(findLabs(root)[0].hidden).toEqual(["made"]);
-  expect(notesOnLabs(root).map((note) => note.split(" ")[0])).toEqual([
+  expect(describeUnusedFiles(root).map((note) => note.split(" ")[0])).toEqual([
     "labs/2a/drafts/x.ts",
     "labs/2a/hidden/idle.ts",
   ]);
@@ -140,13 +140,13 @@ test("text that only looks like an import or an export is neither", () => {
 test("a syntax error is left to the build, and doesn't matter in a draft", () => {
   const broken = `${KIT}export default scenario(`;
   expect(findLabs(over({ "labs/2a/hidden/x.ts": broken }))[0].hidden).toEqual(["x"]);
-  expect(notesOnLabs(over({ "labs/2a/lab.ts": broken }))).toEqual([]);
+  expect(describeUnusedFiles(over({ "labs/2a/lab.ts": broken }))).toEqual([]);
   const withDraft = over({ "labs/2a/drafts/x.ts": broken });
   expect(findLabs(withDraft)[0].scenarios).toEqual([]);
-  expect(notesOnLabs(withDraft)).toEqual([expect.stringContaining("labs/2a/drafts/x.ts isn't used")]);
+  expect(describeUnusedFiles(withDraft)).toEqual([expect.stringContaining("labs/2a/drafts/x.ts isn't used")]);
 });
 
-test("the kit's own labs get no note", () => expect(notesOnLabs(kitRoot())).toEqual([]));
+test("the kit's own labs get no note", () => expect(describeUnusedFiles(kitRoot())).toEqual([]));
 
 test("only a hidden file may import from hidden/", async () => {
   const bundle = (importer: string) => {

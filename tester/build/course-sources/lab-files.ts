@@ -6,7 +6,7 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { UsageError } from "../../base/usage-error";
 import { CODE, LabSource } from "./lab-source";
-import { unusedAmong, type Unused } from "./unused-files";
+import { findUnused, type Unused } from "./unused-files";
 
 /** The subfolders of a lab part whose files are added automatically. */
 export const ADDED_KINDS = ["scenarios", "hidden", "laws"] as const;
@@ -31,16 +31,16 @@ export function isSecret(path: string): boolean {
 }
 
 /** Returns the error message for a student-visible file that imports a hidden file. */
-export function secretImport(importer: string, imported: string): string {
+export function describeSecretImport(importer: string, imported: string): string {
   return `${importer} imports ${imported}, but students don't get the files in hidden/. Move the shared code out of hidden/.`;
 }
 
 /** Lists all files at or below a path, with forward slashes. Skips dotfiles unless the path itself names one. */
-export function filesAt(root: string, path: string): string[] {
+export function listFiles(root: string, path: string): string[] {
   if (!existsSync(join(root, path))) return [];
   if (!statSync(join(root, path)).isDirectory()) return [path];
   const names = readdirSync(join(root, path)).filter((name) => !name.startsWith("."));
-  return names.sort().flatMap((name) => filesAt(root, `${path}/${name}`));
+  return names.sort().flatMap((name) => listFiles(root, `${path}/${name}`));
 }
 
 /** A file with a default export, directly inside one of a lab part's {@link ADDED_KINDS} folders. */
@@ -62,7 +62,7 @@ function checkName(name: string, path: string): void {
     throw new UsageError(`Rename ${path}: a name may contain only lowercase letters, digits and hyphens.`);
 }
 
-function filesOf(lab: string, listed: readonly string[], own: readonly Definition[]): LabFiles {
+function buildLabFiles(lab: string, listed: readonly string[], own: readonly Definition[]): LabFiles {
   checkName(lab, `labs/${lab}`);
   const added = own.filter(({ path }) => isSecret(path) || !listed.includes(path));
   for (const { path, kind, name } of added) {
@@ -86,8 +86,8 @@ function checkNoneIsLost(sources: readonly LabSource[], orphans: readonly Defini
     throw new UsageError(`${lost.path} isn't in a lab part, because there is no labs/${lost.lab}/lab.ts.`);
 }
 
-function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {
-  const files = filesAt(root, "labs");
+function scanLabs(root: string): { parts: LabFiles[]; unused: Unused[] } {
+  const files = listFiles(root, "labs");
   // Skip the list of lab parts, which the build regenerates.
   const code = files.filter((path) => CODE.test(path) && path !== "labs/labs.ts");
   const sources = new Map(LabSource.readAll(root, code).map((source) => [source.path, source]));
@@ -98,7 +98,7 @@ function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {
   if (!labs.some((lab) => sourceOf(lab, "lab").hasSyntaxError)) checkNoneIsLost([...sources.values()], orphans);
   const ownOf = (lab: string): Definition[] => definitions.filter((each) => each.lab === lab);
   const parts = labs.map((lab) =>
-    filesOf(
+    buildLabFiles(
       lab,
       sourceOf(lab, "lab")
         .imports()
@@ -110,7 +110,7 @@ function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {
     const added = ADDED_KINDS.flatMap((kind) => part[kind].map((name) => `${kind}/${name}`));
     return ["lab", ...added].map((name) => sourceOf(part.lab, name));
   });
-  return { parts, unused: unusedAmong(files, sources, roots) };
+  return { parts, unused: findUnused(files, sources, roots) };
 }
 
 /**
@@ -119,12 +119,12 @@ function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {
  * @throws UsageError if a file can't be added, or looks like a definition but would be ignored
  */
 export function findLabs(root: string): LabFiles[] {
-  const { parts, unused } = survey(root);
+  const { parts, unused } = scanLabs(root);
   const mistakes = unused.filter(({ isMistake }) => isMistake);
   if (mistakes.length > 0) throw new UsageError(mistakes[0].sentence);
   return parts;
 }
 
-export function notesOnLabs(root: string): string[] {
-  return survey(root).unused.map(({ sentence }) => sentence);
+export function describeUnusedFiles(root: string): string[] {
+  return scanLabs(root).unused.map(({ sentence }) => sentence);
 }

@@ -5,25 +5,25 @@
 import { existsSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Plugin } from "esbuild";
-import { ADDED_KINDS, isSecret, secretImport, type LabFiles } from "./lab-files";
+import { ADDED_KINDS, isSecret, describeSecretImport, type LabFiles } from "./lab-files";
 
 export const LAB_LIST = "labs/labs.ts";
 
-export function labList(parts: readonly LabFiles[]): string {
+export function generateLabList(parts: readonly LabFiles[]): string {
   const imports: string[] = [];
-  const imported = (path: string, form: "" | "* as " = ""): string => {
+  const addImport = (path: string, form: "" | "* as " = ""): string => {
     imports.push(`import ${form}file${imports.length + 1} from "./${path}";`);
     return `file${imports.length}`;
   };
   const exports = parts.map(({ lab, listed = [], ...files }, i) => {
     const added = ADDED_KINDS.filter((kind) => files[kind].length > 0).map((kind) => {
-      const named = files[kind].map((name) => `"${name}": ${imported(`${lab}/${kind}/${name}`)}`);
+      const named = files[kind].map((name) => `"${name}": ${addImport(`${lab}/${kind}/${name}`)}`);
       return `, ${kind}: { ${named.join(", ")} }`;
     });
     const paths = new Set([...listed, ...files.scenarios.map((name) => `labs/${lab}/scenarios/${name}.ts`)]);
-    const modules = [...paths].map((path) => `"${path}": ${imported(path.replace(/^labs\/|\.ts$/g, ""), "* as ")}`);
+    const modules = [...paths].map((path) => `"${path}": ${addImport(path.replace(/^labs\/|\.ts$/g, ""), "* as ")}`);
     added.push(`, modules: { ${modules.join(", ")} }`);
-    const part = `withAdded(${imported(`${lab}/lab`)}, { lab: "${lab}"${added.join("")} })`;
+    const part = `withAdded(${addImport(`${lab}/lab`)}, { lab: "${lab}"${added.join("")} })`;
     return `const part${i} = ${part};\nexport { part${i} as "${lab}" };`;
   });
   const head = "/** The lab parts. The build finds them by their folders, so you don't need to edit this list. */";
@@ -53,12 +53,12 @@ export function withTexts(kit: string, texts: ReadonlyMap<string, string>): Plug
       build.onResolve({ filter: /(^|[\\/])[Hh]idden([\\/]|$)/ }, ({ path, importer }) => {
         const [from, to] = [importer, resolve(dirname(importer), path)].map(pathOf);
         const isAllowed = !isSecret(to) || isSecret(from) || from === LAB_LIST;
-        return isAllowed ? undefined : { errors: [{ text: secretImport(from, to) }] };
+        return isAllowed ? undefined : { errors: [{ text: describeSecretImport(from, to) }] };
       });
     },
   };
 }
 
 export function withLabs(kit: string, parts: readonly LabFiles[]): Plugin {
-  return withTexts(kit, new Map([[LAB_LIST, labList(parts)]]));
+  return withTexts(kit, new Map([[LAB_LIST, generateLabList(parts)]]));
 }

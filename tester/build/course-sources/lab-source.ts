@@ -59,7 +59,7 @@ function valuesOf(node: AnyNode): TopValue[] {
 }
 
 /** Caches the parsed files, keyed by path and text. A build or a handout asks for each of them repeatedly. */
-const known = new Map<string, LabSource>();
+const parsedSources = new Map<string, LabSource>();
 
 export class LabSource {
   /**
@@ -98,32 +98,32 @@ export class LabSource {
     const unreadable = paths.find((_, i) => texts[i].includes("\0"));
     if (unreadable !== undefined) throw new UsageError(`${unreadable} can't be read: save it as UTF-8 text.`);
     const files = paths.map((path, i) => ({ path, text: texts[i], key: `${path}\0${texts[i]}` }));
-    const unknown = files.filter(({ key }) => !known.has(key));
+    const unknown = files.filter(({ key }) => !parsedSources.has(key));
     const unknownPaths = unknown.map(({ path }) => path);
     const parsed = unknown.length === 0 ? [] : parseSources(root, unknownPaths);
-    unknown.forEach(({ path, text, key }, i) => known.set(key, new LabSource(path, text, parsed[i])));
-    return files.map(({ key }) => known.get(key)!);
+    unknown.forEach(({ path, text, key }, i) => parsedSources.set(key, new LabSource(path, text, parsed[i])));
+    return files.map(({ key }) => parsedSources.get(key)!);
   }
 
   /** Returns the paths that the file's relative imports may refer to. */
   imports(): string[] {
-    return this.specifiers.flatMap((name) => this.meantBy(name));
+    return this.specifiers.flatMap((name) => this.candidatePaths(name));
   }
 
   /** Like {@link imports}, but only for unused default imports, which the bundler drops. */
-  idleImports(): string[] {
-    const isIdle = ({ specifiers: [first, ...rest] }: ImportDeclaration): boolean =>
+  unusedImports(): string[] {
+    const isUnused = ({ specifiers: [first, ...rest] }: ImportDeclaration): boolean =>
       first?.type === "ImportDefaultSpecifier" && rest.length === 0 && this.count(first.local.name) === 1;
-    const idle = this.statements.filter((node) => node.type === "ImportDeclaration").filter(isIdle);
-    return idle.flatMap(({ source }) => this.meantBy(String(source.value)));
+    const unused = this.statements.filter((node) => node.type === "ImportDeclaration").filter(isUnused);
+    return unused.flatMap(({ source }) => this.candidatePaths(String(source.value)));
   }
 
   /** Like {@link imports}, but only for `import *` and `export *`. */
-  wholeImports(): string[] {
+  namespaceImports(): string[] {
     const whole = this.statements
       .filter((node) => node.type === "ImportDeclaration" || node.type === "ExportAllDeclaration")
       .filter((node) => !("specifiers" in node) || node.specifiers.at(-1)?.type === "ImportNamespaceSpecifier");
-    return whole.flatMap(({ source }) => this.meantBy(String(source.value)));
+    return whole.flatMap(({ source }) => this.candidatePaths(String(source.value)));
   }
 
   /** Returns how often a name is written. The tree has two nodes for a shorthand such as `{ name }`. */
@@ -188,7 +188,7 @@ export class LabSource {
       .map(({ local }) => local.name);
   }
 
-  private meantBy(name: string): string[] {
+  private candidatePaths(name: string): string[] {
     if (!name.startsWith(".")) return [];
     const path = posix.join(posix.dirname(this.path), name);
     const endings = [".ts", ".tsx", ".js", "/index.ts", "/index.js"];

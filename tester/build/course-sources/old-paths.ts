@@ -32,10 +32,12 @@ export function withOldPaths(kit: string): Plugin {
     name: "old-paths",
     setup(build) {
       build.onResolve({ filter }, ({ path, resolveDir }) => {
-        const wanted = relative(root, resolve(resolveDir, path)).replaceAll("\\", "/");
-        const moved = MOVED.filter(([old]) => old.test(wanted)).map(([old, now]) => fileAt(wanted.replace(old, now)));
+        const requested = relative(root, resolve(resolveDir, path)).replaceAll("\\", "/");
+        const moved = MOVED.filter(([old]) => old.test(requested)).map(([old, now]) =>
+          fileAt(requested.replace(old, now)),
+        );
         const found = moved.find((file) => existsSync(file));
-        return found === undefined || existsSync(fileAt(wanted)) ? undefined : { path: found };
+        return found === undefined || existsSync(fileAt(requested)) ? undefined : { path: found };
       });
     },
   };

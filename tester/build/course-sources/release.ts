@@ -9,7 +9,7 @@
 import type { Plugin } from "esbuild";
 import { sumBy } from "../../base/sum";
 import { UsageError } from "../../base/usage-error";
-import { ELSEWHERE, everyTestOf, labNames, labPart, mainProtocol, scenariosOf } from "../../course/registry";
+import { OMITTED_TESTS_KEY, everyTestOf, labNames, labPart, mainProtocol, scenariosOf } from "../../course/registry";
 import { fullName, partsNamed, type ListedScenario } from "../../course/choose-tests";
 import { resolveDefaults } from "../../course/defaults";
 import { courseSettings, type Settings } from "../../grade/settings";
@@ -17,8 +17,8 @@ import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolOf } from "../../protocols/protocols";
 import type { TestSettings } from "../../settings";
 import { findLabs, type LabFiles } from "./lab-files";
-import { LAB_LIST, labList, withTexts } from "./lab-list";
-import { settingsText } from "./settings-text";
+import { LAB_LIST, generateLabList, withTexts } from "./lab-list";
+import { formatSettings } from "./settings-text";
 import { only } from "../lock-part";
 
 export interface Release {
@@ -41,7 +41,7 @@ export interface Release {
  * Returns the lab parts that students get by default. An elective part about membership changes is released only if it
  * is named.
  */
-export function usuallyReleased(): string[] {
+export function defaultReleasedLabs(): string[] {
   return labNames().filter((lab) => !(labPart(lab).isElective && labPart(lab).changesVoters));
 }
 
@@ -52,8 +52,8 @@ export function titleOfProtocol(labs: readonly string[]): string {
 }
 
 /** Parses a list of lab parts such as `2a,2B` or `2`. Returns the usual ones if there is no list. @throws UsageError */
-export function labsFrom(typed: string | undefined): string[] {
-  if (typed === undefined) return usuallyReleased();
+export function parseLabList(typed: string | undefined): string[] {
+  if (typed === undefined) return defaultReleasedLabs();
   const names = typed.toLowerCase().match(/[^\s,]+/g);
   if (names === null) throw new UsageError("--labs needs a list of lab parts, such as 2a,2b.");
   return names.flatMap(partsNamed);
@@ -65,7 +65,7 @@ function isHiddenIn({ hidden }: LabFiles, { name, isHidden }: ListedScenario): b
 }
 
 /** Returns the public tests of these parts, as `lab/test`. */
-function openTests(parts: readonly LabFiles[]): string[] {
+function publicTests(parts: readonly LabFiles[]): string[] {
   return parts.flatMap((part) =>
     everyTestOf(part.lab).flatMap((test) => (isHiddenIn(part, test) ? [] : fullName(test))),
   );
@@ -75,16 +75,16 @@ function openTests(parts: readonly LabFiles[]): string[] {
  * Returns the students' settings. They reserve the points of the hidden tests, so the public ones have the grader's
  * points.
  */
-function settingsFor(parts: readonly LabFiles[], settings: Settings): Settings {
+function buildStudentSettings(parts: readonly LabFiles[], settings: Settings): Settings {
   const { bounds, raft, tests, grading, playground } = settings;
   const { defaults, continuations, gradedScope } = resolveDefaults(settings);
   const labs = parts.map(({ lab }) => lab);
   const isReleased = (lab: string): boolean => labs.includes(lab);
-  const open = openTests(parts).flatMap((key) => (key in tests ? [[key, tests[key]] as const] : []));
+  const publicSettings = publicTests(parts).flatMap((key) => (key in tests ? [[key, tests[key]] as const] : []));
   const reserved = parts.flatMap((part) => {
     const hidden = scenariosOf(part.lab).filter((test) => isHiddenIn(part, test));
     const points = sumBy(hidden, (test) => test.points);
-    return hidden.length === 0 ? [] : [[`${part.lab}/${ELSEWHERE}`, { points }] as const];
+    return hidden.length === 0 ? [] : [[`${part.lab}/${OMITTED_TESTS_KEY}`, { points }] as const];
   });
   const late = { ...grading.late, due: only(grading.late.due, isReleased) };
   return {
@@ -93,26 +93,26 @@ function settingsFor(parts: readonly LabFiles[], settings: Settings): Settings {
     defaults,
     scope: gradedScope,
     continuations,
-    tests: Object.fromEntries<TestSettings>([...open, ...reserved]),
+    tests: Object.fromEntries<TestSettings>([...publicSettings, ...reserved]),
     grading: { ...grading, labs: only(grading.labs, isReleased), late },
     playground,
   };
 }
 
 /** Returns the part of the kit in `root` that students get. @throws UsageError if the settings are invalid */
-export function releaseOf(root: string, released: readonly string[] = labNames()): Release {
+export function buildRelease(root: string, released: readonly string[] = labNames()): Release {
   const parts = findLabs(root).filter(({ lab }) => released.includes(lab));
-  const settings = settingsFor(parts, courseSettings());
-  const open = parts.map((part) => ({ ...part, hidden: [] }));
+  const settings = buildStudentSettings(parts, courseSettings());
+  const publicParts = parts.map((part) => ({ ...part, hidden: [] }));
   const texts = new Map([
-    [LAB_LIST, labList(open)],
-    ["raftlab.config.ts", settingsText(settings)],
+    [LAB_LIST, generateLabList(publicParts)],
+    ["raftlab.config.ts", formatSettings(settings)],
   ]);
   return {
     root,
     labs: parts.map(({ lab }) => lab),
-    parts: open,
-    tests: openTests(parts),
+    parts: publicParts,
+    tests: publicTests(parts),
     settings,
     texts,
     plugin: withTexts(root, texts),

@@ -17,7 +17,7 @@ const TYPES: Readonly<Record<keyof Settings, string>> = {
 
 export const SETTING_NAMES = Object.keys(TYPES) as readonly (keyof Settings)[];
 
-export function settingsText(settings: Readonly<Partial<Record<keyof Settings, unknown>>>): string {
+export function formatSettings(settings: Readonly<Partial<Record<keyof Settings, unknown>>>): string {
   const head = `/** The settings of your course. The grader has its own copy. */
 import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "./tester/settings";`;
   const values = SETTING_NAMES.map(

@@ -5,7 +5,7 @@
  * outside labs/ only get a note: a course may keep them on purpose, and a student's file must not stop a grading.
  * Loading such files by a guess could publish a hidden test or change the points.
  */
-import { distance } from "../../base/usage-error";
+import { editDistance } from "../../base/usage-error";
 import type { LabSource } from "./lab-source";
 
 export interface Unused {
@@ -20,7 +20,7 @@ export const WHERE_THEY_BELONG =
   "Put a test in labs/PART/scenarios/NAME.ts or labs/PART/hidden/NAME.ts, a law in labs/PART/laws/NAME.ts, and a lab part in labs/PART/lab.ts.";
 
 /** Matches folders for helpers and drafts, whose files aren't expected to be loaded on their own. */
-const SET_ASIDE = /\/(shared|drafts?|old|unused|disabled|archive|attic)\//i;
+const DRAFT_FOLDER = /\/(shared|drafts?|old|unused|disabled|archive|attic)\//i;
 
 type LabSources = ReadonlyMap<string, LabSource>;
 
@@ -28,8 +28,9 @@ type LabSources = ReadonlyMap<string, LabSource>;
 function closureOf(roots: readonly LabSource[], sources: LabSources): Set<LabSource> {
   const reached = new Set(roots);
   for (const source of reached) {
-    const idle = source.path.endsWith("/lab.ts") ? source.idleImports() : [];
-    for (const path of source.imports()) if (sources.has(path) && !idle.includes(path)) reached.add(sources.get(path)!);
+    const unusedImports = source.path.endsWith("/lab.ts") ? source.unusedImports() : [];
+    for (const path of source.imports())
+      if (sources.has(path) && !unusedImports.includes(path)) reached.add(sources.get(path)!);
   }
   return reached;
 }
@@ -58,15 +59,18 @@ function reportUnloaded(source: LabSource, sources: LabSources): Unused[] {
   const isDefined = isDefinition(source, sources);
   if (!isDefined && !source.callsDefiner()) return [];
   const reason = isDefined ? reasonFor(source, sources) : ", because no test imports it.";
-  return [{ sentence: `${source.path} isn't used${reason}`, isMistake: isDefined && !SET_ASIDE.test(source.path) }];
+  return [{ sentence: `${source.path} isn't used${reason}`, isMistake: isDefined && !DRAFT_FOLDER.test(source.path) }];
 }
 
 /** Finds definitions that a loaded file has besides its default export, and that nothing uses. */
-function leftOver(source: LabSource, loaded: readonly LabSource[]): Unused[] {
-  const isIdle = (name: string): boolean => name !== "" && source.count(name) === 1;
-  const isTaken = (name: string, by: LabSource): boolean =>
-    by.wholeImports().includes(source.path) || (by.imports().includes(source.path) && by.count(name) > 0);
-  const names = source.definitions().filter((name) => isIdle(name) && !loaded.some((by) => isTaken(name, by)));
+function findUnusedDefinitions(source: LabSource, loaded: readonly LabSource[]): Unused[] {
+  const isUnusedHere = (name: string): boolean => name !== "" && source.count(name) === 1;
+  const isUsedBy = (name: string, importer: LabSource): boolean =>
+    importer.namespaceImports().includes(source.path) ||
+    (importer.imports().includes(source.path) && importer.count(name) > 0);
+  const names = source
+    .definitions()
+    .filter((name) => isUnusedHere(name) && !loaded.some((importer) => isUsedBy(name, importer)));
   return names.map((name) => ({
     sentence: `${name} in ${source.path} isn't used: make it the default export of its own file.`,
     isMistake: /^labs\/[^/]+\/hidden\//.test(source.path),
@@ -76,7 +80,7 @@ function leftOver(source: LabSource, loaded: readonly LabSource[]): Unused[] {
 /** Whether a folder name, such as `hiden`, `_hidden` or `hidden-tests`, was probably meant to be `hidden`. */
 export function isLikeHidden(name: string): boolean {
   const word = name.toLowerCase().replace(/^[._]+|[-_ ]?(tests?|scenarios?)$/g, "");
-  return word.startsWith("h") && distance(word, "hidden") <= 2;
+  return word.startsWith("h") && editDistance(word, "hidden") <= 2;
 }
 
 /**
@@ -97,7 +101,7 @@ function reportExposed(path: string): Unused[] {
  * @param sources the source files among them
  * @param roots the files that the build loads because of their location
  */
-export function unusedAmong(files: readonly string[], sources: LabSources, roots: readonly LabSource[]): Unused[] {
+export function findUnused(files: readonly string[], sources: LabSources, roots: readonly LabSource[]): Unused[] {
   const loaded = closureOf(roots, sources);
   // The imports of a file with a syntax error are unknown, and the build is about to show that error.
   if ([...loaded].some(({ hasSyntaxError }) => hasSyntaxError)) return [];
@@ -106,7 +110,7 @@ export function unusedAmong(files: readonly string[], sources: LabSources, roots
   const others = [...sources.values()].filter((source) => !loaded.has(source) && !ofSuites.includes(source));
   return [
     ...others.flatMap((source) => reportUnloaded(source, sources)),
-    ...[...loaded].flatMap((source) => leftOver(source, [...loaded])),
+    ...[...loaded].flatMap((source) => findUnusedDefinitions(source, [...loaded])),
     ...files.filter((path) => !loaded.has(sources.get(path)!)).flatMap(reportExposed),
   ];
 }

@@ -7,9 +7,9 @@ import { unzipSync } from "fflate";
 import { kitRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { stageFiles } from "../../grade/candidate/candidates";
-import { gradescopeBundle } from "./bundle";
+import { buildGradescopeBundle } from "./bundle";
 import { recordedVersion } from "../../go/recorded-version";
-import { GO_PROGRAMS, releaseAt } from "../../go/release";
+import { GO_PROGRAMS, readGoRelease } from "../../go/release";
 import { BUNDLED_NODE, withNode } from "./node";
 import { runtimeManifests } from "../runtime-lock";
 
@@ -30,9 +30,9 @@ test("a bundle includes only the Go files that a build needs, and rejects an inc
       [...needed, ...others].map((name) => ({ name, text: "" })),
       root,
     );
-    expect(releaseAt(root).files.map(([name]) => name)).toEqual(needed);
+    expect(readGoRelease(root).files.map(([name]) => name)).toEqual(needed);
     rmSync(join(root, "pkg", "tool"), { recursive: true });
-    expect(() => releaseAt(root)).toThrow("--go needs an unpacked Go release for Linux on x86-64.");
+    expect(() => readGoRelease(root)).toThrow("--go needs an unpacked Go release for Linux on x86-64.");
   }));
 
 test("a bundle has the licenses of the kit, of each package that is built into it, and of the course's Go", () =>
@@ -44,7 +44,7 @@ test("a bundle has the licenses of the kit, of each package that is built into i
     );
     const bundleWith = (version: string): Uint8Array => {
       writeFileSync(join(go, "VERSION"), `go${version}\ntime 2026-05-04T20:36:18Z\n`);
-      return gradescopeBundle(kitRoot(), { args: [], compilers: { go } });
+      return buildGradescopeBundle(kitRoot(), { args: [], compilers: { go } });
     };
     expect(() => bundleWith("1.24.0")).toThrow("The folder of --go has Go 1.24.0, but the course uses");
     const files = unzipSync(bundleWith(recordedVersion()!));

@@ -7,9 +7,9 @@ import { currentCourse } from "../../course/course";
 import { kitVersion } from "../../run/kit-identity";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { loadLanguages, type ByLanguage } from "../../submission/languages";
-import { versionDifference } from "../../submission/course-version";
+import { describeVersionMismatch } from "../../submission/course-version";
 import type { SubstituteReplica } from "../../submission/substitute-file";
-import { builtGrader } from "../bundling";
+import { readBuiltGrader } from "../bundling";
 import { insideFiles } from "../inside-files";
 import { LICENSES, licenseSection } from "../licenses";
 import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
@@ -35,22 +35,22 @@ export interface BundleOptions {
 }
 
 /** Returns a zip whose bytes depend only on these files. */
-export function zipOf(files: BundleFiles): Uint8Array {
+export function createZip(files: BundleFiles): Uint8Array {
   const entries = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
   return zipSync(
     Object.fromEntries(
-      entries.map(([name, text]) => [name, entry(name, typeof text === "string" ? Buffer.from(text) : text)]),
+      entries.map(([name, text]) => [name, zipEntry(name, typeof text === "string" ? Buffer.from(text) : text)]),
     ) as Zippable,
   );
 }
 
 /** Returns the autograder zip. Its bytes depend only on the kit and the options. `kit` is the kit's root folder. */
-export function gradescopeBundle(kit: string, { args, salt, compilers = {}, replica }: BundleOptions): Uint8Array {
-  const files: BundleFiles = new Map([...builtGrader(kit), ...readFiles(kit, ["LICENSE", ...DECLARATIONS])]);
+export function buildGradescopeBundle(kit: string, { args, salt, compilers = {}, replica }: BundleOptions): Uint8Array {
+  const files: BundleFiles = new Map([...readBuiltGrader(kit), ...readFiles(kit, ["LICENSE", ...DECLARATIONS])]);
   for (const language of loadLanguages().filter(({ id }) => compilers[id] !== undefined)) {
     const release = language.release(compilers[language.id]!);
     const advice = `Pass the course's version, or change ${language.versionFile}.`;
-    const difference = versionDifference(language, release.version, `The folder of --${language.id}`, advice);
+    const difference = describeVersionMismatch(language, release.version, `The folder of --${language.id}`, advice);
     if (difference !== undefined && currentCourse().pinsCompilers) throw new UsageError(difference);
     for (const [name, content] of readFiles(kit, insideFiles(kit))) files.set(name, content);
     for (const [name, content] of release.files) files.set(`${language.id}/${name}`, content);
@@ -68,14 +68,14 @@ export function gradescopeBundle(kit: string, { args, salt, compilers = {}, repl
     ...(salt === undefined ? {} : { salt }),
   };
   for (const { name, text } of replica?.files ?? []) texts[name] = text;
-  return zipOf(new Map([...files, ...Object.entries(texts)]));
+  return createZip(new Map([...files, ...Object.entries(texts)]));
 }
 
 /**
  * Returns a zip entry with a fixed date. Zip files store local time, so a local date gives the same bytes in any time
  * zone.
  */
-function entry(name: string, content: Buffer): ZippableFile {
+function zipEntry(name: string, content: Buffer): ZippableFile {
   const mode = PROGRAMS.includes(name) || name.endsWith("-run.sh") ? 0o100755 : name === "salt" ? 0o100600 : 0o100644;
   const level = loadLanguages().some(({ id }) => name.startsWith(`${id}/`)) ? 4 : 9;
   // The upper 16 bits hold the Unix mode. `>>> 0` keeps the number unsigned.

@@ -6,25 +6,25 @@
  * commands, which leaves out the grader.
  */
 import { builtPath, OUTPUTS, outputsOf } from "../../base/outputs";
-import { jsonFile } from "../../base/text/json";
+import { formatJsonFile } from "../../base/text/json";
 import { HANDOUT_PACKAGE, projectRoot } from "../../base/kit-root";
 import { readFiles, readJson, readText } from "../../base/read-text";
 import type { FolderContents } from "../../base/written-folder";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
-import { filesAt } from "../course-sources/lab-files";
+import { listFiles } from "../course-sources/lab-files";
 import { LAB_LIST } from "../course-sources/lab-list";
 import type { Release } from "../course-sources/release";
 import { insideFiles } from "../inside-files";
 import { LAUNCHER } from "../lab-scripts";
-import { closureOf } from "../sources";
+import { collectImportClosure } from "../sources";
 import { devContainerOf, versionFiles } from "../version-files";
 import type { HandoutForm } from "./earlier";
-import { installerOf } from "./installer";
-import { manifestsOf } from "./manifest";
-import { firstLab, readingsOf, readmeOf } from "./readings";
-import { FORWARDER, NAMING_CLI, NAMING_TESTER, TAKEN, withInstalledPaths } from "./selection";
-import { starterOf } from "./starter";
-import { testerPackageOf } from "./tester-package";
+import { collectInstallerFiles } from "./installer";
+import { generateManifests } from "./manifest";
+import { firstLab, collectReadings, generateReadme } from "./readings";
+import { FORWARDER, FILES_WITH_CLI_PATH, FILES_WITH_TESTER_PATHS, COPIED_FILES, withInstalledPaths } from "./selection";
+import { selectStarterFiles } from "./starter";
+import { buildTesterPackage } from "./tester-package";
 
 /** A path in the handout, and its contents. */
 type HandoutFile = readonly [path: string, data: string | Buffer];
@@ -39,15 +39,18 @@ const TASKS = ".vscode/tasks.json";
 const LABS_CONFIG = { extends: "../my-tests/tsconfig.json", include: ["**/*.ts"], exclude: ["**/*.test.ts"] };
 
 /** @param first the lab part that the help's examples name */
-export function makefileOf(root: string, first = "2a"): string {
+export function generateMakefile(root: string, first = "2a"): string {
   const parts = readText(root, "Makefile").split(KIT_TARGETS);
   if (parts.length !== 2) throw new Error(`the Makefile must contain the line "${KIT_TARGETS.trim()}" exactly once`);
   return parts.join(readText(root, OWN_TARGETS)).replace("EXAMPLE := 2a", `EXAMPLE := ${first}`);
 }
 
-function tasksOf(release: Release): string {
+function generateEditorTasks(release: Release): string {
   const tasks = readJson(release.root, TASKS) as { inputs: object[] };
-  return jsonFile({ ...tasks, inputs: [{ ...tasks.inputs[0], options: release.labs, default: firstLab(release) }] });
+  return formatJsonFile({
+    ...tasks,
+    inputs: [{ ...tasks.inputs[0], options: release.labs, default: firstLab(release) }],
+  });
 }
 
 /** Returns the jest suite of a lab part. */
@@ -57,31 +60,31 @@ function suiteOf(lab: string): HandoutFile {
 }
 
 /** Returns the files for make, jest and editors. */
-function toolFilesOf(release: Release): HandoutFile[] {
+function generateToolFiles(release: Release): HandoutFile[] {
   const { root, labs } = release;
   return [
     ...versionFiles(projectRoot()),
     devContainerOf(root, projectRoot()),
-    ...NAMING_TESTER.map((path): HandoutFile => [path, withInstalledPaths(readText(root, path))]),
+    ...FILES_WITH_TESTER_PATHS.map((path): HandoutFile => [path, withInstalledPaths(readText(root, path))]),
     ...labs.map(suiteOf),
-    [TASKS, tasksOf(release)],
-    ["Makefile", makefileOf(root, firstLab(release))],
-    ["labs/tsconfig.json", jsonFile(LABS_CONFIG)],
-    ["tsconfig.json", jsonFile({ extends: "./starter/tsconfig.json" })],
+    [TASKS, generateEditorTasks(release)],
+    ["Makefile", generateMakefile(root, firstLab(release))],
+    ["labs/tsconfig.json", formatJsonFile(LABS_CONFIG)],
+    ["tsconfig.json", formatJsonFile({ extends: "./starter/tsconfig.json" })],
     // An editor looks here next for the tests in starter/, which need other globals than the code beside them.
-    ["jsconfig.json", jsonFile({ extends: "./my-tests/tsconfig.starter.json" })],
+    ["jsconfig.json", formatJsonFile({ extends: "./my-tests/tsconfig.starter.json" })],
   ];
 }
 
 /** Returns the paths of the public tests and laws, and of the files in labs/ that they import. */
 function labSources({ root, texts }: Release): string[] {
-  return [...closureOf(root, [LAB_LIST], texts, "labs/")].filter((path) => path !== LAB_LIST);
+  return [...collectImportClosure(root, [LAB_LIST], texts, "labs/")].filter((path) => path !== LAB_LIST);
 }
 
 /** Returns the sources from which the students' tester is built. */
 function testerSourcesOf({ root, texts }: Release): HandoutFile[] {
   const programs = outputsOf("package").filter((name) => OUTPUTS[name].runner !== "build");
-  const sources = closureOf(root, [...programs.map((name) => OUTPUTS[name].entry), ...DECLARATIONS], texts);
+  const sources = collectImportClosure(root, [...programs.map((name) => OUTPUTS[name].entry), ...DECLARATIONS], texts);
   return [...readFiles(root, [...sources, ...insideFiles(root), LAUNCHER, FORWARDER]), ...texts];
 }
 
@@ -94,30 +97,34 @@ function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {
  *
  * @throws UsageError if the starter contains a solution
  */
-export function readableFilesOf(release: Release, { packed }: Pick<HandoutForm, "packed">): FolderContents {
+export function collectReadableFiles(release: Release, { packed }: Pick<HandoutForm, "packed">): FolderContents {
   const { root } = release;
-  const taken = [...TAKEN.flatMap((path) => filesAt(root, path)), ...starterOf(release), ...labSources(release)];
+  const copied = [
+    ...COPIED_FILES.flatMap((path) => listFiles(root, path)),
+    ...selectStarterFiles(release),
+    ...labSources(release),
+  ];
   const contents = contentsOf([
-    ...readFiles(root, taken),
+    ...readFiles(root, copied),
     ...(packed ? [] : testerSourcesOf(release)),
-    ...readingsOf(release),
-    ...toolFilesOf(release),
-    ["README.md", readmeOf(release)],
+    ...collectReadings(release),
+    ...generateToolFiles(release),
+    ["README.md", generateReadme(release)],
   ]);
   const cli = builtPath("cli.js");
-  for (const path of NAMING_CLI)
+  for (const path of FILES_WITH_CLI_PATH)
     contents.set(path, Buffer.from(String(contents.get(path)).replaceAll(cli, `${HANDOUT_PACKAGE}/${cli}`)));
   return contents;
 }
 
 /** Returns every file of a handout. @throws UsageError if the starter contains a solution */
-export async function handoutOf(release: Release, form: HandoutForm): Promise<FolderContents> {
-  const readable = readableFilesOf(release, form);
-  const tester = await testerPackageOf(release);
+export async function buildHandout(release: Release, form: HandoutForm): Promise<FolderContents> {
+  const readable = collectReadableFiles(release, form);
+  const tester = await buildTesterPackage(release);
   return contentsOf([
     ...readable,
     [tester.fileName, tester.bytes],
-    ...installerOf(release.root, tester.manifest),
-    ...Object.entries(manifestsOf(release, tester, form)),
+    ...collectInstallerFiles(release.root, tester.manifest),
+    ...Object.entries(generateManifests(release, tester, form)),
   ]);
 }

@@ -7,23 +7,27 @@ import type { Settings } from "../../grade/settings";
 import { withBounds } from "./quoted-limits";
 
 /** Adapts a page to a dialect of Raft. @throws Error if a passage to replace doesn't appear exactly once */
-export function withRules(file: string, text: string, raft: string): string {
+export function adaptToDialect(file: string, text: string, raft: string): string {
   const changes = dialects.find(({ name }) => name === raft)?.readme ?? [];
   return changes
     .filter((change) => change.file === file)
-    .reduce((now, { find, replace }) => {
+    .reduce((current, { find, replace }) => {
       const words = find.split(/\s+/).map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
       const place = new RegExp(words.join("\\s+"), "g");
-      if (now.match(place)?.length !== 1)
+      if (current.match(place)?.length !== 1)
         throw new Error(
           `${file} must contain this text exactly once, so that the dialect ${raft} can replace it: ${find}`,
         );
-      return now.replace(place, () => replace);
+      return current.replace(place, () => replace);
     }, text);
 }
 
 /** Adapts one file of a handout. Only Markdown pages differ between courses. */
-export function forCourse(file: string, bytes: Buffer, { bounds, raft }: Pick<Settings, "bounds" | "raft">): Buffer {
+export function adaptToCourse(
+  file: string,
+  bytes: Buffer,
+  { bounds, raft }: Pick<Settings, "bounds" | "raft">,
+): Buffer {
   if (!file.endsWith(".md")) return bytes;
-  return Buffer.from(withBounds(file, withRules(file, bytes.toString("utf8"), raft), bounds));
+  return Buffer.from(withBounds(file, adaptToDialect(file, bytes.toString("utf8"), raft), bounds));
 }

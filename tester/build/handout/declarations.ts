@@ -3,7 +3,7 @@ import { join, posix } from "node:path";
 import ts from "typescript";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import type { Release } from "../course-sources/release";
-import { closureOf, importsOf } from "../sources";
+import { collectImportClosure, importsOf } from "../sources";
 
 const ENTRIES = ["tester/kit.ts", "tester/cli/own/testing.ts"];
 
@@ -24,7 +24,7 @@ const OPTIONS: ts.CompilerOptions = {
   newLine: ts.NewLineKind.LineFeed,
 };
 
-function declarationOf(program: ts.Program, path: string): string {
+function emitDeclaration(program: ts.Program, path: string): string {
   const texts: string[] = [];
   program.emit(program.getSourceFile(path), (_, text) => texts.push(text));
   if (texts.length !== 1) throw new Error(`TypeScript can't write the declarations of ${path}`);
@@ -32,15 +32,15 @@ function declarationOf(program: ts.Program, path: string): string {
 }
 
 /** Returns a `.d.ts` for each tester file that these types need, keyed by path. */
-export function declarationsOf({ root }: Release): Map<string, string> {
+export function generateDeclarations({ root }: Release): Map<string, string> {
   // One file at a time would be faster, but would lose inferred types, such as those of a trace's events.
-  const sources = [...closureOf(root, ENTRIES, undefined, "tester/")].map((file) => join(root, file));
+  const sources = [...collectImportClosure(root, ENTRIES, undefined, "tester/")].map((file) => join(root, file));
   const program = ts.createProgram(sources, OPTIONS);
   const declarations = new Map<string, string>();
   const files = new Set(ENTRIES);
   // Files that are added to the set during the loop are visited too.
   for (const file of files) {
-    const text = declarationOf(program, join(root, file));
+    const text = emitDeclaration(program, join(root, file));
     declarations.set(file.replace(/\.ts$/, ".d.ts"), text);
     for (const imported of importsOf(text).filter((name) => name.startsWith("."))) {
       const path = `${posix.join(posix.dirname(file), imported)}.ts`;

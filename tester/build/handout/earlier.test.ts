@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import { updateFolder } from "../../base/written-folder";
 import { currentCourse, useCourse } from "../../course/course";
-import { usuallyReleased } from "../course-sources/release";
+import { defaultReleasedLabs } from "../course-sources/release";
 import { folderWith } from "../course-sources/course.fixture";
-import { withEarlier } from "./earlier";
+import { fillInFromEarlierHandout } from "./earlier";
 
 function handoutWith(files: Record<string, string>): string {
   const out = folderWith({});
@@ -15,31 +15,41 @@ function handoutWith(files: Record<string, string>): string {
 const packed = handoutWith({ "raftlab-0.3.0.tgz": "", "package.json": '{ "raftlab": { "hints": false } }' });
 
 test("--force keeps the lab parts, the form and the hints of a handout", () => {
-  expect(withEarlier(packed, { force: true })).toEqual({ before: ["2a"], asked: ["2a"], packed: true, hints: false });
+  expect(fillInFromEarlierHandout(packed, { force: true })).toEqual({
+    before: ["2a"],
+    asked: ["2a"],
+    packed: true,
+    hints: false,
+  });
   const plain = handoutWith({ "package.json": "{}", "raftlab-0.6.0.tgz": "", "tester/cli.ts": "" });
-  expect(withEarlier(plain, { force: true })).toMatchObject({ packed: false, hints: true });
+  expect(fillInFromEarlierHandout(plain, { force: true })).toMatchObject({ packed: false, hints: true });
 });
 
 test("a flag overrides the earlier handout", () => {
   const options = { force: true, labs: "2b", packed: false, hints: true };
-  expect(withEarlier(packed, options)).toEqual({ before: ["2a"], asked: ["2b"], packed: false, hints: true });
+  expect(fillInFromEarlierHandout(packed, options)).toEqual({
+    before: ["2a"],
+    asked: ["2b"],
+    packed: false,
+    hints: true,
+  });
 });
 
 test("a new folder gets the defaults", () => {
-  const choice = withEarlier(join(packed, "new"), { force: true });
-  expect(choice).toEqual({ before: [], asked: usuallyReleased(), packed: true, hints: true });
+  const choice = fillInFromEarlierHandout(join(packed, "new"), { force: true });
+  expect(choice).toEqual({ before: [], asked: defaultReleasedLabs(), packed: true, hints: true });
 });
 
 test("a course with the defaults of 0.4 still hands out the tester's sources", () => {
   const course = currentCourse();
   useCourse(() => ({ ...course, defaults: "0.4" }));
-  const forms = [join(packed, "new"), packed].map((out) => withEarlier(out, {}).packed);
+  const forms = [join(packed, "new"), packed].map((out) => fillInFromEarlierHandout(out, {}).packed);
   useCourse(() => course);
   expect(forms).toEqual([false, true]);
 });
 
 test("a damaged package.json doesn't turn the hints on", () => {
   const damaged = handoutWith({ "package.json": "{" });
-  expect(() => withEarlier(damaged, { force: true })).toThrow("Restore it, or add --hints or --no-hints.");
-  expect(withEarlier(damaged, { force: true, hints: false }).hints).toBe(false);
+  expect(() => fillInFromEarlierHandout(damaged, { force: true })).toThrow("Restore it, or add --hints or --no-hints.");
+  expect(fillInFromEarlierHandout(damaged, { force: true, hints: false }).hints).toBe(false);
 });

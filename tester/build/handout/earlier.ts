@@ -4,13 +4,13 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { parsedJson } from "../../base/text/json";
+import { tryParseJson } from "../../base/text/json";
 import { readTextOrEmpty } from "../../base/read-text";
 import { SUMS } from "../../base/written-folder";
 import { UsageError } from "../../base/usage-error";
 import { currentCourse } from "../../course/course";
 import { labNames } from "../../course/registry";
-import { labsFrom } from "../course-sources/release";
+import { parseLabList } from "../course-sources/release";
 
 export interface HandoutOptions {
   labs?: string;
@@ -33,9 +33,9 @@ interface HandoutChoice extends HandoutForm {
   asked: string[];
 }
 
-function hadHints(out: string): boolean {
+function readHintsSetting(out: string): boolean {
   const file = join(out, "package.json");
-  const manifest = parsedJson(readTextOrEmpty(file).trimStart());
+  const manifest = tryParseJson(readTextOrEmpty(file).trimStart());
   if (!manifest) throw new UsageError(`${file} can't be read. Restore it, or add --hints or --no-hints.`);
   return (manifest as { raftlab?: { hints?: boolean } }).raftlab?.hints !== false;
 }
@@ -44,14 +44,14 @@ function hadHints(out: string): boolean {
  * Fills in the omitted options from the earlier handout in `out`, which any release may have written. @throws
  * UsageError
  */
-export function withEarlier(out: string, { labs, force, packed, hints }: HandoutOptions): HandoutChoice {
+export function fillInFromEarlierHandout(out: string, { labs, force, packed, hints }: HandoutOptions): HandoutChoice {
   const sums = readTextOrEmpty(out, SUMS);
   const isHandout = / {2}labs\/.+\/README\.md$/m.test(sums);
   const before = labNames().filter((lab) => isHandout && existsSync(join(out, "labs", lab, "README.md")));
   return {
     before,
-    asked: labs === undefined && force && before.length > 0 ? before : labsFrom(labs),
+    asked: labs === undefined && force && before.length > 0 ? before : parseLabList(labs),
     packed: packed ?? (isHandout ? !/ {2}tester\/(?!package\/)/.test(sums) : currentCourse().packsHandouts),
-    hints: hints ?? (!isHandout || hadHints(out)),
+    hints: hints ?? (!isHandout || readHintsSetting(out)),
   };
 }

@@ -19,7 +19,7 @@ const SCRIPTS = [
 const IGNORED = ["*", "!*/", "!/.gitignore", "!/package.json", "!/*.cjs", `!/${LAUNCHER}`, ""].join("\n");
 
 /** Returns the package's files, with their paths in the handout. @param manifest the tester's package.json */
-export function installerOf(root: string, manifest: string): [path: string, text: string][] {
+export function collectInstallerFiles(root: string, manifest: string): [path: string, text: string][] {
   const files = [
     [".gitignore", IGNORED],
     ["package.json", manifest],

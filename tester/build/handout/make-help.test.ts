@@ -5,14 +5,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { WIDTH } from "../../report/terminal/width";
-import { makefileOf } from "./contents";
+import { generateMakefile } from "./contents";
 
 const withMake = spawnSync("make", ["--version"]).status === 0 ? test : test.skip;
 
 function make(...words: string[]): string {
   const cwd = mkdtempSync(join(tmpdir(), "make-help-"));
   try {
-    writeFileSync(join(cwd, "Makefile"), makefileOf(kitRoot()));
+    writeFileSync(join(cwd, "Makefile"), generateMakefile(kitRoot()));
     symlinkSync(join(kitRoot(), "labs"), join(cwd, "labs"), "junction");
     return execFileSync("make", ["-o", "packages", ...words], {
       cwd,
@@ -33,7 +33,7 @@ withMake("make lists what a student needs on one screen, with watch first", () =
 
 withMake("the two listings name each described target once, within a terminal's width", () => {
   const rows = make("help", "help-more").split("\n");
-  const targets = makefileOf(kitRoot()).match(/^[\w-]+(?=:.*## )/gm)!;
+  const targets = generateMakefile(kitRoot()).match(/^[\w-]+(?=:.*## )/gm)!;
   const count = (name: string): number => rows.filter((row) => row.startsWith(`  make ${name} `)).length;
   expect(targets.filter((name) => count(name) !== 1)).toEqual([]);
   expect(rows.filter((row) => row.length > WIDTH)).toEqual([]);

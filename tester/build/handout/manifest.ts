@@ -4,11 +4,11 @@
  */
 import { HANDOUT_PACKAGE } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
-import { jsonFile } from "../../base/text/json";
+import { formatJsonFile } from "../../base/text/json";
 import { labNames } from "../../course/registry";
 import type { Release } from "../course-sources/release";
 import { labScripts, LAUNCHER } from "../lab-scripts";
-import { lockFor } from "../lock-part";
+import { deriveLock } from "../lock-part";
 import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-lock";
 import type { HandoutForm } from "./earlier";
 import { DESCRIPTION, FORWARDER, INSTALLED } from "./selection";
@@ -75,15 +75,19 @@ function inNpmOrder<T>(record: Readonly<Record<string, T>>): Record<string, T> {
 }
 
 /** Returns the texts of both files, keyed by path. */
-export function manifestsOf({ root }: Release, { locked }: TesterPackage, form: HandoutForm): Record<string, string> {
+export function generateManifests(
+  { root }: Release,
+  { locked }: TesterPackage,
+  form: HandoutForm,
+): Record<string, string> {
   const kit = kitManifest(root);
-  const whole = kitLock(root);
-  const tools = versionsOf(TOOLS, whole);
-  const title = { name: "raft-labs", version: "1.0.0" };
+  const kitLockFile = kitLock(root);
+  const tools = versionsOf(TOOLS, kitLockFile);
+  const identity = { name: "raft-labs", version: "1.0.0" };
   const dependencies = inNpmOrder({ ...tools, raftlab: `file:${HANDOUT_PACKAGE}` });
   const needs = { license: kit.license, engines: kit.engines, dependencies };
   const manifest = {
-    ...title,
+    ...identity,
     private: true,
     description: DESCRIPTION,
     scripts: { ...scriptsOf(kit), ...(!form.packed && oldScriptsOf(kit)) },
@@ -92,13 +96,13 @@ export function manifestsOf({ root }: Release, { locked }: TesterPackage, form: 
     jest: JEST_CONFIG,
     ...(!form.hints && { raftlab: { hints: false } }),
   };
-  const others = lockFor({ dependencies: { ...locked.dependencies, ...tools } }, whole).packages;
+  const others = deriveLock({ dependencies: { ...locked.dependencies, ...tools } }, kitLockFile).packages;
   const packages = inNpmOrder({
     ...others,
-    "": { ...title, hasInstallScript: true, license: kit.license, dependencies, engines: kit.engines },
+    "": { ...identity, hasInstallScript: true, license: kit.license, dependencies, engines: kit.engines },
     [INSTALLED]: { resolved: HANDOUT_PACKAGE, link: true },
     [HANDOUT_PACKAGE]: locked,
   });
-  const lock = { ...title, lockfileVersion: whole.lockfileVersion, requires: true, packages };
-  return { "package.json": jsonFile(manifest), "package-lock.json": jsonFile(lock) };
+  const lock = { ...identity, lockfileVersion: kitLockFile.lockfileVersion, requires: true, packages };
+  return { "package.json": formatJsonFile(manifest), "package-lock.json": formatJsonFile(lock) };
 }

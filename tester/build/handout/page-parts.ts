@@ -12,10 +12,10 @@ const LINK = /!?\[([^\]]*)\]\(([^):#\s]+)(?:#[^)\s]*)?\)/g;
 
 /** Drops the passages that need a lab part which isn't among these. */
 export function withoutOtherParts(text: string, labs: readonly string[]): string {
-  const kept = text.replace(CONDITIONAL, (_, needed: string, passage: string) =>
+  const remaining = text.replace(CONDITIONAL, (_, needed: string, passage: string) =>
     needed.split(" ").every((lab) => labs.includes(lab)) ? passage : "",
   );
-  return kept === text ? text : `${kept.trimEnd()}\n`;
+  return remaining === text ? text : `${remaining.trimEnd()}\n`;
 }
 
 /** The manual's example is Lab 2A. Puts another part into the commands and paths that students would copy. */
@@ -38,9 +38,9 @@ export function partsLinkedIn(page: string, text: string): string[] {
 
 /** Replaces a link into labs/ with its plain text if its target isn't among these paths. */
 export function withoutDeadLinks(page: string, text: string, paths: readonly string[]): string {
-  return text.replace(LINK, (link, words: string, to: string) => {
+  return text.replace(LINK, (link, label: string, to: string) => {
     const target = posix.join(posix.dirname(page), to);
     const isDead = target.startsWith("labs/") && !paths.some((path) => path.startsWith(target));
-    return isDead && (isSecret(target) || !target.startsWith(`${posix.dirname(page)}/`)) ? words : link;
+    return isDead && (isSecret(target) || !target.startsWith(`${posix.dirname(page)}/`)) ? label : link;
   });
 }

@@ -42,11 +42,11 @@ export const QUOTED_LIMITS: Readonly<Record<string, readonly Limit[]>> = {
  * @throws Error if the page no longer quotes a limit where `QUOTED_LIMITS` expects one
  */
 export function withBounds(file: string, text: string, bounds: Bounds): string {
-  return (QUOTED_LIMITS[file] ?? []).reduce((now, [after, bound]) => {
+  return (QUOTED_LIMITS[file] ?? []).reduce((current, [after, bound]) => {
     const place = new RegExp(`(${after.source.replaceAll(" ", "\\s+")}\\s+)[\\d.,]+(\\s+)(s|ms|a|messages)\\b`);
-    if (!place.test(now))
+    if (!place.test(current))
       throw new Error(`${file} has no number after ${after}: tester/build/handout/quoted-limits.ts expects one there`);
-    return now.replace(place, (_, before: string, blank: string, unit: string) => {
+    return current.replace(place, (_, before: string, blank: string, unit: string) => {
       const number = unit === "s" ? bounds[bound].is / 1_000 : bounds[bound].is;
       return `${before}${number.toLocaleString("en-US")}${blank}${unit}`;
     });

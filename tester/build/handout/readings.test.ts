@@ -1,18 +1,18 @@
 import { kitRoot } from "../../base/kit-root";
-import { releaseOf, type Release } from "../course-sources/release";
-import { readableFilesOf } from "./contents";
-import { readmeOf } from "./readings";
+import { buildRelease, type Release } from "../course-sources/release";
+import { collectReadableFiles } from "./contents";
+import { generateReadme } from "./readings";
 
 test("a handout's README names only the released labs", () => {
   const release: Pick<Release, "root" | "labs"> = { root: kitRoot(), labs: ["2a"] };
-  expect(new Set(readmeOf(release as Release).match(/Labs? \d\w*/g))).toEqual(new Set(["Lab 2A"]));
+  expect(new Set(generateReadme(release as Release).match(/Labs? \d\w*/g))).toEqual(new Set(["Lab 2A"]));
 });
 
 test.each([
   ["2a", "starter/raft.ts", "2b", ["2a"]],
   ["px-1", "starter/px/replica.ts", "px-1", ["3a", "px-1", "px-2"]],
 ])("a handout that begins with %s names that part, its file, and one first command", (first, file, own, labs) => {
-  const files = readableFilesOf(releaseOf(kitRoot(), labs), { packed: true });
+  const files = collectReadableFiles(buildRelease(kitRoot(), labs), { packed: true });
   const textOf = (path: string): string => String(files.get(path));
   expect(textOf("README.md")).toContain(`submit \`${file}\`,`);
   expect(textOf("Makefile")).toContain(`\nEXAMPLE := ${first}\n`);

@@ -5,11 +5,11 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { defaultProtocol, labNames, labPart, labsAbout, mainProtocol, protocolOfLab } from "../../course/registry";
-import { filesAt, isSecret } from "../course-sources/lab-files";
+import { listFiles, isSecret } from "../course-sources/lab-files";
 import { CODE } from "../course-sources/lab-source";
 import { titleOfProtocol, type Release } from "../course-sources/release";
-import { forCourse } from "./course-text";
-import { codeOn, servicePageOn } from "./on-protocol";
+import { adaptToCourse } from "./course-text";
+import { adaptCodeToProtocol, adaptServicePage } from "./on-protocol";
 import { partsLinkedIn, withExample, withOwnTestsIn, withoutDeadLinks, withoutOtherParts } from "./page-parts";
 import { gapsOf, protocolIn, withDependencies } from "./starter";
 import { readText } from "../../base/read-text";
@@ -23,7 +23,7 @@ const BACKUP = /(~|\.(bak|new|off|old|orig))$/i;
  * Whether a file is documentation for students. Excludes code, and the scenario and law folders, which may hold test
  * data.
  */
-function isRead(path: string): boolean {
+function isReading(path: string): boolean {
   const isCode = CODE.test(path.replace(BACKUP, ""));
   return !isSecret(path) && !isCode && !/^labs\/[^/]+\/(scenarios|laws)\//.test(path);
 }
@@ -33,7 +33,7 @@ function isPage(path: string): boolean {
 }
 
 /** Returns a page as the release's students get it, but with all its links. */
-function pageIn(release: Release, path: string, text: string): string {
+function adaptPage(release: Release, path: string, text: string): string {
   const first = firstLab(release);
   // A plain `make watch` begins with the first part.
   const own = withoutOtherParts(text, release.labs).replaceAll(`\`make watch-${first}\` tests`, "`make watch` tests");
@@ -41,14 +41,14 @@ function pageIn(release: Release, path: string, text: string): string {
   if (lab === undefined)
     return withExample(mainProtocol(release.labs) === defaultProtocol() ? own : withOwnTestsIn(own, first), first);
   const protocol = protocolIn(release, lab);
-  return protocol === protocolOfLab(lab) ? own : servicePageOn(protocol, own);
+  return protocol === protocolOfLab(lab) ? own : adaptServicePage(protocol, own);
 }
 
-function filesOf(release: Release): Map<string, Buffer> {
+function collectFiles(release: Release): Map<string, Buffer> {
   const { root, labs, settings } = release;
   const read = (path: string): Buffer => {
-    const bytes = forCourse(path, readFileSync(join(root, path)), settings);
-    return isPage(path) ? Buffer.from(pageIn(release, path, bytes.toString("utf8"))) : bytes;
+    const bytes = adaptToCourse(path, readFileSync(join(root, path)), settings);
+    return isPage(path) ? Buffer.from(adaptPage(release, path, bytes.toString("utf8"))) : bytes;
   };
   return new Map([
     // Add a default README for each lab part, because `make` takes the part's title from the README's heading.
@@ -57,15 +57,15 @@ function filesOf(release: Release): Map<string, Buffer> {
       Buffer.from(`# Lab ${lab.toUpperCase()}: ${labPart(lab).title}\n`),
     ]),
     ...[...labs.map((lab) => `labs/${lab}`), "docs/students"]
-      .flatMap((folder) => filesAt(root, folder))
-      .filter(isRead)
+      .flatMap((folder) => listFiles(root, folder))
+      .filter(isReading)
       .map((path): [string, Buffer] => [path, read(path)]),
   ]);
 }
 
 /** Returns the students' docs and the released lab pages with their images, keyed by path. */
-export function readingsOf(release: Release): Map<string, Buffer> {
-  const files = filesOf(release);
+export function collectReadings(release: Release): Map<string, Buffer> {
+  const files = collectFiles(release);
   const paths = [...files.keys()];
   for (const page of paths.filter(isPage))
     files.set(page, Buffer.from(withoutDeadLinks(page, files.get(page)!.toString("utf8"), paths)));
@@ -73,9 +73,9 @@ export function readingsOf(release: Release): Map<string, Buffer> {
 }
 
 /** Returns the lab parts that the release lacks, although its parts build on them or its lab pages link to them. */
-export function missingParts(release: Release): string[] {
+export function findMissingParts(release: Release): string[] {
   const { labs } = release;
-  const pages = [...filesOf(release)].filter(([path]) => path.startsWith("labs/") && isPage(path));
+  const pages = [...collectFiles(release)].filter(([path]) => path.startsWith("labs/") && isPage(path));
   const needed = [
     ...labs.flatMap((lab) => withDependencies([lab], protocolIn(release, lab))),
     ...pages.flatMap(([path, bytes]) => partsLinkedIn(path, bytes.toString("utf8"))),
@@ -97,7 +97,7 @@ function subjectOf(labs: readonly string[]): { title: string; sentence: string }
 }
 
 /** Returns the handout's README. The template is written for Raft and Lab 2A, so this fills in the release's own. */
-export function readmeOf(release: Pick<Release, "root" | "labs">): string {
+export function generateReadme(release: Pick<Release, "root" | "labs">): string {
   const { root, labs } = release;
   const first = firstLab(release);
   const protocol = mainProtocol(labs);
@@ -118,5 +118,5 @@ export function readmeOf(release: Pick<Release, "root" | "labs">): string {
   if (protocol === defaultProtocol()) return page;
   // Other languages exist only for Raft.
   const own = page.replace(/^If your course uses .*\n\n/m, "");
-  return existsSync(join(root, "starter", protocol)) ? codeOn(protocol, own) : own;
+  return existsSync(join(root, "starter", protocol)) ? adaptCodeToProtocol(protocol, own) : own;
 }

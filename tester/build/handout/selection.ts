@@ -9,7 +9,7 @@ import { BUILT } from "../../base/outputs";
  * Files and folders that are copied unchanged. The labs and the starter aren't listed, because they depend on the
  * release.
  */
-export const TAKEN = [
+export const COPIED_FILES = [
   "LICENSE",
   ".devcontainer",
   ".gitattributes",
@@ -22,7 +22,7 @@ export const TAKEN = [
 ] as const;
 
 /** Configuration files that refer to the tester's files. */
-export const NAMING_TESTER = [
+export const FILES_WITH_TESTER_PATHS = [
   "labs/jest.config.json",
   "my-tests/jest.config.json",
   "my-tests/tsconfig.json",
@@ -30,7 +30,7 @@ export const NAMING_TESTER = [
 ] as const;
 
 /** The files that mention the path of the built command. */
-export const NAMING_CLI = [".vscode/launch.json", "docs/students/debugging.md"] as const;
+export const FILES_WITH_CLI_PATH = [".vscode/launch.json", "docs/students/debugging.md"] as const;
 
 /**
  * A handout that includes the tester's sources also has this script. It makes the built files' paths of older handouts

@@ -11,17 +11,17 @@ import { kitRoot, projectRoot } from "../../base/kit-root";
 import { readText } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
 import { labNames, labPart, mainProtocol, partsBelow, protocolOfLab, runsOnAnyReplica } from "../../course/registry";
-import { filesAt } from "../course-sources/lab-files";
+import { listFiles } from "../course-sources/lab-files";
 import type { Release } from "../course-sources/release";
 import { WHERE_THEY_BELONG } from "../course-sources/unused-files";
 import { isStray } from "../installed/stray-files";
-import { closureOf } from "../sources";
+import { collectImportClosure } from "../sources";
 
 const STARTER = "starter";
 const SETTINGS = `${STARTER}/tsconfig.json`;
 
 /** Whether students write code in this file. The starter's tsconfig.json belongs to the kit. */
-export function isStudents(path: string): boolean {
+export function isStudentFile(path: string): boolean {
   return path.startsWith(`${STARTER}/`) && path !== SETTINGS;
 }
 
@@ -48,14 +48,14 @@ export function withDependencies(labs: readonly string[], protocol?: string): st
 /**
  * Throws if a starter file lacks the `todo` calls of a lab part, released or not. Such a file may contain a solution.
  */
-function checkGaps(root: string, file: string): void {
+function checkHasTodos(root: string, file: string): void {
   if (!existsSync(join(root, file)))
     throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
   const text = readText(root, file);
   const isFilled = (lab: string) => !new RegExp(`todo\\(\\s*["'\`]${lab}["'\`]`).test(text);
   const folder = posix.basename(posix.dirname(file));
-  const isMeant = (gap: string): boolean => gap === file || inStarterOf(folder, gap) === file;
-  const filled = labNames().filter((lab) => labPart(lab).gaps.some(isMeant) && isFilled(lab));
+  const isThisFile = (gap: string): boolean => gap === file || inStarterOf(folder, gap) === file;
+  const filled = labNames().filter((lab) => labPart(lab).gaps.some(isThisFile) && isFilled(lab));
   if (filled.length > 0)
     throw new UsageError(
       `${file} has no todo() left for lab ${filled.join(", ")}. Restore the starter, so that students don't get a solution.`,
@@ -78,25 +78,25 @@ export function gapsOf(lab: string): string[] {
  *
  * @throws UsageError if a file contains a solution
  */
-export function starterOf(release: Release): string[] {
+export function selectStarterFiles(release: Release): string[] {
   const { root, labs } = release;
   // Another protocol's folder has its own copy of a service's files.
   const needed = labs.filter((lab) => protocolIn(release, lab) === protocolOfLab(lab)).flatMap(gapsOf);
   const unitOf = (path: string): string => (posix.dirname(path) === STARTER ? path : posix.dirname(path));
   const gaps = labNames().flatMap((lab) => labPart(lab).gaps);
-  const isDue = (unit: string): boolean => needed.map(unitOf).includes(unit);
-  const later = gaps.map(unitOf).filter((unit) => !isDue(unit));
+  const isReleased = (unit: string): boolean => needed.map(unitOf).includes(unit);
+  const later = gaps.map(unitOf).filter((unit) => !isReleased(unit));
   const isLater = (path: string) => later.some((unit) => path === unit || path.startsWith(`${unit}/`));
-  for (const file of needed) checkGaps(root, file);
+  for (const file of needed) checkHasTodos(root, file);
   // In a checkout, take only the needed files: maintainers experiment in starter/, so any other file may be a solution.
   const offered = projectRoot() === kitRoot() ? [SETTINGS, ...needed.map(unitOf)] : [STARTER];
-  const given = offered.flatMap((path) => filesAt(root, path)).filter((path) => !isLater(path));
+  const given = offered.flatMap((path) => listFiles(root, path)).filter((path) => !isLater(path));
   const stray = given.find((path) => isStray(root, path));
   if (stray !== undefined)
     throw new UsageError(
       `Move ${stray} out of starter/, because students get everything in that folder. ${WHERE_THEY_BELONG}`,
     );
-  const files = [...closureOf(root, given)].filter((path) => path.startsWith(`${STARTER}/`));
-  for (const file of files) checkGaps(root, file);
+  const files = [...collectImportClosure(root, given)].filter((path) => path.startsWith(`${STARTER}/`));
+  for (const file of files) checkHasTodos(root, file);
   return files;
 }

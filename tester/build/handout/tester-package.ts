@@ -7,7 +7,7 @@
  * need a build.
  */
 import { basename } from "node:path";
-import { jsonFile } from "../../base/text/json";
+import { formatJsonFile } from "../../base/text/json";
 import { outputsOf, packagesFor } from "../../base/outputs";
 import { readFiles } from "../../base/read-text";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
@@ -17,7 +17,7 @@ import { insideFiles } from "../inside-files";
 import { LAUNCHER } from "../lab-scripts";
 import { kitLock, kitManifest, versionsOf } from "../runtime-lock";
 import { packageTarball } from "../tarball";
-import { declarationsOf } from "./declarations";
+import { generateDeclarations } from "./declarations";
 import { withShortPaths } from "./module-paths";
 import { DESCRIPTION } from "./selection";
 
@@ -30,20 +30,20 @@ export interface TesterPackage {
   locked: { dependencies: Readonly<Record<string, string>> };
 }
 
-export async function testerPackageOf(release: Release): Promise<TesterPackage> {
+export async function buildTesterPackage(release: Release): Promise<TesterPackage> {
   const { root } = release;
   const { version, license, engines, bin, exports: all } = kitManifest(root);
   const dependencies = versionsOf(packagesFor("package"), kitLock(root));
   const exports = { ".": all["."], "./package.json": "./package.json" };
   const locked = { name: "raftlab", version, license, dependencies, bin, engines };
-  const manifest = jsonFile({ ...locked, description: DESCRIPTION, exports });
+  const manifest = formatJsonFile({ ...locked, description: DESCRIPTION, exports });
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
   const built = await bundleInMemory(root, outputsOf("package"), { plugins: [release.plugin] }, release.parts);
   const copied = ["LICENSE", LAUNCHER, ...DECLARATIONS, ...insideFiles(root)];
   const bytes = packageTarball([
     ["package.json", manifest],
     ...readFiles(root, copied),
-    ...declarationsOf(release),
+    ...generateDeclarations(release),
     ...built.map(({ path, text }) => [shippedPath(basename(path)), withShortPaths(text)] as const),
   ]);
   return { fileName: `raftlab-${version}.tgz`, bytes, manifest, locked };

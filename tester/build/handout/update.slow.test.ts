@@ -5,9 +5,12 @@ import { HANDOUT_PACKAGE, kitRoot } from "../../base/kit-root";
 import { updateFolder } from "../../base/written-folder";
 import { folderWith } from "../course-sources/course.fixture";
 import { attempt, cloneOf, commandsBelow, commit, read, type } from "./desk.fixture";
-import { installerOf } from "./installer";
+import { collectInstallerFiles } from "./installer";
 
-const INSTALLER = { ...Object.fromEntries(installerOf(kitRoot(), "{}")), [`${HANDOUT_PACKAGE}/install.cjs`]: "" };
+const INSTALLER = {
+  ...Object.fromEntries(collectInstallerFiles(kitRoot(), "{}")),
+  [`${HANDOUT_PACKAGE}/install.cjs`]: "",
+};
 const UPDATE = `node ${HANDOUT_PACKAGE}/update.cjs`;
 
 const manifest = (dependencies: object): string => `${JSON.stringify({ dependencies }, undefined, 2)}\n`;

@@ -2,12 +2,12 @@
 import { posix } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { labNames, labPart } from "../../course/registry";
-import { releaseOf, type Release } from "../course-sources/release";
+import { buildRelease, type Release } from "../course-sources/release";
 import { anchorOf } from "../handbook";
-import { missingParts, readingsOf, readmeOf } from "./readings";
-import { starterOf } from "./starter";
+import { findMissingParts, collectReadings, generateReadme } from "./readings";
+import { selectStarterFiles } from "./starter";
 
-const everything = releaseOf(kitRoot());
+const everything = buildRelease(kitRoot());
 
 /** These pages show failures, code and tests of particular labs, as examples. */
 const EXAMPLES = /^docs\/students\/(go|live|own-tests|playground|raft-in-typescript|reading-a-failure)\.md$/;
@@ -18,13 +18,13 @@ function releaseWith(labs: readonly string[]): Release {
 
 /** Adds the lab parts that `raftlab handout` says are missing, until it names none. */
 function completed(labs: readonly string[]): readonly string[] {
-  const missing = missingParts(releaseWith(labs));
+  const missing = findMissingParts(releaseWith(labs));
   return missing.length === 0 ? releaseWith(labs).labs : completed([...labs, ...missing]);
 }
 
 function pagesOf(release: Release): Map<string, string> {
-  const readings = [...readingsOf(release)].map(([path, bytes]) => [path, String(bytes)] as const);
-  return new Map([...readings, ["README.md", readmeOf(release)]]);
+  const readings = [...collectReadings(release)].map(([path, bytes]) => [path, String(bytes)] as const);
+  return new Map([...readings, ["README.md", generateReadme(release)]]);
 }
 
 function deadLinksIn(pages: ReadonlyMap<string, string>, path: string): string[] {
@@ -70,7 +70,7 @@ describe.each(COMBINATIONS.map((labs) => [labs.join(), labs] as const))("a hando
     // A page may say what comes later in its own lab or the next, as in "You will need this in Lab 2D".
     const isKnown = (name: string, path: string): boolean =>
       release.labs.some((lab) => lab.startsWith(name)) || (/^labs\/\d/.test(path) && `labs/${name}` > path);
-    const starter = starterOf(release);
+    const starter = selectStarterFiles(release);
     const strays = pages.flatMap(([path, text]) =>
       [
         ...labsNamedIn(text).filter((name) => !isKnown(name, path)),
@@ -88,13 +88,13 @@ describe.each([
   const release = releaseWith([`${protocol}-1`, `${protocol}-2`, "3a", "3b"]);
 
   test("is complete, and has only that protocol's starter", () => {
-    expect(missingParts(release)).toEqual([]);
+    expect(findMissingParts(release)).toEqual([]);
     const own = ["client", "replica", "server"].map((name) => `starter/${protocol}/${name}.ts`);
-    expect(starterOf(release).sort()).toEqual([...own, "starter/tsconfig.json"].sort());
+    expect(selectStarterFiles(release).sort()).toEqual([...own, "starter/tsconfig.json"].sort());
   });
 
   test("names the protocol in its README and in the service's pages, and starts with it", () => {
-    const readme = readmeOf(release);
+    const readme = generateReadme(release);
     expect(readme).toContain(`you build ${title}, and a key/value service`);
     expect(readme).not.toContain("Raft");
     expect(/^\| \w+-?\w \| \[.*/m.exec(readme)![0]).toContain(`(labs/${protocol}-1/README.md): start here`);
@@ -118,6 +118,6 @@ describe.each([
 });
 
 test("a handout without the parts that its pages link to says so", () => {
-  expect(missingParts(releaseWith(["px-1", "3a"]))).toEqual(["px-2"]);
-  expect(missingParts(releaseWith(["2a", "2b", "3a"]))).toEqual(["2c"]);
+  expect(findMissingParts(releaseWith(["px-1", "3a"]))).toEqual(["px-2"]);
+  expect(findMissingParts(releaseWith(["2a", "2b", "3a"]))).toEqual(["2c"]);
 });

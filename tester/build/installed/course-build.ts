@@ -7,11 +7,11 @@
 import { join, relative } from "node:path";
 import ts from "typescript";
 import { isUsageError } from "../../base/usage-error";
-import { machineSentence } from "../../base/machine-error";
-import { mistakeAt, mistakeIn } from "../../base/mistake";
+import { describeMachineError } from "../../base/machine-error";
+import { mistakeAt, toCodeMistake } from "../../base/mistake";
 import { OUTPUTS, outputsOf } from "../../base/outputs";
 import { SETTINGS_FILE } from "../../base/kit-root";
-import { exportsOf, exportsOfSource, MAPPED } from "../../grade/course-code";
+import { runCourseBundle, loadCourseSource, SOURCE_MAP_OPTIONS } from "../../grade/course-code";
 import { objectionToShape } from "../../grade/settings";
 import { buildOutputs, bundleInMemory } from "../bundling";
 import { mistakeInSettings } from "./whole-settings";
@@ -24,7 +24,7 @@ const NOT_NEEDED = /^tester\/(dev|cli\/(jest|own)|build\/installed)\//;
  * Throws `objection`, if any, as a settings error. The line number is that of the setting or name that the message
  * mentions.
  */
-function refuse(course: string, objection: string | undefined): void {
+function throwIfSettingsError(course: string, objection: string | undefined): void {
   if (objection === undefined) return;
   const path = /^(\S+): /.exec(objection)?.[1].split(".") ?? [];
   const name = /"(.+?)"/.exec(objection)?.slice(1) ?? [];
@@ -56,10 +56,10 @@ function checkTypes(draft: string, sources: readonly string[]): void {
 }
 
 async function build([draft, course, ...sources]: readonly string[]): Promise<void> {
-  refuse(course, objectionToShape(exportsOfSource(draft, SETTINGS_FILE)));
-  const [{ text }] = await bundleInMemory(draft, ["course-check.js"], MAPPED);
+  throwIfSettingsError(course, objectionToShape(loadCourseSource(draft, SETTINGS_FILE)));
+  const [{ text }] = await bundleInMemory(draft, ["course-check.js"], SOURCE_MAP_OPTIONS);
   checkTypes(draft, sources);
-  refuse(course, exportsOf(text, draft).objection as string | undefined);
+  throwIfSettingsError(course, runCourseBundle(text, draft).objection as string | undefined);
   const names = outputsOf("kit").filter((name) => !NOT_NEEDED.test(OUTPUTS[name].entry));
   await buildOutputs(draft, names, { logLevel: "silent" });
 }
@@ -68,12 +68,12 @@ optimizeLate();
 build(process.argv.slice(2)).then(
   () => process.stdout.write("\nnull"),
   (thrown: unknown) => {
-    const error = mistakeIn(thrown);
+    const error = toCodeMistake(thrown);
     if (isUsageError(error)) {
       process.stdout.write(`\n${JSON.stringify(error.message)}`);
       return;
     }
-    process.stderr.write(machineSentence(error) ?? String(error));
+    process.stderr.write(describeMachineError(error) ?? String(error));
     process.exitCode = 1;
   },
 );

@@ -20,17 +20,17 @@ import { strFromU8, unzipSync } from "fflate";
 import { kitRoot } from "../../base/kit-root";
 import { SITE } from "../../base/outputs";
 import { runNode } from "../../cli/command.fixture";
-import { shellBlocksOf } from "../../dev/docs/shell-block";
+import { parseShellBlocks } from "../../dev/docs/shell-block";
 import type { Provenance } from "../../grade/provenance";
 import type { Grade } from "../../grade/result";
 import { folderWith } from "../course-sources/course.fixture";
-import { filesAt } from "../course-sources/lab-files";
+import { listFiles } from "../course-sources/lab-files";
 import { LAUNCHER } from "../lab-scripts";
-import { lockFor } from "../lock-part";
+import { deriveLock } from "../lock-part";
 import { kitLock } from "../runtime-lock";
-import { siteParts } from "../site-parts";
-import { manifestIn } from "./find-course";
-import { packedFiles } from "./packed-files";
+import { prepareSiteParts } from "../site-parts";
+import { readManifest } from "./find-course";
+import { listPackedFiles } from "./packed-files";
 import { sumBy } from "../../base/sum";
 
 const top = folderWith({});
@@ -69,8 +69,8 @@ const hiddenName = basename(hidden.path, ".ts");
 
 /** Without a lock file, npm would query a registry for the available versions. */
 function lock(): string {
-  const { dependencies, optionalDependencies } = manifestIn(kitRoot());
-  return JSON.stringify(lockFor({ dependencies: { ...dependencies, ...optionalDependencies } }, kitLock(kitRoot())));
+  const { dependencies, optionalDependencies } = readManifest(kitRoot());
+  return JSON.stringify(deriveLock({ dependencies: { ...dependencies, ...optionalDependencies } }, kitLock(kitRoot())));
 }
 
 /** Packs the kit, and returns the arguments for `npm install`. */
@@ -114,7 +114,7 @@ interface WrittenGrades {
   provenance: Provenance;
 }
 
-const [, { commands: readmeCommands }] = shellBlocksOf(readText(kitRoot(), "README.md"));
+const [, { commands: readmeCommands }] = parseShellBlocks(readText(kitRoot(), "README.md"));
 
 function expectFullPointsWithSalt(course: string): void {
   const { grades, provenance } = JSON.parse(readText(course, "grades", "grades.json")) as WrittenGrades;
@@ -123,7 +123,7 @@ function expectFullPointsWithSalt(course: string): void {
   expect(existsSync(join(course, "grades", "report.html"))).toBe(true);
 }
 
-beforeAll(() => siteParts(kitRoot()));
+beforeAll(() => prepareSiteParts(kitRoot()));
 
 const kitHashes = new Set<string>();
 
@@ -139,8 +139,8 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
     rmSync(join(tools, "node_modules", "raftlab"), { recursive: true, force: true });
     shell(tools, `npm install ${specOf()}`);
     expect(await runInstalled(tools, `init ../${basename(course)}`)).toMatchObject(PASSED);
-    const spec = `file:vendor/raftlab-${manifestIn(kitRoot()).version}.tgz`;
-    expect(manifestIn(course).dependencies).toEqual({ raftlab: spec });
+    const spec = `file:vendor/raftlab-${readManifest(kitRoot()).version}.tgz`;
+    expect(readManifest(course).dependencies).toEqual({ raftlab: spec });
     takeOver(course);
     folderWith({ [hidden.path]: hidden.text, [law.path]: law.text }, course);
   });
@@ -148,13 +148,13 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
   test("the package has exactly the listed files", () => {
     const kit = join(course, "node_modules", "raftlab");
     const names = readdirSync(kit).filter((name) => name !== "node_modules");
-    expect(names.flatMap((name) => filesAt(kit, name)).sort()).toEqual(packedFiles(kitRoot()));
+    expect(names.flatMap((name) => listFiles(kit, name)).sort()).toEqual(listPackedFiles(kitRoot()));
   });
 
   test("the 2A handout includes the course's law but not its hidden test", async () => {
     const out = join(top, `${source}-handout`);
     expect(await runInstalled(course, `handout ${out} --labs 2a`, join(course, "labs"))).toMatchObject(PASSED);
-    const files = readdirSync(out).flatMap((name) => filesAt(out, name));
+    const files = readdirSync(out).flatMap((name) => listFiles(out, name));
     expect(files).toEqual(expect.arrayContaining([law.path, "labs/2a/README.md", "package-lock.json", ".gitignore"]));
     expect(files).not.toContain("labs/2b/README.md");
     expect(files.filter((file) => `${file}\n${readText(out, file)}`.includes(hiddenName))).toEqual([]);
@@ -265,7 +265,7 @@ describe("in a course", () => {
 
   test("the manual's commands upgrade a course, and its handout keeps its lab parts", async () => {
     const out = join(top, "raft-labs");
-    const { version } = manifestIn(kitRoot());
+    const { version } = readManifest(kitRoot());
     renameSync(join(top, `${LAST_SOURCE}-handout`), out);
     const before = readText(out, "SHA256SUMS");
     folderWith({ "package-lock.json": lock() }, course);
@@ -276,7 +276,7 @@ describe("in a course", () => {
     // The checkout is already built, and other suites are using that build.
     for (const command of commands.split("\n"))
       shell(course, command.replace("VERSION", version!), { npm_config_ignore_scripts: "true" });
-    expect(manifestIn(course).dependencies).toEqual({ raftlab: `file:vendor/raftlab-${version}.tgz` });
+    expect(readManifest(course).dependencies).toEqual({ raftlab: `file:vendor/raftlab-${version}.tgz` });
     expect(readText(out, "SHA256SUMS")).toBe(before);
   });
 
@@ -312,7 +312,7 @@ test("a course whose raftlab is a link to a checkout writes a handout, which doe
   symlinkSync(kitRoot(), join(course, "node_modules", "raftlab"), "junction");
   const out = join(top, "linked-handout");
   expect(await runInstalled(course, `handout ${out}`)).toMatchObject(PASSED);
-  const tester = gunzipSync(readFileSync(join(out, `raftlab-${manifestIn(kitRoot()).version}.tgz`))).toString();
+  const tester = gunzipSync(readFileSync(join(out, `raftlab-${readManifest(kitRoot()).version}.tgz`))).toString();
   expect(tester).toContain("\n// node_modules/zod/");
   expect(tester.match(/\.\.\/[^"\n]*node_modules\/[^"\n]*/g)).toBeNull();
 }, 300_000);

@@ -14,9 +14,9 @@ import { makeFolder } from "../../base/make-folder";
 import { shownLine } from "../../base/text/shown";
 import { systemCode } from "../../base/machine-error";
 import { UsageError } from "../../base/usage-error";
-import { notesOnLabs } from "../course-sources/lab-files";
+import { describeUnusedFiles } from "../course-sources/lab-files";
 import { Overlay } from "./overlay";
-import { notesOnStrays } from "./stray-files";
+import { describeStrays } from "./stray-files";
 
 const HOST = hostname().replace(/\W/g, "-");
 
@@ -24,7 +24,7 @@ const HOST = hostname().replace(/\W/g, "-");
  * Matches the name of an in-use marker or an unfinished build. Captures the kit's hash, and the owner's host and
  * process id.
  */
-const OWNED = /^(\w+)\.([\w-]*)\.(\d+)\.(?:user|draft)$/;
+const PROCESS_ENTRY = /^(\w+)\.([\w-]*)\.(\d+)\.(?:user|draft)$/;
 
 /** A process on another machine counts as running, because there is no way to check it. */
 function isRunning(host: string, pid: number): boolean {
@@ -50,7 +50,7 @@ function markAsUsed(folder: string): void {
 function removeUnused(kits: string): void {
   const names = readdirSync(kits);
   const owned = names.flatMap((name) => {
-    const [, hash, host, pid] = OWNED.exec(name) ?? [];
+    const [, hash, host, pid] = PROCESS_ENTRY.exec(name) ?? [];
     return hash !== undefined && isRunning(host, Number(pid)) ? [name, hash] : [];
   });
   for (const name of names.filter((each) => !owned.includes(each))) {
@@ -88,13 +88,13 @@ function runBuild(kit: string, args: readonly string[]): void {
  */
 export function kitOfCourse(kit: string, course: string): string {
   const overlay = new Overlay(kit, course);
-  const folder = builtKit(kit, course, overlay);
-  for (const note of [...overlay.notes, ...notesOnLabs(folder), ...notesOnStrays(course)])
+  const folder = buildKitIfMissing(kit, course, overlay);
+  for (const note of [...overlay.notes, ...describeUnusedFiles(folder), ...describeStrays(course)])
     process.stderr.write(`Note: ${shownLine(note)}\n`);
   return folder;
 }
 
-function builtKit(kit: string, course: string, overlay: Overlay): string {
+function buildKitIfMissing(kit: string, course: string, overlay: Overlay): string {
   const kits = join(course, COURSE_KITS);
   const folder = join(kits, overlay.hash());
   makeFolder(kits);

@@ -15,7 +15,7 @@ import { findCourse } from "./find-course";
  *
  * @throws UsageError if there is no course, or one of its files has an error
  */
-export function builtForCourse(name: OutputName): unknown {
+export function loadFromCourseKit(name: OutputName): unknown {
   const kit = kitRoot();
   const builder = join(kit, builtPath("course-kit.js"));
   if (!existsSync(builder)) return undefined;

@@ -1,7 +1,7 @@
 /** Finds the course folder that a command or a script belongs to. */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { parsedJson } from "../../base/text/json";
+import { tryParseJson } from "../../base/text/json";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
 
@@ -15,32 +15,36 @@ export interface Manifest {
 }
 
 /** Returns a folder's package.json, or an empty object if there is none. @throws UsageError if it isn't valid JSON */
-export function manifestIn(folder: string): Manifest {
+export function readManifest(folder: string): Manifest {
   const file = join(folder, "package.json");
   if (!existsSync(file)) return {};
-  const manifest = parsedJson(readFileSync(file, "utf8").trimStart());
+  const manifest = tryParseJson(readFileSync(file, "utf8").trimStart());
   if (typeof manifest !== "object" || manifest === null) throw new UsageError(`${file} isn't valid JSON.`);
   return manifest;
 }
 
-export function wantedBy({ dependencies, devDependencies, optionalDependencies }: Manifest): Record<string, string> {
+export function allDependencies({
+  dependencies,
+  devDependencies,
+  optionalDependencies,
+}: Manifest): Record<string, string> {
   return { ...devDependencies, ...optionalDependencies, ...dependencies };
 }
 
 /**
  * Returns the nearest folder that depends on raftlab, searching upward from `folder`. The search stops at a kit's root.
  */
-function dependentAbove(folder: string): string | undefined {
-  const manifest = manifestIn(folder);
-  if ("raftlab" in wantedBy(manifest)) return folder;
-  return manifest.name === "raftlab" || dirname(folder) === folder ? undefined : dependentAbove(dirname(folder));
+function findDependentFolder(folder: string): string | undefined {
+  const manifest = readManifest(folder);
+  if ("raftlab" in allDependencies(manifest)) return folder;
+  return manifest.name === "raftlab" || dirname(folder) === folder ? undefined : findDependentFolder(dirname(folder));
 }
 
 /**
  * Returns the folder that depends on raftlab and contains `program`, either in its node_modules or among its own files.
  */
 export function ownerOf(program: string): string | undefined {
-  return dependentAbove(installedIn(program) ?? dirname(program));
+  return findDependentFolder(installedIn(program) ?? dirname(program));
 }
 
 function installedIn(path: string): string | undefined {
@@ -71,11 +75,11 @@ interface Invocation {
 export function findCourse({ kit, program, cwd }: Invocation): string | undefined {
   const own = ownerOf(program);
   if (hasSettings(own)) return own;
-  const here = dependentAbove(cwd);
+  const here = findDependentFolder(cwd);
   const project = installedIn(kit);
   if (hasSettings(here)) {
     // If the course is an npm workspace, raftlab is installed in the enclosing project.
-    if (project !== undefined && here.startsWith(project + sep) && "workspaces" in manifestIn(project)) return here;
+    if (project !== undefined && here.startsWith(project + sep) && "workspaces" in readManifest(project)) return here;
     throw new UsageError(`${here} is a course with its own raftlab: run npm install there, and then use npx raftlab.`);
   }
   // npx starts a checkout through a link in its own cache folder, which isn't a course.

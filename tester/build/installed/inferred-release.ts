@@ -7,7 +7,7 @@ import { readTextOrEmpty } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { LAST_UNRECORDED } from "../../course/defaults";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
-import { filesAt } from "../course-sources/lab-files";
+import { listFiles } from "../course-sources/lab-files";
 
 /** Phrases that only version 0.3 of `raftlab init` wrote. There are several, because instructors edit these files. */
 const WRITTEN_BY_0_3: readonly (readonly [path: string, phrase: string])[] = [
@@ -22,13 +22,13 @@ const WRITTEN_BY_0_3: readonly (readonly [path: string, phrase: string])[] = [
 /** Whether the course uses a setting or a law's field that version 0.3 didn't have. */
 function hasNewerNames(course: string, { scope, continuations, grading }: Partial<CourseSettings>): boolean {
   if ((scope ?? continuations ?? grading?.safetyCap) !== undefined) return true;
-  return filesAt(course, "labs").some(
+  return listFiles(course, "labs").some(
     (path) => path.endsWith(".ts") && readTextOrEmpty(course, path).includes("isSafety:"),
   );
 }
 
 /** @param given the exports of the course's settings file */
-export function inferredRelease(course: string, given: Partial<CourseSettings>): DefaultsRelease {
+export function inferRelease(course: string, given: Partial<CourseSettings>): DefaultsRelease {
   const isOld = WRITTEN_BY_0_3.some(([path, phrase]) => readTextOrEmpty(course, path).includes(phrase));
   return isOld && !hasNewerNames(course, given) ? "0.3" : LAST_UNRECORDED;
 }

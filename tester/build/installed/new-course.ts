@@ -1,7 +1,7 @@
 /** Generates the files that `raftlab init` writes into a new course's folder. */
 import { resolve } from "node:path";
 import { BUILT } from "../../base/outputs";
-import { jsonFile } from "../../base/text/json";
+import { formatJsonFile } from "../../base/text/json";
 import { readText } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { RELEASES, type Scope } from "../../settings";
@@ -65,15 +65,15 @@ function isUrl(spec: string): boolean {
 }
 
 /** Returns the files of a new course, keyed by path. `spec` is the npm specifier for its raftlab dependency. */
-export function newCourse(kit: string, spec: string, scope: Scope = "auto"): Map<string, string> {
+export function generateCourseFiles(kit: string, spec: string, scope: Scope = "auto"): Map<string, string> {
   const manifest = { name: "raft-course", private: true, scripts: SCRIPTS, dependencies: { raftlab: spec } };
   const readTemplate = (name: string) =>
     readText(kit, "tester/build/installed/template", name)
       .replace('= "auto";', `= "${scope}";`)
       .replace("NEWEST", RELEASES.at(-1)!);
   return new Map([
-    ["package.json", jsonFile(manifest)],
-    ["tsconfig.json", jsonFile(TSCONFIG)],
+    ["package.json", formatJsonFile(manifest)],
+    ["tsconfig.json", formatJsonFile(TSCONFIG)],
     [".gitignore", `node_modules/\n${BUILT}/\n${PRIVATE}`],
     [".npmrc", NO_FETCH + (isUrl(spec) ? ALLOW_URLS : "")],
     ...versionFiles(kit),

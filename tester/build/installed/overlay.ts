@@ -11,12 +11,12 @@ import { packageFolder } from "../../base/packages";
 import { readFiles } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
-import { filesAt } from "../course-sources/lab-files";
-import { packedFiles } from "./packed-files";
-import { manifestIn, wantedBy } from "./find-course";
-import { unpackedFiles } from "./unpacked";
-import { wholeSettings } from "./whole-settings";
-import { withoutYieldingLab } from "./yielding-lab";
+import { listFiles } from "../course-sources/lab-files";
+import { listPackedFiles } from "./packed-files";
+import { readManifest, allDependencies } from "./find-course";
+import { readOmittedFiles } from "./unpacked";
+import { generateCompleteSettings } from "./whole-settings";
+import { withoutOverriddenLab } from "./yielding-lab";
 
 const COURSE_FOLDERS = ["labs", "starter"];
 
@@ -32,12 +32,12 @@ export class Overlay {
   private readonly links: readonly [name: string, folder: string][];
 
   constructor(kit: string, course: string) {
-    const shipped = packedFiles(kit).filter((path) => !path.startsWith(BUILT) || path.startsWith(SITE_PARTS));
-    const own = COURSE_FOLDERS.flatMap((folder) => filesAt(course, folder));
-    this.sources = new Map([...readFiles(kit, withoutYieldingLab(shipped, own)), ...unpackedFiles(kit)]);
-    const settings = wholeSettings(kit, course, (note) => this.notes.push(note));
+    const shipped = listPackedFiles(kit).filter((path) => !path.startsWith(BUILT) || path.startsWith(SITE_PARTS));
+    const own = COURSE_FOLDERS.flatMap((folder) => listFiles(course, folder));
+    this.sources = new Map([...readFiles(kit, withoutOverriddenLab(shipped, own)), ...readOmittedFiles(kit)]);
+    const settings = generateCompleteSettings(kit, course, (note) => this.notes.push(note));
     this.own = readFiles(course, own).set(SETTINGS_FILE, Buffer.from(settings));
-    this.links = Object.keys(wantedBy(manifestIn(kit))).flatMap((name): [string, string][] => {
+    this.links = Object.keys(allDependencies(readManifest(kit))).flatMap((name): [string, string][] => {
       const folder = packageFolder(name, kit);
       return folder === undefined || folder === packageFolder(name, course) ? [] : [[name, folder]];
     });
@@ -56,8 +56,8 @@ export class Overlay {
 
   /** @throws UsageError if a file of the course would replace a source file of the kit's labs */
   writeTo(folder: string): void {
-    const taken = this.labSources().find((path) => this.sources.has(path));
-    if (taken !== undefined) throw new UsageError(`Rename ${taken}: raftlab already has a file with that name.`);
+    const clash = this.labSources().find((path) => this.sources.has(path));
+    if (clash !== undefined) throw new UsageError(`Rename ${clash}: raftlab already has a file with that name.`);
     for (const [path, bytes] of new Map([...this.sources, ...this.own])) {
       makeFolder(dirname(join(folder, path)));
       writeFileSync(join(folder, path), bytes);

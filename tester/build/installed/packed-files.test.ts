@@ -3,14 +3,14 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath, OUTPUTS } from "../../base/outputs";
 import { folderWith } from "../course-sources/course.fixture";
-import { FORWARDER, NAMING_TESTER, TAKEN } from "../handout/selection";
+import { FORWARDER, FILES_WITH_TESTER_PATHS, COPIED_FILES } from "../handout/selection";
 import { LAUNCHER } from "../lab-scripts";
 import { kitManifest } from "../runtime-lock";
-import { closureOf, packagesIn } from "../sources";
-import { manifestIn } from "./find-course";
-import { packedFiles } from "./packed-files";
+import { collectImportClosure, packagesIn } from "../sources";
+import { readManifest } from "./find-course";
+import { listPackedFiles } from "./packed-files";
 
-const packed = packedFiles(kitRoot());
+const packed = listPackedFiles(kitRoot());
 
 test("the package has no private files, and no programs built from them", () => {
   const privates = Object.entries(OUTPUTS).filter(([, { entry }]) => /^(solutions-private|tester\/dev)\//.test(entry));
@@ -33,7 +33,10 @@ test("its only submissions are the starters", () => {
 
 test("it includes the files needed to build a handout", () => {
   const isPacked = (path: string) => packed.some((file) => file === path || file.startsWith(`${path}/`));
-  expect([...TAKEN, ...NAMING_TESTER, FORWARDER].filter((path) => !isPacked(path))).toEqual([".gitignore", ".npmrc"]);
+  expect([...COPIED_FILES, ...FILES_WITH_TESTER_PATHS, FORWARDER].filter((path) => !isPacked(path))).toEqual([
+    ".gitignore",
+    ".npmrc",
+  ]);
 });
 
 test("it includes every file that its exports name", () => {
@@ -48,17 +51,17 @@ test("it includes the launcher, and the built files that the launcher starts", (
 });
 
 test("the packages that a course installs are enough for the types of raftlab/kit", () => {
-  const { dependencies = {}, devDependencies = {} } = manifestIn(kitRoot());
-  const imported = [...packagesIn(kitRoot(), closureOf(kitRoot(), ["tester/kit.ts", "tester/settings.ts"]))];
+  const { dependencies = {}, devDependencies = {} } = readManifest(kitRoot());
+  const imported = [...packagesIn(kitRoot(), collectImportClosure(kitRoot(), ["tester/kit.ts", "tester/settings.ts"]))];
   expect(imported.filter((name) => !(name in dependencies) || `@types/${name}` in devDependencies)).toEqual([]);
 });
 
 test("hidden tests and programs that were built for the bank stay out", () => {
   const kit = folderWith({
-    "package.json": JSON.stringify(manifestIn(kitRoot())),
+    "package.json": JSON.stringify(readManifest(kitRoot())),
     ".raftlab/bank.js": "",
     "labs/2a/hidden/secret.ts": "",
     "labs/2a/lab.ts": "",
   });
-  expect(packedFiles(kit)).toEqual(["labs/2a/lab.ts", "package.json"]);
+  expect(listPackedFiles(kit)).toEqual(["labs/2a/lab.ts", "package.json"]);
 });

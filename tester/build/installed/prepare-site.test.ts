@@ -5,7 +5,7 @@ afterEach(() => Object.assign(process, { argv, env }));
 function stepsOf(npmCommand: string, ...args: string[]): string[] {
   const steps: string[] = [];
   jest.resetModules();
-  jest.doMock("../site-parts", () => ({ siteParts: () => Promise.resolve(steps.push("build")) }));
+  jest.doMock("../site-parts", () => ({ prepareSiteParts: () => Promise.resolve(steps.push("build")) }));
   Object.assign(process, { argv: ["node", "prepare-site.js", ...args], env: { ...env, npm_command: npmCommand } });
   jest.requireActual("./prepare-site");
   return steps;

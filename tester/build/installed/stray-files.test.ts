@@ -1,5 +1,5 @@
 import { folderWith } from "../course-sources/course.fixture";
-import { notesOnStrays } from "./stray-files";
+import { describeStrays } from "./stray-files";
 
 const TEST = 'import { scenario } from "raftlab/kit";\nexport default scenario("x", {}, async () => {});\n';
 
@@ -16,7 +16,7 @@ test("a test outside labs/ is reported, unless it belongs to another project", (
       'import { run, scenario } from "raftlab/kit";\nawait run("ada", scenario("x", {}, async () => {}));',
   });
   expect(
-    notesOnStrays(course)
+    describeStrays(course)
       .map((note) => note.split(" ")[0])
       .sort(),
   ).toEqual(strays);

@@ -14,7 +14,7 @@ const DEPTH_MAX = 4;
 /**
  * A folder with one of these entries is a kit, a handout, a student's copy or a grading's output, and isn't searched.
  */
-const FOREIGN = ["package.json", "my-tests", "grading.json", "grades.json"];
+const FOREIGN_FOLDER_MARKERS = ["package.json", "my-tests", "grading.json", "grades.json"];
 
 /**
  * Ignores read errors. A course folder may hold other users' files, and an unreadable file can't be one of its tests.
@@ -31,12 +31,12 @@ function isSearched({ name }: Dirent): boolean {
   return name !== "node_modules" && (!name.startsWith(".") || isLikeHidden(name));
 }
 
-function codeBelow(course: string, folder: string, depth: number): string[] {
+function listCodeFiles(course: string, folder: string, depth: number): string[] {
   const entries = orElse(() => readdirSync(join(course, folder), { withFileTypes: true }), []);
-  if (depth > DEPTH_MAX || (depth > 0 && entries.some(({ name }) => FOREIGN.includes(name)))) return [];
+  if (depth > DEPTH_MAX || (depth > 0 && entries.some(({ name }) => FOREIGN_FOLDER_MARKERS.includes(name)))) return [];
   return entries.filter(isSearched).flatMap((entry) => {
     const path = posix.join(folder, entry.name);
-    if (entry.isDirectory()) return codeBelow(course, path, depth + 1);
+    if (entry.isDirectory()) return listCodeFiles(course, path, depth + 1);
     return entry.isFile() && CODE.test(path) ? [path] : [];
   });
 }
@@ -52,8 +52,8 @@ export function isStray(root: string, path: string): boolean {
   return strayAt(root, path) !== undefined;
 }
 
-export function notesOnStrays(course: string): string[] {
-  const outside = codeBelow(course, "", 0).filter((path) => !path.startsWith("labs/") || path.includes("/."));
+export function describeStrays(course: string): string[] {
+  const outside = listCodeFiles(course, "", 0).filter((path) => !path.startsWith("labs/") || path.includes("/."));
   const strays = outside.filter((path) => strayAt(course, path)?.isScript() === false);
   return strays.map((path) => `${path} isn't used. ${WHERE_THEY_BELONG}`);
 }

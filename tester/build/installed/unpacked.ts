@@ -8,20 +8,20 @@ import { BUILT } from "../../base/outputs";
 import { readJson, readText } from "../../base/read-text";
 
 const NEVER_PACKED = ["package-lock.json", ".gitignore", ".npmrc"];
-const KEPT = `${BUILT}/unpacked.json`;
+const SAVED_COPIES = `${BUILT}/unpacked.json`;
 
 function textsIn(kit: string): Record<string, string> {
-  const there = NEVER_PACKED.filter((name) => existsSync(join(kit, name)));
-  return Object.fromEntries(there.map((name) => [name, readText(kit, name)]));
+  const existing = NEVER_PACKED.filter((name) => existsSync(join(kit, name)));
+  return Object.fromEntries(existing.map((name) => [name, readText(kit, name)]));
 }
 
-export function keepUnpacked(kit: string): void {
-  writeFileSync(join(kit, KEPT), JSON.stringify(textsIn(kit)));
+export function saveOmittedFiles(kit: string): void {
+  writeFileSync(join(kit, SAVED_COPIES), JSON.stringify(textsIn(kit)));
 }
 
 /** Returns the files that npm omits, from either a package or a checkout. */
-export function unpackedFiles(kit: string): [path: string, bytes: Buffer][] {
+export function readOmittedFiles(kit: string): [path: string, bytes: Buffer][] {
   const isCheckout = existsSync(join(kit, NEVER_PACKED[0]));
-  const texts = isCheckout ? textsIn(kit) : (readJson(kit, KEPT) as object);
+  const texts = isCheckout ? textsIn(kit) : (readJson(kit, SAVED_COPIES) as object);
   return Object.entries(texts).map(([path, text]) => [path, Buffer.from(text as string)]);
 }

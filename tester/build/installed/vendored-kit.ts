@@ -6,15 +6,15 @@ import { builtPath } from "../../base/outputs";
 import { readFiles } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
 import { packageTarball } from "../tarball";
-import { manifestIn } from "./find-course";
+import { readManifest } from "./find-course";
 import { pathOfSpec } from "./new-course";
-import { packedFiles } from "./packed-files";
+import { listPackedFiles } from "./packed-files";
 
 const FOLDER = "vendor";
 
 /** Returns the name and the bytes of the tarball that `npm pack` would create from a checkout. */
 function packCheckout(checkout: string): [name: string, bytes: Buffer] {
-  const { name, version } = manifestIn(checkout);
+  const { name, version } = readManifest(checkout);
   if (name !== "raftlab") throw new UsageError(`${checkout} is not a raftlab checkout.`);
   if (!existsSync(join(checkout, builtPath("course-kit.js"))))
     throw new UsageError(`${checkout} isn't built yet: run npm ci there.`);
@@ -22,7 +22,7 @@ function packCheckout(checkout: string): [name: string, bytes: Buffer] {
   const prepare = join(checkout, builtPath("prepare-site.js"));
   if (existsSync(prepare) && spawnSync(process.execPath, [prepare], { stdio: ["ignore", 2, 2] }).status !== 0)
     throw new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);
-  const files = [...readFiles(checkout, packedFiles(checkout))];
+  const files = [...readFiles(checkout, listPackedFiles(checkout))];
   return [`raftlab-${version}.tgz`, packageTarball(files)];
 }
 
@@ -32,7 +32,7 @@ function packCheckout(checkout: string): [name: string, bytes: Buffer] {
  *
  * @param from the folder that a path in `spec` is relative to
  */
-export function vendoredKit(spec: string, from: string): { spec: string; files: [path: string, bytes: Buffer][] } {
+export function vendorKit(spec: string, from: string): { spec: string; files: [path: string, bytes: Buffer][] } {
   const path = pathOfSpec(spec, from);
   if (path === undefined) return { spec, files: [] };
   if (!existsSync(path))

@@ -1,23 +1,23 @@
 import * as defaults from "../../../raftlab.config";
 import { kitRoot } from "../../base/kit-root";
-import { exportsOfSource } from "../../grade/course-code";
+import { loadCourseSource } from "../../grade/course-code";
 import course3 from "../../released/files/0.3/course.json";
 import course4 from "../../released/files/0.4/course.json";
 import { folderWith } from "../course-sources/course.fixture";
-import { newCourse } from "./new-course";
-import { wholeSettings } from "./whole-settings";
+import { generateCourseFiles } from "./new-course";
+import { generateCompleteSettings } from "./whole-settings";
 
 function settingsOf(source: string, more: Record<string, string> = {}): Record<string, unknown> {
-  const text = wholeSettings(kitRoot(), folderWith({ "raftlab.config.ts": source, ...more }));
-  return exportsOfSource(folderWith({ "whole.ts": text }), "whole.ts");
+  const text = generateCompleteSettings(kitRoot(), folderWith({ "raftlab.config.ts": source, ...more }));
+  return loadCourseSource(folderWith({ "whole.ts": text }), "whole.ts");
 }
 
 test("a new course has the kit's defaults", () => {
-  expect(settingsOf(newCourse(kitRoot(), "1").get("raftlab.config.ts")!)).toEqual({ ...defaults });
+  expect(settingsOf(generateCourseFiles(kitRoot(), "1").get("raftlab.config.ts")!)).toEqual({ ...defaults });
 });
 
 test("a new course can begin with a scope", () => {
-  expect(settingsOf(newCourse(kitRoot(), "1", "go-labs").get("raftlab.config.ts")!)).toEqual({
+  expect(settingsOf(generateCourseFiles(kitRoot(), "1", "go-labs").get("raftlab.config.ts")!)).toEqual({
     ...defaults,
     scope: "go-labs",
   });
@@ -63,7 +63,7 @@ test.each([
 test("an inferred release gets a note, with the line that ends it", () => {
   const notes: string[] = [];
   const read = (source: string): string =>
-    wholeSettings(kitRoot(), folderWith({ "raftlab.config.ts": source }), (note) => notes.push(note));
+    generateCompleteSettings(kitRoot(), folderWith({ "raftlab.config.ts": source }), (note) => notes.push(note));
   const inferred = read(OLD);
   expect(read(OLD + notes[0].split(": ").at(-1)!)).toBe(inferred);
   expect(notes).toHaveLength(1);

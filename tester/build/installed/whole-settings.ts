@@ -7,11 +7,11 @@ import { mistakeAt } from "../../base/mistake";
 import { readTextOrEmpty } from "../../base/read-text";
 import { SETTINGS_FILE } from "../../base/kit-root";
 import type { UsageError } from "../../base/usage-error";
-import { exportsOfSource } from "../../grade/course-code";
+import { loadCourseSource } from "../../grade/course-code";
 import type { Settings } from "../../grade/settings";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
-import { SETTING_NAMES, settingsText } from "../course-sources/settings-text";
-import { inferredRelease } from "./inferred-release";
+import { SETTING_NAMES, formatSettings } from "../course-sources/settings-text";
+import { inferRelease } from "./inferred-release";
 import { resolveDefaults } from "../../course/defaults";
 
 type Values = Record<string, unknown>;
@@ -56,18 +56,18 @@ function defaultSettings(kit: string, release: DefaultsRelease): Settings {
  * @param note is called with a sentence for the instructor if the course's release had to be inferred
  * @throws UsageError if the course's file fails to run, or has an unknown export
  */
-export function wholeSettings(kit: string, course: string, note?: (text: string) => void): string {
+export function generateCompleteSettings(kit: string, course: string, note?: (text: string) => void): string {
   const given: Partial<CourseSettings> = existsSync(join(course, SETTINGS_FILE))
-    ? exportsOfSource(course, SETTINGS_FILE)
+    ? loadCourseSource(course, SETTINGS_FILE)
     : {};
-  const strange = Object.keys(given).find((name) => !SETTING_NAMES.some((known) => known === name));
-  if (strange !== undefined)
+  const unknownName = Object.keys(given).find((name) => !SETTING_NAMES.some((known) => known === name));
+  if (unknownName !== undefined)
     throw mistakeInSettings(
       course,
-      [strange],
-      `The export "${strange}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
+      [unknownName],
+      `The export "${unknownName}" is not a setting. The settings are ${SETTING_NAMES.join(", ")}`,
     );
-  const release = given.defaults ?? inferredRelease(course, given);
+  const release = given.defaults ?? inferRelease(course, given);
   const settings = defaultSettings(kit, release);
   // A course from 0.3 looks the same after it has run under 0.4.
   const caution =
@@ -78,5 +78,5 @@ export function wholeSettings(kit: string, course: string, note?: (text: string)
     note?.(
       `This course seems to be from raftlab ${release}, so it keeps that release's defaults.${caution} To confirm, add this line to ${SETTINGS_FILE}: export const defaults = "${release}";`,
     );
-  return settingsText(fillInDefaults(given, settings) as Settings);
+  return formatSettings(fillInDefaults(given, settings) as Settings);
 }

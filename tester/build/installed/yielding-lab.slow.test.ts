@@ -5,18 +5,18 @@ import { kitRoot } from "../../base/kit-root";
 import { readText } from "../../base/read-text";
 import { runNode } from "../../cli/command.fixture";
 import { folderWith } from "../course-sources/course.fixture";
-import { filesAt } from "../course-sources/lab-files";
+import { listFiles } from "../course-sources/lab-files";
 import { LAUNCHER } from "../lab-scripts";
-import { withoutYieldingLab } from "./yielding-lab";
+import { withoutOverriddenLab } from "./yielding-lab";
 
 const SHIPPED = ["labs/2a/lab.ts", "labs/6a/README.md", "labs/6b/lab.ts", "labs/shared/members/laws.ts"];
 
 test.each(["6a/lab.ts", "6c/lab.ts", "6/lab.ts", "shared/members/laws.ts"])("%s replaces the kit's lab", (path) => {
-  expect(withoutYieldingLab(SHIPPED, [`labs/${path}`])).toEqual(["labs/2a/lab.ts"]);
+  expect(withoutOverriddenLab(SHIPPED, [`labs/${path}`])).toEqual(["labs/2a/lab.ts"]);
 });
 
 test.each(["6a/hidden/mine.ts", "6a/README.md", "7a/lab.ts"])("%s keeps the kit's lab", (path) => {
-  expect(withoutYieldingLab(SHIPPED, [`labs/${path}`])).toEqual(SHIPPED);
+  expect(withoutOverriddenLab(SHIPPED, [`labs/${path}`])).toEqual(SHIPPED);
 });
 
 test("the manual's example works as labs/6a, and is handed out by default", async () => {
@@ -38,7 +38,7 @@ test("the manual's example works as labs/6a, and is handed out by default", asyn
 
   const out = folderWith({});
   expect(await run("handout", out)).toMatchObject({ code: 0 });
-  const handed = filesAt(out, "labs").filter((path) => /^labs\/(6|shared\/members)/.test(path));
+  const handed = listFiles(out, "labs").filter((path) => /^labs\/(6|shared\/members)/.test(path));
   expect(handed.sort()).toEqual([...Object.keys(own), "labs/6a/6a.test.ts", "labs/6a/README.md"].sort());
   expect(readText(out, "labs/6a/README.md")).toBe("# Lab 6A: a replicated counter\n");
 });

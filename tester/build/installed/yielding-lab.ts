@@ -8,8 +8,8 @@ const PARTS = /^labs\/6(-?[^/])?\//;
 const SHARED = "labs/shared/members/";
 
 /** Returns the kit's paths that a course with these files gets. A course may still add tests to the kit's lab. */
-export function withoutYieldingLab(shipped: readonly string[], own: readonly string[]): readonly string[] {
-  const claimsIt = (path: string): boolean =>
+export function withoutOverriddenLab(shipped: readonly string[], own: readonly string[]): readonly string[] {
+  const definesOwnLab = (path: string): boolean =>
     path.replace(PARTS, "") === "lab.ts" || (path.startsWith(SHARED) && shipped.includes(path));
-  return own.some(claimsIt) ? shipped.filter((path) => !PARTS.test(path) && !path.startsWith(SHARED)) : shipped;
+  return own.some(definesOwnLab) ? shipped.filter((path) => !PARTS.test(path) && !path.startsWith(SHARED)) : shipped;
 }

@@ -10,23 +10,23 @@ import { kitRoot } from "../../base/kit-root";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { BUNDLED_NODE } from "../../build/gradescope/node";
-import { classroom50Files } from "../../build/classroom50/bundle";
+import { buildClassroom50Files } from "../../build/classroom50/bundle";
 import { droppedOptions } from "../../build/earlier-bundle";
-import { gradescopeBundle, zipOf } from "../../build/gradescope/bundle";
-import { prairielearnFiles } from "../../build/prairielearn/bundle";
-import { releaseOf } from "../../build/course-sources/release";
+import { buildGradescopeBundle, createZip } from "../../build/gradescope/bundle";
+import { buildPrairieLearnFiles } from "../../build/prairielearn/bundle";
+import { buildRelease } from "../../build/course-sources/release";
 import { EXIT } from "../../run/outcome";
-import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
-import { argumentsOf, choicesIn, namesWith, type Choices, type ChoiceTexts } from "../../grade/options";
+import { checkSandboxKind, parseMemory } from "../../run/sandbox/choose-confinement";
+import { argumentsOf, pickChoices, optionsWithTrait, type Choices, type ChoiceTexts } from "../../grade/options";
 import { isWeighted } from "../../grade/settings";
 import { deadlineInWords, lateRuleFrom, pinDeadline } from "../../grade/rules";
 import { machineZoneName, zoneNamed } from "../../grade/time/zone";
-import { noteOlderDefaults, tellList } from "../../grade/listener";
-import { planFrom, replicaFrom, tellOfUnusedCredit } from "../../grade/class/plan-options";
+import { noteOlderDefaults, reportList } from "../../grade/listener";
+import { buildPlanFromOptions, loadSubstituteReplica, noteUnusedCredit } from "../../grade/class/plan-options";
 import { testsOf } from "../../grade/result";
-import { writeWhole } from "../../grade/class/result-files";
+import { writeUserFile } from "../../grade/class/result-files";
 import type { GradingPlan, LabPlan } from "../../grade/plan";
-import { secondsFrom, rulesFrom } from "./grade/options";
+import { parseTimeoutSeconds, parseRules } from "./grade/options";
 import { currentCourse } from "../../course/course";
 import { fullName, labsIn } from "../../course/choose-tests";
 import { scenariosOf } from "../../course/registry";
@@ -71,7 +71,12 @@ const PLATFORMS = {
 function ruleArguments(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
   const timeZone = options.timeZone ?? machineZoneName();
   const zone = zoneNamed(timeZone);
-  const rules = pinDeadline(choicesIn(options, namesWith("rule")), lateRuleFrom(options, zone).dueMs, zone, timeZone);
+  const rules = pinDeadline(
+    pickChoices(options, optionsWithTrait("rule")),
+    lateRuleFrom(options, zone).dueMs,
+    zone,
+    timeZone,
+  );
   const { routesAgree } = currentCourse();
   const isLateLeftOut = Boolean(rules.latePenalty) && platform.hasTime && !options.isPenaltyTyped && !routesAgree;
   const leftOut = [
@@ -88,23 +93,26 @@ function ruleArguments(options: BundleFlags, plan: GradingPlan, platform: Platfo
 }
 
 /** The raw command-line options of `raftlab bundle`. */
-type BundleAsked = ChoiceTexts & Others;
+type RawBundleOptions = ChoiceTexts & NonRuleOptions;
 
-type BundleFlags = Choices & Others & { isPenaltyTyped: boolean };
+type BundleFlags = Choices & NonRuleOptions & { isPenaltyTyped: boolean };
 
-interface Others extends ByLanguage<string> {
+interface NonRuleOptions extends ByLanguage<string> {
   salt?: string;
   timeout: string;
   sandbox: string;
   memory?: string;
 }
 
-export async function bundle(platform: string, zip: string, asked: BundleAsked): Promise<number> {
-  const options = { ...rulesFrom({ seeds: "grade", ...asked }), isPenaltyTyped: asked.latePenalty !== undefined };
-  tellOfUnusedCredit(asked.credit, options, printer);
-  if (platform === "gradescope") return forGradescope(zip, options);
-  if (platform === "classroom50") return forClassroom50(zip, options);
-  if (platform === "prairielearn") return forPrairieLearn(zip, options);
+export async function bundle(platform: string, zip: string, rawOptions: RawBundleOptions): Promise<number> {
+  const options = {
+    ...parseRules({ seeds: "grade", ...rawOptions }),
+    isPenaltyTyped: rawOptions.latePenalty !== undefined,
+  };
+  noteUnusedCredit(rawOptions.credit, options, printer);
+  if (platform === "gradescope") return bundleForGradescope(zip, options);
+  if (platform === "classroom50") return bundleForClassroom50(zip, options);
+  if (platform === "prairielearn") return bundleForPrairieLearn(zip, options);
   throw new UsageError(`There is no bundle for "${platform}". Use gradescope, classroom50 or prairielearn.`);
 }
 
@@ -117,50 +125,50 @@ function planImage(options: BundleFlags, refusal: (option: string) => string): G
   if (secret !== undefined) throw new UsageError(refusal(secret));
   for (const { id, name } of LANGUAGES)
     if (options[id] !== undefined) throw new UsageError(`--${id} is for Gradescope. This image already has ${name}.`);
-  return planFrom(options, printer);
+  return buildPlanFromOptions(options, printer);
 }
 
-async function forPrairieLearn(zip: string, options: BundleFlags): Promise<number> {
+async function bundleForPrairieLearn(zip: string, options: BundleFlags): Promise<number> {
   const plan = planImage(options, (secret) => `Only the bundle for Gradescope takes --${secret}.`);
   const labs = labsIn(plan.labs);
   const args = [
     ...graderArgs(options, plan, PLATFORMS.prairielearn),
     ...(options.showHiddenRuns ? ["--show-hidden-runs"] : []),
   ];
-  writeBundle(zip, zipOf(await prairielearnFiles(releaseOf(kitRoot(), labs), args)));
+  writeBundle(zip, createZip(await buildPrairieLearnFiles(buildRelease(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds.`);
   say(line`Unzip it, run docker build in image/, and publish the image on Docker Hub.`);
   say(line`Copy serverFilesCourse/ into your course, and keep it private: it has any hidden tests.`);
   say(line`The question is info.json and question.html. Enter your image's name in info.json.`);
-  tellUnsalted();
+  warnSaltIsUnused();
   return EXIT.pass;
 }
 
-function tellUnsalted(): void {
+function warnSaltIsUnused(): void {
   if (process.env.RAFTLAB_SALT !== undefined)
     printer.note("This bundle can't carry your salt, so its scores may differ from those of raftlab grade.");
 }
 
 function writeBundle(zip: string, bytes: Uint8Array): void {
   const dropped = isFile(zip) ? droppedOptions(readFileSync(zip), bytes) : [];
-  writeWhole(zip, bytes);
-  tellList(
+  writeUserFile(zip, bytes);
+  reportList(
     printer.note,
     "Grades may change, because the new bundle doesn't keep these options of the old one",
     dropped.join(", "),
   );
 }
 
-async function forClassroom50(zip: string, options: BundleFlags): Promise<number> {
+async function bundleForClassroom50(zip: string, options: BundleFlags): Promise<number> {
   const plan = planImage(options, (secret) => `The image for Classroom 50 is public, so you can't use --${secret}.`);
   const labs = labsIn(plan.labs);
   const hidden = testsOf(plan).filter(({ isHidden }) => isHidden).length;
-  const open = hidden > 0 ? { ...options, labs: plan.labs.flatMap(openNamesIn) } : options;
-  const args = graderArgs(open, plan, PLATFORMS.classroom50);
-  writeBundle(zip, zipOf(await classroom50Files(releaseOf(kitRoot(), labs), args)));
+  const publicOptions = hidden > 0 ? { ...options, labs: plan.labs.flatMap(publicTestNames) } : options;
+  const args = graderArgs(publicOptions, plan, PLATFORMS.classroom50);
+  writeBundle(zip, createZip(await buildClassroom50Files(buildRelease(kitRoot(), labs), args)));
   say(line`${shownLine(zip)}: labs ${shown(labs.join(", "))}, with no hidden seeds or hidden tests.`);
   if (hidden > 0) say(line`Left out: ${counted(hidden, "hidden test")}, so scores differ from those of raftlab grade.`);
-  tellUnsalted();
+  warnSaltIsUnused();
   if (options.sandbox === "strict") say(line`The container must be allowed to run bubblewrap, or nobody gets a grade.`);
   say(line`Unzip it, and run docker build in that folder.`);
   return EXIT.pass;
@@ -170,24 +178,24 @@ async function forClassroom50(zip: string, options: BundleFlags): Promise<number
  * Returns a lab part's public tests in `--labs` syntax. The user's own `--labs` can't be reused, as it may name a
  * hidden test.
  */
-function openNamesIn({ lab, tests }: LabPlan): string[] {
-  const open = tests.filter(({ isHidden }) => !isHidden);
-  const isWhole = open.length === scenariosOf(lab).filter(({ isHidden }) => !isHidden).length;
-  return isWhole ? [lab] : open.map(fullName);
+function publicTestNames({ lab, tests }: LabPlan): string[] {
+  const publicTests = tests.filter(({ isHidden }) => !isHidden);
+  const isWhole = publicTests.length === scenariosOf(lab).filter(({ isHidden }) => !isHidden).length;
+  return isWhole ? [lab] : publicTests.map(fullName);
 }
 
-function forGradescope(zip: string, options: BundleFlags): number {
+function bundleForGradescope(zip: string, options: BundleFlags): number {
   const salt = options.salt ?? process.env.RAFTLAB_SALT;
-  const plan = planFrom({ ...options, salt }, printer);
+  const plan = buildPlanFromOptions({ ...options, salt }, printer);
   const hasHiddenTests = testsOf(plan).some(({ isHidden }) => isHidden);
   const args = gradescopeArgs(options, plan, salt !== undefined, hasHiddenTests);
-  const replica = replicaFrom(options.replica, plan)?.bundled;
+  const replica = loadSubstituteReplica(options.replica, plan)?.bundled;
   const language = languageOfFiles(replica?.files ?? []);
   if (language !== undefined && options[language.id] === undefined)
     throw new UsageError(
       `--replica names a Raft written in ${language.name}, so the bundle needs --${language.id}, too.`,
     );
-  const bytes = gradescopeBundle(kitRoot(), { args, salt, compilers: options, replica });
+  const bytes = buildGradescopeBundle(kitRoot(), { args, salt, compilers: options, replica });
   writeBundle(zip, bytes);
   const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;
   const size = Math.round(bytes.length / 1_024);
@@ -200,14 +208,14 @@ function forGradescope(zip: string, options: BundleFlags): number {
 /** Returns the arguments of a bundle's `raftlab grade-one`. Invalid options fail here rather than on the platform. */
 function graderArgs(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
   const { sandbox, memory } = options;
-  const seconds = secondsFrom(options.timeout);
+  const seconds = parseTimeoutSeconds(options.timeout);
   checkSandboxKind(sandbox);
   // The platform would kill the grader before its own time limit.
   if (seconds >= platform.secondsMax)
     throw new UsageError(
       `${platform.title} allows a job at most ${platform.secondsMax} s, so --timeout must be less than that.`,
     );
-  const limits = ["--sandbox", sandbox, ...(memory === undefined ? [] : ["--memory", String(memoryFrom(memory))])];
+  const limits = ["--sandbox", sandbox, ...(memory === undefined ? [] : ["--memory", String(parseMemory(memory))])];
   return [...ruleArguments(options, plan, platform), ...limits, "--timeout", String(seconds)];
 }
 

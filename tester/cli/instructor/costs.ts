@@ -8,7 +8,7 @@ import { GradeJournal } from "../../grade/execute/journal";
 import type { Unit } from "../../grade/result";
 import { EXIT } from "../../run/outcome";
 import { labNames } from "../../course/registry";
-import { aligned, joined, line, padded, shownLine, type Shown } from "../../base/text/shown";
+import { alignRight, joinShown, line, padded, shownLine, type Shown } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
 import { UsageError } from "../../base/usage-error";
 import { say } from "../say";
@@ -24,13 +24,13 @@ export interface Cost {
  * Returns each lab part's median cost (not the mean, since a busy machine causes outliers). Only full scores count,
  * because a failing submission's cost depends on its bug. Reused results cost nothing and are skipped.
  */
-export function costsOf(units: readonly Unit[]): Cost[] {
+export function computeCosts(units: readonly Unit[]): Cost[] {
   return labNames().flatMap((lab) => {
-    const full = units.filter(
+    const fullScores = units.filter(
       ({ result, cost }) =>
         result.lab === lab && result.earned === result.points && result.points > 0 && cost.cpuMs > 0,
     );
-    const inOrder = [...full].sort((a, b) => a.cost.cpuMs - b.cost.cpuMs);
+    const inOrder = [...fullScores].sort((a, b) => a.cost.cpuMs - b.cost.cpuMs);
     const median = inOrder.at(Math.floor((inOrder.length - 1) / 2));
     if (median === undefined) return [];
     const runs = sumBy(median.result.tests, ({ seedsRun }) => seedsRun);
@@ -41,7 +41,7 @@ export function costsOf(units: readonly Unit[]): Cost[] {
 export function costs(folder: string): number {
   const file = join(folder, "journal.jsonl");
   if (!existsSync(file)) throw new UsageError(`${file} doesn't exist. Name an output folder of raftlab grade.`);
-  const found = costsOf(new GradeJournal(file).all());
+  const found = computeCosts(new GradeJournal(file).all());
   if (found.length === 0)
     throw new UsageError(`Can't compute costs: no submission in ${folder} has full points in any lab part.`);
   const rows: [string, (cost: Cost) => string][] = [
@@ -51,10 +51,10 @@ export function costs(folder: string): number {
     ["runs per CPU minute", ({ runs, cpuS }) => (Math.round((runs * 0.6) / cpuS) * 100).toLocaleString("en-US")],
   ];
   const [head, ...body] = rows.map(([title, cellOf]) => [title, ...found.map(cellOf)]);
-  for (const cells of [head, head.map(() => "---"), ...body]) say(rowOf(cells.map(shownLine)));
+  for (const cells of [head, head.map(() => "---"), ...body]) say(formatRow(cells.map(shownLine)));
   return EXIT.pass;
 }
 
-function rowOf([title, ...cells]: readonly Shown[]): Shown {
-  return line`| ${joined([padded(title, 22), ...cells.map((cell) => aligned(cell, 5))], " | ")} |`;
+function formatRow([title, ...cells]: readonly Shown[]): Shown {
+  return line`| ${joinShown([padded(title, 22), ...cells.map((cell) => alignRight(cell, 5))], " | ")} |`;
 }

@@ -7,10 +7,10 @@ import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
 import { dialectNamed } from "../../grade/class/dialects";
 import type { Roster } from "../../grade/roster/roster";
-import { rosterFrom } from "../../grade/roster/roster-options";
+import { loadRoster } from "../../grade/roster/roster-options";
 import { isNoTeam, teamKey } from "../../grade/roster/table/person";
 import type { UnreadColumn } from "../../grade/roster/table/times";
-import { saltFrom } from "../../grade/salt";
+import { loadSalt } from "../../grade/salt";
 import { studentKey, type Student } from "../../grade/student";
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
@@ -25,7 +25,7 @@ interface DialectsOptions {
   among?: string;
 }
 
-function drawnFor(student: Student, key: Buffer, among: readonly Dialect[]): Dialect {
+function drawDialect(student: Student, key: Buffer, among: readonly Dialect[]): Dialect {
   const digest = createHmac("sha256", key)
     .update(`dialect ${studentKey(student)}`)
     .digest();
@@ -45,9 +45,9 @@ function withoutSign(text: string): string {
 
 export function dialects({ roster: file, salt, among }: DialectsOptions): number {
   const chosen = among === undefined ? all : among.split(",").map((name) => dialectNamed(name.trim()));
-  const { key } = saltFrom(salt ?? process.env.RAFTLAB_SALT, printer);
+  const { key } = loadSalt(salt ?? process.env.RAFTLAB_SALT, printer);
   if (key === undefined) throw new UsageError("Assigning dialects requires --salt. Create a salt with raftlab salt.");
-  const roster = rosterFrom(file, {}, printer)!;
+  const roster = loadRoster(file, {}, printer)!;
   const { students } = roster;
   const copied = [...teamColumnsOf(roster), ...roster.unreadTimes];
   const head = ["name", "id", "login", "section", "extension", "dialect", "rule"];
@@ -55,7 +55,7 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
     const { name, id, login, section, team, extension } = student;
     // The grader uses one dialect for a team's submission: that of its first member.
     const first = isNoTeam(team) ? student : students.find((each) => teamKey(each.team) === teamKey(team))!;
-    const { name: dialect, rule } = drawnFor(first, key, chosen);
+    const { name: dialect, rule } = drawDialect(first, key, chosen);
     return [name, id, login, section, extension, dialect, rule, ...copied.map(({ cells }) => withoutSign(cells[i]))];
   });
   printData(stringify([[...head, ...copied.map(({ name }) => name)], ...rows], { escape_formulas: true }));

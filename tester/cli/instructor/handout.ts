@@ -2,21 +2,21 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { counted } from "../../base/text/counted";
-import { joined, line, shownLine, type Shown } from "../../base/text/shown";
+import { joinShown, line, shownLine, type Shown } from "../../base/text/shown";
 import { kitRoot } from "../../base/kit-root";
 import { sumBy } from "../../base/sum";
-import { updateFolder, type KeptFile } from "../../base/written-folder";
-import { filesAt } from "../../build/course-sources/lab-files";
-import { handoutOf } from "../../build/handout/contents";
-import { missingParts } from "../../build/handout/readings";
-import { isStudents } from "../../build/handout/starter";
-import { releaseOf, usuallyReleased, type Release } from "../../build/course-sources/release";
-import { withEarlier, type HandoutOptions } from "../../build/handout/earlier";
+import { updateFolder, type UserChangedFile } from "../../base/written-folder";
+import { listFiles } from "../../build/course-sources/lab-files";
+import { buildHandout } from "../../build/handout/contents";
+import { findMissingParts } from "../../build/handout/readings";
+import { isStudentFile } from "../../build/handout/starter";
+import { buildRelease, defaultReleasedLabs, type Release } from "../../build/course-sources/release";
+import { fillInFromEarlierHandout, type HandoutOptions } from "../../build/handout/earlier";
 import { scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
-import { say, sayAside } from "../say";
+import { say, sayToStderr } from "../say";
 
-function keptLines(out: string, kept: readonly KeptFile[]): Shown[] {
+function describeUnreplacedFiles(out: string, kept: readonly UserChangedFile[]): Shown[] {
   if (kept.length === 0) return [];
   const files = kept.map(({ path, beside }) =>
     beside === undefined
@@ -24,7 +24,7 @@ function keptLines(out: string, kept: readonly KeptFile[]): Shown[] {
       : line`  ${shownLine(path)} (the kit's new version is ${shownLine(beside)})`,
   );
   const lines = [line`These files differ from the kit's, and were not replaced:`, ...files];
-  if (kept.some(({ path }) => isStudents(path)))
+  if (kept.some(({ path }) => isStudentFile(path)))
     lines.push(line`Starter files are always kept. If you edited one, it may contain a solution.`);
   if (kept.some(({ path }) => /^package(-lock)?\.json$/.test(path) && existsSync(join(out, `${path}.new`))))
     lines.push(line`The handout may not install until you use the .new versions of its package files.`);
@@ -32,8 +32,12 @@ function keptLines(out: string, kept: readonly KeptFile[]): Shown[] {
 }
 
 /** Lists the sources that somebody edited or added in the handout. The packed tester doesn't read them. */
-function unusedLines(out: string, contents: ReadonlyMap<string, unknown>, kept: readonly KeptFile[]): Shown[] {
-  const added = filesAt(out, "labs").filter((path) => !contents.has(path));
+function describeUnusedSources(
+  out: string,
+  contents: ReadonlyMap<string, unknown>,
+  kept: readonly UserChangedFile[],
+): Shown[] {
+  const added = listFiles(out, "labs").filter((path) => !contents.has(path));
   const paths = new Set([...kept.map(({ path }) => path), ...added]);
   const unused = [...paths].filter((path) => /^(labs|tester)\/.*(?<!\.test)\.ts$/.test(path));
   if (unused.length === 0) return [];
@@ -42,15 +46,15 @@ function unusedLines(out: string, contents: ReadonlyMap<string, unknown>, kept: 
 }
 
 /** Reports which lab parts the handout includes in addition to the requested ones, and what it leaves out. */
-function releaseLines(release: Release, asked: readonly string[]): Shown[] {
+function describeRelease(release: Release, requested: readonly string[]): Shown[] {
   const { labs } = release;
-  const named = (some: readonly string[]): Shown => joined(some.map(shownLine), ", ");
-  const stayed = labs.filter((lab) => !asked.includes(lab));
-  const missing = missingParts(release);
+  const named = (some: readonly string[]): Shown => joinShown(some.map(shownLine), ", ");
+  const carriedOver = labs.filter((lab) => !requested.includes(lab));
+  const missing = findMissingParts(release);
   const hidden = labs.flatMap((lab) => scenariosOf(lab)).filter(({ isHidden }) => isHidden).length;
   return [
-    ...(labs.join() !== usuallyReleased().join() ? [line`Lab parts: ${named(labs)}.`] : []),
-    ...(stayed.length > 0 ? [line`Kept from the earlier handout: ${named(stayed)}.`] : []),
+    ...(labs.join() !== defaultReleasedLabs().join() ? [line`Lab parts: ${named(labs)}.`] : []),
+    ...(carriedOver.length > 0 ? [line`Kept from the earlier handout: ${named(carriedOver)}.`] : []),
     ...(missing.length > 0
       ? [line`The handout is missing lab parts that these need or link to: ${named(missing)}.`]
       : []),
@@ -59,15 +63,22 @@ function releaseLines(release: Release, asked: readonly string[]): Shown[] {
 }
 
 export async function handout(out: string, options: HandoutOptions): Promise<number> {
-  const { before, asked, ...choice } = withEarlier(out, options);
-  const release = releaseOf(kitRoot(), [...before, ...asked]);
-  const isNextStep = before.length > 0 && release.labs.length > before.length;
-  if (process.stderr.isTTY) sayAside(line`Building the students' tester ...`);
-  const contents = await handoutOf(release, choice);
-  const { hash, kept } = updateFolder(out, contents, { force: options.force || isNextStep, isGivenOnce: isStudents });
+  const { before, asked, ...choice } = fillInFromEarlierHandout(out, options);
+  const release = buildRelease(kitRoot(), [...before, ...asked]);
+  const addsLabParts = before.length > 0 && release.labs.length > before.length;
+  if (process.stderr.isTTY) sayToStderr(line`Building the students' tester ...`);
+  const contents = await buildHandout(release, choice);
+  const { hash, kept } = updateFolder(out, contents, {
+    force: options.force || addsLabParts,
+    isGivenOnce: isStudentFile,
+  });
   const size = Math.round(sumBy([...contents.values()], ({ length }) => length) / 1_024);
   say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Students start there with: make watch`);
-  for (const each of [...releaseLines(release, asked), ...keptLines(out, kept), ...unusedLines(out, contents, kept)])
+  for (const each of [
+    ...describeRelease(release, asked),
+    ...describeUnreplacedFiles(out, kept),
+    ...describeUnusedSources(out, contents, kept),
+  ])
     say(each);
   say(line`To compare two handouts, use this hash of all their files:\n  ${shownLine(hash)}`);
   return EXIT.pass;

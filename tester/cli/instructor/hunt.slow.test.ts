@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { newSalt } from "../../grade/salt";
 import { hunt } from "./hunt";
-import { huntKeyIn } from "../../grade/hunt/hunt-key";
+import { readHuntKey } from "../../grade/hunt/hunt-key";
 
 let folder: string;
 beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "raftlab-hunt-"))));
@@ -31,6 +31,6 @@ test("duplicate student names and a non-empty folder are rejected", async () => 
 test("a file that isn't an answer key is rejected, and the error names it", () => {
   const file = join(folder, "key.json");
   writeFileSync(file, "{}");
-  expect(() => huntKeyIn(file)).toThrow(/key\.json isn't the key\.json that raftlab hunt wrote \(/);
-  expect(() => huntKeyIn(join(folder, "none.json"))).toThrow(/none\.json can't be read/);
+  expect(() => readHuntKey(file)).toThrow(/key\.json isn't the key\.json that raftlab hunt wrote \(/);
+  expect(() => readHuntKey(join(folder, "none.json"))).toThrow(/none\.json can't be read/);
 });

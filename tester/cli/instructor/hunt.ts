@@ -3,13 +3,13 @@
  * kit's collection of buggy and correct Rafts). This file checks the options; a separate process writes the programs.
  */
 import { Roster } from "../../grade/roster/roster";
-import { rosterFrom } from "../../grade/roster/roster-options";
-import { saltFrom } from "../../grade/salt";
+import { loadRoster } from "../../grade/roster/roster-options";
+import { loadSalt } from "../../grade/salt";
 import { studentKey, type Student } from "../../grade/student";
 import { defaultProtocol } from "../../course/registry";
 import { chooseJobs } from "../../run/jobs";
 import { runBank } from "./mutants";
-import { checkFree } from "../../base/written-folder";
+import { checkFolderIsUsable } from "../../base/written-folder";
 import { groupBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
@@ -35,19 +35,20 @@ export interface HuntRequest {
 }
 
 /** A hunt supports only the lab parts whose bugs are all in one file. */
-const HUNTED = ["2a", "2b", "2c", "2d"];
+const SUPPORTED_LABS = ["2a", "2b", "2c", "2d"];
 
 export async function hunt(out: string, options: HuntOptions): Promise<number> {
   const lab = options.lab.toLowerCase();
-  if (!HUNTED.includes(lab)) throw new UsageError(`--lab takes ${HUNTED.join(", ")}, not "${options.lab}".`);
+  if (!SUPPORTED_LABS.includes(lab))
+    throw new UsageError(`--lab takes ${SUPPORTED_LABS.join(", ")}, not "${options.lab}".`);
   if (defaultProtocol() !== "raft")
     throw new UsageError(`A hunt supports only standard Raft, but raftlab.config.ts sets ${defaultProtocol()}.`);
   const students = studentsFrom(options);
-  const { key } = saltFrom(options.salt ?? process.env.RAFTLAB_SALT, printer);
+  const { key } = loadSalt(options.salt ?? process.env.RAFTLAB_SALT, printer);
   if (key === undefined)
     throw new UsageError("A hunt needs --salt to pick the programs. Create a salt with raftlab salt.");
   // Picking the programs takes a while, so check the folder first.
-  checkFree(out, options);
+  checkFolderIsUsable(out, options);
   const request: HuntRequest = {
     out,
     lab,
@@ -64,8 +65,8 @@ function studentsFrom({ roster, names = "" }: HuntOptions): readonly Student[] {
   typed.delete("");
   if ((roster === undefined) === (typed.size === 0))
     throw new UsageError("List the students with either --roster class.csv or --names ada,grace.");
-  const { students } = rosterFrom(roster, {}, printer) ?? new Roster(["login", ...typed].join("\n"));
-  const [double] = [...groupBy(students, studentKey)].find(([, same]) => same.length > 1) ?? [];
-  if (double === undefined) return students;
-  throw new UsageError(`Two students are named ${double}. Add a "login" or "id" column to the roster.`);
+  const { students } = loadRoster(roster, {}, printer) ?? new Roster(["login", ...typed].join("\n"));
+  const [duplicate] = [...groupBy(students, studentKey)].find(([, same]) => same.length > 1) ?? [];
+  if (duplicate === undefined) return students;
+  throw new UsageError(`Two students are named ${duplicate}. Add a "login" or "id" column to the roster.`);
 }

@@ -5,10 +5,10 @@ import { parseTar } from "nanotar";
 import { kitRoot } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
 import { folderWith } from "../../build/course-sources/course.fixture";
-import { manifestIn } from "../../build/installed/find-course";
-import { vendoredKit } from "../../build/installed/vendored-kit";
-import { NO_FETCH, newCourse } from "../../build/installed/new-course";
-import { packedFiles } from "../../build/installed/packed-files";
+import { readManifest } from "../../build/installed/find-course";
+import { vendorKit } from "../../build/installed/vendored-kit";
+import { NO_FETCH, generateCourseFiles } from "../../build/installed/new-course";
+import { listPackedFiles } from "../../build/installed/packed-files";
 import { kitVersion } from "../../run/kit-identity";
 import { raftlab, runNode } from "../command.fixture";
 
@@ -19,9 +19,9 @@ test("init from a checkout vendors a package of the kit into the course", async 
     stderr: expect.stringMatching(/^(Building .*\n)?$/),
   });
   const tarball = `vendor/raftlab-${kitVersion()}.tgz`;
-  expect(manifestIn(course).dependencies).toEqual({ raftlab: `file:${tarball}` });
+  expect(readManifest(course).dependencies).toEqual({ raftlab: `file:${tarball}` });
   const names = parseTar(gunzipSync(readFileSync(join(course, tarball)))).map(({ name }) => name);
-  expect(names).toEqual(packedFiles(kitRoot()).map((path) => `package/${path}`));
+  expect(names).toEqual(listPackedFiles(kitRoot()).map((path) => `package/${path}`));
 });
 
 test("init from a git install vendors the built package, so that npm doesn't build it again", async () => {
@@ -37,7 +37,7 @@ test("init from a git install vendors the built package, so that npm doesn't bui
   const course = folderWith({});
   const env = { NODE_PATH: join(kitRoot(), "node_modules") };
   expect(await runNode([join(kit, built[0]), "init", course], { env })).toMatchObject({ code: 0, stderr: "" });
-  expect(manifestIn(course).dependencies).toEqual({ raftlab: "file:vendor/raftlab-1.0.0.tgz" });
+  expect(readManifest(course).dependencies).toEqual({ raftlab: "file:vendor/raftlab-1.0.0.tgz" });
   expect(readdirSync(join(course, "vendor"))).toEqual(["raftlab-1.0.0.tgz"]);
 });
 
@@ -57,18 +57,18 @@ test("a checkout that can't build the site's parts is rejected with a one-line e
     ".raftlab/prepare-site.js": "process.exitCode = 1;",
   });
   const refusal = new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);
-  expect(() => vendoredKit(checkout, ".")).toThrow(refusal);
+  expect(() => vendorKit(checkout, ".")).toThrow(refusal);
 });
 
 test.each(["raftlab-1.tgz", "file:raftlab-1.tgz", "./raftlab-1.tgz"])("the course gets a copy of %s", (spec) => {
-  expect(vendoredKit(spec, folderWith({ "raftlab-1.tgz": "bytes" }))).toEqual({
+  expect(vendorKit(spec, folderWith({ "raftlab-1.tgz": "bytes" }))).toEqual({
     spec: "file:vendor/raftlab-1.tgz",
     files: [["vendor/raftlab-1.tgz", Buffer.from("bytes")]],
   });
 });
 
 test("a course lets npm 12 install from a URL only if raftlab comes from one", () => {
-  const npmrcFor = (spec: string): string | undefined => newCourse(kitRoot(), spec).get(".npmrc");
+  const npmrcFor = (spec: string): string | undefined => generateCourseFiles(kitRoot(), spec).get(".npmrc");
   expect(npmrcFor("git+https://example.org/raftlab.git#v1")).toMatch(/^allow-git=root$/m);
   expect(npmrcFor("https://example.org/raftlab-1.tgz")).toMatch(/^allow-remote=root$/m);
   expect(["file:vendor/raftlab-1.tgz", "^1.2.0"].map(npmrcFor)).toEqual([NO_FETCH, NO_FETCH]);
@@ -83,5 +83,5 @@ test("npx fetches nothing in a checkout, or in a course that had its own .npmrc"
 
 test.each(["git+ssh://git@example.org/raftlab.git#v1", "https://example.org/raftlab-1.tgz", "^1.2.0"])(
   "the portable package source %s is used as is",
-  (spec) => expect(vendoredKit(spec, ".")).toEqual({ spec, files: [] }),
+  (spec) => expect(vendorKit(spec, ".")).toEqual({ spec, files: [] }),
 );

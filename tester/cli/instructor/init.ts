@@ -6,9 +6,9 @@ import { line, shownLine } from "../../base/text/shown";
 import { makeFolder } from "../../base/make-folder";
 import { readText } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
-import { manifestIn, ownerOf, wantedBy } from "../../build/installed/find-course";
-import { newCourse, NO_FETCH, pathOfSpec } from "../../build/installed/new-course";
-import { vendoredKit } from "../../build/installed/vendored-kit";
+import { readManifest, ownerOf, allDependencies } from "../../build/installed/find-course";
+import { generateCourseFiles, NO_FETCH, pathOfSpec } from "../../build/installed/new-course";
+import { vendorKit } from "../../build/installed/vendored-kit";
 import { quoteArgument } from "../../report/run-commands";
 import { EXIT } from "../../run/outcome";
 import type { Scope } from "../../settings";
@@ -24,14 +24,14 @@ interface InitOptions {
 const GIT_SPEC = /^(git(\+\w+)?|github|gitlab|bitbucket):/;
 
 /** Returns the npm spec for raftlab, and the folder that a path in the spec is relative to. */
-function sourceOf({ kit }: InitOptions): [spec: string, from: string] {
+function findKitSource({ kit }: InitOptions): [spec: string, from: string] {
   if (kit !== undefined) {
     const path = pathOfSpec(kit, process.cwd());
     if (kit.trim() !== "" && (path === undefined || existsSync(path))) return [kit, process.cwd()];
     throw new UsageError(`--kit takes a tarball, a checkout or a git URL, but "${kit}" doesn't exist.`);
   }
   const owner = ownerOf(process.argv[1]);
-  if (owner !== undefined) return [wantedBy(manifestIn(owner)).raftlab, owner];
+  if (owner !== undefined) return [allDependencies(readManifest(owner)).raftlab, owner];
   if (projectRoot() === kitRoot()) return [".", kitRoot()];
   throw new UsageError("Use --kit to say where the course installs raftlab from: a tarball, a checkout or a git URL.");
 }
@@ -40,16 +40,19 @@ function sourceOf({ kit }: InitOptions): [spec: string, from: string] {
  * Returns the course's files and its install command. If the folder already depends on raftlab, its package.json is
  * left alone, so the install command must name the vendored copy of raftlab.
  */
-function filesFor(folder: string, options: InitOptions): { files: Map<string, string | Buffer>; install: string } {
-  const source = sourceOf(options);
-  const isInstalled = options.kit === undefined && "raftlab" in wantedBy(manifestIn(folder));
+function planCourseFiles(
+  folder: string,
+  options: InitOptions,
+): { files: Map<string, string | Buffer>; install: string } {
+  const source = findKitSource(options);
+  const isInstalled = options.kit === undefined && "raftlab" in allDependencies(readManifest(folder));
   // npm has just built this package from git, and would build it again for the course and for each copy of it.
   const isJustBuilt = options.kit === undefined && !isInstalled && GIT_SPEC.test(source[0]);
-  const vendored = isJustBuilt ? vendoredKit(".", kitRoot()) : vendoredKit(...source);
-  const files = new Map<string, string | Buffer>(newCourse(kitRoot(), vendored.spec, options.scope));
+  const vendored = isJustBuilt ? vendorKit(".", kitRoot()) : vendorKit(...source);
+  const files = new Map<string, string | Buffer>(generateCourseFiles(kitRoot(), vendored.spec, options.scope));
   if (isInstalled) files.delete("package.json");
-  for (const kept of [".npmrc", ...loadLanguages().map(({ versionFile }) => versionFile)])
-    if (existsSync(join(folder, kept))) files.delete(kept);
+  for (const existingName of [".npmrc", ...loadLanguages().map(({ versionFile }) => versionFile)])
+    if (existsSync(join(folder, existingName))) files.delete(existingName);
   const isInside = pathOfSpec(...source)?.startsWith(resolve(folder) + sep) ?? true;
   if (isInstalled && isInside) return { files, install: "npm install" };
   const install = isInstalled ? `npm install ${vendored.spec}` : "npm install";
@@ -57,10 +60,10 @@ function filesFor(folder: string, options: InitOptions): { files: Map<string, st
 }
 
 export function init(folder: string, options: InitOptions): number {
-  const { files, install } = filesFor(folder, options);
-  const taken = [...files.keys()].find((path) => lstatSync(join(folder, path), { throwIfNoEntry: false }));
-  if (taken !== undefined)
-    throw new UsageError(`${join(folder, taken)} exists, so nothing was written: move it, or name another folder.`);
+  const { files, install } = planCourseFiles(folder, options);
+  const conflict = [...files.keys()].find((path) => lstatSync(join(folder, path), { throwIfNoEntry: false }));
+  if (conflict !== undefined)
+    throw new UsageError(`${join(folder, conflict)} exists, so nothing was written: move it, or name another folder.`);
   for (const [path, text] of files) {
     makeFolder(dirname(join(folder, path)));
     writeFileSync(join(folder, path), text, { flag: "wx" });

@@ -7,9 +7,16 @@ import { Option, type Command } from "commander";
 import { addOldOptions } from "./grade/old-options";
 import { SCOPES } from "../../course/scope";
 import { LANGUAGES } from "../../submission/language-list";
-import { collect, exitsWith, jobsOf, MEMORY, SANDBOX, type Flag } from "../shared-options";
-import type { SubmissionAsked } from "../submission";
-import { CHOICES, HIDDEN_TESTS_HELP, namesWith, optionOf, OPTIONS, type ChoiceName } from "../../grade/options";
+import { collect, exitsWith, jobsFlag, MEMORY, SANDBOX, type Flag } from "../shared-options";
+import type { SubmissionOptions } from "../submission";
+import {
+  CHOICES,
+  HIDDEN_TESTS_HELP,
+  optionsWithTrait,
+  flagNameOf,
+  OPTIONS,
+  type ChoiceName,
+} from "../../grade/options";
 import { newSalt } from "../../grade/salt";
 import { ACCESS_TOKEN } from "../../base/access-token";
 import { shown } from "../../base/text/shown";
@@ -83,7 +90,7 @@ function addMutantsCommand(raftlab: Command): void {
     .option("--tier <tier>", "seeds for each scenario: quick or grade", "quick")
     .option("--seeds <k>", "number of seeds for each scenario, or a range (1..1000), instead of a tier")
     .option("--base <n>", "first seed", "1")
-    .option(...jobsOf("programs"))
+    .option(...jobsFlag("programs"))
     .option(
       "--until <what>",
       "when to stop testing a mutant: first (after one failing run), third (after three), cell (after one per test) or cell-third (after three per test)",
@@ -129,14 +136,14 @@ function addMutantsCommand(raftlab: Command): void {
 function withChoices(command: Command, names: readonly ChoiceName[]): Command {
   for (const name of names) {
     const { argument, help, traits } = OPTIONS[name];
-    const option = new Option(`--${optionOf(name)}${argument ? ` <${argument}>` : ""}`, help);
+    const option = new Option(`--${flagNameOf(name)}${argument ? ` <${argument}>` : ""}`, help);
     command.addOption(traits?.includes("list") ? option.argParser(collect) : option);
   }
   return command;
 }
 
 /** The options of a grading without a class. A bundle passes them on to its `grade-one`. */
-const WITHOUT_CLASS: readonly ChoiceName[] = [...namesWith("rule"), "replica", "showHiddenRuns"];
+const WITHOUT_CLASS: readonly ChoiceName[] = [...optionsWithTrait("rule"), "replica", "showHiddenRuns"];
 
 function addGradeCommand(raftlab: Command): void {
   const grade = raftlab
@@ -151,7 +158,7 @@ function addGradeCommand(raftlab: Command): void {
     );
   withChoices(grade, CHOICES)
     .option(...SALT)
-    .option(...jobsOf("runs"))
+    .option(...jobsFlag("runs"))
     .option("--timeout <seconds>", "time limit per lab part; unfinished tests get no grade", "900")
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
@@ -207,7 +214,7 @@ function addGradeOneCommand(raftlab: Command): void {
     .option(...SALT)
     .option("--salt-file <file>", "read the salt from this file; - for standard input")
 
-    .option(...jobsOf("runs"))
+    .option(...jobsFlag("runs"))
     .option("--timeout <seconds>", "total time limit; unfinished tests get no grade", "900")
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
@@ -300,7 +307,7 @@ function addWorkerCommand(raftlab: Command): void {
     .command("worker")
     .description("process jobs from raftlab grade --queue until Ctrl-C")
     .requiredOption("--queue <url>", "redis://host:port")
-    .option(...jobsOf("lab parts"))
+    .option(...jobsFlag("lab parts"))
     .option("--timeout <seconds>", "time limit per lab part", "900")
     .option(...SANDBOX, "auto")
     .option(...MEMORY)
@@ -353,14 +360,14 @@ function addHuntCommand(raftlab: Command): void {
     .option("--roster <csv>", "class roster")
     .option("--names <names>", "student names, separated by commas, instead of a roster")
     .option("--salt <text>", "secret from raftlab salt that picks the programs (default: $RAFTLAB_SALT)")
-    .option(...jobsOf("programs"))
+    .option(...jobsFlag("programs"))
     .option("--force", "overwrite this command's earlier output; keep other files")
     .addHelpText("after", HUNT_NOTES)
     .action(exitsWith(() => load.hunt().hunt));
 }
 
 /** Runs `raftlab replay TOKEN --engine quickjs`, which repeats the run in a second engine. Returns the exit code. */
-export function replayInQuickJS(token: string, options: SubmissionAsked): Promise<number> {
+export function replayInQuickJS(token: string, options: SubmissionOptions): Promise<number> {
   return load.secondEngine().replayInQuickJS(token, options);
 }
 

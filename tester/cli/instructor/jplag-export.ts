@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { languageOfFiles, studentsFiles } from "../../submission/languages";
 import { showName } from "../../submission/file-name";
 import { collectSubmission, type SubmittedFile } from "../../grade/candidate/submission";
-import { submissionsIn } from "../../grade/intake/handed-in";
+import { listSubmissions } from "../../grade/intake/handed-in";
 import { groupBy } from "../../base/group-by";
 import { kitRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
@@ -11,7 +11,7 @@ import { line, shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { writeFolder } from "../../base/written-folder";
 import { EXIT } from "../../run/outcome";
-import { say, sayAside } from "../say";
+import { say, sayToStderr } from "../say";
 import { printer } from "./grade/printer";
 import { quoteArgument } from "../../report/run-commands";
 
@@ -32,12 +32,12 @@ function addFiles(contents: Map<string, Buffer>, folder: string, files: readonly
   for (const { name, text } of files) contents.set(`${folder}/${name}`, Buffer.from(text));
 }
 
-function readableIn(submissions: string, scratch: string): JplagSubmission[] {
+function collectReadableSubmissions(submissions: string, scratch: string): JplagSubmission[] {
   const all: JplagSubmission[] = [];
-  for (const { name, path, open } of submissionsIn(submissions, scratch, printer).submissions) {
+  for (const { name, path, open } of listSubmissions(submissions, scratch, printer).submissions) {
     const { files, problem = open } = collectSubmission(path);
     if (problem !== undefined) {
-      sayAside(line`Left out: ${showName(name)}: ${shown(problem)}`);
+      sayToStderr(line`Left out: ${showName(name)}: ${shown(problem)}`);
       continue;
     }
     all.push({ name, language: languageOfFiles(files)?.id ?? TYPESCRIPT, files: studentsFiles(files) });
@@ -58,7 +58,7 @@ function printCommand(out: string, language: string, suffix: string, count: numb
 
 /** @throws UsageError if there are fewer than two submissions */
 export async function jplagExport(submissions: string, out: string, options: { force?: boolean }): Promise<number> {
-  const all = await inScratchFolder((scratch) => readableIn(submissions, scratch));
+  const all = await inScratchFolder((scratch) => collectReadableSubmissions(submissions, scratch));
   if (all.length < 2)
     throw new UsageError(`${submissions} has fewer than two readable submissions, so there is nothing to compare.`);
   const languages = groupBy(all, ({ language }) => language);
@@ -70,6 +70,6 @@ export async function jplagExport(submissions: string, out: string, options: { f
   for (const { name, language, files } of all) addFiles(contents, `${ROOT}${suffixOf(language)}/${name}`, files);
   writeFolder(out, contents, options);
   say(line`${all.length} submissions for JPlag (https://github.com/jplag/JPlag):\n`);
-  for (const [language, own] of languages) printCommand(out, language, suffixOf(language), own.length);
+  for (const [language, inLanguage] of languages) printCommand(out, language, suffixOf(language), inLanguage.length);
   return EXIT.pass;
 }

@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
 import { sha256 } from "../../base/platform/sha256";
-import { isShown, shellBlocksOf } from "../../dev/docs/shell-block";
+import { matchesShownOutput, parseShellBlocks } from "../../dev/docs/shell-block";
 import { shareOf } from "../../dev/sample.fixture";
-import { gradesFileIn } from "../../grade/folder/grades-file";
+import { readGradesFile } from "../../grade/folder/grades-file";
 import { clearLogs, enrollClass, LATE, pagesOf, writesTo } from "../../lms/canvas/class.fixture";
 import { CanvasStandIn, type Student } from "../../lms/canvas/stand-in.fixture";
 import { failing, NO_INTERFERENCE } from "../../lms/server.fixture";
@@ -20,7 +20,7 @@ const KILLS = shareOf(20, 5);
 const CLI = join(kitRoot(), builtPath("cli.js"));
 
 const page = readFileSync(join(kitRoot(), "docs/instructors/start.md"), "utf8");
-const [download, grade, upload] = shellBlocksOf(page).filter(({ notRun }) => notRun?.includes("lms.slow.test.ts"));
+const [download, grade, upload] = parseShellBlocks(page).filter(({ notRun }) => notRun?.includes("lms.slow.test.ts"));
 const course = scratchFolders()();
 const canvas = new CanvasStandIn(TOKEN);
 let printed = "";
@@ -70,9 +70,9 @@ test("the grader needs no roster, deadline or match, and no network", async () =
   clearLogs(canvas);
   const graded = await withToken(grade.commands);
   expect(graded).toMatchObject({ code: 0 });
-  expect(isShown(grade.output!, graded.stdout) || graded.stdout).toBe(true);
+  expect(matchesShownOutput(grade.output!, graded.stdout) || graded.stdout).toBe(true);
   expect(canvas.site.log).toEqual([]);
-  const { grades } = gradesFileIn(join(course, "grades"));
+  const { grades } = readGradesFile(join(course, "grades"));
   const late = grades.filter(({ lateness }) => lateness?.percent === 10).map(({ submission }) => submission);
   expect(late.sort()).toEqual(
     canvas.students
@@ -139,13 +139,13 @@ test("after one resubmission, the three commands send one grade", async () => {
   expect([waiting.code, writesTo(canvas)]).toEqual([2, []]);
   await withToken([download.commands.at(-1)!, grade.commands.at(-1)!]);
   const { stdout, code } = await withToken(upload.commands, "yes\n");
-  expect([code, isShown(upload.output!, stdout) || stdout]).toEqual([0, true]);
+  expect([code, matchesShownOutput(upload.output!, stdout) || stdout]).toEqual([0, true]);
   expect(canvas.students.filter(({ comments }) => comments.length > 1)).toEqual([student]);
 });
 
 test("a regrade follows the platform's deadlines, even beside the instructor's own roster", async () => {
   const lateIn = (): string[] =>
-    gradesFileIn(join(course, "grades")).grades.flatMap(({ submission, lateness }) => (lateness ? [submission] : []));
+    readGradesFile(join(course, "grades")).grades.flatMap(({ submission, lateness }) => (lateness ? [submission] : []));
   const names = canvas.students.map(({ name, login }) => `${name},${login}`);
   writeFileSync(join(course, "roster.csv"), ["name,login", ...names].join("\n"));
   canvas.assignment.due_at = "2026-12-08T05:30:00Z";

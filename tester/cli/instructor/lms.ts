@@ -10,20 +10,20 @@ import { few } from "../../base/text/few";
 import { line, shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { timeInWords } from "../../grade/time/deadline";
-import { downloadClass, EARLIER, readClassFolder, type DownloadResult } from "../../lms/download";
+import { downloadClass, EARLIER_FOLDER, readClassFolder, type DownloadResult } from "../../lms/download";
 import { recognizeAddress, withService, type Session, type SessionOptions } from "../../lms/open-service";
 import { planUpload } from "../../lms/plan";
 import { cautionLines, outcomeLines, planLines } from "../../lms/plan-text";
 import { readGradedClass } from "../../lms/results";
 import type { OnProgress } from "../../lms/service";
 import { uploadMarks } from "../../lms/upload";
-import { progressOn } from "../../report/terminal/progress";
+import { createProgress } from "../../report/terminal/progress";
 import { EXIT } from "../../run/outcome";
-import { printAside, sayAside } from "../say";
+import { printToStderr, sayToStderr } from "../say";
 import { printer } from "./grade/printer";
 
 const NAMED_MAX = 10;
-const STEPS_A_LINE = 25;
+const ITEMS_PER_LINE = 25;
 
 function sessionOptions(): SessionOptions {
   return { token: process.env[ACCESS_TOKEN], onWait: printer.note };
@@ -31,16 +31,16 @@ function sessionOptions(): SessionOptions {
 
 /** Shows a bar on a terminal, and otherwise a line now and then. */
 function showProgress(what: string): OnProgress {
-  const bar = progressOn(process.stderr, what);
+  const bar = createProgress(process.stderr, what);
   process.once("exit", () => bar.clear());
   return (done, total) => {
     if (done === total) bar.clear();
     else bar.update(done, total);
-    if (!process.stderr.isTTY && done % STEPS_A_LINE === 0) sayAside(line`${done}/${total} ${shownLine(what)}`);
+    if (!process.stderr.isTTY && done % ITEMS_PER_LINE === 0) sayToStderr(line`${done}/${total} ${shownLine(what)}`);
   };
 }
 
-function tellAssignment({ platform, service: { assignment } }: Session): void {
+function printAssignment({ platform, service: { assignment } }: Session): void {
   const { title, maximum, dueMs } = assignment;
   const due = dueMs === undefined ? "" : `, due ${timeInWords(dueMs)}`;
   printer.result(`${platform}: "${title}"${maximum > 0 ? `, ${counted(maximum, "point")}` : ""}${due}`);
@@ -49,7 +49,7 @@ function tellAssignment({ platform, service: { assignment } }: Session): void {
 export function download(url: string, out: string): Promise<number> {
   readClassFolder(out, recognizeAddress(url).address.href);
   return withService(url, sessionOptions(), async (session) => {
-    tellAssignment(session);
+    printAssignment(session);
     const result = await downloadClass(session, out, showProgress);
     for (const sentence of downloadLines(result, out)) printer.result(sentence);
     for (const each of session.service.assignment.obstacles) printer.result(`Before you upload: ${each}`);
@@ -71,7 +71,7 @@ function downloadLines({ contents, fetched, replaced, problems }: DownloadResult
   return [
     `${counted(students.length, "student")}, ${counted(submissions.length, "submission")}, ${fetched.length} fetched: ${out}`,
     ...listed("No submission", absent),
-    ...listed(`Older files were moved to ${join(out, EARLIER)}`, replaced),
+    ...listed(`Older files were moved to ${join(out, EARLIER_FOLDER)}`, replaced),
     ...unclaimed.map(
       ({ folder }) =>
         `The students without a team share ${folder}: ${candidates}. Find out who wrote it, and add --match ${folder}=LOGIN when you grade.`,
@@ -84,7 +84,7 @@ export function upload(out: string, { yes = false }: { yes?: boolean }): Promise
   const graded = readGradedClass(out);
   return withService(graded.url, sessionOptions(), async (session) => {
     const { assignment } = session.service;
-    tellAssignment(session);
+    printAssignment(session);
     if (assignment.obstacles.length > 0)
       throw new UsageError(`Nothing was uploaded. ${assignment.obstacles.join(" ")}`);
     const results = graded.resultsFor(assignment.maximum);
@@ -106,9 +106,9 @@ export function upload(out: string, { yes = false }: { yes?: boolean }): Promise
 
 /** The end of the input counts as no. */
 async function confirm(question: string): Promise<boolean> {
-  printAside(line`${shownLine(question)} (yes/no) `);
+  printToStderr(line`${shownLine(question)} (yes/no) `);
   let answer: string | undefined;
   for await (answer of createInterface({ input: process.stdin })) break;
-  if (answer === undefined || !process.stdin.isTTY) printAside(line`\n`);
+  if (answer === undefined || !process.stdin.isTTY) printToStderr(line`\n`);
   return /^y(es)?$/i.test(answer?.trim() ?? "");
 }

@@ -10,10 +10,10 @@ import { kitRoot } from "../../base/kit-root";
 import { builtPath, outputsOf, SITE } from "../../base/outputs";
 import { buildOutputs } from "../../build/bundling";
 import { folderWith } from "../../build/course-sources/course.fixture";
-import { filesAt } from "../../build/course-sources/lab-files";
+import { listFiles } from "../../build/course-sources/lab-files";
 import { longTest } from "../../dev/sample.fixture";
 import { FORMAT_NAMES } from "../../grade/formats/formats";
-import { cachedStart } from "../../run/sandbox/launch";
+import { codeCacheOptions } from "../../run/sandbox/launch";
 import { toyRaft } from "../../run/toy.fixture";
 import { runNode } from "../command.fixture";
 
@@ -43,7 +43,7 @@ const ADDED = {
 
 const kit = folderWith({});
 const raftlab = (...args: string[]) =>
-  runNode([...cachedStart(kit), join(kit, builtPath("cli.js")), ...args], { cwd: kit });
+  runNode([...codeCacheOptions(kit), join(kit, builtPath("cli.js")), ...args], { cwd: kit });
 
 beforeAll(async () => {
   const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
@@ -59,7 +59,7 @@ function readUnpacked(file: string): string {
 
 /** Returns the files at or below these paths that have the canary in their name or their contents. */
 function leaksIn(folder: string, paths = ["."]): string[] {
-  const files = paths.flatMap((path) => filesAt(folder, path));
+  const files = paths.flatMap((path) => listFiles(folder, path));
   expect(files.length).toBeGreaterThan(0);
   return files.filter((file) => CANARY.test(file + readUnpacked(join(folder, file))));
 }
@@ -74,8 +74,8 @@ test("a later handout adds what its parts need, and neither step has the hidden 
   const first = await raftlab("handout", out, "--labs", "2A", "--no-packed");
   expect(first.stdout).toContain("Lab parts: 2a.\nLeft out: 1 hidden test.\n");
   expect(leaksIn(out, [".", ".vscode"])).toEqual([]);
-  expect(filesAt(out, "starter")).toEqual(["starter/raft.ts", "starter/tsconfig.json"]);
-  expect(filesAt(out, "labs").filter((path) => !/^labs\/(2a\/|shared\/|[^/]+$)/.test(path))).toEqual([]);
+  expect(listFiles(out, "starter")).toEqual(["starter/raft.ts", "starter/tsconfig.json"]);
+  expect(listFiles(out, "labs").filter((path) => !/^labs\/(2a\/|shared\/|[^/]+$)/.test(path))).toEqual([]);
   expect(readFileSync(join(out, "labs/2a/README.md"), "utf8")).not.toContain("../2b/");
 
   folderWith({ "starter/raft.ts": `// A new remark.\n${kitText("starter/raft.ts")}` }, kit);
@@ -100,7 +100,7 @@ test("a packed handout has only the released parts, with the same points as in g
   expect(paths.filter((path) => path.endsWith(".md")).flatMap((page) => deadLinks(join(out, page)))).toEqual([]);
   expect(await raftlab("handout", out, "--labs", "2a,9z")).toMatchObject({ code: 0 });
   expect(leaksIn(out)).toEqual([]);
-  const tarball = filesAt(out, ".").find((path) => path.endsWith(".tgz"))!;
+  const tarball = listFiles(out, ".").find((path) => path.endsWith(".tgz"))!;
   const files = parseTar(gunzipSync(readFileSync(join(out, tarball))));
   const installed = folderWith(Object.fromEntries(files.map(({ name, text }) => [name, text])));
   symlinkSync(join(kitRoot(), "node_modules"), join(installed, "package/node_modules"), "junction");
@@ -135,7 +135,7 @@ longTest("the site has neither the hidden test nor later labs", async () => {
   expect(await raftlab("site", "--labs", "2a")).toMatchObject({ code: 0 });
   const site = join(kit, SITE);
   expect(leaksIn(site)).toEqual([]);
-  expect(filesAt(site, "labs").filter((path) => !path.startsWith("labs/2a/"))).toEqual([]);
+  expect(listFiles(site, "labs").filter((path) => !path.startsWith("labs/2a/"))).toEqual([]);
   const worker = readUnpacked(join(site, "playground-worker.js.packed"));
   expect(["our-own", "snapshot-rpc"].filter((name) => worker.includes(name))).toEqual(["our-own"]);
 });

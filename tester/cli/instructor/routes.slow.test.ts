@@ -45,19 +45,19 @@ const mockPacked = (args: readonly string[]) => {
 jest.mock("../interrupt", () => ({ interruptSignal: () => new AbortController().signal }));
 jest.mock("../../grade/pages/reports", () => ({
   ...jest.requireActual("../../grade/pages/reports"),
-  reportFiles: () => new Map(),
+  renderReportFiles: () => new Map(),
 }));
 jest.mock("../../grade/class/draw-timelines", () => ({ drawTimelines: async () => 0 }));
-jest.mock("../../build/course-sources/release", () => ({ releaseOf() {} }));
+jest.mock("../../build/course-sources/release", () => ({ buildRelease() {} }));
 jest.mock("../../build/classroom50/bundle", () => ({
-  classroom50Files: (_: unknown, args: string[]) => mockPacked(args),
+  buildClassroom50Files: (_: unknown, args: string[]) => mockPacked(args),
 }));
 jest.mock("../../build/prairielearn/bundle", () => ({
-  prairielearnFiles: (_: unknown, args: string[]) => mockPacked(args),
+  buildPrairieLearnFiles: (_: unknown, args: string[]) => mockPacked(args),
 }));
 jest.mock("../../build/gradescope/bundle", () => ({
-  zipOf: () => new Uint8Array(),
-  gradescopeBundle: (_: string, { args }: { args: string[] }) => {
+  createZip: () => new Uint8Array(),
+  buildGradescopeBundle: (_: string, { args }: { args: string[] }) => {
     mockPacked(args);
     return new Uint8Array();
   },

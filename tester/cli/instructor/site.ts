@@ -4,7 +4,7 @@ import { relative } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { line, shownLine } from "../../base/text/shown";
 import { buildOutputs } from "../../build/bundling";
-import { siteParts } from "../../build/site-parts";
+import { prepareSiteParts } from "../../build/site-parts";
 import { builtFilePath } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
 import { say } from "../say";
@@ -14,7 +14,7 @@ import { say } from "../say";
  * code.
  */
 export async function site({ labs, examples }: { labs?: string; examples?: string }): Promise<number> {
-  const { forHandbook } = await siteParts(kitRoot());
+  const { forHandbook } = await prepareSiteParts(kitRoot());
   await buildOutputs(kitRoot(), ["site.js"], { alias: forHandbook });
   const builder = builtFilePath("site.js");
   const { buildSite } = createRequire(builder)(builder) as typeof import("../../build/site");

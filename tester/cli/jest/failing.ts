@@ -9,7 +9,7 @@ export const NEVER_MS = 2 ** 31 - 1;
  */
 const HIDDEN_FRAME = "\n    at node:internal/raftlab:1:1";
 
-export function failing(message: string): Error {
+export function createTestError(message: string): Error {
   const error = new Error(message);
   error.stack = String(error) + HIDDEN_FRAME;
   return error;

@@ -1,8 +1,8 @@
 import { program } from "../../cli";
-import { jestCall } from "./hand-over";
+import { buildJestCall } from "./hand-over";
 
 const command = program().commands.find((each) => each.name() === "test")!;
-const callFor = (typed: string): string | undefined => jestCall(command, typed.split(" "))?.slice(1).join(" ");
+const callFor = (typed: string): string | undefined => buildJestCall(command, typed.split(" "))?.slice(1).join(" ");
 
 test.each([
   "--json --outputFile=r.json",

@@ -25,7 +25,7 @@ function separateValues(words: readonly string[]): string[] {
 }
 
 /** Whether `raftlab test` understands an option, given the word that follows it. */
-function isOwn(test: Command, flag: string, next: string | undefined): boolean {
+function isRaftlabOption(test: Command, flag: string, next: string | undefined): boolean {
   if (flag === "--json") return next !== undefined && !next.startsWith("-");
   if (flag === "-t" || flag === "--testNamePattern") return !PATTERN.test(next ?? "");
   return test.options.some(({ long }) => long === flag) || flag === "-h" || flag === "--help";
@@ -35,11 +35,11 @@ function isOwn(test: Command, flag: string, next: string | undefined): boolean {
  * Returns a predicate that says whether jest has an option. Like jest, it also accepts `--no-cache` and
  * `--output-file`.
  */
-function optionsOfJest(folder: string): (flag: string) => boolean {
+function createJestOptionCheck(folder: string): (flag: string) => boolean {
   const { yargsOptions } = createRequire(join(folder, "package.json"))("jest-cli") as JestCli;
-  const plain = (name: string): string => name.replace(/^--no-|-/g, "");
+  const normalize = (name: string): string => name.replace(/^--no-|-/g, "");
   const names = Object.entries(yargsOptions).flatMap(([name, { alias = [] }]) => [name, alias].flat());
-  return (flag) => names.some((name) => name.toLowerCase() === plain(flag).toLowerCase());
+  return (flag) => names.some((name) => name.toLowerCase() === normalize(flag).toLowerCase());
 }
 
 /**
@@ -48,20 +48,20 @@ function optionsOfJest(folder: string): (flag: string) => boolean {
  * @param words the arguments of `raftlab test`. An npm script puts the user's after `--variables`.
  * @throws UsageError if the call has an option of jest, but jest can't take the whole call
  */
-export function jestCall(test: Command, words: readonly string[]): string[] | undefined {
+export function buildJestCall(test: Command, words: readonly string[]): string[] | undefined {
   const all = separateValues(words).filter((word) => word !== VARIABLES);
   const flags = all.filter((word) => word.startsWith("-"));
-  const foreign = all.filter((word, i) => word.startsWith("-") && !isOwn(test, word, all[i + 1]));
+  const foreign = all.filter((word, i) => word.startsWith("-") && !isRaftlabOption(test, word, all[i + 1]));
   const folder = foreign.length === 0 ? undefined : packageFolder("jest", projectRoot());
   if (folder === undefined) return undefined;
-  const isJests = optionsOfJest(folder);
-  if (!foreign.some(isJests)) return undefined;
+  const isJestOption = createJestOptionCheck(folder);
+  if (!foreign.some(isJestOption)) return undefined;
   const [lab, marker, ...rest] = words;
-  const isMixed = flags.some((flag) => !foreign.includes(flag) && !isJests(flag));
+  const isMixed = flags.some((flag) => !foreign.includes(flag) && !isJestOption(flag));
   if (marker === VARIABLES && lab !== "mine" && !flags.includes(lab) && !isMixed)
     return [join(folder, "bin", "jest.js"), "--selectProjects", "labs", "--testPathPatterns", `./labs/${lab}`, ...rest];
   // A bare `--json` has more likely lost its file, which the command reports itself.
-  const option = foreign.find((flag) => flag !== "--json" && isJests(flag));
+  const option = foreign.find((flag) => flag !== "--json" && isJestOption(flag));
   if (option === undefined) return undefined;
   throw new UsageError(
     `This use of ${option} is meant for jest. Run jest itself, as in npx jest labs/2a, and set raftlab's options as variables, such as IMPL=folder.`,

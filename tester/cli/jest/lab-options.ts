@@ -2,13 +2,13 @@
 import { expandTilde } from "../../base/platform/tilde";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { chooseSeed, chooseSeeds } from "../choose";
-import { protocolFor } from "../choose-protocol";
+import { resolveProtocol } from "../choose-protocol";
 import { chooseScenarios, filterScenarios, type ListedScenario } from "../../course/choose-tests";
 import { chooseJobs } from "../../run/jobs";
-import { endOf } from "../../run/order/early-stop";
-import { beyondIn, chooseScope } from "../choose-scope";
-import { variablesIn } from "../make-variables";
-import { checkImpl } from "../submission";
+import { chooseStopCondition } from "../../run/order/early-stop";
+import { findTestsBeyondCourse, chooseScope } from "../choose-scope";
+import { readVariables } from "../make-variables";
+import { resolveSubmission } from "../submission";
 import type { StudentSuite } from "../student-suite/student-suite";
 
 export interface LabOptions extends Omit<StudentSuite, "keepGoing"> {
@@ -18,14 +18,14 @@ export interface LabOptions extends Omit<StudentSuite, "keepGoing"> {
 /** @throws UsageError */
 export function labOptions(lab: string, environment: NodeJS.ProcessEnv): LabOptions {
   const { SEED, SEEDS, BASE, TEST, IMPL, PROTOCOL, JOBS, VERBOSE, FIRST, ALL, BEYOND, shrinks } =
-    variablesIn(environment);
+    readVariables(environment);
   const impl = expandTilde(IMPL ?? DEFAULT_IMPL);
   chooseScope({ impl });
-  const counted = chooseScenarios([lab]);
-  const scenarios = BEYOND ? beyondIn(counted) : counted;
-  const protocol = protocolFor([lab], { impl, protocol: PROTOCOL });
+  const scoredTests = chooseScenarios([lab]);
+  const scenarios = BEYOND ? findTestsBeyondCourse(scoredTests) : scoredTests;
+  const protocol = resolveProtocol([lab], { impl, protocol: PROTOCOL });
   return {
-    impl: checkImpl(impl, protocol),
+    impl: resolveSubmission(impl, protocol),
     protocol,
     scenarios: TEST ? filterScenarios(scenarios, TEST) : scenarios,
     seeds: chooseSeeds(SEED, SEEDS),
@@ -33,6 +33,6 @@ export function labOptions(lab: string, environment: NodeJS.ProcessEnv): LabOpti
     jobs: chooseJobs(JOBS),
     traceAlways: VERBOSE === true,
     shrinks,
-    endsAfter: endOf({ first: FIRST, all: ALL, seeds: SEEDS }),
+    endsAfter: chooseStopCondition({ first: FIRST, all: ALL, seeds: SEEDS }),
   };
 }

@@ -1,6 +1,6 @@
 /** Tests a lab part with the variables of make and npm, and through jest. */
 import { kitRoot } from "../../base/kit-root";
-import { cachedStart } from "../../run/sandbox/launch";
+import { codeCacheOptions } from "../../run/sandbox/launch";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { runNode, type Printed } from "../command.fixture";
 import { longTest } from "../../dev/sample.fixture";
@@ -11,7 +11,13 @@ afterAll(() => folders.remove());
 const JEST = ["node_modules/jest/bin/jest.js", "--config", "labs/jest.config.json", "--watchman=false", "--runInBand"];
 
 // The launcher would rebuild the kit if a source were edited while the suites run, so these tests start what it starts.
-const byMake = (lab: string): string[] => [...cachedStart(kitRoot()), ".raftlab/cli.js", "test", lab, "--variables"];
+const byMake = (lab: string): string[] => [
+  ...codeCacheOptions(kitRoot()),
+  ".raftlab/cli.js",
+  "test",
+  lab,
+  "--variables",
+];
 
 /** Runs a lab part's tests. Masks wall-clock times in the output, since they differ from run to run. */
 async function testLab(env: NodeJS.ProcessEnv, lab = "2a"): Promise<Printed> {

@@ -6,13 +6,13 @@
  * use jest, which would take a third of a short command's CPU time and test nothing.
  */
 import "../../load-course";
-import { codeContextOf } from "../../report/code-context";
-import { failureText } from "../../report/failure";
+import { buildCodeContext } from "../../report/code-context";
+import { renderFailure } from "../../report/failure";
 import { notStartedText } from "../../report/terminal/not-started";
-import { paintFor } from "../../report/terminal/paint";
+import { createPaint } from "../../report/terminal/paint";
 import { withSourceFrames } from "../../report/terminal/source-stack";
-import { problemsText } from "../../report/problems";
-import { testNote } from "../../report/test-note";
+import { renderProblems } from "../../report/problems";
+import { describeTest } from "../../report/test-note";
 import type { Problem, ScenarioResult } from "../../run/result";
 import { defer } from "../../base/deferred";
 import { shown as escapeText } from "../../base/text/shown";
@@ -21,9 +21,9 @@ import { labOptions, type LabOptions } from "./lab-options";
 import { SELECTION, SKIP_REST, type Selection } from "./channel";
 import { isUnwritten } from "../student-suite/unwritten";
 import { runForStudent } from "../student-suite/student-suite";
-import { keepLatest } from "../latest-results";
+import { saveLatestResults } from "../latest-results";
 import { withRunReport, type ExplainedResult } from "../../explain/explain";
-import { failing, NEVER_MS } from "./failing";
+import { createTestError, NEVER_MS } from "./failing";
 
 /** A test's result, or the reason why there is none. */
 type TestAnswer = ScenarioResult | { problems: Problem[] } | { fault: string };
@@ -60,7 +60,7 @@ class LabRun {
         scenario: (result) => this.answers.get(result.scenario)?.resolve(result),
       },
     );
-    keepLatest(suite);
+    saveLatestResults(suite);
     this.settleAll({ fault: suite.fault ?? "this test was not run" });
   }
 
@@ -69,19 +69,23 @@ class LabRun {
   }
 }
 
-function reportOf(result: ExplainedResult, impl: string): string {
-  const text = failureText(result.runReport!, { impl, paint: paintFor(false), codeContext: codeContextOf(result) });
-  return [testNote(result.shown!) ?? [], text].flat().join("\n");
+function renderReport(result: ExplainedResult, impl: string): string {
+  const text = renderFailure(result.runReport!, {
+    impl,
+    paint: createPaint(false),
+    codeContext: buildCodeContext(result),
+  });
+  return [describeTest(result.shown!) ?? [], text].flat().join("\n");
 }
 
 /** Throws unless the test passed. */
 function expectPass(answer: TestAnswer, impl: string): void {
-  const paint = paintFor(false);
+  const paint = createPaint(false);
   if ("problems" in answer) {
     Reflect.set(globalThis, Symbol.for(SKIP_REST), true);
-    throw failing(`${PREFIX} the code has errors\n${problemsText(answer.problems, impl, paint)}`);
+    throw createTestError(`${PREFIX} the code has errors\n${renderProblems(answer.problems, impl, paint)}`);
   }
-  if ("fault" in answer) throw failing(`${PREFIX} ${escapeText(withSourceFrames(answer.fault))}`);
+  if ("fault" in answer) throw createTestError(`${PREFIX} ${escapeText(withSourceFrames(answer.fault))}`);
   const { verdict, shown: displayedRun, lab, scenario } = answer;
   if (verdict === "pass") return;
   const violation = displayedRun?.violation;
@@ -89,11 +93,11 @@ function expectPass(answer: TestAnswer, impl: string): void {
     verdict === "not-started" && violation !== undefined
       ? notStartedText(violation, impl, paint)
       : displayedRun !== undefined
-        ? reportOf(withRunReport(answer), impl)
+        ? renderReport(withRunReport(answer), impl)
         : "";
   // Capitalize an "at" that starts a line. Otherwise jest would take the line for a stack frame, and print the named
   // file's lines unescaped.
-  throw failing(`${PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1At ")}`);
+  throw createTestError(`${PREFIX} ${lab}/${scenario}: ${verdict}\n${text.replace(/^(\s+)at /gm, "$1At ")}`);
 }
 
 function optionsOrError(name: string): LabOptions | UsageError {
@@ -113,7 +117,7 @@ export function lab(name: string): void {
   const labOptions = optionsOrError(name);
   if (labOptions instanceof UsageError) {
     test(`lab ${name}`, () => {
-      throw failing(escapeText(labOptions.message));
+      throw createTestError(escapeText(labOptions.message));
     });
     return;
   }

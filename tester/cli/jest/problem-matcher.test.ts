@@ -6,9 +6,9 @@ import { labNames } from "../../course/registry";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { runReportOf } from "../../explain/run-report";
 import type { Site } from "../../explain/locate/site";
-import { failureText } from "../../report/failure";
-import { paintFor } from "../../report/terminal/paint";
-import { problemsText, warningsText } from "../../report/problems";
+import { renderFailure } from "../../report/failure";
+import { createPaint } from "../../report/terminal/paint";
+import { renderProblems, renderWarnings } from "../../report/problems";
 
 type MatcherField = "file" | "line" | "column" | "message" | "severity";
 type Pattern = { regexp: string } & Partial<Record<MatcherField, number>>;
@@ -26,7 +26,7 @@ interface Tasks {
 const { tasks, inputs } = JSON.parse(readFileSync(join(kitRoot(), ".vscode", "tasks.json"), "utf8")) as Tasks;
 const [{ problemMatcher, options }, watchTask] = tasks;
 const width = Number(options.env.COLUMNS);
-const paint = paintFor(false);
+const paint = createPaint(false);
 
 /** Returns the problems that an editor would mark. A matcher may start at any line, and reads one line per pattern. */
 function marksIn(text: string): Partial<Record<MatcherField, string>>[] {
@@ -48,7 +48,7 @@ function marksIn(text: string): Partial<Record<MatcherField, string>>[] {
 test("an error's location in the student's code is marked", () => {
   const what = "S2 has an unhandled rejection: TypeError: Cannot read properties of undefined (reading 'term')";
   const frames = ["at Raft.sendAppend (raft.ts:19:55)", "at raft.ts:23:27"];
-  const text = failureText(runReportOf({ ...FAILED, violation: { ...VIOLATION, what, frames } }), {
+  const text = renderFailure(runReportOf({ ...FAILED, violation: { ...VIOLATION, what, frames } }), {
     impl: "starter",
     paint,
     width,
@@ -58,20 +58,20 @@ test("an error's location in the student's code is marked", () => {
 
 test("type errors and warnings are marked, each with its severity", () => {
   const at = { file: "raft.ts", line: 3, column: 5 };
-  const error = problemsText(
+  const error = renderProblems(
     [{ ...at, text: "error TS2322: Type 'string' is not assignable." }],
     "starter",
     paint,
     width,
   );
-  const warning = warningsText([{ ...at, text: "warning: nothing waits here" }], "starter", width);
+  const warning = renderWarnings([{ ...at, text: "warning: nothing waits here" }], "starter", width);
   const place = { file: "starter/raft.ts", line: "3", column: "5" };
   expect(marksIn(error)).toEqual([{ ...place, severity: "error", message: "Type 'string' is not assignable." }]);
   expect(marksIn(warning)).toEqual([{ ...place, severity: "warning", message: "nothing waits here" }]);
 });
 
 test("a failure with no location in student code marks nothing, and every lab part can be selected", () => {
-  expect(marksIn(failureText(runReportOf(FAILED), { impl: "starter", paint, width }))).toEqual([]);
+  expect(marksIn(renderFailure(runReportOf(FAILED), { impl: "starter", paint, width }))).toEqual([]);
   expect([...inputs[0].options].sort()).toEqual([...labNames()].sort());
 });
 
@@ -84,7 +84,7 @@ test.each(["starter", "/my labs"])("a broken law marks the line of its code fram
     within: { name: "ring", first: 1, last: 3 },
     when: "on S0 at 1.321 s",
   };
-  const text = failureText(runReportOf(FAILED), { impl, paint, width, codeContext: { site } });
+  const text = renderFailure(runReportOf(FAILED), { impl, paint, width, codeContext: { site } });
   expect(marksIn(text)).toEqual([{ file: `${impl}/raft.ts`, line: "2", message: "in ring, on S0 at 1.321 s" }]);
 });
 

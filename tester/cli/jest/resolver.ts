@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { foldName } from "../../submission/file-name";
-import { meantBy } from "../../submission/imports";
+import { findImportedFile } from "../../submission/imports";
 
 interface ResolverOptions {
   /** The folder of the importing file. */
@@ -25,8 +25,9 @@ function filesNamed(path: string): string[] {
 /** The function that jest calls to resolve an import. Jest requires this name. */
 export function sync(specifier: string, options: ResolverOptions): string {
   const { basedir, rootDir = "", defaultResolver } = options;
-  const isOwn = ["starter", "my-tests"].some((name) => `${basedir}${sep}`.startsWith(join(rootDir, name, sep)));
+  const isStudentCode = ["starter", "my-tests"].some((name) => `${basedir}${sep}`.startsWith(join(rootDir, name, sep)));
   const isRelative = /^\.\.?(\/|$)/.test(specifier);
-  const [file] = isOwn && isRelative ? meantBy(resolve(basedir, specifier), "code", filesNamed).files : [];
+  const [file] =
+    isStudentCode && isRelative ? findImportedFile(resolve(basedir, specifier), "code", filesNamed).files : [];
   return defaultResolver(file ?? specifier, options);
 }

@@ -3,8 +3,8 @@ import TestSequencer, { type TestSequencerOptions } from "@jest/test-sequencer";
 import type { AggregatedResult, Test } from "@jest/test-result";
 
 function suitesOf(project: string, tests: readonly Test[]): Test[] {
-  const own = tests.filter(({ context }) => context.config.displayName?.name === project);
-  return own.sort((a, b) => (a.path < b.path ? -1 : 1));
+  const projectTests = tests.filter(({ context }) => context.config.displayName?.name === project);
+  return projectTests.sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
 export default class LabSequencer extends TestSequencer {
@@ -13,9 +13,9 @@ export default class LabSequencer extends TestSequencer {
   }
 
   override async sort(tests: Test[]): Promise<Test[]> {
-    const students = [...suitesOf("mine", tests), ...suitesOf("labs", tests)];
-    const others = await super.sort(tests.filter((test) => !students.includes(test)));
-    return [...students, ...others];
+    const studentSuites = [...suitesOf("mine", tests), ...suitesOf("labs", tests)];
+    const others = await super.sort(tests.filter((test) => !studentSuites.includes(test)));
+    return [...studentSuites, ...others];
   }
 
   /**
@@ -24,8 +24,8 @@ export default class LabSequencer extends TestSequencer {
    */
   override cacheResults(tests: Test[], results: AggregatedResult): void {
     for (const project of new Set(tests.map(({ context }) => context))) {
-      const own = tests.filter(({ context }) => context === project);
-      new TestSequencer(this.options).cacheResults(own, results);
+      const projectTests = tests.filter(({ context }) => context === project);
+      new TestSequencer(this.options).cacheResults(projectTests, results);
     }
   }
 }

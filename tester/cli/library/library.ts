@@ -2,7 +2,15 @@
 import "../../load-course";
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { choicesIn, formatFrom, namesWith, OptionError, OPTIONS, within, type Rules } from "../../grade/options";
+import {
+  pickChoices,
+  parseFormatName,
+  optionsWithTrait,
+  OptionError,
+  OPTIONS,
+  within,
+  type Rules,
+} from "../../grade/options";
 import { gradeClass as gradeFolder } from "../../grade/commands/grade-class";
 import type { GradeOptions } from "../../grade/class/resolve-options";
 import { hasTotal } from "../../grade/result";
@@ -10,15 +18,15 @@ import { noListener } from "../../grade/listener";
 import { sheetOf } from "../../grade/sheet";
 import { chooseJobs, JOBS_MAX } from "../../run/jobs";
 import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
-import { confinementFrom, SANDBOX_KINDS } from "../../run/sandbox/choose-confinement";
+import { chooseConfinement, SANDBOX_KINDS } from "../../run/sandbox/choose-confinement";
 import { checkDefinition, COUNT, FUNCTION, listField, optional, TEXT, type FieldRule } from "../../course/definition";
-import { timeZoneFrom } from "../instructor/grade/options";
-import { historyResults } from "../student/check-history";
-import { runInTurn } from "./one-run";
+import { parseTimeZone } from "../instructor/grade/options";
+import { checkHistoryQuietly } from "../student/check-history";
+import { runQueued } from "./one-run";
 
 const CLASS_OPTIONS: Readonly<Record<Exclude<keyof ClassOptions, keyof Rules>, FieldRule>> = {
   out: TEXT,
-  ...Object.fromEntries(namesWith("rule").map((name) => [name, optional(OPTIONS[name].field!)])),
+  ...Object.fromEntries(optionsWithTrait("rule").map((name) => [name, optional(OPTIONS[name].field!)])),
   salt: optional(TEXT),
   roster: optional(TEXT),
   formats: optional(listField("strings", TEXT.fits)),
@@ -37,19 +45,19 @@ function gradeOptions(options: ClassOptions): GradeOptions {
   const { out, salt, due, formats } = options;
   const { jobs = chooseJobs(undefined), sandbox = "auto", timeoutSeconds = 900 } = options;
   // Version 0.3 also accepted several comma-separated formats in one string.
-  const format = formats?.flatMap((each) => each.split(",")).map(formatFrom);
+  const format = formats?.flatMap((each) => each.split(",")).map(parseFormatName);
   const deadline = typeof due === "object" ? due.toISOString() : due;
-  const timeZone = options.timeZone === undefined ? undefined : timeZoneFrom(options.timeZone);
-  const choices = choicesIn({ ...options, due: deadline, timeZone, format });
-  const resources = { jobs, timeoutMs: timeoutSeconds * 1_000, confined: confinementFrom(sandbox), env: process.env };
+  const timeZone = options.timeZone === undefined ? undefined : parseTimeZone(options.timeZone);
+  const choices = pickChoices({ ...options, due: deadline, timeZone, format });
+  const resources = { jobs, timeoutMs: timeoutSeconds * 1_000, confined: chooseConfinement(sandbox), env: process.env };
   return { ...choices, ...resources, out, salt };
 }
 
 async function gradeClass(submissions: string, options: ClassOptions): Promise<SubmissionGrade[]> {
   checkDefinition("the options of gradeClass", options, CLASS_OPTIONS);
   const { onMessage, signal } = options;
-  const tell = (sentence: string): void => onMessage?.(shownLine(sentence));
-  const listener = { ...noListener, result: tell, note: tell };
+  const report = (sentence: string): void => onMessage?.(shownLine(sentence));
+  const listener = { ...noListener, result: report, note: report };
   const { graded } = await gradeFolder(submissions, gradeOptions(options), listener, signal);
   if (graded === undefined)
     throw new UsageError(`Grading stopped before it finished. Grade into ${options.out} again to continue.`);
@@ -65,10 +73,10 @@ function rethrowWithOwnNames(error: unknown): never {
 }
 
 export const library: Library = {
-  run: runInTurn,
+  run: runQueued,
   checkHistory(history, options = {}) {
     checkDefinition("the options of checkHistory", options, { model: optional(TEXT), budget: optional(COUNT) });
-    return historyResults(history, options.model ?? "auto", options.budget);
+    return checkHistoryQuietly(history, options.model ?? "auto", options.budget);
   },
   gradeClass: (submissions, options) => gradeClass(submissions, options).catch(rethrowWithOwnNames),
 };

@@ -17,10 +17,10 @@ import { runOnce } from "../../run/run-once";
 import type { Library, RunResult } from "../../run/library";
 import { compile } from "../../submission/compiler/compile";
 import { loadProgram } from "../../submission/load";
-import { showProblem } from "../../submission/compiler/problem";
+import { formatProblem } from "../../submission/compiler/problem";
 import { explain } from "../../explain/explain";
-import { failureText, failureWithoutCommands } from "../../report/failure";
-import { paintFor } from "../../report/terminal/paint";
+import { renderFailure, renderFailureWithoutCommands } from "../../report/failure";
+import { createPaint } from "../../report/terminal/paint";
 import { chooseProtocol, chooseRun } from "../choose";
 
 /** The name given to a scenario that a script defines, and to its lab part. */
@@ -43,42 +43,42 @@ function resolveName(test: string): RunInputs {
 function resolveScenario(test: ScenarioDefinition, part: string | LabPart = lab({ title: "a script" })): RunInputs {
   checkValue("run", "the test", test, { wanted: "a token, a test's name or a scenario", fits: isScenario });
   if (typeof part === "string") checkLab(part);
-  const [name, own] = typeof part === "string" ? [part, labPart(part)] : [SCRIPT, part];
-  const protocol = own.protocol === "raft" ? defaultProtocol() : chooseProtocol(own.protocol)!;
-  return { scenario: { ...test, ...inheritedFields(name, SCRIPT, own) }, protocol, seed: 1, edits: "" };
+  const [name, partDefinition] = typeof part === "string" ? [part, labPart(part)] : [SCRIPT, part];
+  const protocol = partDefinition.protocol === "raft" ? defaultProtocol() : chooseProtocol(partDefinition.protocol)!;
+  return { scenario: { ...test, ...inheritedFields(name, SCRIPT, partDefinition) }, protocol, seed: 1, edits: "" };
 }
 
-async function play(submission: string, { scenario, protocol, seed, edits }: RunInputs): Promise<RunResult> {
+async function executeRun(submission: string, { scenario, protocol, seed, edits }: RunInputs): Promise<RunResult> {
   if (isFile(submission)) throw new UsageError(`${submission} is a file. Pass the submission's folder.`);
   const role = scenario.service ?? "raft";
   const compiled =
     (await buildInOtherLanguage({ kind: "none" }, submission, role, { protocol })) ??
     (await compile(submission, role, interfaceOf(protocol)));
-  if (!compiled.ok) throw new UsageError(`${submission} doesn't compile: ${showProblem(compiled.problems[0])}`);
+  if (!compiled.ok) throw new UsageError(`${submission} doesn't compile: ${formatProblem(compiled.problems[0])}`);
   const { outcome, trace } = await runOnce(loadProgram(compiled.program), scenario, seed, edits);
   const { verdict, token, violation, reason = "", traceHash } = outcome;
   const runReport = violation && explain({ shown: outcome, trace: trace.jsonl() });
   // A script's own scenario can't be replayed from the command line.
-  const textOf = scenario.name === SCRIPT ? failureWithoutCommands : failureText;
-  const message = runReport === undefined ? reason : textOf(runReport, { paint: paintFor(false), impl: submission });
+  const textOf = scenario.name === SCRIPT ? renderFailureWithoutCommands : renderFailure;
+  const message = runReport === undefined ? reason : textOf(runReport, { paint: createPaint(false), impl: submission });
   return { verdict, token, violation, message, events: trace.events, traceHash };
 }
 
 /** All realms (the servers' isolated JavaScript contexts) share one microtask queue, so runs must not overlap. */
 const oneAtATime = pLimit(1);
 
-export const runInTurn: Library["run"] = (submission, test, seed, part) => {
+export const runQueued: Library["run"] = (submission, test, seed, part) => {
   if (typeof test === "string" && part !== undefined)
     throw new UsageError(`"${test}" names its own lab part, so leave out the fourth argument of run.`);
-  const asked = typeof test === "string" ? resolveName(test) : resolveScenario(test, part);
-  asked.seed = seed ?? asked.seed;
+  const inputs = typeof test === "string" ? resolveName(test) : resolveScenario(test, part);
+  inputs.seed = seed ?? inputs.seed;
   checkValue("run", "the submission", submission, {
     wanted: "the path of a folder",
     fits: (path) => typeof path === "string",
   });
-  checkValue("run", "the seed", asked.seed, {
+  checkValue("run", "the seed", inputs.seed, {
     wanted: "a non-negative integer",
     fits: (value) => Number.isSafeInteger(value) && (value as number) >= 0,
   });
-  return oneAtATime(play, submission, asked);
+  return oneAtATime(executeRun, submission, inputs);
 };

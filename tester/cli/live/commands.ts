@@ -5,40 +5,36 @@
 import { existsSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { counted } from "../../base/text/counted";
-import { fixed, line, shown, shownLine, type Shown } from "../../base/text/shown";
+import { formatFixed, line, shown, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { ask, runningIn } from "../../live/running";
-import { load } from "../../live/load";
+import { ask, readRunningFile } from "../../live/running";
+import { generateLoad } from "../../live/load";
 import { mergeRecords } from "../../live/record/merged-record";
-import { startedWith } from "../../live/record/record";
-import { progressOn } from "../../report/terminal/progress";
+import { readRunSettings } from "../../live/record/record";
+import { createProgress } from "../../report/terminal/progress";
 import { EXIT } from "../../run/outcome";
 import { labPart } from "../../course/registry";
 import { Randomness } from "../../engine/sim/random";
-import { integerIn } from "../choose";
+import { parseIntegerInRange } from "../choose";
 import { checkHistory } from "../student/check-history";
 import { dataFolder } from "./options";
-import { writeAsked } from "../output";
+import { writeRequestedFile } from "../output";
 import { say } from "../say";
 
-const NONE_RUNS = "No live cluster is running here. Start one with raftlab live.";
+const NO_CLUSTER_MESSAGE = "No live cluster is running here. Start one with raftlab live.";
 
 /** Sends a command such as `kill S1` to the running cluster, and returns the exit code. */
-export async function controlLive(
-  verb: string,
-  words: readonly string[],
-  { data }: { data?: string },
-): Promise<number> {
+export async function controlLive(verb: string, args: readonly string[], { data }: { data?: string }): Promise<number> {
   // Send an absolute path, because the cluster may have been started in another folder.
-  const sent = verb === "network" ? words.map((word) => (existsSync(word) ? resolve(word) : word)) : words;
-  const answered = await ask(dataFolder(data), verb, sent);
-  if (answered === undefined) throw new UsageError(NONE_RUNS);
-  if (!answered.isDone) throw new UsageError(answered.text);
-  say(shown(answered.text));
+  const sent = verb === "network" ? args.map((word) => (existsSync(word) ? resolve(word) : word)) : args;
+  const response = await ask(dataFolder(data), verb, sent);
+  if (response === undefined) throw new UsageError(NO_CLUSTER_MESSAGE);
+  if (!response.isDone) throw new UsageError(response.text);
+  say(shown(response.text));
   return EXIT.pass;
 }
 
-interface LoadAsked {
+interface LoadOptions {
   data?: string;
   clients: string;
   seconds: string;
@@ -46,18 +42,18 @@ interface LoadAsked {
 }
 
 /** Runs `raftlab live load`: measures the running cluster's speed and checks its replies. Returns the exit code. */
-export async function loadLive(asked: LoadAsked): Promise<number> {
-  const clients = integerIn(asked.clients, 1, 100, "a number of clients");
-  const seconds = integerIn(asked.seconds, 1, 3_600, "a number of seconds");
-  const data = dataFolder(asked.data);
-  if ((await ask(data, "status", [])) === undefined) throw new UsageError(NONE_RUNS);
-  if (labPart(startedWith(data).facts.lab).role !== "kv")
+export async function loadLive(options: LoadOptions): Promise<number> {
+  const clients = parseIntegerInRange(options.clients, 1, 100, "a number of clients");
+  const seconds = parseIntegerInRange(options.seconds, 1, 3_600, "a number of seconds");
+  const data = dataFolder(options.data);
+  if ((await ask(data, "status", [])) === undefined) throw new UsageError(NO_CLUSTER_MESSAGE);
+  if (labPart(readRunSettings(data).facts.lab).role !== "kv")
     throw new UsageError("A load test needs the key/value service. Start the cluster with raftlab live --lab 3a.");
-  const bar = progressOn(process.stderr, "seconds");
+  const bar = createProgress(process.stderr, "seconds");
   const progress = (share: number): void => bar.update(Math.min(seconds, Math.floor(share * seconds)), seconds);
   const randomness = new Randomness(process.pid);
-  const { port } = runningIn(data)!;
-  const { latenciesMs, unanswered, history } = await load({
+  const { port } = readRunningFile(data)!;
+  const { latenciesMs, unanswered, history } = await generateLoad({
     port,
     clients,
     forMs: seconds * 1_000,
@@ -65,12 +61,12 @@ export async function loadLive(asked: LoadAsked): Promise<number> {
     progress,
   });
   bar.clear();
-  const at = (share: number): Shown => fixed(latenciesMs[Math.floor(latenciesMs.length * share)] ?? 0, 1);
+  const percentile = (share: number): Shown => formatFixed(latenciesMs[Math.floor(latenciesMs.length * share)] ?? 0, 1);
   say(line`${Math.round(latenciesMs.length / seconds)} operations per second with ${counted(clients, "client")}`);
-  say(line`Latency: median ${at(0.5)} ms, 99th percentile ${at(0.99)} ms.`);
+  say(line`Latency: median ${percentile(0.5)} ms, 99th percentile ${percentile(0.99)} ms.`);
   if (unanswered > 0) say(line`${counted(unanswered, "operation")} timed out.`);
-  const file = asked.history ?? relative(process.cwd(), join(data, "load.edn"));
-  writeAsked(file, `${history.join("\n")}\n`);
+  const file = options.history ?? relative(process.cwd(), join(data, "load.edn"));
+  writeRequestedFile(file, `${history.join("\n")}\n`);
   return checkHistory(file, { model: "auto" });
 }
 

@@ -6,8 +6,8 @@ function mockResult({ lab, name, title }: ListedScenario) {
 }
 
 jest.mock("../say", () => ({ say: jest.fn() }));
-jest.mock("./options", () => ({ programFor: jest.fn() }));
-jest.mock("../output", () => ({ terminalReport: () => ({ scenario: jest.fn(), endPart: jest.fn() }) }));
+jest.mock("./options", () => ({ compileForLive: jest.fn() }));
+jest.mock("../output", () => ({ createTerminalReport: () => ({ scenario: jest.fn(), endPart: jest.fn() }) }));
 jest.mock("../../run/suite-in-children", () => ({
   runSuite: ({ scenarios }: { scenarios: ListedScenario[] }) => ({
     problems: [],
@@ -16,7 +16,7 @@ jest.mock("../../run/suite-in-children", () => ({
 }));
 jest.mock("../../live/real-test", () => ({
   testReal: ({ scenario }: { scenario: ListedScenario }) => mockResult(scenario),
-  together: ([only]: unknown[]) => only,
+  combineResults: ([only]: unknown[]) => only,
 }));
 
 test("each test is compared with itself, in whichever order the simulator reports them", async () => {

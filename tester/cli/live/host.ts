@@ -11,27 +11,27 @@ import { interruptSignal } from "../interrupt";
 import { sharedSecret } from "./options";
 import { say } from "../say";
 
-interface HostAsked {
+interface HostOptions {
   listen: string;
   data?: string;
 }
 
-export async function hostLive({ listen, data = join(projectRoot(), BUILT, "host") }: HostAsked): Promise<number> {
+export async function hostLive({ listen, data = join(projectRoot(), BUILT, "host") }: HostOptions): Promise<number> {
   const [, address, port] = /^(.+):(\d{1,5})$/.exec(listen) ?? [];
   if (address === undefined)
     throw new UsageError(`"${listen}" is not an address and a port. Use the form 127.0.0.1:7110.`);
   const secret = sharedSecret();
   const ended = once(interruptSignal(), "abort");
-  let opened: number;
+  let boundPort: number;
   try {
-    opened = await serveHost({ address, port: Number(port), data, secret, log: (text) => say(shown(text)) });
+    boundPort = await serveHost({ address, port: Number(port), data, secret, log: (text) => say(shown(text)) });
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code !== "EADDRINUSE" && code !== "EADDRNOTAVAIL") throw error;
     const why = code === "EADDRINUSE" ? "is in use" : "is not an address of this machine";
     throw new UsageError(`${listen} ${why}. Choose another one with --listen.`);
   }
-  say(line`Waiting for raftlab live --hosts on ${shownLine(address)}:${opened}. Press Ctrl-C to stop.`);
+  say(line`Waiting for raftlab live --hosts on ${shownLine(address)}:${boundPort}. Press Ctrl-C to stop.`);
   await ended;
   return EXIT.pass;
 }

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { builtPath } from "../../base/outputs";
 import { kitRoot } from "../../base/kit-root";
-import { cachedStart } from "../../run/sandbox/launch";
+import { codeCacheOptions } from "../../run/sandbox/launch";
 
 export const folder = mkdtempSync(join(tmpdir(), "live-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -61,7 +61,7 @@ export class StartedCluster {
   constructor(name: string, more: readonly string[] = [], what = ["live", "--impl", REFERENCE, "--port", "0"]) {
     this.data = join(folder, name);
     const args = [...what, "--data", this.data, ...more];
-    this.child = spawn(process.execPath, [...cachedStart(kitRoot()), builtPath("cli.js"), ...args], {
+    this.child = spawn(process.execPath, [...codeCacheOptions(kitRoot()), builtPath("cli.js"), ...args], {
       cwd: kitRoot(),
       env: { ...process.env, RAFTLAB_SECRET: "known to all machines" },
       stdio: ["ignore", "pipe", "pipe"],

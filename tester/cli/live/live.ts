@@ -5,68 +5,76 @@ import { defer } from "../../base/deferred";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import type { LawResult } from "../../laws/violation";
-import { breachText, PageHandler } from "../../live/page-handler";
+import { describeViolation, PageHandler } from "../../live/page-handler";
 import { Guard } from "../../live/record/guard";
 import { networkNamed } from "../../live/networks";
 import { Session } from "../../live/session";
 import type { HttpHandler } from "../../live/http-service";
-import { thrownOf } from "../../engine/runtime/thrown";
+import { toThrown } from "../../engine/runtime/thrown";
 import type { Effect } from "../../engine/runtime/mailbox";
 import type { Program } from "../../engine/runtime/program";
 import { fitToWidth } from "../../report/terminal/wrap";
-import { widthOf } from "../../report/terminal/width";
+import { terminalWidthOf } from "../../report/terminal/width";
 import { RAFT_NUMBERS, type Numbers } from "../../engine/trace/numbers";
 import { protocolOf } from "../../protocols/protocols";
 import { EXIT } from "../../run/outcome";
 import { labNames, labPart } from "../../course/registry";
-import { nameOf, secondsOf, todoText, type NodeId, type Thrown } from "../../engine/trace/event";
-import { integerIn } from "../choose";
+import { nameOf, formatSeconds, describeTodo, type NodeId, type Thrown } from "../../engine/trace/event";
+import { parseIntegerInRange } from "../choose";
 import { interruptSignal } from "../interrupt";
-import { dataFolder, diskFor, factsFor, remoteServers, prepare, programFor, type LiveAsked } from "./options";
+import {
+  dataFolder,
+  parseDiskKind,
+  parseLiveFacts,
+  connectRemoteServers,
+  prepareDataFolder,
+  compileForLive,
+  type LiveCommandOptions,
+} from "./options";
 import { pictureHandler } from "./picture";
 import { paintOfOutput, say } from "../say";
 
 const RESPAWN_MS = 1_000;
 const PORT_MAX = 65_535;
 
-export async function live(asked: LiveAsked): Promise<number> {
-  const facts = factsFor(asked);
-  const port = integerIn(asked.port, 0, PORT_MAX, "a port");
-  const network = networkNamed(asked.net);
-  const program = await programFor(asked);
+export async function live(options: LiveCommandOptions): Promise<number> {
+  const facts = parseLiveFacts(options);
+  const port = parseIntegerInRange(options.port, 0, PORT_MAX, "a port");
+  const network = networkNamed(options.net);
+  const program = await compileForLive(options);
   if (program === undefined) return EXIT.fail;
-  const data = dataFolder(asked.data);
-  await prepare(data, asked, program, facts);
-  const remote = await remoteServers(asked, data, program);
+  const data = dataFolder(options.data);
+  await prepareDataFolder(data, options, program, facts);
+  const remote = await connectRemoteServers(options, data, program);
   let isOver = false;
   const { promise, resolve: end } = defer<Thrown | undefined>();
   const ended = promise.finally(() => (isOver = true));
   interruptSignal().addEventListener("abort", () => end(undefined));
   const paint = paintOfOutput();
-  const tell = (node: NodeId, what: Shown): void => {
+  const printEvent = (node: NodeId, what: Shown): void => {
     if (isOver) return;
-    const text = line`${secondsOf(session.cluster.clock.nowUs)}  ${nameOf(node, facts.servers)} ${what}`;
-    say(paint.speaker(text));
+    const text = line`${formatSeconds(session.cluster.clock.nowUs)}  ${nameOf(node, facts.servers)} ${what}`;
+    say(paint.nodeName(text));
     page.tell(text);
   };
-  const heard = (node: NodeId, effect: Effect): void => {
-    if (effect[0] === "throw" && thrownOf(effect).todo !== undefined) return end(thrownOf(effect));
-    const news = newsOf(effect, protocolOf(program.protocol).words?.numbers);
-    if (news !== undefined) tell(node, news);
+  const onEffect = (node: NodeId, effect: Effect): void => {
+    if (effect[0] === "throw" && toThrown(effect).todo !== undefined) return end(toThrown(effect));
+    const description = describeEffect(effect, protocolOf(program.protocol).words?.numbers);
+    if (description !== undefined) printEvent(node, description);
   };
   const gone = (node: NodeId, how: string): void => {
-    tell(node, line`is down (${shown(how)})`);
-    if (asked.respawn && !isOver && node < facts.servers)
+    printEvent(node, line`is down (${shown(how)})`);
+    if (options.respawn && !isOver && node < facts.servers)
       setTimeout(() => void session.cluster.restart(node), RESPAWN_MS);
   };
-  const session = new Session({ program, facts, data, network, disk: diskFor(asked), remote, heard, gone });
+  const session = new Session({ program, facts, data, network, disk: parseDiskKind(options), remote, onEffect, gone });
   const page = new PageHandler(session);
   let gap: Thrown | undefined;
   try {
-    const opened = await startSession(session, port, [page.handle, pictureHandler(session, asked.impl)]);
+    const boundPort = await startSession(session, port, [page.handle, pictureHandler(session, options.impl)]);
     // If a server hit a `todo` while booting, `isOver` is already set.
     if (!isOver) {
-      say(greeting(session, program, facts.lab, opened));
+      say(greeting(session, program, facts.lab, boundPort));
       page.guard = new Guard(session.cluster, data);
       void page.guard.run().then((breach) => breach !== undefined && !isOver && say(violationText(breach)));
     }
@@ -82,7 +90,7 @@ export async function live(asked: LiveAsked): Promise<number> {
 
 function violationText(breach: LawResult): Shown {
   return paragraph([
-    fitToWidth(shown(breachText(breach)), widthOf(process.stdout, process.env)),
+    fitToWidth(shown(describeViolation(breach)), terminalWidthOf(process.stdout, process.env)),
     line`To see why, run this in another terminal:`,
     line`  npx raftlab live record live.jsonl`,
     line`  npx raftlab replay live.jsonl`,
@@ -91,9 +99,9 @@ function violationText(breach: LawResult): Shown {
 
 function gapText({ frames, todo }: Thrown): string {
   const [place = ""] = frames;
-  const isOfService = labNames().some((lab) => lab === todo!.lab && labPart(lab).role !== "raft");
-  const other = isOfService ? " If only the service is missing, run your Raft alone: raftlab live --lab 2c." : "";
-  return `Not written yet: ${todoText(todo!)} (${place.trim()}).${other}`;
+  const isServiceGap = labNames().some((lab) => lab === todo!.lab && labPart(lab).role !== "raft");
+  const other = isServiceGap ? " If only the service is missing, run your Raft alone: raftlab live --lab 2c." : "";
+  return `Not written yet: ${describeTodo(todo!)} (${place.trim()}).${other}`;
 }
 
 async function startSession(session: Session, port: number, handlers: readonly HttpHandler[]): Promise<number> {
@@ -106,15 +114,15 @@ async function startSession(session: Session, port: number, handlers: readonly H
 }
 
 function greeting({ cluster, secret }: Session, { role }: Program, lab: string, port: number): Shown {
-  const own = cluster.servers.map(({ id, pid }) => line`${nameOf(id, cluster.size)} (process ${pid ?? 0})`);
+  const serverLabels = cluster.servers.map(({ id, pid }) => line`${nameOf(id, cluster.size)} (process ${pid ?? 0})`);
   const hasLog = role === "raft" && labPart(lab).search?.mayStart !== false;
-  const ways =
+  const examples =
     role === "kv"
       ? [line`  curl -X PUT localhost:${port}/kv/x -d hello`, line`  curl localhost:${port}/kv/x`]
       : [line`  curl localhost:${port}/log -d hello`, line`  curl localhost:${port}/log`];
   return paragraph([
-    line`${counted(cluster.size, "server is running", "servers are running")}: ${shownLine(own.join(", "))}`,
-    ...(role === "kv" || hasLog ? ways : []),
+    line`${counted(cluster.size, "server is running", "servers are running")}: ${shownLine(serverLabels.join(", "))}`,
+    ...(role === "kv" || hasLog ? examples : []),
     line`Page: http://localhost:${port}/?secret=${shownLine(secret)}`,
     line`In another terminal: npx raftlab live kill S1. Press Ctrl-C to stop.`,
     line``,
@@ -122,13 +130,13 @@ function greeting({ cluster, secret }: Session, { role }: Program, lab: string, 
 }
 
 /** Describes an effect, if it is one that the user should see. */
-function newsOf(effect: Effect, { term }: Numbers = RAFT_NUMBERS): Shown | undefined {
+function describeEffect(effect: Effect, { term }: Numbers = RAFT_NUMBERS): Shown | undefined {
   if (effect[0] === "state")
     return effect[2]
       ? line`is the leader in ${shownLine(term)} ${effect[1]}`
       : line`is in ${shownLine(term)} ${effect[1]}`;
   if (effect[0] === "log") return line`prints: ${shown(withoutColors(effect[2]))}`;
   if (effect[0] !== "throw") return undefined;
-  const { text, frames } = thrownOf(effect);
+  const { text, frames } = toThrown(effect);
   return shown([text, ...frames].join("\n"));
 }

@@ -3,14 +3,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { LiveFacts } from "../../live/record/record";
 import type { Program } from "../../engine/runtime/program";
-import { addressesIn, prepare, type LiveAsked } from "./options";
+import { parseHosts, prepareDataFolder, type LiveCommandOptions } from "./options";
 
 const folder = mkdtempSync(join(tmpdir(), "live-options-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const begin = (data: string): Promise<void> => {
-  const asked = { data, fresh: true } as LiveAsked;
-  return prepare(data, asked, { hash: "1" } as Program, {} as LiveFacts);
+  const asked = { data, fresh: true } as LiveCommandOptions;
+  return prepareDataFolder(data, asked, { hash: "1" } as Program, {} as LiveFacts);
 };
 
 test("a folder with unrelated files is rejected and left untouched", async () => {
@@ -42,17 +42,17 @@ test.each([
   mkdirSync(data);
   writeFileSync(join(data, "facts.json"), JSON.stringify({ lab }));
   writeFileSync(join(data, "program.json"), '{"hash":"1"}');
-  await prepare(data, {} as LiveAsked, { hash: "1" } as Program, { lab } as LiveFacts);
+  await prepareDataFolder(data, {} as LiveCommandOptions, { hash: "1" } as Program, { lab } as LiveFacts);
   expect(existsSync(data)).toBe(isKept);
 });
 
 test("--hosts may have spaces and capitals", () => {
-  expect(addressesIn("Here, alice:7110 ,[::1]:7110,bob")).toEqual(["here", "alice:7110", "[::1]:7110", "bob"]);
+  expect(parseHosts("Here, alice:7110 ,[::1]:7110,bob")).toEqual(["here", "alice:7110", "[::1]:7110", "bob"]);
 });
 
 test.each(["here,", "here;alice", "here alice", "alice:port", "http://alice:7110"])(
   "--hosts %j is rejected",
   (hosts) => {
-    expect(() => addressesIn(hosts)).toThrow("--hosts takes a comma-separated list");
+    expect(() => parseHosts(hosts)).toThrow("--hosts takes a comma-separated list");
   },
 );

@@ -12,19 +12,19 @@ import { ask } from "../../live/running";
 import { newClusterId } from "../../live/remote/host-messages";
 import { RemoteProcess, type RemoteServer } from "../../live/remote/remote-process";
 import { SECRET } from "../../live/node-messages";
-import { startedWith, type LiveFacts } from "../../live/record/record";
+import { readRunSettings, type LiveFacts } from "../../live/record/record";
 import type { DiskKind } from "../../live/live-process";
 import type { Program } from "../../engine/runtime/program";
 import { compile } from "../../run/gate/compile";
 import { checkLab } from "../../course/choose-tests";
 import { labPart } from "../../course/registry";
-import { chooseSeed, integerIn } from "../choose";
-import { protocolFor } from "../choose-protocol";
-import { terminalReport } from "../output";
+import { chooseSeed, parseIntegerInRange } from "../choose";
+import { resolveProtocol } from "../choose-protocol";
+import { createTerminalReport } from "../output";
 import { say } from "../say";
-import { checkImpl } from "../submission";
+import { resolveSubmission } from "../submission";
 
-export interface LiveAsked {
+export interface LiveCommandOptions {
   impl: string;
   lab: string;
   protocol?: string;
@@ -50,21 +50,21 @@ export function dataFolder(data: string | undefined): string {
 }
 
 /** Returns the compiled submission. If it doesn't compile, prints the errors and returns undefined. */
-export async function programFor({
+export async function compileForLive({
   impl,
   lab,
   protocol,
-}: Pick<LiveAsked, "impl" | "lab" | "protocol">): Promise<Program | undefined> {
+}: Pick<LiveCommandOptions, "impl" | "lab" | "protocol">): Promise<Program | undefined> {
   checkLab(lab);
-  const spoken = protocolFor([lab], { impl, protocol });
-  const folder = checkImpl(impl, spoken);
-  const compiled = await compile(folder, labPart(lab).role, spoken);
+  const chosenProtocol = resolveProtocol([lab], { impl, protocol });
+  const folder = resolveSubmission(impl, chosenProtocol);
+  const compiled = await compile(folder, labPart(lab).role, chosenProtocol);
   if (compiled.ok) return compiled.program;
-  terminalReport(folder).problems(compiled.problems);
+  createTerminalReport(folder).problems(compiled.problems);
   return undefined;
 }
 
-export function addressesIn(hosts: string): string[] {
+export function parseHosts(hosts: string): string[] {
   return hosts.split(",").map((each) => {
     const address = each.trim();
     if (address.toLowerCase() === "here") return "here";
@@ -75,13 +75,13 @@ export function addressesIn(hosts: string): string[] {
   });
 }
 
-export function factsFor({ lab, servers, seed, maxRaftState, hosts }: LiveAsked): LiveFacts {
-  const count = hosts === undefined ? servers : String(addressesIn(hosts).length);
+export function parseLiveFacts({ lab, servers, seed, maxRaftState, hosts }: LiveCommandOptions): LiveFacts {
+  const count = hosts === undefined ? servers : String(parseHosts(hosts).length);
   return {
     lab,
-    servers: integerIn(count, 1, SERVERS_MAX, "a number of servers"),
+    servers: parseIntegerInRange(count, 1, SERVERS_MAX, "a number of servers"),
     seed: chooseSeed(seed),
-    maxRaftState: integerIn(maxRaftState, -1, 999_999_999, "a number of bytes"),
+    maxRaftState: parseIntegerInRange(maxRaftState, -1, 999_999_999, "a number of bytes"),
     ...(hosts !== undefined && { hosts }),
   };
 }
@@ -96,10 +96,14 @@ export function sharedSecret(): string {
 }
 
 /** Lists the servers on other machines, and fetches their new events. @throws UsageError if a machine is unreachable */
-export async function remoteServers({ hosts }: LiveAsked, data: string, program: Program): Promise<RemoteServer[]> {
+export async function connectRemoteServers(
+  { hosts }: LiveCommandOptions,
+  data: string,
+  program: Program,
+): Promise<RemoteServer[]> {
   const remote: RemoteServer[] = [];
   const file = join(data, CLUSTER_ID);
-  for (const [id, address] of (hosts === undefined ? [] : addressesIn(hosts)).entries()) {
+  for (const [id, address] of (hosts === undefined ? [] : parseHosts(hosts)).entries()) {
     if (address === "here") continue;
     mkdirSync(data, { recursive: true });
     if (!existsSync(file)) writeFileSync(file, newClusterId());
@@ -109,7 +113,7 @@ export async function remoteServers({ hosts }: LiveAsked, data: string, program:
   return remote;
 }
 
-export function diskFor({ disk }: LiveAsked): DiskKind {
+export function parseDiskKind({ disk }: LiveCommandOptions): DiskKind {
   if (disk === "real" || disk === "lossy") return disk;
   throw new UsageError(`There is no disk type "${disk}". Use real or lossy.`);
 }
@@ -119,9 +123,9 @@ export function diskFor({ disk }: LiveAsked): DiskKind {
  * persistence, because continuing with old data would amount to a restart. A folder given with `--data` is cleared only
  * by `--fresh`.
  */
-export async function prepare(
+export async function prepareDataFolder(
   data: string,
-  { fresh, data: named }: LiveAsked,
+  { fresh, data: named }: LiveCommandOptions,
   program: Program,
   facts: LiveFacts,
 ): Promise<void> {
@@ -133,13 +137,13 @@ export async function prepare(
     throw new UsageError(
       `${data} contains files that don't belong to a live cluster. Name a new or empty folder with --data.`,
     );
-  const before = existsSync(join(data, "facts.json")) ? startedWith(data) : { facts, program };
-  const isOther = before.program.hash !== program.hash || JSON.stringify(before.facts) !== JSON.stringify(facts);
-  if (isOther && named !== undefined && !fresh)
+  const before = existsSync(join(data, "facts.json")) ? readRunSettings(data) : { facts, program };
+  const hasChanged = before.program.hash !== program.hash || JSON.stringify(before.facts) !== JSON.stringify(facts);
+  if (hasChanged && named !== undefined && !fresh)
     throw new UsageError(`${data} holds data from another submission or different options. Use --fresh to delete it.`);
-  if (isOther && !fresh)
+  if (hasChanged && !fresh)
     say(line`The code or the options have changed since last time, so the servers start with empty disks.`);
-  if (isOther || fresh || isVolatile(named, facts)) rmSync(data, { recursive: true, force: true });
+  if (hasChanged || fresh || isVolatile(named, facts)) rmSync(data, { recursive: true, force: true });
 }
 
 /** Whether the default folder is used for a lab part whose servers needn't save anything. */

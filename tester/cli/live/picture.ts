@@ -6,7 +6,7 @@ import type { Session } from "../../live/session";
 import { ProcessGroup } from "../../run/sandbox/process-group";
 
 /** Runs a raftlab command in a separate process, so that this one keeps forwarding the cluster's messages. */
-async function raftlab(...args: readonly string[]): Promise<void> {
+async function runRaftlab(...args: readonly string[]): Promise<void> {
   const launch = { command: process.execPath, args: [process.argv[1], ...args], env: process.env, isWrapped: false };
   await new ProcessGroup(launch, "ignore").ended;
 }
@@ -19,8 +19,8 @@ export function pictureHandler(session: Session, impl: string): HttpHandler {
     if (secret !== session.secret) return answer(403, "Use the address that raftlab live printed.");
     const record = join(data, "so-far.jsonl");
     const page = join(data, "so-far.html");
-    await raftlab("live", "record", record, "--data", data);
-    await raftlab("replay", record, "--impl", impl, "--html", page);
+    await runRaftlab("live", "record", record, "--data", data);
+    await runRaftlab("replay", record, "--impl", impl, "--html", page);
     return { status: 200, text: readFileSync(page, "utf8"), type: "text/html; charset=utf-8" };
   };
 }

@@ -13,49 +13,49 @@ import { torture } from "../../live/torture";
 import { protocolOf } from "../../protocols/protocols";
 import { EXIT } from "../../run/outcome";
 import { labPart } from "../../course/registry";
-import { integerIn } from "../choose";
-import { diskFor, factsFor, prepare, programFor, type LiveAsked } from "./options";
+import { parseIntegerInRange } from "../choose";
+import { parseDiskKind, parseLiveFacts, prepareDataFolder, compileForLive, type LiveCommandOptions } from "./options";
 import { replayLive } from "./replay";
 import { say } from "../say";
-import { checkImpl } from "../submission";
+import { resolveSubmission } from "../submission";
 
-interface TortureAsked extends LiveAsked {
+interface TortureCommandOptions extends LiveCommandOptions {
   minutes: string;
   clients: string;
 }
 
-export async function tortureLive(asked: TortureAsked): Promise<number> {
-  const facts = factsFor(asked);
-  const minutes = /^\d{1,4}(\.\d+)?$/.test(asked.minutes) ? Number(asked.minutes) : 0;
+export async function tortureLive(rawOptions: TortureCommandOptions): Promise<number> {
+  const facts = parseLiveFacts(rawOptions);
+  const minutes = /^\d{1,4}(\.\d+)?$/.test(rawOptions.minutes) ? Number(rawOptions.minutes) : 0;
   if (minutes === 0)
-    throw new UsageError(`"${asked.minutes}" is not a number of minutes. Use a number such as 2 or 0.5.`);
-  const clients = integerIn(asked.clients, 1, 100, "a number of clients");
-  const program = await programFor(asked);
+    throw new UsageError(`"${rawOptions.minutes}" is not a number of minutes. Use a number such as 2 or 0.5.`);
+  const clients = parseIntegerInRange(rawOptions.clients, 1, 100, "a number of clients");
+  const program = await compileForLive(rawOptions);
   if (program === undefined) return EXIT.fail;
-  const data = asked.data ?? join(projectRoot(), BUILT, "torture");
-  await prepare(data, { ...asked, fresh: true }, program, facts);
+  const data = rawOptions.data ?? join(projectRoot(), BUILT, "torture");
+  await prepareDataFolder(data, { ...rawOptions, fresh: true }, program, facts);
   const session = new Session({
     program,
     facts,
     data,
     network: loopback,
-    disk: diskFor(asked),
+    disk: parseDiskKind(rawOptions),
     hasSpares: true,
-    heard: () => undefined,
+    onEffect: () => undefined,
     gone: () => undefined,
   });
   const beganAtMs = performance.now();
-  const progress = (operations: number, kills: number): void => {
+  const onProgress = (operations: number, kills: number): void => {
     const seconds = Math.round((performance.now() - beganAtMs) / 1_000);
     say(line`${seconds} s  ${counted(operations, "operation")}, ${counted(kills, "kill")}`);
   };
   const { forgets } = protocolOf(program.protocol).differences ?? {};
-  const tolerated = { crashes: labPart(asked.lab).search?.mayCrash ?? true, forgets: forgets !== undefined };
+  const tolerated = { crashes: labPart(rawOptions.lab).search?.mayCrash ?? true, forgets: forgets !== undefined };
   let guard: Guard | undefined;
   try {
     await session.start(0);
     guard = new Guard(session.cluster, data);
-    const options = { seed: facts.seed, clients, forMs: minutes * 60_000, tolerated, guard, progress };
+    const options = { seed: facts.seed, clients, forMs: minutes * 60_000, tolerated, guard, onProgress };
     if (await torture(session, options)) say(line`A law was broken, so the torture test stopped early.`);
   } finally {
     guard?.end();
@@ -64,5 +64,5 @@ export async function tortureLive(asked: TortureAsked): Promise<number> {
   const file = relative(process.cwd(), `${data}.jsonl`);
   mergeRecords(data, file);
   say(line`The recording is in ${shownLine(file)}.`);
-  return replayLive(file, checkImpl(asked.impl, program.protocol));
+  return replayLive(file, resolveSubmission(rawOptions.impl, program.protocol));
 }

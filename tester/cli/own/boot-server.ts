@@ -22,13 +22,13 @@ import { defaultLabs, labPart, protocolOfLab } from "../../course/registry";
 import { LoadedProgram } from "../../engine/runtime/realm";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { compile } from "../../run/gate/compile";
-import { debuggable } from "../../run/debugger/in-process";
-import { showProblem } from "../../submission/compiler/problem";
-import { checkImpl, starterFor } from "../submission";
+import { withInlineSourceMap } from "../../run/debugger/in-process";
+import { formatProblem } from "../../submission/compiler/problem";
+import { resolveSubmission, starterFor } from "../submission";
 import { SteppedServer } from "./one-server";
 import type { BootOptions, OneServer } from "./testing";
 
-function wholeFrom(least: number): FieldRule {
+function integerAtLeast(least: number): FieldRule {
   return optional({
     wanted: `an integer of at least ${least}`,
     fits: (value) => Number.isSafeInteger(value) && (value as number) >= least,
@@ -39,9 +39,9 @@ const OPTIONS: Readonly<Record<keyof BootOptions, FieldRule>> = {
   lab: optional(TEXT),
   impl: optional(TEXT),
   servers: optional(COUNT),
-  me: wholeFrom(0),
-  seed: wholeFrom(0),
-  maxRaftState: wholeFrom(-1),
+  me: integerAtLeast(0),
+  seed: integerAtLeast(0),
+  maxRaftState: integerAtLeast(-1),
   group: optional(TEXT),
   peers: optional(FUNCTION),
   disk: optional({
@@ -57,11 +57,11 @@ const OWNER = "the options of bootServer";
 /** Caches compiled programs. Jest reloads this module for each test file, so edits are always picked up. */
 const programs = new Map<string, Promise<LoadedProgram>>();
 
-async function programOf(folder: string, lab: string): Promise<LoadedProgram> {
+async function compileAndLoad(folder: string, lab: string): Promise<LoadedProgram> {
   const isDebugged = url() !== undefined;
   const compiled = await compile(folder, labPart(lab).role, protocolOfLab(lab), isDebugged);
-  if (!compiled.ok) throw new UsageError(`Your code doesn't compile: ${showProblem(compiled.problems[0])}`);
-  return new LoadedProgram(isDebugged ? debuggable(compiled.program, folder) : compiled.program);
+  if (!compiled.ok) throw new UsageError(`Your code doesn't compile: ${formatProblem(compiled.problems[0])}`);
+  return new LoadedProgram(isDebugged ? withInlineSourceMap(compiled.program, folder) : compiled.program);
 }
 
 export async function bootServer(options: BootOptions = {}): Promise<OneServer> {
@@ -70,12 +70,14 @@ export async function bootServer(options: BootOptions = {}): Promise<OneServer> 
   const { servers = 3, me = 0, seed = 1, disk = {}, maxRaftState = -1, peers = () => undefined } = options;
   checkValue(OWNER, "me", me, { wanted: `below ${servers}, the number of servers`, fits: () => me < servers });
   checkLab(lab);
-  const folder = resolve(checkImpl(resolve(projectRoot(), starterFor(impl, protocolOfLab(lab))), protocolOfLab(lab)));
+  const folder = resolve(
+    resolveSubmission(resolve(projectRoot(), starterFor(impl, protocolOfLab(lab))), protocolOfLab(lab)),
+  );
   const key = `${lab} ${folder}`;
-  if (!programs.has(key)) programs.set(key, programOf(folder, lab));
+  if (!programs.has(key)) programs.set(key, compileAndLoad(folder, lab));
   const group = labPart(lab).service?.interface.hasGroups ? (options.group ?? "G1") : undefined;
-  const around = { servers, me, seed, disk, maxRaftState, peers, group };
-  const server = new SteppedServer(await programs.get(key)!, labPart(lab).role, folder, around);
+  const surroundings = { servers, me, seed, disk, maxRaftState, peers, group };
+  const server = new SteppedServer(await programs.get(key)!, labPart(lab).role, folder, surroundings);
   await server.restart();
   return server;
 }

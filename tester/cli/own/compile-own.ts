@@ -7,12 +7,12 @@
  * would need the sandbox, and buggy programs to catch.
  */
 import { parse, type ExpressionStatement, type Node } from "acorn";
-import { mistakeIn } from "../../base/mistake";
+import { toCodeMistake } from "../../base/mistake";
 import type { OwnScript } from "../../course/scenario";
 import { STEPS_MAX } from "../../engine/runtime/wire";
 import { BUSY, DROPPED } from "../../run/own-scenarios/script";
 import { childrenOf, withInsertions, type Insertion } from "../../submission/compiler/insertions";
-import { stepCounts } from "../../submission/compiler/step-count";
+import { collectCountInsertions } from "../../submission/compiler/step-count";
 
 /**
  * The number of counted operations (loop iterations and calls) that a scenario may execute between two checks that
@@ -24,11 +24,11 @@ const STEPS = "$raftlabSteps";
 
 /** Wraps every call whose result is discarded in a hook, which detects a missing `await`. */
 function discardHooks(node: Node): Insertion[] {
-  const within = childrenOf(node).flatMap(([, child]) => discardHooks(child));
+  const nested = childrenOf(node).flatMap(([, child]) => discardHooks(child));
   const { type, expression } = node as ExpressionStatement;
-  if (type !== "ExpressionStatement" || expression.type !== "CallExpression") return within;
-  const put = (at: number, text: string): Insertion => ({ from: at, to: at, text, opensAt: expression.start });
-  return [put(expression.start, `${DROPPED}(`), ...within, put(expression.end, ")")];
+  if (type !== "ExpressionStatement" || expression.type !== "CallExpression") return nested;
+  const insertAt = (at: number, text: string): Insertion => ({ from: at, to: at, text, opensAt: expression.start });
+  return [insertAt(expression.start, `${DROPPED}(`), ...nested, insertAt(expression.end, ")")];
 }
 
 /**
@@ -37,8 +37,8 @@ function discardHooks(node: Node): Insertion[] {
  */
 function instrumentScript(code: string): string {
   const treeOf = (text: string): Node => parse(text, { ecmaVersion: 2022 });
-  const seen = withInsertions(code, discardHooks(treeOf(code))).text;
-  const counted = withInsertions(seen, stepCounts(treeOf(seen), seen, STEPS)).text;
+  const hooked = withInsertions(code, discardHooks(treeOf(code))).text;
+  const counted = withInsertions(hooked, collectCountInsertions(treeOf(hooked), hooked, STEPS)).text;
   const reset = `${STEPS}=${STEPS_MAX - STEPS_PER_CHECK}`;
   return `"use strict";let ${reset};const ${STEPS}Over=()=>{${BUSY}();${reset};};${counted}`;
 }
@@ -70,6 +70,6 @@ export function compileOwn(root: string, file: string): OwnScript {
     const [code, map] = [".js", ".map"].map((ending) => outputFiles.find(({ path }) => path.endsWith(ending))!.text);
     return { file, code: instrumentScript(code), map };
   } catch (error) {
-    throw mistakeIn(error);
+    throw toCodeMistake(error);
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { AggregatedResult, Reporter } from "@jest/reporters";
 import { line } from "../../base/text/shown";
-import { sayAside } from "../say";
+import { sayToStderr } from "../say";
 
 export default class NoMatchReporter implements Pick<Reporter, "onRunComplete" | "getLastError"> {
   private error: Error | undefined;
@@ -13,7 +13,7 @@ export default class NoMatchReporter implements Pick<Reporter, "onRunComplete" |
     if (results.numPassedTests + results.numFailedTests + results.numFailedTestSuites > 0) return;
     const sentence = line`raftlab: None of your tests matches that name, so no test was run.`;
     this.error = new Error(sentence);
-    sayAside(sentence);
+    sayToStderr(sentence);
   }
 
   getLastError(): Error | undefined {

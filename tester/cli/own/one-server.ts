@@ -8,12 +8,12 @@ import { Disk } from "../../engine/cluster/disk";
 import { EFFECT_COUNT_MAX } from "../../engine/runtime/wire";
 import { EventLoop } from "../../engine/runtime/event-loop";
 import { Randomness } from "../../engine/sim/random";
-import { thrownOf } from "../../engine/runtime/thrown";
+import { toThrown } from "../../engine/runtime/thrown";
 import type { Boot, Bootable, Effect, EventIn, Mailbox } from "../../engine/runtime/mailbox";
-import { todoText, type Thrown } from "../../engine/trace/event";
+import { describeTodo, type Thrown } from "../../engine/trace/event";
 import { SteppedClock } from "./stepped-clock";
 import type { OneServer, Received, Saved, SentCall, ServerSurroundings } from "./testing";
-import { turnInJest } from "./turn-in-jest";
+import { runTurnInJest } from "./turn-in-jest";
 import { withPath } from "../../engine/trace/stack-frame";
 
 /** The timeout for a call that gets no reply, as documented in docs/students/interface.md. */
@@ -38,16 +38,16 @@ export class SteppedServer implements OneServer {
   private readonly clock = new SteppedClock();
   private readonly loop = new EventLoop(this.clock, () => this.fireDue());
   /** The reply callback of each request, indexed by request number minus 1. */
-  private readonly askers: ((reply: string) => void)[] = [];
+  private readonly replyCallbacks: ((reply: string) => void)[] = [];
   private isBusy = false;
 
   constructor(
     private readonly loaded: Bootable,
     private readonly role: string,
     private readonly folder: string,
-    private readonly around: ServerSurroundings,
+    private readonly surroundings: ServerSurroundings,
   ) {
-    Object.assign(this.saved, around.disk);
+    Object.assign(this.saved, surroundings.disk);
   }
 
   get nowMs(): number {
@@ -70,7 +70,7 @@ export class SteppedServer implements OneServer {
 
   async receive(method: string, args: unknown): Promise<Received> {
     const request: Received = { isAnswered: false, reply: undefined };
-    await this.ask(method, jsonOf(args, `The argument of ${method}`), (reply) =>
+    await this.sendRequest(method, jsonOf(args, `The argument of ${method}`), (reply) =>
       Object.assign(request, { isAnswered: true, reply: JSON.parse(reply) as unknown }),
     );
     return request;
@@ -97,13 +97,14 @@ export class SteppedServer implements OneServer {
   }
 
   async restart(): Promise<void> {
-    const { servers, me, seed, maxRaftState } = this.around;
+    const { servers, me, seed, maxRaftState } = this.surroundings;
     this.loop.clearAll();
     this.clock.cancelAll();
     this.lastState = { term: 0, isLeader: false };
     this.realm = this.loaded.realm();
     const dice = new Randomness(seed).entropy(me, ++this.incarnation);
-    const group = this.around.group === undefined ? undefined : { name: this.around.group, first: 0, size: servers };
+    const group =
+      this.surroundings.group === undefined ? undefined : { name: this.surroundings.group, first: 0, size: servers };
     const boot: Boot = { role: this.role, servers, me, dice, maxRaftState, group, ...this.disk };
     await this.turn(["boot", JSON.stringify(boot)]);
   }
@@ -113,11 +114,11 @@ export class SteppedServer implements OneServer {
       throw new Error(`In this lab part, a test can't call ${method} directly. Use call to send the server a request.`);
   }
 
-  private ask(method: string, args: string, answered: (reply: string) => void): Promise<void> {
-    return this.turn(["request", this.askers.push(answered), method, args]);
+  private sendRequest(method: string, args: string, onReply: (reply: string) => void): Promise<void> {
+    return this.turn(["request", this.replyCallbacks.push(onReply), method, args]);
   }
 
-  private plan(delayUs: number, action: () => Promise<void>): void {
+  private schedule(delayUs: number, action: () => Promise<void>): void {
     this.clock.at(this.clock.nowUs + delayUs, action);
   }
 
@@ -138,7 +139,7 @@ export class SteppedServer implements OneServer {
       throw new Error("The server keeps setting timers or sending RPCs in an endless loop.");
     if (this.isBusy) throw new Error("The server is still busy with the previous step. Add await before that step.");
     this.isBusy = true;
-    await turnInJest(() => this.realm.deliver(this.clock.nowUs, event));
+    await runTurnInJest(() => this.realm.deliver(this.clock.nowUs, event));
     this.isBusy = false;
     for (const effect of this.realm.collect()) this.perform(effect);
   }
@@ -148,7 +149,7 @@ export class SteppedServer implements OneServer {
       case "send":
         return this.send(effect);
       case "answer":
-        return this.askers[effect[1] - 1](effect[2]);
+        return this.replyCallbacks[effect[1] - 1](effect[2]);
       case "arm":
         return this.loop.set(effect[1], effect[2]);
       case "disarm":
@@ -168,7 +169,7 @@ export class SteppedServer implements OneServer {
       case "log":
         return this.printed.push(effect[2]);
       case "throw":
-        throw errorOfServer(thrownOf(effect), this.folder);
+        throw errorOfServer(toThrown(effect), this.folder);
       default:
         return undefined;
     }
@@ -182,10 +183,10 @@ export class SteppedServer implements OneServer {
       isOpen = false;
       await this.turn(reply === undefined ? ["noreply", number] : ["reply", number, reply]);
     };
-    const replySoon = (reply: string): void => this.plan(LATENCY_US, () => settle(reply));
-    this.plan(NO_REPLY_US, settle);
-    if (to === this.around.me) return this.plan(LATENCY_US, () => this.ask(method, args, replySoon));
-    const byHand = async (reply?: string): Promise<void> => {
+    const replySoon = (reply: string): void => this.schedule(LATENCY_US, () => settle(reply));
+    this.schedule(NO_REPLY_US, settle);
+    if (to === this.surroundings.me) return this.schedule(LATENCY_US, () => this.sendRequest(method, args, replySoon));
+    const settleManually = async (reply?: string): Promise<void> => {
       if (!isOpen) throw new Error(`This call to ${method} has already finished: it was answered or lost.`);
       await settle(reply);
     };
@@ -194,19 +195,19 @@ export class SteppedServer implements OneServer {
       method,
       args: JSON.parse(args) as unknown,
       atMs: this.nowMs,
-      reply: async (value) => byHand(jsonOf(value, "A reply")),
-      lose: () => byHand(),
+      reply: async (value) => settleManually(jsonOf(value, "A reply")),
+      lose: () => settleManually(),
     };
     this.sent.push(call);
-    const reply = this.around.peers(call);
+    const reply = this.surroundings.peers(call);
     if (reply instanceof Promise)
       throw new Error("The peers function must return the reply directly, so it can't be async.");
     if (reply !== undefined) replySoon(jsonOf(reply, "A reply"));
   }
 }
 
-function sentenceOf({ how, code, text, todo }: Thrown): string {
-  if (todo !== undefined) return `Not started: ${todoText(todo)}.`;
+function describeThrown({ how, code, text, todo }: Thrown): string {
+  if (todo !== undefined) return `Not started: ${describeTodo(todo)}.`;
   if (how === "throw") return `The server threw ${text}`;
   if (how === "rejection") return `The server has an unhandled rejection: ${text}`;
   if (code === "no-handler") return `The test ${text}`;
@@ -215,9 +216,9 @@ function sentenceOf({ how, code, text, todo }: Thrown): string {
 
 /** @param folder the absolute path of the submission */
 function errorOfServer(thrown: Thrown, folder: string): Error {
-  const error = new Error(sentenceOf(thrown));
+  const error = new Error(describeThrown(thrown));
   const frames = thrown.frames.map((frame) => withPath(frame, (file) => join(folder, file)));
-  const ofTest = (error.stack ?? "").split("\n").filter((text) => /^\s+at .*\.ts:\d/.test(text));
-  error.stack = [String(error), ...frames.map((frame) => `    ${frame}`), ...ofTest].join("\n");
+  const testFrames = (error.stack ?? "").split("\n").filter((text) => /^\s+at .*\.ts:\d/.test(text));
+  error.stack = [String(error), ...frames.map((frame) => `    ${frame}`), ...testFrames].join("\n");
   return error;
 }

@@ -6,7 +6,7 @@ import { chooseScenarios } from "../../course/choose-tests";
 import { fieldsFromPart } from "../../course/lab-part";
 import { labPart } from "../../course/registry";
 import { seedsFor } from "../../course/tiers";
-import { follow, recipeIn } from "../../dev/docs/recipe";
+import { follow, parseRecipe } from "../../dev/docs/recipe";
 import { LoadedProgram } from "../../engine/runtime/realm";
 import { myScenario } from "../../kit";
 import { QUICK_FOLLOW_UPS } from "../../run/child/child-messages";
@@ -15,7 +15,7 @@ import type { RunOutcome } from "../../run/outcome";
 import { handleOwnRequest } from "../../run/own-scenarios/own-test";
 import { handleRequest } from "../../run/handle-request";
 import { runOnce } from "../../run/run-once";
-import { ownJestFiles, ownScenarios, testNamed } from "./own-files";
+import { ownJestFiles, loadOwnScenarios, findTestByName } from "./own-files";
 
 const scratch = mkdtempSync(join(tmpdir(), "own-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -47,7 +47,7 @@ export default myScenario("x", { servers: 3, ${settings} }, async ({ cluster, de
 }
 
 async function outcomeOf(text: string, others = {}): Promise<RunOutcome> {
-  const { script } = testNamed("2b", "my-x", projectWith({ "2b/x.ts": text, ...others }));
+  const { script } = findTestByName("2b", "my-x", projectWith({ "2b/x.ts": text, ...others }));
   const request = {
     lab: "2b",
     scenario: "my-x",
@@ -75,7 +75,7 @@ test("a scenario file gives the same trace as the inline scenario, and its varia
   expect([verdict, token, traceHash]).toEqual(["pass", "2b/my-x/7", direct.outcome.traceHash]);
   const again = await runOnce(
     reference,
-    testNamed("2b", "my-x", projectWith({ "2b/x.ts": fileWith(body, "", "let runs = 0;") })),
+    findTestByName("2b", "my-x", projectWith({ "2b/x.ts": fileWith(body, "", "let runs = 0;") })),
     7,
     "",
   );
@@ -113,7 +113,7 @@ test.each([
 test("a scenario may crash a clerk", async () => {
   const body = `await demands.leader(); cluster.crash((await clients.clerk()).id);`;
   const text = fileWith(body).replace("demands }", "demands, clients }");
-  const { script } = testNamed("3a", "my-x", projectWith({ "3a/x.ts": text }));
+  const { script } = findTestByName("3a", "my-x", projectWith({ "3a/x.ts": text }));
   const compiled = await compile(join(kitRoot(), "solutions-private", "reference"), "kv");
   if (!compiled.ok) throw new Error("the reference doesn't compile");
   const request = { lab: "3a", scenario: "my-x", seed: 7, edits: "", trace: "always" } as const;
@@ -163,7 +163,7 @@ test.each([
   ["x.ts", fileWith(""), "Move my-tests/x.ts into the folder of its lab part"],
   ["2e/x.ts", fileWith(""), "Move my-tests/2e/x.ts into the folder of its lab part"],
 ])("a mistake in %s stops the command: case %#", (path, text, sentence) => {
-  expect(() => ownScenarios(projectWith({ [path]: text }))).toThrow(sentence);
+  expect(() => loadOwnScenarios(projectWith({ [path]: text }))).toThrow(sentence);
 });
 
 test("the folder determines the lab part, and a student's test is selected only by name", () => {
@@ -174,7 +174,7 @@ test("the folder determines the lab part, and a student's test is selected only 
     "shared/c.ts": "",
   };
   const root = projectWith({ ...files, "2a/d.test.ts": "", "scenarios.test.ts": "" });
-  const [service, replica, ...others] = ownScenarios(root);
+  const [service, replica, ...others] = loadOwnScenarios(root);
   expect([service, replica, others]).toMatchObject([
     { lab: "3a", name: "my-b", role: labPart("3a").role },
     { lab: "vr-1" },
@@ -182,7 +182,7 @@ test("the folder determines the lab part, and a student's test is selected only 
   ]);
   expect(seedsFor({ kind: "tier", tier: "quick" }, 1, service)).toEqual([4, 9]);
   expect(ownJestFiles(root)).toEqual(["my-tests/2a/d.test.ts"]);
-  expect(() => testNamed("3a", "my-c", root)).toThrow("needs the file my-tests/3a/c.ts, which doesn't exist.");
+  expect(() => findTestByName("3a", "my-c", root)).toThrow("needs the file my-tests/3a/c.ts, which doesn't exist.");
   // The grader chooses its tests with this function.
   expect(chooseScenarios(["3a", "3a/my-b"]).filter(({ name }) => name.startsWith("my-"))).toEqual([]);
 });
@@ -202,15 +202,15 @@ test.each([
   ["5a", "my-move-all"],
 ])("the manual's example %s/%s passes", async (lab, name) => {
   const root = projectWith({ "4b/put-while-cut-off.ts": PUT_WHILE_CUT_OFF });
-  follow(root, recipeIn(readFileSync(join(kitRoot(), "docs/students/own-tests.md"), "utf8")));
+  follow(root, parseRecipe(readFileSync(join(kitRoot(), "docs/students/own-tests.md"), "utf8")));
   const compiled = await compile(join(kitRoot(), "solutions-private/versioned/reference"), labPart(lab).role);
   if (!compiled.ok) throw new Error(compiled.problems[0].text);
-  const { outcome } = await runOnce(new LoadedProgram(compiled.program), testNamed(lab, name, root), 1, "");
+  const { outcome } = await runOnce(new LoadedProgram(compiled.program), findTestByName(lab, name, root), 1, "");
   expect(outcome).toMatchObject({ verdict: "pass" });
 });
 
 test("a Lab 5 scenario without groups is reported as an error in its file", () => {
-  expect(() => ownScenarios(projectWith({ "5a/x.ts": fileWith("") }))).toThrow('needs the "groups" setting');
+  expect(() => loadOwnScenarios(projectWith({ "5a/x.ts": fileWith("") }))).toThrow('needs the "groups" setting');
 });
 
 test("a scenario may have goals, as its type says", async () => {

@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { nearest, UsageError } from "../../base/usage-error";
+import { findNearestName, UsageError } from "../../base/usage-error";
 import { projectRoot } from "../../base/kit-root";
 import { readText } from "../../base/read-text";
 import { checkLab, chooseScenarios, scenarioNamed, type ListedScenario } from "../../course/choose-tests";
@@ -52,7 +52,7 @@ function isTestOfCourse(lab: string, name: string): boolean {
 }
 
 /** Returns the scenario in a file, or an empty list for a helper file. */
-function scenarioIn(root: string, file: string): ListedScenario[] {
+function loadScenarioFile(root: string, file: string): ListedScenario[] {
   const [, lab, stem, ...deeper] = file.replace(/\.ts$/, "").split("/");
   if (!isLab(lab) || stem === undefined || deeper.length > 0) {
     if (!/^export default (myS|s)cenario\(/m.test(readText(root, file))) return [];
@@ -71,8 +71,8 @@ function scenarioFiles(root: string): string[] {
 }
 
 /** @throws UsageError if a file is invalid */
-export function ownScenarios(root = projectRoot()): ListedScenario[] {
-  return scenarioFiles(root).flatMap((file) => scenarioIn(root, file));
+export function loadOwnScenarios(root = projectRoot()): ListedScenario[] {
+  return scenarioFiles(root).flatMap((file) => loadScenarioFile(root, file));
 }
 
 function isOwn(lab: string, name = ""): boolean {
@@ -80,23 +80,23 @@ function isOwn(lab: string, name = ""): boolean {
 }
 
 /** Returns the test with this name, which is either the course's or the student's own. @throws UsageError */
-export function testNamed(lab: string, name: string, root = projectRoot()): ListedScenario {
+export function findTestByName(lab: string, name: string, root = projectRoot()): ListedScenario {
   if (!isOwn(lab, name)) return scenarioNamed(lab, name);
   checkLab(lab);
   const file = `${OWN_FOLDER}/${lab}/${name.slice(OWN_PREFIX.length)}.ts`;
   const files = scenarioFiles(root);
-  if (files.includes(file)) return scenarioIn(root, file)[0];
-  const near = files.length === 0 ? "" : ` Did you mean ${nearest(file, files)}?`;
-  throw new UsageError(`The test ${lab}/${name} needs the file ${file}, which doesn't exist.${near}`);
+  if (files.includes(file)) return loadScenarioFile(root, file)[0];
+  const suggestion = files.length === 0 ? "" : ` Did you mean ${findNearestName(file, files)}?`;
+  throw new UsageError(`The test ${lab}/${name} needs the file ${file}, which doesn't exist.${suggestion}`);
 }
 
 /** Like `chooseScenarios`, but also accepts the student's own tests, which come last. @throws UsageError */
 export function chooseTests(names: readonly string[]): ListedScenario[] {
-  const asked = new Set(names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim()));
-  const own = [...asked].map((name) => name.split("/")).filter(([lab, name, more]) => !more && isOwn(lab, name));
-  const hasAll = !isLab(MINE) && asked.delete(MINE);
+  const requested = new Set(names.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.trim()));
+  const own = [...requested].map((name) => name.split("/")).filter(([lab, name, more]) => !more && isOwn(lab, name));
+  const hasAll = !isLab(MINE) && requested.delete(MINE);
   if (!hasAll && own.length === 0) return chooseScenarios(names);
-  const others = [...asked].filter((name) => name !== "" && !own.some((each) => each.join("/") === name));
-  const mine = hasAll ? ownScenarios() : own.map(([lab, name]) => testNamed(lab, name));
+  const others = [...requested].filter((name) => name !== "" && !own.some((each) => each.join("/") === name));
+  const mine = hasAll ? loadOwnScenarios() : own.map(([lab, name]) => findTestByName(lab, name));
   return [...(others.length === 0 ? [] : chooseScenarios(others)), ...mine];
 }

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { follow, recipeIn } from "../../dev/docs/recipe";
+import { follow, parseRecipe } from "../../dev/docs/recipe";
 import { V8_OPTIONS } from "../command.fixture";
 
 /** A scenario that throws in a promise that it never awaits. */
@@ -32,7 +32,7 @@ export function expectOwnTests(handout: string, cli: string): void {
   const node = (...words: string[]) =>
     spawnSync(process.execPath, [...V8_OPTIONS, ...words], { cwd: handout, encoding: "utf8", env });
   const env = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined };
-  const recipe = recipeIn(readFileSync(join(handout, "docs/students/own-tests.md"), "utf8"));
+  const recipe = parseRecipe(readFileSync(join(handout, "docs/students/own-tests.md"), "utf8"));
   // The handout has no Lab 5, so own-files.slow.test.ts runs its example.
   follow(
     handout,

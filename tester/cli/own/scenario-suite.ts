@@ -3,20 +3,20 @@ import { spawnSync } from "node:child_process";
 import { isUsageError } from "../../base/usage-error";
 import { projectRoot } from "../../base/kit-root";
 import { fullName, type ListedScenario } from "../../course/choose-tests";
-import { ownScenarios } from "./own-files";
-import { failing, NEVER_MS } from "../jest/failing";
+import { loadOwnScenarios } from "./own-files";
+import { createTestError, NEVER_MS } from "../jest/failing";
 import { builtFilePath } from "../../run/kit-identity";
 
 /** Rewords the lines that start with "at", because jest would treat them as stack frames. */
 function fail(message: string): never {
-  throw failing(message.replace(/^(\s+)at /gm, "$1in "));
+  throw createTestError(message.replace(/^(\s+)at /gm, "$1in "));
 }
 
 function expectPass(scenario: ListedScenario): void {
-  const words = [builtFilePath("cli.js"), "test", fullName(scenario), "--variables"];
+  const args = [builtFilePath("cli.js"), "test", fullName(scenario), "--variables"];
   const env = { ...process.env, TEST: "", NO_COLOR: "1", FORCE_COLOR: undefined };
   const options = { cwd: projectRoot(), env, encoding: "utf8", maxBuffer: Infinity } as const;
-  const { status, stdout, stderr, error } = spawnSync(process.execPath, words, options);
+  const { status, stdout, stderr, error } = spawnSync(process.execPath, args, options);
   if (error !== undefined) throw error;
   if (status !== 0) fail(`${stdout}${stderr}`);
 }
@@ -24,7 +24,7 @@ function expectPass(scenario: ListedScenario): void {
 export function testMyScenarios(): void {
   let scenarios: ListedScenario[];
   try {
-    scenarios = ownScenarios();
+    scenarios = loadOwnScenarios();
   } catch (error) {
     if (!isUsageError(error)) throw error;
     return test("my scenarios", () => fail(error.message));

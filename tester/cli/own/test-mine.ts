@@ -14,7 +14,7 @@ import { DEFAULT_IMPL } from "../../report/run-commands";
 import { builtFilePath } from "../../run/kit-identity";
 import { EXIT, worstExitCode } from "../../run/outcome";
 import { say, whenPrinted } from "../say";
-import { ownJestFiles, ownScenarios } from "./own-files";
+import { ownJestFiles, loadOwnScenarios } from "./own-files";
 
 const JEST_CONFIG = `${OWN_FOLDER}/jest.config.json`;
 
@@ -87,20 +87,22 @@ async function runJest(files: readonly string[], options: OwnTestOptions, mustMa
 }
 
 export async function testMine(options: OwnTestOptions, test: RunByNames): Promise<number> {
-  const all = ownScenarios();
+  const all = loadOwnScenarios();
   const files = ownJestFiles();
   if (all.length + files.length === 0)
     throw new UsageError(
       `There are no tests in ${OWN_FOLDER}/ yet. docs/students/own-tests.md shows how to write one.`,
     );
-  const wanted = options.name?.toLowerCase() ?? "";
-  const named = all.filter(({ name, title }) => name.includes(wanted) || title.toLowerCase().includes(wanted));
+  const nameFilter = options.name?.toLowerCase() ?? "";
+  const matching = all.filter(
+    ({ name, title }) => name.includes(nameFilter) || title.toLowerCase().includes(nameFilter),
+  );
   // If no scenario matches and there are no jest tests, give `test` all scenarios, so that it reports the unknown name.
-  const codes = await testScenarios(named.length + files.length === 0 ? all : named, options, test);
-  const goesOn = !options.first || worstExitCode(codes) === EXIT.pass;
-  if (files.length > 0 && goesOn && !options.signal.aborted) {
+  const codes = await testScenarios(matching.length + files.length === 0 ? all : matching, options, test);
+  const shouldContinue = !options.first || worstExitCode(codes) === EXIT.pass;
+  if (files.length > 0 && shouldContinue && !options.signal.aborted) {
     if (codes.length > 0) say(line``);
-    codes.push(await runJest(files, options, wanted !== "" && named.length === 0));
+    codes.push(await runJest(files, options, nameFilter !== "" && matching.length === 0));
   }
   return worstExitCode(codes);
 }

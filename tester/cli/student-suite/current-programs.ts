@@ -2,10 +2,10 @@
 import pLimit from "p-limit";
 import { KitFault } from "../../base/fault";
 import type { Role } from "../../engine/runtime/entries";
-import { compiledHash } from "../../run/gate/compiled-hash";
+import { hashCompiledProgram } from "../../run/gate/compiled-hash";
 import { gate } from "../../run/gate/gate";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
-import { codeIn, type LatestResult } from "../latest-results";
+import { hashSources, type LatestResult } from "../latest-results";
 
 /** Recompiles a submission only if its sources have changed, and only once for all lab parts that share a program. */
 export class CurrentPrograms {
@@ -14,25 +14,25 @@ export class CurrentPrograms {
 
   /** Whether the code now in `folder` compiles, for this role, to the same program that produced all of `results`. */
   async haveRun(results: readonly LatestResult[], folder: string, role: Role, protocol: string): Promise<boolean> {
-    const code = codeIn(folder);
-    const ofOtherSources = results.filter((each) => each.code !== code);
-    if (ofOtherSources.length === 0) return true;
+    const code = hashSources(folder);
+    const fromOtherSources = results.filter((each) => each.code !== code);
+    if (fromOtherSources.length === 0) return true;
     const key = JSON.stringify([folder, role, protocol]);
     if (!this.hashes.has(key))
       this.hashes.set(
         key,
-        this.oneAtATime(() => hashIn(folder, role, protocol)),
+        this.oneAtATime(() => compileAndHash(folder, role, protocol)),
       );
     const hash = await this.hashes.get(key);
-    return hash !== undefined && ofOtherSources.every(({ compiled }) => compiled === hash);
+    return hash !== undefined && fromOtherSources.every(({ compiled }) => compiled === hash);
   }
 }
 
 /** Returns the hash of the compiled program, or undefined if the code has errors or this machine can't compile it. */
-async function hashIn(folder: string, role: Role, protocol: string): Promise<string | undefined> {
+async function compileAndHash(folder: string, role: Role, protocol: string): Promise<string | undefined> {
   try {
     const gated = await gate(folder, role, UNCONFINED, { protocol });
-    return "program" in gated ? compiledHash(gated.program) : undefined;
+    return "program" in gated ? hashCompiledProgram(gated.program) : undefined;
   } catch (error) {
     if (error instanceof KitFault) return undefined;
     throw error;

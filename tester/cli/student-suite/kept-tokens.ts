@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { groupBy } from "../../base/group-by";
-import { unlessRefused } from "../../base/machine-error";
+import { ignoreMachineErrors } from "../../base/machine-error";
 import { sha256 } from "../../base/platform/sha256";
 import { readText } from "../../base/read-text";
 import { writeWholeFile } from "../../base/whole-file";
@@ -13,30 +13,30 @@ import { fullName, type ListedScenario } from "../../course/choose-tests";
 import { everyTestOf, findScenario, isLab, protocolOfLab, scenariosOf } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { parseToken, tokenOf } from "../../course/token";
-import { stepListIn } from "../../engine/trace/edit";
+import { findStepList } from "../../engine/trace/edit";
 import { checkEdits } from "../../stories/library";
-import { failuresFolder, folderKeyOf, KEPT_TOKENS } from "../kept-failure";
+import { failuresFolder, folderKeyOf, SAVED_TOKENS_SUFFIX } from "../kept-failure";
 
 /** Each lab part keeps this many counterexamples, and as many other runs. */
 const RUNS_MAX = 8;
 const TOKEN_LENGTH_MAX = 100_000;
 
 /** The file has a token on each line, the newest first. */
-export function keptFileOf(impl: string): string {
-  return join(failuresFolder(), `${folderKeyOf(impl)}${KEPT_TOKENS}`);
+export function savedRunsFileOf(impl: string): string {
+  return join(failuresFolder(), `${folderKeyOf(impl)}${SAVED_TOKENS_SUFFIX}`);
 }
 
 /** Version 0.8 named the file after the folder's absolute path. */
 function olderFileOf(impl: string): string {
-  return join(failuresFolder(), `${sha256([resolve(impl)]).slice(0, 16)}${KEPT_TOKENS}`);
+  return join(failuresFolder(), `${sha256([resolve(impl)]).slice(0, 16)}${SAVED_TOKENS_SUFFIX}`);
 }
 
-export function isList({ edits }: RunName): boolean {
-  return stepListIn(edits) !== undefined;
+export function isCounterexampleRun({ edits }: RunName): boolean {
+  return findStepList(edits) !== undefined;
 }
 
 /** Returns an empty list for a damaged token. */
-function runIn(token: string): RunName[] {
+function parseRun(token: string): RunName[] {
   const run = parseToken(token);
   if (run === undefined || !isLab(run.lab)) return [];
   try {
@@ -49,19 +49,19 @@ function runIn(token: string): RunName[] {
 
 function read(impl: string): RunName[] {
   try {
-    const file = keptFileOf(impl);
+    const file = savedRunsFileOf(impl);
     return readText(existsSync(file) ? file : olderFileOf(impl))
       .split("\n")
-      .flatMap(runIn);
+      .flatMap(parseRun);
   } catch {
     return [];
   }
 }
 
 function write(impl: string, runs: readonly RunName[]): void {
-  const groups = groupBy(runs, (run) => `${run.lab} ${isList(run)}`);
+  const groups = groupBy(runs, (run) => `${run.lab} ${isCounterexampleRun(run)}`);
   const newest = [...groups.values()].flatMap((group) => group.slice(0, RUNS_MAX));
-  unlessRefused(() => writeWholeFile(keptFileOf(impl), newest.map(tokenOf).join("\n")));
+  ignoreMachineErrors(() => writeWholeFile(savedRunsFileOf(impl), newest.map(tokenOf).join("\n")));
 }
 
 function readWithout(impl: string, tokens: readonly string[]): RunName[] {
@@ -69,8 +69,8 @@ function readWithout(impl: string, tokens: readonly string[]): RunName[] {
 }
 
 /** Remembers a failed run. Ignores write errors. */
-export function keepRun(impl: string, token: string): void {
-  if (token.length <= TOKEN_LENGTH_MAX) write(impl, [...runIn(token), ...readWithout(impl, [token])]);
+export function saveRun(impl: string, token: string): void {
+  if (token.length <= TOKEN_LENGTH_MAX) write(impl, [...parseRun(token), ...readWithout(impl, [token])]);
 }
 
 export function forgetRuns(impl: string, runs: readonly RunName[]): void {
@@ -78,13 +78,13 @@ export function forgetRuns(impl: string, runs: readonly RunName[]): void {
 }
 
 /** Returns the saved runs of these tests. Counterexamples come first, because they are easier to read. */
-export function keptRuns(impl: string, tests: readonly ListedScenario[], protocol: string): RunName[] {
+export function loadSavedRuns(impl: string, tests: readonly ListedScenario[], protocol: string): RunName[] {
   // The kit's own suites set this, because their commands share submissions and must not affect each other.
   if (process.env.RAFTLAB_SKIP_KEPT_RUNS === "1") return [];
   const names = new Set(tests.map(fullName));
   return read(impl)
     .filter((run) => (run.protocol ?? protocolOfLab(run.lab)) === protocol && isSelected(run, names))
-    .sort((a, b) => Number(isList(b)) - Number(isList(a)));
+    .sort((a, b) => Number(isCounterexampleRun(b)) - Number(isCounterexampleRun(a)));
 }
 
 /** A run from `explore` or the playground has no test to select, so it goes with its whole lab part. */

@@ -7,7 +7,7 @@ import { BUILT } from "../../base/outputs";
 import { projectRoot } from "../../base/kit-root";
 import { readJson } from "../../base/read-text";
 import { sha256 } from "../../base/platform/sha256";
-import { unlessRefused } from "../../base/machine-error";
+import { ignoreMachineErrors } from "../../base/machine-error";
 import { writeWholeFile } from "../../base/whole-file";
 import { bySimplicity } from "../../run/order/simplicity";
 import type { EarlyRun } from "../../run/order/early-runs";
@@ -22,7 +22,7 @@ function isRun(value: Partial<EarlyRun> | null): boolean {
 }
 
 /** Returns the failed runs in the order that the student sees them, or none if the file is damaged. */
-export function lastFailures(impl: string): EarlyRun[] {
+export function loadLastFailures(impl: string): EarlyRun[] {
   try {
     return (readJson(fileOf(impl)) as EarlyRun[]).filter(isRun);
   } catch {
@@ -35,9 +35,9 @@ export function lastFailures(impl: string): EarlyRun[] {
  *
  * @param first the failure that the student saw. Its lab part goes in front, and it comes first among its equals.
  */
-export function keepLastFailures(impl: string, results: readonly ScenarioResult[], first?: ScenarioResult): void {
-  const before = lastFailures(impl);
-  const isOpen = ({ lab, name, seed }: EarlyRun): boolean =>
+export function saveLastFailures(impl: string, results: readonly ScenarioResult[], first?: ScenarioResult): void {
+  const before = loadLastFailures(impl);
+  const isStillUnresolved = ({ lab, name, seed }: EarlyRun): boolean =>
     !results.some((each) => {
       const isDecided =
         each.verdict === "fail" || (each.lacks !== "audits" && each.runs.some((run) => run.seed === seed));
@@ -45,12 +45,12 @@ export function keepLastFailures(impl: string, results: readonly ScenarioResult[
     });
   const isFirst = ({ scenario }: ScenarioResult): number => Number(scenario === first?.scenario);
   const failures = results.filter(({ verdict }) => verdict === "fail");
-  const own = failures.filter(({ lab }) => lab === first?.lab);
-  own.sort((a, b) => bySimplicity(a.shown!, b.shown!) || isFirst(b) - isFirst(a));
-  const failed = [...own, ...failures.filter((each) => !own.includes(each))];
+  const inFirstLab = failures.filter(({ lab }) => lab === first?.lab);
+  inFirstLab.sort((a, b) => bySimplicity(a.shown!, b.shown!) || isFirst(b) - isFirst(a));
+  const failed = [...inFirstLab, ...failures.filter((each) => !inFirstLab.includes(each))];
   const runs = failed.map(({ lab, scenario, shown }) => ({ lab, name: scenario, seed: shown!.seed }));
-  const text = JSON.stringify([...runs, ...before.filter(isOpen)]);
-  unlessRefused(() => {
+  const text = JSON.stringify([...runs, ...before.filter(isStillUnresolved)]);
+  ignoreMachineErrors(() => {
     if (text !== JSON.stringify(before)) writeWholeFile(fileOf(impl), text);
   });
 }

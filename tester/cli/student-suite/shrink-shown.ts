@@ -8,19 +8,19 @@ import type { FailureShrinker } from "../../run/suite/options";
 import type { ScenarioResult } from "../../run/result";
 import { firstFailureShrinker } from "../../search/shrink-first";
 import { failuresFolder } from "../kept-failure";
-import { printAside } from "../say";
-import { keepToken } from "../failure-files";
+import { printToStderr } from "../say";
+import { saveLongToken } from "../failure-files";
 
 /** Overwrites the terminal's current line, so that the note doesn't use up a row of the screen. */
-function note(text: Shown): void {
-  if (process.stderr.isTTY) printAside(line`\r\x1b[K${text}`);
+function showStatus(text: Shown): void {
+  if (process.stderr.isTTY) printToStderr(line`\r\x1b[K${text}`);
 }
 
 /** @param first returns the failure that is shown to the student */
-export function shrinkShown(first: () => ScenarioResult | undefined): FailureShrinker {
+export function createShownFailureShrinker(first: () => ScenarioResult | undefined): FailureShrinker {
   const shrink = firstFailureShrinker(({ shown }) => shown?.token === first()?.shown?.token, {
-    begins: () => note(line`Looking for a counterexample for up to ${SHRINK_WITHIN_S} s …`),
-    foundSmaller: (token) => keepToken(token, failuresFolder()),
+    begins: () => showStatus(line`Looking for a counterexample for up to ${SHRINK_WITHIN_S} s …`),
+    foundSmaller: (token) => saveLongToken(token, failuresFolder()),
   });
-  return (...asked) => shrink(...asked).finally(() => note(line``));
+  return (...args) => shrink(...args).finally(() => showStatus(line``));
 }

@@ -3,25 +3,25 @@
  * that failed last time, and saves failures for later commands.
  */
 import type { Program } from "../../engine/runtime/program";
-import { firstAmong } from "../../explain/first-to-fix";
-import { compiledHash } from "../../run/gate/compiled-hash";
+import { chooseFirstToFix } from "../../explain/first-to-fix";
+import { hashCompiledProgram } from "../../run/gate/compiled-hash";
 import { runSuite, type WarmProcesses } from "../../run/suite-in-children";
 import type { Chooser } from "../../run/order/first-failure";
 import type { ScenarioResult } from "../../run/result";
 import type { SuiteListener, SuiteOptions } from "../../run/suite/options";
-import { shrinkShown } from "./shrink-shown";
-import { keepFailure } from "../kept-failure";
+import { createShownFailureShrinker } from "./shrink-shown";
+import { saveFailure } from "../kept-failure";
 import type { StudentResult } from "../latest-results";
 import type { SuiteOutput } from "../suite-output";
-import { forgetRuns, keepRun } from "./kept-tokens";
-import { keepLastFailures, lastFailures } from "./last-failures";
-import { firstGapIn } from "./unwritten";
+import { forgetRuns, saveRun } from "./kept-tokens";
+import { saveLastFailures, loadLastFailures } from "./last-failures";
+import { findFirstGap } from "./unwritten";
 
 export type StudentOutput = Pick<
   SuiteOutput,
   "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "reportSmaller"
 > &
-  Partial<Pick<SuiteOutput, "firstToFix" | "kept" | "rebuilding" | "waiting">>;
+  Partial<Pick<SuiteOutput, "firstToFix" | "savedRuns" | "rebuilding" | "waiting">>;
 
 export interface StudentSuite extends SuiteOptions {
   /** Look for a smaller run after a failure. */
@@ -38,11 +38,11 @@ export async function runForStudent(
 ): Promise<StudentResult> {
   const { impl, shrinks, isOneScreen = false, startsWithLastFailure = isOneScreen } = options;
   const compiled = new Map<string, string>();
-  const early = startsWithLastFailure ? lastFailures(impl) : [];
-  const shrink = shrinks && !isOneScreen ? shrinkShown(() => output.firstToFix) : undefined;
+  const early = startsWithLastFailure ? loadLastFailures(impl) : [];
+  const shrink = shrinks && !isOneScreen ? createShownFailureShrinker(() => output.firstToFix) : undefined;
   const needsOnlyScore = (): boolean => isOneScreen && output.firstToFix !== undefined;
-  const chooseFirst = startsWithLastFailure ? chooserFor(options, output) : undefined;
-  const asked = {
+  const chooseFirst = startsWithLastFailure ? createChooser(options, output) : undefined;
+  const suiteOptions = {
     ...options,
     early,
     chooseFirst,
@@ -51,8 +51,8 @@ export async function runForStudent(
     inspects: "failed",
     notesBranches: true,
   } as const;
-  const suite = await runSuite(asked, listenerFor(options, output, compiled), warm);
-  keepLastFailures(impl, suite.scenarios, output.firstToFix);
+  const suite = await runSuite(suiteOptions, createListener(options, output, compiled), warm);
+  saveLastFailures(impl, suite.scenarios, output.firstToFix);
   return { ...suite, compiled };
 }
 
@@ -60,26 +60,26 @@ export async function runForStudent(
  * Returns the function that picks the failure to show early. If the lab part still has a `todo`, nothing is shown
  * early: the report waits for the part's first test, whose result decides whether to mention the `todo`.
  */
-function chooserFor({ impl, protocol }: StudentSuite, output: StudentOutput): Chooser {
+function createChooser({ impl, protocol }: StudentSuite, output: StudentOutput): Chooser {
   return async (candidates) => {
-    const waits = output.firstToFix !== undefined || firstGapIn(impl, candidates.failure.lab, protocol) !== undefined;
-    return waits ? undefined : firstAmong(candidates);
+    const waits = output.firstToFix !== undefined || findFirstGap(impl, candidates.failure.lab, protocol) !== undefined;
+    return waits ? undefined : chooseFirstToFix(candidates);
   };
 }
 
 /** @param compiled receives the hash of each lab part's program */
-function listenerFor(
+function createListener(
   { impl, scenarios, endsAfter, signal }: SuiteOptions,
   output: StudentOutput,
   compiled: Map<string, string>,
 ): SuiteListener {
   const endsPart = (result: ScenarioResult): boolean =>
     scenarios.filter(({ lab }) => lab === result.lab).at(-1)!.name === result.scenario || endsAfter?.(result) === true;
-  const keeping = (tell: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
-    if (!compiled.has(result.lab)) compiled.set(result.lab, compiledHash(program));
-    keepFailure(impl, result, program);
-    if (result.smaller !== undefined) keepRun(impl, result.smaller.token);
-    tell(result);
+  const withSaving = (report: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
+    if (!compiled.has(result.lab)) compiled.set(result.lab, hashCompiledProgram(program));
+    saveFailure(impl, result, program);
+    if (result.smaller !== undefined) saveRun(impl, result.smaller.token);
+    report(result);
   };
   return {
     problems: (problems) => output.problems(problems),
@@ -87,17 +87,17 @@ function listenerFor(
     progress: (done, total) => output.progress(done, total),
     rebuilding: (run) => output.rebuilding?.(run),
     waiting: (wait) => output.waiting?.(wait),
-    kept: ({ failure, spent }, program) => {
-      forgetRuns(impl, spent);
+    savedRuns: ({ failure, obsolete }, program) => {
+      forgetRuns(impl, obsolete);
       if (failure === undefined) return;
-      keepFailure(impl, failure, program);
-      output.kept?.(failure);
+      saveFailure(impl, failure, program);
+      output.savedRuns?.(failure);
     },
-    early: keeping((result) => output.early(result)),
-    scenario: keeping((result) => {
+    early: withSaving((result) => output.early(result)),
+    scenario: withSaving((result) => {
       output.scenario(result);
       if (endsPart(result) && !signal?.aborted) output.endPart();
     }),
-    shrunk: keeping((result) => output.reportSmaller(result)),
+    shrunk: withSaving((result) => output.reportSmaller(result)),
   };
 }

@@ -1,14 +1,14 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ToyFolders } from "../../run/toy.fixture";
-import { firstGapIn, isUnwritten } from "./unwritten";
+import { findFirstGap, isUnwritten } from "./unwritten";
 
 const folders = new ToyFolders();
 afterAll(() => folders.remove());
 
 test("an unwritten kill isn't blamed for a failure, but an unwritten persist is", () => {
   const impl = folders.add('todo("2b", "Raft.kill");\ntodo("2c", "Raft.persist");');
-  expect(["2b", "2c"].map((lab) => firstGapIn(impl, lab, "raft")?.todo?.what)).toEqual([undefined, "Raft.persist"]);
+  expect(["2b", "2c"].map((lab) => findFirstGap(impl, lab, "raft")?.todo?.what)).toEqual([undefined, "Raft.persist"]);
 });
 
 test("a lab part is unwritten if it has a gap, or depends on a part that has one", () => {
@@ -24,5 +24,5 @@ test.each([
   writeFileSync(join(impl, "replica.ts"), 'todo("vr-2", "Replica.recover");');
   expect(["vr-1", "vr-2", "3a"].map((lab) => isUnwritten(impl, lab, "vr"))).toEqual([false, true, true]);
   expect(isUnwritten(folders.add(raft), "3a", "vr")).toBe(false);
-  expect(firstGapIn(impl, "vr-2", "vr")?.todo?.what).toBe("Replica.recover");
+  expect(findFirstGap(impl, "vr-2", "vr")?.todo?.what).toBe("Replica.recover");
 });

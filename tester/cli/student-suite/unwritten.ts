@@ -7,27 +7,27 @@ import { labPart, partsBelow } from "../../course/registry";
 import { serviceFiles } from "../../course/roles";
 import type { ReachedGap } from "../../report/terminal/not-started";
 import { interfaceOf } from "../../run/gate/compile";
-import { gapsOf } from "../../submission/gaps";
+import { findGapsInFile } from "../../submission/gaps";
 import { Sources } from "../../submission/sources";
 
 /** Skips `kill`, which students write last, and which can't cause a failure without being reached. */
-function gapsIn(impl: string, protocol: string | undefined): ReachedGap[] {
+function findGaps(impl: string, protocol: string | undefined): ReachedGap[] {
   const main = interfaceOf(protocol).replica.file;
   // An unwritten Raft may be in the same folder as another protocol's replica.
   const files = new Sources(impl, main, serviceFiles()).files.filter(({ name }) => name === main || name !== "raft.ts");
   return files
-    .flatMap(gapsOf)
+    .flatMap(findGapsInFile)
     .filter(({ what }) => !what.endsWith(".kill"))
     .map(({ lab, what, file, line, column }) => ({ todo: { lab, what }, frames: [`at ${file}:${line}:${column}`] }));
 }
 
 /** Returns the first `todo` of a lab part in the submission's text. */
-export function firstGapIn(impl: string, lab: string, protocol: string | undefined): ReachedGap | undefined {
+export function findFirstGap(impl: string, lab: string, protocol: string | undefined): ReachedGap | undefined {
   const { role } = labPart(lab);
   // A program's first lab part needs no search: until the student starts it, every run reaches the constructor's
   // `todo`.
   if (!partsBelow(lab, protocol).some((part) => labPart(part).role === role)) return undefined;
-  return gapsIn(impl, protocol).find(({ todo }) => todo?.lab === lab);
+  return findGaps(impl, protocol).find(({ todo }) => todo?.lab === lab);
 }
 
 /** Whether a `todo` remains in a lab part, or in one that it depends on. */
@@ -35,7 +35,7 @@ export function isUnwritten(
   impl: string,
   lab: string,
   protocol: string | undefined,
-  gaps = gapsIn(impl, protocol),
+  gaps = findGaps(impl, protocol),
 ): boolean {
   const dependsOnGap = (): boolean => partsBelow(lab, protocol).some((part) => isUnwritten(impl, part, protocol, gaps));
   return gaps.some(({ todo }) => todo?.lab === lab) || dependsOnGap();

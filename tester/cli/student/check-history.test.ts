@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { FILE_MOST } from "../../history/read/limits";
+import { FILE_MAX } from "../../history/read/limits";
 import { checkHistory } from "./check-history";
 
 const scratch = mkdtempSync(join(tmpdir(), "history-"));
@@ -51,7 +51,7 @@ test("a guessed encoding is reported, and applies to all of a long file", () => 
 
 test("a file over the size limit is rejected without being read", () => {
   writeFileSync(file, history("a", "a"));
-  truncateSync(file, FILE_MOST + 1);
+  truncateSync(file, FILE_MAX + 1);
   expect(verdictOf()).toMatchObject({ exitCode: 2, sentences: [`${file} is too large: the limit is 256 MB.`] });
 });
 

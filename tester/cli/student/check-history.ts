@@ -8,20 +8,20 @@ import { FileError, readFileUpTo, STANDARD_INPUT } from "../../base/platform/tex
 import { line, shown, shownLine } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
 import { UsageError } from "../../base/usage-error";
-import { FILE_MOST } from "../../history/read/limits";
-import { historyPage } from "../../history/views/html";
+import { FILE_MAX } from "../../history/read/limits";
+import { renderHistoryPage } from "../../history/views/html";
 import { HistoryReader, MODELS, type ModelName, type ParsedHistory } from "../../history/read/history";
-import { historyText } from "../../history/views/terminal";
+import { formatHistoryReport } from "../../history/views/terminal";
 import { judgedHistory } from "../../history/judged-history";
 import { smallestOf, stuckOf } from "../../history/views/words";
 import type { HistoryReport, PageOperation } from "../../history/views/history-report";
 import type { HistoryResults } from "../../history/views/json";
 import { BUDGET } from "../../laws/linearizability/budget";
-import { pageParts } from "../../report/page-parts";
+import { readPageParts } from "../../report/page-parts";
 import { quoteArgument } from "../../report/run-commands";
 import { EXIT } from "../../run/outcome";
-import { writeAsked, writeJson } from "../output";
-import { paintOfOutput, print, sayAside } from "../say";
+import { writeRequestedFile, writeJson } from "../output";
+import { paintOfOutput, print, sayToStderr } from "../say";
 
 /** The raw command-line options of `raftlab check-history`. */
 export interface CheckHistoryOptions {
@@ -42,45 +42,46 @@ const EXITS = { linearizable: EXIT.pass, not: EXIT.fail, unknown: EXIT.unknown }
 
 /** Runs `raftlab check-history FILE`, which checks a history for linearizability. */
 export function checkHistory(file: string, options: CheckHistoryOptions): number {
-  const model = modelOf(options.model);
-  const budget = { ...BUDGET, steps: options.budget === undefined ? BUDGET.steps : stepsOf(options.budget) };
+  const model = parseModel(options.model);
+  const budget = { ...BUDGET, steps: options.budget === undefined ? BUDGET.steps : parseBudget(options.budget) };
   const name = file === "-" ? "standard input" : file;
-  const history = historyIn(file, name, model);
+  const history = readHistory(file, name, model);
   if (history instanceof FileError) return reportUnchecked(name, [history.message], options);
-  const reasons = problemsIn(name, history);
+  const reasons = describeProblems(name, history);
   if (reasons.length > 0) return reportUnchecked(name, reasons, options, history);
   const report = judgedHistory(name, history, budget);
   const isDrawn = isDrawable(report);
-  if (options.html !== undefined && isDrawn) writeAsked(options.html, historyPage(report, pageParts("history-page")));
-  if (options.json !== undefined) writeJson(options.json, resultsOf(report));
-  const picture = isDrawn ? pictureOf(file, options) : NO_PICTURE;
-  print(historyText(report, picture, paintOfOutput()));
+  if (options.html !== undefined && isDrawn)
+    writeRequestedFile(options.html, renderHistoryPage(report, readPageParts("history-page")));
+  if (options.json !== undefined) writeJson(options.json, buildHistoryResults(report));
+  const picture = isDrawn ? pictureHint(file, options) : NO_PICTURE;
+  print(formatHistoryReport(report, picture, paintOfOutput()));
   return EXITS[report.verdict];
 }
 
-function modelOf(asked: string): ModelName | "auto" {
+function parseModel(text: string): ModelName | "auto" {
   const known = ["auto", ...MODELS] as const;
-  const model = known.find((each) => each === asked);
-  if (model === undefined) throw new UsageError(`There is no model "${asked}". The models are ${known.join(", ")}.`);
+  const model = known.find((each) => each === text);
+  if (model === undefined) throw new UsageError(`There is no model "${text}". The models are ${known.join(", ")}.`);
   return model;
 }
 
-function stepsOf(asked: string): number {
-  const steps = Number(asked);
+function parseBudget(text: string): number {
+  const steps = Number(text);
   if (Number.isSafeInteger(steps) && steps > 0) return steps;
-  throw new UsageError(`"${asked}" is not a budget. Use a number of steps, such as ${BUDGET.steps}.`);
+  throw new UsageError(`"${text}" is not a budget. Use a number of steps, such as ${BUDGET.steps}.`);
 }
 
-function historyIn(file: string, name: string, model: ModelName | "auto"): ParsedHistory | FileError {
+function readHistory(file: string, name: string, model: ModelName | "auto"): ParsedHistory | FileError {
   let bytes: Uint8Array;
   try {
-    bytes = readFileUpTo(file === "-" ? STANDARD_INPUT : file, FILE_MOST);
+    bytes = readFileUpTo(file === "-" ? STANDARD_INPUT : file, FILE_MAX);
   } catch (error) {
     if (error instanceof FileError) return error;
     throw error;
   }
   return parseBytes(bytes, model, () =>
-    sayAside(line`${shownLine(name)} is not UTF-8, so it is read as Windows-1252.`),
+    sayToStderr(line`${shownLine(name)} is not UTF-8, so it is read as Windows-1252.`),
   );
 }
 
@@ -91,13 +92,13 @@ function parseBytes(bytes: Uint8Array, model: ModelName | "auto", onGuess?: () =
   const reader = new HistoryReader(model);
   for (const piece of pieces) {
     reader.feed(piece);
-    if (reader.isFull) break;
+    if (reader.shouldStop) break;
   }
   return reader.end();
 }
 
 /** Returns one sentence for each reason why the history can't be checked. */
-function problemsIn(name: string, { problems, operations, failed }: ParsedHistory): string[] {
+function describeProblems(name: string, { problems, operations, failed }: ParsedHistory): string[] {
   const sentences = problems.slice(0, PROBLEMS_MAX).map(({ line, text }) => `${name}: line ${line} ${text}.`);
   const more = problems.length - sentences.length;
   if (more > 0) sentences.push(`${name}: ${counted(more, "more line")} can't be parsed.`);
@@ -113,9 +114,9 @@ function reportUnchecked(
   { json }: CheckHistoryOptions,
   history?: ParsedHistory,
 ): number {
-  for (const sentence of sentences) sayAside(line`raftlab: ${shown(sentence)}`);
+  for (const sentence of sentences) sayToStderr(line`raftlab: ${shown(sentence)}`);
   const results = uncheckedResults(file, sentences, history);
-  sayAside(shown(results.headline));
+  sayToStderr(shown(results.headline));
   writeJson(json, results);
   return EXIT.unknown;
 }
@@ -143,17 +144,17 @@ function uncheckedResults(file: string, sentences: string[], history?: ParsedHis
 }
 
 /** Checks a history for a script, without printing. @throws FileError if the file can't be read */
-export function historyResults(file: string | Uint8Array, model: string, steps = BUDGET.steps): HistoryResults {
-  const [name, bytes] = typeof file === "string" ? [file, readFileUpTo(file, FILE_MOST)] : ["the history", file];
-  const history = parseBytes(bytes, modelOf(model));
-  const reasons = problemsIn(name, history);
+export function checkHistoryQuietly(file: string | Uint8Array, model: string, steps = BUDGET.steps): HistoryResults {
+  const [name, bytes] = typeof file === "string" ? [file, readFileUpTo(file, FILE_MAX)] : ["the history", file];
+  const history = parseBytes(bytes, parseModel(model));
+  const reasons = describeProblems(name, history);
   if (reasons.length > 0) return uncheckedResults(name, reasons, history);
-  return resultsOf(judgedHistory(name, history, { ...BUDGET, steps }));
+  return buildHistoryResults(judgedHistory(name, history, { ...BUDGET, steps }));
 }
 
-function resultsOf(report: HistoryReport): HistoryResults {
+function buildHistoryResults(report: HistoryReport): HistoryResults {
   const { file, model, verdict, headline, sentences, data } = report;
-  const bare = ({ client, text, from, to }: PageOperation) => ({ client, text, from, to });
+  const toPlainOperation = ({ client, text, from, to }: PageOperation) => ({ client, text, from, to });
   return {
     format: "raftlab/history/1",
     file,
@@ -171,9 +172,9 @@ function resultsOf(report: HistoryReport): HistoryResults {
       : {
           violation: {
             part: data.parts[data.first].name,
-            smallest: smallestOf(report).map(bare),
+            smallest: smallestOf(report).map(toPlainOperation),
             ordered: data.operations.filter(({ part, place }) => part === data.first && place !== null).length,
-            stuck: stuckOf(report).map(bare),
+            stuck: stuckOf(report).map(toPlainOperation),
           },
         }),
   };
@@ -186,6 +187,6 @@ function isDrawable({ data: { operations } }: HistoryReport): boolean {
   return operations.length <= DRAWN_OPERATIONS_MAX && chars <= DRAWN_CHARS_MAX;
 }
 
-function pictureOf(file: string, { html }: CheckHistoryOptions): string {
+function pictureHint(file: string, { html }: CheckHistoryOptions): string {
   return html ?? `npx raftlab check-history ${file === "-" ? "FILE" : quoteArgument(file)} --html history.html`;
 }

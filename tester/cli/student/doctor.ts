@@ -8,11 +8,11 @@ import { EXIT } from "../../run/outcome";
 import { kitIdentity } from "../../run/kit-identity";
 import { limitsOf } from "../../run/limits";
 import { abilities, missingGuarantees } from "../../run/sandbox/node-abilities";
-import { findStrict } from "../../run/sandbox/self-test";
-import { memoryFrom } from "../../run/sandbox/choose-confinement";
+import { findStrictSandbox } from "../../run/sandbox/self-test";
+import { parseMemory } from "../../run/sandbox/choose-confinement";
 import type { Confinement, Sandbox } from "../../run/sandbox/sandbox";
 import { loadLanguages } from "../../submission/languages";
-import { versionDifference } from "../../submission/course-version";
+import { describeVersionMismatch } from "../../submission/course-version";
 import type { Language } from "../../submission/language";
 import { interruptSignal } from "../interrupt";
 import { say } from "../say";
@@ -37,11 +37,11 @@ function printMachine(): void {
   printRow("", process.execPath);
   printRow("System", `${system.name} ${release()}, ${process.arch}, ${availableParallelism()} cores, ${memoryGb} GB`);
   printRow("Limits", LIMITS[system.usageFrom]);
-  const has = abilities();
-  const slower = has.drainsMicrotasks
+  const nodeAbilities = abilities();
+  const slower = nodeAbilities.drainsMicrotasks
     ? []
     : ["This Node version lacks process._tickCallback, so runs take about 10% longer."];
-  const lacking = [...missingGuarantees(has), ...slower];
+  const lacking = [...missingGuarantees(nodeAbilities), ...slower];
   for (const sentence of lacking.length > 0 ? lacking : ["This Node version has everything that raftlab needs."])
     printRow("", sentence);
 }
@@ -73,7 +73,7 @@ async function checkLanguage(language: Language, confinement: Confinement, signa
   }
   const failure = await runControl({ confinement, signal, staging: tmpdir(), language });
   printRow(name, failure === undefined ? `passed, with ${version}` : `FAILED: the control program ${failure}`);
-  const difference = versionDifference(language, version);
+  const difference = describeVersionMismatch(language, version);
   if (difference !== undefined) printRow("", difference);
   return failure === undefined;
 }
@@ -82,11 +82,11 @@ async function checkLanguage(language: Language, confinement: Confinement, signa
  * Runs `raftlab doctor`. As a side effect, its runs fill the code caches, which are valid only for the same `--memory`.
  */
 export async function doctor({ memory }: { memory?: string }): Promise<number> {
-  const limits = limitsOf(memoryFrom(memory));
+  const limits = limitsOf(parseMemory(memory));
   const signal = interruptSignal();
   printMachine();
   say(line`\nRunning a known program in each sandbox:`);
-  const strict = findStrict();
+  const strict = findStrictSandbox();
   const sandboxes: Sandbox[] = [
     { kind: "none" },
     { kind: "process" },

@@ -5,23 +5,23 @@
 import { counted } from "../../base/text/counted";
 import { line, listed, shownLines } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { progressOn } from "../../report/terminal/progress";
+import { createProgress } from "../../report/terminal/progress";
 import { chooseJobs } from "../../run/jobs";
 import { EXIT } from "../../run/outcome";
 import { checkLab, scenarioNamed } from "../../course/choose-tests";
 import { labNames, labPart } from "../../course/registry";
-import { chooseSeed, integerIn } from "../choose";
-import { protocolFor } from "../choose-protocol";
-import { compiledFor } from "../compiled-program";
+import { chooseSeed, parseIntegerInRange } from "../choose";
+import { resolveProtocol } from "../choose-protocol";
+import { compileOrReport } from "../compiled-program";
 import { interruptSignal } from "../interrupt";
 import { writeJson } from "../output";
 import { say } from "../say";
-import { submissionFolder, type SubmissionAsked } from "../submission";
+import { submissionFolder, type SubmissionOptions } from "../submission";
 import { exploreProgram, type ExploredRuns, type SearchSpace } from "../../search/explorer";
 import { showFound } from "./failure/show-found";
 
 /** The raw command-line options of `raftlab explore`. */
-interface ExploreFlags extends SubmissionAsked {
+interface ExploreFlags extends SubmissionOptions {
   protocol?: string;
   servers: string;
   deviations: string;
@@ -35,15 +35,15 @@ interface ExploreFlags extends SubmissionAsked {
   json?: string;
 }
 
-function boundsOf(lab: string, options: ExploreFlags): SearchSpace {
+function parseBounds(lab: string, options: ExploreFlags): SearchSpace {
   const bounds = {
     lab,
-    servers: integerIn(options.servers, 1, 7, "a number of servers"),
+    servers: parseIntegerInRange(options.servers, 1, 7, "a number of servers"),
     seed: chooseSeed(options.seed),
-    deviations: integerIn(options.deviations, 0, 4, "a number of deviations"),
-    within: integerIn(options.within, 1, 100_000, "a number of events"),
-    random: integerIn(options.random, 0, 999_999, "a number of random schedules"),
-    depth: integerIn(options.depth, 1, 9, "a valid depth"),
+    deviations: parseIntegerInRange(options.deviations, 0, 4, "a number of deviations"),
+    within: parseIntegerInRange(options.within, 1, 100_000, "a number of events"),
+    random: parseIntegerInRange(options.random, 0, 999_999, "a number of random schedules"),
+    depth: parseIntegerInRange(options.depth, 1, 9, "a valid depth"),
   };
   checkLab(lab);
   if (labPart(lab).search === undefined) {
@@ -56,12 +56,12 @@ function boundsOf(lab: string, options: ExploreFlags): SearchSpace {
 
 /** Runs `raftlab explore LAB`, and returns the exit code. */
 export async function explore(lab: string, options: ExploreFlags): Promise<number> {
-  const bounds = boundsOf(lab, options);
-  const protocol = protocolFor([lab], options);
+  const bounds = parseBounds(lab, options);
+  const protocol = resolveProtocol([lab], options);
   const impl = submissionFolder(options, protocol);
-  const program = await compiledFor(lab, impl, protocol);
+  const program = await compileOrReport(lab, impl, protocol);
   if (program === undefined) return EXIT.fail;
-  const progress = progressOn(process.stderr);
+  const progress = createProgress(process.stderr);
   const { coverage, isComplete, wallMs } = await exploreProgram(program, bounds, {
     jobs: chooseJobs(options.jobs),
     signal: interruptSignal(),
@@ -76,14 +76,14 @@ export async function explore(lab: string, options: ExploreFlags): Promise<numbe
     say(line``);
   }
   // The summary contains only the kit's own text, so its line breaks can be printed as they are.
-  say(shownLines(summaryOf(bounds, coverage, isComplete, wallMs)));
+  say(shownLines(summarizeSearch(bounds, coverage, isComplete, wallMs)));
   const found = coverage.found.map(({ token, violation }) => ({ token, law: violation?.law }));
   writeJson(options.json, { format: "raftlab/explore/1", ...bounds, isComplete, ...coverage, found, wallMs });
   if (coverage.found.length > 0) return EXIT.fail;
   return isComplete && coverage.unknown === 0 ? EXIT.pass : EXIT.unknown;
 }
 
-function summaryOf(
+function summarizeSearch(
   bounds: SearchSpace,
   { runs, alike, found, unknown }: ExploredRuns,
   isComplete: boolean,

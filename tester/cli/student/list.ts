@@ -2,13 +2,13 @@
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { wrapHanging } from "../../report/terminal/wrap";
 import { labTitle } from "../../report/terminal/test-lines";
-import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsBeyond } from "../../course/registry";
+import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsOutsideScope } from "../../course/registry";
 import { chooseScenarios, fullName, type ListedScenario } from "../../course/choose-tests";
 import { endsAtGoals, seedCountOf, type Tier } from "../../course/tiers";
-import { isInEdition, numbersIn } from "../../course/editions";
-import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { isInEdition, editionLabNumbers } from "../../course/editions";
+import { alignRight, joinShown, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { groupBy } from "../../base/group-by";
-import { checkLabsSupported, editionAt } from "../course-numbers";
+import { checkLabsSupported, detectEdition } from "../course-numbers";
 import { say, sayWrapped, widthOfOutput } from "../say";
 import { checkExists } from "../submission";
 
@@ -17,15 +17,15 @@ const NAME_MAX = 34;
 
 const LEGEND = line`Seeds: by default/when graded. 1+ means one seed, and more if the run misses the situation that the test aims for.`;
 
-function numbers(points: Shown | number, servers: Shown | number, seeds: Shown): Shown {
-  return joined([aligned(points, 7), aligned(servers, 8), aligned(seeds, 6)], "");
+function formatNumbers(points: Shown | number, servers: Shown | number, seeds: Shown): Shown {
+  return joinShown([alignRight(points, 7), alignRight(servers, 8), alignRight(seeds, 6)], "");
 }
 
-function seedsIn(test: ListedScenario, tier: Tier): Shown {
+function formatSeedCount(test: ListedScenario, tier: Tier): Shown {
   return endsAtGoals(test, tier) ? line`1+` : line`${seedCountOf(test, tier)}`;
 }
 
-function table(scenarios: readonly ListedScenario[], width: number): Shown[] {
+function formatTable(scenarios: readonly ListedScenario[], width: number): Shown[] {
   const names = scenarios.map((each) => fullName(each).length);
   const column = Math.max(...names.filter((length) => length <= NAME_MAX));
   const row = (name: Shown, values: Shown, title: Shown): Shown => {
@@ -35,28 +35,29 @@ function table(scenarios: readonly ListedScenario[], width: number): Shown[] {
     return isLong ? paragraph([name, rest]) : rest;
   };
   const rows = scenarios.map((each) => {
-    const seeds = line`${seedsIn(each, "quick")}/${seedsIn(each, "grade")}`;
+    const seeds = line`${formatSeedCount(each, "quick")}/${formatSeedCount(each, "grade")}`;
     const title = each.beyond === undefined ? each.title : `${each.title}. Beyond your course: ${each.beyond}`;
-    return row(shownLine(fullName(each)), numbers(each.points, each.servers, seeds), shownLine(title));
+    return row(shownLine(fullName(each)), formatNumbers(each.points, each.servers, seeds), shownLine(title));
   });
-  return [row(line`test`, numbers(line`points`, line`servers`, line`seeds`), line`title`), ...rows];
+  return [row(line`test`, formatNumbers(line`points`, line`servers`, line`seeds`), line`title`), ...rows];
 }
 
-export function list(what: readonly string[], { impl = DEFAULT_IMPL }: { impl?: string }): number {
+export function list(selectors: readonly string[], { impl = DEFAULT_IMPL }: { impl?: string }): number {
   // Check only a folder that the user chose: listing the tests doesn't need the default starter folder.
   if (impl !== DEFAULT_IMPL) checkExists(impl);
-  const edition = editionAt(impl);
-  if (edition !== undefined) checkLabsSupported(what, impl, edition);
+  const edition = detectEdition(impl);
+  if (edition !== undefined) checkLabsSupported(selectors, impl, edition);
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
-  const chosen = chooseScenarios(what.length === 0 ? all.filter((lab) => isInEdition(edition, lab)) : what);
+  const chosen = chooseScenarios(selectors.length === 0 ? all.filter((lab) => isInEdition(edition, lab)) : selectors);
   const width = widthOfOutput();
-  for (const [i, [lab, own]] of [...groupBy(chosen, (each) => each.lab)].entries()) {
+  for (const [i, [lab, labTests]] of [...groupBy(chosen, (each) => each.lab)].entries()) {
     if (i > 0) say(line``);
-    if (edition !== undefined) say(labTitle(lab, numbersIn(edition)));
-    const isWhole = scenariosOf(lab).every((each) => own.includes(each));
-    for (const each of table([...new Set([...own, ...(isWhole ? testsBeyond(lab) : [])])], width)) say(each);
+    if (edition !== undefined) say(labTitle(lab, editionLabNumbers(edition)));
+    const isWhole = scenariosOf(lab).every((each) => labTests.includes(each));
+    for (const each of formatTable([...new Set([...labTests, ...(isWhole ? testsOutsideScope(lab) : [])])], width))
+      say(each);
   }
   sayWrapped(line`\n${LEGEND}`);
-  if (edition !== undefined && what.length === 0) sayWrapped(line`\n${shown(edition.untaken)}`);
+  if (edition !== undefined && selectors.length === 0) sayWrapped(line`\n${shown(edition.untaken)}`);
   return 0;
 }

@@ -4,27 +4,30 @@ import { defaultLabs, labNames } from "../../course/registry";
 import { fullName } from "../../course/choose-tests";
 import { isInEdition } from "../../course/editions";
 import { EXIT } from "../../run/outcome";
-import { editionAt } from "../course-numbers";
+import { detectEdition } from "../course-numbers";
 import { interruptSignal } from "../interrupt";
 import { isMine } from "../own/own-files";
 import { say } from "../say";
-import { test, testsAskedFor, type TestOptions } from "./test";
+import { test, selectTests, type TestOptions } from "./test";
 
 /**
  * Returns the names of each lab part's selected tests. The default parts come first, because a student may skip the
  * others.
  */
-export function testsByPart(what: readonly string[], options: TestOptions): string[][] {
-  const edition = editionAt(options.impl);
+export function testsByPart(selectors: readonly string[], options: TestOptions): string[][] {
+  const edition = detectEdition(options.impl);
   const labs = [...new Set([...defaultLabs(), ...labNames()])];
-  const tests = testsAskedFor(what.length > 0 ? what : labs.filter((lab) => isInEdition(edition, lab)), options);
+  const tests = selectTests(
+    selectors.length > 0 ? selectors : labs.filter((lab) => isInEdition(edition, lab)),
+    options,
+  );
   return labs.map((lab) => tests.filter((each) => each.lab === lab).map(fullName)).filter((names) => names.length > 0);
 }
 
-export async function testPartByPart(what: readonly string[], options: TestOptions): Promise<number> {
-  if (isMine(what)) return test(what, options);
+export async function testPartByPart(selectors: readonly string[], options: TestOptions): Promise<number> {
+  if (isMine(selectors)) return test(selectors, options);
   const signal = interruptSignal();
-  for (const [i, names] of testsByPart(what, options).entries()) {
+  for (const [i, names] of testsByPart(selectors, options).entries()) {
     if (i > 0) say(line``);
     const code = await test(names, { ...options, signal });
     if (code !== EXIT.pass) return code;

@@ -1,5 +1,5 @@
 /** `raftlab progress`: shows the points of all lab parts, based on each test's latest result. */
-import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { alignRight, joinShown, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import { counted } from "../../base/text/counted";
 import { KitGap } from "../../base/fault";
 import { EXIT } from "../../run/outcome";
@@ -11,19 +11,19 @@ import {
   labPart,
   labsAbout,
   mainProtocol,
-  pointsElsewhere,
+  hiddenTestPoints,
   protocolOfLab,
   scenariosOf,
 } from "../../course/registry";
-import { gapOfEdition, isInEdition, numbersIn } from "../../course/editions";
+import { whyNotInEdition, isInEdition, editionLabNumbers } from "../../course/editions";
 import { hiddenLines, HOW_TO_MEASURE } from "../../report/terminal/summary";
 import { labName, labTitle, type LabNumbers } from "../../report/terminal/test-lines";
-import { isMeasured, labScore, type LabScore } from "../../report/lab-scores";
+import { isMeasured, scoreLab, type LabScore } from "../../report/lab-scores";
 import type { Paint } from "../../report/terminal/paint";
 import { chooseProtocol, labsFor } from "../choose";
-import { protocolFor } from "../choose-protocol";
-import { editionAt } from "../course-numbers";
-import { checkImpl, starterFor } from "../submission";
+import { resolveProtocol } from "../choose-protocol";
+import { detectEdition } from "../course-numbers";
+import { resolveSubmission, starterFor } from "../submission";
 import { latestResults, storedScore } from "../latest-results";
 import { CurrentPrograms } from "../student-suite/current-programs";
 import { rehearsalOffer } from "../rehearsal-offer";
@@ -31,7 +31,7 @@ import { paintOfOutput, say, sayWrapped } from "../say";
 import { isRounding } from "../../score/scale";
 
 /** The width of a progress bar, in columns. */
-const BAR = 20;
+const BAR_WIDTH = 20;
 
 interface ProgressRow {
   lab: string;
@@ -53,33 +53,38 @@ interface ProgressRow {
   isOld: boolean;
 }
 
-function deductedIn({ deductions, cap }: LabScore): Shown[] {
+function describeDeductions({ deductions, cap }: LabScore): Shown[] {
   const { length } = deductions.filter((each) => !isRounding(each));
   if (length === 0) return [];
   return [cap === undefined ? line`${counted(length, "deduction")}` : line`capped`];
 }
 
-async function rowOf(lab: string, folder: string, protocol: string, programs: CurrentPrograms): Promise<ProgressRow> {
+async function buildRow(
+  lab: string,
+  folder: string,
+  protocol: string,
+  programs: CurrentPrograms,
+): Promise<ProgressRow> {
   const latest = latestResults(folder);
   const results = scenariosOf(lab).map(({ name, points }) => ({ points, latest: latest[`${lab}/${name}`] }));
-  const run = results.filter((each) => each.latest !== undefined);
-  const notStarted = run.filter((each) => each.latest.verdict === "not-started").length;
-  const passed = run.filter((each) => each.latest.verdict === "pass" || each.latest.keepsPoints).length;
-  const score = labScore(
+  const withResults = results.filter((each) => each.latest !== undefined);
+  const notStarted = withResults.filter((each) => each.latest.verdict === "not-started").length;
+  const passed = withResults.filter((each) => each.latest.verdict === "pass" || each.latest.keepsPoints).length;
+  const score = scoreLab(
     lab,
-    run.map((each) => storedScore(each.latest, each.points)),
+    withResults.map((each) => storedScore(each.latest, each.points)),
   );
   return {
     lab,
     points: score.points,
     earned: score.earned,
-    tests: isMeasured(score) || run.length === 0 ? undefined : { passed, all: results.length },
-    failed: run.filter((each) => each.latest.verdict === "fail" && !each.latest.keepsPoints).length,
-    deducted: deductedIn(score),
+    tests: isMeasured(score) || withResults.length === 0 ? undefined : { passed, all: results.length },
+    failed: withResults.filter((each) => each.latest.verdict === "fail" && !each.latest.keepsPoints).length,
+    deducted: describeDeductions(score),
     notStarted,
-    isRun: run.length > 0,
+    isRun: withResults.length > 0,
     isOld: !(await programs.haveRun(
-      run.map((each) => each.latest),
+      withResults.map((each) => each.latest),
       folder,
       labPart(lab).role,
       protocol,
@@ -87,14 +92,16 @@ async function rowOf(lab: string, folder: string, protocol: string, programs: Cu
   };
 }
 
-function rowLine(
+function formatRow(
   { lab, earned, points, failed, notStarted, deducted, isRun, tests, isOld }: ProgressRow,
   digits: number,
   paint: Paint,
 ): Shown {
   const { title } = labPart(lab);
-  const done = Math.floor(tests === undefined ? (earned * BAR) / (points || 1) : (tests.passed * BAR) / tests.all);
-  const bar = shown(`[${"=".repeat(done)}${" ".repeat(BAR - done)}]`);
+  const done = Math.floor(
+    tests === undefined ? (earned * BAR_WIDTH) / (points || 1) : (tests.passed * BAR_WIDTH) / tests.all,
+  );
+  const bar = shown(`[${"=".repeat(done)}${" ".repeat(BAR_WIDTH - done)}]`);
   const states = [
     ...(isRun ? [] : [line`not run`]),
     ...(tests === undefined ? [] : [line`${tests.passed} of ${tests.all} passed`]),
@@ -103,9 +110,9 @@ function rowLine(
     ...(notStarted > 0 ? [line`${counted(notStarted, "test")} not started`] : []),
     ...(isOld ? [line`older code`] : []),
   ];
-  const state = states.length === 0 ? "" : line`: ${joined(states, ", ")}`;
+  const state = states.length === 0 ? "" : line`: ${joinShown(states, ", ")}`;
   const painter = earned === points ? paint.good : paint.doubt;
-  return line`${padded(labName(lab), 5)}${painter(bar)} ${aligned(tests === undefined ? earned : line`-`, digits)}  ${shownLine(title)}${state}`;
+  return line`${padded(labName(lab), 5)}${painter(bar)} ${alignRight(tests === undefined ? earned : line`-`, digits)}  ${shownLine(title)}${state}`;
 }
 
 function isDone({ earned, points, tests }: ProgressRow): boolean {
@@ -129,22 +136,22 @@ function labsInOrder(): readonly string[] {
 }
 
 export async function progress({ impl, protocol: named }: { impl: string; protocol?: string }): Promise<number> {
-  const asked = chooseProtocol(named);
-  const protocolIn = (lab: string): string => protocolFor([lab], { impl, protocol: asked });
-  const given = checkImpl(impl, asked);
+  const requestedProtocol = chooseProtocol(named);
+  const protocolIn = (lab: string): string => resolveProtocol([lab], { impl, protocol: requestedProtocol });
+  const given = resolveSubmission(impl, requestedProtocol);
   const paint = paintOfOutput();
-  const edition = editionAt(given);
+  const edition = detectEdition(given);
   const usual = edition === undefined ? labsInOrder() : labsAbout(defaultProtocol());
-  const wanted = asked === undefined ? usual : labsFor(asked);
-  const labs = wanted.filter((lab) => isInEdition(edition, lab));
-  if (labs.length === 0 && wanted.length > 0) throw new KitGap(gapOfEdition(edition, wanted[0]));
+  const requestedLabs = requestedProtocol === undefined ? usual : labsFor(requestedProtocol);
+  const labs = requestedLabs.filter((lab) => isInEdition(edition, lab));
+  if (labs.length === 0 && requestedLabs.length > 0) throw new KitGap(whyNotInEdition(edition, requestedLabs[0]));
   const programs = new CurrentPrograms();
   const all = await Promise.all(
     labs.map((lab) => {
       // Each protocol has its own starter, so the default folder depends on the lab part.
       const starter = starterFor(impl, protocolIn(lab));
       const folder = starter === impl ? given : starter;
-      return rowOf(lab, folder, protocolIn(lab), programs);
+      return buildRow(lab, folder, protocolIn(lab), programs);
     }),
   );
   // A course may skip the elective parts, so they appear only once they have been run.
@@ -152,14 +159,18 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   const digits = Math.max(3, ...rows.map(({ earned }) => String(earned).length));
   const protocols = [...new Set(labs.map(protocolIn))];
   const lines = protocols.flatMap((protocol) => {
-    const own = rows.filter(({ lab }) => protocolIn(lab) === protocol).map((row) => rowLine(row, digits, paint));
-    return protocols.length === 1 ? own : [paint.strong(shownLine(protocolOf(protocol).title ?? protocol)), ...own];
+    const protocolLines = rows
+      .filter(({ lab }) => protocolIn(lab) === protocol)
+      .map((row) => formatRow(row, digits, paint));
+    return protocols.length === 1
+      ? protocolLines
+      : [paint.strong(shownLine(protocolOf(protocol).title ?? protocol)), ...protocolLines];
   });
-  const hidden = rows.flatMap(({ lab }) => hiddenLines(lab, pointsElsewhere(lab)));
+  const hidden = rows.flatMap(({ lab }) => hiddenLines(lab, hiddenTestPoints(lab)));
   const advice = rows.some(({ tests }) => tests !== undefined) ? [HOW_TO_MEASURE] : [];
   sayWrapped(paragraph([...lines, line``, ...hidden, ...advice]));
   const lastDone = rows.findLast(isDone);
-  if (lastDone !== undefined) say(rehearsalOffer([lastDone.lab], impl, asked));
-  sayWrapped(nextLine(rows, asked, numbersIn(edition)));
+  if (lastDone !== undefined) say(rehearsalOffer([lastDone.lab], impl, requestedProtocol));
+  sayWrapped(nextLine(rows, requestedProtocol, editionLabNumbers(edition)));
   return EXIT.pass;
 }

@@ -3,20 +3,20 @@ import { join } from "node:path";
 import { readText } from "../../base/read-text";
 import type { Shown } from "../../base/text/shown";
 import type { Program } from "../../engine/runtime/program";
-import { planFrom } from "../../grade/class/plan-options";
+import { buildPlanFromOptions } from "../../grade/class/plan-options";
 import type { Listener } from "../../grade/listener";
 import { withSettings } from "../../grade/rules";
-import { keyOf, newSalt } from "../../grade/salt";
-import { rowsOf } from "../../report/terminal/rows";
+import { deriveSaltKey, newSalt } from "../../grade/salt";
+import { countRows } from "../../report/terminal/rows";
 import { outcomeWith, PASSED_RESULT, resultWith, suiteWith } from "../../run/result.fixture";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { raftlab } from "../command.fixture";
-import { keptFileOf } from "../student-suite/kept-tokens";
+import { savedRunsFileOf } from "../student-suite/kept-tokens";
 import { rehearsePart } from "./rehearse";
 import { loadRehearsal } from "./rehearse/saved-rehearsal";
-import { planTrial, playTrial, type TrialSetup } from "./rehearse/trial";
+import { planTrial, runTrial, type TrialSetup } from "./rehearse/trial";
 
-jest.mock("./rehearse/trial", () => ({ ...jest.requireActual<object>("./rehearse/trial"), playTrial: jest.fn() }));
+jest.mock("./rehearse/trial", () => ({ ...jest.requireActual<object>("./rehearse/trial"), runTrial: jest.fn() }));
 
 const folders = new ToyFolders();
 afterAll(() => folders.remove());
@@ -25,8 +25,8 @@ afterEach(() => jest.restoreAllMocks());
 test("a trial has the grader's plan", () => {
   const salt = newSalt();
   const listener: Partial<Listener> = { note: () => undefined };
-  const [graded] = planFrom(withSettings({ labs: ["2a"], salt }), listener as Listener).labs;
-  expect(planTrial("2a", keyOf(salt))).toEqual({ ...graded, testsIn: undefined });
+  const [graded] = buildPlanFromOptions(withSettings({ labs: ["2a"], salt }), listener as Listener).labs;
+  expect(planTrial("2a", deriveSaltKey(salt))).toEqual({ ...graded, testsIn: undefined });
 });
 
 test("a rehearsal resumes with the trial that didn't pass, and starts over on new seeds after an edit", async () => {
@@ -34,7 +34,7 @@ test("a rehearsal resumes with the trial that didn't pass, and starts over on ne
   const impl = folders.add();
   const rehearse = (script: string) => rehearsePart("2a", { impl, program: { script } as Program } as TrialSetup);
   const passed = suiteWith([PASSED_RESULT]);
-  const play = jest.mocked(playTrial).mockResolvedValue(passed);
+  const play = jest.mocked(runTrial).mockResolvedValue(passed);
   const plans = (): string[] => play.mock.calls.map(([plan]) => JSON.stringify(plan));
   play.mockResolvedValueOnce(passed).mockResolvedValueOnce({ ...passed, isInterrupted: true });
 
@@ -51,7 +51,7 @@ test("a rehearsal passes despite a warning, and shows it once at the end, also a
   const warnings = [{ law: "calm", text: "it wobbled.", token: "2a/x/5+g3.1v9" }];
   const warned = suiteWith([resultWith([outcomeWith({ warnings })])]);
   const passed = suiteWith([PASSED_RESULT]);
-  const play = jest.mocked(playTrial).mockResolvedValue(passed);
+  const play = jest.mocked(runTrial).mockResolvedValue(passed);
   play
     .mockResolvedValueOnce(warned)
     .mockResolvedValueOnce(warned)
@@ -72,7 +72,7 @@ test("the first failure ends the command with a counterexample, which is kept", 
   const { stdout, code } = await raftlab(["rehearse", "2a", "--impl", impl, "--jobs", "1"]);
   expect(stdout).toMatch(/^Trial 1 of 10 FAILED: [^]*on every seed[^]*warning: sort[^]*counterexample.*\nReplay: /m);
   expect(stdout).toMatch(/^Timeline: .*\.html$/m);
-  expect(rowsOf([stdout.trimEnd() as Shown], 80)).toBeLessThan(24);
+  expect(countRows([stdout.trimEnd() as Shown], 80)).toBeLessThan(24);
   expect(code).toBe(1);
-  expect(readText(keptFileOf(impl))).toContain("+y");
+  expect(readText(savedRunsFileOf(impl))).toContain("+y");
 });

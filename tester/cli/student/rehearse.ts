@@ -7,31 +7,31 @@ import { sha256 } from "../../base/platform/sha256";
 import { line, type Shown } from "../../base/text/shown";
 import { partsNamed } from "../../course/choose-tests";
 import { isInEdition } from "../../course/editions";
-import { labPart, pointsElsewhere } from "../../course/registry";
+import { labPart, hiddenTestPoints } from "../../course/registry";
 import type { Program } from "../../engine/runtime/program";
 import { planHash } from "../../grade/plan";
 import { warningsOfSuite, warningsParagraph } from "../../report/run-warnings";
-import { progressOn } from "../../report/terminal/progress";
+import { createProgress } from "../../report/terminal/progress";
 import { labName } from "../../report/terminal/test-lines";
 import { SpareChildren } from "../../run/child/spare-children";
-import { compiledHash } from "../../run/gate/compiled-hash";
+import { hashCompiledProgram } from "../../run/gate/compiled-hash";
 import { gate } from "../../run/gate/gate";
 import { chooseJobs } from "../../run/jobs";
 import { kitHashes } from "../../run/kit-identity";
 import { distinctWarnings, EXIT } from "../../run/outcome";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { exitCodeOf } from "../../run/verdict";
-import { protocolFor } from "../choose-protocol";
+import { resolveProtocol } from "../choose-protocol";
 import { chooseGradedScope } from "../choose-scope";
-import { checkLabsSupported, editionAt } from "../course-numbers";
+import { checkLabsSupported, detectEdition } from "../course-numbers";
 import { interruptSignal } from "../interrupt";
-import { terminalReport } from "../output";
+import { createTerminalReport } from "../output";
 import { paintOfOutput, print, say, sayWrapped, widthOfOutput } from "../say";
-import { checkImpl } from "../submission";
+import { resolveSubmission } from "../submission";
 import { FINISH_MS } from "./failure/find-counterexample";
 import { loadRehearsal, nextKey, rehearsalFile, saveRehearsal, TRIALS } from "./rehearse/saved-rehearsal";
 import { showStop } from "./rehearse/show-stop";
-import { planTrial, playTrial, type TrialSetup } from "./rehearse/trial";
+import { planTrial, runTrial, type TrialSetup } from "./rehearse/trial";
 
 /** The raw command-line options of `raftlab rehearse`. */
 interface RehearseOptions {
@@ -47,19 +47,19 @@ export function rehearse(names: readonly string[], options: RehearseOptions): Pr
 
 /** @param getStopSignal returns the signal that stops the trials. It is called once the code has compiled. */
 export async function rehearseUntil(
-  listen: () => AbortSignal,
+  getStopSignal: () => AbortSignal,
   names: readonly string[],
   options: RehearseOptions,
 ): Promise<number> {
   chooseGradedScope(options.impl);
   const labs = chooseParts(names, options.impl);
-  const protocol = protocolFor(labs, options);
-  const impl = checkImpl(options.impl, protocol);
+  const protocol = resolveProtocol(labs, options);
+  const impl = resolveSubmission(options.impl, protocol);
   const jobs = chooseJobs(options.jobs);
   const programs = await compileParts(labs, impl, protocol);
   if (programs === undefined) return EXIT.fail;
   const children = new SpareChildren(UNCONFINED);
-  const shared = { impl, jobs, children, signal: listen() };
+  const shared = { impl, jobs, children, signal: getStopSignal() };
   try {
     for (const [lab, program] of programs) {
       const code = await rehearsePart(lab, { ...shared, program });
@@ -72,7 +72,7 @@ export async function rehearseUntil(
 }
 
 function chooseParts(names: readonly string[], impl: string): string[] {
-  const edition = editionAt(impl);
+  const edition = detectEdition(impl);
   if (edition !== undefined) checkLabsSupported(names, impl, edition, "rehearse");
   return names.flatMap((name) => partsNamed(name.toLowerCase())).filter((lab) => isInEdition(edition, lab));
 }
@@ -83,7 +83,7 @@ async function compileParts(labs: string[], impl: string, protocol: string): Pro
   for (const lab of labs) {
     const gated = await gate(impl, labPart(lab).role, UNCONFINED, { protocol });
     if ("problems" in gated) {
-      terminalReport(impl, { verbose: false }, { parts: 1, protocol }).problems(gated.problems);
+      createTerminalReport(impl, { verbose: false }, { parts: 1, protocol }).problems(gated.problems);
       return undefined;
     }
     programs.set(lab, gated.program);
@@ -94,7 +94,7 @@ async function compileParts(labs: string[], impl: string, protocol: string): Pro
 /** Plays the trials that haven't passed yet. Returns the exit code. */
 export async function rehearsePart(lab: string, setup: TrialSetup): Promise<number> {
   const file = rehearsalFile(setup.impl, lab);
-  const rehearsal = loadRehearsal(file, subjectOf(lab, setup.program));
+  const rehearsal = loadRehearsal(file, hashRehearsalInputs(lab, setup.program));
   saveRehearsal(file, rehearsal);
   // A terminal has a progress bar. Elsewhere the opening line grows, so that a failure still fits on its screen.
   const hasBar = process.stderr.isTTY;
@@ -102,8 +102,8 @@ export async function rehearsePart(lab: string, setup: TrialSetup): Promise<numb
   while (rehearsal.passed < TRIALS) {
     const trial = line`Trial ${rehearsal.passed + 1} of ${TRIALS}`;
     if (!hasBar) print(line` ${rehearsal.passed + 1}`);
-    const progress = progressOn(process.stderr, `in trial ${rehearsal.passed + 1}`);
-    const suite = await playTrial(planTrial(lab, nextKey(rehearsal)), { ...setup, progress });
+    const progress = createProgress(process.stderr, `in trial ${rehearsal.passed + 1}`);
+    const suite = await runTrial(planTrial(lab, nextKey(rehearsal)), { ...setup, progress });
     const code = exitCodeOf(suite);
     if (code !== EXIT.pass) {
       if (!hasBar) say(line``);
@@ -125,9 +125,9 @@ export async function rehearsePart(lab: string, setup: TrialSetup): Promise<numb
  * Returns a hash of everything that a rehearsal's result depends on. A plan made with a fixed key represents the
  * course's tests, seed counts and rules.
  */
-function subjectOf(lab: string, program: Program): string {
+function hashRehearsalInputs(lab: string, program: Program): string {
   const { kit, labs } = kitHashes();
-  return sha256([compiledHash(program), kit, labs[lab].graded, planHash(planTrial(lab, Buffer.from(lab)))]);
+  return sha256([hashCompiledProgram(program), kit, labs[lab].graded, planHash(planTrial(lab, Buffer.from(lab)))]);
 }
 
 function openingLine(lab: string, passed: number): Shown {
@@ -139,6 +139,6 @@ function openingLine(lab: string, passed: number): Shown {
 function showPass(lab: string): void {
   const passed = line`Lab ${labName(lab)} passed all ${TRIALS} trials.`;
   sayWrapped(line`${paintOfOutput().good(passed)} These tests are unlikely to fail in your grade.`);
-  const hidden = pointsElsewhere(lab);
+  const hidden = hiddenTestPoints(lab);
   if (hidden > 0) sayWrapped(line`A rehearsal can't cover the hidden tests, which are worth ${hidden} of its points.`);
 }

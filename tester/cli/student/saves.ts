@@ -9,7 +9,7 @@ import { relative } from "node:path";
 import { watch, type FSWatcher } from "chokidar";
 import { IMPORTABLE } from "../../submission/imports";
 import { languageOfFile } from "../../submission/languages";
-import { sourceLister, stampOf } from "./watched-sources";
+import { createSourceLister, stampOf } from "./watched-sources";
 
 /** The debounce delay. Editors write a file in several steps. */
 const SETTLE_MS = 50;
@@ -31,24 +31,24 @@ function signatureOf(folder: string, namesIn: (folder: string) => string[]): str
 }
 
 /** Calls `onSaved` once per save in the folder. Many editors save by writing a new file and renaming it. */
-export function onSave(folder: string, saved: () => void, namesIn = sourceLister()): FSWatcher {
+export function onSave(folder: string, onSaved: () => void, namesIn = createSourceLister()): FSWatcher {
   let signature = signatureOf(folder, namesIn);
   let timer: NodeJS.Timeout | undefined;
   const current = (): string | undefined => (watcher.closed ? signature : signatureOf(folder, namesIn));
-  const changed = (): void => {
+  const scheduleCheck = (): void => {
     clearTimeout(timer);
-    timer = setTimeout(settled, SETTLE_MS);
+    timer = setTimeout(checkSettled, SETTLE_MS);
   };
   // The recheck may catch the editor in the middle of a save, so it is debounced like an event.
   const recheck = (): void => {
-    if (current() !== signature) changed();
+    if (current() !== signature) scheduleCheck();
   };
-  const settled = (): void => {
-    const now = current();
-    if (now === signature) return;
-    signature = now;
+  const checkSettled = (): void => {
+    const latest = current();
+    if (latest === signature) return;
+    signature = latest;
     timer = setTimeout(recheck, RECHECK_MS).unref();
-    if (now !== undefined) saved();
+    if (latest !== undefined) onSaved();
   };
   const ignored = (path: string): boolean => UNWATCHED.test(relative(folder, path));
   // A save during the watcher's initial scan causes no event.
@@ -58,6 +58,6 @@ export function onSave(folder: string, saved: () => void, namesIn = sourceLister
   const poll: NodeJS.Timeout = setInterval(() => (watcher.closed ? clearInterval(poll) : recheck()), POLL_MS);
   return watcher.on("all", (_, file) => {
     const isKnown = `\n${signature ?? ""}`.includes(`\n${relative(folder, file)} `);
-    if (isKnown || IMPORTABLE.test(file) || languageOfFile(file) !== undefined) changed();
+    if (isKnown || IMPORTABLE.test(file) || languageOfFile(file) !== undefined) scheduleCheck();
   });
 }

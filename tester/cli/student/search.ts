@@ -3,23 +3,23 @@ import { counted } from "../../base/text/counted";
 import { line, paragraph, shownLine, shownLines, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { fitToWidth } from "../../report/terminal/wrap";
-import { progressOn } from "../../report/terminal/progress";
+import { createProgress } from "../../report/terminal/progress";
 import { replayCommand } from "../../report/run-commands";
 import { chooseJobs } from "../../run/jobs";
 import { EXIT } from "../../run/outcome";
-import { unseenText } from "../../run/thoroughness";
-import { protocolFor } from "../choose-protocol";
+import { formatUnseen } from "../../run/thoroughness";
+import { resolveProtocol } from "../choose-protocol";
 import { chooseScenarios, labsIn } from "../../course/choose-tests";
-import { compiledFor } from "../compiled-program";
+import { compileOrReport } from "../compiled-program";
 import { interruptSignal } from "../interrupt";
 import { writeJson } from "../output";
 import { say, widthOfOutput } from "../say";
-import { submissionFolder, type SubmissionAsked } from "../submission";
+import { submissionFolder, type SubmissionOptions } from "../submission";
 import { searchGuided, type GuidedResult } from "../../search/guided";
 import type { Suspicion } from "../../search/suspicions";
 import { showFound } from "./failure/show-found";
 
-export interface SearchOptions extends SubmissionAsked {
+export interface SearchOptions extends SubmissionOptions {
   minutes: string;
   jobs?: string;
   fresh?: boolean;
@@ -30,13 +30,13 @@ export async function search(names: readonly string[], options: SearchOptions): 
   const minutes = Number(options.minutes);
   if (!(minutes > 0)) throw new UsageError(`--minutes takes a number above 0, not "${options.minutes}".`);
   const chosen = chooseScenarios(names);
-  const protocol = protocolFor(labsIn(chosen), options);
+  const protocol = resolveProtocol(labsIn(chosen), options);
   const roles = new Set(chosen.map(({ role = "raft" }) => role));
   if (roles.size > 1) throw new UsageError("Choose either Raft lab parts or key/value lab parts, not both.");
   const impl = submissionFolder(options, protocol);
-  const program = await compiledFor(chosen[0].lab, impl, protocol);
+  const program = await compileOrReport(chosen[0].lab, impl, protocol);
   if (program === undefined) return EXIT.fail;
-  const progress = progressOn(process.stderr, "s");
+  const progress = createProgress(process.stderr, "s");
   const signal = interruptSignal();
   const result = await searchGuided(program, chosen, {
     name: [...new Set(names)].join("+"),
@@ -51,7 +51,7 @@ export async function search(names: readonly string[], options: SearchOptions): 
     say(line``);
   }
   if (result.failed === undefined) for (const each of result.suspicions) say(suspicionText(each, impl));
-  say(shownLines(summaryOf(result)));
+  say(shownLines(summarizeSearch(result)));
   const { failed, ...figures } = result;
   const found = failed && { token: failed.outcome.token, law: failed.outcome.violation?.law };
   writeJson(options.json, { format: "raftlab/search/1", ...figures, found });
@@ -65,14 +65,14 @@ function suspicionText({ words, source, what, token }: Suspicion, impl: string):
   return line`${description}\n  ${replayCommand(token, impl)}\n`;
 }
 
-function summaryOf({ runs, situations, once, unseen, unknown, failed, branches }: GuidedResult): string {
+function summarizeSearch({ runs, situations, once, unseen, unknown, failed, branches }: GuidedResult): string {
   return [
     failed === undefined
       ? `No violation in ${counted(runs, "run")}${unknown > 0 ? `, ${unknown} of them without a verdict` : ""}.`
       : `The search ended after ${counted(runs, "run")}.`,
     `The runs covered ${branches.ran} of the program's ${branches.all} branches and functions.`,
     `They reached ${counted(situations, "distinct abstract state")}, ${once} of them only once.`,
-    `About ${unseenText(unseen)} of the states in the next run would be new.`,
+    `About ${formatUnseen(unseen)} of the states in the next run would be new.`,
     "An abstract state is a summary of the servers' roles, terms and progress.",
   ].join("\n");
 }

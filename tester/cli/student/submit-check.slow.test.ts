@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { raftlab } from "../command.fixture";
-import { gapsIn } from "../../submission/gaps";
+import { findGaps } from "../../submission/gaps";
 import { longTest } from "../../dev/sample.fixture";
 
 // Prevents line wrapping.
@@ -20,7 +20,9 @@ afterAll(() => {
 
 test("only calls to todo count as stubs, not mentions in comments or strings", () => {
   const text = `// todo("2a", "a")\nconst s = 'todo("2b", "b")';\nreturn todo("2C", "Raft.persist");\ntodo(lab, "x"); other("2a", "y");`;
-  expect(gapsIn([{ name: "raft.ts", text }])).toEqual([{ lab: "2c", what: "Raft.persist", file: "raft.ts", line: 3 }]);
+  expect(findGaps([{ name: "raft.ts", text }])).toEqual([
+    { lab: "2c", what: "Raft.persist", file: "raft.ts", line: 3 },
+  ]);
 });
 
 test("the starter can be graded in every lab part, and its stubs are listed with their lines", async () => {

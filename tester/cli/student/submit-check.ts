@@ -16,13 +16,13 @@ import type { Problem } from "../../run/result";
 import { labNames } from "../../course/registry";
 import { partsNamed } from "../../course/choose-tests";
 import { checkSubmission, chooseProtocol, labsFor } from "../choose";
-import { protocolFor } from "../choose-protocol";
+import { resolveProtocol } from "../choose-protocol";
 import { studentsFiles } from "../../submission/languages";
 import { starterFor } from "../submission";
 import { writeJson } from "../output";
 import { rehearsalOffer } from "../rehearsal-offer";
 import { paintOfOutput, print, say, widthOfOutput } from "../say";
-import { acceptanceOf, type AcceptanceReport, type PartAcceptance } from "./submit-check/acceptance";
+import { checkAcceptance, type AcceptanceReport, type PartAcceptance } from "./submit-check/acceptance";
 import { hashOf, shortHash, type Submission } from "../../grade/candidate/submission";
 
 /** The raw command-line options of `raftlab submit-check`. */
@@ -43,7 +43,7 @@ function section(heading: Shown, lines: readonly Shown[]): Shown[] {
  * Returns the submission with the course's own tester files listed as ignored. The hash still covers them, as a grade's
  * does.
  */
-function listingOf({ files: all, ignored, ...rest }: Submission): Submission & { hash: string } {
+function buildListing({ files: all, ignored, ...rest }: Submission): Submission & { hash: string } {
   const files = studentsFiles(all);
   const testers = all
     .filter((file) => !files.includes(file))
@@ -52,13 +52,13 @@ function listingOf({ files: all, ignored, ...rest }: Submission): Submission & {
 }
 
 function filesText(submission: Submission): Shown[] {
-  const { files, ignored, notes, hash } = listingOf(submission);
+  const { files, ignored, notes, hash } = buildListing(submission);
   const column = Math.max(24, ...files.map(({ name }) => name.length));
-  const taken = files.map(
+  const fileLines = files.map(
     ({ name, text }) => line`${padded(shownLine(name), column)} ${counted(Buffer.byteLength(text), "byte")}`,
   );
   return [
-    ...section(line`Accepted files (hash ${shownLine(shortHash(hash))}):`, taken),
+    ...section(line`Accepted files (hash ${shownLine(shortHash(hash))}):`, fileLines),
     ...section(line`Ignored files:`, ignored.map(shown)),
     ...notes.flatMap((note) => [shown(note), line``]),
   ];
@@ -88,20 +88,20 @@ function formatReport({ submission, parts, warnings }: AcceptanceReport, impl: s
   const problems = [...new Set(parts.flatMap((part) => part.problems.map(lineOf)))];
   // A single error needs no section of its own, since it is shown below on each lab part's line.
   const errors = problems.length > 1 ? section(line`Errors:`, problems) : [];
-  const doubts = section(line`Warnings:`, warnings.map(lineOf));
+  const warningLines = section(line`Warnings:`, warnings.map(lineOf));
   return paragraph([
     ...filesText(submission),
     ...errors,
-    ...doubts,
+    ...warningLines,
     ...parts.flatMap((part) => partText(part, impl, paint)),
     line``,
   ]);
 }
 
 /** The format is described in docs/reference/json.md. */
-function jsonOf({ submission, parts, warnings }: AcceptanceReport): object {
-  const { files: own, ignored, notes, problem, hash } = listingOf(submission);
-  const files = own.map(({ name, text }) => ({ name, bytes: Buffer.byteLength(text) }));
+function toJson({ submission, parts, warnings }: AcceptanceReport): object {
+  const { files: acceptedFiles, ignored, notes, problem, hash } = buildListing(submission);
+  const files = acceptedFiles.map(({ name, text }) => ({ name, bytes: Buffer.byteLength(text) }));
   return {
     format: "raftlab/submit-check/1",
     hash,
@@ -119,14 +119,14 @@ export async function submitCheck(names: readonly string[], options: SubmitCheck
   const named = names.flatMap(partsNamed);
   const protocol = chooseProtocol(options.protocol);
   const labs = names.length === 0 ? labsFor(protocol) : labNames().filter((lab) => named.includes(lab));
-  const impl = checkSubmission(starterFor(options.impl, protocolFor(labs, options)));
-  const acceptance = await acceptanceOf(impl, labs, protocol);
+  const impl = checkSubmission(starterFor(options.impl, resolveProtocol(labs, options)));
+  const acceptance = await checkAcceptance(impl, labs, protocol);
   const text = formatReport(acceptance, impl, paintOfOutput());
   print(fitToWidth(text, widthOfOutput()));
   const written = acceptance.parts
     .filter(({ isGradable, gaps }) => isGradable && gaps.length === 0)
     .map(({ lab }) => lab);
   if (written.length > 0) say(line`\nThis check runs no tests.\n${rehearsalOffer(written, impl, protocol)}`);
-  writeJson(options.json, jsonOf(acceptance));
+  writeJson(options.json, toJson(acceptance));
   return acceptance.parts.every(({ isGradable }) => isGradable) ? EXIT.pass : EXIT.fail;
 }

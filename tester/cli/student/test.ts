@@ -3,7 +3,7 @@
  * commands.
  */
 import { chooseJobs } from "../../run/jobs";
-import { endOf } from "../../run/order/early-stop";
+import { chooseStopCondition } from "../../run/order/early-stop";
 import { EXIT, worstExitCode } from "../../run/outcome";
 import { exitCodeOf } from "../../run/verdict";
 import { WarmProcesses } from "../../run/suite-in-children";
@@ -11,30 +11,30 @@ import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { line, shown, type Shown } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { chooseSeed, chooseSeeds } from "../choose";
-import { protocolFor } from "../choose-protocol";
-import { beyondIn } from "../choose-scope";
-import { checkLabsSupported, editionAt } from "../course-numbers";
+import { resolveProtocol } from "../choose-protocol";
+import { findTestsBeyondCourse } from "../choose-scope";
+import { checkLabsSupported, detectEdition } from "../course-numbers";
 import { defaultLabs } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { filterScenarios, labsIn, type ListedScenario } from "../../course/choose-tests";
 import { isInEdition } from "../../course/editions";
 import { chooseTests, isMine } from "../own/own-files";
 import { testMine } from "../own/test-mine";
-import { keptRuns } from "../student-suite/kept-tokens";
+import { loadSavedRuns } from "../student-suite/kept-tokens";
 import { runForStudent, type StudentSuite } from "../student-suite/student-suite";
-import { confinementFrom } from "../../run/sandbox/choose-confinement";
+import { chooseConfinement } from "../../run/sandbox/choose-confinement";
 import { interruptSignal } from "../interrupt";
-import { printMarks, terminalReport, writeAsked, writeResults } from "../output";
+import { printMarks, createTerminalReport, writeRequestedFile, writeResults } from "../output";
 import { lcovText } from "../kept-coverage";
-import { keepLatest } from "../latest-results";
-import { sayAside } from "../say";
-import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../submission";
+import { saveLatestResults } from "../latest-results";
+import { sayToStderr } from "../say";
+import { submissionFolder, withSubmissionHash, type SubmissionOptions } from "../submission";
 import type { SuiteOutput } from "../suite-output";
-import { runHere } from "../rerun";
-import { inOrderOfWork } from "../../course/order-of-work";
+import { rerunInThisProcess } from "../rerun";
+import { sortByOrderOfWork } from "../../course/order-of-work";
 
 /** The raw command-line options of `raftlab test`. */
-export interface TestOptions extends SubmissionAsked {
+export interface TestOptions extends SubmissionOptions {
   /** Run only tests with this text in their name or title. */
   name?: string;
   protocol?: string;
@@ -77,17 +77,17 @@ interface WatchContext {
  */
 export const SUPERSEDED = "superseded";
 
-function mine(options: TestOptions, watched: WatchContext | undefined): Promise<number> {
+function runOwnTests(options: TestOptions, watched: WatchContext | undefined): Promise<number> {
   const signal = watched?.signal ?? interruptSignal();
   return testMine({ ...options, signal }, (names) => test(names, options, watched));
 }
 
-function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink, ...more }: TestOptions) {
+function deriveRunOptions({ jobs, keepGoing = false, first, all, verbose, json, shrink, ...more }: TestOptions) {
   return {
     isOneScreen: ![all, verbose, keepGoing, json, more.lcov, more.marks, more.compareWithGrade].some(Boolean),
     jobs: chooseJobs(jobs),
     keepGoing,
-    endsAfter: endOf({ first, all: all || keepGoing, seeds: more.seeds }),
+    endsAfter: chooseStopCondition({ first, all: all || keepGoing, seeds: more.seeds }),
     traceAlways: verbose,
     notesAbstractStates: json !== undefined,
     needsHash: (): boolean => json !== undefined,
@@ -101,55 +101,66 @@ function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink, 
  */
 function earlierFailuresFor(options: TestOptions, tests: readonly ListedScenario[], protocol: string): RunName[] {
   const { impl, seed, seeds = "quick", json, grades } = options;
-  return seeds === "quick" && (seed ?? json ?? grades) === undefined ? keptRuns(impl, tests, protocol) : [];
+  return seeds === "quick" && (seed ?? json ?? grades) === undefined ? loadSavedRuns(impl, tests, protocol) : [];
 }
 
 /** Returns the tests that the arguments and options select. @throws UsageError */
-export function testsAskedFor(what: readonly string[], { name, beyond, impl }: TestOptions): ListedScenario[] {
-  const edition = editionAt(impl);
-  if (edition !== undefined) checkLabsSupported(what, impl, edition);
-  const tests = chooseTests(what.length > 0 ? what : defaultLabs().filter((lab) => isInEdition(edition, lab)));
-  const named = beyond ? beyondIn(tests) : tests;
+export function selectTests(selectors: readonly string[], { name, beyond, impl }: TestOptions): ListedScenario[] {
+  const edition = detectEdition(impl);
+  if (edition !== undefined) checkLabsSupported(selectors, impl, edition);
+  const tests = chooseTests(
+    selectors.length > 0 ? selectors : defaultLabs().filter((lab) => isInEdition(edition, lab)),
+  );
+  const named = beyond ? findTestsBeyondCourse(tests) : tests;
   return name === undefined ? named : filterScenarios(named, name);
 }
 
-type AskedSuite = StudentSuite & Required<Pick<StudentSuite, "protocol" | "kept" | "confinement">>;
+type RequestedSuite = StudentSuite & Required<Pick<StudentSuite, "protocol" | "savedRuns" | "confinement">>;
 
 /** A full report and a search over many seeds keep the lab part's own order. */
 function inRunningOrder(
   tests: readonly ListedScenario[],
   { all, seeds = "quick" }: TestOptions,
 ): readonly ListedScenario[] {
-  return !all && seeds === "quick" ? inOrderOfWork(tests) : tests;
+  return !all && seeds === "quick" ? sortByOrderOfWork(tests) : tests;
 }
 
 /** Stored results list the tests in the lab part's own order, whatever order they ran in. */
 function inListedOrder(suite: SuiteResult, tests: readonly ListedScenario[]): SuiteResult {
-  const placeOf = (result: ScenarioResult): number =>
+  const positionOf = (result: ScenarioResult): number =>
     tests.findIndex(({ lab, name }) => lab === result.lab && name === result.scenario);
-  return { ...suite, scenarios: suite.scenarios.toSorted((a, b) => placeOf(a) - placeOf(b)) };
+  return { ...suite, scenarios: suite.scenarios.toSorted((a, b) => positionOf(a) - positionOf(b)) };
 }
 
 /** Turns the options into a suite of these tests, and prints any notice about the sandbox. @throws UsageError */
-export function suiteAskedFor(tests: readonly ListedScenario[], options: TestOptions): AskedSuite {
-  const protocol = protocolFor(labsIn(tests), options);
+export function buildSuiteOptions(tests: readonly ListedScenario[], options: TestOptions): RequestedSuite {
+  const protocol = resolveProtocol(labsIn(tests), options);
   const impl = submissionFolder(options, protocol);
   const seeds = chooseSeeds(options.seed, options.seeds);
   const base = chooseSeed(options.base);
-  const { confinement, notice } = confinementFrom(options.sandbox, options.memory);
-  if (notice !== undefined) sayAside(shown(notice));
-  const kept = earlierFailuresFor({ ...options, impl }, tests, protocol);
+  const { confinement, notice } = chooseConfinement(options.sandbox, options.memory);
+  if (notice !== undefined) sayToStderr(shown(notice));
+  const savedRuns = earlierFailuresFor({ ...options, impl }, tests, protocol);
   const scenarios = inRunningOrder(tests, options);
-  return { impl, protocol, scenarios, seeds, base, kept, confinement, ...howToRun(options) };
+  return { impl, protocol, scenarios, seeds, base, savedRuns, confinement, ...deriveRunOptions(options) };
 }
 
-export async function test(what: readonly string[], options: TestOptions, watched?: WatchContext): Promise<number> {
-  if (isMine(what)) return mine(options, watched);
-  const scenarios = testsAskedFor(what, options);
-  const request = suiteAskedFor(scenarios, options);
-  const { impl, protocol, seeds, base, kept, confinement } = request;
-  const screen = { footer: watched?.footer, parts: labsIn(scenarios).length, hasKept: kept.length > 0, protocol };
-  const report = terminalReport(impl, { verbose: options.verbose === true, printsAll: options.all }, screen);
+export async function test(
+  selectors: readonly string[],
+  options: TestOptions,
+  watched?: WatchContext,
+): Promise<number> {
+  if (isMine(selectors)) return runOwnTests(options, watched);
+  const scenarios = selectTests(selectors, options);
+  const request = buildSuiteOptions(scenarios, options);
+  const { impl, protocol, seeds, base, savedRuns, confinement } = request;
+  const screen = {
+    footer: watched?.footer,
+    parts: labsIn(scenarios).length,
+    hasSavedRuns: savedRuns.length > 0,
+    protocol,
+  };
+  const report = createTerminalReport(impl, { verbose: options.verbose === true, printsAll: options.all }, screen);
   const { warm = new WarmProcesses(confinement), signal = options.signal ?? interruptSignal() } = watched ?? {};
   const suite = options.inProcess
     ? await inProcess(impl, scenarios, options, protocol)
@@ -160,10 +171,10 @@ export async function test(what: readonly string[], options: TestOptions, watche
     return EXIT.unknown;
   }
   const exitCode = finishReport(report, suite, options);
-  keepLatest(suite);
+  saveLatestResults(suite);
   if (options.json !== undefined)
     writeResults(options.json, withSubmissionHash(inListedOrder(suite, scenarios)), seeds, base);
-  if (options.lcov !== undefined) writeAsked(options.lcov, lcovText(impl, suite.coverage ?? []));
+  if (options.lcov !== undefined) writeRequestedFile(options.lcov, lcovText(impl, suite.coverage ?? []));
   return exitCode;
 }
 
@@ -173,7 +184,7 @@ function finishReport(report: SuiteOutput, suite: SuiteResult, options: TestOpti
   report.end(suite);
   if (options.marks) printMarks(suite);
   options.compareWithGrade?.(suite.scenarios);
-  return worstExitCode([exitCodeOf(suite), EXIT[report.keptFailure?.verdict ?? "pass"]]);
+  return worstExitCode([exitCodeOf(suite), EXIT[report.savedRunFailure?.verdict ?? "pass"]]);
 }
 
 async function inProcess(
@@ -184,8 +195,8 @@ async function inProcess(
 ): Promise<SuiteResult> {
   if (scenarios.length !== 1)
     throw new UsageError("--in-process runs only one test. Name it, such as 2a/initial-election.");
-  if (sandbox !== "none") sayAside(line`Warning: --in-process ignores --sandbox, so this run has no sandbox.`);
+  if (sandbox !== "none") sayToStderr(line`Warning: --in-process ignores --sandbox, so this run has no sandbox.`);
   const [scenario] = scenarios;
   const run = { lab: scenario.lab, scenario: scenario.name, seed: chooseSeed(seed ?? base), edits: "", protocol };
-  return runHere({ run, scenario }, impl);
+  return rerunInThisProcess({ run, scenario }, impl);
 }

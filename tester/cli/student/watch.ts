@@ -5,14 +5,14 @@ import { projectRoot } from "../../base/kit-root";
 import { fullName, labsIn } from "../../course/choose-tests";
 import { defaultLabs } from "../../course/registry";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
-import { protocolFor } from "../choose-protocol";
+import { resolveProtocol } from "../choose-protocol";
 import { explain } from "../ending";
 import { latestResults } from "../latest-results";
 import { isMine, ownFilesIn } from "../own/own-files";
 import { onSave } from "./saves";
 import { say } from "../say";
-import { checkImpl } from "../submission";
-import { SUPERSEDED, test, testsAskedFor, type TestOptions } from "./test";
+import { resolveSubmission } from "../submission";
+import { SUPERSEDED, test, selectTests, type TestOptions } from "./test";
 import { onKey, Session } from "./watch/session";
 import { Pages } from "./watch/pages";
 import { showKeys } from "./watch/screen";
@@ -24,13 +24,13 @@ const KEYS = [
 ];
 
 /** Restarts the tests on request, aborting any round that is still running. */
-class Rerun {
+class Rerunner {
   readonly session: Session;
   private readonly pages = new Pages();
   private isTesting = false;
 
   constructor(
-    private what: readonly string[],
+    private selectors: readonly string[],
     private readonly options: TestOptions,
     private readonly folder: string,
   ) {
@@ -38,8 +38,8 @@ class Rerun {
   }
 
   /** Starts a new round with these tests, or with the previous ones by default. */
-  now(what = this.what): void {
-    this.what = what;
+  now(selectors = this.selectors): void {
+    this.selectors = selectors;
     this.session.start((signal) => this.round(signal));
   }
 
@@ -60,7 +60,7 @@ class Rerun {
     const footer = process.stdout.isTTY ? line`` : line`Waiting for a change in ${shownLine(this.folder)}/\n${keys}\n`;
     this.isTesting = true;
     this.pages.beginRound();
-    await test(this.what, this.options, { warm: this.session.warm, signal, footer }).catch(explain);
+    await test(this.selectors, this.options, { warm: this.session.warm, signal, footer }).catch(explain);
     this.pages.end();
     this.isTesting = false;
     if (signal.reason === SUPERSEDED) say(line`\nRestarting the tests.\n`);
@@ -70,33 +70,36 @@ class Rerun {
   }
 }
 
-function failedOf(names: readonly string[], impl: string): string[] {
+function findFailedTests(names: readonly string[], impl: string): string[] {
   const latest = latestResults(impl);
-  const meant = isMine(names) ? Object.keys(latest).filter((name) => name.includes(`/${OWN_PREFIX}`)) : names;
-  return meant.filter((name) => latest[name] !== undefined && latest[name].verdict !== "pass");
+  const candidates = isMine(names) ? Object.keys(latest).filter((name) => name.includes(`/${OWN_PREFIX}`)) : names;
+  return candidates.filter((name) => latest[name] !== undefined && latest[name].verdict !== "pass");
 }
 
-function listenToKeys(rerun: Rerun, all: readonly string[], impl: string): void {
+function listenToKeys(rerun: Rerunner, all: readonly string[], impl: string): void {
   onKey((name) => {
     rerun.session.press(name, () => rerun.now());
     if (name === "m") rerun.showMore();
     if (name === "a") rerun.now(all);
     if (name === "return") rerun.now();
     if (name !== "f") return;
-    const failed = failedOf(all, impl);
+    const failed = findFailedTests(all, impl);
     if (failed.length === 0) say(line`No tests failed last time.`);
     else rerun.now(failed);
   });
 }
 
 /** Runs the tests now and after each change. Never returns. @throws UsageError */
-export function watch(what: readonly string[], options: TestOptions): Promise<never> {
-  const tests = isMine(what) ? undefined : testsAskedFor(what, options);
-  const folder = checkImpl(options.impl, protocolFor(tests === undefined ? defaultLabs() : labsIn(tests), options));
-  const all = tests?.map(fullName) ?? what;
-  const rerun = new Rerun(all, { ...options, beyond: false }, folder);
+export function watch(selectors: readonly string[], options: TestOptions): Promise<never> {
+  const tests = isMine(selectors) ? undefined : selectTests(selectors, options);
+  const folder = resolveSubmission(
+    options.impl,
+    resolveProtocol(tests === undefined ? defaultLabs() : labsIn(tests), options),
+  );
+  const all = tests?.map(fullName) ?? selectors;
+  const rerun = new Rerunner(all, { ...options, beyond: false }, folder);
   onSave(folder, () => rerun.now());
-  if (isMine(what) || all.some((name) => name.includes(`/${OWN_PREFIX}`)))
+  if (isMine(selectors) || all.some((name) => name.includes(`/${OWN_PREFIX}`)))
     onSave(join(projectRoot(), OWN_FOLDER), () => rerun.now(), ownFilesIn);
   listenToKeys(rerun, all, folder);
   rerun.now();
@@ -107,6 +110,6 @@ export function watch(what: readonly string[], options: TestOptions): Promise<ne
  * Runs `make watch`, which follows the lab parts and their lab steps (the suggested order of work). A student's own
  * tests have neither. Never returns. @throws UsageError
  */
-export function watchPartByPart(what: readonly string[], options: TestOptions): Promise<never> {
-  return (isMine(what) ? watch : guide)(what, options);
+export function watchPartByPart(selectors: readonly string[], options: TestOptions): Promise<never> {
+  return (isMine(selectors) ? watch : guide)(selectors, options);
 }

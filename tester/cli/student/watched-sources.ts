@@ -45,15 +45,15 @@ function isUnusedTest(name: string, submittedFiles: readonly SubmittedFile[]): b
  */
 function findSources(folder: string): Listing {
   // Also watch top-level files that aren't part of the submission, since a stray file can get the submission rejected.
-  const beside = readdirSync(folder).filter((name) => name.endsWith(".ts"));
+  const topLevel = readdirSync(folder).filter((name) => name.endsWith(".ts"));
   const tree = new RecordingTree(folder);
   const { files } = takeFiles(tree, [], undefined, serviceFiles());
   const used = [...tree.names].filter((name) => !isUnusedTest(name, files));
-  return { sources: [...beside, ...used], consulted: [...tree.names, ...tree.folders] };
+  return { sources: [...topLevel, ...used], consulted: [...tree.names, ...tree.folders] };
 }
 
 /** Returns a function that lists one folder's sources. It reads them again only if something has changed. */
-export function sourceLister(): (folder: string) => string[] {
+export function createSourceLister(): (folder: string) => string[] {
   let cache: (Listing & { stamp: string; stampedAtMs: number; isSettled: boolean }) | undefined;
   return (folder) => {
     if (cache?.isSettled && stampOf(folder, cache.consulted) === cache.stamp) return cache.sources;

@@ -66,17 +66,17 @@ class Surface {
   }
 
   /** Adds the types that a declaration references, recursively. */
-  addMentions(node: ts.Node): void {
+  addReferencedTypes(node: ts.Node): void {
     if (ts.isBlock(node) || ts.isConstructorDeclaration(node)) return;
     if ((ts.isClassElement(node) || ts.isTypeElement(node)) && isInternal(node)) return;
-    if (ts.isVariableDeclaration(node)) return node.type && this.addMentions(node.type);
+    if (ts.isVariableDeclaration(node)) return node.type && this.addReferencedTypes(node.type);
     const name = ts.isExpressionWithTypeArguments(node)
       ? node.expression
       : (node as Partial<ts.TypeReferenceNode>).typeName;
     const symbol = name && this.checker.getSymbolAtLocation(name);
     const added = symbol && this.add(symbol, false);
-    if (added !== undefined) this.addMentions(added);
-    ts.forEachChild(node, (child) => this.addMentions(child));
+    if (added !== undefined) this.addReferencedTypes(added);
+    ts.forEachChild(node, (child) => this.addReferencedTypes(child));
   }
 
   private codeOf(node: ts.Declaration): string {
@@ -85,7 +85,7 @@ class Surface {
     if (ts.isClassDeclaration(node)) return this.classOf(node);
     // Expand a type that is derived from a constant with `typeof`, since the page doesn't show that constant.
     if (ts.isTypeAliasDeclaration(node) && /\btypeof\b/.test(node.type.getText()) && !node.getText().includes("\n"))
-      return `type ${node.name.text} = ${this.show(this.checker.getTypeAtLocation(node))};`;
+      return `type ${node.name.text} = ${this.formatType(this.checker.getTypeAtLocation(node))};`;
     const members = ts.isInterfaceDeclaration(node) ? node.members.filter(isInternal) : [];
     return members.reduce(
       (code, member) => code.replace(member.getFullText(), ""),
@@ -117,10 +117,10 @@ class Surface {
    */
   private typeOf(node: ts.Declaration): string {
     const written = (node as ts.VariableDeclaration).type?.getText();
-    return `${written ?? this.show(this.checker.getBaseTypeOfLiteralType(this.checker.getTypeAtLocation(node)))};`;
+    return `${written ?? this.formatType(this.checker.getBaseTypeOfLiteralType(this.checker.getTypeAtLocation(node)))};`;
   }
 
-  private show(type: ts.Type): string {
+  private formatType(type: ts.Type): string {
     // Sort the members, because the checker lists them in the order in which it first saw them.
     if (type.isUnion() && type.types.every((each) => each.isStringLiteral()))
       return type.types
@@ -132,14 +132,14 @@ class Surface {
 }
 
 /** Returns the public API of the kit in `root`: the exports in source order, then the types that they reference. */
-export function surfaceOf(root: string): ApiEntry[] {
+export function collectApi(root: string): ApiEntry[] {
   const file = join(root, "tester", "kit.ts");
   const options = { strict: true, module: ts.ModuleKind.Node16, lib: ["lib.es2022.d.ts"], types: [] };
   const program = ts.createProgram([file], options);
   const checker = program.getTypeChecker();
   const surface = new Surface(program);
   const exported = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)!)!);
-  for (const node of exported.flatMap((symbol) => surface.add(symbol, true) ?? [])) surface.addMentions(node);
+  for (const node of exported.flatMap((symbol) => surface.add(symbol, true) ?? [])) surface.addReferencedTypes(node);
   const entries = [...surface.entries.values()];
   // The engine has narrower forms of some public types, under the same names.
   const names = new Set(exported.map(({ name }) => name));
@@ -152,14 +152,14 @@ function withLineComments(code: string): string {
 }
 
 /** Lists declarations in one block, without headings that would repeat their names. */
-function listing(title: string, entries: readonly ApiEntry[]): string[] {
+function renderListing(title: string, entries: readonly ApiEntry[]): string[] {
   const declarations = entries.map(
     ({ comment, code }) => `${comment.replace(/\n+/g, "\n").replace(/^ */gm, "// ")}\n${code}`,
   );
   return [`## ${title}`, `\`\`\`ts\n${declarations.join("\n\n")}\n\`\`\``];
 }
 
-export function apiPage(all: readonly ApiEntry[]): string {
+export function renderApiPage(all: readonly ApiEntry[]): string {
   const deprecated = all.filter(({ comment }) => comment.includes("@deprecated"));
   const entries = all.filter((entry) => !deprecated.includes(entry));
   const section = (title: string, some: readonly ApiEntry[]): string[] => [
@@ -177,12 +177,12 @@ export function apiPage(all: readonly ApiEntry[]): string {
       "Functions",
       entries.filter(({ code }) => code.startsWith("function ")),
     ),
-    ...listing(
+    ...renderListing(
       "Values",
       entries.filter(({ code }) => code.startsWith("const ")),
     ),
     ...section("Types", byName(entries.filter(({ isType, isExported }) => isType && isExported))),
-    ...listing("Referenced types", byName(entries.filter(({ isExported }) => !isExported))),
+    ...renderListing("Referenced types", byName(entries.filter(({ isExported }) => !isExported))),
     "<!-- prettier-ignore-end -->",
   ];
   return `${parts.filter((part) => part !== "").join("\n\n")}\n`.replaceAll("\r\n", "\n");

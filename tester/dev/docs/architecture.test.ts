@@ -3,10 +3,10 @@ import { readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { groupBy } from "../../base/group-by";
 import { kitRoot } from "../../base/kit-root";
-import { importsIn } from "../import-rules";
+import { buildImportGraph } from "../import-rules";
 
 const read = (file: string) => readFileSync(join(kitRoot(), file), "utf8");
-const imports = importsIn(kitRoot());
+const imports = buildImportGraph(kitRoot());
 
 const paths = read("docs/internals/architecture.md")
   .split("\n\n")

@@ -12,7 +12,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { builtPath } from "../../base/outputs";
 import { extraTest, IS_LONG } from "../sample.fixture";
-import { isShown, type ShellBlock, shellBlocksOf } from "./shell-block";
+import { matchesShownOutput, type ShellBlock, parseShellBlocks } from "./shell-block";
 import { badSubmission } from "../../run/bad-submissions.fixture";
 
 const WORDS_MOST = 2000;
@@ -26,7 +26,7 @@ const read = (page: string): string => readFileSync(join(kitRoot(), "docs", "ins
 const readInCourse = (path: string): string => readFileSync(join(course, path), "utf8");
 const tablesOf = (page: string): string[] => [...read(page).matchAll(/^```csv\n([^`]+)/gm)].map(([, table]) => table);
 const blocksOf = (page: string): ShellBlock[] =>
-  shellBlocksOf(read(page)).filter(({ notRun }) => notRun === "tester/dev/docs/class.e2e.test.ts tests it");
+  parseShellBlocks(read(page)).filter(({ notRun }) => notRun === "tester/dev/docs/class.e2e.test.ts tests it");
 
 /** Stand-ins that link to this checkout, because npm takes minutes to install raftlab. */
 const NPM = `
@@ -55,7 +55,7 @@ function run({ commands, output }: ShellBlock, code = 0, cwd = course): string {
     env: { ...process.env, NO_COLOR: "1", RAFTLAB_SALT: reader.salt, KIT: kitRoot(), CLI: builtPath("cli.js") },
   });
   expect(status === code || stderr).toBe(true);
-  if (output !== undefined && !isShown(output, stdout)) expect(stdout).toBe(output);
+  if (output !== undefined && !matchesShownOutput(output, stdout)) expect(stdout).toBe(output);
   return stdout;
 }
 
@@ -66,7 +66,7 @@ describe("start.md", () => {
 
   test(`has at most ${WORDS_MOST} words, and no commands but those that a test runs`, () => {
     expect(read("start.md").split(/\s+/).length).toBeLessThanOrEqual(WORDS_MOST);
-    const blocks = shellBlocksOf(read("start.md")).filter(
+    const blocks = parseShellBlocks(read("start.md")).filter(
       ({ notRun }) => !/lms\.slow\.test|steps 3 to 5/.test(notRun ?? ""),
     );
     expect(blocks).toEqual([create, handOut, replay, regrade, grade]);

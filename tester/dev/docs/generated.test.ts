@@ -3,10 +3,10 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { helps } from "../../cli/help.fixture";
 import { kitRoot } from "../../base/kit-root";
-import { commandsPage, withModules, withSteps } from "./generated";
-import { apiPage, surfaceOf } from "./api-page";
+import { renderCommandsPage, withModules, withSteps } from "./generated";
+import { renderApiPage, collectApi } from "./api-page";
 import { labNames, labPart } from "../../course/registry";
-import { stepsOf } from "../../course/order-of-work";
+import { labStepsOf } from "../../course/order-of-work";
 
 const root = kitRoot();
 const ARCHITECTURE = join(root, "docs", "internals", "architecture.md");
@@ -25,14 +25,14 @@ test("docs/internals/architecture.md shows the current folder structure", () =>
 test("docs/reference/commands.md says what --help prints", () => {
   const pages = helps();
   expect(pages.size).toBeGreaterThan(10);
-  expectPage(COMMANDS, commandsPage(pages));
+  expectPage(COMMANDS, renderCommandsPage(pages));
 });
 
 test.each(labNames())("labs/%s/README.md shows the steps of its lab.ts, whose tests all count", (lab) => {
   const readme = join(root, "labs", lab, "README.md");
-  expect(stepsOf(lab).length).toBeGreaterThan(1);
-  expect(stepsOf(lab)).toEqual(labPart(lab).steps);
-  expectPage(readme, withSteps(readFileSync(readme, "utf8"), stepsOf(lab)));
+  expect(labStepsOf(lab).length).toBeGreaterThan(1);
+  expect(labStepsOf(lab)).toEqual(labPart(lab).steps);
+  expectPage(readme, withSteps(readFileSync(readme, "utf8"), labStepsOf(lab)));
 });
 
 test("each folder of tester/ has a row in docs/internals/architecture.md", () => {
@@ -48,8 +48,8 @@ test("the glossary defines each word once", () => {
 });
 
 test("docs/extending/api.md matches the API of raftlab/kit, and every export has a comment", () => {
-  const surface = surfaceOf(root);
+  const surface = collectApi(root);
   expect(surface.map(({ name }) => name)).toEqual(expect.arrayContaining(["scenario", "gradeClass", "EventData"]));
-  expectPage(join(root, "docs", "extending", "api.md"), apiPage(surface));
+  expectPage(join(root, "docs", "extending", "api.md"), renderApiPage(surface));
   expect(surface.filter(({ comment }) => comment === "").map(({ name }) => name)).toEqual([]);
 });

@@ -10,8 +10,8 @@ const BEGIN = "<!-- rooms: written by `make docs` -->";
 const END = "<!-- end of rooms -->";
 
 export function withModules(page: string): string {
-  const rows = Object.entries(MODULES).map(([room, job]) => [`\`tester/${room}\``, job]);
-  return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${tableOf([["module", "contents"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;
+  const rows = Object.entries(MODULES).map(([module, job]) => [`\`tester/${module}\``, job]);
+  return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${formatTable([["module", "contents"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;
 }
 
 const STEPS_TABLE = /^\| step .*(?:\n\|.*)*/m;
@@ -24,11 +24,11 @@ export function withSteps(readme: string, steps: readonly LabStep[]): string {
     `${title[0].toUpperCase()}${title.slice(1)}. ${details}`.trim(),
     tests.map((name) => `\`${name}\``).join(", "),
   ]);
-  return readme.replace(STEPS_TABLE, () => tableOf([["step", "what to do", "tests"], ...rows]));
+  return readme.replace(STEPS_TABLE, () => formatTable([["step", "what to do", "tests"], ...rows]));
 }
 
 /** Formats a table with aligned columns, as the formatter would. The first row is the header. */
-export function tableOf([heading, ...rows]: readonly string[][]): string {
+export function formatTable([heading, ...rows]: readonly string[][]): string {
   const widths = heading.map((_, i) => Math.max(...[heading, ...rows].map((row) => row[i].length)));
   const lineOf = (row: readonly string[]): string => `| ${row.map((cell, i) => cell.padEnd(widths[i])).join(" | ")} |`;
   return [lineOf(heading), lineOf(widths.map((width) => "-".repeat(width))), ...rows.map(lineOf)].join("\n");
@@ -68,7 +68,7 @@ function commandSection(name: string, help: string, describedBy: Map<string, str
 }
 
 /** Returns docs/reference/commands.md. `helps` maps each command to its `--help` output. */
-export function commandsPage(helps: ReadonlyMap<string, string>): string {
+export function renderCommandsPage(helps: ReadonlyMap<string, string>): string {
   const [overview] = helps.values();
   const exitCodes = overview.slice(overview.indexOf("Exit codes:")).trimEnd();
   const isListedElsewhere = (summary: string, help: string): boolean =>

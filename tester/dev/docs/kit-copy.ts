@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { markBuilt, sourceState } from "../../build/build-stamp.cjs";
 
-const LEFT_OUT = ["node_modules", ".git", ".raftlab", "solutions-private"];
+const EXCLUDED = ["node_modules", ".git", ".raftlab", "solutions-private"];
 
 export class KitCopy {
   readonly root = mkdtempSync(join(tmpdir(), "kit-"));
@@ -13,7 +13,7 @@ export class KitCopy {
   constructor() {
     const from = kitRoot();
     for (const name of readdirSync(from)) {
-      if (!LEFT_OUT.includes(name)) cpSync(join(from, name), join(this.root, name), { recursive: true });
+      if (!EXCLUDED.includes(name)) cpSync(join(from, name), join(this.root, name), { recursive: true });
     }
     // Link each package separately, so that npm and make can write here without changing the kit's own node_modules.
     const packages = join(this.root, "node_modules");
@@ -24,7 +24,7 @@ export class KitCopy {
   }
 
   /** Copies the kit's built files, as if `make build` had run in this copy. */
-  takeBuild(): void {
+  copyBuild(): void {
     const own = readdirSync(join(kitRoot(), ".raftlab")).filter((name) => /\.(js|css)$|^hashes\.json$/.test(name));
     mkdirSync(join(this.root, ".raftlab"));
     for (const name of own) cpSync(join(kitRoot(), ".raftlab", name), join(this.root, ".raftlab", name));

@@ -3,11 +3,11 @@ import { join, relative } from "node:path";
 import { HANDOUT_PACKAGE, kitRoot } from "../../base/kit-root";
 import { pagesOf } from "./links.fixture";
 import { program } from "../../cli";
-import { commandsIn, pathsIn, shortPathsIn, unknownWords } from "./mentions";
+import { commandsIn, pathsIn, shortPathsIn, findUnknownArguments } from "./mentions";
 
 const root = kitRoot();
 const raftlab = program();
-const unknownIn = (page: string): string[] => commandsIn(page).flatMap((words) => unknownWords(raftlab, words));
+const unknownIn = (page: string): string[] => commandsIn(page).flatMap((words) => findUnknownArguments(raftlab, words));
 
 // The changelog describes older versions.
 describe.each(pagesOf(root).filter((page) => page !== "CHANGELOG.md"))("%s", (page) => {

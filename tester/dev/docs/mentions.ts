@@ -37,7 +37,7 @@ export function commandsIn(page: string): string[][] {
 }
 
 /** Checks a command line against the program. Returns its command if that is unknown, or else its unknown options. */
-export function unknownWords(program: Command, words: readonly string[]): string[] {
+export function findUnknownArguments(program: Command, words: readonly string[]): string[] {
   const childOf = (parent: Command, word?: string): Command | undefined =>
     parent.commands.find((each) => each.name() === word);
   const command = childOf(program, words[0]);

@@ -3,9 +3,9 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { sourcesUnder } from "../import-rules";
 import { OUTPUTS, outputsOf } from "../../base/outputs";
-import { closureOf } from "../../build/sources";
+import { collectImportClosure } from "../../build/sources";
 import { kitRoot } from "../../base/kit-root";
-import { messagesIn, messagesPage } from "./messages";
+import { extractMessages, renderMessagesPage } from "./messages";
 
 test("each message is extracted once and in full; names, types and imports are ignored", () => {
   const source = `
@@ -15,7 +15,7 @@ test("each message is extracted once and in full; names, types and imports are i
     say(\`\${who} applies index \${at}, but \${isLate ? "it is much too late" : ""}.\` + " Then it stops.");
     say("There is no such thing."); say("There is no such thing.");
     page("<p class='a b c d'>What <b>this</b> page says</p>"); run("(text) => print(text, to, all, of, them)");`;
-  expect(messagesIn(source)).toEqual([
+  expect(extractMessages(source)).toEqual([
     "… applies index …, but …. Then it stops.",
     "it is much too late",
     "There is no such thing.",
@@ -32,7 +32,7 @@ test("the page lists the messages by file, with those for students first", () =>
     .filter((file) => !/\.(test|fixture)\.ts$/.test(file));
   const sources = new Map(files.map((file) => [file, readFileSync(join(kitRoot(), file), "utf8")]));
   const entries = outputsOf("package").map((name) => OUTPUTS[name].entry);
-  const page = messagesPage(sources, new Set(closureOf(kitRoot(), entries)));
+  const page = renderMessagesPage(sources, new Set(collectImportClosure(kitRoot(), entries)));
   if (process.env.MESSAGES !== undefined) writeFileSync(process.env.MESSAGES, page);
   const order = [
     "\n## tester/laws/demands.ts\n\n- A healthy majority elects a leader in time\n",

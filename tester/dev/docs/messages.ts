@@ -6,10 +6,10 @@ const TAG = /<\/?[a-z][^<>]*>/g;
 const CODE = /=>|\bconst |\\[sdwb]|\(\?/;
 
 /** Strings with fewer words than this are names or fragments. */
-const WORDS_LEAST = 4;
+const WORDS_MIN = 4;
 
 /** Returns the distinct strings of a source that look like sentences. `…` replaces each interpolated value. */
-export function messagesIn(source: string): string[] {
+export function extractMessages(source: string): string[] {
   const found = new Set<string>();
   const visit = (node: ts.Node): void => {
     if (ts.isImportDeclaration(node) || ts.isLiteralTypeNode(node)) return;
@@ -18,10 +18,10 @@ export function messagesIn(source: string): string[] {
     const prose = text.replace(TAG, " ").replace(/\s+/g, " ").trim();
     if (isProse(prose)) found.add(prose);
     // An interpolated expression may contain a message, too.
-    ts.forEachChild(node, visitFilled);
+    ts.forEachChild(node, visitInterpolations);
   };
-  const visitFilled = (node: ts.Node): void =>
-    ts.isTemplateSpan(node) ? visit(node.expression) : ts.forEachChild(node, visitFilled);
+  const visitInterpolations = (node: ts.Node): void =>
+    ts.isTemplateSpan(node) ? visit(node.expression) : ts.forEachChild(node, visitInterpolations);
   visit(ts.createSourceFile("x.ts", source, ts.ScriptTarget.ES2022));
   return [...found];
 }
@@ -39,19 +39,19 @@ function literalText(node: ts.Node): string | undefined {
 
 function isProse(text: string): boolean {
   const words = text.match(/(?<![\w./-])[A-Za-z][a-z']*(?![\w/=(])/g) ?? [];
-  return words.length >= WORDS_LEAST && !CODE.test(text);
+  return words.length >= WORDS_MIN && !CODE.test(text);
 }
 
 /** Returns a section for each source file, with its messages in source order. */
 function sectionsOf(sources: readonly (readonly [string, string])[]): string[] {
   return sources.flatMap(([file, source]) => {
-    const messages = messagesIn(source);
+    const messages = extractMessages(source);
     return messages.length === 0 ? [] : [`## ${file}\n\n${messages.map((message) => `- ${message}`).join("\n")}`];
   });
 }
 
 /** Returns the page of all messages. Those for students come first, because they have the most readers. */
-export function messagesPage(sources: ReadonlyMap<string, string>, forStudents: ReadonlySet<string>): string {
+export function renderMessagesPage(sources: ReadonlyMap<string, string>, forStudents: ReadonlySet<string>): string {
   const all = [...sources];
   const parts = [
     "# Messages for students",

@@ -7,12 +7,12 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { toyRaft } from "../../run/toy.fixture";
 import { KitCopy } from "./kit-copy";
-import { examplesIn, follow, recipeIn } from "./recipe";
+import { examplesIn, follow, parseRecipe } from "./recipe";
 
 const read = (page: string): string => readFileSync(join(kitRoot(), "docs", page), "utf8");
 const recipe = [
   ...readdirSync(join(kitRoot(), "docs", "extending")).flatMap((page) => examplesIn(read(`extending/${page}`))),
-  ...recipeIn(read("internals/changing-the-kit.md")),
+  ...parseRecipe(read("internals/changing-the-kit.md")),
 ];
 const copy = new KitCopy();
 

@@ -12,7 +12,7 @@ interface RecipeStep {
 }
 
 /** Returns the steps of a page: each is a line "Create `FILE`:" or "Change `FILE`:", and the block after it. */
-export function recipeIn(page: string): RecipeStep[] {
+export function parseRecipe(page: string): RecipeStep[] {
   return [...page.matchAll(/^(Create|Change) `([^`]+)`:\n\n```\w+\n([\s\S]*?)^```/gm)].map(([, verb, file, block]) => ({
     verb: verb as RecipeStep["verb"],
     file,

@@ -6,11 +6,11 @@ import { kitRoot } from "../../base/kit-root";
 import { KitCopy } from "./kit-copy";
 import { pagesOf } from "./links.fixture";
 import { IS_LONG, sampleOf } from "../sample.fixture";
-import { isShown, shellBlocksOf } from "./shell-block";
+import { matchesShownOutput, parseShellBlocks } from "./shell-block";
 
 const copy = new KitCopy();
 beforeAll(() => {
-  copy.takeBuild();
+  copy.copyBuild();
   // docs/students/running-tests.md uses this folder name for another submission.
   cpSync(join(copy.root, "starter"), join(copy.root, "other-folder"), { recursive: true });
 });
@@ -63,7 +63,7 @@ function run(command: string): string {
 }
 
 const blocks = pagesOf(kitRoot()).flatMap((page) =>
-  shellBlocksOf(readFileSync(join(kitRoot(), page), "utf8"))
+  parseShellBlocks(readFileSync(join(kitRoot(), page), "utf8"))
     .filter(({ notRun }) => notRun === undefined)
     .map((block) => ({ page, ...block })),
 );
@@ -72,7 +72,7 @@ const shown = blocks.flatMap(({ page, commands, output }) => (output === undefin
 
 test.each(shown)("$page shows what $commands prints", ({ commands, output }) => {
   const text = commands.map(run).join("");
-  if (!isShown(output, text)) expect(text).toBe(output);
+  if (!matchesShownOutput(output, text)) expect(text).toBe(output);
 });
 
 // mentions.test.ts checks the names and options of all commands.

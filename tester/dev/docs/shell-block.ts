@@ -14,10 +14,13 @@ export interface ShellBlock {
   notRun?: string;
 }
 
-const MARK = String.raw`(?:^<!-- not run: (.+?) -->\n\n)?`;
+const NOT_RUN_COMMENT = String.raw`(?:^<!-- not run: (.+?) -->\n\n)?`;
 
-export function shellBlocksOf(page: string): ShellBlock[] {
-  const block = new RegExp(`${MARK}^\`\`\`sh\\n([\\s\\S]*?)^\`\`\`(?:\\n\\n\`\`\`text\\n([\\s\\S]*?)^\`\`\`)?`, "gm");
+export function parseShellBlocks(page: string): ShellBlock[] {
+  const block = new RegExp(
+    `${NOT_RUN_COMMENT}^\`\`\`sh\\n([\\s\\S]*?)^\`\`\`(?:\\n\\n\`\`\`text\\n([\\s\\S]*?)^\`\`\`)?`,
+    "gm",
+  );
   return [...page.matchAll(block)].map(([, notRun, text, output]) => ({
     commands: text
       .trimEnd()
@@ -32,13 +35,13 @@ export function shellBlocksOf(page: string): ShellBlock[] {
  * Finds commands that no test runs, in non-shell blocks without a `not run` comment. Returns the first line of each
  * block.
  */
-export function commandsElsewhere(page: string): string[] {
-  const block = new RegExp(`${MARK}^\`\`\`(?:text|bash|console)?\\n((?:\\$|make|npx|npm|raftlab) .*)`, "gm");
+export function findUntestedCommands(page: string): string[] {
+  const block = new RegExp(`${NOT_RUN_COMMENT}^\`\`\`(?:text|bash|console)?\\n((?:\\$|make|npx|npm|raftlab) .*)`, "gm");
   return [...page.matchAll(block)].filter(([, notRun]) => notRun === undefined).map(([, , line]) => line);
 }
 
 /** Whether a command printed what the page shows. */
-export function isShown(output: string, printed: string): boolean {
+export function matchesShownOutput(output: string, printed: string): boolean {
   const pattern = output
     .trimEnd()
     .replace(/[.*+?^${}()|[\]\\]/g, "\\$&")

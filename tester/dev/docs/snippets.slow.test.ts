@@ -8,7 +8,7 @@ import { DEMANDING } from "../../engine/runtime/lone-server.fixture";
 import { MemoryTree } from "../../submission/memory-tree";
 import { Sources } from "../../submission/sources";
 import { findTypeErrors } from "../../submission/type-check/type-errors";
-import { recipeIn } from "./recipe";
+import { parseRecipe } from "./recipe";
 
 const root = kitRoot();
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
@@ -59,7 +59,7 @@ test("a snippet that takes every message for a command doesn't compile", () => {
 });
 
 test("the examples of a student's own tests compile, and a wrong one doesn't", () => {
-  const examples = recipeIn(read(OWN_TESTS));
+  const examples = parseRecipe(read(OWN_TESTS));
   expect(examples.map(({ block }) => block)).toEqual(snippetsOf(OWN_TESTS));
   const wrong = { file: "my-tests/wrong.ts", block: 'import { myScenario } from "raftlab/kit";\nmyScenario();' };
   expect(problemsInOwnTests([...examples, wrong])).toEqual([expect.stringContaining("wrong.ts(2,")]);

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { messagesIn } from "./messages";
+import { extractMessages } from "./messages";
 
 const INTERNAL = /\b(walks?|audit(s|ed)?|random-fault runs?|(?<!side )effects|(?<![/-])lcov)\b/i;
 
@@ -20,6 +20,6 @@ test.each(["report", "explain", "score", "cli/student"])(
   "the messages in tester/%s have no internal word",
   (folder) => {
     const sources = textsIn(`tester/${folder}`, /(?<!\.test|\.fixture)\.ts$/).filter((text) => INTERNAL.test(text));
-    expect(sources.flatMap(messagesIn).filter((text) => INTERNAL.test(text))).toEqual([]);
+    expect(sources.flatMap(extractMessages).filter((text) => INTERNAL.test(text))).toEqual([]);
   },
 );

@@ -4,8 +4,8 @@ import { dirname, join } from "node:path";
 import fc from "fast-check";
 import { zipSync, type Zippable } from "fflate";
 import { say } from "../../cli/say";
-import { candidateOf, stagedFiles } from "../../grade/candidate/candidates";
-import { displayed } from "../../base/text/displayed";
+import { candidateOf, readStagedFiles } from "../../grade/candidate/candidates";
+import { escapeDeep } from "../../base/text/displayed";
 import { line, shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
 import { anyEdits, anyTrickyText, mangle, type TextEdit } from "./mangle";
@@ -69,8 +69,8 @@ export const archives: Boundary<ArchiveCase> = {
     else makeTree(path, entries);
     const candidate = candidateOf("ada", path, join(folder, "staged"));
     if (candidate.fault !== undefined) throw new Error(candidate.fault);
-    const { notes, problem } = displayed(candidate);
+    const { notes, problem } = escapeDeep(candidate);
     for (const each of problem === undefined ? notes : [...notes, problem]) say(each);
-    for (const file of stagedFiles(candidate)) say(line`${shown(file.name)}: ${shown(file.text)}`);
+    for (const file of readStagedFiles(candidate)) say(line`${shown(file.name)}: ${shown(file.text)}`);
   },
 };

@@ -27,12 +27,12 @@ export const BOUNDARIES = [
   commands,
 ] as unknown as readonly Boundary<unknown>[];
 
-export interface DrawnCase {
+export interface GeneratedCase {
   boundary: Boundary<unknown>;
   input: unknown;
 }
 
-const anyCaseOf = (boundaries: readonly Boundary<unknown>[]): fc.Arbitrary<DrawnCase> =>
+const anyCaseOf = (boundaries: readonly Boundary<unknown>[]): fc.Arbitrary<GeneratedCase> =>
   fc.oneof(
     ...boundaries.map((boundary) => ({
       weight: boundary.weight * 20,
@@ -42,8 +42,8 @@ const anyCaseOf = (boundaries: readonly Boundary<unknown>[]): fc.Arbitrary<Drawn
   );
 
 /** Generates the nth case of a seed on demand, so that processes can refer to a case by its number. */
-export class Draws {
-  private readonly anyCase: fc.Arbitrary<DrawnCase>;
+export class CaseGenerator {
+  private readonly anyCase: fc.Arbitrary<GeneratedCase>;
 
   /** @param only the name of one boundary, or "" for all */
   constructor(
@@ -53,7 +53,7 @@ export class Draws {
     this.anyCase = anyCaseOf(BOUNDARIES.filter(({ name }) => only === "" || name === only));
   }
 
-  case(number: number): DrawnCase {
+  case(number: number): GeneratedCase {
     const seed = createHash("sha256").update(`${this.seed}/${number}`).digest().readInt32LE();
     return fc.sample(this.anyCase, { seed, numRuns: 1 })[0];
   }

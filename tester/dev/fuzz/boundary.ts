@@ -40,7 +40,7 @@ export interface JudgedCase {
 const KIT_STACK =
   /an error in raftlab, not in your code|node:internal|(\.raftlab|tester|node_modules)[\\/][\w\\/.-]+\.[cm]?[jt]s:\d+/;
 
-async function printedBy(work: () => Promise<void>): Promise<string> {
+async function captureOutput(work: () => Promise<void>): Promise<string> {
   const outputs = [process.stdout, process.stderr];
   const writes = outputs.map((output) => output.write);
   let text = "";
@@ -66,7 +66,7 @@ function judgeOnce<Case>(boundary: Boundary<Case>, input: Case): Promise<JudgedC
 
 async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Case): Promise<JudgedCase> {
   let isFault = false;
-  const output = await printedBy(async () => {
+  const output = await captureOutput(async () => {
     try {
       await boundary.judge(input, folder);
     } catch (error) {
@@ -74,10 +74,12 @@ async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Ca
       isFault = explain(error) === EXIT.testerError && (error as Error).name !== "MachineFault";
     }
   });
-  const [unfit] = findControlSequences(output);
+  const [controlSequence] = findControlSequences(output);
   if (isFault) return { output, finding: "it exits with code 3" };
   if (KIT_STACK.test(output)) return { output, finding: "it prints a stack trace of the kit" };
-  return unfit === undefined ? { output } : { output, finding: `${JSON.stringify(unfit)} is printed unescaped` };
+  return controlSequence === undefined
+    ? { output }
+    : { output, finding: `${JSON.stringify(controlSequence)} is printed unescaped` };
 }
 
 /** Runs a case twice. Different output counts as a finding. */

@@ -3,9 +3,9 @@
  */
 import type { Duplex } from "node:stream";
 import { readLines } from "../../base/lines";
-import { endInWords } from "../../run/sandbox/process-end";
+import { describeProcessEnd } from "../../run/sandbox/process-end";
 import { ProcessGroup } from "../../run/sandbox/process-group";
-import { usageOf } from "../../run/sandbox/usage";
+import { readUsage } from "../../run/sandbox/usage";
 
 /** The pipe on which the child receives case numbers and sends results, one per line. */
 export const CASES_FD = 3;
@@ -39,16 +39,17 @@ export class CaseProcess {
 
   judge(number: number): Promise<CaseAnswer> {
     const group = (this.group ??= this.start());
-    const usedMs = (): number => usageOf(group.worker ?? 0)?.cpuMs ?? 0;
+    const usedMs = (): number => readUsage(group.worker ?? 0)?.cpuMs ?? 0;
     const beganAtMs = performance.now();
     const before = usedMs();
     return new Promise((resolve) => {
-      const look = setInterval(() => {
-        if (usedMs() - before > this.limitMs) this.giveUp(`it takes more than ${this.limitMs / 1_000} s of CPU time`);
-        else if (performance.now() - beganAtMs > STUCK_MS) this.giveUp("it hangs");
+      const watchdog = setInterval(() => {
+        if (usedMs() - before > this.limitMs)
+          this.abortCase(`it takes more than ${this.limitMs / 1_000} s of CPU time`);
+        else if (performance.now() - beganAtMs > STUCK_MS) this.abortCase("it hangs");
       }, POLL_MS);
       this.settle = (answer) => {
-        clearInterval(look);
+        clearInterval(watchdog);
         this.settle = () => undefined;
         resolve(answer);
       };
@@ -57,10 +58,10 @@ export class CaseProcess {
   }
 
   end(): void {
-    this.giveUp("it was aborted");
+    this.abortCase("it was aborted");
   }
 
-  private giveUp(finding: string): void {
+  private abortCase(finding: string): void {
     const { group } = this;
     this.group = undefined;
     group?.kill();
@@ -80,7 +81,7 @@ export class CaseProcess {
       () => undefined,
     );
     void group.ended.then((end) => {
-      if (this.group === group) this.giveUp(`its process exited: ${endInWords(end)}`);
+      if (this.group === group) this.abortCase(`its process exited: ${describeProcessEnd(end)}`);
     });
     return group;
   }

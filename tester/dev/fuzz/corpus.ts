@@ -5,19 +5,19 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { jsonFile } from "../../base/text/json";
+import { formatJsonFile } from "../../base/text/json";
 import { kitRoot } from "../../base/kit-root";
 import { writeWholeFile } from "../../base/whole-file";
-import { BOUNDARIES, type DrawnCase } from "./boundaries";
+import { BOUNDARIES, type GeneratedCase } from "./boundaries";
 import type { CaseAnswer } from "./case-process";
 
 const FOLDER = join("tester", "dev", "fuzz", "corpus");
 
-export interface KeptCase extends DrawnCase {
+export interface SavedCase extends GeneratedCase {
   file: string;
 }
 
-export function keptCases(): KeptCase[] {
+export function readCorpus(): SavedCase[] {
   return BOUNDARIES.flatMap((boundary) => {
     const folder = join(kitRoot(), FOLDER, boundary.name);
     const names = existsSync(folder) ? readdirSync(folder).sort() : [];
@@ -31,12 +31,12 @@ export function keptCases(): KeptCase[] {
 /**
  * Stores a case that revealed a bug, unless the corpus has one for the same bug. Returns its path, relative to the kit.
  */
-export function keep({ boundary, input }: DrawnCase, { finding, output = "" }: CaseAnswer): string {
+export function keep({ boundary, input }: GeneratedCase, { finding, output = "" }: CaseAnswer): string {
   // Cases for the same bug have the same top stack frame.
   const place = /^\s+at .*$/m.exec(output)?.[0] ?? "";
   const name = createHash("sha256").update(`${finding}${place}`).digest("hex").slice(0, 8);
   const file = join(FOLDER, boundary.name, `${name}.json`);
-  const text = jsonFile({ why: finding, input });
+  const text = formatJsonFile({ why: finding, input });
   if (!existsSync(join(kitRoot(), file))) writeWholeFile(join(kitRoot(), file), text);
   return file;
 }

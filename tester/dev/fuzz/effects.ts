@@ -8,7 +8,7 @@ import type { Realm } from "../../engine/runtime/realm";
 import type { WireField } from "../../engine/runtime/wire";
 import type { Boundary } from "./boundary";
 import { anyEdits, anyTrickyText, mangle, type TextEdit } from "./mangle";
-import { play, SHORT } from "./play";
+import { play, SHORT_TESTS } from "./play";
 
 interface EffectCase {
   test: string;
@@ -35,7 +35,7 @@ const method = fc.oneof(
   { weight: 5, arbitrary: fc.constantFrom("Raft.requestVote", "Raft.appendEntries", "Raft.start", "KVServer.get") },
   { weight: 1, arbitrary: text.map((each) => `Raft.${each}`) },
 );
-const left = fc.constant(undefined);
+const omitted = fc.constant(undefined);
 
 /** The fields of each kind of effect. */
 const FORMS: Readonly<Record<string, fc.Arbitrary<WireField>[]>> = {
@@ -43,15 +43,15 @@ const FORMS: Readonly<Record<string, fc.Arbitrary<WireField>[]>> = {
   answer: [number, json],
   arm: [number, number.map((each) => each * 1_000)],
   disarm: [number],
-  save: [text, fc.oneof(text, left)],
+  save: [text, fc.oneof(text, omitted)],
   apply: [number, json],
   applySnapshot: [number, number, text],
   started: [number, number, flag],
   state: [number, flag],
   log: [fc.constantFrom("log", "error", "shout"), text],
-  throw: [fc.constantFrom("throw", "rejection", "misuse", "contract", "todo", "endless"), text, text, left, left],
+  throw: [fc.constantFrom("throw", "rejection", "misuse", "contract", "todo", "endless"), text, text, omitted, omitted],
   todo: [text],
-  done: [number, fc.oneof(text, left)],
+  done: [number, fc.oneof(text, omitted)],
 };
 
 const anyForged = fc
@@ -59,12 +59,12 @@ const anyForged = fc
   .chain((kind) => fc.tuple(...FORMS[kind]).map((fields) => [kind, ...fields]));
 
 /** Wraps a server's realm (its sandbox) so that it returns forged effects whenever `shouldForge` is true. */
-function forgedRealm(realm: Mailbox, isNow: () => boolean, { forged, edits }: EffectCase): Mailbox {
+function forgedRealm(realm: Mailbox, shouldForge: () => boolean, { forged, edits }: EffectCase): Mailbox {
   return {
     deliver: (nowUs, event) => realm.deliver(nowUs, event),
     collect: () => {
       const effects = realm.collect();
-      if (!isNow()) return effects;
+      if (!shouldForge()) return effects;
       return (realm as Realm).readJson(mangle(JSON.stringify([...effects, ...forged]), edits));
     },
   };
@@ -74,7 +74,7 @@ export const effects: Boundary<EffectCase> = {
   name: "effects",
   weight: 2,
   cases: fc.record({
-    test: fc.constantFrom(...SHORT),
+    test: fc.constantFrom(...SHORT_TESTS),
     turn: fc.nat({ max: 200 }),
     forged: fc.array(anyForged, { maxLength: 3 }),
     edits: fc.oneof(fc.constant<TextEdit[]>([]), anyEdits),
@@ -82,7 +82,7 @@ export const effects: Boundary<EffectCase> = {
   judge(input, folder) {
     const [lab, scenario] = input.test.split("/");
     let turns = 0;
-    const isNow = (): boolean => turns++ === input.turn;
-    return play({ lab, scenario, seed: 1, edits: "" }, folder, (realm) => forgedRealm(realm, isNow, input));
+    const shouldForge = (): boolean => turns++ === input.turn;
+    return play({ lab, scenario, seed: 1, edits: "" }, folder, (realm) => forgedRealm(realm, shouldForge, input));
   },
 };

@@ -4,27 +4,27 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { readExpected } from "../../cli/student/failure/expect";
-import { contextFrom, classFiles, FORMAT_NAMES } from "../../grade/formats/formats";
+import { formatContextFromPlan, formatClassFiles, FORMAT_NAMES } from "../../grade/formats/formats";
 import { fillGradebook } from "../../grade/formats/gradebook.fixture";
 import { readTable } from "../../grade/roster/roster-options";
-import { gradesFileIn } from "../../grade/folder/grades-file";
+import { readGradesFile } from "../../grade/folder/grades-file";
 import { mergeFolders } from "../../grade/commands/merge-folders";
 import { say } from "../../cli/say";
 import { FULL_GRADE, MIXED_GRADE, provenanceWith, UNJUDGED_GRADE } from "../../grade/grade.fixture";
 import { shown } from "../../base/text/shown";
 import { writeWholeFile } from "../../base/whole-file";
-import { resultsOf } from "../../report/results";
+import { buildResults } from "../../report/results";
 import { FAILED, FAILED_RESULT, suiteWith } from "../../run/result.fixture";
-import { InvalidMessage, positionReportFrom } from "../../run/child/checked-answer";
+import { InvalidMessage, parsePositionReport } from "../../run/child/checked-answer";
 import type { Boundary } from "./boundary";
 import { anyEdits, mangle, type TextEdit } from "./mangle";
-import { messageOf, read } from "./play";
+import { genuineMessageOf, read } from "./play";
 import { noListener } from "../../grade/listener";
 import { withRunReports } from "../../explain/explain";
 
 const GRADES = [FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE];
 const PROVENANCE = provenanceWith(GRADES.map(({ submission }) => submission));
-const RESULTS = resultsOf(withRunReports(suiteWith([FAILED_RESULT])), {
+const RESULTS = buildResults(withRunReports(suiteWith([FAILED_RESULT])), {
   kit: { version: "0", hash: "k", nodeMajor: 20 },
   verdict: "fail",
   exitCode: 1,
@@ -47,9 +47,9 @@ const READERS = {
       mkdirSync(before);
       writeFileSync(join(before, "grades.json"), text);
       mergeFolders([before], { out }, noListener);
-      const context = contextFrom({ labs: [], runsAll: false }, { hiddenTests: "visible" }, {});
+      const context = formatContextFromPlan({ labs: [], runsAll: false }, { hiddenTests: "visible" }, {});
       for (const format of FORMAT_NAMES)
-        for (const { name, text } of classFiles(format, gradesFileIn(out).grades, context))
+        for (const { name, text } of formatClassFiles(format, readGradesFile(out).grades, context))
           writeWholeFile(join(out, format, name), text);
     },
   },
@@ -71,12 +71,12 @@ const READERS = {
       say(shown(JSON.stringify(readExpected([join(folder, "results.json")], FAILED.token))));
     },
   },
-  message: { text: () => messageOf(RUN), read: readMessage },
+  message: { text: () => genuineMessageOf(RUN), read: readMessage },
   trace: {
-    text: async () => JSON.parse(await messageOf(RUN)).reply.trace as string,
+    text: async () => JSON.parse(await genuineMessageOf(RUN)).reply.trace as string,
     /** Reads an edited trace. Recomputes the trace's hash to match, as a malicious child process would. */
     async read(trace: string, folder: string): Promise<void> {
-      const { reply, ...rest } = JSON.parse(await messageOf(RUN));
+      const { reply, ...rest } = JSON.parse(await genuineMessageOf(RUN));
       const traceHash = createHash("sha256").update(trace).digest("hex");
       const outcome = { ...reply.outcome, traceHash };
       readMessage(JSON.stringify({ ...rest, reply: { ...reply, outcome, trace } }), folder);
@@ -84,7 +84,7 @@ const READERS = {
   },
   sighting: {
     text: () => JSON.stringify({ server: 1, atUs: 1_000, frames: ["raft.ts:1:1"], goesOn: true }),
-    read: (text: string): void => say(shown(JSON.stringify(positionReportFrom(text) ?? "nonsense"))),
+    read: (text: string): void => say(shown(JSON.stringify(parsePositionReport(text) ?? "nonsense"))),
   },
 };
 

@@ -1,15 +1,15 @@
 import fc from "fast-check";
-import { BOUNDARIES, Draws } from "./boundaries";
+import { BOUNDARIES, CaseGenerator } from "./boundaries";
 import { judge, type Boundary } from "./boundary";
 import { CASES_FD, CaseProcess } from "./case-process";
-import { keptCases } from "./corpus";
+import { readCorpus } from "./corpus";
 import { mangle, type TextEdit } from "./mangle";
 import { say } from "../../cli/say";
 import { UsageError } from "../../base/usage-error";
 import { MachineFault } from "../../base/fault";
 import { shown } from "../../base/text/shown";
 
-test.each(keptCases().map((kept) => [kept.file, kept] as const))("%s causes no internal error", async (_, kept) => {
+test.each(readCorpus().map((kept) => [kept.file, kept] as const))("%s causes no internal error", async (_, kept) => {
   expect(await judge(kept.boundary, kept.input)).not.toHaveProperty("finding");
 });
 
@@ -43,7 +43,7 @@ test.each<[string, () => void, RegExp | undefined]>([
 });
 
 test("the same seed generates the same cases for every fuzz target", () => {
-  const drawn = (seed: number) => BOUNDARIES.map(({ name }) => new Draws(seed, name).case(7));
+  const drawn = (seed: number) => BOUNDARIES.map(({ name }) => new CaseGenerator(seed, name).case(7));
   expect(drawn(1).map(({ boundary }) => boundary)).toEqual(BOUNDARIES);
   expect(drawn(1)).toEqual(drawn(1));
   expect(drawn(1)).not.toEqual(drawn(2));

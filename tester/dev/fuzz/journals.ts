@@ -5,8 +5,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { say } from "../../cli/say";
-import { searchJournal } from "../../search/journal";
-import { GradeJournal, type Ground } from "../../grade/execute/journal";
+import { openSearchJournal } from "../../search/journal";
+import { GradeJournal, type JournalExpectations } from "../../grade/execute/journal";
 import { planLabs } from "../../grade/plan";
 import type { Unit } from "../../grade/result";
 import { FAILED_TEST, labWith, REJECTED_LAB, testWith } from "../../grade/grade.fixture";
@@ -34,7 +34,7 @@ const [plan] = planLabs(
   { count: 100 },
   { credit: "all" },
 );
-const GROUND: Ground = { plans: new Map([["g1", plan]]), labs: ["2a", "3a"] };
+const GROUND: JournalExpectations = { plans: new Map([["g1", plan]]), labs: ["2a", "3a"] };
 
 const SEARCHED = {
   lab: "2a",
@@ -61,8 +61,8 @@ function checkResumes(whose: JournalCase["whose"], file: string): void {
     if (size !== journal.size) throw new Error(`read ${size} of ${journal.size} units`);
     return say(line`${size}`);
   }
-  searchJournal(file, SEARCHED).add({ edits: "x0.7" });
-  const journal = searchJournal(file, SEARCHED);
+  openSearchJournal(file, SEARCHED).add({ edits: "x0.7" });
+  const journal = openSearchJournal(file, SEARCHED);
   if (journal.get("x0.7") === undefined) throw new Error("the journal lost a search result");
   say(line`${journal.size}`);
 }

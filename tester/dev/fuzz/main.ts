@@ -7,15 +7,15 @@ import { Socket } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { interruptSignal } from "../../cli/interrupt";
-import { say, sayAside } from "../../cli/say";
+import { say, sayToStderr } from "../../cli/say";
 import { Checkpoint } from "../../base/checkpoint";
 import { kitRoot } from "../../base/kit-root";
 import { line, shown, shownLine } from "../../base/text/shown";
 import { sha256 } from "../../base/platform/sha256";
-import { progressOn } from "../../report/terminal/progress";
-import { builtFile } from "../../run/kit-identity";
+import { createProgress } from "../../report/terminal/progress";
+import { readBuiltFile } from "../../run/kit-identity";
 import { EXIT } from "../../run/outcome";
-import { Draws, type DrawnCase } from "./boundaries";
+import { CaseGenerator, type GeneratedCase } from "./boundaries";
 import { judge } from "./boundary";
 import { CASES_FD, CaseProcess, type CaseAnswer } from "./case-process";
 import { keep } from "./corpus";
@@ -33,35 +33,35 @@ interface CaseProgress {
   digest: string;
 }
 
-async function campaign(seed: number, total: number, only: string): Promise<number> {
+async function runCampaign(seed: number, total: number, only: string): Promise<number> {
   const file = join(kitRoot(), ".raftlab", "fuzz", `${seed}${only}.json`);
   // Hash the built files to detect a change. The usual kit hash covers only a small part of the code that the cases
   // run.
-  const kit = sha256((["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
+  const kit = sha256((["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => readBuiltFile(name)));
   const checkpoint = new Checkpoint<CaseProgress>(file, kit);
-  const reached = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };
-  if (reached.done > 0) say(line`Resuming after ${reached.done} cases (FRESH=1 starts over).`);
-  const draws = new Draws(seed, only);
-  const judging = new CaseProcess([__filename, "judge", String(seed), only], LIMIT_MS);
+  const state = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };
+  if (state.done > 0) say(line`Resuming after ${state.done} cases (FRESH=1 starts over).`);
+  const generator = new CaseGenerator(seed, only);
+  const caseProcess = new CaseProcess([__filename, "judge", String(seed), only], LIMIT_MS);
   const signal = interruptSignal();
-  signal.addEventListener("abort", () => judging.end());
-  const progress = progressOn(process.stderr, "cases");
-  while (reached.done < total) {
-    const answer = await judging.judge(reached.done);
+  signal.addEventListener("abort", () => caseProcess.end());
+  const progress = createProgress(process.stderr, "cases");
+  while (state.done < total) {
+    const answer = await caseProcess.judge(state.done);
     if (signal.aborted) break;
     if (answer.finding !== undefined) {
       progress.clear();
-      reached.findings++;
-      tell(reached.done, draws.case(reached.done), answer);
+      state.findings++;
+      reportFinding(state.done, generator.case(state.done), answer);
     }
-    reached.digest = sha256([reached.digest, answer.hash]);
-    if (++reached.done % CHECKPOINT_EVERY === 0) checkpoint.write(reached);
-    progress.update(reached.done, total);
+    state.digest = sha256([state.digest, answer.hash]);
+    if (++state.done % CHECKPOINT_EVERY === 0) checkpoint.write(state);
+    progress.update(state.done, total);
   }
-  judging.end();
+  caseProcess.end();
   progress.clear();
-  checkpoint.write(reached);
-  const { done, findings, digest } = reached;
+  checkpoint.write(state);
+  const { done, findings, digest } = state;
   say(
     line`${done} cases with seed ${seed}, ${findings} findings. Hash of all output: ${shownLine(digest.slice(0, 16))}`,
   );
@@ -69,27 +69,27 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
   return done < total ? EXIT.unknown : EXIT.pass;
 }
 
-function tell(number: number, drawn: DrawnCase, answer: CaseAnswer): void {
+function reportFinding(number: number, drawn: GeneratedCase, answer: CaseAnswer): void {
   const what = line`Case ${number}, ${shownLine(drawn.boundary.name)}: ${shown(answer.finding!)}`;
-  sayAside(line`${what} (${shownLine(keep(drawn, answer))})`);
-  sayAside(shown((answer.output ?? "").slice(-OUTPUT_MAX)));
+  sayToStderr(line`${what} (${shownLine(keep(drawn, answer))})`);
+  sayToStderr(shown((answer.output ?? "").slice(-OUTPUT_MAX)));
 }
 
-function serveCases(draws: Draws): void {
+function serveCases(generator: CaseGenerator): void {
   const parent = new Socket({ fd: CASES_FD, readable: true, writable: true });
-  const hear = async (number: string): Promise<void> => {
-    const { boundary, input } = draws.case(Number(number));
+  const handleCase = async (number: string): Promise<void> => {
+    const { boundary, input } = generator.case(Number(number));
     const { output, finding } = await judge(boundary, input);
     const answer: CaseAnswer = { hash: sha256([output]), ...(finding !== undefined && { finding, output }) };
     parent.write(`${JSON.stringify(answer)}\n`);
   };
-  createInterface(parent).on("line", (text) => void hear(text));
+  createInterface(parent).on("line", (text) => void handleCase(text));
   parent.on("close", () => process.exit());
 }
 
 const [, , task, seed, boundary] = process.argv;
-if (task === "judge") serveCases(new Draws(Number(seed), boundary));
+if (task === "judge") serveCases(new CaseGenerator(Number(seed), boundary));
 else {
   const { SEED, CASES, ONLY = "" } = process.env;
-  void campaign(Number(SEED || 1), Number(CASES || 100_000), ONLY).then((code) => process.exit(code));
+  void runCampaign(Number(SEED || 1), Number(CASES || 100_000), ONLY).then((code) => process.exit(code));
 }

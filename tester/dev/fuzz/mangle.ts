@@ -95,14 +95,14 @@ function endOf(text: string, unit: TextEdit["unit"], begin: number, count: numbe
 export function mangle(text: string, edits: readonly TextEdit[]): string {
   return edits.reduce((before, { unit, at, cut, put, times }) => {
     const begin = startOf(before, unit, at);
-    let come = put;
-    if (typeof come === "number") {
-      const from = startOf(before, unit, come);
-      come = before.slice(from, endOf(before, unit, from, Math.max(1, cut)));
+    let replacement = put;
+    if (typeof replacement === "number") {
+      const from = startOf(before, unit, replacement);
+      replacement = before.slice(from, endOf(before, unit, from, Math.max(1, cut)));
     }
     return (
       before.slice(0, begin) +
-      come.repeat(Math.min(times, Math.ceil(ADDED_MAX / (come.length + 1)))) +
+      replacement.repeat(Math.min(times, Math.ceil(ADDED_MAX / (replacement.length + 1)))) +
       before.slice(endOf(before, unit, begin, cut))
     );
   }, text);

@@ -1,16 +1,16 @@
 /** Executes a run for the fuzzer as a child process would, then parses and reports the result as the parent would. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { pageParts } from "../../report/page-parts";
+import { readPageParts } from "../../report/page-parts";
 import { print, say } from "../../cli/say";
 import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
 import { line, shown } from "../../base/text/shown";
 import { LoadedProgram } from "../../engine/runtime/realm";
-import { logText } from "../../report/log";
-import { paintFor } from "../../report/terminal/paint";
+import { renderLog } from "../../report/log";
+import { createPaint } from "../../report/terminal/paint";
 import { compile } from "../../run/gate/compile";
-import { messageFrom } from "../../run/child/checked-answer";
+import { parseChildMessage } from "../../run/child/checked-answer";
 import { runOnce } from "../../run/run-once";
 import type { MailboxWrapper } from "../../run/simulation";
 import type { SuiteResult } from "../../run/result";
@@ -22,7 +22,7 @@ import { Trace } from "../../engine/trace/trace";
 import { SuiteOutput } from "../../cli/suite-output";
 
 /** Short tests from each lab that together cover all kinds of effects. */
-export const SHORT = [
+export const SHORT_TESTS = [
   "2a/lone-server",
   "2a/initial-election",
   "2b/lone-server",
@@ -50,12 +50,12 @@ async function load(role: Role): Promise<LoadedProgram> {
   return new LoadedProgram(compiled.program);
 }
 
-/** Executes a run, and returns the reply that a child process would send. `around` wraps each server's realm. */
-async function answerOf(run: RunName, around?: MailboxWrapper): Promise<string> {
+/** Executes a run, and returns the reply that a child process would send. `wrapMailbox` wraps each server's realm. */
+async function runToMessage(run: RunName, wrapMailbox?: MailboxWrapper): Promise<string> {
   const { role } = labPart(run.lab);
   if (!loaded.has(role)) loaded.set(role, load(role));
   const scenario = findScenario(run.lab, run.scenario)!;
-  const { outcome, trace } = await runOnce(await loaded.get(role)!, scenario, run.seed, run.edits, { around });
+  const { outcome, trace } = await runOnce(await loaded.get(role)!, scenario, run.seed, run.edits, { wrapMailbox });
   return JSON.stringify({
     kind: "reply",
     reply: { outcome: { ...outcome, cpuMs: 0 }, trace: trace.jsonl() },
@@ -63,35 +63,35 @@ async function answerOf(run: RunName, around?: MailboxWrapper): Promise<string> 
   });
 }
 
-export async function play(run: RunName, folder: string, around?: MailboxWrapper): Promise<void> {
-  read(await answerOf(run, around), run, folder);
+export async function play(run: RunName, folder: string, wrapMailbox?: MailboxWrapper): Promise<void> {
+  read(await runToMessage(run, wrapMailbox), run, folder);
 }
 
 const answers = new Map<string, Promise<string>>();
 
 /** Returns a child process's genuine reply for a run, and caches it. */
-export function messageOf(run: RunName): Promise<string> {
+export function genuineMessageOf(run: RunName): Promise<string> {
   const token = tokenOf(run);
-  if (!answers.has(token)) answers.set(token, answerOf(run));
+  if (!answers.has(token)) answers.set(token, runToMessage(run));
   return answers.get(token)!;
 }
 
 /** Parses a child process's message as the parent does, and prints the report. @throws InvalidMessage */
 export function read(message: string, run: RunName, folder: string): void {
-  const answer = messageFrom(message, { ...run, trace: "always" });
+  const answer = parseChildMessage(message, { ...run, trace: "always" });
   if (answer.kind === "follow-up" || answer.kind === "progress" || answer.kind === "busy") return;
   if (answer.kind !== "reply") return say(shown(answer.text));
   const { outcome, trace } = answer.reply;
   const { lab, scenario, verdict } = outcome;
   report(suiteWith([resultWith([outcome], { lab, scenario, verdict, trace })]), folder);
-  if (trace !== undefined) print(line`${logText(Trace.parse(trace).events, [outcome.token])}`);
+  if (trace !== undefined) print(line`${renderLog(Trace.parse(trace).events, [outcome.token])}`);
 }
 
 /** Prints a suite's results as `raftlab test` does, but without timings. */
 export function report(suite: SuiteResult, folder: string): void {
   if (suite.fault !== undefined) throw new Error(suite.fault);
-  const failures = { folder, parts: () => pageParts("timeline-page") };
-  const output = new SuiteOutput({ write: print, paint: paintFor(false), impl: "starter", verbose: true, failures });
+  const failures = { folder, parts: () => readPageParts("timeline-page") };
+  const output = new SuiteOutput({ write: print, paint: createPaint(false), impl: "starter", verbose: true, failures });
   output.all({ ...suite, scenarios: suite.scenarios.map((result) => ({ ...result, wallMs: 0 })) });
   output.end({ ...suite, wallMs: 0 });
 }

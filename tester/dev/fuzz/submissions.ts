@@ -6,8 +6,8 @@ import { print } from "../../cli/say";
 import { candidateOf } from "../../grade/candidate/candidates";
 import { kitRoot } from "../../base/kit-root";
 import { shown } from "../../base/text/shown";
-import { paintFor } from "../../report/terminal/paint";
-import { problemsText } from "../../report/problems";
+import { createPaint } from "../../report/terminal/paint";
+import { renderProblems } from "../../report/problems";
 import { compileIn } from "../../run/gate/compile-in-child";
 import { runSuite } from "../../run/suite-in-children";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
@@ -60,7 +60,7 @@ export const sources: Boundary<SubmissionCase> = {
     const impl = stageCorrupted(input, folder);
     if (impl === undefined) return;
     const compiled = await compileIn({ kind: "none" }, impl, input.file === "raft.ts" ? "raft" : "kv");
-    print(compiled.ok ? shown(compiled.program.hash) : problemsText(compiled.problems, impl, paintFor(false)));
+    print(compiled.ok ? shown(compiled.program.hash) : renderProblems(compiled.problems, impl, createPaint(false)));
   },
 };
 

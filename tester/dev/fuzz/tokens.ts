@@ -6,7 +6,7 @@ import fc from "fast-check";
 import { chooseRun } from "../../cli/choose";
 import type { Boundary } from "./boundary";
 import { anyEdits, mangle } from "./mangle";
-import { play, SHORT } from "./play";
+import { play, SHORT_TESTS } from "./play";
 
 const number = fc
   .oneof(
@@ -48,7 +48,12 @@ export const tokens: Boundary<string> = {
   name: "tokens",
   weight: 4,
   cases: fc
-    .tuple(fc.constantFrom(...SHORT), number, fc.array(anyPart, { maxLength: 5 }), fc.oneof(fc.constant([]), anyEdits))
+    .tuple(
+      fc.constantFrom(...SHORT_TESTS),
+      number,
+      fc.array(anyPart, { maxLength: 5 }),
+      fc.oneof(fc.constant([]), anyEdits),
+    )
     .map(([test, seed, parts, edits]) => mangle(`${test}/${seed}${parts.length > 0 ? "+" : ""}${parts.join()}`, edits)),
   judge: (token, folder) => play(chooseRun(token).run, folder),
 };

@@ -7,10 +7,10 @@ import type { Effect, EventIn } from "../runtime/mailbox";
 import type { NodeId } from "../trace/event";
 import type { Process } from "./process";
 
-const CLERK: ReadonlySet<Effect[0]> = new Set(["send", "arm", "disarm", "log", "throw", "done"]);
+const CLERK_EFFECTS: ReadonlySet<Effect[0]> = new Set(["send", "arm", "disarm", "log", "throw", "done"]);
 
 /** The context in which a node's effects are checked. */
-export interface Position {
+export interface EffectContext {
   process: Process;
   isServer: boolean;
   servers: number;
@@ -26,11 +26,11 @@ export interface Position {
  *
  * @param effects all effects of the event
  */
-export function violationOf(effects: readonly Effect[], at: number, position: Position): string | undefined {
-  const { process, isServer, servers, calls, event } = position;
+export function findViolation(effects: readonly Effect[], at: number, context: EffectContext): string | undefined {
+  const { process, isServer, servers, calls, event } = context;
   const effect = effects[at];
   if (isServer && effect[0] === "done") return "does something that only a clerk can do";
-  if (!isServer && !CLERK.has(effect[0])) return "does something that only a server can do";
+  if (!isServer && !CLERK_EFFECTS.has(effect[0])) return "does something that only a server can do";
   switch (effect[0]) {
     case "send":
       if (effect[2] >= servers) return "calls a server that doesn't exist";
@@ -45,7 +45,7 @@ export function violationOf(effects: readonly Effect[], at: number, position: Po
     case "state":
       return at === effects.length - 1 ? undefined : "reports its state before the end of the event";
     case "done":
-      return position.isOperating(process.id, effect[1]) ? undefined : "completes an operation that it isn't running";
+      return context.isOperating(process.id, effect[1]) ? undefined : "completes an operation that it isn't running";
     default:
       return undefined;
   }

@@ -115,7 +115,7 @@ export class Budget implements Record<Exclude<BudgetName, "volume">, BudgetMeter
   readonly terms = new BudgetMeter("terms", this);
   readonly events = new BudgetMeter("events", this);
   secondEndsUs = 0;
-  private readonly busyBefore: BusySecond[] = [];
+  private readonly earlierBusySeconds: BusySecond[] = [];
 
   constructor(
     private readonly server: NodeId,
@@ -123,7 +123,7 @@ export class Budget implements Record<Exclude<BudgetName, "volume">, BudgetMeter
   ) {}
 
   beginSecond(nowUs: number): void {
-    this.busyBefore.push(...this.busyNow());
+    this.earlierBusySeconds.push(...this.currentBusySecond());
     this.secondEndsUs = (Math.floor(nowUs / 1_000_000) + 1) * 1_000_000;
     const { timers, calls, bytes, effects, logs, logBytes, terms } = this;
     for (const meter of [timers, calls, bytes, effects, logs, logBytes, terms]) meter.spent = 0;
@@ -136,10 +136,10 @@ export class Budget implements Record<Exclude<BudgetName, "volume">, BudgetMeter
 
   /** The seconds so far in which the server sent at least {@link STORM_PER_SECOND} RPCs. */
   get busy(): readonly BusySecond[] {
-    return [...this.busyBefore, ...this.busyNow()];
+    return [...this.earlierBusySeconds, ...this.currentBusySecond()];
   }
 
-  private busyNow(): BusySecond[] {
+  private currentBusySecond(): BusySecond[] {
     const timers = this.timers.spent;
     const calls = this.calls.spent;
     return calls >= STORM_PER_SECOND ? [{ second: this.secondEndsUs / 1_000_000 - 1, timers, calls }] : [];

@@ -1,5 +1,5 @@
 import { LoneCluster, followPlans, playExactly } from "./lone-cluster.fixture";
-import { stormIn } from "./busy-server";
+import { findStorm } from "./busy-server";
 
 test.each([
   ["raft", 500, 0, { server: 1, second: 2, timers: 5_000, calls: 500, frames: ["at tick"] }],
@@ -35,8 +35,8 @@ test("an idle, quiet server isn't reported as busy", async () => {
 
 test("a busy second counts only if no command was given in it or just before", () => {
   const busy = [[], [3, 4, 5].map((second) => ({ second, timers: 0, calls: 600 }))];
-  expect(stormIn(busy, new Set([4]))).toEqual({ server: 1, second: 3, timers: 0, calls: 600 });
-  expect(stormIn(busy, new Set([2, 3, 4]))).toBeUndefined();
+  expect(findStorm(busy, new Set([4]))).toEqual({ server: 1, second: 3, timers: 0, calls: 600 });
+  expect(findStorm(busy, new Set([2, 3, 4]))).toBeUndefined();
 });
 
 test("the server with the most RPCs is reported with its last busy second, and the first server wins a tie", () => {
@@ -47,5 +47,5 @@ test("the server with the most RPCs is reported with its last busy second, and t
     [0, 550],
   ];
   const busy = loads.map(([timers, calls]) => [1, 2, 3].map((second) => ({ second, timers, calls })));
-  expect(stormIn(busy, new Set())).toEqual({ server: 1, second: 3, timers: 300, calls: 600 });
+  expect(findStorm(busy, new Set())).toEqual({ server: 1, second: 3, timers: 300, calls: 600 });
 });

@@ -13,18 +13,18 @@ export interface Storm extends BusySecond {
 /**
  * The seconds of virtual time in which commands were submitted. Servers may be busy in each such second and the next.
  */
-export type Commanded = ReadonlySet<number>;
+export type CommandSeconds = ReadonlySet<number>;
 
-function isQuiet(second: number, commanded: Commanded): boolean {
-  return !commanded.has(second) && !commanded.has(second - 1);
+function isQuiet(second: number, commandSeconds: CommandSeconds): boolean {
+  return !commandSeconds.has(second) && !commandSeconds.has(second - 1);
 }
 
 /**
  * Returns the busiest server that had no commands, or the first one in a tie. `busy` lists each server's busy seconds.
  */
-export function stormIn(busy: readonly (readonly BusySecond[])[], commanded: Commanded): Storm | undefined {
+export function findStorm(busy: readonly (readonly BusySecond[])[], commandSeconds: CommandSeconds): Storm | undefined {
   const found = busy.flatMap((seconds, server): Storm[] => {
-    const last = seconds.filter(({ second }) => isQuiet(second, commanded)).at(-1);
+    const last = seconds.filter(({ second }) => isQuiet(second, commandSeconds)).at(-1);
     return last === undefined ? [] : [{ server, ...last }];
   });
   return found.sort((a, b) => b.calls - a.calls)[0];

@@ -1,4 +1,4 @@
-import { answerOf } from "./clerk";
+import { encodeAnswer } from "./clerk";
 import { Clients } from "./clients";
 import { COUNTER } from "./counter.fixture";
 import { Demands } from "./demands";
@@ -27,7 +27,7 @@ test("an operation on strings is passed as it is, and any other as JSON", async 
 });
 
 test.each([undefined, "{", "[\n]"])("the result %j isn't embedded in a trace as JSON", (text) => {
-  expect(answerOf(true, text)).toStrictEqual({ value: text });
+  expect(encodeAnswer(true, text)).toStrictEqual({ value: text });
 });
 
 test.each<[string, LoneScript, LoneOptions]>([

@@ -28,12 +28,12 @@ export class Clerk {
     private readonly operate: (
       clerk: NodeId,
       request: ClerkRequest,
-      answered: (text: string | undefined) => void,
+      onAnswer: (text: string | undefined) => void,
     ) => void,
   ) {}
 
   /** Describes the most recent operation, such as `C0's get("x")`. @internal */
-  tell(names: { name(node: NodeId): string }): string {
+  describeLastOperation(names: { name(node: NodeId): string }): string {
     return `${names.name(this.id)}'s ${formatCall(this.last!)}`;
   }
 
@@ -56,7 +56,7 @@ export class Clerk {
   ask<Result = Json>(op: string, ...args: Json[]): Promise<Result> {
     if (this.open !== undefined)
       throw new Error("this scenario starts an operation on a clerk that is still running another one");
-    const request = requestOf(this.service, op, args);
+    const request = buildRequest(this.service, op, args);
     this.last = request;
     this.open = request;
     const beganAtMs = this.nowMs();
@@ -64,7 +64,7 @@ export class Clerk {
       this.operate(this.id, request, (text) => {
         this.open = undefined;
         this.longestMs = Math.max(this.longestMs, this.nowMs() - beganAtMs);
-        resolve(resultOf(answerOf(request.args !== undefined, text)) as Result);
+        resolve(resultOf(encodeAnswer(request.args !== undefined, text)) as Result);
       });
     });
   }
@@ -86,7 +86,7 @@ export function acceptsArguments(operations: ClerkService["operations"], op: str
   return types.length === args.length && types.every(isOfType);
 }
 
-function requestOf({ name, operations }: ClerkService, op: string, args: readonly Json[]): ClerkRequest {
+function buildRequest({ name, operations }: ClerkService, op: string, args: readonly Json[]): ClerkRequest {
   if (!Object.hasOwn(operations, op))
     throw new Error(`this scenario calls ${op}, but the service "${name}" has no such operation`);
   const signature = operations[op];
@@ -101,13 +101,16 @@ function requestOf({ name, operations }: ClerkService, op: string, args: readonl
 }
 
 /** Returns the event that starts an operation in a clerk's realm. */
-export function eventOf(operation: number, { op, key, value, args, isWrite = false }: ClerkRequest): EventIn {
+export function buildOperationEvent(
+  operation: number,
+  { op, key, value, args, isWrite = false }: ClerkRequest,
+): EventIn {
   return args === undefined ? ["operation", operation, op, key, value] : ["ask", operation, op, args, isWrite];
 }
 
 /**
  * Converts a clerk's result to the fields of an `ok` event. A trace embeds `reply` as raw JSON, so it must be valid.
  */
-export function answerOf(isInJson: boolean, text: string | undefined): ClerkAnswer {
+export function encodeAnswer(isInJson: boolean, text: string | undefined): ClerkAnswer {
   return isInJson && text !== undefined && isJson(text) && !text.includes("\n") ? { reply: text } : { value: text };
 }

@@ -25,7 +25,7 @@ export function operationWithinMs(
   const leaderMs = cluster.isLossy ? LEADER_UNDER_LOSS_WITHIN_MS : LEADER_WITHIN_MS;
   const commitMs = cluster.isLossy ? AGREE_UNDER_LOSS_WITHIN_MS : AGREE_WITHIN_MS;
   const applied = Math.max(...servers.map((id) => cluster.server(id).applied));
-  const backupMs = cluster.outstanding(applied, members) * BACKUP_PER_ENTRY_MS;
+  const backupMs = cluster.countEntriesToRepair(applied, members) * BACKUP_PER_ENTRY_MS;
   return stuckMs + cluster.patience * (leaderMs + commitMs + backupMs);
 }
 
@@ -95,14 +95,14 @@ export class Clients {
    */
   async answered(...clerks: readonly Clerk[]): Promise<void> {
     const { cluster } = this;
-    const whom = clerks.length > 0 ? clerks : this.clerks;
+    const awaited = clerks.length > 0 ? clerks : this.clerks;
     const members = this.demands.owing();
-    for (const { id } of whom) this.demandReach(id, members);
+    for (const { id } of awaited) this.assertCanReach(id, members);
     const limitMs = operationWithinMs(cluster, cluster.servers, members);
-    const waiting = (): Clerk[] => whom.filter(({ open }) => open !== undefined);
+    const waiting = (): Clerk[] => awaited.filter(({ open }) => open !== undefined);
     if (await cluster.until(() => waiting().length === 0, cluster.deadlineMs(limitMs))) return;
     const late = waiting();
-    const expected = `an answer to ${late.map((clerk) => clerk.tell(cluster)).join(", ")} within ${limitMs} ms`;
+    const expected = `an answer to ${late.map((clerk) => clerk.describeLastOperation(cluster)).join(", ")} within ${limitMs} ms`;
     cluster.unmet("operation", [...late.map(({ id }) => id), ...members], expected, this.demands.standing(members), {
       withinMs: limitMs,
     });
@@ -118,11 +118,11 @@ export class Clients {
       await cluster.untilOver(() => false, forMs);
       return;
     }
-    const asked = clerks.map((clerk) => ({ clerk, words: clerk.tell(cluster) }));
-    const answered = (): typeof asked => asked.filter(({ clerk }) => clerk.open === undefined);
-    if (await cluster.untilOver(() => answered().length > 0, forMs)) {
-      const ids = answered().map(({ clerk }) => clerk.id);
-      const expected = `no answer to ${answered()
+    const asked = clerks.map((clerk) => ({ clerk, words: clerk.describeLastOperation(cluster) }));
+    const answeredCalls = (): typeof asked => asked.filter(({ clerk }) => clerk.open === undefined);
+    if (await cluster.untilOver(() => answeredCalls().length > 0, forMs)) {
+      const ids = answeredCalls().map(({ clerk }) => clerk.id);
+      const expected = `no answer to ${answeredCalls()
         .map(({ words }) => words)
         .join(", ")}, because no majority can be reached`;
       cluster.unmet("no-answer-without-majority", ids, expected, `an answer after less than ${forMs} ms`);
@@ -155,7 +155,7 @@ export class Clients {
     this.cluster.unmet("operation-speed", [], expected, `${eachMs.toFixed(1)} ms each`);
   }
 
-  private demandReach(clerk: NodeId, members: readonly NodeId[]): void {
+  private assertCanReach(clerk: NodeId, members: readonly NodeId[]): void {
     const { links } = this.cluster.network;
     if (members.every((id) => links.isOpen(clerk, id) && links.isOpen(id, clerk))) return;
     throw new Error("this scenario demands an answer for a clerk that can't reach the majority");

@@ -3,11 +3,11 @@
  * injects network and server faults. Commands, faults and waits are numbered as they happen, so that a run's edits
  * (changes written in its replay token) can skip or shorten them when a failure is shrunk.
  */
-import { wordsOf, type Message, type Selector } from "../net/message";
+import { describeSelector, type Message, type Selector } from "../net/message";
 import type { HeldMessages, Network } from "../net/network";
 import type { Leniency } from "../runtime/program";
 import { canonical } from "../trace/canonical";
-import { recordedFault } from "../trace/fault-text";
+import { buildFaultEvent } from "../trace/fault-text";
 import type { Edits } from "../trace/edits";
 import type { NetworkProfile } from "../net/profile";
 import { endOfEvent } from "../../base/platform/end-of-event";
@@ -24,7 +24,7 @@ import { Clerk } from "./clerk";
 import type { Differences } from "./protocol-differences";
 import { healthyMajority } from "./healthy-majority";
 import { Host, type Hosting, type HostOptions, type Started } from "./host";
-import { layoutOf, type GroupSetting } from "./layout";
+import { buildGroups, type GroupSetting } from "./layout";
 import { Marks } from "./marks";
 import type { CrashPlan, Process } from "./process";
 import { Recoveries } from "./recovery";
@@ -120,7 +120,7 @@ export class ClusterEngine implements Cluster {
    * When an extra run (an audit or a walk) healed all faults and began to require its clients' operations to finish.
    * Undefined at other times.
    */
-  answersOwedSinceUs: number | undefined;
+  answersRequiredSinceUs: number | undefined;
   readonly sim: RunClock;
   readonly rng: Stream;
   /** @deprecated The old name of `rng`. */
@@ -142,16 +142,16 @@ export class ClusterEngine implements Cluster {
    * The last time that the scenario timed out, found no leader or had a command rejected, unless it has succeeded
    * since.
    */
-  private refusedAtUs: number | undefined;
+  private lastMissAtUs: number | undefined;
   /** Absent if the protocol keeps its log on disk. */
   private readonly recoveries: Recoveries | undefined;
 
   constructor(private readonly options: ClusterOptions) {
     const { seed, servers, network, realm, role, unreachableMaxMs, maxRaftState = -1, edits, isPunctual } = options;
     const { watch, inspected, real, durable } = options;
-    this.groups = layoutOf(options);
+    this.groups = buildGroups(options);
     this.allVoters = new Voters(new Majority(servers, options.voting), options.changesVoters);
-    const record = showingTo(this.allVoters, options.record);
+    const record = withVoterTracking(this.allVoters, options.record);
     this.sim = real?.clock ?? new Simulator();
     this.randomness = randomnessOf(seed);
     this.rng = this.randomness.stream("scenario");
@@ -165,9 +165,9 @@ export class ClusterEngine implements Cluster {
     // crash it.
     const isPlain = (id: NodeId): boolean =>
       this.groups?.some((group) => group.isPlain && group.servers.includes(id)) ?? false;
-    const mayCrash = (id: NodeId): boolean => this.isDispensable(id) && !isPlain(id);
+    const mayCrash = (id: NodeId): boolean => this.canLoseLog(id) && !isPlain(id);
     // Avoid a spread here: V8 would give the object a new shape in each run, and the host reads it on every event.
-    const hosted = {
+    const hostOptions = {
       sim,
       record,
       randomness: this.randomness,
@@ -190,7 +190,7 @@ export class ClusterEngine implements Cluster {
       stateMachine,
       afterEvent,
     };
-    this.host = real?.host(hosted) ?? new Host(hosted);
+    this.host = real?.host(hostOptions) ?? new Host(hostOptions);
     if (options.service?.neverTwice !== undefined) this.network.neverTwice = options.service.neverTwice;
     if (options.asksOnce) this.network.neverTwiceFrom = servers;
     if (durable !== undefined) this.inherit(durable);
@@ -238,8 +238,8 @@ export class ClusterEngine implements Cluster {
     const rng = this.randomness.stream("boot");
     const start = this.options.startsBeforeBoot && this.waitUpTo(0, () => false);
     for (const { id } of this.host.servers) this.sim.at(rng.int(0, bootWithinMs * 1_000), () => this.host.boot(id));
-    const isThere = ({ id, isUp }: Readonly<Server>): boolean => isUp || this.edits.isAbsent(id);
-    await (start ?? this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(isThere)));
+    const isUpOrAbsent = ({ id, isUp }: Readonly<Server>): boolean => isUp || this.edits.isAbsent(id);
+    await (start ?? this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(isUpOrAbsent)));
   }
 
   /** The time limit for a boot, in ms. Simulated boots are instantaneous. */
@@ -345,19 +345,19 @@ export class ClusterEngine implements Cluster {
    */
   until(condition: () => boolean, withinMs: number, mark?: string): Promise<boolean> {
     const note = (isReached: boolean): void => {
-      this.answers(isReached);
+      this.recordOutcome(isReached);
       if (mark !== undefined) this.marks.note(mark, isReached);
     };
     return this.waiting.until(condition, Math.round(withinMs * 1_000), note);
   }
 
-  private answers(isYes: boolean): void {
-    this.refusedAtUs = isYes ? undefined : this.sim.nowUs;
+  private recordOutcome(succeeded: boolean): void {
+    this.lastMissAtUs = succeeded ? undefined : this.sim.nowUs;
   }
 
   /** Whether the scenario has just timed out, found no leader, or had a command rejected. */
   get hasJustMissed(): boolean {
-    return this.refusedAtUs === this.sim.nowUs;
+    return this.lastMissAtUs === this.sim.nowUs;
   }
 
   /** Like {@link until}, but the run's edits may shorten or skip the wait. */
@@ -443,7 +443,7 @@ export class ClusterEngine implements Cluster {
   }
 
   /** Whether a planned crash or a message hold is still pending. */
-  get hasPlans(): boolean {
+  get hasPendingFaults(): boolean {
     return this.network.isHolding || this.host.servers.some(({ crashPlan }) => crashPlan !== undefined);
   }
 
@@ -487,7 +487,7 @@ export class ClusterEngine implements Cluster {
       const server = this.server(id);
       if (server.isRunning && server.isLeader && (best === undefined || server.term > best.term)) best = server;
     }
-    this.answers(best !== undefined);
+    this.recordOutcome(best !== undefined);
     return best?.id;
   }
 
@@ -498,9 +498,9 @@ export class ClusterEngine implements Cluster {
   }
 
   /** Whether a server has applied this command at this index. @param expected the command as canonical JSON */
-  hasApplied(id: NodeId, index: number, wanted: JsonText): boolean {
+  hasApplied(id: NodeId, index: number, expected: JsonText): boolean {
     const applied = this.commandAt(id, index);
-    return applied !== undefined && canonical(applied) === wanted;
+    return applied !== undefined && canonical(applied) === expected;
   }
 
   get differences(): Differences {
@@ -512,7 +512,7 @@ export class ClusterEngine implements Cluster {
   }
 
   /** Whether a majority would still have the log if this server crashed. */
-  private isDispensable(id: NodeId): boolean {
+  private canLoseLog(id: NodeId): boolean {
     if (this.differences.forgets === undefined) return true;
     return this.allVoters.possible.isMadeBy(this.except(id).filter((other) => this.remembers(other)));
   }
@@ -537,7 +537,7 @@ export class ClusterEngine implements Cluster {
    * Returns how many entries one of the members may lack, in a log of this length. A deadline allows extra time for
    * each.
    */
-  outstanding(length: number, members: readonly NodeId[]): number {
+  countEntriesToRepair(length: number, members: readonly NodeId[]): number {
     if (!this.options.hasRanges) return length;
     const settled = Math.min(...members.map((id) => this.server(id).applied));
     return Math.min(length, Math.max(0, length - settled) + UNAPPLIED_MAX);
@@ -563,7 +563,7 @@ export class ClusterEngine implements Cluster {
     if (!this.server(id).isRunning) return Promise.resolve(undefined);
     if (this.server(id).realm?.mayWait) return this.startAndWait(id, command);
     return this.asEvent(async () => {
-      return this.noteStart(
+      return this.recordStartResult(
         id,
         command,
         this.server(id).isRunning ? await this.host.start(id, JSON.stringify(command)) : undefined,
@@ -593,16 +593,16 @@ export class ClusterEngine implements Cluster {
         this.accepted++;
         return undefined;
       }
-      if (own !== undefined || !isOver) return this.noteStart(id, command, own?.answer);
+      if (own !== undefined || !isOver) return this.recordStartResult(id, command, own?.answer);
     }
   }
 
-  private noteStart(server: NodeId, command: unknown, started: Started | undefined): Started | undefined {
+  private recordStartResult(server: NodeId, command: unknown, started: Started | undefined): Started | undefined {
     if (started?.isLeader === true) {
       this.accepted++;
       this.taken.push({ ...started, server, command });
     }
-    this.answers(started?.isLeader === true);
+    this.recordOutcome(started?.isLeader === true);
     return started;
   }
 
@@ -619,7 +619,7 @@ export class ClusterEngine implements Cluster {
           await this.host.bootClerk(runs),
           { name: service.name, operations },
           () => this.nowMs,
-          (...asked) => (runs === undefined ? this.operate(...asked) : this.begin(...asked)),
+          (...args) => (runs === undefined ? this.operate(...args) : this.begin(...args)),
         ),
     );
   }
@@ -647,16 +647,16 @@ export class ClusterEngine implements Cluster {
   }
 
   /** Starts a clerk's operation. If an edit skips the operation, it returns an empty result immediately. */
-  private operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): void {
-    if (this.edits.next("command", clerk) === undefined) return answered("");
-    this.begin(clerk, request, answered);
+  private operate(clerk: NodeId, request: ClerkRequest, onAnswer: (value: string | undefined) => void): void {
+    if (this.edits.next("command", clerk) === undefined) return onAnswer("");
+    this.begin(clerk, request, onAnswer);
   }
 
   /** Starts a clerk's operation, which no edit can skip. */
-  private begin(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): void {
+  private begin(clerk: NodeId, request: ClerkRequest, onAnswer: (value: string | undefined) => void): void {
     const { generation } = this.waiting;
     const returned = (value: string | undefined): void => {
-      if (generation === this.waiting.generation) this.waiting.resume(() => answered(value));
+      if (generation === this.waiting.generation) this.waiting.resume(() => onAnswer(value));
     };
     this.sim.after(0, () => this.host.operate(clerk, request, returned));
   }
@@ -698,7 +698,7 @@ export class ClusterEngine implements Cluster {
 
   private fault(fault: Fault, number = 0): void {
     this.network.links.apply(fault);
-    this.options.record(recordedFault(fault, number, this.size));
+    this.options.record(buildFaultEvent(fault, number, this.size));
   }
 
   disconnect(...nodes: readonly NodeId[]): void {
@@ -743,7 +743,7 @@ export class ClusterEngine implements Cluster {
   hold(selector: Selector): Hold {
     let held: HeldMessages = { selector, caught: [] };
     this.injectFault((fault) => {
-      this.fault({ verb: "hold", messages: wordsOf(selector, (node) => this.name(node)) }, fault);
+      this.fault({ verb: "hold", messages: describeSelector(selector, (node) => this.name(node)) }, fault);
       held = this.network.hold(selector);
     });
     const hold: Hold = Object.assign(held, { close: () => this.close(hold), drop: () => this.release(hold, () => []) });
@@ -788,7 +788,7 @@ export class ClusterEngine implements Cluster {
   }
 
   private recordRelease({ selector, caught }: HeldMessages, how: { isAbandoned: boolean }): void {
-    const messages = wordsOf(selector, (node) => this.name(node), caught.length);
+    const messages = describeSelector(selector, (node) => this.name(node), caught.length);
     this.fault({ verb: "release", count: caught.length, messages, ...how });
   }
 
@@ -797,13 +797,13 @@ export class ClusterEngine implements Cluster {
   crash(id: NodeId): void {
     if (!this.isUp(id)) return;
     this.injectFault(() => {
-      if (this.isDispensable(id)) this.host.crash(id);
+      if (this.canLoseLog(id)) this.host.crash(id);
       else this.step(`${this.name(id)} isn't crashed, because too few servers would still have the log`);
     });
   }
 
   crashWithin(id: NodeId, plan: CrashPlan): void {
-    const within: CrashPlan = (effects) => (this.isDispensable(id) ? plan(effects) : undefined);
+    const within: CrashPlan = (effects) => (this.canLoseLog(id) ? plan(effects) : undefined);
     this.injectFault(() => (this.process(id).crashPlan = within));
   }
 
@@ -858,7 +858,7 @@ export class ClusterEngine implements Cluster {
   }
 }
 
-function showingTo(voters: Voters, record: Recorder): Recorder {
+function withVoterTracking(voters: Voters, record: Recorder): Recorder {
   return (event) => {
     voters.see(event);
     record(event);

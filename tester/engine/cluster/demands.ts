@@ -42,14 +42,14 @@ export interface Counted extends TrafficMeasure {
   text: string;
 }
 
-function countedOf(what: string | Counted): Counted {
+function toCounted(what: string | Counted): Counted {
   return typeof what === "string" ? { text: what } : what;
 }
 
 /** Thrown when a scenario demands progress that even a correct program may be unable to make, given the run so far. */
 export class PreconditionError extends Error {}
 
-function ifTaken(started: Started | undefined): Started | undefined {
+function ifAccepted(started: Started | undefined): Started | undefined {
   return started?.isLeader === true ? started : undefined;
 }
 
@@ -98,7 +98,7 @@ export class Demands {
     const { cluster } = this;
     // An edited scenario may require progress while it still holds messages that the original would have released.
     // A walk never relies on that.
-    if (cluster.edits.changesScenario && cluster.hasPlans && cluster.edits.last("walk") === undefined)
+    if (cluster.edits.changesScenario && cluster.hasPendingFaults && cluster.edits.last("walk") === undefined)
       throw new Error("this scenario demands progress while messages are held back or a planned crash is pending");
     const members = cluster.healthy(this.servers);
     if (members === undefined) throw new Error("this scenario demands progress while no majority is healthy");
@@ -124,11 +124,17 @@ export class Demands {
     const members = this.owing();
     const withinMs = this.leaderWithinMs();
     const found = await cluster.until(() => cluster.claimant(members) !== undefined, cluster.deadlineMs(withinMs));
-    const whose = members.length < this.voters.committed.size ? ` of ${this.nameOfFew(members)}` : "";
+    const whose = members.length < this.voters.committed.size ? ` of ${this.describeMinority(members)}` : "";
     if (!found)
-      cluster.unmet("leader", members, `a leader${whose} within ${withinMs} ms`, `none: ${this.terms(members)}`, {
-        isTie: this.isHalf(members) || undefined,
-      });
+      cluster.unmet(
+        "leader",
+        members,
+        `a leader${whose} within ${withinMs} ms`,
+        `none: ${this.describeTerms(members)}`,
+        {
+          isTie: this.isHalf(members) || undefined,
+        },
+      );
     return cluster.claimant(members)!;
   }
 
@@ -143,15 +149,16 @@ export class Demands {
     const members = this.owing();
     const leader = await this.leader();
     const { term } = cluster.server(leader);
-    const astray = (): NodeId[] =>
+    const inOtherTerm = (): NodeId[] =>
       cluster.differences.ownTerms === undefined
         ? this.votersAmong(members).filter((id) => cluster.server(id).term !== term)
         : [];
     // A leader that has replaced the first one may have won just now, so it gets the same time to announce its term.
-    if (term !== firstTerm && astray().length > 0) await cluster.waitUpTo(SETTLE_MS, () => astray().length === 0);
-    if (astray().length > 0 && !this.isWaived("command", "wait")) {
+    if (term !== firstTerm && inOtherTerm().length > 0)
+      await cluster.waitUpTo(SETTLE_MS, () => inOtherTerm().length === 0);
+    if (inOtherTerm().length > 0 && !this.isWaived("command", "wait")) {
       const expected = `all servers to be in term ${term} (${cluster.name(leader)}'s term) within ${SETTLE_MS} ms of the election`;
-      cluster.unmet("same-term", astray(), expected, this.terms(members));
+      cluster.unmet("same-term", inOtherTerm(), expected, this.describeTerms(members));
     }
     await this.keeps(leader, forMs);
     return leader;
@@ -173,7 +180,7 @@ export class Demands {
           ? `${cluster.name(...members)} are a healthy majority`
           : "all links and servers are healthy";
       const expected = `${cluster.name(leader)} still leads term ${term}, because ${why}`;
-      cluster.unmet("calm", [leader], expected, this.terms(cluster.servers));
+      cluster.unmet("calm", [leader], expected, this.describeTerms(cluster.servers));
     }
   }
 
@@ -190,7 +197,7 @@ export class Demands {
     return 2 * committed.votersAmong(members).length === committed.voters.length;
   }
 
-  private nameOfFew(members: readonly NodeId[]): string {
+  private describeMinority(members: readonly NodeId[]): string {
     return this.isHalf(members) ? "half of the cluster" : this.cluster.name(...members);
   }
 
@@ -204,15 +211,15 @@ export class Demands {
       await this.leader();
       return;
     }
-    const leads = (id: NodeId): string => `${id} ${cluster.server(id).isLeader} ${cluster.server(id).term}`;
-    const before = new Set(among.map(leads));
+    const leadershipKey = (id: NodeId): string => `${id} ${cluster.server(id).isLeader} ${cluster.server(id).term}`;
+    const before = new Set(among.map(leadershipKey));
     const elected = (): NodeId | undefined =>
-      among.find((id) => cluster.server(id).isLeader && !before.has(leads(id)) && !cluster.mayHaveVotes(id));
-    const isFair = !cluster.edits.changesScenario || !among.some((id) => cluster.reachesMajority(id));
-    if ((await cluster.untilOver(() => elected() !== undefined, forMs)) && isFair) {
+      among.find((id) => cluster.server(id).isLeader && !before.has(leadershipKey(id)) && !cluster.mayHaveVotes(id));
+    const isEnforceable = !cluster.edits.changesScenario || !among.some((id) => cluster.reachesMajority(id));
+    if ((await cluster.untilOver(() => elected() !== undefined, forMs)) && isEnforceable) {
       const id = elected()!;
       const expected = `no new leader among ${cluster.name(...among)}, because they aren't a majority`;
-      cluster.unmet("no-leader-without-majority", [id], expected, this.terms(among));
+      cluster.unmet("no-leader-without-majority", [id], expected, this.describeTerms(among));
     }
   }
 
@@ -233,11 +240,11 @@ export class Demands {
     const leftUs = (): number => Math.round((endsAtMs - cluster.nowMs) * 1_000);
     const attempts: Started[] = [];
     // Computed once, because the condition below runs after every event.
-    const wanted = canonicalOf(command);
-    this.submitted.add(wanted);
+    const canonicalCommand = canonicalOf(command);
+    this.submitted.add(canonicalCommand);
     const agreed = (): Started | undefined => {
       const { voters, needed } = this.appliers(members, options);
-      return attempts.find(({ index }) => this.holders(voters, index, wanted).length >= needed);
+      return attempts.find(({ index }) => this.holders(voters, index, canonicalCommand).length >= needed);
     };
     while (leftUs() > 0) {
       const leader = cluster.claimant(members);
@@ -247,7 +254,7 @@ export class Demands {
         attempts.push(attempt);
         if (attempts.length > 1) this.retries++;
       }
-      const done = (): boolean => agreed() !== undefined || this.isLost(members, leader, term, attempt);
+      const done = (): boolean => agreed() !== undefined || this.mustRetry(members, leader, term, attempt);
       await cluster.waitUpTo(leftUs() / 1_000, done);
       const found = agreed();
       if (found !== undefined) return found.index;
@@ -277,19 +284,19 @@ export class Demands {
     const limitMs = this.agreeWithinMs(members);
     const behind = (): NodeId[] => this.votersAmong(members).filter((id) => cluster.server(id).applied < index);
     if (this.isWaived("command")) return;
-    const ledTerm = (): number =>
+    const highestLeaderTerm = (): number =>
       Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
-    const before = ledTerm();
+    const before = highestLeaderTerm();
     if (await cluster.until(() => behind().length === 0 || isExcused(), cluster.deadlineMs(limitMs))) return;
-    if (cluster.hasService && ledTerm() > before && this.hasLeaderChanged)
+    if (cluster.hasService && highestLeaderTerm() > before && this.hasLeaderChanged)
       return this.appliedAfterElection(index, members, isExcused);
-    if (before >= 0 && ledTerm() > before) {
+    if (before >= 0 && highestLeaderTerm() > before) {
       await this.agree("set post_election");
       return;
     }
     const voters = this.votersAmong(members);
     const expected = `${cluster.name(...voters)} apply everything up to index ${index} within ${limitMs} ms`;
-    cluster.unmet("agreement", behind(), expected, this.progress(voters));
+    cluster.unmet("agreement", behind(), expected, this.describeProgress(voters));
   }
 
   /** Whether more than one term has had a leader. Until then, no election can have lost an entry. */
@@ -322,10 +329,10 @@ export class Demands {
    * election lifts the requirement, because a new leader commits older entries only along with an entry from its own
    * term (Raft §5.4.2).
    */
-  async appliedWhileLeading(leader: NodeId, taken: Started | undefined): Promise<void> {
-    if (taken === undefined) return;
+  async appliedWhileLeading(leader: NodeId, accepted: Started | undefined): Promise<void> {
+    if (accepted === undefined) return;
     const server = this.cluster.server(leader);
-    await this.applied(taken.index, () => !server.isLeader || server.term !== taken.term);
+    await this.applied(accepted.index, () => !server.isLeader || server.term !== accepted.term);
   }
 
   /**
@@ -351,9 +358,9 @@ export class Demands {
   /** @param isForbidden gets each applied command as canonical JSON */
   private async noneApplied(isForbidden: (index: number, command: JsonText) => boolean, forMs: number): Promise<void> {
     const { cluster } = this;
-    const few = this.weightedMajority();
-    if (few.length > 0) {
-      await this.agree(`by ${this.nameOfFew(few)}`);
+    const minority = this.weightedMajority();
+    if (minority.length > 0) {
+      await this.agree(`by ${this.describeMinority(minority)}`);
       return;
     }
     const entriesOf = (id: NodeId): [number, JsonText][] => [...cluster.server(id).commands];
@@ -364,7 +371,7 @@ export class Demands {
     const [index, command] = found()!;
     const expected = `no server applies ${brief(command)} (index ${index}), because no majority could have stored it`;
     const servers = this.holders(cluster.servers, index, canonical(command));
-    cluster.unmet("no-commit-without-majority", servers, expected, this.progress(cluster.servers));
+    cluster.unmet("no-commit-without-majority", servers, expected, this.describeProgress(cluster.servers));
   }
 
   /**
@@ -372,21 +379,27 @@ export class Demands {
    * submit a command again, because the log may hold every copy.
    */
   at(expected: number, got: number): void {
-    const isOwed = this.cluster.differences.noOps === undefined;
-    if ((got < expected || got > expected + this.retries) && isOwed && !this.isWaived("fault", "command", "wait"))
+    const hasConsecutiveIndexes = this.cluster.differences.noOps === undefined;
+    if (
+      (got < expected || got > expected + this.retries) &&
+      hasConsecutiveIndexes &&
+      !this.isWaived("fault", "command", "wait")
+    )
       this.cluster.unmet("index-of-start", [], `index ${expected}`, `index ${got}`);
   }
 
   /** Requires that every healthy server has applied `command` at `index`. */
   holds(index: number, command: unknown): void {
     const { cluster } = this;
-    const wanted = canonicalOf(command);
-    const without = this.votersAmong(this.owing()).filter((id) => this.holders([id], index, wanted).length === 0);
-    if (without.length === 0 || this.isWaived("command")) return;
-    const got = without.map((id) => `${cluster.name(id)} has ${cluster.commandAt(id, index) ?? "nothing"} there`);
+    const canonicalCommand = canonicalOf(command);
+    const missing = this.votersAmong(this.owing()).filter(
+      (id) => this.holders([id], index, canonicalCommand).length === 0,
+    );
+    if (missing.length === 0 || this.isWaived("command")) return;
+    const got = missing.map((id) => `${cluster.name(id)} has ${cluster.commandAt(id, index) ?? "nothing"} there`);
     cluster.unmet(
       "agreement",
-      without,
+      missing,
       `${brief(JSON.stringify(command))} at index ${index}, where start accepted it`,
       got.join(", "),
     );
@@ -409,7 +422,7 @@ export class Demands {
    */
   atMost(limit: number, count: number, what: string | Counted, why: string, law?: { name: string }): void {
     if (count <= limit || this.isWaived("fault", "command", "wait")) return;
-    const { text, ...measure } = countedOf(what);
+    const { text, ...measure } = toCounted(what);
     const more = { law: law?.name, traffic: { ...measure, bound: "upper" } } as const;
     this.cluster.unmet("traffic", [], `at most ${limit} ${text}: ${why}`, `${count} ${text}`, more);
   }
@@ -417,7 +430,7 @@ export class Demands {
   /** Requires `count` to be at least `limit`. The message says `what` was counted, and `why` the limit applies. */
   atLeast(limit: number, count: number, what: string | Counted, why: string): void {
     if (count >= limit || this.isWaived("fault", "command", "wait")) return;
-    const { text, ...measure } = countedOf(what);
+    const { text, ...measure } = toCounted(what);
     const more = { traffic: { ...measure, bound: "lower" } } as const;
     this.cluster.unmet("traffic", [], `at least ${limit} ${text}: ${why}`, `${count} ${text}`, more);
   }
@@ -427,13 +440,18 @@ export class Demands {
    * cluster.
    */
   smallState(limitBytes: number, why: string): void {
-    this.small("state-size", ({ state }) => state, limitBytes, `at most ${limitBytes} bytes of Raft state: ${why}`);
+    this.requireSmall(
+      "state-size",
+      ({ state }) => state,
+      limitBytes,
+      `at most ${limitBytes} bytes of Raft state: ${why}`,
+    );
   }
 
   /** Requires each healthy server's snapshot to fit in `limitBytes`. A snapshot should hold state, not history. */
   smallSnapshot(limitBytes: number, why: string): void {
     const expected = `a snapshot of at most ${limitBytes} bytes: ${why}`;
-    this.small("snapshot-size", ({ snapshot }) => snapshot, limitBytes, expected);
+    this.requireSmall("snapshot-size", ({ snapshot }) => snapshot, limitBytes, expected);
   }
 
   /** Returns the size of a server's saved snapshot, as `smallSnapshot` measures it. */
@@ -446,7 +464,7 @@ export class Demands {
     return (realm?.sizeOf ?? utf8Bytes)(of(disk) ?? "");
   }
 
-  private small(
+  private requireSmall(
     demand: DemandName,
     of: (disk: Disk) => string | undefined,
     limitBytes: number,
@@ -462,25 +480,26 @@ export class Demands {
   /** Requires that no server has saved a snapshot. */
   noSnapshot(): void {
     const { cluster } = this;
-    const eager = cluster.servers.filter((id) => cluster.server(id).disk.snapshot !== undefined);
-    if (eager.length > 0)
-      cluster.unmet("no-snapshot", eager, "no snapshot, because maxRaftState is -1", "a saved snapshot");
+    const withSnapshot = cluster.servers.filter((id) => cluster.server(id).disk.snapshot !== undefined);
+    if (withSnapshot.length > 0)
+      cluster.unmet("no-snapshot", withSnapshot, "no snapshot, because maxRaftState is -1", "a saved snapshot");
   }
 
   /** Calls `start` on a server without requiring anything. Returns the result if the server accepted the command. */
   async tryAt(id: NodeId, command: unknown): Promise<Started | undefined> {
-    return ifTaken(await this.cluster.start(id, command));
+    return ifAccepted(await this.cluster.start(id, command));
   }
 
   private async tryAgainAt(id: NodeId, command: unknown): Promise<Started | undefined> {
-    return ifTaken(await this.cluster.startAgain(id, command));
+    return ifAccepted(await this.cluster.startAgain(id, command));
   }
 
   private agreeWithinMs(members: readonly NodeId[]): number {
     const { accepted, isLossy, patience } = this.cluster;
     const commitMs = isLossy ? AGREE_UNDER_LOSS_WITHIN_MS : AGREE_WITHIN_MS;
     return (
-      this.leaderWithinMs() + patience * (commitMs + this.cluster.outstanding(accepted, members) * BACKUP_PER_ENTRY_MS)
+      this.leaderWithinMs() +
+      patience * (commitMs + this.cluster.countEntriesToRepair(accepted, members) * BACKUP_PER_ENTRY_MS)
     );
   }
 
@@ -496,7 +515,7 @@ export class Demands {
   /**
    * Whether `agree` must retry: the leader was deposed, or no server accepted the command and there is a new leader.
    */
-  private isLost(
+  private mustRetry(
     members: readonly NodeId[],
     leader: NodeId | undefined,
     askedInTerm: number | undefined,
@@ -515,8 +534,8 @@ export class Demands {
    * Returns the members that have applied a command at this index. @param canonicalCommand the command as canonical
    * JSON
    */
-  private holders(members: readonly NodeId[], index: number, wanted: JsonText): NodeId[] {
-    return members.filter((id) => this.cluster.hasApplied(id, index, wanted));
+  private holders(members: readonly NodeId[], index: number, canonicalCommand: JsonText): NodeId[] {
+    return members.filter((id) => this.cluster.hasApplied(id, index, canonicalCommand));
   }
 
   private failAgreement(
@@ -529,15 +548,17 @@ export class Demands {
     const { cluster } = this;
     const whom = needed === members.length ? cluster.name(...members) : `${needed} of ${cluster.name(...members)}`;
     const expected = `${whom} apply ${brief(JSON.stringify(command))} within ${limitMs} ms`;
-    const start = attemptsText(attempts);
-    const wanted = canonicalOf(command);
-    const behind = members.filter((id) => !attempts.some((a) => this.holders([id], a.index, wanted).length > 0));
+    const start = describeAttempts(attempts);
+    const canonicalCommand = canonicalOf(command);
+    const behind = members.filter(
+      (id) => !attempts.some((a) => this.holders([id], a.index, canonicalCommand).length > 0),
+    );
     const isTie = (this.isHalf(members) && behind.length === members.length) || undefined;
-    cluster.unmet("agreement", behind, expected, `${start}; ${this.progress(members)}`, { isTie });
+    cluster.unmet("agreement", behind, expected, `${start}; ${this.describeProgress(members)}`, { isTie });
     return 0;
   }
 
-  private terms(servers: readonly NodeId[]): string {
+  private describeTerms(servers: readonly NodeId[]): string {
     const one = (id: NodeId): string => {
       const { term, isLeader, isUp } = this.cluster.server(id);
       return `${this.cluster.name(id)} ${isUp ? `${isLeader ? "leads" : "is in"} term ${term}` : "is down"}`;
@@ -547,17 +568,17 @@ export class Demands {
 
   /** Describes each server's term, leadership and last applied index, for a failure message. */
   standing(servers: readonly NodeId[]): string {
-    return `${this.terms(servers)}; ${this.progress(servers)}`;
+    return `${this.describeTerms(servers)}; ${this.describeProgress(servers)}`;
   }
 
-  private progress(servers: readonly NodeId[]): string {
+  private describeProgress(servers: readonly NodeId[]): string {
     const one = (id: NodeId): string =>
       `${this.cluster.name(id)} applied up to index ${this.cluster.server(id).applied}`;
     return servers.map(one).join(", ");
   }
 }
 
-function attemptsText(attempts: readonly Started[]): string {
+function describeAttempts(attempts: readonly Started[]): string {
   const places = attempts.map(({ index, term }) => `index ${index} in term ${term}`);
   if (places.length === 0) return "no leader accepted the command";
   if (places.length <= 2) return `start accepted it at ${places.join(", then at ")}`;

@@ -7,7 +7,7 @@ import {
   type Behaviour,
   type LoneCluster,
 } from "./lone-cluster.fixture";
-import { crashesAfter, durableStateOf } from "./durable-state";
+import { buildCrashEvents, buildDurableState } from "./durable-state";
 
 /**
  * A server applies each command, and accepts all but 0. It saves each snapshot. A clerk sends one request per
@@ -51,9 +51,9 @@ function beforePowerCut(): Promise<LoneCluster> {
 test("disks and counts survive a power cut", async () => {
   const before = await beforePowerCut();
   const [{ snapshot }] = before.events("snapshot");
-  const durable = durableStateOf(before.trace.events, 2);
+  const durable = buildDurableState(before.trace.events, 2);
   expect(durable).toMatchObject({ atUs: 20_000, clerks: 2, operations: 2, calls: 2, accepted: 3 });
-  expect(durableStateOf(before.trace.events.slice(0, 1), 2)).toMatchObject({
+  expect(buildDurableState(before.trace.events.slice(0, 1), 2)).toMatchObject({
     clerks: 0,
     operations: 0,
     calls: 0,
@@ -67,7 +67,7 @@ test("disks and counts survive a power cut", async () => {
 });
 
 test("the next cluster continues the run, and boots only what the scenario boots", async () => {
-  const durable = durableStateOf((await beforePowerCut()).trace.events, 2);
+  const durable = buildDurableState((await beforePowerCut()).trace.events, 2);
   const after = await playExactly(
     behaviour,
     async (cluster) => {
@@ -104,12 +104,12 @@ test.each([
       },
       { servers: 4, role: "kv" },
     );
-    const crashes = crashesAfter(lone.trace.events, lone.events("fire")[0].n + kept, 4);
+    const crashes = buildCrashEvents(lone.trace.events, lone.events("fire")[0].n + kept, 4);
     expect(crashes.map((each) => each.kind === "crash" && `S${each.server} ${each.kept}/${each.cut}`)).toEqual(
       expected,
     );
     expect(crashes).toContainEqual(expect.objectContaining({ server: 0, incarnation: 2 }));
-    expect(crashesAfter(lone.trace.events, 0, 4)).toMatchObject([{ server: 0, incarnation: 1 }]);
+    expect(buildCrashEvents(lone.trace.events, 0, 4)).toMatchObject([{ server: 0, incarnation: 1 }]);
   },
 );
 
@@ -122,7 +122,7 @@ test("a power cut keeps the highest index ever applied, and tells calls, operati
     },
     { role: "kv" },
   );
-  const durable = durableStateOf(lone.trace.events, 3);
+  const durable = buildDurableState(lone.trace.events, 3);
   expect(durable.servers[0].appliedBefore).toBe(2);
   const after = await playExactly(
     behaviour,

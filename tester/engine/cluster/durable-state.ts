@@ -21,15 +21,15 @@ export interface DurableState {
 }
 
 /** @param past all events from the start of the run up to the power cut */
-export function durableStateOf(past: readonly TraceEvent[], size: number): DurableState {
+export function buildDurableState(past: readonly TraceEvent[], size: number): DurableState {
   const servers = Array.from({ length: size }, (_, id) => new Server(id));
   const atUs = past.at(-1)!.atUs;
   const durable: DurableState = { atUs, servers, clerks: 0, operations: 0, calls: 0, accepted: 0, served: [] };
-  for (const event of withoutTimers(past)) add(event, durable);
+  for (const event of withoutTimers(past)) applyEvent(event, durable);
   return durable;
 }
 
-function add(event: TraceEvent, durable: DurableState): void {
+function applyEvent(event: TraceEvent, durable: DurableState): void {
   const { servers } = durable;
   switch (event.kind) {
     case "boot":
@@ -69,7 +69,7 @@ function add(event: TraceEvent, durable: DurableState): void {
  *
  * @param events the trace, which must include the rest of the interrupted turn
  */
-export function crashesAfter(events: readonly TraceEvent[], n: number, size: number): EventData[] {
+export function buildCrashEvents(events: readonly TraceEvent[], n: number, size: number): EventData[] {
   const up = new Map<NodeId, number>();
   for (let i = 0; i <= n; i++) {
     const event = events[i];
@@ -77,14 +77,14 @@ export function crashesAfter(events: readonly TraceEvent[], n: number, size: num
     else if (event.kind === "crash") up.delete(event.server);
   }
   const crashes = [...up].map(([server, incarnation]) => {
-    const cut = effectsInARow(events, server, n + 1, 1);
-    const kept = cut === 0 ? 0 : effectsInARow(events, server, n, -1);
+    const cut = countConsecutiveEffects(events, server, n + 1, 1);
+    const kept = cut === 0 ? 0 : countConsecutiveEffects(events, server, n, -1);
     return { kind: "crash" as const, server, incarnation, kept, cut };
   });
   return crashes.sort((a, b) => b.cut - a.cut || a.server - b.server);
 }
 
-function effectsInARow(events: readonly TraceEvent[], server: NodeId, from: number, step: 1 | -1): number {
+function countConsecutiveEffects(events: readonly TraceEvent[], server: NodeId, from: number, step: 1 | -1): number {
   const isOwn = (event: TraceEvent | undefined): boolean =>
     event !== undefined && "server" in event && event.server === server && partOf(event) === "effect";
   let count = 0;

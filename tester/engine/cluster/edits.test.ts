@@ -116,7 +116,7 @@ test("a skipped fault of any kind leaves no trace", async () => {
     },
     { edits: "f1-5" },
   );
-  expect([lone.trace.events.slice(3), lone.cluster.hasPlans, lone.cluster.nowMs]).toEqual([[], false, 0]);
+  expect([lone.trace.events.slice(3), lone.cluster.hasPendingFaults, lone.cluster.nowMs]).toEqual([[], false, 0]);
 });
 
 test("a redraw changes the scenario's choices from its fault on", () => {

@@ -3,7 +3,7 @@ import type { ClusterEngine } from "./cluster";
 import { COUNTER } from "./counter.fixture";
 import { Demands } from "./demands";
 import { Groups } from "./groups";
-import { layoutOf } from "./layout";
+import { buildGroups } from "./layout";
 import { LoneCluster, followPlans, playExactly, silent, state, type Plans } from "./lone-cluster.fixture";
 
 const SETTING = {
@@ -44,7 +44,7 @@ test("each group's servers follow those of the previous group", () => {
 test("by default, only servers without a replica form a group", () => {
   expect(new Groups(new LoneCluster(silent, { service: COUNTER }).cluster).all).toEqual([]);
   const service = { ...COUNTER, server: COUNTER.otherServers!.directory };
-  expect(layoutOf({ servers: 2, service })).toEqual([{ name: "counter", servers: [0, 1], isPlain: true }]);
+  expect(buildGroups({ servers: 2, service })).toEqual([{ name: "counter", servers: [0, 1], isPlain: true }]);
 });
 
 test.each([
@@ -52,7 +52,7 @@ test.each([
   ["its lab part has no service with hasGroups", { ...COUNTER, hasGroups: undefined }],
   ['the group D runs "directory", which', { ...COUNTER, otherServers: undefined }],
 ])("groups must fit the service: %s", (message, service) => {
-  expect(() => layoutOf({ ...SETTING, service })).toThrow(message);
+  expect(() => buildGroups({ ...SETTING, service })).toThrow(message);
 });
 
 test("a server boots with its group, and a clerk with the first group", async () => {

@@ -30,7 +30,7 @@ export class Groups {
 
   /** Returns the servers of these groups. */
   serversOf(...names: readonly string[]): NodeId[] {
-    return names.flatMap((name) => this.named(name).servers);
+    return names.flatMap((name) => this.groupNamed(name).servers);
   }
 
   /** Returns the requirements that apply to one group. */
@@ -55,15 +55,15 @@ export class Groups {
     while (waiting().length > 0) {
       const limitMs = 2 * Math.max(...by.map((name) => this.operationMs(name, clerks)));
       const before = steps();
-      const isOn = (): boolean => steps() !== before || waiting().length === 0;
-      if (await this.cluster.until(isOn, this.cluster.deadlineMs(limitMs))) continue;
+      const hasProgressed = (): boolean => steps() !== before || waiting().length === 0;
+      if (await this.cluster.until(hasProgressed, this.cluster.deadlineMs(limitMs))) continue;
       const late = waiting();
-      const expected = `an answer to ${late.map((clerk) => clerk.tell(this.cluster)).join(", ")} within ${limitMs} ms`;
+      const expected = `an answer to ${late.map((clerk) => clerk.describeLastOperation(this.cluster)).join(", ")} within ${limitMs} ms`;
       this.cluster.unmet(
         "operation",
         [...late.map(({ id }) => id), ...this.serversOf(...by)],
         expected,
-        this.leaders(by),
+        this.describeLeaders(by),
         { withinMs: limitMs },
       );
       // The run is over. Never resolve, so that the scenario doesn't continue.
@@ -76,24 +76,24 @@ export class Groups {
     const members = this.demandsOf(name).owing();
     if (!clerks.every(({ id }) => members.every((server) => links.isOpen(id, server) && links.isOpen(server, id))))
       throw new Error(`this scenario demands an answer for a clerk that can't reach the majority of ${name}`);
-    return operationWithinMs(this.cluster, this.named(name).servers, members);
+    return operationWithinMs(this.cluster, this.groupNamed(name).servers, members);
   }
 
-  private leaders(names: readonly string[]): string {
+  private describeLeaders(names: readonly string[]): string {
     const { cluster } = this;
-    const replicated = names.map((name) => this.named(name)).filter(({ isPlain }) => isPlain === undefined);
-    const leaders = replicated.map(({ name, servers }) => {
+    const replicated = names.map((name) => this.groupNamed(name)).filter(({ isPlain }) => isPlain === undefined);
+    const describeLeaders = replicated.map(({ name, servers }) => {
       const leader = cluster.claimant(cluster.healthy(servers));
       return leader === undefined ? `${name} has no leader` : `${cluster.name(leader)} leads ${name}`;
     });
-    return ["none", ...leaders].join("; ");
+    return ["none", ...describeLeaders].join("; ");
   }
 
   private demandsOf(name: string): Demands {
-    return new DemandsOnGroup(this.cluster, this.named(name));
+    return new DemandsOnGroup(this.cluster, this.groupNamed(name));
   }
 
-  private named(name: string): Group {
+  private groupNamed(name: string): Group {
     const group = this.all.find((each) => each.name === name);
     if (group === undefined) throw new Error(`this scenario has no group named ${name}`);
     return group;

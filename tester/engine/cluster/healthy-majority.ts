@@ -16,9 +16,9 @@ export function healthyMajority(servers: readonly Server[], links: Links, majori
     const members = running.filter((other) => reaches(server, other));
     if (!majority.isMadeBy(members)) continue;
     const outside = running.filter((other) => !members.includes(other));
-    const close = members.every((a) => members.every((b) => reaches(a, b)));
-    const apart = outside.every((a) => members.every((b) => !touches(a, b)));
-    return close && apart ? members : undefined;
+    const areConnected = members.every((a) => members.every((b) => reaches(a, b)));
+    const areOthersCutOff = outside.every((a) => members.every((b) => !touches(a, b)));
+    return areConnected && areOthersCutOff ? members : undefined;
   }
   return undefined;
 }

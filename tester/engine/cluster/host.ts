@@ -11,30 +11,30 @@ import { utf8Bytes } from "../../base/platform/utf8";
 import { isVisibleEffect, misuse, type Boot, type Effect, type EventIn, type Mailbox } from "../runtime/mailbox";
 import { EventLoop } from "../runtime/event-loop";
 import { TIMER_MIN_US } from "../runtime/wire";
-import { thrownOf } from "../runtime/thrown";
+import { toThrown } from "../runtime/thrown";
 import type { Randomness, Stream } from "../sim/random";
 import type { RunClock } from "../sim/simulator";
 import type { Group, JsonText, NodeId, Role } from "../trace/event";
 import type { Inspected } from "../trace/inspected";
-import { recordOf } from "../trace/method-calls";
+import { buildCallEvent } from "../trace/method-calls";
 import type { ClerkRequest } from "../trace/operations";
 import type { MethodCall } from "../trace/replica-methods";
 import type { Recorder } from "../trace/trace";
 import { Budget, BUDGETS } from "./budget";
-import { answerOf, eventOf } from "./clerk";
+import { encodeAnswer, buildOperationEvent } from "./clerk";
 import { Process, type Started } from "./process";
 import type { DurableState } from "./durable-state";
-import { violationOf, type Position } from "./allowed-effects";
+import { findViolation, type EffectContext } from "./allowed-effects";
 import { Server } from "./server";
 import type { Snapshotter } from "./snapshotter";
 import { Stalls } from "./stalls";
-import { stormIn, type Storm } from "./busy-server";
+import { findStorm, type Storm } from "./busy-server";
 
 /** The maximum random delay that is added to a timer (docs/students/interface.md#time). */
 const TIMER_LATENESS_MAX_US = 1_000;
 
 /** How long a server stays down after an edit crashes it. */
-const EDITED_DOWN_US = 50_000;
+const EDIT_CRASH_DOWNTIME_US = 50_000;
 
 export interface HostOptions {
   sim: RunClock;
@@ -113,7 +113,7 @@ export class Host implements Nodes {
   private operationNumber = 0;
   private readonly lateness: Stream;
   /** The seconds of virtual time in which a command was submitted. */
-  private readonly commanded = new Set<number>();
+  private readonly commandSeconds = new Set<number>();
   private stopped = false;
   /** The size of all saves and requests so far. */
   volume = 0;
@@ -164,7 +164,7 @@ export class Host implements Nodes {
   storm(): Storm | undefined {
     if (this.options.role !== "raft") return undefined;
     const busy = this.servers.map(({ id }) => this.budgets[id].busy);
-    return stormIn(busy, this.commanded);
+    return findStorm(busy, this.commandSeconds);
   }
 
   /**
@@ -271,18 +271,18 @@ export class Host implements Nodes {
     server.paused = false;
     server.resumedAtUs = this.options.sim.nowUs;
     this.options.record({ kind: "resume", server: id });
-    this.soon(server, () => this.fireDue(server, (loop) => loop.isAmidRound));
-    for (const event of server.inbox.splice(0)) this.soon(server, () => this.turn(server, event));
+    this.scheduleNow(server, () => this.fireDue(server, (loop) => loop.isAmidRound));
+    for (const event of server.inbox.splice(0)) this.scheduleNow(server, () => this.turn(server, event));
   }
 
   fireOverdue(id: NodeId): void {
     const server = this.servers[id];
-    this.soon(server, () => this.fireDue(server));
+    this.scheduleNow(server, () => this.fireDue(server));
   }
 
   /** Calls a method of a server's replica, in a separate event. */
   async call(id: NodeId, call: MethodCall): Promise<void> {
-    this.options.record(recordOf(id, call));
+    this.options.record(buildCallEvent(id, call));
     await this.turn(this.servers[id], call);
   }
 
@@ -293,10 +293,10 @@ export class Host implements Nodes {
     const { term, isLeader } = this.servers[id];
     // A wrong term would look like a lost election, which excuses a leader from committing the command.
     if (this.options.correctsTerms && isLeader) starting.term = term;
-    this.commanded.add(Math.floor(this.options.sim.nowUs / 1_000_000));
+    this.commandSeconds.add(Math.floor(this.options.sim.nowUs / 1_000_000));
     // Awaiting `call` here would delay the scenario by a microtask, which could change the order of its concurrent
     // steps.
-    this.options.record(recordOf(id, ["start", command]));
+    this.options.record(buildCallEvent(id, ["start", command]));
     await this.turn(this.servers[id], ["start", command]);
     return starting.answer;
   }
@@ -304,12 +304,12 @@ export class Host implements Nodes {
   /**
    * Starts a clerk's operation in a separate event. `onAnswer` is called with the result when the operation returns.
    */
-  async operate(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): Promise<void> {
+  async operate(clerk: NodeId, request: ClerkRequest, onAnswer: (value: string | undefined) => void): Promise<void> {
     if (!this.process(clerk).isUp) return;
     const operation = ++this.operationNumber;
-    this.operations.set(operation, { clerk, isInJson: request.args !== undefined, answered });
+    this.operations.set(operation, { clerk, isInJson: request.args !== undefined, answered: onAnswer });
     this.options.record({ kind: "invoke", server: clerk, operation, ...request });
-    await this.turn(this.process(clerk), eventOf(operation, request));
+    await this.turn(this.process(clerk), buildOperationEvent(operation, request));
   }
 
   incarnation(node: NodeId): number | undefined {
@@ -324,10 +324,10 @@ export class Host implements Nodes {
   /** Completes a node's RPC with its reply, or as failed if `reply` is undefined. */
   settle(node: NodeId, call: number, reply: JsonText | undefined): void {
     const server = this.process(node);
-    const own = server.calls.get(call);
+    const realmCall = server.calls.get(call);
     server.calls.delete(call);
-    if (own === undefined) throw new Error(`call ${call} settles at S${node}, which never sent it`);
-    this.receive(server, reply === undefined ? ["noreply", own] : ["reply", own, reply]);
+    if (realmCall === undefined) throw new Error(`call ${call} settles at S${node}, which never sent it`);
+    this.receive(server, reply === undefined ? ["noreply", realmCall] : ["reply", realmCall, reply]);
   }
 
   /** Called when the network has held a message back, which a waiting scenario may be looking for. */
@@ -337,11 +337,11 @@ export class Host implements Nodes {
 
   private receive(server: Process, event: EventIn): void {
     if (server.paused) server.inbox.push(event);
-    else this.soon(server, () => this.turn(server, event));
+    else this.scheduleNow(server, () => this.turn(server, event));
   }
 
   /** Schedules `action` as a separate event at the current time. It is skipped if the server crashes first. */
-  private soon(server: Process, action: () => void | Promise<void>): void {
+  private scheduleNow(server: Process, action: () => void | Promise<void>): void {
     const { incarnation } = server;
     this.options.sim.after(0, () => {
       if (server.isUp && server.incarnation === incarnation) return action();
@@ -355,13 +355,14 @@ export class Host implements Nodes {
   }
 
   /** Fires the timers and immediates that are due, each in its own turn. No other event comes between them. */
-  private fireDue(server: Process, isWanted?: (loop: EventLoop) => boolean): void | Promise<void> {
-    while (server.isRunning && !this.stopped && (isWanted?.(server.loop!) ?? true)) {
+  private fireDue(server: Process, shouldContinue?: (loop: EventLoop) => boolean): void | Promise<void> {
+    while (server.isRunning && !this.stopped && (shouldContinue?.(server.loop!) ?? true)) {
       const timer = server.loop!.next();
       if (timer === undefined) return;
       this.options.record({ kind: "fire", server: server.id, timer });
       const pending = this.turn(server, ["fire", timer]);
-      if (pending !== undefined) return pending.then(() => outsideMicrotasks(() => this.fireDue(server, isWanted)));
+      if (pending !== undefined)
+        return pending.then(() => outsideMicrotasks(() => this.fireDue(server, shouldContinue)));
     }
   }
 
@@ -398,7 +399,7 @@ export class Host implements Nodes {
     const effects = realm.collect();
     // Inspect the realm before performing the effects, because they may end in a crash that discards it.
     const seen = this.options.inspected && inspect(realm);
-    if (this.isIdle(server, effects)) this.effect(server, effects[0]);
+    if (this.onlySetsTimer(server, effects)) this.effect(server, effects[0]);
     else if (effects.length > 0) this.perform(server, event, effects);
     if (this.stalls.isOn) this.stalls.afterTurn(server, event, effects);
     if (seen !== undefined) this.options.inspected!({ server: server.id, ...seen });
@@ -409,28 +410,28 @@ export class Host implements Nodes {
    * Whether the turn only set a new timer, like most turns of a program that polls. Such a turn needs no further
    * checks.
    */
-  private isIdle({ crashPlan, lastTimer }: Process, effects: readonly Effect[]): boolean {
+  private onlySetsTimer({ crashPlan, lastTimer }: Process, effects: readonly Effect[]): boolean {
     if (effects.length !== 1 || crashPlan !== undefined || this.stopped) return false;
     const effect = effects[0];
     return effect[0] === "arm" && effect[1] > lastTimer;
   }
 
   private perform(server: Process, event: EventIn, effects: readonly Effect[]): void {
-    const keep = server.crashPlan?.(effects) ?? this.editedCrash(server, effects);
-    const count = Math.min(keep ?? effects.length, effects.length);
-    const position = this.positionOf(server, event);
+    const effectsBeforeCrash = server.crashPlan?.(effects) ?? this.applyCrashEdit(server, effects);
+    const count = Math.min(effectsBeforeCrash ?? effects.length, effects.length);
+    const position = this.buildEffectContext(server, event);
     for (let i = 0; i < count && !this.stopped; i++) {
-      const violation = violationOf(effects, i, position);
+      const violation = findViolation(effects, i, position);
       this.effect(server, violation === undefined ? effects[i] : misuse(`${FORGED_EFFECT}: it ${violation}`));
     }
-    if (keep !== undefined && !this.stopped) this.crash(server.id, count, effects.length - count);
+    if (effectsBeforeCrash !== undefined && !this.stopped) this.crash(server.id, count, effects.length - count);
   }
 
   /**
    * If an edit crashes this server (never a clerk) in this turn, schedules its restart and returns the number of
    * effects before the crash.
    */
-  private editedCrash(server: Process, effects: readonly Effect[]): number | undefined {
+  private applyCrashEdit(server: Process, effects: readonly Effect[]): number | undefined {
     const { edits, sim } = this.options;
     if (!edits.hasCrashes || this.servers[server.id] === undefined) return undefined;
     let { visibleEffects } = server;
@@ -441,13 +442,13 @@ export class Host implements Nodes {
         !this.options.mayCrash(server.id)
       )
         continue;
-      sim.after(EDITED_DOWN_US, () => (server.isUp ? undefined : this.boot(server.id)));
+      sim.after(EDIT_CRASH_DOWNTIME_US, () => (server.isUp ? undefined : this.boot(server.id)));
       return i;
     }
     return undefined;
   }
 
-  private positionOf(process: Process, event: EventIn): Position {
+  private buildEffectContext(process: Process, event: EventIn): EffectContext {
     const { servers, calls } = this;
     const isServer = process.id < servers.length;
     return { process, isServer, servers: servers.length, calls, event, isOperating: this.isOperating };
@@ -489,7 +490,7 @@ export class Host implements Nodes {
       case "log":
         return this.log(process, effect[1], effect[2]);
       case "throw":
-        return record({ kind: "throw", server: id, error: thrownOf(effect) });
+        return record({ kind: "throw", server: id, error: toThrown(effect) });
     }
   }
 
@@ -525,18 +526,18 @@ export class Host implements Nodes {
 
   private completeOperation(clerk: NodeId, operation: number, value: string | undefined): void {
     const { isInJson, answered } = this.operations.get(operation)!;
-    this.options.record({ kind: "ok", server: clerk, operation, ...answerOf(isInJson, value) });
+    this.options.record({ kind: "ok", server: clerk, operation, ...encodeAnswer(isInJson, value) });
     answered(value);
     this.operations.delete(operation);
   }
 
-  private send(server: Process, [, own, to, method, args]: Extract<Effect, ["send", ...unknown[]]>): void {
+  private send(server: Process, [, realmCall, to, method, args]: Extract<Effect, ["send", ...unknown[]]>): void {
     const { nowUs } = this.options.sim;
-    server.lastCall = own;
+    server.lastCall = realmCall;
     this.budgets[server.id].calls.spend(1, nowUs);
     this.budgets[server.id].bytes.spend(args.length, nowUs);
     this.addVolume(server.id, args.length);
-    server.calls.set(this.calls.send(server.id, server.incarnation, to, method, args), own);
+    server.calls.set(this.calls.send(server.id, server.incarnation, to, method, args), realmCall);
   }
 
   private addVolume(id: NodeId, bytes: number): void {

@@ -23,23 +23,23 @@ interface LayoutOptions {
  *
  * @throws Error if the scenario's groups don't fit its service
  */
-export function layoutOf({ servers, groups, service }: LayoutOptions): Group[] | undefined {
+export function buildGroups({ servers, groups, service }: LayoutOptions): Group[] | undefined {
   // A single group that runs another class is an ordinary cluster, so any service may have one.
   const isSubstitute = service !== undefined && groups?.length === 1 && groups[0].runs !== undefined;
   if (groups !== undefined && service?.hasGroups !== true && !isSubstitute)
     throw new Error("this scenario has groups, but its lab part has no service with hasGroups");
   if (groups === undefined)
-    return service?.server.isPlain && [{ name: service.name, servers: from(0, servers), isPlain: true }];
+    return service?.server.isPlain && [{ name: service.name, servers: range(0, servers), isPlain: true }];
   let next = 0;
   return groups.map(({ name, size, runs }) => {
     const server = runs === undefined ? service!.server : service!.otherServers?.[runs];
     if (server === undefined)
       throw new Error(`the group ${name} runs "${runs}", which isn't one of the service's otherServers`);
     next += size;
-    return { name, servers: from(next - size, size), runs, isPlain: server.isPlain };
+    return { name, servers: range(next - size, size), runs, isPlain: server.isPlain };
   });
 }
 
-function from(first: number, count: number): number[] {
+function range(first: number, count: number): number[] {
   return Array.from({ length: count }, (_, i) => first + i);
 }

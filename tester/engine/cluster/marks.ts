@@ -33,7 +33,7 @@ export class Marks {
   }
 }
 
-export function marksOfRuns(runs: readonly { marks?: readonly Mark[] | undefined }[]): Mark[] {
+export function sumMarks(runs: readonly { marks?: readonly Mark[] | undefined }[]): Mark[] {
   const sum = new Marks();
   for (const { marks = [] } of runs) for (const mark of marks) sum.add(mark);
   return sum.all;

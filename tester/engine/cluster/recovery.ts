@@ -16,7 +16,7 @@ import type { Cluster } from "./verbs";
 /**
  * How long a scenario waits for the conditions that let a server recover. After that, it continues without the server.
  */
-const CHANCE_MS = 2_000;
+const PRECONDITION_WAIT_MS = 2_000;
 
 /**
  * If a restarted server has applied nothing after this time, the tester submits a command. Applying it proves the
@@ -56,8 +56,8 @@ export class Recoveries {
   remembers(id: NodeId): boolean {
     const { isUp, incarnation, commands, applied, appliedBefore } = this.cluster.server(id);
     if (incarnation === 0) return true;
-    const hasShown = commands.size > 0 && applied >= appliedBefore;
-    return isUp && (incarnation === 1 || hasShown || this.timedOut.get(id) === incarnation);
+    const hasCaughtUp = commands.size > 0 && applied >= appliedBefore;
+    return isUp && (incarnation === 1 || hasCaughtUp || this.timedOut.get(id) === incarnation);
   }
 
   /**
@@ -65,25 +65,25 @@ export class Recoveries {
    */
   async waitFor(servers: readonly NodeId[]): Promise<void> {
     const { cluster } = this;
-    const chanceEndsAtMs = cluster.nowMs + CHANCE_MS;
+    const waitEndsAtMs = cluster.nowMs + PRECONDITION_WAIT_MS;
     for (const id of servers) {
       const isDue = (): boolean => this.remembers(id) || this.helpersOf(id) !== undefined;
-      if (await cluster.until(isDue, Math.max(0, chanceEndsAtMs - cluster.nowMs))) await this.demand(id);
+      if (await cluster.until(isDue, Math.max(0, waitEndsAtMs - cluster.nowMs))) await this.requireRecovery(id);
     }
   }
 
   /**
    * Requires one server to recover. Each new leader restarts the time limit. If leaders keep changing, this gives up.
    */
-  private async demand(id: NodeId): Promise<void> {
+  private async requireRecovery(id: NodeId): Promise<void> {
     const { cluster } = this;
     const endsAtMs = cluster.nowMs + this.leaderWithinMs;
     while (!this.remembers(id) && this.helpersOf(id) !== undefined && cluster.nowMs < endsAtMs) {
-      const isLast =
+      const timedOut =
         this.leadershipKey(id) === undefined
           ? await this.timesOutWithoutLeader(id)
           : await this.timesOutUnderLeader(id);
-      if (isLast) return;
+      if (timedOut) return;
     }
   }
 
@@ -117,15 +117,15 @@ export class Recoveries {
     const probe = this.takesCommands ? await cluster.startAgain(leader, cluster.command("set restart_seq")) : undefined;
     const before = cluster.server(leader).applied;
     if ((await cluster.until(isOver, cluster.deadlineMs(withinMs))) || isOver()) return false;
-    const owed = Math.min(cluster.server(leader).applied, Math.max(before, probe?.index ?? 0));
+    const requiredIndex = Math.min(cluster.server(leader).applied, Math.max(before, probe?.index ?? 0));
     const { applied, appliedBefore, incarnation, disk } = cluster.server(id);
     // The tester can't read a service's snapshot, so it assumes that the snapshot covers all entries applied before the
     // restart.
-    const mayHave = !this.takesCommands && disk.snapshot !== undefined ? appliedBefore : 0;
-    if (Math.max(applied, mayHave) >= owed) {
+    const snapshotIndex = !this.takesCommands && disk.snapshot !== undefined ? appliedBefore : 0;
+    if (Math.max(applied, snapshotIndex) >= requiredIndex) {
       this.timedOut.set(id, incarnation);
     } else {
-      const expected = `${cluster.name(id)} catches up with ${cluster.name(leader)} (index ${owed}) within ${withinMs} ms`;
+      const expected = `${cluster.name(id)} catches up with ${cluster.name(leader)} (index ${requiredIndex}) within ${withinMs} ms`;
       cluster.unmet("recovery", [id], expected, `${cluster.name(id)} applied up to index ${applied}`);
     }
     return true;

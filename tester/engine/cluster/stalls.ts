@@ -10,13 +10,13 @@ import type { Effect, EventIn, CodeSegment } from "../runtime/mailbox";
 import type { Stream } from "../sim/random";
 import type { RunClock } from "../sim/simulator";
 import type { NodeId } from "../trace/event";
-import { isStall, NUMBERS_A_ROUND, roundOf, type ReachedLock } from "../trace/stalls";
+import { isStall, NUMBERS_PER_ROUND, roundOf, type ReachedLock } from "../trace/stalls";
 import type { Recorder } from "../trace/trace";
 import type { Process } from "./process";
 
 type ReleaseCondition = (event: EventIn, effects: readonly Effect[]) => boolean;
 
-function anEffect(matches: (effect: Effect) => boolean): ReleaseCondition {
+function onEffect(matches: (effect: Effect) => boolean): ReleaseCondition {
   return (_, effects) => effects.some(matches);
 }
 
@@ -24,11 +24,11 @@ function anEffect(matches: (effect: Effect) => boolean): ReleaseCondition {
 const RELEASE_CONDITIONS = {
   request: ([kind]) => kind === "request" || kind === "start",
   reply: ([kind]) => kind === "reply",
-  save: anEffect(([kind]) => kind === "save"),
-  apply: anEffect(([kind]) => kind === "apply" || kind === "applySnapshot"),
-  snapshot: anEffect((effect) => effect[0] === "applySnapshot" || (effect[0] === "save" && effect[2] !== undefined)),
-  term: anEffect((effect) => effect[0] === "state" && !effect[2]),
-  elected: anEffect((effect) => effect[0] === "state" && effect[2]),
+  save: onEffect(([kind]) => kind === "save"),
+  apply: onEffect(([kind]) => kind === "apply" || kind === "applySnapshot"),
+  snapshot: onEffect((effect) => effect[0] === "applySnapshot" || (effect[0] === "save" && effect[2] !== undefined)),
+  term: onEffect((effect) => effect[0] === "state" && !effect[2]),
+  elected: onEffect((effect) => effect[0] === "state" && effect[2]),
 } satisfies Record<string, ReleaseCondition>;
 
 /**
@@ -120,7 +120,7 @@ export class Stalls {
    * @param count the round's position in its audit, from 1
    */
   beginRound(count: number): boolean {
-    const round = count * NUMBERS_A_ROUND;
+    const round = count * NUMBERS_PER_ROUND;
     if (this.options.only?.every((number) => roundOf(number) !== round)) return false;
     this.isOn = true;
     this.round = round;
@@ -137,7 +137,7 @@ export class Stalls {
   /**
    * Lets `chooser` pick the stalls, instead of rounds and policies. Such a stall lasts until it is released explicitly.
    */
-  chooseBy(chooser: StallChooser): void {
+  setChooser(chooser: StallChooser): void {
     this.isOn = true;
     this.chooser = chooser;
   }
@@ -179,13 +179,13 @@ export class Stalls {
     if (pass > PASSES_MAX) return undefined;
     this.passes.set(`${id} ${segment.key}`, pass);
     const rng = options.rng.restart(policy.draw, segment.key, policy.servers.indexOf(id) * PASSES_MAX + pass);
-    const number = this.round + rng.int(1, NUMBERS_A_ROUND - 1);
+    const number = this.round + rng.int(1, NUMBERS_PER_ROUND - 1);
     const until = rng.pick(policy.untils);
     if (this.used.has(number)) return undefined;
     this.used.add(number);
     // A policy's choice depends on the earlier stalls, so `only` overrules it. The policy still has to see the segment.
-    const isWanted = policy.wants(segment, { server: id, pass, rng });
-    return (options.only?.includes(number) ?? isWanted) ? { number, until } : undefined;
+    const policyWantsStall = policy.wants(segment, { server: id, pass, rng });
+    return (options.only?.includes(number) ?? policyWantsStall) ? { number, until } : undefined;
   }
 
   private begin(drawn: Omit<Stall, "isNew" | "isDue">, segment: CodeSegment): number {

@@ -1,5 +1,5 @@
 import { LoneCluster, followPlans, silent, state } from "./lone-cluster.fixture";
-import { MARK_CHARS_MAX, MARKS_MAX, marksOfRuns } from "./marks";
+import { MARK_CHARS_MAX, MARKS_MAX, sumMarks } from "./marks";
 import type { Cluster } from "./verbs";
 
 /** S0 becomes leader after 200 ms. It calls S1 after 150, 250 and 350 ms. */
@@ -95,5 +95,5 @@ test("deliverAgain rejects a zero wait, which would deliver nothing or never end
 
 test("the marks of several runs add up, even when there is no room for more names", () => {
   const marks = Array.from({ length: MARKS_MAX }, (_, i) => ({ name: `${i}`, reached: 1, missed: 2 }));
-  expect(marksOfRuns([{}, { marks }, { marks }])[0]).toEqual({ name: "0", reached: 2, missed: 4 });
+  expect(sumMarks([{}, { marks }, { marks }])[0]).toEqual({ name: "0", reached: 2, missed: 4 });
 });

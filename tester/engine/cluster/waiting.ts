@@ -33,15 +33,15 @@ export class Waiting {
    * Resolves to true as soon as `condition` holds, now or after an event, or to false after `withinUs`.
    *
    * @param onResult is called with the result. Unlike `then`, it adds no microtask, which could reorder a scenario's
-   * concurrent tasks.
+   *   concurrent tasks.
    */
-  until(condition: () => boolean, withinUs: number, note?: (met: boolean) => void): Promise<boolean> {
+  until(condition: () => boolean, withinUs: number, onResult?: (met: boolean) => void): Promise<boolean> {
     if (condition()) {
-      note?.(true);
+      onResult?.(true);
       return Promise.resolve(true);
     }
     return new Promise((resolve) => {
-      const waiter = { condition, resolve, note };
+      const waiter = { condition, resolve, note: onResult };
       this.waiters = [...this.waiters, waiter];
       this.sim.after(withinUs, () => {
         this.end(waiter, false);

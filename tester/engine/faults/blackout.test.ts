@@ -26,5 +26,5 @@ test.each([
     upMs * 1_000,
     (upMs + downMs) * 1_000,
   ]);
-  expect(lone.cluster.hasPlans).toBe(false);
+  expect(lone.cluster.hasPendingFaults).toBe(false);
 });

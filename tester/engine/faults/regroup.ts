@@ -27,7 +27,7 @@ export async function regroup(cluster: Cluster): Promise<void> {
   const favorites = members.filter((id) => majorities.some(({ voters }) => voters.includes(id)));
   for (let round = 0; round < ROUNDS; round++) {
     for (const favorite of favorites) {
-      if (await findsLeader(engine, members)) return;
+      if (await waitForStableLeader(engine, members)) return;
       const others = members.filter((id) => id !== favorite);
       for (const id of others) cluster.pause(id);
       await cluster.sleep(LEADER_WITHIN_MS);
@@ -36,9 +36,11 @@ export async function regroup(cluster: Cluster): Promise<void> {
   }
 }
 
-async function findsLeader(cluster: ClusterEngine, members: readonly NodeId[]): Promise<boolean> {
-  const isLed = (): boolean => cluster.claimant(members) !== undefined && !hasOutdatedLeader(cluster, members);
-  return (await cluster.until(isLed, ELECTION_GRACE_MS)) && !(await cluster.until(() => !isLed(), KEEPS_LEADING_MS));
+async function waitForStableLeader(cluster: ClusterEngine, members: readonly NodeId[]): Promise<boolean> {
+  const hasLeader = (): boolean => cluster.claimant(members) !== undefined && !hasOutdatedLeader(cluster, members);
+  return (
+    (await cluster.until(hasLeader, ELECTION_GRACE_MS)) && !(await cluster.until(() => !hasLeader(), KEEPS_LEADING_MS))
+  );
 }
 
 /**

@@ -49,8 +49,8 @@ export interface SentMessage {
 
 /** Holds one message in transit until `cluster.release`. If the message has already arrived, the hold stays empty. */
 export function holdMessage(cluster: Cluster, { from, to, newer = 0 }: SentMessage): Hold {
-  const wanted = engineOf(cluster).network.sentOn(from, to) - 1 - newer;
-  const hold = cluster.hold({ from, to, where: ({ number }) => number === wanted });
+  const messageNumber = engineOf(cluster).network.sentOn(from, to) - 1 - newer;
+  const hold = cluster.hold({ from, to, where: ({ number }) => number === messageNumber });
   hold.close();
   return hold;
 }

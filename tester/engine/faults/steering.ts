@@ -58,13 +58,13 @@ export async function giveHeadStart(cluster: Cluster, wanted: NodeId, others: re
 }
 
 /** Gives the server a head start in each of a few elections, until it wins one. */
-async function campaign(cluster: Cluster, wanted: NodeId): Promise<void> {
-  const others = cluster.except(wanted);
-  const leads = (): boolean => cluster.server(wanted).isLeader;
+async function campaign(cluster: Cluster, id: NodeId): Promise<void> {
+  const others = cluster.except(id);
+  const leads = (): boolean => cluster.server(id).isLeader;
   for (let attempt = 0; attempt < ATTEMPTS && !leads(); attempt++) {
-    const { term } = cluster.server(wanted);
-    await giveHeadStart(cluster, wanted, others);
-    if (cluster.server(wanted).term === term) return campaignWithPreVote(cluster, wanted);
+    const { term } = cluster.server(id);
+    await giveHeadStart(cluster, id, others);
+    if (cluster.server(id).term === term) return campaignWithPreVote(cluster, id);
     await cluster.waitUpTo(SAVED_MS, leads);
   }
 }
@@ -74,19 +74,19 @@ async function campaign(cluster: Cluster, wanted: NodeId): Promise<void> {
  * themselves. So the requests that they initiate are dropped. A deposed leader's requests pass, since only the answers
  * make it step down.
  */
-async function campaignWithPreVote(cluster: Cluster, wanted: NodeId): Promise<void> {
-  const candidate = cluster.server(wanted);
+async function campaignWithPreVote(cluster: Cluster, candidateId: NodeId): Promise<void> {
+  const candidate = cluster.server(candidateId);
   const isDeposed = (id: NodeId): boolean => cluster.server(id).isLeader && cluster.server(id).term < candidate.term;
-  const others = cluster.except(wanted);
+  const others = cluster.except(candidateId);
   const requests = cluster.hold({
     from: others,
     where: (message) => isUnsolicited(message) && !isDeposed(message.from),
   });
   await cluster.waitUpTo(CAMPAIGN_WITHIN_MS, () => candidate.isLeader);
   const { links } = engineOf(cluster).network;
-  const isInTheWay = (id: NodeId): boolean => cluster.server(id).isLeader && links.isOpen(wanted, id);
+  const isInTheWay = (id: NodeId): boolean => cluster.server(id).isLeader && links.isOpen(candidateId, id);
   const isBlocked = !candidate.isLeader && others.some(isInTheWay);
-  if (isBlocked && engineOf(cluster).reachesMajority(wanted)) await askAbsentVoters(cluster, wanted);
+  if (isBlocked && engineOf(cluster).reachesMajority(candidateId)) await askAbsentVoters(cluster, candidateId);
   requests.drop();
 }
 
@@ -95,18 +95,21 @@ async function campaignWithPreVote(cluster: Cluster, wanted: NodeId): Promise<vo
  * disconnected return for the election. They hear only from the candidate, and leave as soon as it wins, so their logs
  * stay as they are.
  */
-async function askAbsentVoters(cluster: Cluster, wanted: NodeId): Promise<void> {
+async function askAbsentVoters(cluster: Cluster, candidateId: NodeId): Promise<void> {
   const { network, differences } = engineOf(cluster);
   // Before the lab part on persistence, a correct program saves nothing, so a crashed server must stay down.
   const remembers = (id: NodeId): boolean =>
     differences.forgets === undefined && Boolean(cluster.server(id).disk.state);
-  const crashed = cluster.except(wanted).filter((id) => !cluster.isUp(id) && remembers(id));
-  const disconnected = cluster.except(wanted).filter((id) => network.links.isDisconnected(id));
+  const crashed = cluster.except(candidateId).filter((id) => !cluster.isUp(id) && remembers(id));
+  const disconnected = cluster.except(candidateId).filter((id) => network.links.isDisconnected(id));
   if (crashed.length + disconnected.length === 0) return;
-  const rest = cluster.hold({ to: [...new Set([...crashed, ...disconnected])], where: ({ from }) => from !== wanted });
+  const rest = cluster.hold({
+    to: [...new Set([...crashed, ...disconnected])],
+    where: ({ from }) => from !== candidateId,
+  });
   await cluster.boot(...crashed);
   for (const id of disconnected) cluster.reconnect(id);
-  await cluster.waitUpTo(CAMPAIGN_WITHIN_MS, () => cluster.server(wanted).isLeader);
+  await cluster.waitUpTo(CAMPAIGN_WITHIN_MS, () => cluster.server(candidateId).isLeader);
   for (const id of disconnected) cluster.disconnect(id);
   for (const id of crashed) cluster.crash(id);
   rest.drop();
@@ -124,9 +127,9 @@ export async function untilNotDeposed(cluster: Cluster, id: NodeId): Promise<voi
 
 /** Waits until the server's election timer expires. From then on, it no longer follows any leader. */
 export async function untilRequestFrom(cluster: Cluster, id: NodeId): Promise<void> {
-  const asked = cluster.capture({ from: id, to: cluster.except(id), where: isUnsolicited });
-  await cluster.reach("the server's election timer expires", () => asked.seen.length > 0, CAMPAIGN_WITHIN_MS);
-  asked.close();
+  const requests = cluster.capture({ from: id, to: cluster.except(id), where: isUnsolicited });
+  await cluster.reach("the server's election timer expires", () => requests.seen.length > 0, CAMPAIGN_WITHIN_MS);
+  requests.close();
 }
 
 /**
@@ -146,9 +149,9 @@ export async function committed<T extends Pick<Started, "index">>(
   const isApplied = (): boolean => taken !== undefined && cluster.server(leader).applied >= taken.index;
   const engine = engineOf(cluster);
   const atIndex = engine.taken.filter(({ index }) => index === taken?.index);
-  const own = atIndex.filter(({ server }) => server === leader).at(-1) ?? atIndex.at(-1);
+  const submitted = atIndex.filter(({ server }) => server === leader).at(-1) ?? atIndex.at(-1);
   const isItsCommand = (): boolean =>
-    own === undefined || engine.hasApplied(leader, own.index, canonicalOf(own.command));
+    submitted === undefined || engine.hasApplied(leader, submitted.index, canonicalOf(submitted.command));
   return cluster.mark(mark, (await engine.until(isApplied, withinMs)) && isItsCommand()) ? taken : undefined;
 }
 

@@ -78,8 +78,8 @@ export async function swarm(target: Cluster, options: SwarmOptions): Promise<voi
   const requests = cluster.capture({ from: cluster.servers, to: cluster.servers, part: "request" });
   for (let step = 0; step < options.steps; step++) {
     cluster.beginRandomFault();
-    if (options.commands) await startSome(cluster);
-    if (options.crashes === true) await restartSome(cluster);
+    if (options.commands) await submitRandomCommands(cluster);
+    if (options.crashes === true) await restartRandomServers(cluster);
     const kind = rng.pick(kinds);
     if (kind === "crash after commit") await crashAfterCommit(cluster, options);
     else await inject(cluster, kind, requests.seen);
@@ -113,7 +113,7 @@ function drawProfile({ rng }: ClusterEngine): NetworkProfile {
   };
 }
 
-async function startSome(cluster: ClusterEngine): Promise<void> {
+async function submitRandomCommands(cluster: ClusterEngine): Promise<void> {
   const { rng } = cluster;
   for (const id of cluster.servers) {
     // Followers occasionally get commands too, to check that they don't claim to be leader.
@@ -123,9 +123,9 @@ async function startSome(cluster: ClusterEngine): Promise<void> {
   }
 }
 
-async function restartSome(cluster: ClusterEngine): Promise<void> {
-  const back = cluster.servers.filter((id) => !cluster.server(id).isUp && cluster.rng.chance(RESTART_PPM));
-  if (back.length > 0) await cluster.restart(...back);
+async function restartRandomServers(cluster: ClusterEngine): Promise<void> {
+  const restarted = cluster.servers.filter((id) => !cluster.server(id).isUp && cluster.rng.chance(RESTART_PPM));
+  if (restarted.length > 0) await cluster.restart(...restarted);
 }
 
 async function endCrashes(cluster: ClusterEngine): Promise<void> {
@@ -147,10 +147,10 @@ async function inject(
   const leader = cluster.claimant();
   switch (kind) {
     case "disconnect leader":
-      if (leader !== undefined) return away(cluster, leader);
+      if (leader !== undefined) return disconnectOrReconnect(cluster, leader);
       return;
     case "disconnect server":
-      return away(cluster, rng.pick(cluster.servers));
+      return disconnectOrReconnect(cluster, rng.pick(cluster.servers));
     case "partition": {
       const order = rng.shuffle(cluster.servers);
       const split = rng.int(1, cluster.size - 1);
@@ -173,23 +173,23 @@ async function inject(
       return cluster.release(hold, (caught) => (rng.chance(percent(50)) ? caught : rng.shuffle(caught)));
     }
     case "old requests":
-      return repeatSome(cluster, requests);
+      return redeliverRandomRequests(cluster, requests);
     case "heal":
       return cluster.heal();
     case "crash":
-      return cluster.crash(victim(cluster, leader));
+      return cluster.crash(pickVictim(cluster, leader));
     case "crash mid-event":
-      return cluster.crashWithin(victim(cluster, leader), drawCrash(rng));
+      return cluster.crashWithin(pickVictim(cluster, leader), drawCrash(rng));
     case "crash all": {
       for (const id of cluster.servers) cluster.crash(id);
-      const back = rng.sample(cluster.servers, rng.int(1, cluster.size));
+      const restarted = rng.sample(cluster.servers, rng.int(1, cluster.size));
       await cluster.sleep(rng.int(0, 100));
-      await cluster.restart(...back);
+      await cluster.restart(...restarted);
     }
   }
 }
 
-export async function repeatSome(cluster: ClusterEngine, requests: readonly Message[]): Promise<void> {
+export async function redeliverRandomRequests(cluster: ClusterEngine, requests: readonly Message[]): Promise<void> {
   const { rng } = cluster;
   if (requests.length === 0) return;
   const again = Array.from({ length: rng.int(1, OLD_REQUESTS) }, () => rng.pick(requests));
@@ -213,11 +213,11 @@ async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptio
   for (const id of [leader, ...cluster.rng.sample(cluster.except(leader), cluster.rng.int(0, 1))]) cluster.crash(id);
 }
 
-function victim({ rng, servers }: ClusterEngine, leader: NodeId | undefined): NodeId {
+function pickVictim({ rng, servers }: ClusterEngine, leader: NodeId | undefined): NodeId {
   return leader !== undefined && rng.chance(percent(40)) ? leader : rng.pick(servers);
 }
 
-function away(cluster: ClusterEngine, id: NodeId): void {
+function disconnectOrReconnect(cluster: ClusterEngine, id: NodeId): void {
   if (cluster.rng.chance(percent(50))) cluster.disconnect(id);
   else cluster.reconnect(id);
 }

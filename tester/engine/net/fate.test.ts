@@ -1,6 +1,6 @@
 import { reliable, type NetworkProfile } from "./profile";
 import { Randomness } from "../sim/random";
-import { fateOf, type Fate } from "./fate";
+import { drawFate, type Fate } from "./fate";
 
 const UNREACHABLE_MAX_US = 6_999_000;
 
@@ -10,7 +10,7 @@ function fates(profile: NetworkProfile, count: number): Fate[] {
 }
 
 function fateIn(profile: NetworkProfile, randomness: Randomness, from: number, to: number, number: number): Fate {
-  return fateOf(profile, UNREACHABLE_MAX_US, randomness.stream("fate", from, to, number));
+  return drawFate(profile, UNREACHABLE_MAX_US, randomness.stream("fate", from, to, number));
 }
 
 const share = (all: readonly Fate[], has: (fate: Fate) => boolean): number => all.filter(has).length / all.length;
@@ -86,7 +86,7 @@ test.each<[string, Partial<NetworkProfile>, (fate: Fate) => number | undefined, 
   ["the wait for an unreachable server", {}, ({ unreachableUs }) => unreachableUs, [0, 1, 2]],
 ])("%s covers its whole range, and nothing else", (_, profile, of, expected) => {
   const rng = new Randomness(1).stream("fate", 0, 1, 0);
-  const drawn = Array.from({ length: 50 }, () => of(fateOf({ ...reliable, maxUs: 500, ...profile }, 2, rng)));
+  const drawn = Array.from({ length: 50 }, () => of(drawFate({ ...reliable, maxUs: 500, ...profile }, 2, rng)));
   expect(new Set(drawn)).toEqual(new Set(expected));
 });
 

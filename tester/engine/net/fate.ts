@@ -17,7 +17,7 @@ export interface Fate {
  * random value is generated even if it isn't used, so changing the profile or editing one message doesn't affect other
  * messages (docs/internals/determinism.md#randomness).
  */
-export function fateOf(profile: NetworkProfile, unreachableMaxUs: number, rng: Stream): Fate {
+export function drawFate(profile: NetworkProfile, unreachableMaxUs: number, rng: Stream): Fate {
   const ordinaryUs = rng.int(profile.minUs, profile.maxUs);
   const lost = rng.chance(profile.losePpm);
   const long = rng.chance(profile.longPpm);

@@ -1,4 +1,4 @@
-import { matches, wordsOf, type Message, type Selector } from "./message";
+import { matches, describeSelector, type Message, type Selector } from "./message";
 
 const message: Message = {
   part: "request",
@@ -35,7 +35,7 @@ test.each<[Selector, string]>([
   [{ part: "answer" }, "answers"],
   [{ part: "request", method: "Raft.x", from: [0, 2], to: 1 }, "Raft.x requests from S0, S2 to S1"],
 ])("%p is described as: %s", (selector, words) => {
-  expect(wordsOf(selector, (node) => `S${node}`)).toBe(words);
+  expect(describeSelector(selector, (node) => `S${node}`)).toBe(words);
 });
 
 test("a request that responds to nothing isn't an answer", () => {
@@ -43,5 +43,8 @@ test("a request that responds to nothing isn't an answer", () => {
 });
 
 test("one message is described in the singular", () => {
-  expect([wordsOf({}, String, 1), wordsOf({ part: "reply" }, String, 1)]).toEqual(["message", "reply"]);
+  expect([describeSelector({}, String, 1), describeSelector({ part: "reply" }, String, 1)]).toEqual([
+    "message",
+    "reply",
+  ]);
 });

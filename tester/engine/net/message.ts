@@ -58,9 +58,9 @@ export function isBetween(selector: Selector, from: NodeId, to: NodeId): boolean
   return covers(selector.from, from) && covers(selector.to, to);
 }
 
-function covers(wanted: NodeId | readonly NodeId[] | undefined, node: NodeId): boolean {
-  if (wanted === undefined) return true;
-  return typeof wanted === "number" ? wanted === node : wanted.includes(node);
+function covers(selected: NodeId | readonly NodeId[] | undefined, node: NodeId): boolean {
+  if (selected === undefined) return true;
+  return typeof selected === "number" ? selected === node : selected.includes(node);
 }
 
 const PLURALS = { request: "requests", reply: "replies", answer: "answers", message: "messages" } as const;
@@ -68,7 +68,7 @@ const PLURALS = { request: "requests", reply: "replies", answer: "answers", mess
 /**
  * Describes the selected messages, such as `Raft.appendEntries requests from S0 to S1, S2`. Singular if `count` is 1.
  */
-export function wordsOf(selector: Selector, name: (node: NodeId) => string, count?: number): string {
+export function describeSelector(selector: Selector, name: (node: NodeId) => string, count?: number): string {
   const list = (nodes: NodeId | readonly NodeId[]): string => [nodes].flat().map(name).join(", ");
   const part = selector.part ?? "message";
   const what = [selector.method, count === 1 ? part : PLURALS[part]].filter((word) => word !== undefined);

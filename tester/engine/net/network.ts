@@ -3,7 +3,7 @@ import type { Clock } from "../sim/simulator";
 import type { JsonText, LossReason, NodeId, RpcPart } from "../trace/event";
 import type { Recorder } from "../trace/trace";
 import type { Edits } from "../trace/edits";
-import { fateOf, type Fate } from "./fate";
+import { drawFate, type Fate } from "./fate";
 import { Links } from "./links";
 import { isBetween, matches, type Message, type Selector } from "./message";
 import { Priorities } from "./priorities";
@@ -62,7 +62,7 @@ export class Network {
   /** While this is set, it gets each message between two nodes, which arrives only through {@link handOver}. */
   keeper: ((message: Message) => void) | undefined;
   /** The links, indexed by sender and then by receiver. */
-  private readonly used: Link[][] = [];
+  private readonly linksBySender: Link[][] = [];
   private readonly priorities: Priorities | undefined;
   private readonly copies = new Map<number, number>();
   private readonly fates: Stream;
@@ -88,7 +88,7 @@ export class Network {
     const number = this.link(from, to).sent++;
     const sentAtUs = this.sim.nowUs;
     const isAnswer = part === "reply" || this.link(to, from).arrivedAtUs === sentAtUs;
-    const fate = this.draw(from, to, number, (isAnswer && this.profile.answers) || this.profile);
+    const fate = this.drawMessageFate(from, to, number, (isAnswer && this.profile.answers) || this.profile);
     const unreachableAtUs = sentAtUs + fate.unreachableUs;
     const message: Message = {
       part,
@@ -204,14 +204,14 @@ export class Network {
   }
 
   private link(from: NodeId, to: NodeId): Link {
-    return ((this.used[from] ??= [])[to] ??= { sent: 0, arrivedAtUs: -1 });
+    return ((this.linksBySender[from] ??= [])[to] ??= { sent: 0, arrivedAtUs: -1 });
   }
 
-  private draw(from: NodeId, to: NodeId, number: number, usual: NetworkProfile): Fate {
+  private drawMessageFate(from: NodeId, to: NodeId, number: number, usual: NetworkProfile): Fate {
     const edit = from === to ? "exempt" : this.edits.messageEdit(from, to, number);
-    const own = usual.links?.[`${from}>${to}`] ?? usual;
-    const profile = edit === undefined ? own : reliable;
-    const fate = fateOf(profile, this.unreachableMaxUs, this.fates.restart(from, to, number));
+    const linkProfile = usual.links?.[`${from}>${to}`] ?? usual;
+    const profile = edit === undefined ? linkProfile : reliable;
+    const fate = drawFate(profile, this.unreachableMaxUs, this.fates.restart(from, to, number));
     if (fate.lost || fate.delayUs > reliable.maxUs || fate.copyDelayUs !== undefined) this.edits.messageFaults++;
     if (this.priorities !== undefined && from !== to) return { ...fate, delayUs: this.priorities.delayUs(from, to) };
     if (edit === "lose") return { ...fate, lost: true };

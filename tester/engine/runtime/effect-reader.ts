@@ -4,7 +4,7 @@ import type { Program } from "./program";
 import { EffectChecker } from "./effects";
 import { misuse, type Effect } from "./mailbox";
 import { Positions } from "./source-map";
-import { placeIn } from "../trace/stack-frame";
+import { findTopPlace } from "../trace/stack-frame";
 
 /**
  * Reads the effects (sends, saves, timers, errors and so on) that a program's servers report from inside their realms.
@@ -46,7 +46,7 @@ export class EffectReader {
    */
   places(text: string): string[] {
     const lines = text.split("\n").slice(0, -1);
-    return lines.map((line) => placeIn(this.frames(line)) ?? "");
+    return lines.map((line) => findTopPlace(this.frames(line)) ?? "");
   }
 
   /** Rewrites the positions in an error or a log line to the student's files and lines. */

@@ -8,7 +8,15 @@
 import { JSON_DEPTH_MAX } from "../trace/json-depth";
 import { isJson } from "../trace/json-text";
 import { misuse, type Effect, type ThrownHow } from "./mailbox";
-import { EFFECTS_MAX, isMethod, THROWN_TEXT_MAX, IMMEDIATE_US, TIMER_MAX_MS, TIMER_MIN_US, USUAL_SERVER } from "./wire";
+import {
+  EFFECTS_MAX,
+  isValidMethodName,
+  THROWN_TEXT_MAX,
+  IMMEDIATE_US,
+  TIMER_MAX_MS,
+  TIMER_MIN_US,
+  USUAL_SERVER,
+} from "./wire";
 
 const FRAMES_MAX = 50;
 
@@ -17,18 +25,18 @@ class Malformed {
   constructor(readonly text: string) {}
 }
 
-function delay(field: unknown): number {
-  return field === IMMEDIATE_US ? IMMEDIATE_US : integer(field, TIMER_MIN_US, TIMER_MAX_MS * 1_000);
+function readDelay(field: unknown): number {
+  return field === IMMEDIATE_US ? IMMEDIATE_US : readInteger(field, TIMER_MIN_US, TIMER_MAX_MS * 1_000);
 }
 
-function integer(field: unknown, low: number, high = Number.MAX_SAFE_INTEGER): number {
+function readInteger(field: unknown, low: number, high = Number.MAX_SAFE_INTEGER): number {
   if (typeof field !== "number" || !Number.isSafeInteger(field) || field < low || field > high)
     throw new Malformed("have a number that is out of range");
   // Adding 0 turns -0 into 0.
   return field + 0;
 }
 
-function flag(field: unknown): boolean {
+function readBoolean(field: unknown): boolean {
   if (typeof field !== "boolean") throw new Malformed("are missing a boolean");
   return field;
 }
@@ -40,7 +48,7 @@ function text(field: unknown): string {
 }
 
 /** Reads an optional string. JSON encodes a missing array element as null. */
-function optional(field: unknown): string | undefined {
+function readOptionalText(field: unknown): string | undefined {
   return field === undefined || field === null ? undefined : text(field);
 }
 
@@ -58,13 +66,13 @@ function readStringified(field: unknown): string {
   return text(field).length > 2 * JSON_DEPTH_MAX ? json(field) : text(field);
 }
 
-function oneOf<T extends string>(field: unknown, allowed: readonly T[], what: string): T {
+function readOneOf<T extends string>(field: unknown, allowed: readonly T[], what: string): T {
   if (!allowed.includes(field as T)) throw new Malformed("have an unknown " + what);
   return field as T;
 }
 
 const LEVELS = ["log", "info", "warn", "error", "debug", "doubt"] as const;
-const HOWS: readonly ThrownHow[] = [
+const THROWN_KINDS: readonly ThrownHow[] = [
   "throw",
   "rejection",
   "misuse",
@@ -80,12 +88,12 @@ const HOWS: readonly ThrownHow[] = [
 ];
 
 function readThrow(raw: readonly unknown[]): Effect {
-  const how = oneOf(raw[1], HOWS, "kind of error");
-  const said = text(raw[2]);
+  const how = readOneOf(raw[1], THROWN_KINDS, "kind of error");
+  const message = text(raw[2]);
   const frames = text(raw[3]);
-  if (said.length > 2 * THROWN_TEXT_MAX) throw new Malformed("contain an error whose message is too long");
+  if (message.length > 2 * THROWN_TEXT_MAX) throw new Malformed("contain an error whose message is too long");
   if (frames.length > FRAMES_MAX * THROWN_TEXT_MAX) throw new Malformed("contain an error whose stack is too long");
-  return ["throw", how, said, frames, optional(raw[4]), optional(raw[5])];
+  return ["throw", how, message, frames, readOptionalText(raw[4]), readOptionalText(raw[5])];
 }
 
 const CACHED_METHODS_MAX = 64;
@@ -114,7 +122,7 @@ export class EffectChecker {
     const effects: Effect[] = [];
     try {
       for (let i = 0, size = 0; i < count; i++) {
-        const effect = this.effectOf(raw[i]);
+        const effect = this.readEffect(raw[i]);
         for (let at = 0; at < effect.length; at++) {
           const field = effect[at];
           size += typeof field === "string" ? field.length : 1;
@@ -132,44 +140,44 @@ export class EffectChecker {
   /**
    * Validates one effect. Fields are read by index, because the submission controls the array's iterator and methods.
    */
-  private effectOf(list: unknown): Effect {
+  private readEffect(list: unknown): Effect {
     if (!Array.isArray(list)) throw new Malformed("can't be read");
     const raw: readonly unknown[] = list;
     switch (raw[0]) {
       case "arm":
-        return ["arm", integer(raw[1], 1), delay(raw[2])];
+        return ["arm", readInteger(raw[1], 1), readDelay(raw[2])];
       case "send":
-        return ["send", integer(raw[1], 1), integer(raw[2], 0), this.method(raw[3]), this.json(raw[4])];
+        return ["send", readInteger(raw[1], 1), readInteger(raw[2], 0), this.readMethod(raw[3]), this.json(raw[4])];
       case "answer":
-        return ["answer", integer(raw[1], 1), this.json(raw[2])];
+        return ["answer", readInteger(raw[1], 1), this.json(raw[2])];
       case "disarm":
-        return ["disarm", integer(raw[1], 1)];
+        return ["disarm", readInteger(raw[1], 1)];
       case "save":
-        return ["save", text(raw[1]), optional(raw[2])];
+        return ["save", text(raw[1]), readOptionalText(raw[2])];
       case "apply":
-        return ["apply", integer(raw[1], 1), this.json(raw[2])];
+        return ["apply", readInteger(raw[1], 1), this.json(raw[2])];
       case "applySnapshot":
-        return ["applySnapshot", integer(raw[1], 1), integer(raw[2], 0), text(raw[3])];
+        return ["applySnapshot", readInteger(raw[1], 1), readInteger(raw[2], 0), text(raw[3])];
       case "started":
-        return ["started", integer(raw[1], -1), integer(raw[2], -1), flag(raw[3])];
+        return ["started", readInteger(raw[1], -1), readInteger(raw[2], -1), readBoolean(raw[3])];
       case "state":
-        return ["state", integer(raw[1], 0), flag(raw[2])];
+        return ["state", readInteger(raw[1], 0), readBoolean(raw[2])];
       case "log":
-        return ["log", oneOf(raw[1], LEVELS, "level"), text(raw[2])];
+        return ["log", readOneOf(raw[1], LEVELS, "level"), text(raw[2])];
       case "throw":
         return readThrow(raw);
       case "done":
-        return ["done", integer(raw[1], 1), optional(raw[2])];
+        return ["done", readInteger(raw[1], 1), readOptionalText(raw[2])];
       default:
         throw new Malformed("are of an unknown kind");
     }
   }
 
-  private method(field: unknown): string {
+  private readMethod(field: unknown): string {
     const name = text(field);
     if (this.methods.has(name)) return name;
     const servers = this.servers === "any" ? (/^\w+(?=\.)/.exec(name) ?? []) : this.servers;
-    if (!isMethod(name, this.replica, servers)) throw new Malformed("call a method with an invalid name");
+    if (!isValidMethodName(name, this.replica, servers)) throw new Malformed("call a method with an invalid name");
     if (this.methods.size < CACHED_METHODS_MAX) this.methods.add(name);
     return name;
   }

@@ -111,7 +111,10 @@ export function entriesOf(role: RoleInterface, { file }: ReplicaClass): readonly
 }
 
 /** Returns a role without the optional classes whose files a submission lacks. */
-export function presentPart(role: RoleInterface, files: { findByName(file: string): unknown }): RoleInterface {
+export function withoutMissingClasses(
+  role: RoleInterface,
+  files: { findByName(file: string): unknown },
+): RoleInterface {
   if (role === "raft") return role;
   const present = <Class extends ExportedClass>(classes: Readonly<Record<string, Class>> = {}): Record<string, Class> =>
     Object.fromEntries(

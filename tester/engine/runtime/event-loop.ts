@@ -77,7 +77,7 @@ export class EventLoop {
       this.dequeue(batch);
       // A batch may have been waiting for this one.
       const first = this.queue.peek();
-      if (first !== undefined && hasRung(first.alarm)) this.wakeAfter(0);
+      if (first !== undefined && hasFired(first.alarm)) this.wakeAfter(0);
     }
     return this.pending.delete(timer);
   }
@@ -170,7 +170,7 @@ export class EventLoop {
     const alarm = this.immediatesAlarm;
     if (alarm === undefined || this.isAfterImmediate) this.takeExpired();
     if (this.phase.length > 0) this.isAfterImmediate = false;
-    else if (alarm !== undefined && (!this.isAfterImmediate || hasRung(alarm))) {
+    else if (alarm !== undefined && (!this.isAfterImmediate || hasFired(alarm))) {
       this.takeImmediates();
       this.isAfterImmediate = true;
     }
@@ -178,7 +178,7 @@ export class EventLoop {
   }
 
   private takeExpired(): void {
-    for (let batch = this.queue.peek(); batch !== undefined && hasRung(batch.alarm); batch = this.queue.peek()) {
+    for (let batch = this.queue.peek(); batch !== undefined && hasFired(batch.alarm); batch = this.queue.peek()) {
       this.dequeue(batch);
       for (const timer of batch.timers) this.phase.push(timer);
     }
@@ -196,7 +196,7 @@ export class EventLoop {
   }
 
   private reschedule(alarm: Scheduled, atUs: number): Scheduled {
-    if (hasRung(alarm)) return alarm;
+    if (hasFired(alarm)) return alarm;
     this.clock.cancel(alarm);
     return this.wakeAfter(Math.max(0, atUs - this.clock.nowUs));
   }
@@ -206,6 +206,6 @@ export class EventLoop {
   }
 }
 
-function hasRung(alarm: Scheduled): boolean {
+function hasFired(alarm: Scheduled): boolean {
   return alarm.action === undefined;
 }

@@ -5,7 +5,7 @@
  * This is needed because Jest replaces `process`, so Node emits no `unhandledRejection` on it, and because Jest's async
  * storage attaches host objects to every promise.
  */
-import { chooseStackWriters } from "../../base/platform/stack-writer";
+import { enableStackWriters } from "../../base/platform/stack-writer";
 import { LoneServer } from "./lone-server.fixture";
 import type { Program } from "./program";
 import type { Boot, Effect, EventIn } from "./mailbox";
@@ -18,7 +18,7 @@ export interface ChildInput {
 }
 
 async function main(): Promise<void> {
-  chooseStackWriters();
+  enableStackWriters();
   const { program, boot, events } = JSON.parse(process.argv[2]!) as ChildInput;
   const server = new LoneServer(program);
   const effects: Effect[][] = [await server.boot(boot)];

@@ -9,7 +9,7 @@ import type { Program } from "./program";
 import type { ProtocolInterface } from "./entries";
 import type { Boot, Effect, EventIn } from "./mailbox";
 import { LoadedProgram, type Realm } from "./realm";
-import { thrownOf } from "./thrown";
+import { toThrown } from "./thrown";
 import { endOfEvent } from "../../base/platform/end-of-event";
 import keyValue from "../../../labs/shared/key-value";
 
@@ -145,5 +145,5 @@ export function ofKind<K extends Effect[0]>(
 
 /** Returns the errors among the effects. */
 export function throwsIn(effects: readonly Effect[]): Thrown[] {
-  return effects.filter((effect) => effect[0] === "throw").map(thrownOf);
+  return effects.filter((effect) => effect[0] === "throw").map(toThrown);
 }

@@ -41,7 +41,7 @@ export class QuickJSEngine {
   vm!: QuickJS;
   /** The unhandled rejections, by promise id. Holding on to the promise keeps its id from being reused. */
   private readonly rejections = new Map<number, { promise: JSValueHandle; reason: JSValueHandle }>();
-  private asked = 0;
+  private interruptChecks = 0;
   private image = new Uint8Array();
 
   /** @param wasm the package's `quickjs.wasm`, as bytes or as a module that a browser has compiled */
@@ -50,8 +50,8 @@ export class QuickJSEngine {
     engine.vm = await QuickJS.create({
       wasm,
       timezoneOffset: 0,
-      interruptHandler: () => ++engine.asked > INTERRUPT_CHECKS_MAX,
-      onUnhandledRejection: (promise, reason, isHandled) => engine.note(promise, reason, isHandled),
+      interruptHandler: () => ++engine.interruptChecks > INTERRUPT_CHECKS_MAX,
+      onUnhandledRejection: (promise, reason, isHandled) => engine.trackRejection(promise, reason, isHandled),
     } satisfies QuickJSOptions);
     // The package creates this handle lazily and caches it, so it must exist before any memory image is saved.
     void engine.vm.undefined;
@@ -73,7 +73,7 @@ export class QuickJSEngine {
   }
 
   enter([runtime, context]: Runtime): void {
-    this.asked = 0;
+    this.interruptChecks = 0;
     this.exports.qjs_set_runtime_and_context(runtime, context);
   }
 
@@ -84,9 +84,9 @@ export class QuickJSEngine {
     const address = exports.malloc(text.length + 1);
     const bytes = new Uint8Array(exports.memory.buffer, address, text.length);
     for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
-    const made = new JSValueHandle(this.vm, exports.qjs_new_string(address, text.length));
+    const handle = new JSValueHandle(this.vm, exports.qjs_new_string(address, text.length));
     exports.free(address);
-    return made;
+    return handle;
   }
 
   /** Returns the reasons of the promises that were rejected since the last call and still have no handler. */
@@ -116,7 +116,7 @@ export class QuickJSEngine {
     return this.vm._getExports();
   }
 
-  private note(promise: JSValueHandle, reason: JSValueHandle, isHandled: boolean): void {
+  private trackRejection(promise: JSValueHandle, reason: JSValueHandle, isHandled: boolean): void {
     const { identity } = promise;
     if (!isHandled) {
       this.rejections.set(identity, { promise: promise.dup(), reason: reason.dup() });

@@ -19,7 +19,7 @@ import { QuickJSEngine, type Runtime } from "./quickjs-engine";
  * The maximum number of realms kept loaded between runs. Restoring all of them takes a few milliseconds, about as long
  * as loading the scripts into a single realm.
  */
-const KEPT_MAX = 24;
+const PRELOADED_MAX = 24;
 
 /** A program loaded in QuickJS. Its realms use memory until {@link QuickJSProgram.end} is called. */
 export class QuickJSProgram implements Bootable {
@@ -27,7 +27,7 @@ export class QuickJSProgram implements Bootable {
   /** The kit's script and the submission's, compiled once. */
   private readonly scripts: Bytecodes;
   /** The realms that were loaded before the run. */
-  private readonly kept: QuickJSRealm[] = [];
+  private readonly preloaded: QuickJSRealm[] = [];
   private used = 0;
 
   /** `inside` is the text of the kit's own script. */
@@ -45,16 +45,16 @@ export class QuickJSProgram implements Bootable {
   }
 
   realm(): Mailbox {
-    return this.kept[this.used++] ?? this.newRealm();
+    return this.preloaded[this.used++] ?? this.newRealm();
   }
 
   /** Resets the engine at the end of a run, and preloads realms for the next one. */
   end(): void {
     this.engine.restore();
-    const wanted = Math.min(this.used, KEPT_MAX);
+    const needed = Math.min(this.used, PRELOADED_MAX);
     this.used = 0;
-    if (wanted <= this.kept.length) return;
-    while (this.kept.length < wanted) this.kept.push(this.newRealm());
+    if (needed <= this.preloaded.length) return;
+    while (this.preloaded.length < needed) this.preloaded.push(this.newRealm());
     this.engine.keep();
   }
 
@@ -84,7 +84,7 @@ class QuickJSRealm implements Mailbox {
   private readonly runtime: Runtime;
   private readonly entryPoints: ReadonlyMap<EntryPoint, JSValueHandle>;
   /** The error message, if QuickJS or one of its limits aborted the event. */
-  private breakdown: string | undefined;
+  private abortMessage: string | undefined;
 
   constructor(
     private readonly engine: QuickJSEngine,
@@ -100,41 +100,41 @@ class QuickJSRealm implements Mailbox {
   }
 
   deliver(nowUs: number, event: EventIn): void {
-    this.breakdown = undefined;
-    this.ask("deliverJson", JSON.stringify([nowUs, ...event]));
+    this.abortMessage = undefined;
+    this.invoke("deliverJson", JSON.stringify([nowUs, ...event]));
   }
 
   collect(): Effect[] {
-    const effects = this.reader.readJson(this.ask("collectJson") || "[]");
-    return this.breakdown === undefined ? effects : [...effects, misuse(this.breakdown)];
+    const effects = this.reader.readJson(this.invoke("collectJson") || "[]");
+    return this.abortMessage === undefined ? effects : [...effects, misuse(this.abortMessage)];
   }
 
   inspect(): string {
-    return this.ask("inspect");
+    return this.invoke("inspect");
   }
 
   printedAt(): string[] {
-    return this.reader.places(this.ask("printedAt"));
+    return this.reader.places(this.invoke("printedAt"));
   }
 
   busyFrames(): string[] {
-    return this.reader.frames(this.ask("busyFrames"));
+    return this.reader.frames(this.invoke("busyFrames"));
   }
 
   branches(): string {
-    return this.ask("branches");
+    return this.invoke("branches");
   }
 
   ran(): string {
-    return this.ask("ran");
+    return this.invoke("ran");
   }
 
   probed(): string {
-    return this.ask("probed");
+    return this.invoke("probed");
   }
 
   /** Calls an entry point, and runs the microtasks that it queued. Returns "" if the result isn't a string. */
-  private ask(entryPoint: EntryPoint, text?: string): string {
+  private invoke(entryPoint: EntryPoint, text?: string): string {
     const { engine } = this;
     engine.enter(this.runtime);
     try {
@@ -147,7 +147,7 @@ class QuickJSRealm implements Mailbox {
       return answer;
     } catch (error) {
       if (!(error instanceof JSException)) throw error;
-      this.breakdown ??= `QuickJS ended the event: ${error.name}: ${error.message}`;
+      this.abortMessage ??= `QuickJS ended the event: ${error.name}: ${error.message}`;
       return "";
     } finally {
       // Discard this runtime's remaining rejections, so that they don't reach another runtime.

@@ -8,7 +8,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { constants, createContext, Script } from "node:vm";
 import { endEventNow, own } from "../../base/platform/end-of-event";
-import { lendStackWriter, takeStackWriterBack, type StackWriter } from "../../base/platform/stack-writer";
+import { installStackWriter, restoreHostStackWriter, type StackWriter } from "../../base/platform/stack-writer";
 import type { Program } from "./program";
 import { EffectReader } from "./effect-reader";
 import { INSIDE_NAME, SUBMISSION_NAME, TAKE_ENTRY_POINTS } from "./entries";
@@ -144,7 +144,7 @@ export class Realm implements Mailbox {
     this.context.isInEvent = true;
     own(rejected);
     // The stack writer stays installed until `collect`, because the event's microtasks run after this function returns.
-    lendStackWriter(writeStack);
+    installStackWriter(writeStack);
     const fields: readonly WireField[] = event;
     deliver(nowUs, fields[0], fields[1], fields[2], fields[3], fields[4]);
   }
@@ -198,11 +198,11 @@ export class Realm implements Mailbox {
 
   /** Calls an entry point with the realm's stack writer installed, since the submission's code may run. */
   private withStackWriter<Answer>(entryPoint: () => Answer): Answer {
-    lendStackWriter(this.entryPoints.writeStack);
+    installStackWriter(this.entryPoints.writeStack);
     try {
       return entryPoint();
     } finally {
-      takeStackWriterBack();
+      restoreHostStackWriter();
     }
   }
 }

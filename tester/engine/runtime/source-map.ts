@@ -3,7 +3,7 @@ import { SourceMap, type SourceMapping, type SourceMapPayload } from "node:modul
 import { OWN_SOURCE } from "./entries";
 
 /** The prefix of a position in the compiled script, such as `submission.js:12:3`. */
-const MARK = "submission.js:";
+const POSITION_PREFIX = "submission.js:";
 const POSITION = /submission\.js:(\d+):(\d+)/g;
 const FRAME = /^\s*at .*submission\.js:\d+:\d+\)?$/;
 
@@ -68,7 +68,7 @@ export class Positions {
   }
 
   rewriteText(text: string): string {
-    if (!text.includes(MARK)) return text;
+    if (!text.includes(POSITION_PREFIX)) return text;
     return text
       .split("\n")
       .map((line) => this.rewriteLine(line))

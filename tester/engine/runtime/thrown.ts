@@ -12,7 +12,7 @@ function kindOf(how: ThrownHow): Pick<Thrown, "how" | "code" | "halt"> {
 }
 
 /** Converts a `throw` effect to the form that the trace stores. */
-export function thrownOf([, how, text, frames, lab, what]: Extract<Effect, ["throw", ...unknown[]]>): Thrown {
+export function toThrown([, how, text, frames, lab, what]: Extract<Effect, ["throw", ...unknown[]]>): Thrown {
   const thrown: Thrown = { ...kindOf(how), text, frames: frames === "" ? [] : frames.split("\n") };
   return lab === undefined || what === undefined ? thrown : { ...thrown, todo: { lab, what } };
 }

@@ -4,7 +4,7 @@
  *
  * Realms import this file, so it may call built-ins only through inside/builtins.ts.
  */
-import { execOf, indexOf, slice } from "./inside/builtins";
+import { regExpExec, indexOf, slice } from "./inside/builtins";
 
 /**
  * The maximum size of one event's effects, in characters. No legitimate event comes close, and the limit is below V8's
@@ -47,13 +47,13 @@ export type WireField = string | number | boolean | undefined;
 /**
  * Whether `method` is a valid RPC name such as `"Raft.x"`, whose class is the replica or one of the service's servers.
  */
-export function isMethod(method: string, replica: string, servers: readonly string[]): boolean {
+export function isValidMethodName(method: string, replica: string, servers: readonly string[]): boolean {
   const dot = indexOf(method, ".");
   const owner = dot < 0 ? "" : slice(method, 0, dot);
   let isKnown = owner === replica;
   for (let i = 0; i < servers.length; i++) isKnown ||= owner === servers[i];
   if (method.length > METHOD_MAX || !isKnown) return false;
-  return execOf(METHOD, slice(method, dot + 1)) !== null;
+  return regExpExec(METHOD, slice(method, dot + 1)) !== null;
 }
 
 /** The start of virtual time, 2020-01-01T00:00Z, in ms since 1970. */
@@ -63,4 +63,4 @@ export const EPOCH_MS = 1_577_836_800_000;
  * How often a probe reports in one turn, which is enough for two loops over the peers. Its last evaluation is reported
  * too.
  */
-export const REPORTS_MAX = 16;
+export const PROBE_REPORTS_MAX = 16;

@@ -7,13 +7,13 @@ export interface Due {
   place?: number | undefined;
 }
 
-function before(a: Due, b: Due): boolean {
+function precedes(a: Due, b: Due): boolean {
   return a.atUs < b.atUs || (a.atUs === b.atUs && a.order < b.order);
 }
 
 /** Whether `a` is due first. A missing item is never due. */
 export function isBefore(a: Due | undefined, b: Due | undefined): boolean {
-  return a !== undefined && (b === undefined || before(a, b));
+  return a !== undefined && (b === undefined || precedes(a, b));
 }
 
 /** A binary heap of scheduled items, earliest first. Each operation costs O(log n). */
@@ -53,7 +53,7 @@ export class DueQueue<T extends Due> {
     let hole = from;
     while (hole > 0) {
       const parent = (hole - 1) >> 1;
-      if (!before(item, this.heap[parent])) break;
+      if (!precedes(item, this.heap[parent])) break;
       this.put(this.heap[parent], hole);
       hole = parent;
     }
@@ -65,8 +65,8 @@ export class DueQueue<T extends Due> {
     const { heap } = this;
     for (let hole = from; ;) {
       let child = 2 * hole + 1;
-      if (child + 1 < heap.length && before(heap[child + 1], heap[child])) child++;
-      if (child >= heap.length || !before(heap[child], item)) return hole;
+      if (child + 1 < heap.length && precedes(heap[child + 1], heap[child])) child++;
+      if (child >= heap.length || !precedes(heap[child], item)) return hole;
       this.put(heap[child], hole);
       hole = child;
     }

@@ -172,7 +172,7 @@ export class Randomness {
   private keyOf(name: StreamName): Key {
     let key = this.keys.get(name);
     if (key === undefined) {
-      key = wordsOf(blake3(name, { key: this.root }));
+      key = bytesToKey(blake3(name, { key: this.root }));
       this.keys.set(name, key);
     }
     return key;
@@ -191,7 +191,7 @@ export function randomnessOf(seed: number): Randomness {
 }
 
 /** Reads the bytes as little-endian words on every platform. */
-function wordsOf(bytes: Uint8Array): Key {
+function bytesToKey(bytes: Uint8Array): Key {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   return Int32Array.from({ length: KEY_WORDS }, (_, i) => view.getInt32(4 * i, true));
 }

@@ -71,11 +71,11 @@ export class Simulator {
 
   /** Runs events in order until {@link stop} is called or nothing is left to do. */
   async run(): Promise<void> {
-    while (!this.stopped && this.near.size + this.far.size > 0) await outsideMicrotasks(() => this.runSome());
+    while (!this.stopped && this.near.size + this.far.size > 0) await outsideMicrotasks(() => this.runBatch());
   }
 
   /** Runs a batch of events synchronously. Stops early if an action returns a promise. */
-  private runSome(): void | Promise<void> {
+  private runBatch(): void | Promise<void> {
     for (let count = 0; count < EVENTS_IN_A_ROW && !this.stopped; count++) {
       const next = (isBefore(this.far.peek(), this.near.peek()) ? this.far : this.near).pop();
       if (next === undefined) return;

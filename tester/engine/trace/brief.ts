@@ -7,19 +7,19 @@ function openQuote(text: string): string {
  * Truncates `text` to at most `maxLength` characters, ending it with an ellipsis. A string that is cut keeps its
  * quotes.
  */
-export function brief(text: string, most = 60): string {
-  if (text.length <= most) return text;
-  const kept = text.slice(0, most - 3);
-  return `${kept}…${openQuote(kept)}`;
+export function brief(text: string, maxLength = 60): string {
+  if (text.length <= maxLength) return text;
+  const prefix = text.slice(0, maxLength - 3);
+  return `${prefix}…${openQuote(prefix)}`;
 }
 
 /** Truncates two different strings so that their first difference stays visible. */
-export function truncateToDifference(a: string, b: string, most = 60): [string, string] {
+export function truncateToDifference(a: string, b: string, maxLength = 60): [string, string] {
   let same = 0;
   while (same < a.length && a[same] === b[same]) same++;
-  const isSeen = same < most - 15;
-  const from = isSeen ? 0 : same - 20;
+  const isDifferenceVisible = same < maxLength - 15;
+  const from = isDifferenceVisible ? 0 : same - 20;
   const cut = (text: string): string =>
-    brief(from === 0 ? text : `${openQuote(text.slice(0, from))}…${text.slice(from)}`, most);
+    brief(from === 0 ? text : `${openQuote(text.slice(0, from))}…${text.slice(from)}`, maxLength);
   return [cut(a), cut(b)];
 }

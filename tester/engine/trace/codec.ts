@@ -1,6 +1,6 @@
 /** Converts the events of a trace to and from lines of JSON. */
 import type { JsonText, TraceEvent } from "./event";
-import { frequentLine } from "./frequent";
+import { encodeFrequentEvent } from "./frequent";
 
 /** The fields that already hold JSON text. They are written to the line verbatim, not quoted again. */
 const RAW_FIELDS = ["args", "reply", "command"] as const;
@@ -9,14 +9,14 @@ const RAW_FIELDS = ["args", "reply", "command"] as const;
  * Encodes an event as one line of JSON, without the newline. `n`, `atUs` and `kind` come first, then the rest in order.
  */
 export function encode(event: TraceEvent): string {
-  if (event.kind !== "fault") return frequentLine(event) ?? anyLine(storedPart(event));
+  if (event.kind !== "fault") return encodeFrequentEvent(event) ?? encodeAnyEvent(withoutTransientFields(event));
   // Store only these fields. fault-text.ts recovers the others from `text`.
   const { n, atUs, kind, verb, fault, text } = event;
   return JSON.stringify({ n, atUs, kind, verb, fault, text });
 }
 
 /** Leaves out the fields that only the run itself reads. Its outcome keeps what later code needs of them. */
-function storedPart(event: TraceEvent): TraceEvent {
+function withoutTransientFields(event: TraceEvent): TraceEvent {
   switch (event.kind) {
     case "unmet":
       return { ...event, law: undefined, withinMs: undefined, traffic: undefined };
@@ -32,7 +32,7 @@ function storedPart(event: TraceEvent): TraceEvent {
 }
 
 /** Encodes an event of any kind. This is the general, slower path of {@link encode}. */
-export function anyLine(event: TraceEvent): string {
+export function encodeAnyEvent(event: TraceEvent): string {
   let line = `{"n":${event.n},"atUs":${event.atUs},"kind":"${event.kind}"`;
   const fields = event as unknown as Record<string, unknown>;
   for (const name in fields) {

@@ -6,7 +6,7 @@ import { nameIn, type Naming, type NodeId } from "./event";
 import type { Configuration, Majority } from "./majority";
 
 /** Formats one set of voters: `{S0, S1}`. */
-export function configurationText(run: Naming, voters: Configuration): string {
+export function formatConfiguration(run: Naming, voters: Configuration): string {
   return `{${voters.map((id) => nameIn(run, id)).join(", ")}}`;
 }
 
@@ -54,12 +54,12 @@ export class Configurations {
   }
 
   /** Returns the majority of all servers, if nothing else may be in force. A message can then simply count servers. */
-  ofAll({ servers }: Naming): Majority | undefined {
+  wholeClusterMajority({ servers }: Naming): Majority | undefined {
     return this.majorities.every(({ voters }) => voters.length === servers) ? this.majorities[0] : undefined;
   }
 
   /** Formats the alternatives: `{S0, S1} or {S0, S1, S2}`. */
   text(run: Naming): string {
-    return [...new Set(this.majorities.map(({ voters }) => configurationText(run, voters)))].join(" or ");
+    return [...new Set(this.majorities.map(({ voters }) => formatConfiguration(run, voters)))].join(" or ");
   }
 }

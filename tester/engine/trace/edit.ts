@@ -5,19 +5,19 @@
  * `EDITS_FORM` lists the forms. These details don't fit there:
  *
  * - An audit (`a`, `i`, `q`) replays a run up to an event, and then injects new faults. Any change to the run shifts
- * that event's number, even a printed line.
+ *   that event's number, even a printed line.
  * - In `q412.7.second-reign.loss`, 7 seeds the two stories (scripted sequences of faults), and the last one demands
- * progress.
+ *   progress.
  * - A stall's number starts with its round, so removing one renames no other. `q9.40.stalls.39183` plays only round 3,
- * with stall 39183, and `q9.40.stalls.30000` plays that round with none.
+ *   with stall 39183, and `q9.40.stalls.30000` plays that round with none.
  * - The requests and replies on a link are numbered together, from 0.
  * - `h` delays a message by 400 ms, which is often long enough for an election. `d` repeats a request 400 ms later.
  * - `x` restarts the server after 50 ms.
  * - `e` runs the server's clock ahead to the timer. `raftlab explore` does that only for timers of 20 ms or more.
  */
 import type { NodeId } from "./event";
-import { movesIn, textOfMoves, type Move } from "./moves";
-import { listIn, textOfList } from "./step-text";
+import { parseMoves, formatMoves, type Move } from "./moves";
+import { parseStepList, formatStepList } from "./step-text";
 import type { StepList } from "./steps";
 import { DIMENSIONS, type Extent } from "./dimensions";
 
@@ -190,8 +190,8 @@ const FIELDS: Readonly<Record<string, EditField | undefined>> = {
       text === "" ? undefined : { dimension: text.replace(/[^a-z]/g, ""), size: Number(text.replace(/\D/g, "")) },
     write: (extent: Extent | undefined) => (extent === undefined ? "" : `.${extent.dimension}${extent.size}`),
   },
-  moves: { pattern: /[^]*/, read: readMoves, write: textOfMoves },
-  list: { pattern: /[^]*/, read: listIn, write: textOfList },
+  moves: { pattern: /[^]*/, read: readMoves, write: formatMoves },
+  list: { pattern: /[^]*/, read: parseStepList, write: formatStepList },
 };
 
 const FIELD = /\{(\w+)\}/g;
@@ -213,17 +213,18 @@ export function printEdits(edits: readonly Edit[]): string {
 /** Parses the edits of a token. An empty string has none. @throws Error if `text` doesn't follow {@link EDITS_FORM} */
 export function parseEdits(text: string): Edit[] {
   const edits = text === "" ? [] : text.split(",").map(parseEdit);
-  if (ofKind(edits, "moves").length > 1) throw new Error("a token can have only one list of playground moves");
-  if (edits.length > 1 && ofKind(edits, "list").length > 0) throw new Error("A counterexample can't have other edits");
+  if (filterEdits(edits, "moves").length > 1) throw new Error("a token can have only one list of playground moves");
+  if (edits.length > 1 && filterEdits(edits, "list").length > 0)
+    throw new Error("A counterexample can't have other edits");
   return edits;
 }
 
 /** Returns the list of steps in a token's edits, if there is one. */
-export function stepListIn(edits: string): StepList | undefined {
-  return ofKind(parseEdits(edits), "list").at(0)?.list;
+export function findStepList(edits: string): StepList | undefined {
+  return filterEdits(parseEdits(edits), "list").at(0)?.list;
 }
 
-export function editsOf(list: StepList): string {
+export function printStepListEdit(list: StepList): string {
   return printEdits([{ kind: "list", list }]);
 }
 
@@ -235,13 +236,13 @@ function parseEdit(text: string): Edit {
     const edit = { kind, ...Object.fromEntries(fields) } as Edit;
     if (isWithinBounds(edit)) return edit;
   }
-  const mistake = mistakeInWalkEnding(text);
+  const mistake = describeBadWalkEnding(text);
   if (mistake !== undefined) throw new Error(`"${text}" isn't an edit: ${mistake}`);
   throw new Error(`"${text}" isn't an edit. Use these forms, separated by commas:\n${EDITS_FORM}`);
 }
 
 /** Says what is wrong with a walk's ending, such as `.delay600`. Returns undefined if the mistake is elsewhere. */
-function mistakeInWalkEnding(text: string): string | undefined {
+function describeBadWalkEnding(text: string): string | undefined {
   const [, name, size] = /^g\d+\.\d+(?:v\d+)?\.([a-zA-Z]*)(.*)$/.exec(text) ?? [];
   if (name === undefined) return undefined;
   if (!Object.hasOwn(DIMENSIONS, name)) {
@@ -254,7 +255,7 @@ function mistakeInWalkEnding(text: string): string | undefined {
 }
 
 function readMoves(text: string): Move[] {
-  const moves = movesIn(text);
+  const moves = parseMoves(text);
   if (moves !== undefined) return moves;
   throw new Error(`the moves "u${text}" are invalid: copy the whole token from the playground again`);
 }
@@ -271,7 +272,10 @@ function isWithinBounds(edit: Edit): boolean {
   return !("servers" in edit) || (edit.servers >= 1 && edit.servers <= SERVERS_MAX);
 }
 
-export function ofKind<Kind extends Edit["kind"]>(edits: readonly Edit[], ...kinds: readonly Kind[]): EditOf<Kind>[] {
+export function filterEdits<Kind extends Edit["kind"]>(
+  edits: readonly Edit[],
+  ...kinds: readonly Kind[]
+): EditOf<Kind>[] {
   return edits.filter((edit): edit is EditOf<Kind> => kinds.includes(edit.kind as Kind));
 }
 
@@ -279,12 +283,12 @@ export function isAudit(edit: Edit): edit is Audit | ContinuationAudit {
   return edit.kind === "powerCut" || edit.kind === "isolation" || edit.kind === "continuation";
 }
 
-export function isWithStalls(story: string): boolean {
+export function isStallStory(story: string): boolean {
   return story === "stalls" || story.startsWith("stall-");
 }
 
 export function hasStalls(edit: Edit): boolean {
-  return edit.kind === "continuation" && edit.names.some(isWithStalls);
+  return edit.kind === "continuation" && edit.names.some(isStallStory);
 }
 
 export function isSameEdit(a: Edit, b: Edit): boolean {

@@ -2,7 +2,7 @@
  * Applies edits to one run as it executes. An edit (edit.ts) is a change such as "skip the third fault" or "lose this
  * message". The engine asks this class before each fault, command, wait and message.
  */
-import { ofKind, type Edit, type EditOf, type Range, type ScenarioPart } from "./edit";
+import { filterEdits, type Edit, type EditOf, type Range, type ScenarioPart } from "./edit";
 import type { NodeId } from "./event";
 
 type MessageEdit = EditOf<"exempt" | "lose" | "delay" | "double">;
@@ -14,23 +14,23 @@ export class Edits {
   /** The number of messages that were randomly lost, delayed or duplicated. */
   messageFaults = 0;
   private readonly counts = { fault: 0, command: 0, wait: 0, step: 0 };
-  private readonly taken = new Set<ScenarioPart>();
-  private readonly ofMessages: readonly MessageEdit[];
+  private readonly omittedParts = new Set<ScenarioPart>();
+  private readonly messageEdits: readonly MessageEdit[];
   private readonly exemptsAll: boolean;
   private readonly expiries: readonly EditOf<"expire">[];
   readonly hasCrashes: boolean;
-  private readonly crashesToCome: EditOf<"crash">[];
+  private readonly pendingCrashes: EditOf<"crash">[];
 
   constructor(readonly all: readonly Edit[] = []) {
-    this.ofMessages = ofKind(all, "exempt", "lose", "delay", "double").reverse();
+    this.messageEdits = filterEdits(all, "exempt", "lose", "delay", "double").reverse();
     this.exemptsAll = this.last("exemptAll") !== undefined;
-    this.expiries = ofKind(all, "expire");
-    this.crashesToCome = ofKind(all, "crash");
-    this.hasCrashes = this.crashesToCome.length > 0;
+    this.expiries = filterEdits(all, "expire");
+    this.pendingCrashes = filterEdits(all, "crash");
+    this.hasCrashes = this.pendingCrashes.length > 0;
   }
 
   last<Kind extends Edit["kind"]>(...kinds: readonly Kind[]): EditOf<Kind> | undefined {
-    return ofKind(this.all, ...kinds).at(-1);
+    return filterEdits(this.all, ...kinds).at(-1);
   }
 
   /**
@@ -39,14 +39,14 @@ export class Edits {
    */
   next(part: ScenarioPart, by?: NodeId): number | undefined {
     const number = ++this.counts[part];
-    if (this.leavesOut(part, number) || (by !== undefined && this.isAbsent(by))) {
-      this.taken.add(part);
+    if (this.omits(part, number) || (by !== undefined && this.isAbsent(by))) {
+      this.omittedParts.add(part);
       return undefined;
     }
     return number;
   }
 
-  private leavesOut(kind: ScenarioPart | "node", number: number): boolean {
+  private omits(kind: ScenarioPart | "node", number: number): boolean {
     return this.all.some((edit) => edit.kind === kind && includes(edit.range, number));
   }
 
@@ -54,20 +54,20 @@ export class Edits {
   nextWaitMs(ms: number): number {
     const wait = this.next("wait");
     if (wait === undefined) return 0;
-    const shortened = ofKind(this.all, "shorten").filter((edit) => edit.wait === wait);
+    const shortened = filterEdits(this.all, "shorten").filter((edit) => edit.wait === wait);
     const left = Math.min(ms, shortened.at(-1)?.ms ?? ms);
-    if (left < ms) this.taken.add("wait");
+    if (left < ms) this.omittedParts.add("wait");
     return left;
   }
 
   /** Whether an edit has omitted or shortened a step of one of the given kinds so far. */
   hasOmitted(...parts: readonly ScenarioPart[]): boolean {
-    return parts.some((part) => this.taken.has(part));
+    return parts.some((part) => this.omittedParts.has(part));
   }
 
   /** Whether an edit omits the node, so that it never boots. */
   isAbsent(node: NodeId): boolean {
-    return this.leavesOut("node", node);
+    return this.omits("node", node);
   }
 
   /** Whether the servers or the clerks differ from those that the scenario was written for. */
@@ -83,7 +83,7 @@ export class Edits {
   /** Returns the kind of edit that applies to a message. An edit for that one message wins over an `exempt` range. */
   messageEdit(from: NodeId, to: NodeId, number: number): MessageEdit["kind"] | undefined {
     let isExempt = this.exemptsAll;
-    for (const edit of this.ofMessages) {
+    for (const edit of this.messageEdits) {
       const range: Range = edit.kind === "exempt" ? edit.range : [edit.number];
       if (edit.from !== from || edit.to !== to || !includes(range, number)) continue;
       if (range.length === 1) return edit.kind;
@@ -97,7 +97,7 @@ export class Edits {
    */
   nextRandomFault(atUs: number): { number: number; draw: number | undefined } {
     const number = this.faultsAtUs.push(atUs);
-    const redraws = ofKind(this.all, "redraw").filter(({ fault }) => fault === number);
+    const redraws = filterEdits(this.all, "redraw").filter(({ fault }) => fault === number);
     return { number, draw: redraws.at(-1)?.draw };
   }
 
@@ -107,8 +107,8 @@ export class Edits {
    * edit twice therefore crashes the server twice at the same point.
    */
   takeCrash(server: NodeId, effect: number): boolean {
-    const at = this.crashesToCome.findIndex((edit) => edit.server === server && edit.number === effect);
-    if (at >= 0) this.crashesToCome.splice(at, 1);
+    const at = this.pendingCrashes.findIndex((edit) => edit.server === server && edit.number === effect);
+    if (at >= 0) this.pendingCrashes.splice(at, 1);
     return at >= 0;
   }
 

@@ -30,7 +30,7 @@ export function isIdle(fault: Fault): boolean {
  * Returns a fault's text for display. The stored text is part of the trace's format and can't change, so its awkward
  * cases are reworded here.
  */
-export function faultText(fault: EventOf<"fault">): string {
+export function describeFaultEvent(fault: EventOf<"fault">): string {
   const text = fault.verb === "release" && isIdle(fault) ? `stop holding ${fault.messages}` : fault.text;
   return text.replace(/ from (\w+) to \1$/, " from $1 to itself");
 }
@@ -39,7 +39,7 @@ export function faultText(fault: EventOf<"fault">): string {
  * Returns what an unmet demand expected, for display. It corrects the grammar of the stored text, which is part of the
  * trace's format.
  */
-export function expectedText({ expected }: { expected: string }): string {
+export function describeExpected({ expected }: { expected: string }): string {
   return expected.replace(/^(S\d+|1 of (?:S\d+(?:, )?)+) apply /, "$1 applies ");
 }
 
@@ -57,7 +57,7 @@ export interface MessageWords {
 }
 
 /** The descriptions of one kind of event. If a form is missing, views that use that form don't show the event. */
-interface EventWords<Event> {
+interface EventFormats<Event> {
   /** A short label next to a node's lane in a diagram, such as `= index 4`. */
   label?: (event: Event, describer: EventDescriber) => string;
   /** A line in the node's column of a log. It has the event's full content, but not the node's name. */
@@ -66,35 +66,36 @@ interface EventWords<Event> {
   sentence?: (event: Event, describer: EventDescriber) => string | undefined;
 }
 
-type EventVocabulary = { readonly [K in EventData["kind"]]: EventWords<EventOf<K>> };
+type FormatsByKind = { readonly [K in EventData["kind"]]: EventFormats<EventOf<K>> };
 
-const TESTERS = {
+const TESTER_STEP = {
   label: ({ text }: { text: string }) => text,
   line: ({ text }: { text: string }) => text,
   sentence: ({ text }: { text: string }) => `tester: ${text}`,
 };
 
-const METHOD_CALL: EventWords<MethodCalled> = {
+const METHOD_CALL: EventFormats<MethodCalled> = {
   label: (event) => brief(formatMethodCall(event), 32),
   line: formatMethodCall,
   sentence: (event, { name }) => `tester: ${brief(formatMethodCall(event))} on ${name(event.server)}`,
 };
 
-const VOCABULARY: EventVocabulary = {
+const FORMATS: FormatsByKind = {
   ...perMethod(() => METHOD_CALL),
   run: {
     label: ({ lab, scenario, seed }) => `${lab}/${scenario}, seed ${seed}`,
     line: ({ lab, scenario, seed, servers }) => `lab ${lab}, ${scenario}, seed ${seed}, ${counted(servers, "server")}`,
   },
-  step: TESTERS,
+  step: TESTER_STEP,
   fault: {
-    label: faultText,
-    line: faultText,
-    sentence: (fault) => (isIdle(fault) && fault.verb !== "release" ? undefined : `tester: ${faultText(fault)}`),
+    label: describeFaultEvent,
+    line: describeFaultEvent,
+    sentence: (fault) =>
+      isIdle(fault) && fault.verb !== "release" ? undefined : `tester: ${describeFaultEvent(fault)}`,
   },
   unmet: {
-    label: (unmet) => `✕ expected ${expectedText(unmet)}`,
-    line: (unmet) => `THE TEST FAILS: expected ${expectedText(unmet)}; got ${unmet.got}`,
+    label: (unmet) => `✕ expected ${describeExpected(unmet)}`,
+    line: (unmet) => `THE TEST FAILS: expected ${describeExpected(unmet)}; got ${unmet.got}`,
   },
   end: { line: () => "the end" },
 
@@ -194,7 +195,7 @@ const VOCABULARY: EventVocabulary = {
     },
     line: (event) => `${formatCall(event)} ?`,
     sentence: (event, { name }) =>
-      `${name(event.server)} calls ${event.op}(${brief(argumentsText(argumentsOf(event)))})`,
+      `${name(event.server)} calls ${event.op}(${brief(formatArguments(argumentsOf(event)))})`,
   },
   ok: {
     label: (event) => `= ${brief(formatResult(event) ?? "ok", 24)}`,
@@ -241,7 +242,7 @@ const VOCABULARY: EventVocabulary = {
   held: { line: (event, describer) => `held: ${describer.message(event)}` },
 };
 
-function argumentsText(args: readonly unknown[]): string {
+function formatArguments(args: readonly unknown[]): string {
   return args.map((each) => JSON.stringify(each)).join(", ");
 }
 
@@ -273,18 +274,18 @@ export class EventDescriber {
   }
 
   label(event: TraceEvent): string | undefined {
-    return wordsFor(event).label?.(event, this);
+    return formatsFor(event).label?.(event, this);
   }
 
   line(event: TraceEvent): string {
-    return wordsFor(event).line(event, this);
+    return formatsFor(event).line(event, this);
   }
 
   sentence(event: TraceEvent): string | undefined {
-    return wordsFor(event).sentence?.(event, this);
+    return formatsFor(event).sentence?.(event, this);
   }
 }
 
-function wordsFor({ kind }: TraceEvent): EventWords<TraceEvent> {
-  return VOCABULARY[kind] as EventWords<TraceEvent>;
+function formatsFor({ kind }: TraceEvent): EventFormats<TraceEvent> {
+  return FORMATS[kind] as EventFormats<TraceEvent>;
 }

@@ -5,7 +5,7 @@
  * since the start of the run. Fields of type {@link JsonText} hold unparsed JSON, exactly as it crossed the mailbox.
  */
 
-import { fixed, line, type Shown } from "../../base/text/shown";
+import { formatFixed, line, type Shown } from "../../base/text/shown";
 import type { MethodCalled } from "./replica-methods";
 
 /** The format version, which is stored in the first event of every trace. trace.ts also reads format 1. */
@@ -95,7 +95,7 @@ export interface Thrown {
 }
 
 /** Says which stub a program has reached. */
-export function todoText({ lab, what }: NonNullable<Thrown["todo"]>): string {
+export function describeTodo({ lab, what }: NonNullable<Thrown["todo"]>): string {
   return `lab ${lab}: ${what} is still to be written`;
 }
 
@@ -343,8 +343,8 @@ export function methodName(method: string): string {
 }
 
 /** Formats a time for display, such as `1.204 s`. */
-export function secondsOf(us: number): Shown {
-  return line`${fixed(us / 1_000_000, 3)} s`;
+export function formatSeconds(us: number): Shown {
+  return line`${formatFixed(us / 1_000_000, 3)} s`;
 }
 
 /** @deprecated The old name of `EventData`. */

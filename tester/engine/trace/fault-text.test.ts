@@ -1,6 +1,6 @@
 import { FAULT_VERBS, type Fault } from "./event";
-import { EventDescriber, expectedText } from "./event-describer";
-import { recordedFault } from "./fault-text";
+import { EventDescriber, describeExpected } from "./event-describer";
+import { buildFaultEvent } from "./fault-text";
 import { runEvent } from "./run-event.fixture";
 import { Trace } from "./trace";
 
@@ -24,7 +24,7 @@ const FAULTS: [Fault, string][] = [
 function traceWith(fault: Fault): Trace {
   const trace = new Trace();
   trace.record(0, runEvent({ servers: 3 }));
-  trace.record(5, recordedFault(fault, 7, 3));
+  trace.record(5, buildFaultEvent(fault, 7, 3));
   return trace;
 }
 
@@ -59,7 +59,7 @@ test.each<[Fault, string | undefined]>([
   ],
   [{ verb: "echo", count: 0, everyMs: 5 }, undefined],
 ])("a reader is told of %j as %j", (fault, sentence) => {
-  expect(new EventDescriber([], 3).sentence({ n: 1, atUs: 0, ...recordedFault(fault, 1, 3) })).toBe(sentence);
+  expect(new EventDescriber([], 3).sentence({ n: 1, atUs: 0, ...buildFaultEvent(fault, 1, 3) })).toBe(sentence);
 });
 
 test.each([
@@ -67,5 +67,5 @@ test.each([
   ['1 of S0, S1 apply "x"', '1 of S0, S1 applies "x"'],
   ['S0, S1 apply "S2 apply "', 'S0, S1 apply "S2 apply "'],
 ])("a demand that stores %s reads %s", (expected, text) => {
-  expect(expectedText({ expected })).toBe(text);
+  expect(describeExpected({ expected })).toBe(text);
 });

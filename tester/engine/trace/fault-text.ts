@@ -13,7 +13,7 @@ import { nameOf, type Fault, type FaultEventData, type FaultVerb, type EventData
  *
  * @param number the fault's number in its run, or 0 for a repair
  */
-export function recordedFault(fault: Fault, number: number, servers: number): FaultEventData {
+export function buildFaultEvent(fault: Fault, number: number, servers: number): FaultEventData {
   const names = (nodes: readonly NodeId[]): string => nodes.map((node) => nameOf(node, servers)).join(", ");
   return { kind: "fault", ...fault, fault: number, text: describeFault(fault, names) };
 }
@@ -42,15 +42,15 @@ function describeFault(fault: Fault, names: (nodes: readonly NodeId[]) => string
 }
 
 /** Restores a stored fault's fields from its text. Returns undefined if the text doesn't match the verb. */
-export function withFault<Stored extends EventData>(stored: Stored, servers: number): Stored | undefined {
+export function restoreFaultFields<Stored extends EventData>(stored: Stored, servers: number): Stored | undefined {
   if (stored.kind !== "fault") return stored;
-  const fault = faultIn(stored, servers);
+  const fault = parseFault(stored, servers);
   return fault && { ...stored, ...fault };
 }
 
-function faultIn({ verb, text }: { verb: FaultVerb; text: string }, servers: number): Fault | undefined {
-  const nodesIn = (words: string): NodeId[] =>
-    [...words.matchAll(/\b([SC])([^\s,}]+)/g)].map(([, letter, id]) => Number(id) + (letter === "C" ? servers : 0));
+function parseFault({ verb, text }: { verb: FaultVerb; text: string }, servers: number): Fault | undefined {
+  const parseNodes = (phrase: string): NodeId[] =>
+    [...phrase.matchAll(/\b([SC])([^\s,}]+)/g)].map(([, letter, id]) => Number(id) + (letter === "C" ? servers : 0));
   const read = <Read>(form: RegExp, make: (...parts: string[]) => Read): Read | undefined => {
     const parts = form.exec(text)?.slice(1);
     return parts && make(...parts);
@@ -58,14 +58,14 @@ function faultIn({ verb, text }: { verb: FaultVerb; text: string }, servers: num
   switch (verb) {
     case "disconnect":
     case "reconnect":
-      return { verb, nodes: nodesIn(text) };
+      return { verb, nodes: parseNodes(text) };
     case "cut":
     case "mend": {
-      const [from, to] = nodesIn(text);
+      const [from, to] = parseNodes(text);
       return to === undefined ? undefined : { verb, link: [from, to] };
     }
     case "partition":
-      return { verb, sides: (text.match(/\{[^{}]*\}/g) ?? []).map(nodesIn) };
+      return { verb, sides: (text.match(/\{[^{}]*\}/g) ?? []).map(parseNodes) };
     case "heal":
       return { verb };
     case "network":

@@ -1,6 +1,6 @@
-import { anyLine } from "./codec";
+import { encodeAnyEvent } from "./codec";
 import type { EventData } from "./event";
-import { frequentEvent, frequentLine } from "./frequent";
+import { createFrequentEvent, encodeFrequentEvent } from "./frequent";
 
 /** Fields are in recorded order. No two fields have the same value. */
 const EVENTS: EventData[] = [
@@ -22,11 +22,11 @@ const ONLY_MADE: EventData[] = [
 ];
 
 test.each(ONLY_MADE)("$kind is made as any other event would be", (data) => {
-  expect(Object.entries(frequentEvent(7, 8, data)!)).toEqual(Object.entries({ n: 7, atUs: 8, ...data }));
+  expect(Object.entries(createFrequentEvent(7, 8, data)!)).toEqual(Object.entries({ n: 7, atUs: 8, ...data }));
 });
 
 test.each(EVENTS)("$kind is made and written as any other event would be", (data) => {
   const event = { n: 7, atUs: 8, ...data };
-  expect(Object.entries(frequentEvent(7, 8, data)!)).toEqual(Object.entries(event));
-  expect(frequentLine(event)).toBe(anyLine(event));
+  expect(Object.entries(createFrequentEvent(7, 8, data)!)).toEqual(Object.entries(event));
+  expect(encodeFrequentEvent(event)).toBe(encodeAnyEvent(event));
 });

@@ -5,30 +5,48 @@
  */
 import type { EventData, TraceEvent } from "./event";
 
-export function frequentEvent(n: number, atUs: number, it: EventData): TraceEvent | undefined {
-  switch (it.kind) {
+export function createFrequentEvent(n: number, atUs: number, event: EventData): TraceEvent | undefined {
+  switch (event.kind) {
     case "fire":
-      return { n, atUs, kind: "fire", server: it.server, timer: it.timer };
+      return { n, atUs, kind: "fire", server: event.server, timer: event.timer };
     case "arm":
-      return { n, atUs, kind: "arm", server: it.server, timer: it.timer, delayUs: it.delayUs };
+      return { n, atUs, kind: "arm", server: event.server, timer: event.timer, delayUs: event.delayUs };
     case "disarm":
-      return { n, atUs, kind: "disarm", server: it.server, timer: it.timer };
+      return { n, atUs, kind: "disarm", server: event.server, timer: event.timer };
     case "send":
-      return { n, atUs, kind: "send", server: it.server, to: it.to, call: it.call, method: it.method, args: it.args };
+      return {
+        n,
+        atUs,
+        kind: "send",
+        server: event.server,
+        to: event.to,
+        call: event.call,
+        method: event.method,
+        args: event.args,
+      };
     case "deliver":
-      return { n, atUs, kind: "deliver", server: it.server, from: it.from, call: it.call, copy: it.copy };
+      return { n, atUs, kind: "deliver", server: event.server, from: event.from, call: event.call, copy: event.copy };
     case "answer":
-      return { n, atUs, kind: "answer", server: it.server, to: it.to, call: it.call, reply: it.reply };
+      return { n, atUs, kind: "answer", server: event.server, to: event.to, call: event.call, reply: event.reply };
     case "return":
-      return { n, atUs, kind: "return", server: it.server, from: it.from, call: it.call };
+      return { n, atUs, kind: "return", server: event.server, from: event.from, call: event.call };
     case "apply":
-      return { n, atUs, kind: "apply", server: it.server, index: it.index, command: it.command };
+      return { n, atUs, kind: "apply", server: event.server, index: event.index, command: event.command };
     case "lose":
-      return { n, atUs, kind: "lose", call: it.call, part: it.part, from: it.from, to: it.to, why: it.why };
+      return {
+        n,
+        atUs,
+        kind: "lose",
+        call: event.call,
+        part: event.part,
+        from: event.from,
+        to: event.to,
+        why: event.why,
+      };
     case "noreply":
-      return { n, atUs, kind: "noreply", server: it.server, to: it.to, call: it.call };
+      return { n, atUs, kind: "noreply", server: event.server, to: event.to, call: event.call };
     case "save": {
-      const { server, state, sizeBytes, snapshot, snapshotBytes, wrapped } = it;
+      const { server, state, sizeBytes, snapshot, snapshotBytes, wrapped } = event;
       return { n, atUs, kind: "save", server, state, sizeBytes, snapshot, snapshotBytes, wrapped };
     }
     default:
@@ -36,23 +54,23 @@ export function frequentEvent(n: number, atUs: number, it: EventData): TraceEven
   }
 }
 
-export function frequentLine(it: TraceEvent): string | undefined {
-  switch (it.kind) {
+export function encodeFrequentEvent(event: TraceEvent): string | undefined {
+  switch (event.kind) {
     case "fire":
     case "disarm":
-      return `{"n":${it.n},"atUs":${it.atUs},"kind":"${it.kind}","server":${it.server},"timer":${it.timer}}`;
+      return `{"n":${event.n},"atUs":${event.atUs},"kind":"${event.kind}","server":${event.server},"timer":${event.timer}}`;
     case "arm":
-      return `{"n":${it.n},"atUs":${it.atUs},"kind":"arm","server":${it.server},"timer":${it.timer},"delayUs":${it.delayUs}}`;
+      return `{"n":${event.n},"atUs":${event.atUs},"kind":"arm","server":${event.server},"timer":${event.timer},"delayUs":${event.delayUs}}`;
     case "send":
-      return `{"n":${it.n},"atUs":${it.atUs},"kind":"send","server":${it.server},"to":${it.to},"call":${it.call},"method":${JSON.stringify(it.method)},"args":${it.args}}`;
+      return `{"n":${event.n},"atUs":${event.atUs},"kind":"send","server":${event.server},"to":${event.to},"call":${event.call},"method":${JSON.stringify(event.method)},"args":${event.args}}`;
     case "deliver":
-      return `{"n":${it.n},"atUs":${it.atUs},"kind":"deliver","server":${it.server},"from":${it.from},"call":${it.call},"copy":${it.copy}}`;
+      return `{"n":${event.n},"atUs":${event.atUs},"kind":"deliver","server":${event.server},"from":${event.from},"call":${event.call},"copy":${event.copy}}`;
     case "answer":
-      return `{"n":${it.n},"atUs":${it.atUs},"kind":"answer","server":${it.server},"to":${it.to},"call":${it.call},"reply":${it.reply}}`;
+      return `{"n":${event.n},"atUs":${event.atUs},"kind":"answer","server":${event.server},"to":${event.to},"call":${event.call},"reply":${event.reply}}`;
     case "return":
-      return `{"n":${it.n},"atUs":${it.atUs},"kind":"return","server":${it.server},"from":${it.from},"call":${it.call}}`;
+      return `{"n":${event.n},"atUs":${event.atUs},"kind":"return","server":${event.server},"from":${event.from},"call":${event.call}}`;
     case "apply":
-      return `{"n":${it.n},"atUs":${it.atUs},"kind":"apply","server":${it.server},"index":${it.index},"command":${it.command}}`;
+      return `{"n":${event.n},"atUs":${event.atUs},"kind":"apply","server":${event.server},"index":${event.index},"command":${event.command}}`;
     default:
       return undefined;
   }

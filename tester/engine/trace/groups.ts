@@ -56,7 +56,7 @@ export class GroupView {
    * Returns the group's own trace: the events of its servers, the RPCs that they received, and the tester's actions.
    * `places` holds each event's number in the full run.
    */
-  traceIn(events: readonly TraceEvent[]): { events: TraceEvent[]; places: number[] } {
+  extractTrace(events: readonly TraceEvent[]): { events: TraceEvent[]; places: number[] } {
     const own = events.slice(1).filter((event) => this.concerns(event));
     return {
       events: [this.run, ...own.map((event, i) => ({ ...this.local(event), n: i + 1 }))],

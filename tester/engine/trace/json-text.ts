@@ -64,25 +64,25 @@ function skipSpace(): void {
   }
 }
 
-function digits(): boolean {
+function scanDigits(): boolean {
   const begin = at;
   while (isDigit(text.charCodeAt(at))) at++;
   return at > begin;
 }
 
-function number(): boolean {
+function scanNumber(): boolean {
   if (text.charCodeAt(at) === MINUS) at++;
   if (text.charCodeAt(at) === ZERO) at++;
-  else if (!digits()) return false;
+  else if (!scanDigits()) return false;
   if (text.charCodeAt(at) === POINT) {
     at++;
-    if (!digits()) return false;
+    if (!scanDigits()) return false;
   }
   const unit = text.charCodeAt(at);
   if (unit !== LOWER_E && unit !== UPPER_E) return true;
   const sign = text.charCodeAt(++at);
   if (sign === PLUS || sign === MINUS) at++;
-  return digits();
+  return scanDigits();
 }
 
 function isHex(unit: number): boolean {
@@ -90,25 +90,25 @@ function isHex(unit: number): boolean {
 }
 
 /** Reads the rest of an escape sequence, after the backslash. */
-function escape(): boolean {
+function scanEscape(): boolean {
   const unit = text.charCodeAt(at++);
   if (unit !== LOWER_U) return ESCAPES.includes(String.fromCharCode(unit));
   for (const end = at + 4; at < end; at++) if (!isHex(text.charCodeAt(at))) return false;
   return true;
 }
 
-function string(): boolean {
+function scanString(): boolean {
   if (text.charCodeAt(at++) !== QUOTE) return false;
   for (;;) {
     const unit = text.charCodeAt(at++);
     if (unit === QUOTE) return true;
     // Past the end of the text, `unit` is NaN, so the comparison is false.
     if (!(unit >= SPACE)) return false;
-    if (unit === BACKSLASH && !escape()) return false;
+    if (unit === BACKSLASH && !scanEscape()) return false;
   }
 }
 
-function literal(): boolean {
+function scanLiteral(): boolean {
   const found = LITERALS.find((word) => text.startsWith(word, at));
   at += found?.length ?? 0;
   return found !== undefined;
@@ -117,14 +117,14 @@ function literal(): boolean {
 function value(depth: number): boolean {
   skipSpace();
   const unit = text.charCodeAt(at);
-  if (unit === QUOTE) return string();
-  if (unit === OPEN_OBJECT) return depth > 0 && list(CLOSE_OBJECT, depth - 1);
-  if (unit === OPEN_ARRAY) return depth > 0 && list(CLOSE_ARRAY, depth - 1);
-  return unit === MINUS || isDigit(unit) ? number() : literal();
+  if (unit === QUOTE) return scanString();
+  if (unit === OPEN_OBJECT) return depth > 0 && scanList(CLOSE_OBJECT, depth - 1);
+  if (unit === OPEN_ARRAY) return depth > 0 && scanList(CLOSE_ARRAY, depth - 1);
+  return unit === MINUS || isDigit(unit) ? scanNumber() : scanLiteral();
 }
 
 /** Reads an array or an object, starting at its opening bracket. */
-function list(close: number, depth: number): boolean {
+function scanList(close: number, depth: number): boolean {
   at++;
   skipSpace();
   if (text.charCodeAt(at) === close) return at++ >= 0;
@@ -141,7 +141,7 @@ function list(close: number, depth: number): boolean {
 /** Reads a member's name and the colon after it. */
 function name(): boolean {
   skipSpace();
-  if (!string()) return false;
+  if (!scanString()) return false;
   skipSpace();
   return text.charCodeAt(at++) === COLON;
 }
@@ -162,7 +162,7 @@ export function parseJson(source: string): unknown {
 }
 
 /** Parses `json` as an object. Returns an empty object for invalid JSON and for primitives. */
-export function fieldsOf(json: string): { [name: string]: unknown } {
+export function parseFields(json: string): { [name: string]: unknown } {
   const value = parseJson(json);
   return typeof value === "object" && value !== null ? (value as { [name: string]: unknown }) : {};
 }

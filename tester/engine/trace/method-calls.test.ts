@@ -1,5 +1,5 @@
-import { anyLine } from "./codec";
-import { CALLED_METHODS, parametersOf, recordOf, formatMethodCall } from "./method-calls";
+import { encodeAnyEvent } from "./codec";
+import { CALLED_METHODS, parametersOf, buildCallEvent, formatMethodCall } from "./method-calls";
 import type { MethodCall } from "./replica-methods";
 import { isEvent } from "./shape";
 
@@ -10,13 +10,13 @@ const CALLS: [call: MethodCall, fields: string, description: string][] = [
 ];
 
 test.each(CALLS)("the call %j has a trace line and a description", (call, fields, description) => {
-  const event = { n: 0, atUs: 0, ...recordOf(2, call) };
-  expect([anyLine(event), formatMethodCall(event)]).toEqual([`{"n":0,"atUs":0,${fields}}`, description]);
+  const event = { n: 0, atUs: 0, ...buildCallEvent(2, call) };
+  expect([encodeAnyEvent(event), formatMethodCall(event)]).toEqual([`{"n":0,"atUs":0,${fields}}`, description]);
   expect(isEvent(event)).toBe(true);
 });
 
 test("a call with an argument of the wrong type isn't a valid event", () => {
-  expect(isEvent({ n: 0, atUs: 0, ...recordOf(2, ["snapshot", 7, "s"]), index: "7" })).toBe(false);
+  expect(isEvent({ n: 0, atUs: 0, ...buildCallEvent(2, ["snapshot", 7, "s"]), index: "7" })).toBe(false);
 });
 
 test.each(CALLED_METHODS)("the parameters of %s fit into the mailbox and into a line of a trace", (method) => {

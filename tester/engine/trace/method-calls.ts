@@ -25,7 +25,7 @@ export function perMethod<const Row>(rowOf: (name: CalledMethod) => Row): Record
   return Object.fromEntries(CALLED_METHODS.map((name) => [name, rowOf(name)])) as Record<CalledMethod, Row>;
 }
 
-export function recordOf(server: NodeId, call: MethodCall): MethodCalled {
+export function buildCallEvent(server: NodeId, call: MethodCall): MethodCalled {
   const event: Record<string, unknown> = { kind: call[0], server };
   parametersOf(call[0]).forEach(([name], i) => (event[name] = call[i + 1]));
   return event as MethodCalled;

@@ -1,6 +1,6 @@
 import { parseEdits } from "./edit";
 import { Edits } from "./edits";
-import { movesIn, textOfMoves, type Move } from "./moves";
+import { parseMoves, formatMoves, type Move } from "./moves";
 
 const EVERY_KIND: Move[] = [
   { kind: "wait", us: 250_125 },
@@ -17,13 +17,13 @@ const EVERY_KIND: Move[] = [
 ];
 
 test("every kind of move round-trips through text that is safe in shells, file names and URLs", () => {
-  const text = textOfMoves(EVERY_KIND);
+  const text = formatMoves(EVERY_KIND);
   expect(text).toMatch(/^[\w.-]+$/);
   expect(new Edits(parseEdits(`u${text},f2`)).last("moves")?.moves).toEqual(EVERY_KIND);
 });
 
 test("a token keeps its meaning", () => {
-  expect(textOfMoves(EVERY_KIND.slice(0, -2))).toBe(
+  expect(formatMoves(EVERY_KIND.slice(0, -2))).toBe(
     "w250.125_x12_b12_p12_r12_t12_c12_s12_i12_j12_k0.4_o0.4_m0.4_h1.0.2_d1.0.2_f0_l0_a_n",
   );
 });
@@ -31,7 +31,7 @@ test("a token keeps its meaning", () => {
 test.each(["", "x", "x1_", "x1.2", "k1", "z1", "w1.2345", "w120000_w1", "q5", "q5.put.-7", "q5.-31", "a1", "n-31"])(
   "%j is not a valid list of moves",
   (text) => {
-    expect(movesIn(text)).toBeUndefined();
+    expect(parseMoves(text)).toBeUndefined();
     expect(() => new Edits(parseEdits(`u${text}`))).toThrow("copy the whole token from the playground again");
   },
 );

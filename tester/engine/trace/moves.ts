@@ -48,14 +48,14 @@ export type Move =
 export const BY_HAND_MAX_US = 120_000_000;
 
 /** Encodes moves using only letters, digits, `_`, `.` and `-`, which are safe in shells, file names and URLs. */
-export function textOfMoves(moves: readonly Move[]): string {
+export function formatMoves(moves: readonly Move[]): string {
   return moves.map((move) => `${LETTERS[move.kind]}${fieldsOf(move).join(".")}`).join("_");
 }
 
 function fieldsOf(move: Move): (string | number)[] {
   if (move.kind === "wait") return [move.us / 1_000];
-  if (move.kind === "clerk") return move.client === "" ? [] : [textOfValue(move.client)];
-  if (move.kind === "ask") return [move.node, ...[move.op, ...move.args].map(textOfValue)];
+  if (move.kind === "clerk") return move.client === "" ? [] : [encodeValue(move.client)];
+  if (move.kind === "ask") return [move.node, ...[move.op, ...move.args].map(encodeValue)];
   if ("node" in move) return [move.node];
   if ("hold" in move) return [move.hold];
   if ("newer" in move) return [move.from, move.to, move.newer];
@@ -67,26 +67,26 @@ const WORD = /^[A-Za-z0-9]+$/;
 /**
  * Encodes a value. An alphanumeric string is written as is, and anything else as a hyphen followed by its JSON in hex.
  */
-export function textOfValue(value: Json): string {
+export function encodeValue(value: Json): string {
   return typeof value === "string" && WORD.test(value) ? value : `-${bytesToHex(utf8ToBytes(JSON.stringify(value)))}`;
 }
 
 /** Parses the output of {@link formatMoves}. Returns undefined for any other text. */
-export function movesIn(text: string): Move[] | undefined {
-  const moves = text.split("_").map(moveIn);
+export function parseMoves(text: string): Move[] | undefined {
+  const moves = text.split("_").map(parseMove);
   if (!moves.every((move) => move !== undefined)) return undefined;
   const waitedUs = moves.reduce((sum, move) => sum + (move.kind === "wait" ? move.us : 0), 0);
   return waitedUs <= BY_HAND_MAX_US ? moves : undefined;
 }
 
-function moveIn(text: string): Move | undefined {
+function parseMove(text: string): Move | undefined {
   if (/^w\d+(\.\d{1,3})?$/.test(text)) return { kind: "wait", us: Math.round(Number(text.slice(1)) * 1_000) };
   if (text === LETTERS.heal) return { kind: "heal" };
   if (text.startsWith(LETTERS.clerk)) {
-    const client = text === LETTERS.clerk ? "" : valueIn(text.slice(1));
+    const client = text === LETTERS.clerk ? "" : decodeValue(text.slice(1));
     return typeof client === "string" ? { kind: "clerk", client } : undefined;
   }
-  if (/^q\d{1,6}\./.test(text)) return askIn(text.slice(1).split("."));
+  if (/^q\d{1,6}\./.test(text)) return parseAsk(text.slice(1).split("."));
   return /^[a-z]\d{1,6}(\.\d{1,6})*$/.test(text)
     ? parseNumberedMove(text[0], text.slice(1).split(".").map(Number))
     : undefined;
@@ -105,13 +105,13 @@ function parseNumberedMove(letter: string, [first, ...more]: readonly number[]):
   return atMessage && { kind: atMessage, from: first, to: more[0], newer: more[1] };
 }
 
-function askIn([node, ...texts]: readonly string[]): Move | undefined {
-  const [op, ...args] = texts.map(valueIn);
+function parseAsk([node, ...texts]: readonly string[]): Move | undefined {
+  const [op, ...args] = texts.map(decodeValue);
   if (typeof op !== "string" || !args.every((arg) => arg !== undefined)) return undefined;
   return { kind: "ask", node: Number(node), op, args };
 }
 
-export function valueIn(text: string): Json | undefined {
+export function decodeValue(text: string): Json | undefined {
   if (WORD.test(text)) return text;
   if (!text.startsWith("-")) return undefined;
   try {

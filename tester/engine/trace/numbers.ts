@@ -12,7 +12,7 @@ const QUOTED_OR_WORD = /"(?:[^"\\]|\\.)*"|\b(?:term|index)\b/g;
 /**
  * Replaces "term" and "index" in one of the tester's sentences with the protocol's names. Quoted text stays as it is.
  */
-export function withNumbers(text: string, numbers: Numbers): string {
+export function useProtocolWords(text: string, numbers: Numbers): string {
   return text.replace(QUOTED_OR_WORD, (found) =>
     Object.hasOwn(numbers, found) ? numbers[found as keyof Numbers] : found,
   );

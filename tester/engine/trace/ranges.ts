@@ -1,7 +1,7 @@
 import type { Range } from "./edit";
 
 /** Returns the shortest sorted list of ranges that covers the numbers: `[3, 5]` and `[9]` for 4, 3, 9, 5. */
-export function rangesOf(numbers: readonly number[]): Range[] {
+export function groupIntoRanges(numbers: readonly number[]): Range[] {
   const ranges: [first: number, last?: number][] = [];
   for (const number of [...new Set(numbers)].sort((a, b) => a - b)) {
     const range = ranges.at(-1);

@@ -3,32 +3,32 @@ import { DEMAND_NAMES, ERROR_CODES, FAULT_VERBS, TRACE_FORMAT, type EventData } 
 import { parametersOf, perMethod } from "./method-calls";
 import type { ArgumentForms } from "./replica-methods";
 
-type Fits = (value: unknown) => boolean;
+type Validator = (value: unknown) => boolean;
 
 /** The largest valid node number. It is limited because viewers draw a column for each node. */
 const NODE_MAX = 9_999;
 
-const text: Fits = (value) => typeof value === "string";
-const flag: Fits = (value) => typeof value === "boolean";
-const count: Fits = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
-const serial: Fits = (value) => count(value) && value !== 0;
+const text: Validator = (value) => typeof value === "string";
+const flag: Validator = (value) => typeof value === "boolean";
+const count: Validator = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
+const serial: Validator = (value) => count(value) && value !== 0;
 /** A count, or −1 if the server didn't return an integer. */
-const isCountOrNone: Fits = (value) => value === -1 || count(value);
-const node: Fits = (value) => count(value) && (value as number) <= NODE_MAX;
+const isCountOrNone: Validator = (value) => value === -1 || count(value);
+const node: Validator = (value) => count(value) && (value as number) <= NODE_MAX;
 const optional =
-  (fits: Fits): Fits =>
+  (fits: Validator): Validator =>
   (value) =>
     value === undefined || fits(value);
 const oneOf =
-  (...words: readonly unknown[]): Fits =>
+  (...allowed: readonly unknown[]): Validator =>
   (value) =>
-    words.includes(value);
+    allowed.includes(value);
 const arrayOf =
-  (fits: Fits): Fits =>
+  (fits: Validator): Validator =>
   (value) =>
     Array.isArray(value) && value.every(fits);
 
-function fieldsFit(value: unknown, fields: Readonly<Record<string, Fits>>): boolean {
+function hasValidFields(value: unknown, fields: Readonly<Record<string, Validator>>): boolean {
   if (typeof value !== "object" || value === null) return false;
   const own = value as Record<string, unknown>;
   for (const name in fields) if (!fields[name](Object.hasOwn(own, name) ? own[name] : undefined)) return false;
@@ -37,22 +37,22 @@ function fieldsFit(value: unknown, fields: Readonly<Record<string, Fits>>): bool
 
 const part = oneOf("request", "reply");
 const message = { call: serial, part, from: node, to: node };
-const isThrown: Fits = (value) =>
-  fieldsFit(value, {
+const isThrown: Validator = (value) =>
+  hasValidFields(value, {
     how: oneOf("throw", "rejection", "misuse", "contract", "todo", "endless", "busy-wait"),
     text,
     frames: arrayOf(text),
     code: optional(oneOf(...Object.keys(ERROR_CODES))),
-    todo: optional((todo) => fieldsFit(todo, { lab: text, what: text })),
+    todo: optional((todo) => hasValidFields(todo, { lab: text, what: text })),
   });
-const group: Fits = (value) =>
-  fieldsFit(value, { name: text, servers: arrayOf(node), runs: optional(text), isPlain: optional(flag) });
-const owns: Fits = (value) => fieldsFit(value, {}) && Object.values(value as object).every(arrayOf(text));
+const group: Validator = (value) =>
+  hasValidFields(value, { name: text, servers: arrayOf(node), runs: optional(text), isPlain: optional(flag) });
+const owns: Validator = (value) => hasValidFields(value, {}) && Object.values(value as object).every(arrayOf(text));
 const verb = oneOf(...FAULT_VERBS);
-const ARGUMENTS: Record<keyof ArgumentForms, Fits> = { number: count, string: text, boolean: flag, Json: text };
+const ARGUMENTS: Record<keyof ArgumentForms, Validator> = { number: count, string: text, boolean: flag, Json: text };
 
 /** The fields of each kind of event. Extra fields are ignored. */
-const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>> } = {
+const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Validator>> } = {
   run: {
     format: oneOf(TRACE_FORMAT),
     lab: text,
@@ -64,7 +64,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>
     protocol: text,
     role: text,
     facts: (value) =>
-      fieldsFit(value, {
+      hasValidFields(value, {
         snapshotEvery: optional(serial),
         maxRaftState: optional(count),
         isHunt: optional(flag),
@@ -128,7 +128,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>
 
 export const EVENT_KINDS = Object.keys(FIELDS) as readonly EventData["kind"][];
 
-const STAMP = { n: count, atUs: count };
+const COMMON_FIELDS = { n: count, atUs: count };
 
 /** Returns an error message (to follow "line 1 …") if the trace's format is too new, and undefined otherwise. */
 export function formatVersionError({ format }: { format?: unknown }): string | undefined {
@@ -138,7 +138,9 @@ export function formatVersionError({ format }: { format?: unknown }): string | u
 
 /** Whether `value` is a valid trace event: its kind is known, and each field has the right type and range. */
 export function isEvent(value: unknown): boolean {
-  if (!fieldsFit(value, STAMP)) return false;
+  if (!hasValidFields(value, COMMON_FIELDS)) return false;
   const { kind } = value as { kind?: unknown };
-  return typeof kind === "string" && Object.hasOwn(FIELDS, kind) && fieldsFit(value, FIELDS[kind as EventData["kind"]]);
+  return (
+    typeof kind === "string" && Object.hasOwn(FIELDS, kind) && hasValidFields(value, FIELDS[kind as EventData["kind"]])
+  );
 }

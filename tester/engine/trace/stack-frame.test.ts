@@ -1,4 +1,4 @@
-import { hasFrameAt, parseFrame, placeIn, withPath } from "./stack-frame";
+import { hasFrameAt, parseFrame, findTopPlace, withPath } from "./stack-frame";
 
 test.each([
   ["at Raft.start (raft.ts:12:3)", "Raft.start", "raft.ts:12:3"],
@@ -11,7 +11,7 @@ test.each([
   ["at other.ts:1:1 (raft.ts:2:2)", "other.ts:1:1", "raft.ts:2:2"],
   ["at Array.map (<anonymous>)", undefined, undefined],
 ])("%j is in %j at %j", (frame, name, place) => {
-  expect([parseFrame(frame)?.name, placeIn([frame])]).toEqual([name, place]);
+  expect([parseFrame(frame)?.name, findTopPlace([frame])]).toEqual([name, place]);
 });
 
 test("only the frame's own file moves to the folder", () => {

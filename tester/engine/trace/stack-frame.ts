@@ -27,14 +27,14 @@ export function parseFrame(text = ""): StackFrame | undefined {
 }
 
 /** Formats a place as `raft.ts:12:3`. */
-export function placeText({ file, line, column }: SourcePlace): string {
+export function formatPlace({ file, line, column }: SourcePlace): string {
   return column === undefined ? `${file}:${line}` : `${file}:${line}:${column}`;
 }
 
 /** Returns the place of the innermost frame, as text. */
-export function placeIn(frames: readonly string[]): string | undefined {
+export function findTopPlace(frames: readonly string[]): string | undefined {
   const top = parseFrame(frames.at(0));
-  return top && placeText(top);
+  return top && formatPlace(top);
 }
 
 /** Whether one of the frames is on this line. */

@@ -9,10 +9,10 @@ import type { EventOf, TraceEvent } from "./event";
 export const THREAD = "goroutine";
 
 /** A stall's number is its round's number plus an offset below this. The number of a round is a multiple of this. */
-export const NUMBERS_A_ROUND = 10_000;
+export const NUMBERS_PER_ROUND = 10_000;
 
 export function roundOf(number: number): number {
-  return number - (number % NUMBERS_A_ROUND);
+  return number - (number % NUMBERS_PER_ROUND);
 }
 
 /** Returns the rounds that these numbers belong to. In a token, they name the same rounds without any stall. */
@@ -39,7 +39,7 @@ export interface StallSpan {
   end?: EventOf<"unstall" | "crash">;
 }
 
-export function stallsIn(events: readonly TraceEvent[]): StallSpan[] {
+export function findStallSpans(events: readonly TraceEvent[]): StallSpan[] {
   const spans: StallSpan[] = [];
   for (const event of events) {
     if (event.kind === "stall") spans.push({ stall: event });
@@ -67,7 +67,7 @@ interface WithLocks {
 /** The maximum number of places in each of an outcome's lists. */
 export const LOCKS_MAX = 200;
 
-export function locksOf(reached: readonly ReachedLock[]): WithLocks {
+export function summarizeLocks(reached: readonly ReachedLock[]): WithLocks {
   if (reached.length === 0) return {};
   const tried = new Set(reached.filter(({ isTried }) => isTried).map(({ place }) => place));
   const untried = new Set(reached.map(({ place }) => place).filter((place) => !tried.has(place)));
@@ -75,7 +75,7 @@ export function locksOf(reached: readonly ReachedLock[]): WithLocks {
 }
 
 /** Returns the places that one of these runs has reached, and none has tried. */
-export function untriedLocksIn(runs: readonly WithLocks[]): string[] {
+export function findUntriedLocks(runs: readonly WithLocks[]): string[] {
   const tried = new Set(runs.flatMap(({ locks }) => locks?.tried ?? []));
   return [...new Set(runs.flatMap(({ locks }) => locks?.untried ?? []))].filter((place) => !tried.has(place));
 }

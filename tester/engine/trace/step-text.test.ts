@@ -1,6 +1,6 @@
-import { editsOf, stepListIn } from "./edit";
+import { printStepListEdit, findStepList } from "./edit";
 import { segmentHash } from "./stalls";
-import { keepSteps, type Step } from "./steps";
+import { filterSteps, type Step } from "./steps";
 
 const MESSAGE = { node: 1, peer: 0, method: "vote", step: 2, nth: 3 };
 
@@ -29,8 +29,8 @@ const STORED: [string, Step][] = [
 
 test.each(STORED)("%s keeps its meaning", (text, step) => {
   const list = { servers: 3, snapshotBytes: 40, steps: [step] };
-  expect(stepListIn(`y3.40.1_${text}`)).toEqual(list);
-  expect(editsOf(list)).toBe(`y3.40.1_${text}`);
+  expect(findStepList(`y3.40.1_${text}`)).toEqual(list);
+  expect(printStepListEdit(list)).toBe(`y3.40.1_${text}`);
 });
 
 test.each([
@@ -44,7 +44,7 @@ test.each([
   "y3.0.1_x-1",
   "y3.0.1_o3.get.x.",
 ])("%s is damaged", (text) =>
-  expect(() => stepListIn(text)).toThrow(
+  expect(() => findStepList(text)).toThrow(
     /^This counterexample is damaged or incomplete, so copy its whole token again$/,
   ),
 );
@@ -54,16 +54,17 @@ test.each([
   ["commands", "y3.0.1_c0.1000000.0"],
   ["bytes", "y3.0.1_c0.2.900000000"],
 ])("a list with too many %s is refused", (_, text) => {
-  expect(() => stepListIn(text)).toThrow(/^This counterexample is too large to play$/);
+  expect(() => findStepList(text)).toThrow(/^This counterexample is too large to play$/);
 });
 
 test("a list takes no other edit", () => {
-  expect(() => stepListIn("y3.0.0,f1")).toThrow("can't have other edits");
+  expect(() => findStepList("y3.0.0,f1")).toThrow("can't have other edits");
 });
 
 test("leaving out steps renumbers the references, and drops the operations that depend on them", () => {
-  const list = stepListIn("y3.0.5_x0_o3.a.-5b5d._q0.3.a.2.0_o3.b.-5b5d.2_o3.c.-5b5d.4")!;
-  const without = (gone: number) => editsOf({ ...list, steps: keepSteps(list.steps, (_, at) => at !== gone) });
+  const list = findStepList("y3.0.5_x0_o3.a.-5b5d._q0.3.a.2.0_o3.b.-5b5d.2_o3.c.-5b5d.4")!;
+  const without = (gone: number) =>
+    printStepListEdit({ ...list, steps: filterSteps(list.steps, (_, at) => at !== gone) });
   expect(without(0)).toBe("y3.0.4_o3.a.-5b5d._q0.3.a.1.0_o3.b.-5b5d.1_o3.c.-5b5d.3");
   expect(without(1)).toBe("y3.0.2_x0_q0.3.a.2.0");
 });

@@ -5,11 +5,11 @@
  */
 import { sumBy } from "../../base/sum";
 import type { Json } from "./json-value";
-import { textOfValue, valueIn } from "./moves";
+import { encodeValue, decodeValue } from "./moves";
 import { FINAL_DEMANDS, TIMER_EFFECTS, type Step, type StepList } from "./steps";
 
 /** The limits of a list. `bytes` counts the padding of all its commands. */
-const MOST = {
+const LIMITS = {
   steps: 30_000,
   characters: 4_000_000,
   commands: 5_000,
@@ -31,26 +31,26 @@ function check(isValid: boolean): void {
   if (!isValid) throw new Error(DAMAGED);
 }
 
-function numberUpTo(most: number): Field {
+function numberUpTo(max: number): Field {
   const read = (text: string): number => {
-    check(/^\d{1,10}$/.test(text) && Number(text) <= most);
+    check(/^\d{1,10}$/.test(text) && Number(text) <= max);
     return Number(text);
   };
   return { read, write: String };
 }
 
-function jsonThat(fits: (value: Json) => boolean): Field {
+function jsonField(fits: (value: Json) => boolean): Field {
   const read = (text: string): unknown => {
-    const value = valueIn(text);
+    const value = decodeValue(text);
     check(value !== undefined && fits(value));
     return value;
   };
-  return { read, write: textOfValue };
+  return { read, write: encodeValue };
 }
 
-function oneOf(words: readonly string[]): Field {
+function oneOf(allowed: readonly string[]): Field {
   const read = (text: string): string => {
-    check(words.includes(text));
+    check(allowed.includes(text));
     return text;
   };
   return { read, write: String };
@@ -65,7 +65,7 @@ function optional(field: Field): Field {
 
 const NUMBER = numberUpTo(2 ** 32);
 const MS = numberUpTo(60_000);
-const NAME = jsonThat((value) => typeof value === "string");
+const NAME = jsonField((value) => typeof value === "string");
 const FLAG: Field = { read: (text) => oneOf(["0", "1"]).read(text) === "1", write: (value) => (value ? "1" : "0") };
 const NUMBERS: Field = {
   read: (text) => (text === "" ? [] : text.split("-").map((each) => NUMBER.read(each))),
@@ -93,9 +93,9 @@ const FORMS: Readonly<Record<Step["kind"], { letter: string; fields: Fields }>> 
   timer: { letter: "t", fields: TIMER },
   wait: { letter: "w", fields: { us: NUMBER, nodes: NUMBERS } },
   commands: { letter: "c", fields: { node: NUMBER, count: NUMBER, bytes: NUMBER } },
-  start: { letter: "v", fields: { node: NUMBER, command: jsonThat(() => true) } },
+  start: { letter: "v", fields: { node: NUMBER, command: jsonField(() => true) } },
   clerk: { letter: "n", fields: { node: NUMBER, client: optional(NAME) } },
-  ask: { letter: "o", fields: { node: NUMBER, op: NAME, args: jsonThat(Array.isArray), after: NUMBERS } },
+  ask: { letter: "o", fields: { node: NUMBER, op: NAME, args: jsonField(Array.isArray), after: NUMBERS } },
   crash: { letter: "x", fields: { node: NUMBER } },
   crashWithin: { letter: "y", fields: { node: NUMBER, effects: NUMBER } },
   restart: { letter: "b", fields: { node: NUMBER } },
@@ -122,41 +122,41 @@ function readFields(fields: Fields, text: string, into: Record<string, unknown>)
   return into;
 }
 
-export function textOfList({ steps, ...settings }: StepList): string {
+export function formatStepList({ steps, ...settings }: StepList): string {
   const texts = steps.map((step) => FORMS[step.kind].letter + writeFields(FORMS[step.kind].fields, step));
   // An empty field at the very end is written as a hyphen, because a last period would look like punctuation.
   return [writeFields(HEAD, { ...settings, length: steps.length }), ...texts].join("_").replace(/\.$/, ".-");
 }
 
 /** Parses the output of {@link formatStepList}. @throws Error with one sentence, if the list is damaged or too large */
-export function listIn(text: string): StepList {
-  if (text.length > MOST.characters) throw new Error(TOO_LARGE);
+export function parseStepList(text: string): StepList {
+  if (text.length > LIMITS.characters) throw new Error(TOO_LARGE);
   const [head, ...texts] = text.replace(/\.-$/, ".").split("_");
   const { length, ...settings } = readFields(HEAD, head, {}) as Omit<StepList, "steps"> & { length: number };
   check(length === texts.length && settings.servers > 0);
-  const steps = texts.map(stepIn);
-  if (hasTooMuch(steps)) throw new Error(TOO_LARGE);
+  const steps = texts.map(parseStep);
+  if (exceedsLimits(steps)) throw new Error(TOO_LARGE);
   return { ...settings, steps };
 }
 
-function stepIn(text: string): Step {
+function parseStep(text: string): Step {
   const kind = KINDS.get(text[0]);
   check(kind !== undefined);
   return readFields(FORMS[kind!].fields, text.slice(1), { kind }) as Step;
 }
 
-function hasTooMuch(steps: readonly Step[]): boolean {
+function exceedsLimits(steps: readonly Step[]): boolean {
   const commands = steps.filter((step) => step.kind === "commands");
   return (
-    steps.length > MOST.steps ||
-    commands.some(({ bytes }) => bytes > MOST.commandBytes) ||
-    sumBy(commands, ({ count }) => count) > MOST.commands ||
-    sumBy(commands, ({ count, bytes }) => count * bytes) > MOST.bytes ||
-    steps.filter(({ kind }) => kind === "clerk").length > MOST.clerks
+    steps.length > LIMITS.steps ||
+    commands.some(({ bytes }) => bytes > LIMITS.commandBytes) ||
+    sumBy(commands, ({ count }) => count) > LIMITS.commands ||
+    sumBy(commands, ({ count, bytes }) => count * bytes) > LIMITS.bytes ||
+    steps.filter(({ kind }) => kind === "clerk").length > LIMITS.clerks
   );
 }
 
 /** Whether a token can hold this list, which is written as `text`. */
 export function isPlayable(list: StepList, text: string): boolean {
-  return !hasTooMuch(list.steps) && text.length <= MOST.characters;
+  return !exceedsLimits(list.steps) && text.length <= LIMITS.characters;
 }

@@ -105,16 +105,17 @@ export function isDelivery({ kind }: Step): boolean {
  * Returns the steps at the chosen positions, with their references renumbered. A reference to a step that is gone
  * moves to the next one, but an operation that depends on such a step goes with it.
  */
-export function keepSteps(steps: readonly Step[], isKept: (step: Step, at: number) => boolean): Step[] {
-  const kept: Step[] = [];
+export function filterSteps(steps: readonly Step[], shouldRetain: (step: Step, at: number) => boolean): Step[] {
+  const retained: Step[] = [];
   const numbers = [0];
-  const gone = new Set<number>();
+  const removed = new Set<number>();
   const renumber = (number: number): number => numbers[number] ?? number;
   for (const [at, step] of steps.entries()) {
-    numbers.push(kept.length + 1);
-    if (!isKept(step, at) || (step.kind === "ask" && step.after.some((number) => gone.has(number)))) gone.add(at + 1);
-    else if (step.kind === "ask") kept.push({ ...step, after: step.after.map(renumber) });
-    else kept.push("step" in step ? { ...step, step: renumber(step.step) } : step);
+    numbers.push(retained.length + 1);
+    if (!shouldRetain(step, at) || (step.kind === "ask" && step.after.some((number) => removed.has(number))))
+      removed.add(at + 1);
+    else if (step.kind === "ask") retained.push({ ...step, after: step.after.map(renumber) });
+    else retained.push("step" in step ? { ...step, step: renumber(step.step) } : step);
   }
-  return kept;
+  return retained;
 }

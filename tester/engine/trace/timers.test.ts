@@ -1,5 +1,5 @@
 import type { EventData } from "./event";
-import { discard, withoutIdleTurns, withoutTimers } from "./timers";
+import { discardTrace, withoutIdleTurns, withoutTimers } from "./timers";
 import { Trace } from "./trace";
 
 const fire = (server: number): EventData => ({ kind: "fire", server, timer: 1 });
@@ -19,7 +19,7 @@ test("the events without timers follow a trace as it grows", () => {
   expect(numbers(withoutTimers(trace.events))).toEqual([1]);
   trace.record(0, { kind: "end" });
   expect(numbers(withoutTimers(trace.events))).toEqual([1, 4]);
-  discard(trace.events);
+  discardTrace(trace.events);
   expect([trace.events, withoutTimers(trace.events)]).toEqual([[], []]);
 });
 

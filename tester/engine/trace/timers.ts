@@ -7,7 +7,7 @@ import { serverOf, type TraceEvent } from "./event";
 /** For each trace, how many of its events have been read, and which of those aren't timer events. */
 const filtered = new WeakMap<readonly TraceEvent[], { read: number; kept: TraceEvent[] }>();
 
-export function isAboutTimers({ kind }: Pick<TraceEvent, "kind">): boolean {
+export function isTimerEvent({ kind }: Pick<TraceEvent, "kind">): boolean {
   return kind === "fire" || kind === "arm" || kind === "disarm";
 }
 
@@ -16,19 +16,19 @@ export function withoutTimers(events: readonly TraceEvent[]): readonly TraceEven
   const known = filtered.get(events) ?? { read: 0, kept: [] };
   filtered.set(events, known);
   for (; known.read < events.length; known.read++)
-    if (!isAboutTimers(events[known.read])) known.kept.push(events[known.read]);
+    if (!isTimerEvent(events[known.read])) known.kept.push(events[known.read]);
   return known.kept;
 }
 
 /** Empties a trace, to free its memory. */
-export function discard(events: TraceEvent[]): void {
+export function discardTrace(events: TraceEvent[]): void {
   events.length = 0;
   filtered.delete(events);
 }
 
 /** Like {@link withoutTimers}, but keeps each timer whose turn may have done more than set or clear timers. */
 export function withoutIdleTurns(events: readonly TraceEvent[]): TraceEvent[] {
-  const kept: TraceEvent[] = [];
+  const retained: TraceEvent[] = [];
   /** Whether each node's next event is a timer that fires. It is read backward. */
   const firesNext: boolean[] = [];
   for (let n = events.length - 1; n >= 0; n--) {
@@ -36,8 +36,8 @@ export function withoutIdleTurns(events: readonly TraceEvent[]): TraceEvent[] {
     const { kind } = event;
     if (kind === "arm" || kind === "disarm") continue;
     const server = serverOf(event);
-    if (kind !== "fire" || !firesNext[server]) kept.push(event);
+    if (kind !== "fire" || !firesNext[server]) retained.push(event);
     if (server >= 0) firesNext[server] = kind === "fire";
   }
-  return kept.reverse();
+  return retained.reverse();
 }

@@ -1,8 +1,8 @@
 import { sha256 } from "../../base/platform/sha256";
 import { decode, encode } from "./codec";
 import { TRACE_FORMAT, type EventData, type TraceEvent } from "./event";
-import { withFault } from "./fault-text";
-import { frequentEvent } from "./frequent";
+import { restoreFaultFields } from "./fault-text";
+import { createFrequentEvent } from "./frequent";
 import { isEvent, formatVersionError } from "./shape";
 
 /** Appends an event to the current run's trace, at the current time. */
@@ -22,7 +22,7 @@ const FORMAT_1_FIELDS: ReadonlyMap<string, object> = new Map([
 ]);
 
 /** Converts an event to the current format. Only the `run` event differs between formats 1 and 2. */
-function upToDate(event: TraceEvent): TraceEvent {
+function upgradeEvent(event: TraceEvent): TraceEvent {
   if (event.kind !== "run" || (event.format as number) !== 1) return event;
   const added = FORMAT_1_FIELDS.get(event.lab) ?? { role: "raft", facts: {} };
   return { ...event, format: TRACE_FORMAT, protocol: "raft", ...added };
@@ -43,7 +43,7 @@ export class Trace {
 
   record(atUs: number, data: EventData): TraceEvent {
     const n = this.events.length;
-    const event = frequentEvent(n, atUs, data) ?? Object.assign({ n, atUs }, data);
+    const event = createFrequentEvent(n, atUs, data) ?? Object.assign({ n, atUs }, data);
     this.events.push(event);
     return event;
   }
@@ -61,11 +61,11 @@ export class Trace {
   }
 
   /** Returns {@link jsonl}, or undefined if that would have more than `maxLength` characters. */
-  jsonlWithin(most: number): string | undefined {
+  jsonlWithin(maxLength: number): string | undefined {
     let text = "";
     for (const chunk of this.chunks()) {
       text += chunk;
-      if (text.length > most) return undefined;
+      if (text.length > maxLength) return undefined;
     }
     return text;
   }
@@ -99,16 +99,16 @@ export class Trace {
     for (const [i, line] of jsonl.split("\n").entries()) {
       if (line === "") continue;
       const written = tryDecode(line);
-      const event = written && upToDate(written);
+      const event = written && upgradeEvent(written);
       trace.isMigrated ||= event !== written;
-      const objection = event?.kind === "run" ? formatVersionError(event) : undefined;
-      if (objection !== undefined) throw new Error(`line ${i + 1} ${objection}`);
-      const whole = event !== undefined && isEvent(event) ? withFault(event, servers) : undefined;
-      if (whole === undefined || whole.n !== trace.events.length || whole.atUs < atUs)
+      const versionError = event?.kind === "run" ? formatVersionError(event) : undefined;
+      if (versionError !== undefined) throw new Error(`line ${i + 1} ${versionError}`);
+      const validEvent = event !== undefined && isEvent(event) ? restoreFaultFields(event, servers) : undefined;
+      if (validEvent === undefined || validEvent.n !== trace.events.length || validEvent.atUs < atUs)
         throw new Error(`line ${i + 1} is not event ${trace.events.length} of a trace`);
-      if (whole.kind === "run") servers = whole.servers;
-      atUs = whole.atUs;
-      trace.events.push(whole);
+      if (validEvent.kind === "run") servers = validEvent.servers;
+      atUs = validEvent.atUs;
+      trace.events.push(validEvent);
     }
     return trace;
   }

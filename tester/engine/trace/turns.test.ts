@@ -1,5 +1,5 @@
 import type { TraceEvent } from "./event";
-import { isTurn, turnsOf } from "./turns";
+import { isTurn, splitIntoTurns } from "./turns";
 
 const eventsOf = (isLast: boolean): TraceEvent[] => [
   { n: 0, atUs: 0, kind: "boot", server: 0, incarnation: 1 },
@@ -9,7 +9,8 @@ const eventsOf = (isLast: boolean): TraceEvent[] => [
 ];
 
 test("a run's last turn is incomplete unless the state after it was reported", () => {
-  const cut = (events: TraceEvent[]): boolean[] => turnsOf(events).flatMap((item) => (isTurn(item) ? item.isCut : []));
+  const cut = (events: TraceEvent[]): boolean[] =>
+    splitIntoTurns(events).flatMap((item) => (isTurn(item) ? item.isCut : []));
   expect(cut(eventsOf(true))).toEqual([false, true]);
   expect(cut(eventsOf(false))).toEqual([false, false]);
   expect(cut([...eventsOf(true), { n: 3, atUs: 2, kind: "end" }])).toEqual([false, false]);

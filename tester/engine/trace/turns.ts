@@ -74,17 +74,17 @@ export function isTurn(item: Turn | TraceEvent): item is Turn {
 }
 
 /** Groups the events into turns of servers and clerks. Events outside any turn stay in the list, in order. */
-export function turnsOf(events: readonly TraceEvent[]): (Turn | TraceEvent)[] {
+export function splitIntoTurns(events: readonly TraceEvent[]): (Turn | TraceEvent)[] {
   const items: (Turn | TraceEvent)[] = [];
   const open = new Map<NodeId, Turn>();
   const paused = new Map<NodeId, Trigger[]>();
   for (const event of events) {
     const part = partOf(event);
     if (part === "trigger") {
-      const begun = begin(event as Trigger, paused);
-      if (begun === undefined) continue;
-      open.set(begun.server, begun);
-      items.push(begun);
+      const newTurn = beginTurn(event as Trigger, paused);
+      if (newTurn === undefined) continue;
+      open.set(newTurn.server, newTurn);
+      items.push(newTurn);
       continue;
     }
     const turn = open.get(serverOf(event));
@@ -118,7 +118,7 @@ function isEndedBy({ effects }: Turn, last: TraceEvent | undefined): boolean {
  * Returns the turn that `trigger` starts. If the server is paused, queues the trigger for the `resume` and returns
  * undefined.
  */
-function begin(trigger: Trigger, paused: Map<NodeId, Trigger[]>): Turn | undefined {
+function beginTurn(trigger: Trigger, paused: Map<NodeId, Trigger[]>): Turn | undefined {
   const { server, kind } = trigger;
   const waited = paused.get(server);
   if (waited !== undefined && kind !== "resume" && kind !== "boot") {
@@ -148,17 +148,17 @@ export interface Span {
 }
 
 /** Partitions the events into spans. A turn is one span, unless other nodes' events split it into several. */
-export function spansOf(events: readonly TraceEvent[]): Span[] {
+export function splitIntoSpans(events: readonly TraceEvent[]): Span[] {
   const spans: Span[] = [];
-  let now: Span | undefined;
+  let current: Span | undefined;
   events.forEach((event, i) => {
     const node = nodeOf(event);
     const begins = !("server" in event) || isTrigger(event) || event.kind === "pause";
-    const isBeside = now?.node === node && now.atUs === event.atUs && "server" in events[i - 1];
-    if (now !== undefined && isBeside && !begins) now.last = i;
+    const isAdjacent = current?.node === node && current.atUs === event.atUs && "server" in events[i - 1];
+    if (current !== undefined && isAdjacent && !begins) current.last = i;
     else {
-      now = { node, atUs: event.atUs, first: i, last: i };
-      spans.push(now);
+      current = { node, atUs: event.atUs, first: i, last: i };
+      spans.push(current);
     }
   });
   return spans;

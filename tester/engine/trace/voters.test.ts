@@ -2,7 +2,7 @@ import { apply, start, started, state } from "../../laws/made-trace.fixture";
 import type { EventData } from "./event";
 import type { Configurations } from "./configurations";
 import { Majority } from "./majority";
-import { Voters, votersIn } from "./voters";
+import { Voters, parseVoterChange } from "./voters";
 
 const change = (...voters: number[]) => JSON.stringify({ voters, id: "c" });
 const accepts = (server: number, term: number, index: number, command: string) => [
@@ -24,7 +24,7 @@ const REMOVAL = accepts(0, 1, 5, change(0, 1));
 
 test.each(['"voters"', "null", '{"voters":[0]}', '{"voters":["a"],"id":1}', '{"op":{"voters":[0],"id":1}}'])(
   "%s is an ordinary command",
-  (command) => expect(votersIn(command)).toBeUndefined(),
+  (command) => expect(parseVoterChange(command)).toBeUndefined(),
 );
 
 test.each<[string, EventData[], number[][]]>([

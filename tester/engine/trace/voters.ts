@@ -20,7 +20,7 @@ interface Proposal {
 type ProposedChange = Proposal & { majority: Majority };
 
 /** Returns the voters that a command names, if it is a change. */
-export function votersIn(command: JsonText): Configuration | undefined {
+export function parseVoterChange(command: JsonText): Configuration | undefined {
   const value: unknown = command.includes('"voters"') ? JSON.parse(command) : undefined;
   return isVoterChange(value) ? value.voters : undefined;
 }
@@ -62,7 +62,7 @@ export class Voters {
     if (!this.mayChange) return;
     if (event.kind === "state") this.terms[event.server] = event.term;
     else if (event.kind === "start") this.propose(event.server, canonical(event.command));
-    else if (event.kind === "started") this.answer(event.server, event.isLeader ? event.index : undefined);
+    else if (event.kind === "started") this.recordStartResult(event.server, event.isLeader ? event.index : undefined);
     else if (event.kind === "apply" && event.index > this.applied.index)
       this.commit(event.index, canonical(event.command));
   }
@@ -103,14 +103,14 @@ export class Voters {
   }
 
   private propose(server: NodeId, command: JsonText): void {
-    const voters = votersIn(command);
+    const voters = parseVoterChange(command);
     const proposal = { server, term: this.terms[server] ?? 0, index: Infinity, command };
     const change = voters && { ...proposal, majority: new Majority(voters) };
     this.proposals.push(change ?? proposal);
     if (change) this.update([...this.changes, change]);
   }
 
-  private answer(server: NodeId, index: number | undefined): void {
+  private recordStartResult(server: NodeId, index: number | undefined): void {
     const place = this.proposals.map((each) => each.server).lastIndexOf(server);
     const proposal = this.proposals[place];
     if (proposal?.index !== Infinity) return;
@@ -125,7 +125,7 @@ export class Voters {
       .filter((each) => each.command === command && (each.index === index || each.index === Infinity))
       .map(({ term }) => term);
     this.applied = { index, term: Math.max(this.applied.term, terms.length > 0 ? Math.min(...terms) : 0) };
-    const voters = votersIn(command);
+    const voters = parseVoterChange(command);
     if (voters !== undefined) this.history.push({ index, majority: new Majority(voters) });
     this.update(this.changes);
   }

@@ -5,7 +5,7 @@
  */
 import { methodName, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
-import { callerOf, deciderOf, fieldsBehind } from "../replay/flow";
+import { callerOf, findDecidingStep, fieldsBehind } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { builtField, changedField } from "../replay/names";
 import type { Step } from "../replay/probed";
@@ -16,7 +16,7 @@ import type { RunCursor } from "./run-cursor";
 const INSTALLS: Action = [(probe) => builtField(probe)?.toLowerCase() === "snapshotindex"];
 
 /** Whether the trace may lack a turn's last effects, because the server crashed or the run ended. */
-function isCut({ events }: Recording, { effects }: LoggedTurn): boolean {
+function isTurnCutShort({ events }: Recording, { effects }: LoggedTurn): boolean {
   return effects.some(({ kind, n }) => kind === "crash" || n === events.length - 1);
 }
 
@@ -25,16 +25,17 @@ function isCut({ events }: Recording, { effects }: LoggedTurn): boolean {
  * with the same name isn't counted. Returns undefined if the counts differ, because the order then proves nothing: an
  * unrelated method may share the name, and a long loop doesn't report all its passes.
  */
-function callBehind(cursor: RunCursor, method: "save" | "send"): Step | undefined {
+function findCallBehind(cursor: RunCursor, method: "save" | "send"): Step | undefined {
   const { run, turn, n } = cursor;
   if (turn === undefined || cursor.event?.kind !== method) return undefined;
   const probes = cursor.probesOf(calls(method));
   const steps = run.lines.stepsOf(turn).filter(({ probe }) => probes.includes(probe));
   const isWrapper = (step: Step): boolean => steps.some((inner) => callerOf(run, inner) === step);
-  const made = steps.filter((step) => !isWrapper(step));
+  const innermost = steps.filter((step) => !isWrapper(step));
   const effects = turn.effects.filter(({ kind }) => kind === method);
-  const isPaired = made.length === effects.length || (made.length > effects.length && isCut(run, turn));
-  return isPaired ? made.at(effects.findIndex((each) => each.n === n)) : undefined;
+  const isPaired =
+    innermost.length === effects.length || (innermost.length > effects.length && isTurnCutShort(run, turn));
+  return isPaired ? innermost.at(effects.findIndex((each) => each.n === n)) : undefined;
 }
 
 /** Returns the steps that one of the interface's methods took in the cursor's turn. */
@@ -54,7 +55,7 @@ function lastStepOf(cursor: RunCursor, method: string): Step | undefined {
 }
 
 /** Returns the turn's last write that changed a field that `getState` reports. At a boot, every write does. */
-function stateChange(cursor: RunCursor): Step | undefined {
+function findStateChange(cursor: RunCursor): Step | undefined {
   const { run, turn } = cursor;
   if (turn?.previous === undefined) return undefined;
   const fields = fieldsBehind(run, stepsIn(cursor, "getState"));
@@ -64,16 +65,16 @@ function stateChange(cursor: RunCursor): Step | undefined {
   return cursor.steps([(probe) => fields.includes(changedField(probe)!)]).findLast(isNew);
 }
 
-function makerOf(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | undefined, note: string] | undefined {
+function findProducer(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | undefined, note: string] | undefined {
   const { run } = cursor;
   switch (effect.kind) {
     case "send":
       return [
-        deciderOf(run, callBehind(cursor, "send")),
+        findDecidingStep(run, findCallBehind(cursor, "send")),
         `this sent ${methodName(effect.method)} to ${run.nameOf(effect.to)}`,
       ];
     case "save":
-      return [deciderOf(run, callBehind(cursor, "save")), "this saved the state"];
+      return [findDecidingStep(run, findCallBehind(cursor, "save")), "this saved the state"];
     case "answer":
       return [
         lastStepOf(cursor, methodName(run.requestOf(effect.call)?.method ?? "")),
@@ -82,11 +83,11 @@ function makerOf(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | undefi
     case "started":
       return [lastStepOf(cursor, "start"), `then it returned index ${effect.index}`];
     case "apply":
-      return [cursor.final(APPLIES), `this built the message for index ${effect.index}`];
+      return [cursor.lastInTurn(APPLIES), `this built the message for index ${effect.index}`];
     case "applySnapshot":
-      return [cursor.final(INSTALLS), "this built the message for the snapshot"];
+      return [cursor.lastInTurn(INSTALLS), "this built the message for the snapshot"];
     case "state":
-      return [deciderOf(run, stateChange(cursor)), "this changed what getState returns"];
+      return [findDecidingStep(run, findStateChange(cursor)), "this changed what getState returns"];
     default:
       return undefined;
   }
@@ -105,8 +106,8 @@ function effectAt(run: Recording, event: TraceEvent | undefined): TraceEvent | u
 }
 
 /** Returns the statement that made the effect at the cursor. */
-export function statementBehind(cursor: RunCursor): AnnotatedStep | undefined {
+export function findStatementBehind(cursor: RunCursor): AnnotatedStep | undefined {
   const effect = effectAt(cursor.run, cursor.event);
-  const [step, note] = (effect && makerOf(cursor.at(effect.n), effect)) ?? [];
+  const [step, note] = (effect && findProducer(cursor.at(effect.n), effect)) ?? [];
   return step && { ...step, note };
 }

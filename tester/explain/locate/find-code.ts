@@ -3,14 +3,14 @@
  * It works on an inspected replay: a second run of the failure that records which code ran, and with which values.
  */
 import { shownLine, type Shown } from "../../base/text/shown";
-import { throwsHiddenErrors } from "../../base/fault";
+import { shouldThrowHiddenErrors } from "../../base/fault";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { ExplainedResult } from "../explain";
 import { traceOf } from "../parsed-trace";
 import { recordingOf, type Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
 import { locate } from "./locate";
-import { siteOf, type Site } from "./site";
+import { buildSite, type Site } from "./site";
 
 export interface FoundCode {
   /** The place of the mistake or of its direct effect, if the run has evidence for one. */
@@ -28,28 +28,33 @@ export interface FoundCode {
 export type InspectedResult = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
 
 /** Caches the search, because the terminal, the hints and the page all ask about the same replay. */
-const known = new WeakMap<readonly Inspected[], { inputs: unknown[]; found: FoundCode }>();
+const cache = new WeakMap<readonly Inspected[], { inputs: unknown[]; found: FoundCode }>();
 
 function search(runReport: RunReport, run: Recording): FoundCode {
   const { step, stuck, isLocked } = locate(runReport, run);
   // Code that ran after the violation can't be its cause.
   const isInTime = step !== undefined && step.turn.n <= runReport.run.violation!.n;
-  const site = isInTime ? siteOf(run, step) : undefined;
-  const says = stuck === undefined && site?.listing ? step!.says : undefined;
-  return { site, stuck: stuck?.map(shownLine), observed: says === undefined ? says : shownLine(says), isLocked };
+  const site = isInTime ? buildSite(run, step) : undefined;
+  const observation = stuck === undefined && site?.listing ? step!.says : undefined;
+  return {
+    site,
+    stuck: stuck?.map(shownLine),
+    observed: observation === undefined ? observation : shownLine(observation),
+    isLocked,
+  };
 }
 
 /** Returns nothing unless the run failed and was inspected. */
 export function findCode({ runReport, trace, states, code }: InspectedResult): FoundCode {
   if (runReport?.failure === undefined || !trace || !states || !code) return {};
-  const last = known.get(states);
-  if (last?.inputs[0] === runReport && last.inputs[1] === code) return last.found;
+  const cached = cache.get(states);
+  if (cached?.inputs[0] === runReport && cached.inputs[1] === code) return cached.found;
   try {
     const found = search(runReport, recordingOf(traceOf(runReport.run, trace).events, states, code));
-    known.set(states, { inputs: [runReport, code], found });
+    cache.set(states, { inputs: [runReport, code], found });
     return found;
   } catch (error) {
-    if (throwsHiddenErrors()) throw error;
+    if (shouldThrowHiddenErrors()) throw error;
     // The search reads the submission's code and data, which can take any form. The failure must still be reported.
     return { error: shownLine(String(error)) };
   }

@@ -9,10 +9,10 @@
  * locator if it misses the mistake more often than not, in programs that it wasn't written for. Patterns on source text
  * would need additions for each new style, and testing a guess on changed copies of the program would take many runs.
  */
-import { secondsOf, type NodeId } from "../../engine/trace/event";
+import { formatSeconds, type NodeId } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
-import { absentServers, eventOfViolation } from "../absent-servers";
+import { describeAbsentServers, eventOfViolation } from "../absent-servers";
 import type { Broken, Fact, Observation } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import type { AnnotatedStep, Recording } from "../replay/recording";
@@ -20,10 +20,10 @@ import type { RunReport } from "../run-report";
 import { SERVICE_RULES } from "../service/hints";
 import { isAboutReplicas } from "../service/layers";
 import { isDeadlock } from "../stuck/blocked-call";
-import { firstBlocked, stalledAt } from "../stuck/held-threads";
-import { keptLock } from "../stuck/locks";
+import { locateDeadlock, locateStall } from "../stuck/held-threads";
+import { findHeldLock } from "../stuck/locks";
 import { findStoppedReader } from "../stuck/stopped-reader";
-import { statementBehind } from "./effect";
+import { findStatementBehind } from "./effect";
 import { RunCursor, type Suspect, type Locator } from "./run-cursor";
 import { PROGRESS_LOCATORS } from "./progress-locators";
 import { LAW_LOCATORS, RULE_LOCATORS } from "./raft-locators";
@@ -45,7 +45,7 @@ export interface Located {
   isLocked?: true;
 }
 
-class Search {
+class SuspectSearch {
   private readonly violation: Violation;
   private readonly isCertain: boolean;
   private readonly isRaft: boolean;
@@ -64,7 +64,7 @@ class Search {
     const { violation, run } = this;
     const stuck = this.whereStuck();
     if (stuck.isLocked) return stuck;
-    if (isDeadlock(violation)) return { ...stuck, step: firstBlocked(run, this.report.failure!.violation) };
+    if (isDeadlock(violation)) return { ...stuck, step: locateDeadlock(run, this.report.failure!.violation) };
     // Once a mistake is proven, the place where the cluster got stuck later would only mislead.
     const symptom = this.isCertain ? undefined : stuck.step;
     const diagnosed = this.whereDiagnosed() ?? symptom;
@@ -76,8 +76,9 @@ class Search {
   /** Shows the code behind a service's wrong reply, unless the replicas are known to be at fault. */
   private whereServed(): Suspect {
     const { run, violation } = this;
-    const isLate = run.events.at(violation.n)?.kind === "unmet" && isAboutProgress(violation);
-    if (this.isCertain || isLate || !this.hasClients || isAboutReplicas(run.events, violation)) return undefined;
+    const missedDeadline = run.events.at(violation.n)?.kind === "unmet" && isAboutProgress(violation);
+    if (this.isCertain || missedDeadline || !this.hasClients || isAboutReplicas(run.events, violation))
+      return undefined;
     return showFailingRequest(run, violation, this.report.failure!.origin?.n);
   }
 
@@ -93,9 +94,9 @@ class Search {
   private whereViolated(): Suspect {
     const { law, servers: nodes, n } = this.violation;
     const isActing = nodes.length === 1 && this.run.lines.turnAt(n)?.server === nodes[0];
-    const own = this.isRaft ? BY_LAW.get(law) : undefined;
-    const isRemote = this.isRaft && isAboutReplicas(this.run.events, this.violation);
-    return this.follow(own ?? (isActing && !isRemote ? statementBehind : undefined), { nodes });
+    const lawLocator = this.isRaft ? BY_LAW.get(law) : undefined;
+    const isFarFromCause = this.isRaft && isAboutReplicas(this.run.events, this.violation);
+    return this.follow(lawLocator ?? (isActing && !isFarFromCause ? findStatementBehind : undefined), { nodes });
   }
 
   /**
@@ -114,8 +115,10 @@ class Search {
   }
 
   /** Returns the facts that have a locator, in the order of the locators. */
-  private factsFor(leads: Record<string, Locator>): Fact[] {
-    return Object.keys(leads).flatMap((kind) => this.report.diagnosis?.facts?.find((each) => each.kind === kind) ?? []);
+  private factsFor(locators: Record<string, Locator>): Fact[] {
+    return Object.keys(locators).flatMap(
+      (kind) => this.report.diagnosis?.facts?.find((each) => each.kind === kind) ?? [],
+    );
   }
 
   private whereDiagnosed(): Suspect {
@@ -135,15 +138,15 @@ class Search {
     const { run, diagnosis } = this.report;
     const stall = this.run.events.filter((event) => event.kind === "stall").find(({ n }) => n === run.stallAt);
     const isElsewhere = this.isCertain && diagnosis!.broken[0].servers[0] !== stall?.server;
-    return stall === undefined || isElsewhere ? undefined : stalledAt(this.run, stall);
+    return stall === undefined || isElsewhere ? undefined : locateStall(this.run, stall);
   }
 
   private whereBroken({ rule, subcase, servers: nodes, n, ranAt = [n], isHint }: Broken): Suspect {
-    const general = isHint && isAboutProgress(this.violation) ? undefined : statementBehind;
+    const general = isHint && isAboutProgress(this.violation) ? undefined : findStatementBehind;
     const locator = this.isRaft || SERVICE_RULES.some((each) => each === rule) ? BY_RULE.get(rule) : general;
     // The finding's own event says which of its turn's effects matters.
     const isOwnTurn = this.run.lines.turnAt(ranAt[0]) === this.run.lines.turnAt(n);
-    return this.follow(locator, { subcase, nodes, at: locator === statementBehind && isOwnTurn ? [n] : ranAt });
+    return this.follow(locator, { subcase, nodes, at: locator === findStatementBehind && isOwnTurn ? [n] : ranAt });
   }
 
   /**
@@ -174,21 +177,21 @@ class Search {
    */
   private whereStuck(): Located {
     const { violation, report } = this;
-    const leads = this.isRaft ? { ...PROGRESS_LOCATORS, ...OPERATION_LOCATORS } : OPERATION_LOCATORS;
-    const facts = this.factsFor(leads);
+    const locators = this.isRaft ? { ...PROGRESS_LOCATORS, ...OPERATION_LOCATORS } : OPERATION_LOCATORS;
+    const facts = this.factsFor(locators);
     // If a server has broken a rule, a leader that steps down is probably its victim.
     const fact = facts.find(({ kind }) => kind !== "steps-down" || report.failure!.origin === undefined);
     const nodes = fact?.nodes ?? [];
     const mayBeLocked = fact !== undefined || isDeadlock(violation) || isAboutProgress(violation);
-    const keeper = mayBeLocked ? this.whereLocked(nodes) : undefined;
-    if (keeper !== undefined) return { step: keeper, stuck: [keeper.says!], isLocked: true };
+    const lockHolder = mayBeLocked ? this.whereLocked(nodes) : undefined;
+    if (lockHolder !== undefined) return { step: lockHolder, stuck: [lockHolder.says!], isLocked: true };
     const reader = this.whereReaderStopped(nodes);
     if (reader !== undefined) return reader;
     if (report.run.stalls !== undefined) return {};
-    if (fact === undefined) return { stuck: this.firstWaiting() };
-    const step = this.follow(leads[fact.kind], fact, true);
-    const naming = nodes.length > 0 ? undefined : facts.find((each) => each.nodes)?.text;
-    const sentences = [naming, fact.text, step?.says].flatMap((text) => text ?? []);
+    if (fact === undefined) return { stuck: this.describeFirstWaiting() };
+    const step = this.follow(locators[fact.kind], fact, true);
+    const textNamingNodes = nodes.length > 0 ? undefined : facts.find((each) => each.nodes)?.text;
+    const sentences = [textNamingNodes, fact.text, step?.says].flatMap((text) => text ?? []);
     return { step, stuck: this.withAbsentServers(sentences, nodes.at(0)) };
   }
 
@@ -214,7 +217,7 @@ class Search {
   private whereLocked(nodes: readonly NodeId[]): Suspect {
     const { run, violation } = this;
     const others = this.isCertain ? [] : run.events.flatMap((event) => (event.kind === "boot" ? event.server : []));
-    return keptLock(run, [...nodes, ...violation.servers], others, violation.n);
+    return findHeldLock(run, [...nodes, ...violation.servers], others, violation.n);
   }
 
   /** Adds the servers that `from` couldn't reach in the end. */
@@ -223,20 +226,20 @@ class Search {
     from: NodeId | undefined = this.violation.servers.at(0),
   ): string[] {
     const { events } = this.run;
-    const absent = absentServers(events, eventOfViolation(events, this.violation), from);
+    const absent = describeAbsentServers(events, eventOfViolation(events, this.violation), from);
     return absent === undefined ? [...sentences] : [...sentences, absent];
   }
 
   /** Without a fact, says what the first of the violation's servers was waiting for. */
-  private firstWaiting(): string[] | undefined {
+  private describeFirstWaiting(): string[] | undefined {
     const { diagnosis, failure } = this.report;
     const waiting = diagnosis?.waiting.find(({ server }) => this.violation.servers.includes(server));
     if (waiting === undefined || failure!.origin !== undefined || diagnosis!.facts?.length) return undefined;
-    const state = `${this.run.nameOf(waiting.server)} ${waiting.text} (since ${secondsOf(waiting.sinceUs)}).`;
+    const state = `${this.run.nameOf(waiting.server)} ${waiting.text} (since ${formatSeconds(waiting.sinceUs)}).`;
     return this.withAbsentServers([this.violation.what, state], waiting.server);
   }
 }
 
 export function locate(report: RunReport, run: Recording): Located {
-  return new Search(report, run).locate();
+  return new SuspectSearch(report, run).locate();
 }

@@ -4,51 +4,59 @@
  * suspect.
  */
 import type { Probe } from "../../engine/runtime/program";
-import { chooserOf, inputsOf } from "../replay/flow";
+import { findChoosingStep, inputsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";
-import { timerOf } from "../stuck/timers";
+import { findTimerSource } from "../stuck/timers";
 import { APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS, TIMERS } from "./actions";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import { messageOf, activityFrom, timerResets, waitOfRequest, whyNot, whyNotHere, whyUnchanged } from "./questions";
-import { restores, locateUnsaved, wins } from "./raft-locators";
+import {
+  describeMessage,
+  activityFrom,
+  timerResets,
+  findWaitOfRequest,
+  whyNot,
+  whyNotHere,
+  whyUnchanged,
+} from "./questions";
+import { locateRestore, locateUnsaved, locateVoteCount } from "./raft-locators";
 
 /** Suspects the handler that keeps clearing the timer, or else whatever stands in the way of an election. */
-function silent(cursor: RunCursor): Suspect {
-  const reset = cursor.is("timer-cleared") ? cursor.deciderOf(cursor.back("disarm").final(TIMERS)) : undefined;
-  const message = reset && messageOf(cursor, reset.turn);
+function locateSilentServer(cursor: RunCursor): Suspect {
+  const reset = cursor.is("timer-cleared") ? cursor.deciderOf(cursor.back("disarm").lastInTurn(TIMERS)) : undefined;
+  const message = reset && describeMessage(cursor, reset.turn);
   if (reset) return { ...reset, says: message && `It last cleared one while handling ${message}.` };
   return whyNot(cursor, ASKS_FOR_VOTES);
 }
 
 /** Suspects the handler of the leader's last message. */
-function heardLeader(cursor: RunCursor): Suspect {
-  const heard = cursor.back("deliver");
+function locateLeaderMessageHandler(cursor: RunCursor): Suspect {
+  const lastDelivery = cursor.back("deliver");
   const resets = timerResets(cursor);
-  return heard.first(resets) ?? whyNotHere(heard, resets, 1) ?? heard.final(changes("role"));
+  return lastDelivery.first(resets) ?? whyNotHere(lastDelivery, resets, 1) ?? lastDelivery.lastInTurn(changes("role"));
 }
 
 /** If the leader's last message set no new timer, its handler is at fault. Otherwise the old timer wasn't cleared. */
-function oldTimer(cursor: RunCursor): Suspect {
-  const timer = timerOf(cursor.run, cursor.turn);
+function locateOldTimer(cursor: RunCursor): Suspect {
+  const timer = findTimerSource(cursor.run, cursor.turn);
   const hasSetTimer = cursor.back("deliver").turn?.effects.some(({ kind }) => kind === "arm");
-  const handler = hasSetTimer ? undefined : heardLeader(cursor);
+  const handler = hasSetTimer ? undefined : locateLeaderMessageHandler(cursor);
   return handler === undefined ? timer : { ...handler, says: timer?.says };
 }
 
-const timeouts: Locator = (cursor) => cursor.last(calls("random")) ?? cursor.last(timerResets(cursor));
+const locateTimeouts: Locator = (cursor) => cursor.last(calls("random")) ?? cursor.last(timerResets(cursor));
 
 /**
  * Suspects the comparison of the logs, unless the last condition on the vote didn't depend on it. Then it suspects that
  * condition.
  */
-function refusedVote(cursor: RunCursor): Suspect {
+function locateRefusedVote(cursor: RunCursor): Suspect {
   const votes = cursor.probesOf(reads("vote"));
   const logs = cursor.probesOf(reads("lastLog"));
   const uses = (test: Step, probes: Probe[]): boolean =>
     inputsOf(cursor.run, test).some(({ probe }) => probes.includes(probe));
   const last = cursor.steps(TESTS).findLast((test) => uses(test, [...votes, ...logs]));
   const comparison = cursor.check("lastLog");
-  if (last === undefined || uses(last, logs)) return comparison ?? cursor.focus;
+  if (last === undefined || uses(last, logs)) return comparison ?? cursor.mostSpecificStep;
   // A condition's inputs may lack those of a helper function, so a comparison after the vote's check stays suspect.
   const vote = inputsOf(cursor.run, last).find(({ probe }) => votes.includes(probe))!;
   return comparison !== undefined && comparison.position > vote.position ? comparison : last;
@@ -56,11 +64,11 @@ function refusedVote(cursor: RunCursor): Suspect {
 
 /** The cursor's nodes are a follower that keeps rejecting entries, and its leader. */
 function locateRefusal(cursor: RunCursor): Suspect {
-  const [follower, id] = cursor.subject.nodes;
-  const leader = cursor.on(id).atEnd;
+  const [follower, leaderId] = cursor.subject.nodes;
+  const leader = cursor.on(leaderId).atEnd;
   if (cursor.is("impossible-entry")) return leader.lastBuilt("previous");
-  if (cursor.is("had-entry-at-boot")) return restores(cursor);
-  if (cursor.is("has-entry", "other-term", "same-hint")) return cursor.focus;
+  if (cursor.is("had-entry-at-boot")) return locateRestore(cursor);
+  if (cursor.is("has-entry", "other-term", "same-hint")) return cursor.mostSpecificStep;
   if (cursor.is("lost-snapshot")) return undefined;
   const lost = locateUnsaved(cursor.back("crash"), "log");
   if (lost?.note !== undefined) return lost;
@@ -69,12 +77,12 @@ function locateRefusal(cursor: RunCursor): Suspect {
 }
 
 /** The leader's record of its follower is suspect only if it hasn't reached the index that was confirmed. */
-function notCommitted(cursor: RunCursor): Suspect {
-  if (cursor.is("commit-announced")) return notApplied(cursor);
+function locateNotCommitted(cursor: RunCursor): Suspect {
+  if (cursor.is("commit-announced")) return locateNotApplied(cursor);
   const isBehind = (write: Step | undefined): boolean => Number(write?.result || NaN) < cursor.subject.index!;
-  const match = cursor.final(changes("match"));
-  const commit = cursor.final(changes("commit"));
-  if (commit !== undefined && !(isBehind(commit) && isBehind(match))) return notApplied(cursor);
+  const match = cursor.lastInTurn(changes("match"));
+  const commit = cursor.lastInTurn(changes("commit"));
+  if (commit !== undefined && !(isBehind(commit) && isBehind(match))) return locateNotApplied(cursor);
   if (match === undefined) return whyUnchanged(cursor, "match");
   if (isBehind(match)) return cursor.lastChange("match");
   return (
@@ -83,14 +91,15 @@ function notCommitted(cursor: RunCursor): Suspect {
 }
 
 /** Suspects what stops the applier, if the commit index is ahead. Otherwise suspects what should have moved that. */
-function notApplied(cursor: RunCursor): Suspect {
-  const commit = commitAhead(cursor) ?? (cursor.is("commit-announced") ? cursor.last(changes("commit")) : undefined);
-  if (commit !== undefined || cursor.is("commit-announced")) return stoppedApplier(cursor, commit);
-  return chooserOf(cursor.run, cursor.first(changes("commit"))) ?? whyUnchanged(cursor, "commit");
+function locateNotApplied(cursor: RunCursor): Suspect {
+  const commit =
+    findUnappliedCommit(cursor) ?? (cursor.is("commit-announced") ? cursor.last(changes("commit")) : undefined);
+  if (commit !== undefined || cursor.is("commit-announced")) return locateStoppedApplier(cursor, commit);
+  return findChoosingStep(cursor.run, cursor.first(changes("commit"))) ?? whyUnchanged(cursor, "commit");
 }
 
 /** Returns the server's last write of its commit index, if it hasn't applied that far. */
-function commitAhead({ atEnd }: RunCursor): Step | undefined {
+function findUnappliedCommit({ atEnd }: RunCursor): Step | undefined {
   const commit = atEnd.last(changes("commit"));
   const applied = [atEnd.back("apply"), atEnd.back("applySnapshot")].map(({ event }) =>
     event !== undefined && "index" in event ? event.index : 0,
@@ -98,7 +107,7 @@ function commitAhead({ atEnd }: RunCursor): Step | undefined {
   return Number(commit?.result) > Math.max(...applied) ? commit : undefined;
 }
 
-function stoppedApplier(cursor: RunCursor, commit: Step | undefined): Suspect {
+function locateStoppedApplier(cursor: RunCursor, commit: Step | undefined): Suspect {
   const blocking = whyNot(cursor, APPLIES, activityFrom(cursor, commit?.turn.n ?? cursor.n));
   if (commit === undefined) return blocking;
   if (blocking?.kind === "signal") return { ...commit, says: blocking.says };
@@ -109,45 +118,45 @@ function stoppedApplier(cursor: RunCursor, commit: Step | undefined): Suspect {
 }
 
 /** The messages don't show why a server is behind, but its commit index may. */
-function waitsToApply(cursor: RunCursor): Suspect {
-  const commit = commitAhead(cursor);
-  return commit && stoppedApplier(cursor, commit);
+function locateWaitToApply(cursor: RunCursor): Suspect {
+  const commit = findUnappliedCommit(cursor);
+  return commit && locateStoppedApplier(cursor, commit);
 }
 
 /** For a fact that has too many causes to point to a line. */
-const nowhere: Locator = () => undefined;
+const noSuspect: Locator = () => undefined;
 
 /** The locators by kind of fact, in order of priority: the first kind that a run has is followed. */
 export const PROGRESS_LOCATORS: Record<string, Locator> = {
-  "other-voters": nowhere,
-  "votes-ignored": wins,
-  "old-timer": oldTimer,
-  "same-timeouts": timeouts,
-  "short-timeouts": timeouts,
+  "other-voters": noSuspect,
+  "votes-ignored": locateVoteCount,
+  "old-timer": locateOldTimer,
+  "same-timeouts": locateTimeouts,
+  "short-timeouts": locateTimeouts,
   "same-term": (cursor) => cursor.last(changes("vote")),
   "one-by-one": (cursor) => cursor.last(calls("send")),
-  "refused-vote": refusedVote,
-  "silent-server": silent,
-  "no-candidate": silent,
-  "split-votes": nowhere,
-  "few-votes": nowhere,
+  "refused-vote": locateRefusedVote,
+  "silent-server": locateSilentServer,
+  "no-candidate": locateSilentServer,
+  "split-votes": noSuspect,
+  "few-votes": noSuspect,
   "no-heartbeat": (cursor) => whyNot(cursor, APPENDS),
-  "needless-election": heardLeader,
+  "needless-election": locateLeaderMessageHandler,
   "steps-down": (cursor) => cursor.deciderOf(cursor.first(changes("role"))),
-  "start-refuses": (cursor) => cursor.back("start").final(TESTS),
-  "no-reply": waitOfRequest,
+  "start-refuses": (cursor) => cursor.back("start").lastInTurn(TESTS),
+  "no-reply": findWaitOfRequest,
   refusals: locateRefusal,
-  "same-snapshot": nowhere,
-  "not-sent": nowhere,
-  "not-offered": nowhere,
-  "not-committed": notCommitted,
-  alone: nowhere,
+  "same-snapshot": noSuspect,
+  "not-sent": noSuspect,
+  "not-offered": noSuspect,
+  "not-committed": locateNotCommitted,
+  alone: noSuspect,
   "commit-not-told": (cursor) => cursor.lastBuilt("leaderCommit") ?? cursor.last(builds("previous")),
-  "not-applied": notApplied,
-  "leader-waits": waitsToApply,
-  "follower-waits": waitsToApply,
-  traffic: nowhere,
-  "no-compaction": nowhere,
-  "misplaced-log": nowhere,
-  "other-snapshot": nowhere,
+  "not-applied": locateNotApplied,
+  "leader-waits": locateWaitToApply,
+  "follower-waits": locateWaitToApply,
+  traffic: noSuspect,
+  "no-compaction": noSuspect,
+  "misplaced-log": noSuspect,
+  "other-snapshot": noSuspect,
 };

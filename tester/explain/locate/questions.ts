@@ -10,11 +10,18 @@ import { callerOf, callersOf, fieldsBehind, readsOf, writerOf } from "../replay/
 import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField } from "../replay/names";
 import type { Step } from "../replay/probed";
-import { placeOf, type AnnotatedStep } from "../replay/recording";
-import { blockingStepOf, callChain, distinctTurns } from "../stuck/blocking-step";
-import { conditionBefore } from "../stuck/conditions";
+import { formatPlace, type AnnotatedStep } from "../replay/recording";
+import { findBlockingStep, callChain, distinctTurns } from "../stuck/blocking-step";
+import { findBlockingCondition } from "../stuck/conditions";
 import { NodeActivity, type Wait } from "../stuck/node-activity";
-import { blockingStepAt, precedes, settles, waitBefore, withPeersValues, type BlockingStep } from "../stuck/waits";
+import {
+  blockingStepAt,
+  precedes,
+  endsCall,
+  findBlockingWait,
+  withPeersValues,
+  type BlockingStep,
+} from "../stuck/waits";
 import { APPENDS, changes, READS_MESSAGE, TESTS, TIMERS, type Action } from "./actions";
 import type { RunCursor } from "./run-cursor";
 import { STATE_NAMES, type StatePart } from "./vocabulary";
@@ -40,9 +47,9 @@ export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): Blocki
     0,
     depth + 1,
   );
-  const blockingSteps = levels.flat().flatMap((target) => conditionBefore(run, [target], [turn]) ?? []);
+  const blockingSteps = levels.flat().flatMap((target) => findBlockingCondition(run, [target], [turn]) ?? []);
   // The last of these conditions shows how close the turn came to the action.
-  return cursor.fitting(blockingSteps.sort((a, b) => b.position - a.position).at(0));
+  return cursor.matchingPass(blockingSteps.sort((a, b) => b.position - a.position).at(0));
 }
 
 /**
@@ -53,27 +60,30 @@ export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep 
   const { run, turn, names } = cursor;
   const blocking = whyNotHere(cursor, changes(part));
   const [field] = names.namesOf(part);
-  const message = turn && messageOf(cursor, turn);
-  const look = lastLookAtMessage(cursor);
-  if (look === undefined || field === undefined || message === undefined) return blocking;
+  const message = turn && describeMessage(cursor, turn);
+  const lastCheck = lastCheckOfMessage(cursor);
+  if (lastCheck === undefined || field === undefined || message === undefined) return blocking;
   // A loop that spins has a condition in every turn, whatever the turn handles.
   const functionOf = ({ probe }: Step) => run.structure.functionAround(probe);
   const handlers = cursor.steps(READS_MESSAGE).map(functionOf);
   if (blocking && [blocking, ...callersOf(run, blocking)].some((step) => handlers.includes(functionOf(step))))
     return blocking;
-  return { ...look, says: `${run.nameOf(look.turn.server)} handled ${message} without changing ${field}.` };
+  return { ...lastCheck, says: `${run.nameOf(lastCheck.turn.server)} handled ${message} without changing ${field}.` };
 }
 
 /** Returns the turn's last condition on a message, unless its function went on to hand the message to a channel. */
-function lastLookAtMessage(cursor: RunCursor): Step | undefined {
+function lastCheckOfMessage(cursor: RunCursor): Step | undefined {
   const { run, turn } = cursor;
   const { structure, lines } = run;
   const reads = cursor.probesOf(READS_MESSAGE);
-  const look = cursor.steps(TESTS).findLast((test) => readsOf(run, test).some(({ probe }) => reads.includes(probe)));
-  if (look === undefined || turn!.probed.startsWith("?")) return undefined;
-  const handsOn = ({ probe }: Step): boolean =>
-    structure.functionAround(probe) === structure.functionAround(look.probe) && structure.textAt(probe).includes("<-");
-  return lines.stepsOf(look.turn).slice(look.position).some(handsOn) ? undefined : look;
+  const lastCheck = cursor
+    .steps(TESTS)
+    .findLast((test) => readsOf(run, test).some(({ probe }) => reads.includes(probe)));
+  if (lastCheck === undefined || turn!.probed.startsWith("?")) return undefined;
+  const usesChannel = ({ probe }: Step): boolean =>
+    structure.functionAround(probe) === structure.functionAround(lastCheck.probe) &&
+    structure.textAt(probe).includes("<-");
+  return lines.stepsOf(lastCheck.turn).slice(lastCheck.position).some(usesChannel) ? undefined : lastCheck;
 }
 
 /**
@@ -85,44 +95,51 @@ export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(
   // Winning an election sends heartbeats too, but a leader doesn't wait for that.
   const stop = action === APPENDS ? lastWin(cursor)?.probe : undefined;
   const chain = callChain(activity, cursor.probesOf(action), stop);
-  const blocking = blockingStepOf(activity, chain, peer);
+  const blocking = findBlockingStep(activity, chain, peer);
   if (blocking === undefined) return undefined;
-  if (blocking.kind === "signal" && peer === undefined) return skippedPass(cursor, blocking, chain.flat()) ?? blocking;
+  if (blocking.kind === "signal" && peer === undefined)
+    return findSkippedPass(cursor, blocking, chain.flat()) ?? blocking;
   if (blocking.kind !== "condition") return peer === undefined ? blocking : withPeersValues(activity, blocking, peer);
-  return stuckFlag(activity, blocking, peer) ?? renewal(cursor, activity, blocking) ?? blocking;
+  return findStuckFlag(activity, blocking, peer) ?? findRenewal(cursor, activity, blocking) ?? blocking;
 }
 
 /** If a loop's last pass went back to its wait without reaching a target, returns the condition that sent it back. */
-function skippedPass({ run }: RunCursor, wait: BlockingStep, targets: readonly Probe[]): BlockingStep | undefined {
-  const own = run.structure.around(wait.probe).at(-1);
+function findSkippedPass({ run }: RunCursor, wait: BlockingStep, targets: readonly Probe[]): BlockingStep | undefined {
+  const outerFunction = run.structure.around(wait.probe).at(-1);
   const steps = run.lines
     .stepsOf(wait.turn)
-    .filter(({ probe, position }) => position < wait.position && run.structure.around(probe).at(-1) === own);
+    .filter(({ probe, position }) => position < wait.position && run.structure.around(probe).at(-1) === outerFunction);
   const woke = steps.findLastIndex(({ probe }) => probe === wait.probe);
   const pass = woke < 0 ? [] : steps.slice(woke).filter(({ probe }) => probe.line > wait.probe.line);
   const test = pass.findLast(({ probe }) => probe.kind === "test");
   if (test === undefined || pass.some(({ probe }) => targets.includes(probe))) return undefined;
-  const says = `${wait.says} Just before, the condition at ${placeOf(test.probe)} was ${test.result}.`;
+  const says = `${wait.says} Just before, the condition at ${formatPlace(test.probe)} was ${test.result}.`;
   return { ...test, kind: "condition", says };
 }
 
 function lastWin(cursor: RunCursor): Step | undefined {
   const won = cursor.on().atEnd.back("state", ({ isLeader }) => isLeader);
-  return won.final(changes("role"));
+  return won.lastInTurn(changes("role"));
 }
 
 /** If a flag decided a condition, returns what kept it from being reset. */
-function stuckFlag(activity: NodeActivity, blocking: BlockingStep, peer: NodeId | undefined): BlockingStep | undefined {
+function findStuckFlag(
+  activity: NodeActivity,
+  blocking: BlockingStep,
+  peer: NodeId | undefined,
+): BlockingStep | undefined {
   const { run, structure } = activity;
   const flag = readsOf(run, blocking).at(-1);
-  const set = flag?.result === "true" || flag?.result === "false" ? writerOf(run, flag) : undefined;
-  if (set === undefined) return undefined;
-  const resets = structure.writersOf(changedField(set.probe)).filter((probe) => probe !== set.probe);
+  const flagWrite = flag?.result === "true" || flag?.result === "false" ? writerOf(run, flag) : undefined;
+  if (flagWrite === undefined) return undefined;
+  const resets = structure.writersOf(changedField(flagWrite.probe)).filter((probe) => probe !== flagWrite.probe);
   // The flag may have been set long before it mattered, and the check of the flag itself isn't the answer.
-  const others = distinctTurns(activity.lifeTurns, peer).flatMap((turn) => conditionBefore(run, resets, [turn]) ?? []);
+  const others = distinctTurns(activity.turnsSinceBoot, peer).flatMap(
+    (turn) => findBlockingCondition(run, resets, [turn]) ?? [],
+  );
   const cause =
-    others.find(({ probe }) => probe !== blocking.probe) ?? waitBefore(activity, resets, activity.openWaits());
-  const flagSentence = `${flag!.probe.text} was ${flag!.result} at ${placeOf(blocking.probe)}.`;
+    others.find(({ probe }) => probe !== blocking.probe) ?? findBlockingWait(activity, resets, activity.openWaits());
+  const flagSentence = `${flag!.probe.text} was ${flag!.result} at ${formatPlace(blocking.probe)}.`;
   return cause && { ...cause, says: `${flagSentence} ${cause.says}` };
 }
 
@@ -135,28 +152,30 @@ function ownFieldsBehind({ run, names }: RunCursor, steps: readonly Step[]): str
  * If incoming messages keep changing a field that a condition depends on, such as an election deadline, returns the
  * call that last did so.
  */
-function renewal(cursor: RunCursor, activity: NodeActivity, blocking: BlockingStep): BlockingStep | undefined {
+function findRenewal(cursor: RunCursor, activity: NodeActivity, blocking: BlockingStep): BlockingStep | undefined {
   const { run } = activity;
-  const isRenewal = ({ turn, probe }: Step): boolean => !run.isRoutine(probe) && messageOf(cursor, turn) !== undefined;
+  const isRenewal = ({ turn, probe }: Step): boolean =>
+    !run.isRoutine(probe) && describeMessage(cursor, turn) !== undefined;
   const writes = ownFieldsBehind(cursor, [blocking]).map((field) =>
     run.lastBefore(blocking, run.structure.writersOf(field), isRenewal),
   );
   const write = writes.find((each) => each !== undefined && each.turn.n > activity.from && each.turn !== blocking.turn);
   if (write === undefined) return undefined;
   const ago = Math.round((blocking.turn.atUs - write.turn.atUs) / 1_000);
-  const says = `It set ${changedField(write.probe)} while handling ${messageOf(cursor, write.turn)}, ${ago} ms before ${placeOf(blocking.probe)} last checked it.`;
+  const says = `It set ${changedField(write.probe)} while handling ${describeMessage(cursor, write.turn)}, ${ago} ms before ${formatPlace(blocking.probe)} last checked it.`;
   return { ...cursor.deciderOf(write)!, kind: "condition", says };
 }
 
 /** Describes the message that began a turn, if one did. */
-export function messageOf({ run, names }: RunCursor, { trigger, effects }: LoggedTurn): string | undefined {
+export function describeMessage({ run, names }: RunCursor, { trigger, effects }: LoggedTurn): string | undefined {
   if (trigger?.kind !== "deliver" && trigger?.kind !== "return") return undefined;
   const sender = run.nameOf(trigger.from);
   const method = methodName(run.requestOf(trigger.call)?.method ?? "");
   if (trigger.kind === "return") return `${sender}'s reply to ${method}`;
   const refusals = [...names.namesOf("verdict")].map((name) => `"${name}":false`);
   const isRefused = effects.some(
-    (each) => each.kind === "answer" && each.call === trigger.call && refusals.some((no) => each.reply.includes(no)),
+    (each) =>
+      each.kind === "answer" && each.call === trigger.call && refusals.some((refusal) => each.reply.includes(refusal)),
   );
   return `${sender}'s ${method} request${isRefused ? ", which it refused" : ""}`;
 }
@@ -177,7 +196,7 @@ export function timerResets(cursor: RunCursor): Action {
 }
 
 /** Returns the first wait that began in the turn of the cursor's second event, and is still open at its first. */
-export function waitOfRequest(cursor: RunCursor): AnnotatedStep | undefined {
+export function findWaitOfRequest(cursor: RunCursor): AnnotatedStep | undefined {
   const activity = activityOf(cursor);
   const wait = activity.openWaits().find(({ turn }) => turn === cursor.earlier.turn);
   return wait && blockingStepAt(activity, wait);
@@ -187,29 +206,29 @@ export function waitOfRequest(cursor: RunCursor): AnnotatedStep | undefined {
  * The cursor's events are a candidate's deciding vote, and its request for that vote. Returns the wait that keeps it
  * from the code that makes a leader, if other replies are missing.
  */
-export function waitAfterMajority(cursor: RunCursor): BlockingStep | undefined {
+export function findWaitAfterMajority(cursor: RunCursor): BlockingStep | undefined {
   const { run } = cursor;
   const activity = activityOf(cursor);
   const requests = activity.turns.flatMap(({ effects }) => effects.filter((event) => event.kind === "send"));
-  const missing = requests.filter(({ call }) => !activity.life.some((event) => settles(event, call)));
-  const leads = cursor.probesOf(changes("role")).filter((probe) => /lead/i.test(run.structure.textAt(probe)));
-  const targets = callChain(activity, leads.length > 0 ? leads : cursor.probesOf(APPENDS))
+  const missing = requests.filter(({ call }) => !activity.eventsSinceBoot.some((event) => endsCall(event, call)));
+  const leaderWrites = cursor.probesOf(changes("role")).filter((probe) => /lead/i.test(run.structure.textAt(probe)));
+  const targets = callChain(activity, leaderWrites.length > 0 ? leaderWrites : cursor.probesOf(APPENDS))
     .slice(0, 2)
     .flat();
   // If each peer has a task of its own, the deciding vote has just ended a wait at the same place.
   const ended = cursor.steps([({ kind }) => kind === "wait"]).filter(({ result }) => result.startsWith("-"));
   // A task that asks one peer after another waits there again, and may not have looked at its count.
-  const goesOn = conditionBefore(run, targets, activity.turns.slice(0, 1)) === undefined;
+  const hasNoBlockingCondition = findBlockingCondition(run, targets, activity.turns.slice(0, 1)) === undefined;
   // A task whose last condition was false may have counted the votes, and then failed to wake the one that waits.
-  const hasCounted = cursor.final(TESTS)?.result === "false";
+  const hasCounted = cursor.lastInTurn(TESTS)?.result === "false";
   const isInTheWay = ({ turn, probe, object }: Wait): boolean =>
     activity.turns.includes(turn) &&
     !object.startsWith("timer") &&
-    (turn === cursor.turn ? goesOn : !hasCounted && !ended.some((step) => step.probe === probe)) &&
+    (turn === cursor.turn ? hasNoBlockingCondition : !hasCounted && !ended.some((step) => step.probe === probe)) &&
     targets.some((target) => precedes(activity, probe, target, false));
   const wait = missing.length > 0 ? activity.openWaits().find(isInTheWay) : undefined;
   if (wait === undefined) return undefined;
   const peers = listed([...new Set(missing.map(({ to }) => run.nameOf(to)))]);
-  const says = `It still waits at ${placeOf(wait.probe)}, with no reply from ${peers}.`;
+  const says = `It still waits at ${formatPlace(wait.probe)}, with no reply from ${peers}.`;
   return { ...blockingStepAt(activity, wait), kind: "wait", says };
 }

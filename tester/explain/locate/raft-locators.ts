@@ -7,16 +7,16 @@ import type { RuleName } from "../raft/rule";
 import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";
 import { APPENDS, builds, calls, changes, CHANGES, PRINTS, reads, TESTS } from "./actions";
-import { statementBehind } from "./effect";
+import { findStatementBehind } from "./effect";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import { timerResets, waitAfterMajority, whyNotHere, whyUnchanged } from "./questions";
+import { timerResets, findWaitAfterMajority, whyNotHere, whyUnchanged } from "./questions";
 import type { StatePart } from "./vocabulary";
 
 /**
  * Returns a step in the middle of the code that restores decoded state. That code is taken to be the writes that follow
  * the decoder's call, in the function of the first one.
  */
-export function restoredBy(cursor: RunCursor, decoder: Step | undefined): Step | undefined {
+export function findRestoringWrite(cursor: RunCursor, decoder: Step | undefined): Step | undefined {
   const { structure } = cursor.run;
   const later = cursor
     .to(decoder)
@@ -27,33 +27,34 @@ export function restoredBy(cursor: RunCursor, decoder: Step | undefined): Step |
 }
 
 /** Suspects the code that reads the saved state. */
-export const restores: Locator = (cursor) => restoredBy(cursor, cursor.back("boot").first(calls("decode")));
+export const locateRestore: Locator = (cursor) =>
+  findRestoringWrite(cursor, cursor.back("boot").first(calls("decode")));
 
-const commits: Locator = (cursor) => cursor.lastChange("commit");
+const locateCommit: Locator = (cursor) => cursor.lastChange("commit");
 
-const stores: Locator = (cursor) => cursor.first(changes("log")) ?? whyNotHere(cursor, changes("log"));
+const locateLogWrite: Locator = (cursor) => cursor.first(changes("log")) ?? whyNotHere(cursor, changes("log"));
 
 /** Suspects the count of the votes, or whatever kept a candidate from counting them. */
-export function wins(cursor: RunCursor): Suspect {
+export function locateVoteCount(cursor: RunCursor): Suspect {
   const { run, turn } = cursor;
-  if (cursor.event?.kind === "return") return waitAfterMajority(cursor) ?? whyNotHere(cursor, changes("role"));
+  if (cursor.event?.kind === "return") return findWaitAfterMajority(cursor) ?? whyNotHere(cursor, changes("role"));
   // A new leader sends heartbeats at once, so they show where it won if no field holds its role.
-  const won = cursor.final(changes("role")) ?? cursor.first(APPENDS);
+  const won = cursor.lastInTurn(changes("role")) ?? cursor.first(APPENDS);
   const roles = cursor.probesOf(reads("role"));
-  const isOfRole = (all: Step[]): boolean => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
+  const isRoleCheck = (all: Step[]): boolean => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
   // A condition of an earlier turn ran before the deciding vote arrived.
   const guardsOf = (step: Step | undefined): Step[] => conditionsOf(run, step).filter((test) => test.turn === turn);
-  return guardsOf(won).find((test) => !isOfRole(readsOf(run, test))) ?? guardsOf(won).at(0);
+  return guardsOf(won).find((test) => !isRoleCheck(readsOf(run, test))) ?? guardsOf(won).at(0);
 }
 
-function clearsVote(cursor: RunCursor): Suspect {
+function locateClearedVote(cursor: RunCursor): Suspect {
   return cursor.deciderOf(
     cursor.last(changes("vote"), ({ turn }) => turn !== cursor.turn || cursor.event?.kind === "save"),
   );
 }
 
-function secondVote(cursor: RunCursor): Suspect {
-  const cleared = clearsVote(cursor);
+function locateSecondVote(cursor: RunCursor): Suspect {
+  const cleared = locateClearedVote(cursor);
   return (cleared?.turn.n ?? 0) > cursor.earlier.n ? cleared : cursor.check("vote");
 }
 
@@ -71,32 +72,32 @@ export function locateUnsaved(cursor: RunCursor, part: StatePart): Suspect {
 }
 
 /** Suspects a line that does what the exceeded budget counts. */
-function spends(cursor: RunCursor): Suspect {
+function locateOverrun(cursor: RunCursor): Suspect {
   const { event } = cursor;
   const isPrinting = event?.kind === "overrun" && ["logs", "logBytes"].includes(event.budget);
-  if (!isPrinting) return cursor.focus;
+  if (!isPrinting) return cursor.mostSpecificStep;
   const print = cursor.deciderOf(cursor.last(PRINTS));
   return print && { ...print, note: "this printed", isUnmarked: false };
 }
 
-function notSaved(cursor: RunCursor): Suspect {
-  if (cursor.is("incomplete-save")) return cursor.final(calls("encode"));
+function locateNotSaved(cursor: RunCursor): Suspect {
+  if (cursor.is("incomplete-save")) return cursor.lastInTurn(calls("encode"));
   if (cursor.is("unsaved-vote")) return locateUnsaved(cursor, "vote");
   return locateUnsaved(cursor, cursor.is("unsaved-term") ? "term" : cursor.is("unsaved-snapshot") ? "base" : "log");
 }
 
 /** Suspects `matchIndex` if it reaches an index that the follower didn't confirm. Otherwise, suspects the commit. */
-function earlyCommit(cursor: RunCursor): Suspect {
+function locateEarlyCommit(cursor: RunCursor): Suspect {
   if (cursor.is("earlier-term")) return undefined;
   const isAhead =
     cursor.is("unfit-reply") &&
     cursor.event?.kind === "apply" &&
     !(Number(cursor.last(changes("match"))?.result || NaN) < cursor.event.index);
-  return isAhead ? cursor.lastChange("match") : commits(cursor);
+  return isAhead ? cursor.lastChange("match") : locateCommit(cursor);
 }
 
 /** Returns the last comparison with the previous entry before the handler went on to the new ones. */
-function previousCheck(cursor: RunCursor): Step | undefined {
+function locatePreviousCheck(cursor: RunCursor): Step | undefined {
   const previous = cursor.probesOf(reads("previous"));
   const end = cursor.first(reads("entries"))?.position ?? Infinity;
   const compares = (test: Step): boolean => inputsOf(cursor.run, test).some(({ probe }) => previous.includes(probe));
@@ -104,9 +105,9 @@ function previousCheck(cursor: RunCursor): Step | undefined {
 }
 
 /** Suspects the code that applies, unless a snapshot may have moved the server's place in the log. */
-function appliedOutOfOrder(cursor: RunCursor): Suspect {
+function locateOutOfOrderApply(cursor: RunCursor): Suspect {
   const snapshots = [cursor.back("applySnapshot"), cursor.back("save", ({ snapshot }) => snapshot !== undefined)];
-  return snapshots.some(({ event }) => event !== undefined) ? undefined : statementBehind(cursor);
+  return snapshots.some(({ event }) => event !== undefined) ? undefined : findStatementBehind(cursor);
 }
 
 /**
@@ -114,18 +115,18 @@ function appliedOutOfOrder(cursor: RunCursor): Suspect {
  * (docs/internals/diagnosis.md).
  */
 export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
-  "one-vote-a-term": secondVote,
-  "vote-kept-in-its-term": clearsVote,
-  "vote-survives-a-crash": restores,
-  "vote-for-up-to-date-logs": (cursor) => cursor.check("lastLog") ?? cursor.focus,
+  "one-vote-a-term": locateSecondVote,
+  "vote-kept-in-its-term": locateClearedVote,
+  "vote-survives-a-crash": locateRestore,
+  "vote-for-up-to-date-logs": (cursor) => cursor.check("lastLog") ?? cursor.mostSpecificStep,
   "no-vote-unasked": (cursor) => cursor.last(changes("term")),
   "request-vote-tells-the-own-log": (cursor) => cursor.lastBuilt("lastLog"),
-  "majority-elects": wins,
+  "majority-elects": locateVoteCount,
   "higher-term-adopted": (cursor) => cursor.first(changes("term")) ?? whyUnchanged(cursor, "term"),
   "lower-term-refused": (cursor) => cursor.check("term"),
   "terms-only-grow": (cursor) => {
-    if (cursor.turn?.trigger?.kind === "boot") return restores(cursor);
-    if (cursor.is("unsaved-term")) return notSaved(cursor);
+    if (cursor.turn?.trigger?.kind === "boot") return locateRestore(cursor);
+    if (cursor.is("unsaved-term")) return locateNotSaved(cursor);
     const lowered = cursor.lastChange("term");
     return lowered && { ...lowered, isUnmarked: lowered.turn !== cursor.turn };
   },
@@ -133,31 +134,31 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "leader-steps-down": (cursor) => cursor.first(changes("term")),
   "leader-leads-on": (cursor) => cursor.guardOf(cursor.first(changes("term"))),
   "append-tells-the-own-log": (cursor) => cursor.lastBuilt("previous"),
-  "previous-entry-checked": previousCheck,
-  "refusal-changes-nothing": stores,
-  "conflicts-removed": stores,
-  "matching-entries-kept": stores,
-  "entries-stored-as-sent": stores,
-  "start-keeps-its-word": (cursor) => cursor.focus,
-  "commit-to-the-last-new-entry": commits,
-  "majority-commits": earlyCommit,
-  "own-term-commits": commits,
+  "previous-entry-checked": locatePreviousCheck,
+  "refusal-changes-nothing": locateLogWrite,
+  "conflicts-removed": locateLogWrite,
+  "matching-entries-kept": locateLogWrite,
+  "entries-stored-as-sent": locateLogWrite,
+  "start-keeps-its-word": (cursor) => cursor.mostSpecificStep,
+  "commit-to-the-last-new-entry": locateCommit,
+  "majority-commits": locateEarlyCommit,
+  "own-term-commits": locateCommit,
   "match-index-is-acknowledged": (cursor) => cursor.lastChange("match"),
-  "applied-once-in-order": appliedOutOfOrder,
-  "saved-before-answered": notSaved,
-  "restored-as-saved": restores,
+  "applied-once-in-order": locateOutOfOrderApply,
+  "saved-before-answered": locateNotSaved,
+  "restored-as-saved": locateRestore,
   "old-snapshots-ignored": (cursor) =>
     cursor.turn?.trigger?.kind === "deliver" ? cursor.check("included") : undefined,
   "snapshot-replaces-its-prefix": (cursor) => cursor.last(changes("base")),
   "positions-count-the-snapshot": (cursor) => cursor.first(builds("included")),
-  "one-current-term": statementBehind,
-  "command-stays-as-taken": statementBehind,
-  "log-holds-commands-alone": statementBehind,
-  "snapshot-saved-with-its-state": statementBehind,
-  "silent-when-killed": statementBehind,
+  "one-current-term": findStatementBehind,
+  "command-stays-as-taken": findStatementBehind,
+  "log-holds-commands-alone": findStatementBehind,
+  "snapshot-saved-with-its-state": findStatementBehind,
+  "silent-when-killed": findStatementBehind,
 };
 
 /** Most laws break long after the mistake, so they have no locator. */
 export const LAW_LOCATORS: Record<string, Locator> = {
-  budget: spends,
+  budget: locateOverrun,
 };

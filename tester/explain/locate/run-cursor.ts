@@ -4,11 +4,11 @@
  * recorded) in that event's turn, which is the node's handling of one event, or in earlier turns. For example,
  * `cursor.back("boot")` moves to the node's last boot.
  */
-import { REPORTS_MAX } from "../../engine/runtime/wire";
+import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { Probe } from "../../engine/runtime/program";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Subcase } from "../diagnosis";
-import { chooserOf, conditionsOf, deciderOf, inputsOf, useOf } from "../replay/flow";
+import { findChoosingStep, conditionsOf, findDecidingStep, inputsOf, useOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { isDecisive } from "../replay/names";
 import type { Step } from "../replay/probed";
@@ -73,10 +73,10 @@ export class RunCursor {
   }
 
   /** The condition or change that is most specific to the turn. Any program has one, whatever its names. */
-  get focus(): Step | undefined {
+  get mostSpecificStep(): Step | undefined {
     const { run } = this;
     const steps = this.steps([isDecisive]).reverse();
-    return this.fitting(steps.sort((a, b) => run.rarityOf(b) - run.rarityOf(a)).at(0));
+    return this.matchingPass(steps.sort((a, b) => run.rarityOf(b) - run.rarityOf(a)).at(0));
   }
 
   /** Whether the finding or fact has one of these subcases. */
@@ -102,12 +102,12 @@ export class RunCursor {
   /** Moves back to the node's last event of a kind that passes a test, and to that event's node. */
   back<Kind extends TraceEvent["kind"]>(kind: Kind, fits = (_event: EventOf<Kind>): boolean => true): RunCursor {
     const [node] = this.subject.nodes;
-    const isWanted = (event: TraceEvent): event is TraceEvent & { server: NodeId } =>
+    const isMatch = (event: TraceEvent): event is TraceEvent & { server: NodeId } =>
       event.kind === kind &&
       "server" in event &&
       event.server === (node ?? event.server) &&
       fits(event as EventOf<Kind>);
-    const found = this.run.events.slice(0, this.n + 1).findLast(isWanted);
+    const found = this.run.events.slice(0, this.n + 1).findLast(isMatch);
     return this.on(found?.server ?? node).at(found?.n);
   }
 
@@ -126,11 +126,11 @@ export class RunCursor {
 
   /** Returns the first step of the event's turn that takes an action. */
   first(action: Action): Step | undefined {
-    return this.fitting(this.steps(action).at(0));
+    return this.matchingPass(this.steps(action).at(0));
   }
 
-  final(action: Action): Step | undefined {
-    return this.fitting(this.steps(action).at(-1));
+  lastInTurn(action: Action): Step | undefined {
+    return this.matchingPass(this.steps(action).at(-1));
   }
 
   /** Returns the node's last step since its boot that takes an action, up to the end of the event's turn. */
@@ -141,14 +141,14 @@ export class RunCursor {
     const turns = nodes.flatMap((node) => run.lastTurn(node, this.n) ?? []);
     const steps = turns.flatMap((turn) => run.lastBefore(endOf(turn), probes, fits) ?? []);
     const step = steps.sort((a, b) => b.turn.n - a.turn.n).at(0);
-    return fits === undefined ? this.fitting(step) : step;
+    return fits === undefined ? this.matchingPass(step) : step;
   }
 
   /**
    * A turn may apply many entries, or send to many peers. Returns the pass through a step's statement whose values are
    * those of the event. If that pass wasn't recorded, the step has no values.
    */
-  fitting<Found extends Step>(step: Found | undefined): Found | undefined {
+  matchingPass<Found extends Step>(step: Found | undefined): Found | undefined {
     const { event, run } = this;
     if (step === undefined || step.turn !== this.turn || event === undefined) return step;
     const isPass = ({ probe, result }: Step): boolean =>
@@ -158,7 +158,7 @@ export class RunCursor {
     const values = valuesIn(event);
     const fits = passes.map((pass) => [pass, pass, ...inputsOf(run, pass)].filter((each) => values.has(each.result)));
     const best = Math.max(...fits.map(({ length }) => length));
-    if (best === 0) return passes.length > REPORTS_MAX && values.size > 0 ? { ...step, position: -1 } : step;
+    if (best === 0) return passes.length > PROBE_REPORTS_MAX && values.size > 0 ? { ...step, position: -1 } : step;
     return { ...step, ...passes[fits.findLastIndex(({ length }) => length === best)] };
   }
 
@@ -170,14 +170,14 @@ export class RunCursor {
 
   /** Returns the step that chose the last value of a part of the state. */
   lastChange(part: StatePart): Step | undefined {
-    return chooserOf(this.run, this.last(changes(part)));
+    return findChoosingStep(this.run, this.last(changes(part)));
   }
 
   /** Returns the step that chose the last value of a part of a message. */
   lastBuilt(part: Part): Step | undefined {
     const built = this.last(builds(part));
-    const chooser = chooserOf(this.run, built);
-    return chooser === built ? built : this.fitting(chooser);
+    const chooser = findChoosingStep(this.run, built);
+    return chooser === built ? built : this.matchingPass(chooser);
   }
 
   /** Returns the nearest condition that let a step run. */
@@ -186,7 +186,7 @@ export class RunCursor {
   }
 
   deciderOf(step: Step | undefined): Step | undefined {
-    return deciderOf(this.run, step);
+    return findDecidingStep(this.run, step);
   }
 }
 

@@ -5,7 +5,7 @@
  *
  * This approach isn't used for Raft itself, where mistakes take effect long before anything looks wrong.
  */
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { formatResult, isWrite } from "../../engine/trace/operations";
 import type { Violation } from "../../laws/violation";
@@ -21,7 +21,7 @@ import type { ServiceOperation, Try } from "../service/service-run";
 import type { Suspect } from "./run-cursor";
 
 /** @param about what the lines ran for, such as `for C0's get` */
-function listing(run: Recording, n: number, lines: StepLine[], about: string): Suspect {
+function buildListing(run: Recording, n: number, lines: StepLine[], about: string): Suspect {
   const turn = run.lines.turnAt(n);
   const rarest = rarestLines(lines, 1).at(-1);
   if (turn === undefined || rarest === undefined) return undefined;
@@ -44,19 +44,19 @@ function showTurn(run: Recording, events: readonly TraceEvent[]): Suspect {
     return lines.length === 0 ? [] : { n, lines };
   });
   const shortest = lists.sort((a, b) => a.lines.length - b.lines.length).at(0);
-  return shortest && listing(run, shortest.n, shortest.lines, "at that moment");
+  return shortest && buildListing(run, shortest.n, shortest.lines, "at that moment");
 }
 
 /** Shows what ran for a request, from its arrival to its reply. */
-export function showTry(run: Recording, own: Try | undefined): Suspect {
-  if (own === undefined) return undefined;
+export function showTry(run: Recording, attempt: Try | undefined): Suspect {
+  if (attempt === undefined) return undefined;
   const steps = RequestSteps.of(run);
-  const ran = steps.ofTry(own);
-  const last = own.answer ?? ran.delivery ?? own.arrival;
+  const ran = steps.ofTry(attempt);
+  const last = attempt.answer ?? ran.delivery ?? attempt.arrival;
   const entry = ran.isOwn || ran.delivery === undefined ? "" : ` and index ${ran.delivery.index}`;
-  const about = `for ${steps.service.nameRequest(own)}${entry}`;
-  const step = showTurn(run, [last]) ?? listing(run, last.n, steps.listTry(ran), about);
-  return step && { ...step, says: describeReply(steps, own, ran) };
+  const about = `for ${steps.service.nameRequest(attempt)}${entry}`;
+  const step = showTurn(run, [last]) ?? buildListing(run, last.n, steps.listTry(ran), about);
+  return step && { ...step, says: describeReply(steps, attempt, ran) };
 }
 
 function showDelivery(run: Recording, delivery: Delivery | undefined, about?: string): Suspect {
@@ -70,7 +70,7 @@ export function showPass(run: Recording, pass: Stretch, about?: string): Suspect
   const place = delivery?.kind === "apply" ? `index ${delivery.index}` : delivery ? "a snapshot" : "its last message";
   const lines = listStepLines(run, RequestSteps.of(run).ofPass(pass));
   const n = delivery !== undefined && pass.turn.effects.includes(delivery) ? delivery.n : pass.turn.n;
-  return listing(run, n, lines, `for ${about === undefined ? "" : `${about} at `}${place}`);
+  return buildListing(run, n, lines, `for ${about === undefined ? "" : `${about} at `}${place}`);
 }
 
 /** Shows the last pass of a server's apply loop. */
@@ -87,20 +87,22 @@ export function showLastPass(run: Recording, server: NodeId): Suspect {
 function showWrite(run: Recording, write: ServiceOperation, index: number, { arrival, answer }: Try): Suspect {
   const steps = RequestSteps.of(run);
   const applies = steps.service.eventsOf("apply").filter((each) => each.index === index && each.n < answer!.n);
-  const passes = applies.map((entry) => ({ entry, own: steps.ofDelivery(entry) })).filter(({ own }) => own.length > 0);
+  const passes = applies
+    .map((entry) => ({ entry, own: steps.ofDelivery(entry) }))
+    .filter(({ own: passSteps }) => passSteps.length > 0);
   const replier = passes.findLast(({ entry }) => entry.server === arrival.server) ?? passes.at(0);
   if (replier === undefined) return showTurn(run, applies);
-  const stores = ({ own }: typeof replier): boolean => findStore(steps, own, write) !== undefined;
-  const alike = [replier, ...passes].filter((each) => stores(each) === stores(replier));
-  const [{ entry }] = alike.sort((a, b) => a.own.length - b.own.length);
+  const storesWrite = ({ own: passSteps }: typeof replier): boolean => findStore(steps, passSteps, write) !== undefined;
+  const withSameEffect = [replier, ...passes].filter((each) => storesWrite(each) === storesWrite(replier));
+  const [{ entry }] = withSameEffect.sort((a, b) => a.own.length - b.own.length);
   const step = showDelivery(run, entry, `${steps.service.name(write.invoke.server)}'s ${write.invoke.op}`);
   return step && { ...step, says: describeDivergence(steps, entry, write) };
 }
 
 /** Whether a reply came from anything but the first entry of its request, so that the reply itself may be at fault. */
-function isUnusual(steps: RequestSteps, own: Try): boolean {
-  const ran = steps.ofTry(own);
-  return !ran.isOwn || describeReply(steps, own, ran) !== undefined;
+function isUnusualReply(steps: RequestSteps, attempt: Try): boolean {
+  const ran = steps.ofTry(attempt);
+  return !ran.isOwn || describeReply(steps, attempt, ran) !== undefined;
 }
 
 /** Shows a write that a get missed or saw twice, if the run shows that the write itself went wrong. */
@@ -130,7 +132,9 @@ function showLastWrite(run: Recording, get: Try): Suspect {
 
 function showWrongGet(run: Recording, write: ServiceOperation | undefined, get: Try): Suspect {
   const ofWrite = write?.invoke.value ? showFaultyWrite(run, write, get) : undefined;
-  return ofWrite ?? (isUnusual(RequestSteps.of(run), get) ? undefined : showLastWrite(run, get)) ?? showTry(run, get);
+  return (
+    ofWrite ?? (isUnusualReply(RequestSteps.of(run), get) ? undefined : showLastWrite(run, get)) ?? showTry(run, get)
+  );
 }
 
 /**
@@ -141,7 +145,7 @@ function isDecidedByClerk({ invoke, ok, tries }: ServiceOperation, { send, answe
   if (ok === undefined || invoke.args === undefined) return false;
   const result = formatResult(ok) ?? "null";
   const values = result.startsWith("{")
-    ? Object.values(fieldsOf(result)).map((each) => JSON.stringify(each))
+    ? Object.values(parseFields(result)).map((each) => JSON.stringify(each))
     : [result];
   const isRetried =
     isWrite(invoke) && tries.some((each) => each.send !== send && each.send.args === send.args && each.isAtLeader);
@@ -151,7 +155,7 @@ function isDecidedByClerk({ invoke, ok, tries }: ServiceOperation, { send, answe
 function showClerk(run: Recording, operation: ServiceOperation): Suspect {
   const turn = run.lines.turnAt(operation.ok!.n);
   const lines = turn === undefined ? [] : listStepLines(run, run.lines.stepsOf(turn));
-  return listing(run, operation.ok!.n, lines, `as its ${operation.invoke.op} ended`);
+  return buildListing(run, operation.ok!.n, lines, `as its ${operation.invoke.op} ended`);
 }
 
 /**

@@ -6,12 +6,12 @@
 import type { RuleName } from "../raft/rule";
 import type { Step } from "../replay/probed";
 import { RequestSteps } from "../service/request-steps";
-import { timerOf } from "../stuck/timers";
+import { findTimerSource } from "../stuck/timers";
 import { blockingStepAt } from "../stuck/waits";
 import { calls, changes, CHANGES, TESTS, type Action } from "./actions";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import { activityOf, waitOfRequest, whyNot } from "./questions";
-import { restoredBy } from "./raft-locators";
+import { activityOf, findWaitOfRequest, whyNot } from "./questions";
+import { findRestoringWrite } from "./raft-locators";
 import { showLastPass, showTry } from "./service-code";
 
 function inService({ run }: RunCursor, action: Action): Action {
@@ -19,30 +19,30 @@ function inService({ run }: RunCursor, action: Action): Action {
   return action.map((filter) => (probe, names) => tasks.isInService(probe) && filter(probe, names));
 }
 
-function readsSnapshot(cursor: RunCursor): Suspect {
+function locateSnapshotRead(cursor: RunCursor): Suspect {
   const decodes = inService(cursor, calls("decode"));
   if (!cursor.is("repeated") && cursor.first(decodes) === undefined) return undefined;
-  return restoredBy(cursor, cursor.last(decodes) ?? cursor.on().atEnd.last(decodes));
+  return findRestoringWrite(cursor, cursor.last(decodes) ?? cursor.on().atEnd.last(decodes));
 }
 
-const writesSnapshot: Locator = (cursor) => cursor.on().atEnd.last(inService(cursor, calls("encode")));
+const locateSnapshotWrite: Locator = (cursor) => cursor.on().atEnd.last(inService(cursor, calls("encode")));
 
 /** Suspects what the clerk decided when its last request ended. */
-function retries(cursor: RunCursor): Suspect {
-  const judged = cursor.to(
+function locateRetryDecision(cursor: RunCursor): Suspect {
+  const afterReply = cursor.to(
     cursor.last(TESTS, ({ turn }) => turn.trigger?.kind === "return" || turn.trigger?.kind === "noreply"),
   );
-  return judged.first(TESTS);
+  return afterReply.first(TESTS);
 }
 
 /** Finds where a clerk numbers its operations: when one begins, or when one has ended. */
-function numbering(clerk: RunCursor): Step | undefined {
-  return clerk.back("invoke").first(CHANGES) ?? clerk.back("ok").final(TESTS);
+function locateNumbering(clerk: RunCursor): Step | undefined {
+  return clerk.back("invoke").first(CHANGES) ?? clerk.back("ok").lastInTurn(TESTS);
 }
 
 export const SERVICE_RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
-  "clerk-tries-on": retries,
-  "snapshot-holds-the-service": readsSnapshot,
+  "clerk-tries-on": locateRetryDecision,
+  "snapshot-holds-the-service": locateSnapshotRead,
 };
 
 /** These facts say more than a guessed rule, so they come first. */
@@ -50,35 +50,35 @@ export const SERVICE_FACT_LOCATORS: Record<string, Locator> = {
   "changed-retry": (cursor) => cursor.last(calls("send")),
   "same-label": (cursor) => {
     const [clerk, other] = cursor.subject.nodes;
-    const id = cursor
+    const idWrite = cursor
       .on(clerk)
       .last(
         [(probe) => probe.kind === "write"],
         ({ turn, result }) => turn.previous === undefined && result.length > 1,
       );
-    return clerk === other ? numbering(cursor) : id;
+    return clerk === other ? locateNumbering(cursor) : idWrite;
   },
-  "not-in-snapshot": writesSnapshot,
-  "largest-field": writesSnapshot,
+  "not-in-snapshot": locateSnapshotWrite,
+  "largest-field": locateSnapshotWrite,
   "last-snapshot": ({ run, subject }) => showLastPass(run, subject.nodes[0]),
 };
 
 /** The cursor's events are the request's end, its arrival, and the apply of its entry if there was one. */
 function showMissingReply(cursor: RunCursor): Suspect {
   const { run, subject } = cursor;
-  const own = RequestSteps.of(run).service.tryAt(subject.at[1]);
-  const isPending = subject.at.length < 3 && subject.at[0] !== own?.answer?.n;
-  if (!isPending) return showTry(run, own);
-  return waitOfRequest(cursor) ?? showTry(run, own && { ...own, answer: undefined });
+  const attempt = RequestSteps.of(run).service.tryAt(subject.at[1]);
+  const isPending = subject.at.length < 3 && subject.at[0] !== attempt?.answer?.n;
+  if (!isPending) return showTry(run, attempt);
+  return findWaitOfRequest(cursor) ?? showTry(run, attempt && { ...attempt, answer: undefined });
 }
 
 /** A clerk that waits for a server's state to change isn't at fault for asking that server. */
-function askedInVain(cursor: RunCursor): Suspect {
+function locateUselessRequest(cursor: RunCursor): Suspect {
   const { run, event } = cursor;
-  return retries(cursor) ?? (event?.kind === "send" ? showLastPass(run, event.to) : undefined);
+  return locateRetryDecision(cursor) ?? (event?.kind === "send" ? showLastPass(run, event.to) : undefined);
 }
 
-function silentClerk(cursor: RunCursor): Suspect {
+function locateSilentClerk(cursor: RunCursor): Suspect {
   const activity = activityOf(cursor);
   const waits = activity.openWaits();
   // A caller's wait begins after that of the function it calls, or in an earlier turn.
@@ -87,8 +87,8 @@ function silentClerk(cursor: RunCursor): Suspect {
 }
 
 /** A leader that sends only when a timer fires either set that timer for the command, or wasn't prompted to send. */
-function sentByTimer({ run, turn, earlier }: RunCursor): Suspect {
-  const timer = timerOf(run, turn);
+function locateTimerSend({ run, turn, earlier }: RunCursor): Suspect {
+  const timer = findTimerSource(run, turn);
   if (timer?.turn === earlier.turn) return timer;
   const appended = earlier.first(changes("log"));
   return appended && { ...appended, says: timer?.says };
@@ -97,12 +97,12 @@ function sentByTimer({ run, turn, earlier }: RunCursor): Suspect {
 /** The locators for a stuck or slow operation, by kind of fact. The first kind that a run has is followed. */
 export const OPERATION_LOCATORS: Record<string, Locator> = {
   "request-waits": showMissingReply,
-  "client-silent": silentClerk,
+  "client-silent": locateSilentClerk,
   "leader-refuses": showMissingReply,
-  "reply-not-taken": retries,
-  "no-leader-asked": askedInVain,
-  "stuck-meanwhile": retries,
-  "many-requests": retries,
-  "sent-by-timer": sentByTimer,
-  "timer-waited": (cursor) => timerOf(cursor.run, cursor.turn),
+  "reply-not-taken": locateRetryDecision,
+  "no-leader-asked": locateUselessRequest,
+  "stuck-meanwhile": locateRetryDecision,
+  "many-requests": locateRetryDecision,
+  "sent-by-timer": locateTimerSend,
+  "timer-waited": (cursor) => findTimerSource(cursor.run, cursor.turn),
 };

@@ -1,7 +1,7 @@
 import { inspectLines } from "../replay/lines.fixture";
 import { Recording } from "../replay/recording";
 import { RunCursor } from "./run-cursor";
-import { siteOf } from "./site";
+import { buildSite } from "./site";
 
 const RAFT = `begin() {
   this.isOwn = true;
@@ -27,13 +27,13 @@ async function record() {
 test("a note gives the outcome of the line's own condition, not of one in its body", async () => {
   const { run, ticks } = await record();
   const [step] = new RunCursor(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.isOwn"]);
-  expect(siteOf(run, step)!.note).toBe("this was true");
+  expect(buildSite(run, step)!.note).toBe("this was true");
 });
 
 test("the last test of a loop that ran doesn't read as if the loop was skipped", async () => {
   const { run, ticks } = await record();
   const tests = new RunCursor(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.left > 0"]);
-  const notes = tests.map((step) => siteOf(run, step)!.note);
+  const notes = tests.map((step) => buildSite(run, step)!.note);
   expect(notes).toEqual(["this was true", "the loop ran, and ended here", "this was false"]);
 });
 

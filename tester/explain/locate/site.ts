@@ -57,15 +57,19 @@ function lastLines(branches: readonly Branch[]): number[] {
 /**
  * Finds the innermost named function around a line. Returns undefined if the file may not be quoted.
  */
-function placeAt({ code: { branches = [] }, structure }: Recording, file: string, line: number): SiteLine | undefined {
+function findEnclosingPlace(
+  { code: { branches = [] }, structure }: Recording,
+  file: string,
+  line: number,
+): SiteLine | undefined {
   const source = structure.texts.get(file);
   if (source === undefined) return undefined;
   const lasts = lastLines(branches);
-  const around = branches
+  const enclosing = branches
     .map((branch, i) => ({ ...branch, last: lasts[i] }))
     .filter((each) => each.kind === "function" && each.file === file && each.line <= line && line <= each.last);
-  const own = around.findLast(({ name }) => name !== undefined) ?? around.at(0);
-  if (own === undefined)
+  const innermost = enclosing.findLast(({ name }) => name !== undefined) ?? enclosing.at(0);
+  if (innermost === undefined)
     return {
       file,
       source,
@@ -73,15 +77,15 @@ function placeAt({ code: { branches = [] }, structure }: Recording, file: string
       within: { name: undefined, first: Math.max(1, line - MARGIN), last: Math.min(source.length, line + MARGIN) },
     };
   const indentOf = (number: number): number => source[number - 1].search(/\S/);
-  let { last } = own;
-  while (/^\s*[)\]}][\s)\]},;]*$/.test(source[last] ?? "") && indentOf(last + 1) >= indentOf(own.line)) last++;
-  return { file, source, line, within: { name: own.name, first: own.line, last } };
+  let { last } = innermost;
+  while (/^\s*[)\]}][\s)\]},;]*$/.test(source[last] ?? "") && indentOf(last + 1) >= indentOf(innermost.line)) last++;
+  return { file, source, line, within: { name: innermost.name, first: innermost.line, last } };
 }
 
 /** Returns undefined if the step's file may not be shown. */
-export function siteOf(run: Recording, step: AnnotatedStep): Site | undefined {
+export function buildSite(run: Recording, step: AnnotatedStep): Site | undefined {
   const { turn, probe, column, isUnmarked, endsWindow } = step;
-  const place = placeAt(run, probe.file, probe.line);
+  const place = findEnclosingPlace(run, probe.file, probe.line);
   const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
   if (place !== undefined && step.listing !== undefined) {
     const { lines, about, n } = step.listing;
@@ -92,10 +96,12 @@ export function siteOf(run: Recording, step: AnnotatedStep): Site | undefined {
   const read = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
   const values = read.map((each) => withConstantName(run, step, each));
   const isWait = probe.kind === "wait" && !isUnmarked;
-  return place && { ...place, n: turn.n, when, column, values, isUnmarked, isWait, endsWindow, ...noteOf(run, step) };
+  return (
+    place && { ...place, n: turn.n, when, column, values, isUnmarked, isWait, endsWindow, ...buildNote(run, step) }
+  );
 }
 
-function noteOf(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition" | "isTrue"> {
+function buildNote(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition" | "isTrue"> {
   if (annotated.note !== undefined) return { note: annotated.note };
   const tests = run.lines
     .executionOf(annotated)
@@ -103,11 +109,11 @@ function noteOf(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "
   const isDecided = tests.length > 0 && !["write", "call"].includes(annotated.probe.kind);
   // The line may also hold a body or a callback with conditions of its own. Those are in branches with higher numbers.
   const outermost = Math.min(...tests.map(({ probe }) => probe.within ?? -1));
-  const own = tests.findLast(({ probe }) => (probe.within ?? -1) === outermost);
-  const outcome = own?.result as "true" | "false";
+  const lineTest = tests.findLast(({ probe }) => (probe.within ?? -1) === outermost);
+  const outcome = lineTest?.result as "true" | "false";
   const earlier = run.lines
     .stepsOf(annotated.turn)
-    .findLast((step) => step.probe === own?.probe && step.position < own.position);
+    .findLast((step) => step.probe === lineTest?.probe && step.position < lineTest.position);
   const isLoop = /^\s*(while|for)\b/.test(run.structure.textAt(annotated.probe));
   const note = isDecided ? conditionNote({ text: run.structure.textAt(annotated.probe), outcome }) : undefined;
   if (note === undefined) return {};

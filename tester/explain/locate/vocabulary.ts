@@ -5,7 +5,7 @@
  */
 import { groupBy } from "../../base/group-by";
 import type { Probe } from "../../engine/runtime/program";
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { fieldsIn, inputsOf, readsOf } from "../replay/flow";
 import { builtField, changedField } from "../replay/names";
@@ -38,7 +38,7 @@ export type StatePart = keyof typeof STATE_NAMES;
 export type Part = StatePart | keyof typeof MESSAGE_NAMES;
 
 /** A few turns or messages of a kind are enough to tell their fields. */
-const SAMPLE = 20;
+const SAMPLE_SIZE = 20;
 /** The fields of one new object stand at most this many lines apart. */
 const LINES_APART = 2;
 
@@ -53,13 +53,13 @@ function byFrequency(names: readonly string[]): string[] {
 }
 
 export class Vocabulary {
-  private readonly known = new Map<Part, ReadonlySet<string>>();
+  private readonly namesByPart = new Map<Part, ReadonlySet<string>>();
 
-  private readonly learn: Partial<Record<Part, () => string[]>> = {
-    term: () => this.reported((read, { term }) => read.result === `${term}`).slice(0, 1),
+  private readonly learners: Partial<Record<Part, () => string[]>> = {
+    term: () => this.fieldsReadByGetState((read, { term }) => read.result === `${term}`).slice(0, 1),
     role: () =>
       this.without(
-        this.reported((_, { isLeader }) => isLeader),
+        this.fieldsReadByGetState((_, { isLeader }) => isLeader),
         "term",
       ).slice(0, 1),
     log: () => [...this.namesOf("entries")].filter((name) => this.run.structure.writersOf(name).length > 0),
@@ -69,7 +69,7 @@ export class Vocabulary {
       this.without(
         fieldsIn(
           this.run,
-          this.request().flatMap((step) => readsOf(this.run, step)),
+          this.firstAppendSteps().flatMap((step) => readsOf(this.run, step)),
         ),
         "term",
         "log",
@@ -83,17 +83,17 @@ export class Vocabulary {
   constructor(private readonly run: Recording) {}
 
   namesOf(part: Part): ReadonlySet<string> {
-    if (!this.known.has(part)) {
+    if (!this.namesByPart.has(part)) {
       const fieldOf = part in STATE_NAMES ? changedField : builtField;
       const pattern = { ...STATE_NAMES, ...MESSAGE_NAMES }[part];
       const usual = this.run.structure.probes
         .flatMap((probe) => fieldOf(probe) ?? [])
         .filter((name) => pattern.test(name));
       // Parts are learned from each other, so store an answer first to prevent endless recursion.
-      this.known.set(part, new Set(usual));
-      if (usual.length === 0) this.known.set(part, new Set(this.learn[part]?.()));
+      this.namesByPart.set(part, new Set(usual));
+      if (usual.length === 0) this.namesByPart.set(part, new Set(this.learners[part]?.()));
     }
-    return this.known.get(part)!;
+    return this.namesByPart.get(part)!;
   }
 
   has(part: Part, name: string | undefined): boolean {
@@ -115,7 +115,7 @@ export class Vocabulary {
   };
 
   /** Returns the fields that `getState` reads in the turns that change its result, among the reads that fit. */
-  private reported(fits: (read: Step, event: EventOf<"state">) => boolean): string[] {
+  private fieldsReadByGetState(fits: (read: Step, event: EventOf<"state">) => boolean): string[] {
     const { run } = this;
     const isReport = ({ probe }: Step): boolean =>
       run.structure.functionAround(probe)?.name?.toLowerCase() === "getstate";
@@ -129,7 +129,7 @@ export class Vocabulary {
   }
 
   /** Returns the steps that built the first AppendEntries. */
-  private request(): Step[] {
+  private firstAppendSteps(): Step[] {
     const builds = this.sample("send").map(([, steps]) =>
       steps.filter(({ probe }) => this.has("previous", builtField(probe))),
     );
@@ -146,7 +146,7 @@ export class Vocabulary {
     const { lines, events } = this.run;
     const own = events.filter((event) => event.kind === kind && lines.turnAt(event.n)) as EventOf<Kind>[];
     const byPath = new Map(own.map((event) => [lines.turnAt(event.n)!.ran, event]));
-    return [...byPath.values()].slice(0, SAMPLE).map((event) => [event, lines.stepsOf(lines.turnAt(event.n)!)]);
+    return [...byPath.values()].slice(0, SAMPLE_SIZE).map((event) => [event, lines.stepsOf(lines.turnAt(event.n)!)]);
   }
 
   /** Returns one request or reply between servers of each shape. */
@@ -159,17 +159,17 @@ export class Vocabulary {
           : event.reply,
     );
     const beginnings = new Map(texts.map((text) => [text.slice(0, 60).replace(/\d+/g, ""), text]));
-    const messages = [...beginnings.values()].slice(0, 4 * SAMPLE).map(fieldsOf);
+    const messages = [...beginnings.values()].slice(0, 4 * SAMPLE_SIZE).map(parseFields);
     return [...new Map(messages.map((message) => [Object.keys(message).join(), message])).values()];
   }
 
-  private keysWith(kind: "send" | "answer", isWanted: (value: unknown) => boolean): string[] {
-    return this.messages(kind).flatMap((message) => Object.keys(message).filter((key) => isWanted(message[key])));
+  private keysWith(kind: "send" | "answer", isMatch: (value: unknown) => boolean): string[] {
+    return this.messages(kind).flatMap((message) => Object.keys(message).filter((key) => isMatch(message[key])));
   }
 
   /** Returns the fields that only a kind of request has, except lists. The first request of a run asks for votes. */
-  private fieldsOnlyIn(isWanted: (message: Message, position: number) => boolean): string[] {
-    const others = this.messages("send").filter((message, i) => !isWanted(message, i));
+  private fieldsOnlyIn(isMatch: (message: Message, position: number) => boolean): string[] {
+    const others = this.messages("send").filter((message, i) => !isMatch(message, i));
     const keys = this.keysWith("send", (value) => !Array.isArray(value));
     return keys.filter(
       (key) => !others.some((message) => key in message) && !this.has("term", key) && !STATE_NAMES.term.test(key),

@@ -6,7 +6,7 @@ import type { JsonText, NodeId } from "../../engine/trace/event";
 import type { Promised, SlotCommand } from "../../protocols/px/message";
 
 /** When something happened: the event's number, and which boot of the server it belongs to. */
-interface BootEvent {
+interface EventInLife {
   incarnation: number;
   n: number;
 }
@@ -15,7 +15,7 @@ interface BootEvent {
  * A command that a server accepted. A leader's own proposal counts only if there would be no majority without the
  * leader.
  */
-export interface Acceptance extends BootEvent {
+export interface Acceptance extends EventInLife {
   ballot: number;
   command: JsonText;
   verb: "accepted" | "decided";
@@ -32,14 +32,14 @@ export class Acceptor {
    */
   readonly proposed = new Map<number, number>();
 
-  promises(ballot: number, { incarnation, n }: BootEvent): void {
+  promises(ballot: number, { incarnation, n }: EventInLife): void {
     if (ballot > this.promised.ballot) this.promised = { ballot, incarnation, n };
   }
 
-  accepts(ballot: number, proposals: readonly SlotCommand[], how: Omit<Acceptance, "ballot" | "command">): void {
-    this.promises(ballot, how);
+  accepts(ballot: number, proposals: readonly SlotCommand[], details: Omit<Acceptance, "ballot" | "command">): void {
+    this.promises(ballot, details);
     for (const { slot, command } of proposals) {
-      if (ballot >= (this.accepted.get(slot)?.ballot ?? 0)) this.accepted.set(slot, { ballot, command, ...how });
+      if (ballot >= (this.accepted.get(slot)?.ballot ?? 0)) this.accepted.set(slot, { ballot, command, ...details });
     }
   }
 
@@ -48,7 +48,7 @@ export class Acceptor {
    * promise may list the command with an older ballot, because a server needn't accept a command again once it knows
    * that it is decided.
    */
-  omittedIn(
+  findOmitted(
     { accepted, decided, snapshot }: Promised,
     from: number,
     before: number,
@@ -59,8 +59,8 @@ export class Acceptor {
       const known = reported.get(slot);
       return isDecided.has(slot) || (known !== undefined && (known.ballot >= ballot || known.command === command));
     };
-    const owed = [...this.accepted].filter(([slot]) => slot >= from && slot > snapshot).sort(([a], [b]) => a - b);
-    const found = owed.find(([slot, said]) => said.n < before && !isReported(slot, said));
+    const required = [...this.accepted].filter(([slot]) => slot >= from && slot > snapshot).sort(([a], [b]) => a - b);
+    const found = required.find(([slot, acceptance]) => acceptance.n < before && !isReported(slot, acceptance));
     return found && { slot: found[0], ...found[1] };
   }
 }

@@ -9,7 +9,7 @@ import type { Promised } from "../../protocols/px/message";
 export class Candidacy {
   /** The promises, in order of arrival. */
   private readonly promises: { from: NodeId; promise: Promised }[] = [];
-  private isVague = false;
+  private hasUnreadPromise = false;
 
   /** @param needed the number of promises from other servers that make a majority */
   constructor(
@@ -19,12 +19,12 @@ export class Candidacy {
   ) {}
 
   /** Records a promise. `isReadable` is false if we know that a promise arrived, but not what it reported. */
-  hear(from: NodeId, promise: Promised, isSure: boolean): void {
-    this.isVague ||= !isSure;
+  recordPromise(from: NodeId, promise: Promised, isReadable: boolean): void {
+    this.hasUnreadPromise ||= !isReadable;
     if (!this.promises.some((each) => each.from === from)) this.promises.push({ from, promise });
   }
 
-  get promisers(): number {
+  get promiseCount(): number {
     return this.promises.length;
   }
 
@@ -32,7 +32,7 @@ export class Candidacy {
    * Returns the commands that some majority of promises lets the leader propose for a slot. An empty list allows any
    * command.
    */
-  owedAt(slot: number): JsonText[] {
+  allowedCommandsAt(slot: number): JsonText[] {
     const promise = this.promises.map(({ promise: { decided, accepted } }) => {
       const known = decided.find((each) => each.slot === slot);
       return known === undefined ? accepted.find((each) => each.slot === slot) : { ...known, ballot: Number.MAX_VALUE };
@@ -41,7 +41,7 @@ export class Candidacy {
     const possible = sorted.slice(this.needed - 1);
     // The candidate's own acceptor may hold a newer command that no message has revealed.
     const own = Math.max(this.own.accepted.get(slot)?.ballot ?? 0, this.own.proposed.get(slot) ?? 0);
-    return this.isVague || possible.some(({ ballot }) => ballot < own)
+    return this.hasUnreadPromise || possible.some(({ ballot }) => ballot < own)
       ? []
       : possible.map(({ command }) => command).reverse();
   }
@@ -50,9 +50,9 @@ export class Candidacy {
    * Returns what the candidate itself accepted for a slot, if that has a higher ballot than anything the promises
    * report.
    */
-  ownAt(slot: number): Acceptance | undefined {
+  ownNewerAcceptanceAt(slot: number): Acceptance | undefined {
     const own = this.own.accepted.get(slot);
-    if (own === undefined || own.ballot >= this.ballot || this.isVague) return undefined;
+    if (own === undefined || own.ballot >= this.ballot || this.hasUnreadPromise) return undefined;
     const others = this.promises.flatMap(({ promise }) => promise.accepted.filter((each) => each.slot === slot));
     const isDecided = this.promises.some(
       ({ promise }) => promise.snapshot >= slot || promise.decided.some((each) => each.slot === slot),

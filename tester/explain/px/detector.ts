@@ -9,8 +9,8 @@ import { Findings } from "../finding";
 import { Acceptor } from "./acceptor";
 import { Candidacy } from "./candidacy";
 import {
-  replyOf,
-  requestOf,
+  parseReply,
+  parseRequest,
   type PaxosReply,
   type PaxosRequest,
   type Promised,
@@ -58,8 +58,8 @@ export class PaxosWatch {
   /** Each leader's last rejected ballot, and the higher ballot that the acceptor had promised. */
   readonly refused = new Map<NodeId, { ballot: number; higher: number }>();
   /** The number of replica messages that can't be read. */
-  unread = 0;
-  private readonly seen: ObservedPaxosServer[];
+  unreadableCount = 0;
+  private readonly observed: ObservedPaxosServer[];
   /** The first proposal for each ballot and slot, keyed by `ballot slot`. */
   private readonly proposals = new Map<string, Proposal>();
   /** The last slot of each of the service's snapshots. */
@@ -71,7 +71,7 @@ export class PaxosWatch {
     private readonly needed: number,
   ) {
     this.findings = new Findings(run);
-    this.seen = Array.from({ length: run.servers }, () => ({
+    this.observed = Array.from({ length: run.servers }, () => ({
       incarnation: 0,
       bootedAt: 0,
       acceptor: new Acceptor(),
@@ -83,7 +83,7 @@ export class PaxosWatch {
     if (!("server" in event) || event.server >= this.run.servers) return;
     const { kind, server } = event;
     if (kind === "boot") {
-      Object.assign(this.seen[server], {
+      Object.assign(this.observed[server], {
         incarnation: event.incarnation,
         bootedAt: event.n,
         leads: undefined,
@@ -101,30 +101,30 @@ export class PaxosWatch {
 
   private send(event: EventOf<"send">): void {
     if (event.to >= this.run.servers || !event.method.startsWith("Replica.")) return;
-    const request = requestOf(event);
+    const request = parseRequest(event);
     if (request === undefined) {
-      this.unread++;
+      this.unreadableCount++;
       return;
     }
     this.calls.set(event.call, { send: event, request, answers: [], arrivals: [] });
-    const { candidacy, acceptor } = this.seen[event.server];
+    const { candidacy, acceptor } = this.observed[event.server];
     if (request.kind === "prepare" && request.ballot > (candidacy?.ballot ?? -1)) {
-      this.seen[event.server].candidacy = new Candidacy(request.ballot, this.needed, acceptor);
+      this.observed[event.server].candidacy = new Candidacy(request.ballot, this.needed, acceptor);
     }
-    if (request.kind === "accept") this.proposes(event, request);
+    if (request.kind === "accept") this.onProposals(event, request);
   }
 
   private deliver({ server, call, n }: EventOf<"deliver">): void {
     this.calls.get(call)?.arrivals.push(n);
     const request = this.calls.get(call)?.request;
-    const seen = this.seen[server];
-    if (request?.kind === "accept") seen.decided = Math.max(seen.decided, request.decided ?? Infinity);
-    if (request?.kind === "decide") seen.decided = Math.max(seen.decided, lastOf(request));
+    const observed = this.observed[server];
+    if (request?.kind === "accept") observed.decided = Math.max(observed.decided, request.decided ?? Infinity);
+    if (request?.kind === "decide") observed.decided = Math.max(observed.decided, lastDecidedSlot(request));
   }
 
-  private proposes(event: EventOf<"send">, { ballot, proposals }: PaxosRequest & { kind: "accept" }): void {
+  private onProposals(event: EventOf<"send">, { ballot, proposals }: PaxosRequest & { kind: "accept" }): void {
     const { server } = event;
-    const { acceptor, candidacy } = this.seen[server];
+    const { acceptor, candidacy } = this.observed[server];
 
     for (const { slot, command } of proposals) {
       const key = `${ballot} ${slot}`;
@@ -137,7 +137,7 @@ export class PaxosWatch {
       }
       if (before !== undefined) continue;
       this.proposals.set(key, { slot, command, proposer: server, acceptors: new Set() });
-      if (candidacy?.ballot === ballot) this.takesOver(event, candidacy, slot, command);
+      if (candidacy?.ballot === ballot) this.checkFirstProposal(event, candidacy, slot, command);
       acceptor.proposed.set(slot, ballot);
     }
   }
@@ -146,29 +146,29 @@ export class PaxosWatch {
    * Checks a leader's first proposal for a slot. If a command may already be decided there, the leader must propose it
    * again.
    */
-  private takesOver(event: EventOf<"send">, candidacy: Candidacy, slot: number, command: string): void {
+  private checkFirstProposal(event: EventOf<"send">, candidacy: Candidacy, slot: number, command: string): void {
     const { server } = event;
 
     const proposal = `proposes ${command} for slot ${slot} with ballot ${candidacy.ballot}`;
-    const owed = candidacy.owedAt(slot);
-    if (owed.length > 0 && !owed.includes(command)) {
+    const allowed = candidacy.allowedCommandsAt(slot);
+    if (allowed.length > 0 && !allowed.includes(command)) {
       this.findings.blame(
         "highest-ballot-wins",
         event,
-        `${proposal}, but the newest command that the promises reported for that slot is ${owed[0]}`,
+        `${proposal}, but the newest command that the promises reported for that slot is ${allowed[0]}`,
         { index: slot },
       );
     }
-    const own = candidacy.ownAt(slot);
+    const own = candidacy.ownNewerAcceptanceAt(slot);
     if (own === undefined || own.command === command) return;
-    const isForgotten = own.incarnation !== this.seen[server].incarnation;
+    const isForgotten = own.incarnation !== this.observed[server].incarnation;
     this.findings.blame(
       isForgotten ? "saved-before-answered" : "highest-ballot-wins",
       event,
       `${proposal}, but it had ${own.verb} ${own.command} for that slot with ballot ${own.ballot}${isForgotten ? " before it crashed" : ""}`,
       {
         index: slot,
-        ...(isForgotten && { ranAt: [event.n, this.seen[server].bootedAt] }),
+        ...(isForgotten && { ranAt: [event.n, this.observed[server].bootedAt] }),
       },
     );
   }
@@ -176,15 +176,15 @@ export class PaxosWatch {
   private answer(event: EventOf<"answer">): void {
     const call = this.calls.get(event.call);
     if (call === undefined) return;
-    const reply = replyOf(event.reply);
+    const reply = parseReply(event.reply);
     const arrival = call.arrivals.shift() ?? event.n;
     if (reply === undefined) {
-      if (call.request.kind !== "decide" && event.reply !== "null") this.unread++;
+      if (call.request.kind !== "decide" && event.reply !== "null") this.unreadableCount++;
       return;
     }
     call.answers.push(reply);
     const { request } = call;
-    const { acceptor, incarnation } = this.seen[event.server];
+    const { acceptor, incarnation } = this.observed[event.server];
     if (request.kind === "prepare") {
       if (reply.promise === undefined) return;
       this.promises(event, call.send.server, { ...request, arrival }, reply.promise);
@@ -203,39 +203,39 @@ export class PaxosWatch {
     promise: Promised,
   ): void {
     const { server } = event;
-    const { acceptor, incarnation } = this.seen[server];
-    const whom = this.findings.name(candidate);
+    const { acceptor, incarnation } = this.observed[server];
+    const candidateName = this.findings.name(candidate);
     if (acceptor.promised.ballot > ballot && acceptor.promised.n < arrival) {
       const rule =
         acceptor.promised.incarnation === incarnation ? "promise-only-higher-ballots" : "saved-before-answered";
       this.findings.blame(
         rule,
         event,
-        `, which has promised ballot ${acceptor.promised.ballot}, promises ballot ${ballot} to ${whom}`,
-        { term: ballot, ranAt: this.lostAt(server, acceptor.promised) },
+        `, which has promised ballot ${acceptor.promised.ballot}, promises ballot ${ballot} to ${candidateName}`,
+        { term: ballot, ranAt: this.lostStateEvents(server, acceptor.promised) },
       );
     }
     const other = acceptor.promisedTo.get(ballot);
     if (other !== undefined && other !== candidate) {
-      const what = `${whom} and ${this.findings.name(other)} both run for leader with ballot ${ballot}, and ${this.findings.name(server)} promises it to both`;
+      const what = `${candidateName} and ${this.findings.name(other)} both run for leader with ballot ${ballot}, and ${this.findings.name(server)} promises it to both`;
       this.findings.add("ballots-are-unique", event, [candidate, other], what, { term: ballot });
     }
     acceptor.promisedTo.set(ballot, candidate);
-    const omitted = acceptor.omittedIn(promise, from, arrival);
+    const omitted = acceptor.findOmitted(promise, from, arrival);
     if (omitted === undefined) return;
     const rule = omitted.incarnation === incarnation ? "promise-tells-what-was-accepted" : "saved-before-answered";
     this.findings.blame(
       rule,
       event,
-      `promises ballot ${ballot} to ${whom}, but doesn't report that it has ${omitted.verb} ${omitted.command} for slot ${omitted.slot} with ballot ${omitted.ballot}`,
-      { index: omitted.slot, ranAt: this.lostAt(server, omitted) },
+      `promises ballot ${ballot} to ${candidateName}, but doesn't report that it has ${omitted.verb} ${omitted.command} for slot ${omitted.slot} with ballot ${omitted.ballot}`,
+      { index: omitted.slot, ranAt: this.lostStateEvents(server, omitted) },
     );
   }
 
   /** Checks an acceptance: its ballot must not be below the one that the server has promised. */
   private accepts(event: EventOf<"answer">, ballot: number, reply: PaxosReply): void {
     const { server } = event;
-    const { acceptor, incarnation } = this.seen[server];
+    const { acceptor, incarnation } = this.observed[server];
     if (acceptor.promised.ballot <= ballot) return;
     const isSameLife = acceptor.promised.incarnation === incarnation;
     const rule = isSameLife ? "accept-at-the-promise-or-above" : "saved-before-answered";
@@ -243,23 +243,26 @@ export class PaxosWatch {
       rule,
       event,
       `, which has promised ballot ${acceptor.promised.ballot}, replies to a proposal with ballot ${ballot}, and its reply says promised: ${reply.promised}`,
-      { term: ballot, ranAt: this.lostAt(server, acceptor.promised) },
+      { term: ballot, ranAt: this.lostStateEvents(server, acceptor.promised) },
     );
   }
 
   private return(event: EventOf<"return">): void {
     const call = this.calls.get(event.call);
-    if (call?.request.kind === "accept") return this.checkAccept(event, call, call.request);
+    if (call?.request.kind === "accept") return this.onAcceptReply(event, call, call.request);
     const promise = call?.answers.find((each) => each.promise !== undefined)?.promise;
     if (call?.request.kind !== "prepare" || promise === undefined) return;
-    const seen = this.seen[event.server];
-    seen.decided = Math.max(seen.decided, ...call.answers.map((each) => (each.promise ? lastOf(each.promise) : 0)));
-    const { candidacy } = seen;
+    const observed = this.observed[event.server];
+    observed.decided = Math.max(
+      observed.decided,
+      ...call.answers.map((each) => (each.promise ? lastDecidedSlot(each.promise) : 0)),
+    );
+    const { candidacy } = observed;
     if (candidacy?.ballot === call.request.ballot && event.from !== event.server)
-      candidacy.hear(event.from, promise, call.answers.length === 1);
+      candidacy.recordPromise(event.from, promise, call.answers.length === 1);
   }
 
-  private checkAccept(
+  private onAcceptReply(
     { from }: EventOf<"return">,
     call: PaxosCall,
     { ballot, proposals }: PaxosRequest & { kind: "accept" },
@@ -274,17 +277,20 @@ export class PaxosWatch {
   /**
    * For state lost in a crash, returns the event that should have saved it and the boot that should have restored it.
    */
-  private lostAt(server: NodeId, { incarnation, n }: { incarnation: number; n: number }): number[] | undefined {
-    const seen = this.seen[server];
-    return incarnation === seen.incarnation ? undefined : [n, seen.bootedAt];
+  private lostStateEvents(
+    server: NodeId,
+    { incarnation, n }: { incarnation: number; n: number },
+  ): number[] | undefined {
+    const observed = this.observed[server];
+    return incarnation === observed.incarnation ? undefined : [n, observed.bootedAt];
   }
 
   private apply(event: EventOf<"apply">): void {
     const { server, index: slot } = event;
     const command = canonical(event.command);
-    const { leads, decided } = this.seen[server];
+    const { leads, decided } = this.observed[server];
     const knowsDecision = slot <= decided || leads !== undefined || this.run.servers === 1 || this.hasMajority(event);
-    if (!knowsDecision && this.unread === 0) {
+    if (!knowsDecision && this.unreadableCount === 0) {
       this.findings.blame(
         "only-decided-is-applied",
         event,
@@ -293,22 +299,22 @@ export class PaxosWatch {
       );
     }
     if (leads !== undefined && slot > decided && this.proposals.get(`${leads} ${slot}`)?.command === command)
-      this.decides(event, leads);
+      this.checkLeaderDecision(event, leads);
     const first = this.applied.get(slot);
     if (first === undefined) this.applied.set(slot, event);
-    else if (canonical(first.command) !== command) this.differ(first, event);
+    else if (canonical(first.command) !== command) this.reportDifferentApplies(first, event);
   }
 
   /** Checks a leader that applies its own proposal without having been told that the slot is decided. */
-  private decides(event: EventOf<"apply">, ballot: number): void {
+  private checkLeaderDecision(event: EventOf<"apply">, ballot: number): void {
     const { server, index: slot, n } = event;
-    const { acceptor, incarnation } = this.seen[server];
+    const { acceptor, incarnation } = this.observed[server];
     const others = [...this.proposals.get(`${ballot} ${slot}`)!.acceptors].filter((id) => id !== server).length;
     const { needed } = this;
     // If the other servers alone are one short of a majority, the leader must have accepted its own proposal.
     if (others === needed)
       acceptor.accepts(ballot, [{ slot, command: canonical(event.command) }], { incarnation, n, verb: "decided" });
-    if (others >= needed || this.unread > 0 || this.hasMajority(event)) return;
+    if (others >= needed || this.unreadableCount > 0 || this.hasMajority(event)) return;
     this.findings.blame(
       "majority-decides",
       event,
@@ -320,20 +326,20 @@ export class PaxosWatch {
   /**
    * Reports two servers that apply different commands. This is only a hint, because the real culprit may be a leader.
    */
-  private differ(first: EventOf<"apply">, second: EventOf<"apply">): void {
-    const [isFirst, isSecond] = [first, second].map((event) => this.hasMajority(event));
-    if (isFirst === isSecond) return;
-    const event = isFirst ? second : first;
+  private reportDifferentApplies(first: EventOf<"apply">, second: EventOf<"apply">): void {
+    const [firstHasMajority, secondHasMajority] = [first, second].map((event) => this.hasMajority(event));
+    if (firstHasMajority === secondHasMajority) return;
+    const event = firstHasMajority ? second : first;
     const { index, command } = event;
-    const place = Math.min(...this.proposalsOf(command).map(({ slot }) => slot));
-    if (place > index && place < Infinity) {
-      const isForgotten = this.snapshots.has(place - 1);
+    const proposedSlot = Math.min(...this.proposalsOf(command).map(({ slot }) => slot));
+    if (proposedSlot > index && proposedSlot < Infinity) {
+      const isForgotten = this.snapshots.has(proposedSlot - 1);
       const rule = isForgotten ? "decisions-reach-everybody" : "applied-once-in-order";
-      const what = `applies the command from slot ${place} at slot ${index}`;
-      const why = isForgotten ? `, and a snapshot ends at slot ${place - 1}` : "";
+      const what = `applies the command from slot ${proposedSlot} at slot ${index}`;
+      const why = isForgotten ? `, and a snapshot ends at slot ${proposedSlot - 1}` : "";
       return this.findings.blame(rule, event, `${what}${why}`, { index, isHint: true });
     }
-    if (this.unread > 0) return;
+    if (this.unreadableCount > 0) return;
     this.findings.blame(
       "only-decided-is-applied",
       event,
@@ -353,27 +359,27 @@ export class PaxosWatch {
 
   private state(event: EventOf<"state">): void {
     const { server, term, isLeader } = event;
-    const seen = this.seen[server];
-    const isNew = isLeader && seen.leads !== term;
-    seen.leads = isLeader ? term : undefined;
-    if (!isNew || this.unread > 0) return;
-    const { ballot = term, promisers = 0 } = seen.candidacy ?? {};
+    const observed = this.observed[server];
+    const isNew = isLeader && observed.leads !== term;
+    observed.leads = isLeader ? term : undefined;
+    if (!isNew || this.unreadableCount > 0) return;
+    const { ballot = term, promiseCount = 0 } = observed.candidacy ?? {};
     const { needed } = this;
-    if (promisers >= needed && ballot === term) return;
-    const but =
+    if (promiseCount >= needed && ballot === term) return;
+    const contradiction =
       ballot === term
-        ? `${counted(promisers, "other server has", "other servers have")} promised that ballot`
+        ? `${counted(promiseCount, "other server has", "other servers have")} promised that ballot`
         : `its last Prepare had ballot ${ballot}`;
     this.findings.blame(
       "majority-promises",
       event,
-      `reports in getState that it leads with ballot ${term}, but ${but}`,
+      `reports in getState that it leads with ballot ${term}, but ${contradiction}`,
       { term },
     );
   }
 }
 
 /** Returns the highest slot that a message reports as decided. */
-function lastOf({ decided, snapshot }: Pick<Promised, "decided" | "snapshot">): number {
+function lastDecidedSlot({ decided, snapshot }: Pick<Promised, "decided" | "snapshot">): number {
   return Math.max(snapshot, ...decided.map(({ slot }) => slot));
 }

@@ -7,12 +7,12 @@ import type { Violation } from "../../laws/violation";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import { leadersAtEnd, RECENT_US, type TraceIndex } from "../trace-index";
-import { lastLifeOf, type Hint } from "../watch-explainer";
+import { activityOfLastBoot, type Hint } from "../watch-explainer";
 import type { PaxosRuleName } from "./rule";
 import type { PaxosWatch } from "./detector";
 
 /** The rule that each law or demand suggests, without further evidence. */
-const LAWS: { readonly [law: string]: PaxosRuleName } = {
+const RULE_BY_LAW: { readonly [law: string]: PaxosRuleName } = {
   "index-of-start": "start-keeps-its-word",
   "start-keeps-its-promise": "start-keeps-its-word",
   "applied-in-order": "applied-once-in-order",
@@ -26,12 +26,12 @@ const LAWS: { readonly [law: string]: PaxosRuleName } = {
 };
 
 /** We suspect dueling proposers if a run ends without a leader, and this many ballots began in its last `RECENT_US`. */
-const DUEL = 5;
+const DUEL_BALLOTS_MIN = 5;
 
 type PaxosHint = Hint<PaxosRuleName> | undefined;
 
 export function ruleOf({ law, point }: Violation): PaxosRuleName | undefined {
-  return LAWS[point === "compaction" ? "state-size" : law];
+  return RULE_BY_LAW[point === "compaction" ? "state-size" : law];
 }
 
 function hint(rule: PaxosRuleName, servers: NodeId[], what: string): PaxosHint {
@@ -40,15 +40,15 @@ function hint(rule: PaxosRuleName, servers: NodeId[], what: string): PaxosHint {
 
 export function progressHint(run: TraceIndex, violation: Violation, watch: PaxosWatch): PaxosHint {
   const { atUs } = violation;
-  if (!isAboutProgress(violation) || watch.unread > 0) return undefined;
+  if (!isAboutProgress(violation) || watch.unreadableCount > 0) return undefined;
   const leader = lastLeader(run, watch, atUs);
-  if (leader !== undefined) return stuckUnder(leader, run, watch, violation);
+  if (leader !== undefined) return explainStuckLeader(leader, run, watch, violation);
   const prepares = [...watch.calls.values()].flatMap(({ send, request }) =>
     request.kind === "prepare" && send.atUs > atUs - RECENT_US ? send : [],
   );
   if (prepares.length === 0) {
     return (
-      followsOldBallots(run, watch, atUs) ??
+      findFollowerOfOldBallots(run, watch, atUs) ??
       hint(
         "leadership-is-sought",
         [],
@@ -56,14 +56,14 @@ export function progressHint(run: TraceIndex, violation: Violation, watch: Paxos
       )
     );
   }
-  const runners = [...new Set(prepares.map(({ server }) => server))];
+  const candidates = [...new Set(prepares.map(({ server }) => server))];
   const ballots = new Set(prepares.map(({ args }) => args));
-  const hasWinner = leadersAtEnd(run.events).some(({ server }) => runners.includes(server));
-  if (runners.length < 2 || ballots.size < DUEL || hasWinner) return undefined;
-  const names = listed(runners.map(run.name));
+  const hasWinner = leadersAtEnd(run.events).some(({ server }) => candidates.includes(server));
+  if (candidates.length < 2 || ballots.size < DUEL_BALLOTS_MIN || hasWinner) return undefined;
+  const names = listed(candidates.map(run.name));
   return hint(
     "duels-end",
-    runners,
+    candidates,
     `${names} have run for leader ${ballots.size} times in the last 2 s, and none of them is the leader now`,
   );
 }
@@ -71,22 +71,23 @@ export function progressHint(run: TraceIndex, violation: Violation, watch: Paxos
 /**
  * Finds a server that doesn't run for leader, although every request that it receives has a ballot below its promise.
  */
-function followsOldBallots(run: TraceIndex, watch: PaxosWatch, untilUs: number): PaxosHint {
+function findFollowerOfOldBallots(run: TraceIndex, watch: PaxosWatch, untilUs: number): PaxosHint {
   const promised = new Map(run.eventsOf("state").map(({ server, term }) => [server, term]));
-  const heard = new Map<NodeId, number>();
+  const highestBallotReceived = new Map<NodeId, number>();
   for (const event of run.eventsOf("deliver")) {
     if (event.atUs <= untilUs - RECENT_US) continue;
     const request = watch.calls.get(event.call)?.request;
-    if (request !== undefined) heard.set(event.server, Math.max(request.ballot, heard.get(event.server) ?? 0));
+    if (request !== undefined)
+      highestBallotReceived.set(event.server, Math.max(request.ballot, highestBallotReceived.get(event.server) ?? 0));
   }
-  const [misled] = [...heard].filter(([server, ballot]) => ballot < (promised.get(server) ?? 0));
+  const [misled] = [...highestBallotReceived].filter(([server, ballot]) => ballot < (promised.get(server) ?? 0));
   if (misled === undefined) return undefined;
   const [server, ballot] = misled;
-  const hears = `now receives only requests with ballot ${ballot} or lower, but doesn't run for leader`;
+  const symptom = `now receives only requests with ballot ${ballot} or lower, but doesn't run for leader`;
   return hint(
     "accept-at-the-promise-or-above",
     [server],
-    `${run.name(server)}, which has promised ballot ${promised.get(server)}, ${hears}`,
+    `${run.name(server)}, which has promised ballot ${promised.get(server)}, ${symptom}`,
   );
 }
 
@@ -94,9 +95,9 @@ function followsOldBallots(run: TraceIndex, watch: PaxosWatch, untilUs: number):
  * Returns the server that claims to be leader at the end. A server whose recent messages reached no one doesn't count.
  */
 function lastLeader(run: TraceIndex, watch: PaxosWatch, untilUs: number): EventOf<"state"> | undefined {
-  const heard = run.eventsOf("deliver").filter(({ atUs }) => atUs > untilUs - RECENT_US);
+  const recentDeliveries = run.eventsOf("deliver").filter(({ atUs }) => atUs > untilUs - RECENT_US);
   const isHeard = ({ server }: EventOf<"state">): boolean =>
-    heard.some(({ call }) => watch.calls.get(call)?.send.server === server);
+    recentDeliveries.some(({ call }) => watch.calls.get(call)?.send.server === server);
   return leadersAtEnd(run.events)
     .filter(isHeard)
     .sort((a, b) => b.term - a.term)[0];
@@ -105,7 +106,7 @@ function lastLeader(run: TraceIndex, watch: PaxosWatch, untilUs: number): EventO
 /**
  * Explains a lack of progress under a leader: its ballot was rejected, it skipped a slot, or it abandoned a proposal.
  */
-function stuckUnder(
+function explainStuckLeader(
   leader: EventOf<"state">,
   run: TraceIndex,
   watch: PaxosWatch,
@@ -115,18 +116,20 @@ function stuckUnder(
   const leads = `${run.name(server)} leads with ballot ${term}`;
   const refused = watch.refused.get(server);
   if (refused?.ballot === term) {
-    const words = `${leads}, but was told that an acceptor has promised ballot ${refused.higher}`;
-    return hint("pre-empted-leader-steps-down", [server], words);
+    const text = `${leads}, but was told that an acceptor has promised ballot ${refused.higher}`;
+    return hint("pre-empted-leader-steps-down", [server], text);
   }
   if (!COMMAND_DEMANDS.includes(law)) return undefined;
-  const next = lastLifeOf(server, run).applied + 1;
-  const slots = slotsOf(leader, watch);
+  const next = activityOfLastBoot(server, run).applied + 1;
+  const slots = proposedSlots(leader, watch);
   if (slots.includes(next)) {
     return hint("proposals-are-driven-on", [server], `${leads}, but hasn't applied its proposal for slot ${next}`);
   }
   if (slots.some((slot) => slot > next))
     return hint("holes-are-filled", [server], `${leads}, but has proposed nothing for slot ${next}`);
-  const isSomebodyBehind = servers.some((other) => other < run.servers && lastLifeOf(other, run).applied < next - 1);
+  const isSomebodyBehind = servers.some(
+    (other) => other < run.servers && activityOfLastBoot(other, run).applied < next - 1,
+  );
   if (!isSomebodyBehind) return undefined;
   return hint(
     "decisions-reach-everybody",
@@ -136,9 +139,9 @@ function stuckUnder(
 }
 
 /** Returns the slots for which a leader has made a proposal with its current ballot. */
-function slotsOf({ server, term }: EventOf<"state">, watch: PaxosWatch): number[] {
+function proposedSlots({ server, term }: EventOf<"state">, watch: PaxosWatch): number[] {
   return [...watch.calls.values()].flatMap(({ send, request }) => {
-    const isIts = send.server === server && request.kind === "accept" && request.ballot === term;
-    return isIts ? request.proposals.map(({ slot }) => slot) : [];
+    const isOwnAccept = send.server === server && request.kind === "accept" && request.ballot === term;
+    return isOwnAccept ? request.proposals.map(({ slot }) => slot) : [];
   });
 }

@@ -6,9 +6,9 @@ import { counted } from "../../base/text/counted";
 import { listed } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../engine/trace/event";
-import { fieldsOf } from "../../engine/trace/json-text";
-import { replyOf, requestOf, type PaxosRequest, type SlotCommand } from "../../protocols/px/message";
-import { slotsOf } from "../../protocols/px/message-words";
+import { parseFields } from "../../engine/trace/json-text";
+import { parseReply, parseRequest, type PaxosRequest, type SlotCommand } from "../../protocols/px/message";
+import { formatSlots } from "../../protocols/px/message-words";
 import { methodText, type ProtocolPhrases, type ReplyPhrase, type RequestPhrase } from "../phrases";
 import type { TraceIndex } from "../trace-index";
 
@@ -22,46 +22,46 @@ export const paxosPhrases: ProtocolPhrases = {
   choice,
 };
 
-function commandText({ command }: SlotCommand): string {
+function describeCommand({ command }: SlotCommand): string {
   return command === "null" ? "a no-op" : brief(command, COMMAND_MAX);
 }
 
-function slotText(each: SlotCommand): string {
-  return `${commandText(each)} for slot ${each.slot}`;
+function describeProposal(each: SlotCommand): string {
+  return `${describeCommand(each)} for slot ${each.slot}`;
 }
 
 function request(send: EventOf<"send">): RequestPhrase {
-  const { ballot: term } = fieldsOf(send.args);
+  const { ballot: term } = parseFields(send.args);
   if (typeof term !== "number") return { text: methodText(send) };
   if (send.method === "Replica.prepare") return { term, text: `prepare for ballot ${term}`, election: "ask" };
-  return { term, text: contentOf(requestOf(send)) ?? `${methodText(send)} request` };
+  return { term, text: describeContent(parseRequest(send)) ?? `${methodText(send)} request` };
 }
 
-function contentOf(read: PaxosRequest | undefined): string | undefined {
-  if (read?.kind === "decide") {
-    const { snapshot, decided } = read;
+function describeContent(parsed: PaxosRequest | undefined): string | undefined {
+  if (parsed?.kind === "decide") {
+    const { snapshot, decided } = parsed;
     const parts = [
       ...(snapshot > 0 ? [`snapshot up to slot ${snapshot}`] : []),
-      ...(decided.length > 0 ? [`${decided.length > 1 ? "decisions" : "decision"} for ${slotsOf(decided)}`] : []),
+      ...(decided.length > 0 ? [`${decided.length > 1 ? "decisions" : "decision"} for ${formatSlots(decided)}`] : []),
     ];
     return listed(parts) || undefined;
   }
-  if (read?.kind !== "accept") return undefined;
-  const { proposals, decided } = read;
-  const news = decided ? ` (decided up to slot ${decided})` : "";
-  if (proposals.length === 0) return `heartbeat${news}`;
-  return `${proposals.length > 1 ? `proposals for ${slotsOf(proposals)}` : `proposal of ${slotText(proposals[0])}`}${news}`;
+  if (parsed?.kind !== "accept") return undefined;
+  const { proposals, decided } = parsed;
+  const decidedSuffix = decided ? ` (decided up to slot ${decided})` : "";
+  if (proposals.length === 0) return `heartbeat${decidedSuffix}`;
+  return `${proposals.length > 1 ? `proposals for ${formatSlots(proposals)}` : `proposal of ${describeProposal(proposals[0])}`}${decidedSuffix}`;
 }
 
 function reply({ reply: json }: EventOf<"answer">, send: EventOf<"send">): ReplyPhrase {
-  const { promise, promised } = fieldsOf(json);
-  if (send.method === "Replica.prepare" && promise) return { yes: true };
-  const asked = requestOf(send);
+  const { promise, promised } = parseFields(json);
+  if (send.method === "Replica.prepare" && promise) return { isSuccess: true };
+  const asked = parseRequest(send);
   if (asked === undefined || typeof promised !== "number") return {};
   // A server may safely learn a lower ballot's decisions, so only a prepare or a proposal is refused.
-  if (promised > asked.ballot && asked.kind !== "decide") return { yes: false, term: promised };
+  if (promised > asked.ballot && asked.kind !== "decide") return { isSuccess: false, term: promised };
   // A reply without a promise may be a refusal, or may have other names for its fields.
-  if (promised === asked.ballot && asked.kind !== "prepare") return { yes: true };
+  if (promised === asked.ballot && asked.kind !== "prepare") return { isSuccess: true };
   return { text: `that it has promised ballot ${promised}` };
 }
 
@@ -71,11 +71,11 @@ type Reported = SlotCommand & { ballot: number; by: NodeId };
 function reportedTo({ server, term, n }: EventOf<"state">, run: TraceIndex): Reported[] {
   const arrived = new Set(run.eventsOf("return", server, 0, n).map(({ call }) => call));
   const promises = run.eventsOf("answer").filter(({ call, n: at }) => {
-    const asked = arrived.has(call) && at < n ? requestOf(run.calls.get(call)!.send) : undefined;
+    const asked = arrived.has(call) && at < n ? parseRequest(run.calls.get(call)!.send) : undefined;
     return asked?.kind === "prepare" && asked.ballot === term;
   });
   return promises
-    .flatMap((each) => (replyOf(each.reply)?.promise?.accepted ?? []).map((one) => ({ ...one, by: each.server })))
+    .flatMap((each) => (parseReply(each.reply)?.promise?.accepted ?? []).map((one) => ({ ...one, by: each.server })))
     .sort((a, b) => b.ballot - a.ballot);
 }
 
@@ -85,20 +85,21 @@ function reportedTo({ server, term, n }: EventOf<"state">, run: TraceIndex): Rep
 function choice(win: EventOf<"state">, run: TraceIndex): string | undefined {
   const reported = reportedTo(win, run);
   const proposals = run.eventsOf("send", win.server).flatMap((send) => {
-    const read = requestOf(send);
-    if (read?.kind !== "accept" || read.ballot !== win.term) return [];
+    const parsed = parseRequest(send);
+    if (parsed?.kind !== "accept" || parsed.ballot !== win.term) return [];
     const isAtOnce = run.turnOf(send) === run.turnOf(win);
-    return read.proposals.filter(({ slot }) => isAtOnce || reported.some((each) => each.slot === slot));
+    return parsed.proposals.filter(({ slot }) => isAtOnce || reported.some((each) => each.slot === slot));
   });
   const firsts = [...new Map(proposals.toReversed().map((each) => [each.slot, each])).values()];
-  const told = firsts
+  const descriptions = firsts
     .sort((a, b) => a.slot - b.slot)
     .map((proposal) => {
       const best = reported.find(({ slot }) => slot === proposal.slot);
-      if (best === undefined) return slotText(proposal);
-      const what = best.command === proposal.command ? "it" : commandText(best);
-      return `${slotText(proposal)} (${run.name(best.by)} had accepted ${what} with ballot ${best.ballot})`;
+      if (best === undefined) return describeProposal(proposal);
+      const what = best.command === proposal.command ? "it" : describeCommand(best);
+      return `${describeProposal(proposal)} (${run.name(best.by)} had accepted ${what} with ballot ${best.ballot})`;
     });
-  const more = told.length > SLOTS_MAX ? [`commands for ${counted(told.length - SLOTS_MAX, "more slot")}`] : [];
-  return told.length === 0 ? undefined : `proposes ${listed([...told.slice(0, SLOTS_MAX), ...more])}`;
+  const more =
+    descriptions.length > SLOTS_MAX ? [`commands for ${counted(descriptions.length - SLOTS_MAX, "more slot")}`] : [];
+  return descriptions.length === 0 ? undefined : `proposes ${listed([...descriptions.slice(0, SLOTS_MAX), ...more])}`;
 }

@@ -2,9 +2,9 @@
  * Defines how the timeline page draws a Multi-Paxos run. It uses ballots and slots, and labels messages by their
  * content.
  */
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import { methodName } from "../../engine/trace/event";
-import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
+import { formatKnown, plainLabel, type Gist, type MessageToLabel, type Picture } from "../picture";
 import { BLANK_STATE } from "../server-state";
 import { Servers } from "../server-tracker";
 import { numbers } from "../../protocols/px/numbers";
@@ -15,24 +15,24 @@ export const picture: Picture = {
   logWords: { snapshot: "snapshot", committed: "decided" },
   servers: (count) => new Servers(count, BLANK_STATE),
   factsOf: ({ role, term, lastApplied }) => [
-    { name: "role", text: inWords(role, (value) => (value === "leader" ? "leader" : "acceptor")) },
-    { name: "ballot", text: inWords(term) },
-    { name: "applied", text: inWords(lastApplied) },
+    { name: "role", text: formatKnown(role, (value) => (value === "leader" ? "leader" : "acceptor")) },
+    { name: "ballot", text: formatKnown(term) },
+    { name: "applied", text: formatKnown(lastApplied) },
   ],
   labelOf,
   gistOf,
 };
 
-function gistOf({ method, part, json }: Labelled): Gist | undefined {
-  const { promised, promise, proposals } = fieldsOf(json);
+function gistOf({ method, part, json }: MessageToLabel): Gist | undefined {
+  const { promised, promise, proposals } = parseFields(json);
   if (part === "request" && Array.isArray(proposals)) return proposals.length === 0 ? "heartbeat" : "entries";
   if (part === "request" || method !== "Replica.prepare" || typeof promised !== "number") return undefined;
   return promise === undefined ? "no" : "yes";
 }
 
 /** Returns a label such as `prepare b7`, `promises b7` or `accept b7 +2`. */
-function labelOf({ method, part, json }: Labelled): string {
-  const { ballot, promised, promise, proposals } = fieldsOf(json);
+function labelOf({ method, part, json }: MessageToLabel): string {
+  const { ballot, promised, promise, proposals } = parseFields(json);
   if (!method.startsWith("Replica.")) return plainLabel({ method, part, json });
   if (part === "reply") {
     if (typeof promised !== "number") return plainLabel({ method, part, json });

@@ -6,20 +6,20 @@ import type { Violation } from "../../laws/violation";
 import { isEndless, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { withoutHarmlessRepeats } from "./confirming/harmless-repeats";
-import { detectorsFor } from "./detectors/detectors";
+import { createDetectors } from "./detectors/detectors";
 import type { Broken, Explanation } from "../diagnosis";
-import { brokenFrom, Findings } from "../finding";
-import { hiddenIn } from "./unreadable-parts";
+import { toBrokenRule, Findings } from "../finding";
+import { describeUnreadableParts } from "./unreadable-parts";
 import { isAboutProgress, rankFindings } from "../ranking";
 import { messageWordsIn } from "./message-words";
-import { comparable, hasOwnIndices, OWN_INDICES } from "./own-indices";
-import { originsOf } from "./origins";
+import { keepReliable, hasOwnIndices, OWN_INDICES_NOTE } from "./own-indices";
+import { selectPossibleCauses } from "./origins";
 import { RULES, type RuleName, type RaftFinding } from "./rule";
 import { selectKeyEvents } from "../key-events";
-import { factsOf, needlessElection } from "./facts/facts";
-import { votersText } from "./facts/voters";
-import { serviceHint } from "../service/hints";
-import { waitingAt } from "./waiting";
+import { collectFacts, describeNeedlessElection } from "./facts/facts";
+import { describeVoters } from "./facts/voters";
+import { guessServiceMistake } from "../service/hints";
+import { describeWaits } from "./waiting";
 import { World } from "./world";
 
 export function diagnose(
@@ -27,40 +27,40 @@ export function diagnose(
   violation: Violation,
   states?: readonly Inspected[],
 ): Explanation {
-  const { world, findings } = look(events, states);
+  const { world, findings } = runDetectors(events, states);
   const isRenumbered = hasOwnIndices(world);
-  const relevant = comparable(findings, isRenumbered).filter((finding) => matters(finding, world, violation));
+  const relevant = keepReliable(findings, isRenumbered).filter((finding) => canHaveCaused(finding, world, violation));
   const certain = withoutHarmlessRepeats(relevant, events, violation);
-  const found = [...originsOf(certain, world, violation), ...afterKill(world, violation)].concat(
-    serviceHint(world, violation, RULES) ?? [],
+  const found = [...selectPossibleCauses(certain, world, violation), ...findActionAfterKill(world, violation)].concat(
+    guessServiceMistake(world, violation, RULES) ?? [],
   );
   const broken = rankFindings(found, world, violation);
   // A lack of progress may have several causes, so we report its facts even if one cause is certain.
   const isCause = broken.some(({ isHint }) => isHint !== true);
   const facts =
     isCause && !isAboutProgress(violation)
-      ? needlessElection(world, violation)
-      : factsOf(world, violation, isRenumbered);
+      ? describeNeedlessElection(world, violation)
+      : collectFacts(world, violation, isRenumbered);
   return {
-    broken: broken.map((each) => brokenFrom(RULES, each)),
+    broken: broken.map((each) => toBrokenRule(RULES, each)),
     facts,
-    voters: votersText(world, violation),
+    voters: describeVoters(world, violation),
     story: selectKeyEvents(world, broken[0], violation, messageWordsIn(world)),
-    waiting: waitingAt(world, violation),
-    hidden: [...hiddenIn(world), ...(isRenumbered ? [OWN_INDICES] : [])],
+    waiting: describeWaits(world, violation),
+    hidden: [...describeUnreadableParts(world), ...(isRenumbered ? [OWN_INDICES_NOTE] : [])],
   };
 }
 
 /** Lists the rules that a run certainly broke, in trace order. A correct program breaks none. */
 export function brokenRules(events: readonly TraceEvent[], states?: readonly Inspected[]): Broken[] {
-  const { world, findings } = look(events, states);
+  const { world, findings } = runDetectors(events, states);
   const certain = findings.filter(({ provenBy }) => provenBy === undefined);
-  const holding = comparable(certain, certain.length > 0 && hasOwnIndices(world));
-  return holding.filter((finding) => hadEffect(finding, events)).map((finding) => brokenFrom(RULES, finding));
+  const reliable = keepReliable(certain, certain.length > 0 && hasOwnIndices(world));
+  return reliable.filter((finding) => hadEffect(finding, events)).map((finding) => toBrokenRule(RULES, finding));
 }
 
 /** Turns the violation of a server that acts after kill() into a finding. The detectors ignore killed servers. */
-function afterKill({ events }: World, { law, n, atUs, servers, what }: Violation): RaftFinding[] {
+function findActionAfterKill({ events }: World, { law, n, atUs, servers, what }: Violation): RaftFinding[] {
   const kill = events.find((event) => event.kind === "kill" && event.server === servers[0]);
   if (law !== "killed-is-silent" || kill === undefined) return [];
   return [{ rule: "silent-when-killed", n, atUs, servers, what: what.replace(/\.$/, ""), ranAt: [n, kill.n] }];
@@ -75,7 +75,7 @@ function isInUnfinishedTurn({ servers, atUs }: RaftFinding, last: TraceEvent | u
 }
 
 /** Whether a finding can have led to the violation. */
-function matters(finding: RaftFinding, { events }: World, violation: Violation): boolean {
+function canHaveCaused(finding: RaftFinding, { events }: World, violation: Violation): boolean {
   const { rule, n, provenBy } = finding;
   if (isInUnfinishedTurn(finding, events[violation.n])) return false;
   if (provenBy !== undefined && (provenBy !== violation.law || n !== violation.n)) return false;
@@ -107,10 +107,13 @@ const MEMORY_RULES: readonly RuleName[] = [
   "restored-as-saved",
 ];
 
-function look(events: readonly TraceEvent[], states?: readonly Inspected[]): { world: World; findings: RaftFinding[] } {
+function runDetectors(
+  events: readonly TraceEvent[],
+  states?: readonly Inspected[],
+): { world: World; findings: RaftFinding[] } {
   const world = new World(events, states);
   const findings = new Findings<RuleName>(world.run);
-  world.show(detectorsFor(findings));
+  world.show(createDetectors(findings));
   const isContradicted = ({ rule, n }: RaftFinding): boolean =>
     MEMORY_RULES.includes(rule) && world.misleadingSaves.has(n);
   return { world, findings: findings.all.filter((each) => !isContradicted(each)) };

@@ -55,17 +55,17 @@ export class LogInMemory {
 }
 
 /** A server's fields at the end of a turn. A field that can't be read is undefined. */
-export interface Remembered {
+export interface FieldsInMemory {
   votedFor?: NodeId | null | undefined;
   log?: LogInMemory | undefined;
 }
 
 /** Whether a saved log can stand for the log in memory. That is false only if the fields contradict it. */
-export function mayBeInMemory(saved: SavedState | undefined, { log }: Remembered): boolean {
+export function mayBeInMemory(saved: SavedState | undefined, { log }: FieldsInMemory): boolean {
   return saved === undefined || log === undefined || log.equals(saved);
 }
 
-interface TurnEnd extends Remembered {
+interface TurnEnd extends FieldsInMemory {
   n: number;
   server: NodeId;
 }
@@ -81,11 +81,11 @@ export class Memory {
   }
 
   /** Returns a server's fields just before it handles an event. Nothing is known before a boot. */
-  before({ kind, server, n }: TraceEvent & { server: NodeId }): Remembered {
+  before({ kind, server, n }: TraceEvent & { server: NodeId }): FieldsInMemory {
     return kind === "boot" ? {} : this.confirmed(this.endsOf(server)[this.firstFrom(server, n) - 1]);
   }
 
-  after(turn: Turn): Remembered {
+  after(turn: Turn): FieldsInMemory {
     return this.confirmed(this.endOf(turn));
   }
 
@@ -105,7 +105,7 @@ export class Memory {
   /**
    * Hides the log unless the run confirms how we read its indices. An empty log stays, since it is empty in any format.
    */
-  private confirmed({ votedFor, log }: Remembered = {}): Remembered {
+  private confirmed({ votedFor, log }: FieldsInMemory = {}): FieldsInMemory {
     return { votedFor, log: this.hasLogs || log?.lastIndex === 0 ? log : undefined };
   }
 
@@ -136,7 +136,7 @@ function lastEntriesSent(run: ConfirmedParse, { effects }: Turn): LogEnd[] {
   });
 }
 
-function ownValue<T>({ value, isInferred }: Known<T>): T | undefined {
+function observedValue<T>({ value, isInferred }: Known<T>): T | undefined {
   return isInferred ? undefined : value;
 }
 
@@ -150,8 +150,8 @@ function turnEndsIn(events: readonly TraceEvent[], states: readonly Inspected[],
     tracker.take(event, ended);
     return ended.map(({ n, server }) => {
       const { votedFor, log } = tracker.states[server];
-      const entries = ownValue(log);
-      return { n, server, votedFor: ownValue(votedFor), log: entries && new LogInMemory(entries) };
+      const entries = observedValue(log);
+      return { n, server, votedFor: observedValue(votedFor), log: entries && new LogInMemory(entries) };
     });
   });
 }

@@ -16,7 +16,7 @@ export interface LogEnd {
 }
 
 /** Describes a log position: `3 (term 2)`. If a message has other numbers for it, these are quoted. */
-export function positionWords({ index, term, asSent }: LogEnd): string {
+export function describePosition({ index, term, asSent }: LogEnd): string {
   return `${index} (${asSent === undefined ? `term ${term}` : `sent as ${asSent}`})`;
 }
 
@@ -25,8 +25,8 @@ export function previousOf({ prevLogIndex: index, prevLogTerm: term, asSent }: A
   return { index, term, asSent };
 }
 
-export function previousWords(request: AppendRequest): string {
-  return positionWords(previousOf(request));
+export function describePrevious(request: AppendRequest): string {
+  return describePosition(previousOf(request));
 }
 
 /** Whether one log is less up to date than another (Raft §5.4.1). */
@@ -61,7 +61,7 @@ export type InstallRequest = Extract<RaftRequest, { kind: "install" }>;
 /** A reply's term, and whether it grants the vote or reports success. Either may be unknown. */
 export interface RaftReply {
   term?: number | undefined;
-  yes?: boolean | undefined;
+  isSuccess?: boolean | undefined;
   /** The last index that the follower claims to have from the leader, if the reply includes one. */
   upTo?: number | undefined;
 }

@@ -5,7 +5,7 @@
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { Trigger, Turn } from "../../engine/trace/turns";
 import type { LogEnd, RaftReply, RaftRequest } from "./message";
-import { logEnd, NOTHING, type SavedState } from "./saved-state";
+import { logEnd, EMPTY_STATE, type SavedState } from "./saved-state";
 import { ReportedLog } from "./reported-log";
 
 export interface ServerSummary {
@@ -20,7 +20,7 @@ export interface ObservedCall {
   send: EventOf<"send">;
   request: RaftRequest | undefined;
   /** Whether it is a pre-vote or a similar query, for a term that the sender hasn't entered. */
-  isProbe: boolean;
+  mayBePreVote: boolean;
   /** Whether the sender was leader. If so, the request counts as a heartbeat regardless of its content. */
   isByLeader: boolean;
   /** The sender's incarnation when it sent the request. */
@@ -59,17 +59,17 @@ class VolatileNode {
   /** The highest index applied. */
   applied = 0;
   /** The number of requests received. */
-  heard = 0;
+  requestsReceived = 0;
   /** The requests that the server hasn't replied to, and that may have changed its log in memory. */
   pending = new Set<number>();
   /** The last accepted command that hasn't appeared in a save yet, and the number of saves since it was accepted. */
-  taken: { index: number; saves: number } | undefined = undefined;
+  unsavedCommand: { index: number; saves: number } | undefined = undefined;
   /** The log is intact up to this index. An AppendEntries received since the boot may have removed later entries. */
-  cutAfter = Infinity;
+  intactUpTo = Infinity;
   /** Whether the server has received a partly unreadable message. If so, its commit index is unknown. */
   hasUnread = false;
   /** The terms in which the server was a candidate. */
-  stood = new Set<number>();
+  candidateTerms = new Set<number>();
   /** The terms in which the server was leader. */
   led = new Set<number>();
 
@@ -86,7 +86,7 @@ export class ObservedNode extends VolatileNode implements ServerSummary {
   bootAt = 0;
   isUp = false;
   isKilled = false;
-  disk: SavedState | undefined = NOTHING;
+  disk: SavedState | undefined = EMPTY_STATE;
   /** The last save, and the snapshot on disk. */
   save?: EventOf<"save">;
   snapshot?: string;
@@ -110,7 +110,7 @@ export class ObservedNode extends VolatileNode implements ServerSummary {
     readonly name: string,
     readonly savesNothing: boolean,
   ) {
-    super(NOTHING);
+    super(EMPTY_STATE);
   }
 
   /** The saved state, if it shows the server's log. */
@@ -128,11 +128,11 @@ export class ObservedNode extends VolatileNode implements ServerSummary {
  * Whether a server's saved log matches its log in memory: no command or request, other than call number `exceptCall`,
  * awaits a save.
  */
-export function isSettled({ pending, taken, savesNothing }: ObservedNode, but?: number): boolean {
+export function isSettled({ pending, unsavedCommand, savesNothing }: ObservedNode, exceptCall?: number): boolean {
   return (
     !savesNothing &&
-    taken === undefined &&
-    (pending.size === 0 || (pending.size === 1 && but !== undefined && pending.has(but)))
+    unsavedCommand === undefined &&
+    (pending.size === 0 || (pending.size === 1 && exceptCall !== undefined && pending.has(exceptCall)))
   );
 }
 
@@ -145,7 +145,7 @@ export function isSettledAround(server: ObservedNode, { delivery, send }: Observ
 }
 
 /** Returns a lower bound on the end of a server's log, from its saved state or else from its own messages. */
-export function ownEnd(server: ObservedNode): (LogEnd & { how: "saved" | "sent or confirmed" }) | undefined {
+export function knownLogEnd(server: ObservedNode): (LogEnd & { how: "saved" | "sent or confirmed" }) | undefined {
   const { savedLog: disk, reportedLog } = server;
   if (disk === undefined) return reportedLog.end && { ...reportedLog.end, how: "sent or confirmed" };
   return isSettled(server) ? { ...logEnd(disk), how: "saved" } : undefined;
@@ -168,6 +168,6 @@ export function isOfTurn({ trigger, waited }: Turn, { call }: EventOf<"answer">)
 }
 
 /** Whether no other request arrived between a request and its reply. If so, the reply is based on the saved log. */
-export function isAnsweredAlone({ delivery }: ObservedCall, { heard, incarnation }: ObservedNode): boolean {
-  return delivery !== undefined && delivery.incarnation === incarnation && delivery.number === heard;
+export function isAnsweredAlone({ delivery }: ObservedCall, { requestsReceived, incarnation }: ObservedNode): boolean {
+  return delivery !== undefined && delivery.incarnation === incarnation && delivery.number === requestsReceived;
 }

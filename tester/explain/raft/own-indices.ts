@@ -12,7 +12,7 @@ import type { RaftFinding, RuleName } from "./rule";
 import type { ObservedEntry } from "./message";
 import type { World } from "./world";
 
-export const OWN_INDICES =
+export const OWN_INDICES_NOTE =
   "The log and the service use different indices for the same command, so the tester can't look for mistakes in the log.";
 
 /** The rules that can be checked without comparing an index seen by the service with an index in the log. */
@@ -39,11 +39,11 @@ const WITHOUT_INDICES: readonly RuleName[] = [
  * Returns the reliable findings. The code in `parsing/` trusts `getState` and `start`, so a bug in either causes false
  * ones.
  */
-export function comparable(found: readonly RaftFinding[], isRenumbered: boolean): RaftFinding[] {
+export function keepReliable(found: readonly RaftFinding[], isRenumbered: boolean): RaftFinding[] {
   const ofTerms = found.filter(({ rule }) => rule === "one-current-term");
   if (ofTerms.length > 0) return ofTerms;
-  const isOff = isRenumbered || found.some(({ rule }) => rule === "start-keeps-its-word");
-  return found.filter(({ rule }) => !isOff || WITHOUT_INDICES.includes(rule));
+  const indicesDisagree = isRenumbered || found.some(({ rule }) => rule === "start-keeps-its-word");
+  return found.filter(({ rule }) => !indicesDisagree || WITHOUT_INDICES.includes(rule));
 }
 
 /**
@@ -67,24 +67,24 @@ export function hasOwnIndices(world: World): boolean {
 /** Returns the indices that the service saw for each command that was started or applied. */
 function reportedIndices({ events }: World): Map<string, Set<number>> {
   const reported = new Map<string, Set<number>>();
-  const asked = new Map<NodeId, Set<number>>();
+  const pendingStarts = new Map<NodeId, Set<number>>();
   const indicesOf = (command: string): Set<number> => {
     const key = canonical(command);
     return getOrInsert(reported, key, () => new Set());
   };
   for (const event of events) {
-    if (event.kind === "start") asked.set(event.server, indicesOf(event.command));
-    if (event.kind === "started" && event.isLeader) asked.get(event.server)?.add(event.index);
+    if (event.kind === "start") pendingStarts.set(event.server, indicesOf(event.command));
+    if (event.kind === "started" && event.isLeader) pendingStarts.get(event.server)?.add(event.index);
     if (event.kind === "apply") indicesOf(event.command).add(event.index);
   }
   return reported;
 }
 
-type LogStretch = [before: number, entries: readonly ObservedEntry[]];
+type LogSlice = [before: number, entries: readonly ObservedEntry[]];
 
 /** Returns the entries that were sent or, if none were, each server's last saved log. */
-function logsIn(world: World): LogStretch[] {
-  const sent: LogStretch[] = [];
+function logsIn(world: World): LogSlice[] {
+  const sent: LogSlice[] = [];
   const saves = new Map<NodeId, EventOf<"save">>();
   for (const event of world.events) {
     const request = event.kind === "send" ? world.parsed.messages.requestOf(event.call) : undefined;

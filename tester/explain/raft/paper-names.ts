@@ -1,7 +1,7 @@
 /** Reads messages using the field names of Figure 2. Case is ignored, because some programs write `VoteGranted`. */
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import type { Fields } from "./parsing/json";
-import { remembering } from "./parsing/remembering";
+import { memoizeByText } from "./parsing/remembering";
 
 const REQUEST_FIELDS = ["term", "candidateId", "prevLogIndex", "entries", "leaderCommit"];
 const REPLY_FIELDS = ["voteGranted", "success"];
@@ -14,4 +14,4 @@ export function withPaperNames(fields: Fields): Fields {
   );
 }
 
-export const paperFieldsOf = remembering((json): Fields => withPaperNames(fieldsOf(json)));
+export const paperFieldsOf = memoizeByText((json): Fields => withPaperNames(parseFields(json)));

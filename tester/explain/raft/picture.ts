@@ -2,9 +2,9 @@
  * Defines how the timeline page draws a Raft run. It shows the state from Figure 2, and labels messages by their
  * content.
  */
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import { methodName } from "../../engine/trace/event";
-import { inWords, logWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
+import { formatKnown, logWords, plainLabel, type Gist, type MessageToLabel, type Picture } from "../picture";
 import { paperFieldsOf } from "./paper-names";
 import type { Fields } from "./parsing/json";
 import { raftServers, type ObservedRaftState } from "./server-tracker";
@@ -13,22 +13,22 @@ export const picture: Picture<ObservedRaftState> = {
   protocol: "raft",
   servers: raftServers,
   factsOf(state, nameOf) {
-    const vote = inWords(state.votedFor, (node) => (node === null ? "–" : nameOf(node)));
+    const vote = formatKnown(state.votedFor, (node) => (node === null ? "–" : nameOf(node)));
     return [
-      { name: "role", text: inWords(state.role) },
-      { name: "term", text: inWords(state.term) },
+      { name: "role", text: formatKnown(state.role) },
+      { name: "term", text: formatKnown(state.term) },
       { name: "voted for", text: vote },
       { name: "log", text: logWords(state.log) },
-      { name: "commit", text: inWords(state.commitIndex) },
-      { name: "applied", text: inWords(state.lastApplied) },
-      { name: "next", text: inWords(state.nextIndex) },
-      { name: "match", text: inWords(state.matchIndex) },
+      { name: "commit", text: formatKnown(state.commitIndex) },
+      { name: "applied", text: formatKnown(state.lastApplied) },
+      { name: "next", text: formatKnown(state.nextIndex) },
+      { name: "match", text: formatKnown(state.matchIndex) },
     ];
   },
   labelOf,
   gistOf,
   progressOf({ nextIndex, matchIndex }, server) {
-    const [next, match] = [nextIndex, matchIndex].map(({ value = "" }) => fieldsOf(value)[server]);
+    const [next, match] = [nextIndex, matchIndex].map(({ value = "" }) => parseFields(value)[server]);
     if (typeof next !== "number") return undefined;
     return { next, match: typeof match === "number" ? match : undefined };
   },
@@ -37,7 +37,7 @@ export const picture: Picture<ObservedRaftState> = {
   },
 };
 
-function gistOf({ part, json }: Labelled): Gist | undefined {
+function gistOf({ part, json }: MessageToLabel): Gist | undefined {
   const { voteGranted, success, entries } = paperFieldsOf(json);
   if (part === "request") return Array.isArray(entries) ? (entries.length === 0 ? "heartbeat" : "entries") : undefined;
   const agrees = voteGranted ?? success;
@@ -49,7 +49,7 @@ function term(fields: Fields): string {
 }
 
 /** Returns a label such as `requestVote t3` or `granted t3`, or a generic one if the fields differ from Figure 2's. */
-function labelOf({ method, part, json }: Labelled): string {
+function labelOf({ method, part, json }: MessageToLabel): string {
   const name = methodName(method);
   const fields = paperFieldsOf(json);
   if (part === "reply") {

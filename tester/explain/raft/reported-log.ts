@@ -12,14 +12,14 @@ export class ReportedLog {
    * An upper bound on the log's length, counting commands not yet sent and conflicting entries that a bug may have
    * kept.
    */
-  private mayReach = 0;
+  private lengthMax = 0;
   /** The event in which the server last sent or confirmed a new entry. */
-  witness: number | undefined;
+  lastGrowthAt: number | undefined;
   /**
    * Entries from this index on may be gone: a correct follower may remove conflicting entries when it rejects a
    * request.
    */
-  private doubtFrom = Infinity;
+  private uncertainFrom = Infinity;
   /**
    * Where an accepted AppendEntries ended, if it matched the log but was shorter, and the event of its reply. A correct
    * server keeps the later entries.
@@ -32,7 +32,7 @@ export class ReportedLog {
 
   /** Returns the term at an index, or undefined if the entry is unknown or the log is shorter. */
   reportedTermAt(index: number): number | undefined {
-    if (!this.isKnown || index >= this.doubtFrom) return undefined;
+    if (!this.isKnown || index >= this.uncertainFrom) return undefined;
     return index === 0 ? 0 : this.terms[index - 1];
   }
 
@@ -41,7 +41,7 @@ export class ReportedLog {
    * truncated.
    */
   get end(): LogEnd | undefined {
-    const index = Math.min(this.terms.length, this.short?.end ?? Infinity, this.doubtFrom - 1);
+    const index = Math.min(this.terms.length, this.short?.end ?? Infinity, this.uncertainFrom - 1);
     const term = this.reportedTermAt(index);
     return term === undefined ? undefined : { index, term };
   }
@@ -49,25 +49,25 @@ export class ReportedLog {
   /** Whether the log is known to end exactly at `end`. */
   get isWhole(): boolean {
     return (
-      this.isKnown && this.doubtFrom === Infinity && this.short === undefined && this.mayReach <= this.terms.length
+      this.isKnown && this.uncertainFrom === Infinity && this.short === undefined && this.lengthMax <= this.terms.length
     );
   }
 
   /** Records that the server accepted a command as leader. */
   start(): void {
-    this.mayReach = Math.max(this.mayReach, this.terms.length) + 1;
+    this.lengthMax = Math.max(this.lengthMax, this.terms.length) + 1;
   }
 
   /** Records that the server may accept any number of commands that the trace doesn't show. */
   mayGrowUnseen(): void {
-    this.mayReach = Infinity;
+    this.lengthMax = Infinity;
   }
 
   /** Records that the server sent entries from its log as leader. */
   send({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, n: number): void {
     const differs = entries.some(({ term }, i) => (this.terms[prev + i] ?? term) !== term);
-    if (this.reportedTermAt(prev) !== prevLogTerm || this.doubtFrom < Infinity || differs) return this.forget();
-    if (prev + entries.length > this.terms.length) this.witness = n;
+    if (this.reportedTermAt(prev) !== prevLogTerm || this.uncertainFrom < Infinity || differs) return this.forget();
+    if (prev + entries.length > this.terms.length) this.lastGrowthAt = n;
     entries.forEach(({ term }, i) => (this.terms[prev + i] = term));
   }
 
@@ -75,7 +75,7 @@ export class ReportedLog {
   refuse({ prevLogIndex: prev, prevLogTerm }: AppendRequest): void {
     const own = this.reportedTermAt(prev);
     if (own === prevLogTerm) this.forget();
-    else if (own !== undefined) this.doubtFrom = prev;
+    else if (own !== undefined) this.uncertainFrom = prev;
   }
 
   /** Records that the server confirmed these entries (Figure 2, AppendEntries 2 to 4). */
@@ -83,12 +83,12 @@ export class ReportedLog {
     if (this.reportedTermAt(prev) !== prevLogTerm) return this.forget();
     const end = prev + entries.length;
     const conflict = entries.findIndex(({ term }, i) => this.terms[prev + i] !== term);
-    if (conflict >= 0) this.witness = n;
+    if (conflict >= 0) this.lastGrowthAt = n;
     if (conflict >= 0 && prev + conflict < this.terms.length)
-      this.mayReach = Math.max(this.mayReach, this.terms.length);
+      this.lengthMax = Math.max(this.lengthMax, this.terms.length);
     if (conflict >= 0) this.terms.splice(prev + conflict, Infinity, ...entries.slice(conflict).map(({ term }) => term));
-    if (conflict >= 0 && prev + conflict < this.doubtFrom) this.doubtFrom = Infinity;
-    else if (end >= this.doubtFrom) this.doubtFrom = end < this.terms.length ? end + 1 : Infinity;
+    if (conflict >= 0 && prev + conflict < this.uncertainFrom) this.uncertainFrom = Infinity;
+    else if (end >= this.uncertainFrom) this.uncertainFrom = end < this.terms.length ? end + 1 : Infinity;
     if (conflict >= 0 || end >= this.terms.length) this.short = undefined;
     else if (end < (this.short?.end ?? Infinity)) this.short = { end, n };
   }

@@ -10,7 +10,7 @@ import type { ObservedEntry } from "../server-state";
 import type { SavedState } from "./saved-state";
 import { SNAPSHOT_INDEX, type SavedLogChange } from "./server-tracker";
 import { World } from "./world";
-import { groupTracesIn } from "../groups";
+import { splitIntoGroups } from "../groups";
 
 const COMMAND_MAX = 120;
 
@@ -19,11 +19,11 @@ const COMMAND_MAX = 120;
  * log.
  */
 export function withSavedLogs(events: readonly TraceEvent[], states: readonly Inspected[]): readonly Inspected[] {
-  const has = (name: string): boolean => states.some(({ fields }) => fields.includes(`"${name}":`));
+  const hasField = (name: string): boolean => states.some(({ fields }) => fields.includes(`"${name}":`));
   const hasSnapshots = events.some(({ kind }) => kind === "snapshot" || kind === "applySnapshot");
-  if (has("log") && (!hasSnapshots || SNAPSHOT_INDEX.some(has))) return states;
+  if (hasField("log") && (!hasSnapshots || SNAPSHOT_INDEX.some(hasField))) return states;
   try {
-    return [...states, ...logsOfGroups(events)].sort((a, b) => a.n - b.n);
+    return [...states, ...collectLogsOfGroups(events)].sort((a, b) => a.n - b.n);
   } catch {
     // Reading saved state is heuristic. If it fails, the picture can still infer logs from the messages.
     return states;
@@ -34,36 +34,37 @@ export function withSavedLogs(events: readonly TraceEvent[], states: readonly In
 export function savedAt(events: readonly TraceEvent[], server: NodeId, n: number): SavedState | undefined {
   const save = events.findLast((event) => event.kind === "save" && event.server === server && event.n <= n);
   if (save?.kind !== "save") return undefined;
-  const group = groupTracesIn(events).find(({ view }) => view.group.servers.includes(server));
+  const group = splitIntoGroups(events).find(({ view }) => view.group.servers.includes(server));
   return group && new World(group.events).savedStates.read(save.state);
 }
 
-function logsOfGroups(events: readonly TraceEvent[]): Inspected[] {
-  if (groupsIn(events[0] as EventOf<"run">).length === 0) return logsIn(events);
-  return groupTracesIn(events).flatMap(({ view, events: own, places }) =>
-    logsIn(own).map(({ n, server, fields }) => ({ n: places[n], server: view.nodeOf(server), fields })),
+function collectLogsOfGroups(events: readonly TraceEvent[]): Inspected[] {
+  if (groupsIn(events[0] as EventOf<"run">).length === 0) return collectLogChanges(events);
+  return splitIntoGroups(events).flatMap(({ view, events: own, places }) =>
+    collectLogChanges(own).map(({ n, server, fields }) => ({ n: places[n], server: view.nodeOf(server), fields })),
   );
 }
 
-function logsIn(events: readonly TraceEvent[]): Inspected[] {
+function collectLogChanges(events: readonly TraceEvent[]): Inspected[] {
   const world = new World(events);
   const disks = new Map<NodeId, SavedState>();
   const found: Inspected[] = [];
   for (const event of events) {
     const saved = event.kind === "save" ? world.savedStates.read(event.state) : undefined;
     if (saved === undefined || event.kind !== "save") continue;
-    const savedLog = changeOf(disks.get(event.server), saved);
+    const savedLog = diffLogs(disks.get(event.server), saved);
     disks.set(event.server, saved);
     if (savedLog !== undefined) found.push({ n: event.n, server: event.server, fields: JSON.stringify({ savedLog }) });
   }
   return found;
 }
 
-function changeOf(before: SavedState | undefined, { base, entries }: SavedState): SavedLogChange | undefined {
+function diffLogs(before: SavedState | undefined, { base, entries }: SavedState): SavedLogChange | undefined {
   const old = before?.base === base ? before.entries : undefined;
   let kept = 0;
-  const isKept = (i: number): boolean => old?.[i]?.term === entries[i].term && old[i].command === entries[i].command;
-  while (kept < entries.length && isKept(kept)) kept++;
+  const isUnchanged = (i: number): boolean =>
+    old?.[i]?.term === entries[i].term && old[i].command === entries[i].command;
+  while (kept < entries.length && isUnchanged(kept)) kept++;
   if (kept === entries.length && kept === old?.length) return undefined;
   const later = entries
     .slice(kept)

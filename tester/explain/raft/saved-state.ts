@@ -17,7 +17,7 @@ export interface SavedState {
   baseTerm: number;
 }
 
-export const NOTHING: SavedState = { term: 0, votedFor: null, entries: [], base: 0, baseTerm: 0 };
+export const EMPTY_STATE: SavedState = { term: 0, votedFor: null, entries: [], base: 0, baseTerm: 0 };
 
 export function lastIndex({ base, entries }: SavedState): number {
   return base + entries.length;

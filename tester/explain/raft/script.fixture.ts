@@ -17,7 +17,7 @@
  */
 import type { EventData, NodeId } from "../../engine/trace/event";
 import { parseJson } from "../../engine/trace/json-text";
-import { waitText, type Broken } from "../diagnosis";
+import { formatWait, type Broken } from "../diagnosis";
 import { brokenRules, diagnose } from "./diagnose";
 import { TraceBuilder, type LogTerms } from "./trace-builder.fixture";
 
@@ -185,7 +185,7 @@ class ScriptPlayer {
     if (parts.includes("story")) this.output.push(...story.map((each) => `${each.atUs / 1_000} ms: ${each.text}`));
     if (parts.includes("hidden")) this.output.push(...hidden);
     if (!parts.includes("waiting")) return;
-    this.output.push(...waiting.map((wait) => `since ${wait.sinceUs / 1_000} ms: S${wait.server} ${waitText(wait)}`));
+    this.output.push(...waiting.map((wait) => `since ${wait.sinceUs / 1_000} ms: S${wait.server} ${formatWait(wait)}`));
   }
 }
 

@@ -3,7 +3,7 @@
  * recorded by an inspected replay, if possible. Otherwise it is inferred from what the server sends, saves and applies,
  * or left unknown.
  */
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import {
   BLANK_STATE,
@@ -76,15 +76,15 @@ function entryOf(inspected: unknown): ObservedEntry {
 }
 
 class RaftServers extends Servers<ObservedRaftState> {
-  private readonly asides: Bookkeeping[];
+  private readonly bookkeeping: Bookkeeping[];
   /** The servers' requests by call number, which we need to interpret the replies. */
   private readonly requests = new Map<number, { method: string; args: JsonText }>();
   constructor(servers: number) {
     super(servers, BLANK);
-    this.asides = Array.from({ length: servers }, newBookkeeping);
+    this.bookkeeping = Array.from({ length: servers }, newBookkeeping);
   }
 
-  protected override ofServer(id: NodeId, event: TraceEvent & { server: NodeId }): void {
+  protected override onServerEvent(id: NodeId, event: TraceEvent & { server: NodeId }): void {
     switch (event.kind) {
       case "state":
         return this.state(id, event);
@@ -98,22 +98,22 @@ class RaftServers extends Servers<ObservedRaftState> {
       case "apply":
         return this.recordApply(id, event.index);
       case "applySnapshot":
-        this.asides[id].hasSnapshot = true;
+        this.bookkeeping[id].hasSnapshot = true;
         return this.recordApply(id, event.index);
       case "snapshot":
-        this.asides[id].hasSnapshot = true;
+        this.bookkeeping[id].hasSnapshot = true;
         return;
       case "save":
         return this.save(id, event.state);
       default:
-        super.ofServer(id, event);
+        super.onServerEvent(id, event);
     }
   }
 
   protected override boot(id: NodeId, incarnation: number): void {
-    const { hasSnapshot, hasDummy, savedLog } = this.asides[id];
+    const { hasSnapshot, hasDummy, savedLog } = this.bookkeeping[id];
     const { isCut, votedFor, log } = this.states[id];
-    this.asides[id] = { ...newBookkeeping(), hasSnapshot, hasDummy, savedLog };
+    this.bookkeeping[id] = { ...newBookkeeping(), hasSnapshot, hasDummy, savedLog };
     const isFirst = incarnation === 1;
     // The server may have restored what it saved, but its volatile state is gone.
     this.states[id] = {
@@ -130,51 +130,52 @@ class RaftServers extends Servers<ObservedRaftState> {
 
   private state(id: NodeId, { term, isLeader }: EventOf<"state">): void {
     const { role: before, term: earlier, votedFor } = this.states[id];
-    const { vote, fields } = this.asides[id];
+    const { vote, fields } = this.bookkeeping[id];
     const hasVoted = vote?.term === term;
     const isCandidate = hasVoted && vote.candidate === id && before.value !== "leader";
     const role: ServerRole = isLeader ? "leader" : isCandidate ? "candidate" : "follower";
     this.change(id, { term: { value: term } });
     if (roleIn(fields) === undefined) this.change(id, { role: isLeader ? { value: role } : markInferred(role) });
-    const isFree = earlier.value !== undefined && term > earlier.value && !hasVoted;
+    const hasNoVote = earlier.value !== undefined && term > earlier.value && !hasVoted;
     if (!("votedFor" in fields)) {
-      const known = hasVoted ? markInferred(vote.candidate) : isFree ? markInferred(null) : votedFor;
+      const known = hasVoted ? markInferred(vote.candidate) : hasNoVote ? markInferred(null) : votedFor;
       this.change(id, { votedFor: known });
     }
   }
 
-  private votes(id: NodeId, term: unknown, candidate: unknown): void {
+  private recordVote(id: NodeId, term: unknown, candidate: unknown): void {
     if (typeof term !== "number" || typeof candidate !== "number") return;
-    this.asides[id].vote = { term, candidate };
+    this.bookkeeping[id].vote = { term, candidate };
     const { term: own } = this.states[id];
-    if (own.value === term && !("votedFor" in this.asides[id].fields)) {
+    if (own.value === term && !("votedFor" in this.bookkeeping[id].fields)) {
       this.change(id, { votedFor: markInferred(candidate) });
     }
   }
 
   private send(id: NodeId, method: string, args: Fields): void {
     if (/^Raft\.requestVote$/i.test(method) && args.candidateId === id) {
-      this.votes(id, args.term, id);
-      if (roleIn(this.asides[id].fields) === undefined && this.states[id].role.value !== "leader") {
+      this.recordVote(id, args.term, id);
+      if (roleIn(this.bookkeeping[id].fields) === undefined && this.states[id].role.value !== "leader") {
         this.change(id, { role: markInferred<ServerRole>("candidate") });
       }
     }
     if (!/^Raft\.appendEntries$/i.test(method)) return;
-    this.commits(id, integer(args.leaderCommit));
+    this.recordCommit(id, integer(args.leaderCommit));
     const previous = integer(args.prevLogIndex);
     const { entries } = args;
-    if (previous !== undefined && Array.isArray(entries)) this.holds(id, previous + 1, () => entries.map(entryOf));
+    if (previous !== undefined && Array.isArray(entries))
+      this.recordEntries(id, previous + 1, () => entries.map(entryOf));
   }
 
   private answer(id: NodeId, { call, reply }: EventOf<"answer">): void {
     const request = this.requests.get(call);
     if (request === undefined) return;
-    const said = paperFieldsOf(reply);
-    if (said.voteGranted === true) {
+    const replyFields = paperFieldsOf(reply);
+    if (replyFields.voteGranted === true) {
       const args = paperFieldsOf(request.args);
-      return this.votes(id, args.term, args.candidateId);
+      return this.recordVote(id, args.term, args.candidateId);
     }
-    if (said.success === true) this.recordAccepted(id, paperFieldsOf(request.args));
+    if (replyFields.success === true) this.recordAccepted(id, paperFieldsOf(request.args));
   }
 
   /** Records that a follower accepted these entries (Figure 2, AppendEntries 3 to 5). */
@@ -185,50 +186,50 @@ class RaftServers extends Servers<ObservedRaftState> {
     if (role.isInferred && role.value === "candidate") this.change(id, { role: markInferred<ServerRole>("follower") });
     const last = previous + entries.length;
     const commit = integer(leaderCommit);
-    if (commit !== undefined) this.commits(id, Math.min(commit, last));
-    this.holds(id, previous + 1, () => entries.map(entryOf));
+    if (commit !== undefined) this.recordCommit(id, Math.min(commit, last));
+    this.recordEntries(id, previous + 1, () => entries.map(entryOf));
   }
 
   private recordStart(id: NodeId, { index, term, isLeader }: EventOf<"started">): void {
-    if (isLeader) this.holds(id, index, () => [{ term, command: "" }]);
+    if (isLeader) this.recordEntries(id, index, () => [{ term, command: "" }]);
   }
 
   /**
    * Records that the log has these entries starting at `from`. If that leaves a gap, the earlier entries are forgotten.
    */
-  private holds(id: NodeId, from: number, read: () => readonly ObservedEntry[]): void {
+  private recordEntries(id: NodeId, from: number, read: () => readonly ObservedEntry[]): void {
     const { value: log, isInferred } = this.states[id].log;
-    if (!isInferred || log === undefined || this.asides[id].savedLog !== undefined) return;
+    if (!isInferred || log === undefined || this.bookkeeping[id].savedLog !== undefined) return;
     const entries = read();
     if (from > log.first + log.length) this.change(id, { log: markInferred(growLog(undefined, from, entries)) });
     else if (entries.length > 0) this.change(id, { log: markInferred(overwriteLog(log, from, entries)) });
   }
 
   /** Records that the commit index is at least `index`. */
-  private commits(id: NodeId, index: number | undefined): void {
-    if (index === undefined || "commitIndex" in this.asides[id].fields) return;
+  private recordCommit(id: NodeId, index: number | undefined): void {
+    if (index === undefined || "commitIndex" in this.bookkeeping[id].fields) return;
     const { commitIndex } = this.states[id];
     this.change(id, { commitIndex: markInferred(Math.max(index, commitIndex.value ?? 0)) });
   }
 
   private recordApply(id: NodeId, index: number): void {
-    if (!("lastApplied" in this.asides[id].fields)) this.change(id, { lastApplied: { value: index } });
-    this.commits(id, index);
+    if (!("lastApplied" in this.bookkeeping[id].fields)) this.change(id, { lastApplied: { value: index } });
+    this.recordCommit(id, index);
   }
 
   /** Infers the vote and the log from a saved state, if it is an object with `votedFor` and `log` fields. */
   private save(id: NodeId, state: string): void {
-    const { fields } = this.asides[id];
+    const { fields } = this.bookkeeping[id];
     if ("votedFor" in fields && "log" in fields) return;
-    const saved = fieldsOf(state);
+    const saved = parseFields(state);
     if (!("votedFor" in fields) && "votedFor" in saved) this.change(id, { votedFor: markInferred(voteIn(saved)) });
-    if ("log" in fields || this.asides[id].savedLog !== undefined || !Array.isArray(saved.log)) return;
+    if ("log" in fields || this.bookkeeping[id].savedLog !== undefined || !Array.isArray(saved.log)) return;
     const log = this.logOf(id, saved, saved.log.map(entryOf));
     this.change(id, { log: log === undefined ? {} : markInferred(log) });
   }
 
-  protected override tell(id: NodeId, inspected: Fields): void {
-    Object.assign(this.asides[id].fields, inspected);
+  protected override onInspectedFields(id: NodeId, inspected: Fields): void {
+    Object.assign(this.bookkeeping[id].fields, inspected);
     const change: { -readonly [K in keyof ObservedRaftState]?: ObservedRaftState[K] } = {
       log: this.inspectedLog(id, inspected),
     };
@@ -249,36 +250,36 @@ class RaftServers extends Servers<ObservedRaftState> {
 
   /** Returns the log from the server's own fields, or else from its disk. */
   private inspectedLog(id: NodeId, inspected: Fields): Known<Log> {
-    const aside = this.asides[id];
+    const book = this.bookkeeping[id];
     let { log: own } = this.states[id];
     if (Array.isArray(inspected.log)) {
       const [kept, ...later] = inspected.log as [number, ...unknown[]];
-      aside.entries = [...aside.entries.slice(0, kept), ...later.map(entryOf)];
+      book.entries = [...book.entries.slice(0, kept), ...later.map(entryOf)];
     }
-    if ("log" in aside.fields && ["log", ...SNAPSHOT_INDEX].some((name) => name in inspected)) {
-      const log = this.logOf(id, aside.fields, aside.entries);
+    if ("log" in book.fields && ["log", ...SNAPSHOT_INDEX].some((name) => name in inspected)) {
+      const log = this.logOf(id, book.fields, book.entries);
       own = log === undefined ? {} : { value: log };
     }
     if (inspected.savedLog !== undefined) {
       const { base, kept, later } = inspected.savedLog as SavedLogChange;
-      aside.savedLog = growLog(aside.savedLog, base + 1, [...(aside.savedLog?.entries.slice(0, kept) ?? []), ...later]);
+      book.savedLog = growLog(book.savedLog, base + 1, [...(book.savedLog?.entries.slice(0, kept) ?? []), ...later]);
     }
     const isOwnUnknown = own.value === undefined || own.isInferred === true;
-    return isOwnUnknown && aside.savedLog !== undefined ? markInferred(aside.savedLog) : own;
+    return isOwnUnknown && book.savedLog !== undefined ? markInferred(book.savedLog) : own;
   }
 
   /** Builds a log from entries. Returns undefined if the index of the first entry is unknown. */
   private logOf(id: NodeId, fields: Fields, entries: readonly ObservedEntry[]): Log | undefined {
-    const aside = this.asides[id];
+    const book = this.bookkeeping[id];
     const { value: before } = this.states[id].log;
     const index = entries[0]?.index;
     if (index !== undefined && index > 0) return growLog(before, index, entries);
-    if (entries.length > 0) aside.hasDummy ??= !entries[0].term;
-    else aside.hasDummy ??= false;
+    if (entries.length > 0) book.hasDummy ??= !entries[0].term;
+    else book.hasDummy ??= false;
     const name = SNAPSHOT_INDEX.find((each) => integer(fields[each]) !== undefined);
-    if (name === undefined && aside.hasSnapshot) return undefined;
+    if (name === undefined && book.hasSnapshot) return undefined;
     const covered = name === undefined ? 0 : Math.max(0, fields[name] as number);
-    return growLog(before, covered + 1, entries.slice(aside.hasDummy ? 1 : 0));
+    return growLog(before, covered + 1, entries.slice(book.hasDummy ? 1 : 0));
   }
 }
 
@@ -313,10 +314,10 @@ function overwriteLog(log: Log, from: number, later: readonly ObservedEntry[]): 
   const entries = log.entries.slice(0, log.length);
   const before = entries.slice(0, Math.max(0, from - log.first));
   const beyond = entries.slice(before.length);
-  const fits = later.slice(Math.max(0, log.first - from));
-  const conflicts = fits.some((entry, i) => beyond[i] !== undefined && beyond[i].term !== entry.term);
-  const kept = conflicts ? [] : beyond.slice(fits.length);
-  return growLog(log, log.first, [...before, ...fits, ...kept]);
+  const written = later.slice(Math.max(0, log.first - from));
+  const conflicts = written.some((entry, i) => beyond[i] !== undefined && beyond[i].term !== entry.term);
+  const remaining = conflicts ? [] : beyond.slice(written.length);
+  return growLog(log, log.first, [...before, ...written, ...remaining]);
 }
 
 export const raftServers = (servers: number): Servers<ObservedRaftState> => new RaftServers(servers);

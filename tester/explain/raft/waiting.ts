@@ -15,16 +15,16 @@ import { isVoteCall } from "./detectors/elections/vote-calls";
 import { UNDER_WAY_US, type NodeEvent } from "../trace-index";
 
 /** Describes what each server was waiting for at the end of a stuck run. */
-export function waitingAt(world: World, violation: Violation): ServerWait[] {
+export function describeWaits(world: World, violation: Violation): ServerWait[] {
   if (!isAboutProgress(violation) || ["traffic", "state-size", "snapshot-size"].includes(violation.law)) {
     return [];
   }
-  const servers = [...world.seen.values()].filter(({ id }) => id < world.servers).sort((a, b) => a.id - b.id);
-  return [...servers.map((server) => waitingOf(server, world)), ...clerksIn(world)];
+  const servers = [...world.observedNodes.values()].filter(({ id }) => id < world.servers).sort((a, b) => a.id - b.id);
+  return [...servers.map((server) => describeServerWait(server, world)), ...describeWaitingClerks(world)];
 }
 
 /** Describes the clerks with an unfinished operation, and the last reply that each received. */
-function clerksIn(world: World): ServerWait[] {
+function describeWaitingClerks(world: World): ServerWait[] {
   const open = new Map<number, EventOf<"invoke">>();
   for (const event of world.events) {
     if (event.kind === "invoke") open.set(event.operation, event);
@@ -41,7 +41,7 @@ function clerksIn(world: World): ServerWait[] {
   });
 }
 
-function waitingOf(server: ObservedNode, world: World): ServerWait {
+function describeServerWait(server: ObservedNode, world: World): ServerWait {
   const { id, term, isLeader, isUp } = server;
   const sinceLast = (kind: NodeEvent["kind"]): number => world.last(id, kind)?.atUs ?? 0;
   if (!isUp) return { server: id, sinceUs: sinceLast("crash"), text: "is down" };
@@ -50,37 +50,46 @@ function waitingOf(server: ObservedNode, world: World): ServerWait {
     const background = `applied up to index ${appliedBy(server)}${listSilentPeers(server, world)}`;
     return { server: id, sinceUs: sinceLast("state"), text: `leads term ${term}`, background };
   }
-  return waitOfNonLeader(server, world);
+  return describeNonLeaderWait(server, world);
 }
 
-function waitOfNonLeader(server: ObservedNode, world: World): ServerWait {
+function describeNonLeaderWait(server: ObservedNode, world: World): ServerWait {
   const { id, term } = server;
   const now = `now in term ${term}, applied up to index ${appliedBy(server)}`;
   const bootUs = world.last(id, "boot")?.atUs ?? 0;
-  const heard = lastAppend(world, id);
-  const asked = lastVote(world, server);
+  const leaderMessage = lastAppend(world, id);
+  const election = lastElection(world, server);
   const led = world.eventsOf("state", id).findLast((state) => state.isLeader);
-  if (led !== undefined && led.atUs > Math.max(asked?.atUs ?? -1, heard?.atUs ?? -1)) {
+  if (led !== undefined && led.atUs > Math.max(election?.atUs ?? -1, leaderMessage?.atUs ?? -1)) {
     const text = `led term ${led.term}`;
     return { server: id, sinceUs: led.atUs, text, background: `has no leader; ${now}` };
   }
-  if (asked !== undefined && asked.atUs > (heard?.atUs ?? -1)) {
-    const stands = { text: `is a candidate in term ${term}` };
-    const stood = { text: `ran for election in term ${asked.term}`, background: `has no leader; now in term ${term}` };
-    return { server: id, sinceUs: asked.atUs, ...(asked.term === term ? stands : stood) };
+  if (election !== undefined && election.atUs > (leaderMessage?.atUs ?? -1)) {
+    const currentCandidacy = { text: `is a candidate in term ${term}` };
+    const pastCandidacy = {
+      text: `ran for election in term ${election.term}`,
+      background: `has no leader; now in term ${term}`,
+    };
+    return { server: id, sinceUs: election.atUs, ...(election.term === term ? currentCandidacy : pastCandidacy) };
   }
-  if (heard === undefined) return { server: id, sinceUs: bootUs, text: "has not heard from a leader", background: now };
-  return { server: id, sinceUs: heard.atUs, text: waitForLeader(server, heard, world), background: now };
+  if (leaderMessage === undefined)
+    return { server: id, sinceUs: bootUs, text: "has not heard from a leader", background: now };
+  return {
+    server: id,
+    sinceUs: leaderMessage.atUs,
+    text: describeWaitForLeader(server, leaderMessage, world),
+    background: now,
+  };
 }
 
 /**
  * Distinguishes the usual gap between two heartbeats from a leader's silence. `leaderMessage` is the last message from
  * a leader.
  */
-function waitForLeader({ id, term }: ObservedNode, heard: EventOf<"deliver">, world: World): string {
-  const leader = nameWithAbsence(world, heard.from, id);
-  const sender = world.server(heard.from);
-  const isLed = sender.isLeader && sender.term === term && isInTouch(world, id, heard.from, heard);
+function describeWaitForLeader({ id, term }: ObservedNode, leaderMessage: EventOf<"deliver">, world: World): string {
+  const leader = nameWithAbsence(world, leaderMessage.from, id);
+  const sender = world.server(leaderMessage.from);
+  const isLed = sender.isLeader && sender.term === term && isInTouch(world, id, leaderMessage.from, leaderMessage);
   return isLed ? `waits for the next message from its leader ${leader}` : `last heard from leader ${leader}`;
 }
 
@@ -110,7 +119,7 @@ function lastAppend(world: World, id: NodeId): EventOf<"deliver"> | undefined {
  * Returns the server's last election in this incarnation. Earlier ones don't count, because a server restarts as a
  * follower.
  */
-function lastVote(world: World, { id, incarnation }: ObservedNode): { atUs: number; term: number } | undefined {
+function lastElection(world: World, { id, incarnation }: ObservedNode): { atUs: number; term: number } | undefined {
   const own = [...world.calls.values()].filter((call) => call.send.server === id && call.incarnation === incarnation);
   const last = own.findLast(isVoteCall);
   return last && { atUs: last.send.atUs, term: last.request.term };
@@ -119,8 +128,8 @@ function lastVote(world: World, { id, incarnation }: ObservedNode): { atUs: numb
 /** Lists the peers that haven't replied to the leader's last request, unless they replied to another just before. */
 function listSilentPeers({ id, incarnation }: ObservedNode, world: World): string {
   const open = new Map<NodeId, boolean>();
-  for (const { send, isSettled, incarnation: life } of world.calls.values()) {
-    if (send.server === id && life === incarnation && send.to !== id) open.set(send.to, isSettled !== true);
+  for (const { send, isSettled, incarnation: callIncarnation } of world.calls.values()) {
+    if (send.server === id && callIncarnation === incarnation && send.to !== id) open.set(send.to, isSettled !== true);
   }
   const names = [...open].flatMap(([peer, isOpen]) => {
     const lastReply = world.eventsOf("return", id).findLast(({ from }) => from === peer);

@@ -8,7 +8,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { ConfirmedParse } from "./confirming/confirmed-parse";
 import { mayBeInMemory, Memory } from "./memory";
 import { endOf, mayCarryMore, type RaftRequest } from "./message";
-import { lastIndex, NOTHING, termOfEntry } from "./saved-state";
+import { lastIndex, EMPTY_STATE, termOfEntry } from "./saved-state";
 import { isOfTurn, isSettled, ObservedNode, type ObservedCall, type ServerSummary } from "./observed-node";
 import { votersAtStart } from "../../protocols/protocols";
 import { groupBy } from "../../base/group-by";
@@ -36,15 +36,15 @@ export interface Observer {
 }
 
 export class World extends ConfirmedParse {
-  readonly seen = new Map<NodeId, ObservedNode>();
+  readonly observedNodes = new Map<NodeId, ObservedNode>();
   override readonly calls = new Map<number, ObservedCall>();
   /** Whether the replies to RequestVote and to AppendEntries can be read. True if there are no such replies. */
-  hasVotes = true;
-  hasSuccesses = true;
+  canReadVoteReplies = true;
+  canReadAppendReplies = true;
   /** Whether some entries can't be read, in which case we can't tell what a successful reply confirms. */
   hasGaps = false;
   /** Which of Figure 2's requests can be read in this run. */
-  readonly sees = { vote: false, append: false };
+  readonly canRead = { vote: false, append: false };
   /** The numbers of readable and unreadable saves. */
   saves = { read: 0, unread: 0 };
 
@@ -66,12 +66,12 @@ export class World extends ConfirmedParse {
   constructor(trace: readonly TraceEvent[], states: readonly Inspected[] = []) {
     super(trace);
     this.memory = new Memory(this, trace, states);
-    this.learnShapes();
+    this.determineReadability();
   }
 
   /** Describes a leaderCommit, or another index from a request, so that a student finds it in her messages. */
-  numberWords(value: number, field: "index" | "commit"): string {
-    return this.parsed.messages.numberWords(value, field);
+  describeNumber(value: number, field: "index" | "commit"): string {
+    return this.parsed.messages.describeNumber(value, field);
   }
 
   timesStarted(command: JsonText): number {
@@ -90,14 +90,14 @@ export class World extends ConfirmedParse {
    * Returns the highest index held by a majority that includes this server, or 0. `others` has the other servers'
    * indices.
    */
-  reachedWith(others: readonly number[]): number {
+  majorityIndexWith(others: readonly number[]): number {
     return [...others].sort((a, b) => b - a)[this.voters.ever.fewest - 2] ?? 0;
   }
 
   server(id: NodeId): ObservedNode {
-    const seen = this.seen.get(id) ?? new ObservedNode(id, this.name(id), this.parsed.savesNothing);
-    this.seen.set(id, seen);
-    return seen;
+    const observedNodes = this.observedNodes.get(id) ?? new ObservedNode(id, this.name(id), this.parsed.savesNothing);
+    this.observedNodes.set(id, observedNodes);
+    return observedNodes;
   }
 
   /** Replays the whole trace for the detectors. Call it only once. */
@@ -120,7 +120,7 @@ export class World extends ConfirmedParse {
     this.voters.see(trigger);
     const call = this.callOf(trigger);
     const before = { term: now.term, isLeader: now.isLeader, disk: now.disk };
-    this.takeRequest(trigger, call, now, before, false);
+    this.recordTrigger(trigger, call, now, before, false);
     const scene: Scene = { world: this, turn, now, before, call, received: receivedIn(trigger, call) };
     for (const each of detectors) each.begin?.(scene);
     for (const waited of turn.waited) this.playQueued(waited, scene, detectors);
@@ -130,7 +130,7 @@ export class World extends ConfirmedParse {
       this.take(effect, now, turn);
     }
     this.forgetIfUnanswered(turn, now);
-    this.markProbes(turn, now);
+    this.markPreVotes(turn, now);
     this.markMisleadingSaves(turn, now);
     for (const each of detectors) each.end?.(scene);
   }
@@ -146,12 +146,12 @@ export class World extends ConfirmedParse {
   private playQueued(trigger: Trigger, scene: Scene, detectors: readonly Observer[]): void {
     const call = this.callOf(trigger);
     const { now, before, turn } = scene;
-    this.takeRequest(trigger, call, now, before, true);
+    this.recordTrigger(trigger, call, now, before, true);
     const queued = { ...scene, call, received: receivedIn(trigger, call), turn: { ...turn, trigger } };
     for (const each of detectors) each.begin?.(queued);
   }
 
-  private takeRequest(
+  private recordTrigger(
     trigger: Trigger,
     call: ObservedCall | undefined,
     now: ObservedNode,
@@ -171,7 +171,7 @@ export class World extends ConfirmedParse {
       isMerged,
       isSettled: isSettled(now) && mayBeInMemory(now.disk, this.memory.before(trigger)),
       isAlone: now.pending.size === 0,
-      number: ++now.heard,
+      number: ++now.requestsReceived,
     };
     this.noteUnknowns(call, now);
   }
@@ -181,31 +181,31 @@ export class World extends ConfirmedParse {
     // A message in the submission's own format may do anything. It may even be a reply sent as a separate message.
     const isUnknown = mayCarryMore(request) && send.server < this.servers;
     if (isUnknown) now[now.isLeader ? "unreadAsLeader" : "unreadCandidacy"] = now.term;
-    const isUnread = isUnknown && this.parsed.messages.isOfLeaders(send.call);
+    const isUnread = isUnknown && this.parsed.messages.isSentByLeaders(send.call);
     if (isUnread) {
-      now.cutAfter = -1;
+      now.intactUpTo = -1;
       now.hasUnread = true;
     }
     if (isUnread || request?.kind === "install") {
       now.reportedLog.forget();
       now.pending.add(send.call);
     }
-    if (request?.kind === "append" || request?.kind === "heartbeat") noteLeadersMessage(request, send.call, now);
+    if (request?.kind === "append" || request?.kind === "heartbeat") recordLeaderMessage(request, send.call, now);
   }
 
   private take(effect: TraceEvent, now: ObservedNode, turn: Turn): void {
     const { trigger } = turn;
     switch (effect.kind) {
       case "send":
-        return this.takeSend(effect, now);
+        return this.recordSend(effect, now);
       case "answer":
-        return this.takeAnswer(effect, now, turn);
+        return this.recordAnswer(effect, now, turn);
       case "started":
         if (effect.isLeader) now.reportedLog.start();
-        if (effect.isLeader && (now.save?.n ?? 0) < trigger.n) now.taken = { index: effect.index, saves: 0 };
+        if (effect.isLeader && (now.save?.n ?? 0) < trigger.n) now.unsavedCommand = { index: effect.index, saves: 0 };
         return;
       case "save":
-        return this.takeSave(effect, now);
+        return this.recordSave(effect, now);
       case "state":
         now.term = effect.term;
         now.isLeader = effect.isLeader;
@@ -222,32 +222,41 @@ export class World extends ConfirmedParse {
     }
   }
 
-  private takeSend(effect: EventOf<"send">, now: ObservedNode): void {
+  private recordSend(effect: EventOf<"send">, now: ObservedNode): void {
     const request = this.requestOf(effect);
     if (request?.kind === "append") now.reportedLog.send(request, effect.n);
     const isByLeader = this.parsed.evidence.at(effect.n).isLeader;
-    this.calls.set(effect.call, { send: effect, request, isProbe: false, isByLeader, incarnation: now.incarnation });
+    this.calls.set(effect.call, {
+      send: effect,
+      request,
+      mayBePreVote: false,
+      isByLeader,
+      incarnation: now.incarnation,
+    });
   }
 
-  private takeAnswer(effect: EventOf<"answer">, now: ObservedNode, turn: Turn): void {
+  private recordAnswer(effect: EventOf<"answer">, now: ObservedNode, turn: Turn): void {
     const call = this.calls.get(effect.call);
     if (call !== undefined && (call.isSettled !== true || this.isOneWay)) {
-      const isAlone = call.answer === undefined || call.answer.reply === effect.reply;
-      call.reply = isAlone ? this.replyOf(effect) : {};
+      const isConsistent = call.answer === undefined || call.answer.reply === effect.reply;
+      call.reply = isConsistent ? this.replyOf(effect) : {};
       call.answer = effect;
     }
-    if (call?.request?.kind === "append") this.hearConfirmed(call, effect, now, isOfTurn(turn, effect));
+    if (call?.request?.kind === "append") this.updateReportedLog(call, effect, now, isOfTurn(turn, effect));
     this.settle(effect, now);
   }
 
-  private takeSave(effect: EventOf<"save">, now: ObservedNode): void {
+  private recordSave(effect: EventOf<"save">, now: ObservedNode): void {
     now.disk = this.read(effect.state);
     now.save = effect;
     now.hasSaved = true;
     // Wait until the command is on disk, or until the second save: the first may have begun before the command was
     // accepted.
-    if (now.taken !== undefined && (++now.taken.saves > 1 || lastIndex(now.disk ?? NOTHING) >= now.taken.index))
-      now.taken = undefined;
+    if (
+      now.unsavedCommand !== undefined &&
+      (++now.unsavedCommand.saves > 1 || lastIndex(now.disk ?? EMPTY_STATE) >= now.unsavedCommand.index)
+    )
+      now.unsavedCommand = undefined;
     this.saves[now.disk === undefined ? "unread" : "read"]++;
     if (effect.snapshot !== undefined) now.snapshot = effect.snapshot;
   }
@@ -259,7 +268,7 @@ export class World extends ConfirmedParse {
   private settle(answer: EventOf<"answer">, { pending }: ObservedNode): void {
     pending.delete(answer.call);
     const end = endOf(this.requestOf(answer));
-    if (end === undefined || pending.size === 0 || this.replyOf(answer).yes !== true) return;
+    if (end === undefined || pending.size === 0 || this.replyOf(answer).isSuccess !== true) return;
     const { request, send } = this.calls.get(answer.call)!;
     for (const call of pending) {
       const other = this.calls.get(call);
@@ -271,16 +280,17 @@ export class World extends ConfirmedParse {
   /**
    * Updates the server's `ReportedLog` from its reply. A reply sent in a later turn than its request proves nothing.
    */
-  private hearConfirmed(
+  private updateReportedLog(
     { request, delivery }: ObservedCall,
     answer: EventOf<"answer">,
     { reportedLog }: ObservedNode,
     isAtOnce: boolean,
   ): void {
-    const { yes } = this.replyOf(answer);
+    const { isSuccess } = this.replyOf(answer);
     if (request?.kind !== "append") return;
-    if (yes === false) return (delivery?.before.term ?? 0) > request.term ? undefined : reportedLog.refuse(request);
-    if (yes === true && isAtOnce && delivery !== undefined && delivery.before.term <= request.term)
+    if (isSuccess === false)
+      return (delivery?.before.term ?? 0) > request.term ? undefined : reportedLog.refuse(request);
+    if (isSuccess === true && isAtOnce && delivery !== undefined && delivery.before.term <= request.term)
       reportedLog.take(request, answer.n);
     else reportedLog.forget();
   }
@@ -297,15 +307,15 @@ export class World extends ConfirmedParse {
   }
 
   /** Marks a request as a possible pre-vote if its sender hasn't entered its term by the end of the turn. */
-  private markProbes({ effects, isCut }: Turn, now: ObservedNode): void {
+  private markPreVotes({ effects, isCut }: Turn, now: ObservedNode): void {
     for (const effect of effects) {
       if (effect.kind !== "send") continue;
       const call = this.calls.get(effect.call)!;
       const { request } = call;
       if (request === undefined) continue;
       const term = isCut ? Math.max(now.term, now.disk?.term ?? 0) : now.term;
-      call.isProbe = request.term > term || (request.kind === "vote" && request.candidate !== now.id);
-      if (request.kind === "vote" && !call.isProbe) now.stood.add(request.term);
+      call.mayBePreVote = request.term > term || (request.kind === "vote" && request.candidate !== now.id);
+      if (request.kind === "vote" && !call.mayBePreVote) now.candidateTerms.add(request.term);
     }
   }
 
@@ -317,18 +327,19 @@ export class World extends ConfirmedParse {
     if (isVoteLost || !mayBeInMemory(disk, fields)) for (const { n } of saves) this.misleadingSaves.add(n);
   }
 
-  private learnShapes(): void {
-    const read = { vote: { yes: 0, no: 0 }, append: { yes: 0, no: 0 } };
+  private determineReadability(): void {
+    const read = { vote: { readable: 0, unreadable: 0 }, append: { readable: 0, unreadable: 0 } };
     for (const event of this.events) {
       if (event.kind !== "send" && event.kind !== "answer") continue;
       const kind = this.requestOf(event)?.kind;
       if (kind !== "vote" && kind !== "append") continue;
-      this.sees[kind] = true;
-      if (event.kind === "answer") read[kind][this.replyOf(event).yes === undefined ? "no" : "yes"]++;
+      this.canRead[kind] = true;
+      if (event.kind === "answer")
+        read[kind][this.replyOf(event).isSuccess === undefined ? "unreadable" : "readable"]++;
     }
-    this.hasVotes = read.vote.no <= read.vote.yes;
+    this.canReadVoteReplies = read.vote.unreadable <= read.vote.readable;
     this.hasGaps = this.parsed.messages.hasGaps || this.unconfirmed.has("prevLogIndex");
-    this.hasSuccesses = read.append.no <= read.append.yes && !this.hasGaps;
+    this.canReadAppendReplies = read.append.unreadable <= read.append.readable && !this.hasGaps;
   }
 }
 
@@ -336,7 +347,7 @@ function receivedIn({ kind }: Trigger, call: ObservedCall | undefined): RaftRequ
   return kind === "deliver" ? call?.request : undefined;
 }
 
-function noteLeadersMessage(
+function recordLeaderMessage(
   request: RaftRequest & { kind: "append" | "heartbeat" },
   call: number,
   now: ObservedNode,
@@ -345,6 +356,6 @@ function noteLeadersMessage(
   if (request.kind !== "append") return;
   const { prevLogIndex: prev, prevLogTerm } = request;
   const isMatch = now.disk !== undefined && termOfEntry(now.disk, prev) === prevLogTerm;
-  now.cutAfter = Math.min(now.cutAfter, isMatch ? prev : prev - 1);
+  now.intactUpTo = Math.min(now.intactUpTo, isMatch ? prev : prev - 1);
   now.pending.add(call);
 }

@@ -8,7 +8,7 @@ import { RunLines, type RanEvent } from "./lines-that-ran";
  * Returns the lines that ran, by turn, most relevant first. Empty if the cause is uncertain or the run wasn't
  * inspected.
  */
-export function linesOfFailure({
+export function findLinesOfFailure({
   runReport,
   trace,
   states,

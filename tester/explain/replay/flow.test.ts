@@ -1,4 +1,4 @@
-import { callerOf, chooserOf, conditionsOf, deciderOf, readsOf, sourceOf, useOf } from "./flow";
+import { callerOf, findChoosingStep, conditionsOf, findDecidingStep, readsOf, sourceOf, useOf } from "./flow";
 import { inspectLines } from "./lines.fixture";
 import type { Step } from "./probed";
 import { Recording } from "./recording";
@@ -60,13 +60,13 @@ test.each([
 });
 
 test("a stored argument was chosen by the caller, and a computed value wasn't", () => {
-  expect(lineOf(chooserOf(run, step("write", "this.kept")))).toBe("this.keep(3);");
-  expect(lineOf(chooserOf(run, step("write", "this.computed")))).toBe("this.computed = n + 1;");
+  expect(lineOf(findChoosingStep(run, step("write", "this.kept")))).toBe("this.keep(3);");
+  expect(lineOf(findChoosingStep(run, step("write", "this.computed")))).toBe("this.computed = n + 1;");
 });
 
 test("the conditions of a step include an early return, and those of its caller", () => {
   const kept = step("write", "this.kept");
-  expect([callerOf(run, kept), deciderOf(run, kept)].map(lineOf)).toEqual(["this.keep(3);", "this.keep(3);"]);
+  expect([callerOf(run, kept), findDecidingStep(run, kept)].map(lineOf)).toEqual(["this.keep(3);", "this.keep(3);"]);
   expect(conditionsOf(run, kept).map(({ probe, result }) => `${probe.text}: ${result}`)).toEqual([
     "isLate && this.allows(args.upTo): true",
     "args.upTo < 0: false",

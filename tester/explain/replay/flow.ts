@@ -4,7 +4,7 @@
  * values, the conditions that let it run, and the call that led to it. It pairs a read with a write by their last name
  * and their value, so it needs no identities of objects.
  */
-import { REPORTS_MAX } from "../../engine/runtime/wire";
+import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { Probe } from "../../engine/runtime/program";
 import { languageOfFile } from "../../submission/languages";
 import { builtField, isMessage, pathOf, targetOf } from "./names";
@@ -42,7 +42,7 @@ function guardsOf(run: Recording, step: Step): Step[] {
     if (test === undefined || branch.test === undefined) return test ?? [];
     // In a long loop, the last report may be of an earlier pass, so its values would mislead.
     const passes = run.lines.stepsOf(test.turn).filter(({ probe }) => probe === test.probe);
-    const isOwn = test.result === `${branch.test.isTrue}` && test !== passes.at(REPORTS_MAX - 1);
+    const isOwn = test.result === `${branch.test.isTrue}` && test !== passes.at(PROBE_REPORTS_MAX - 1);
     return isOwn ? test : { ...test, position: -1 };
   });
 }
@@ -56,11 +56,11 @@ export function conditionsOf(run: Recording, step: Step | undefined): Step[] {
  * Returns the step that decided that `step` should run. That is the step itself, unless it is in a helper that several
  * places call. Then it is the call.
  */
-export function deciderOf(run: Recording, step: Step | undefined): Step | undefined {
+export function findDecidingStep(run: Recording, step: Step | undefined): Step | undefined {
   const caller = callerOf(run, step);
   const isHelper =
     caller !== undefined && run.structure.callersOf(run.structure.functionAround(step!.probe)!).length > 1;
-  return isHelper && guardsOf(run, step!).length <= 1 ? deciderOf(run, caller) : step;
+  return isHelper && guardsOf(run, step!).length <= 1 ? findDecidingStep(run, caller) : step;
 }
 
 /** Returns the values that a step's statement read. */
@@ -128,7 +128,7 @@ export function fieldsBehind(run: Recording, steps: readonly Step[]): string[] {
 }
 
 /** Returns the step that chose the number of a write. A function that stores its argument leaves that to its caller. */
-export function chooserOf(run: Recording, write: Step | undefined): Step | undefined {
+export function findChoosingStep(run: Recording, write: Step | undefined): Step | undefined {
   const reads = write === undefined ? [] : readsOf(run, write);
   // A function that keeps the larger of two values computes nothing either.
   const isComputed = write?.result !== "" && !reads.some(({ result }) => result === write?.result);
@@ -136,7 +136,7 @@ export function chooserOf(run: Recording, write: Step | undefined): Step | undef
     pathOf(probe).length === 1 && /^\d+$/.test(result) && !write!.probe.text.includes(`[${probe.text}]`);
   const copied = isComputed ? undefined : reads.findLast(isNumber);
   const source = copied && sourceOf(run, copied);
-  return source?.probe.kind === "call" ? chooserOf(run, { ...source, result: copied!.result }) : write;
+  return source?.probe.kind === "call" ? findChoosingStep(run, { ...source, result: copied!.result }) : write;
 }
 
 /** Follows a value that is only passed to a function, to the step at which that function reads it. */

@@ -2,11 +2,11 @@ import { HUNT_FILE } from "../../engine/runtime/entries";
 import { raftWith } from "../../engine/runtime/lone-server.fixture";
 import type { EventData, TraceEvent } from "../../engine/trace/event";
 import { withSubstitute } from "../../submission/substitute-file";
-import { listingsOf } from "../../report/timeline/listings";
-import { linesOfFailure } from "./failure-lines";
+import { buildListings } from "../../report/timeline/listings";
+import { findLinesOfFailure } from "./failure-lines";
 import { RunLines, type RanLine } from "./lines-that-ran";
 import { inspectLines, FORGETFUL } from "./lines.fixture";
-import { loggedTurns } from "./logged-turns";
+import { mapEventsToTurns } from "./logged-turns";
 
 const describeLine = ({ outcome, rare, text }: RanLine): string =>
   `${outcome ?? ""}${rare ? "*" : ""} ${text.trim()}`.trimStart();
@@ -68,7 +68,7 @@ test("a statement is shown with all its lines, and a condition with all its outc
 });
 
 test("a definite finding shows the lines of its turn and marks the rare outcome", async () => {
-  const [event, ...others] = linesOfFailure(await inspectLines(FORGETFUL));
+  const [event, ...others] = findLinesOfFailure(await inspectLines(FORGETFUL));
   expect(others).toEqual([]);
   expect(event.lines.filter(({ within }) => within.name === "tick").map(describeLine)).toEqual([
     "tick() {",
@@ -85,11 +85,11 @@ test("a finding selects the turns to show; a hint or a stuck run shows no lines"
   const [broken] = result.runReport!.diagnosis!.broken;
   const boot = result.events.find(({ kind }) => kind === "boot")!;
   broken.ranAt = [boot.n, broken.n, broken.n];
-  expect(linesOfFailure(result).map(({ n }) => n)).toEqual([boot.n, broken.n]);
+  expect(findLinesOfFailure(result).map(({ n }) => n)).toEqual([boot.n, broken.n]);
   result.runReport!.failure!.origin!.isCertain = false;
-  expect(linesOfFailure(result)).toEqual([]);
+  expect(findLinesOfFailure(result)).toEqual([]);
   const idle = await inspectLines("");
-  expect([idle.runReport!.run.verdict, linesOfFailure(idle)]).toEqual(["fail", []]);
+  expect([idle.runReport!.run.verdict, findLinesOfFailure(idle)]).toEqual(["fail", []]);
 });
 
 const [SUBSTITUTE] = withSubstitute([], {
@@ -105,13 +105,13 @@ test.each([
 ])("%s shows no code in the terminal or on the page", async (_, files) => {
   const result = await inspectLines(FORGETFUL, files);
   expect(result.code.texts).toEqual({});
-  expect(linesOfFailure(result)).toEqual([]);
-  expect(listingsOf(result.events, new RunLines(result.events, result.states, result.code), 0)).toBeUndefined();
+  expect(findLinesOfFailure(result)).toEqual([]);
+  expect(buildListings(result.events, new RunLines(result.events, result.states, result.code), 0)).toBeUndefined();
 });
 
 test("a page stores each list of lines once and marks no line that never ran", async () => {
   const { events, states, code } = await inspectLines(FORGETFUL);
-  const { files, lines, lists, ofEvents } = listingsOf(events, new RunLines(events, states, code), 1)!;
+  const { files, lines, lists, ofEvents } = buildListings(events, new RunLines(events, states, code), 1)!;
   const texts = lines.map(({ file, line }) => files[file][line - 1].trim());
   expect([lists.length, ofEvents.length]).toEqual([4, events.length - 1]);
   expect(lists[ofEvents.at(-1)!].map((position) => texts[position])).toContain("this.forgot = true;");
@@ -131,7 +131,7 @@ test("messages queued during a pause and turns interrupted by a crash remain sep
     { kind: "crash", server: 0, incarnation: 1, kept: 0, cut: 1 },
   ];
   const events = given.map((each, n): TraceEvent => ({ ...each, n, atUs: 0 }));
-  const turns = loggedTurns(
+  const turns = mapEventsToTurns(
     events,
     [0, 5, 6].map((n) => ({ n, server: 0, fields: "{}", ran: `,${n}` })),
   );

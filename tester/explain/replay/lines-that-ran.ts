@@ -7,9 +7,9 @@ import { getOrInsert } from "../../base/get-or-insert";
 import type { Branch, Code } from "../../engine/runtime/program";
 import { type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-import { loggedTurns, type LoggedTurn } from "./logged-turns";
+import { mapEventsToTurns, type LoggedTurn } from "./logged-turns";
 import { ProgramStructure } from "./program-structure";
-import { executionsOf, reportsIn, valuesIn, type ProbedValue, type Step } from "./probed";
+import { splitIntoExecutions, parseReports, valuesIn, type ProbedValue, type Step } from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
 import { hasFrameAt } from "../../engine/trace/stack-frame";
 
@@ -34,10 +34,10 @@ export type SourceLine = Pick<RanLine, "file" | "line">;
 const RARE_MAX = 3;
 
 /** Matches a line with no content of its own, such as `} else {`. */
-const BARE = /^\W*(else|try|do|finally|catch\s*(\(\w*\))?)?\W*$/;
+const BARE_LINE = /^\W*(else|try|do|finally|catch\s*(\(\w*\))?)?\W*$/;
 
 /** A condition's outcome in one turn, and the number of turns with the same and with the opposite outcome. */
-interface Tested {
+interface ConditionOutcome {
   outcome: RanLine["outcome"];
   turns: number;
   otherTurns: number;
@@ -54,13 +54,13 @@ export class RunLines {
   /** The `file:line` of every line where a statement starts. */
   private readonly statements: ReadonlySet<string>;
   private readonly paths = new Map<string, Branch[]>();
-  private readonly known = new Map<string, RanLine[]>();
+  private readonly linesByPath = new Map<string, RanLine[]>();
   private readonly steps = new Map<LoggedTurn, Step[]>();
 
   constructor(events: readonly TraceEvent[], states: readonly Inspected[], code: Code) {
     const { branches = [] } = code;
     this.structure = new ProgramStructure(code);
-    this.turns = loggedTurns(events, states);
+    this.turns = mapEventsToTurns(events, states);
     this.branches = branches;
     this.statements = new Set(branches.flatMap(({ file, lines }) => lines.map((line) => `${file}:${line}`)));
     const times = new Map<string, number>();
@@ -91,13 +91,13 @@ export class RunLines {
   /** Returns the lines that ran in a turn. Turns that ran the same code share one cached list. */
   linesOf({ ran, frames }: Pick<LoggedTurn, "ran" | "frames">): RanLine[] {
     const key = `${ran} ${frames.join()}`;
-    return getOrInsert(this.known, key, () => beforeThrow(this.listLines(this.quotableIn(ran)), frames));
+    return getOrInsert(this.linesByPath, key, () => dropLinesAfterThrow(this.listLines(this.quotableIn(ran)), frames));
   }
 
   /** Returns what the probes reported in a turn. */
   stepsOf(turn: LoggedTurn): Step[] {
     return getOrInsert(this.steps, turn, () =>
-      reportsIn(turn.probed, this.structure.probes).map(({ probe, result }, position) => ({
+      parseReports(turn.probed, this.structure.probes).map(({ probe, result }, position) => ({
         probe,
         result,
         turn,
@@ -111,7 +111,7 @@ export class RunLines {
     const last = this.lastLineOf(place);
     const isOwn = ({ probe: { file, line } }: Step): boolean =>
       file === place.file && line >= place.line && line <= last;
-    return executionsOf(this.stepsOf(turn).filter((step) => isOwn(step) && !endsWait(step)));
+    return splitIntoExecutions(this.stepsOf(turn).filter((step) => isOwn(step) && !endsWait(step)));
   }
 
   /** Returns the steps of the same execution of a step's statement. A field of a new object counts as a statement. */
@@ -174,12 +174,12 @@ export class RunLines {
     const ran = new Set(path);
     const active = new Set(path.map((branch) => this.structure.functionOf(branch)));
     const lines = new Map<string, RanLine>();
-    const tested = new Map<RanLine, Tested>();
+    const tested = new Map<RanLine, ConditionOutcome>();
     const add = (branch: Branch, line: number, within: Branch): void => {
       const { file } = branch;
       const place = `${file}:${line}`;
       const text = this.structure.textAt({ file, line });
-      if (lines.has(place) || BARE.test(text)) return;
+      if (lines.has(place) || BARE_LINE.test(text)) return;
       const isHead = line === within.line && within.lines.length > 0 && /[{(]\s*$/.test(text);
       const part = isHead ? "head" : this.statements.has(place) ? undefined : "continuation";
       const test = this.findTested(place, ran);
@@ -198,7 +198,7 @@ export class RunLines {
     return inReadingOrder([...lines.values()]);
   }
 
-  private findTested(place: string, ran: ReadonlySet<Branch>): Tested | undefined {
+  private findTested(place: string, ran: ReadonlySet<Branch>): ConditionOutcome | undefined {
     const branches = this.tests.get(place);
     if (branches === undefined) return undefined;
     const [taken, other] = [...branches].sort(
@@ -225,7 +225,7 @@ function endsWait({ probe, result }: Step): boolean {
 }
 
 /** Marks the rarest outcomes. An outcome is rare only if the opposite outcome was more frequent. */
-function markRare(tested: ReadonlyMap<RanLine, Tested>): void {
+function markRare(tested: ReadonlyMap<RanLine, ConditionOutcome>): void {
   const unusual = [...tested].filter(([, { turns, otherTurns }]) => turns < otherTurns);
   unusual.sort(([, a], [, b]) => a.turns - b.turns || b.otherTurns - a.otherTurns);
   for (const [line] of unusual.slice(0, RARE_MAX)) line.rare = true;
@@ -246,7 +246,7 @@ function inReadingOrder(lines: readonly RanLine[]): RanLine[] {
  * Drops the lines after the throw in each function on the stack. They never ran, but entering a branch logs all its
  * lines.
  */
-function beforeThrow(lines: RanLine[], frames: readonly string[]): RanLine[] {
+function dropLinesAfterThrow(lines: RanLine[], frames: readonly string[]): RanLine[] {
   const last = lines.filter((each) => hasFrameAt(frames, each));
   return lines.filter((each) => {
     const own = last.filter((other) => isSameFunction(each, other));

@@ -44,14 +44,14 @@ const MESSAGES: ReadonlySet<string> = new Set(["deliver", "return", "noreply"]);
  * Maps each trigger and effect to its turn, by event number. `states` is needed to separate the turns that follow a
  * pause.
  */
-export function loggedTurns(events: readonly TraceEvent[], states: readonly Inspected[]): Map<number, LoggedTurn> {
+export function mapEventsToTurns(events: readonly TraceEvent[], states: readonly Inspected[]): Map<number, LoggedTurn> {
   const turns = new Map<number, LoggedTurn>();
   const nodes = new Map<NodeId, UnassignedEvents>();
   let next = 0;
   for (const event of events) {
     if (event.kind === "boot") nodes.set(event.server, { triggers: [], effects: [], isPaused: false });
     const node = "server" in event ? nodes.get(event.server) : undefined;
-    if (node !== undefined) take(node, event);
+    if (node !== undefined) collectEvent(node, event);
     for (; next < states.length && states[next].n <= event.n; next++) {
       const turn = endTurn(nodes.get(states[next].server), states[next], event.atUs);
       for (const { n } of [turn.trigger ?? [], turn.effects].flat()) turns.set(n, turn);
@@ -74,7 +74,7 @@ function endTurn(
   return turn;
 }
 
-function take(node: UnassignedEvents, event: TraceEvent): void {
+function collectEvent(node: UnassignedEvents, event: TraceEvent): void {
   if (event.kind === "pause" || event.kind === "resume") node.isPaused = event.kind === "pause";
   else if (isTrigger(event)) node.triggers[node.isPaused || MESSAGES.has(event.kind) ? "push" : "unshift"](event);
   else if (partOf(event) !== "other" || (event.kind === "crash" && event.kept + event.cut > 0))

@@ -7,7 +7,7 @@ import type { Probe } from "../../engine/runtime/program";
 /** The methods that change the object they are called on. */
 const MUTATOR = /^(push|pop|splice|(un)?shift|set|add|delete|clear|fill|append|truncate\w*|reset|send)$/i;
 
-const MESSAGE = /^(args?|re(q|quest|ply|s|sp|sponse|sult)|msg|message)\d*$|(Args|Reply|Msg)$/;
+const MESSAGE_VARIABLE = /^(args?|re(q|quest|ply|s|sp|sponse|sult)|msg|message)\d*$|(Args|Reply|Msg)$/;
 
 const paths = new WeakMap<Probe, string[]>();
 
@@ -25,7 +25,7 @@ export function pathOf(probe: Probe): string[] {
 
 /** Whether a variable holds a message, judging by the names that almost every program gives to those. */
 export function isMessage(variable: string): boolean {
-  return MESSAGE.test(variable);
+  return MESSAGE_VARIABLE.test(variable);
 }
 
 /** Returns the path of what a probe changes, which is empty if it changes nothing. */

@@ -24,7 +24,7 @@ export interface ProbedValue {
   value: string;
 }
 
-export function reportsIn(probed: string, probes: readonly Probe[]): Report[] {
+export function parseReports(probed: string, probes: readonly Probe[]): Report[] {
   return [...probed.matchAll(/^(\d+) (.*)$/gm)].flatMap(([, number, result]) => {
     const probe: Probe | undefined = probes[Number(number)];
     return probe === undefined ? [] : { probe, result };
@@ -35,7 +35,7 @@ export function reportsIn(probed: string, probes: readonly Probe[]): Report[] {
  * Splits the reports of one statement into its executions. A probe reports once in each, and the first probe always
  * starts one.
  */
-export function executionsOf(reports: readonly Step[]): Step[][] {
+export function splitIntoExecutions(reports: readonly Step[]): Step[][] {
   const executions: Step[][] = [];
   for (const report of reports) {
     const last = executions.at(-1);
@@ -48,11 +48,11 @@ export function executionsOf(reports: readonly Step[]): Step[][] {
 
 /** Returns an expression as it stands in the source, if it does. The compiler adds digits to names that collide. */
 function asWritten(text: string, source: string): string | undefined {
-  const bare = (code: string): string => code.replace(/[\s!]/g, "").replaceAll("'", '"');
+  const normalize = (code: string): string => code.replace(/[\s!]/g, "").replaceAll("'", '"');
   const renamed = text.replace(/\b([A-Za-z_$][\w$]*?)\d+\b/g, (whole, stem: string) =>
     source.includes(whole) ? whole : stem,
   );
-  return bare(source).includes(bare(renamed)) ? renamed : undefined;
+  return normalize(source).includes(normalize(renamed)) ? renamed : undefined;
 }
 
 /** A number this close to the start of virtual time is a reading of the clock. */

@@ -4,7 +4,7 @@
  */
 import { isSameFunction, type StepLine } from "./ran-line";
 
-const DECIDES = /\b(return|continue|break|case)\b/;
+const JUMP = /\b(return|continue|break|case)\b/;
 
 /**
  * Keeps the `count` lines that ran in the fewest turns, in their order, and the first line of each of their functions.
@@ -12,13 +12,13 @@ const DECIDES = /\b(return|continue|break|case)\b/;
  * true comes last.
  */
 export function rarestLines(lines: readonly StepLine[], count: number): StepLine[] {
-  const decides = ({ outcome, text }: StepLine): number =>
-    2 * Number(outcome !== undefined) + Number(DECIDES.test(text));
+  const decisiveness = ({ outcome, text }: StepLine): number =>
+    2 * Number(outcome !== undefined) + Number(JUMP.test(text));
   const body = lines.filter(({ part }) => part !== "head").reverse();
-  const kept = body
-    .sort((a, b) => Number(a.isIdle) - Number(b.isIdle) || a.turns - b.turns || decides(b) - decides(a))
+  const rarest = body
+    .sort((a, b) => Number(a.isIdle) - Number(b.isIdle) || a.turns - b.turns || decisiveness(b) - decisiveness(a))
     .slice(0, count);
   return lines.filter((line) =>
-    line.part === "head" ? kept.some((each) => isSameFunction(each, line)) : kept.includes(line),
+    line.part === "head" ? rarest.some((each) => isSameFunction(each, line)) : rarest.includes(line),
   );
 }

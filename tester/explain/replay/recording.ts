@@ -4,7 +4,7 @@
  * one event.
  */
 import type { Code, Probe } from "../../engine/runtime/program";
-import { nameOf, secondsOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { nameOf, formatSeconds, serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
@@ -93,7 +93,7 @@ export class Recording {
   }
 
   timeOf({ atUs }: LoggedTurn): string {
-    return secondsOf(atUs);
+    return formatSeconds(atUs);
   }
 
   /** Returns a node's last recorded turn up to event `n`. */
@@ -136,8 +136,8 @@ const recordings = new WeakMap<readonly Inspected[], Recording>();
 
 /** The code frame and the page's steps read the same turns, so they share one recording. */
 export function recordingOf(events: readonly TraceEvent[], states: readonly Inspected[], code: Code): Recording {
-  const known = recordings.get(states);
-  if (known?.events !== events || known.code !== code) recordings.set(states, new Recording(events, states, code));
+  const cached = recordings.get(states);
+  if (cached?.events !== events || cached.code !== code) recordings.set(states, new Recording(events, states, code));
   return recordings.get(states)!;
 }
 
@@ -146,6 +146,6 @@ export function endOf(turn: LoggedTurn): Moment {
 }
 
 /** Formats a line for a sentence: `raft.ts:141`. */
-export function placeOf({ file, line }: SourceLine): string {
+export function formatPlace({ file, line }: SourceLine): string {
   return `${file.replace(/.*\//, "")}:${line}`;
 }

@@ -9,7 +9,7 @@
 import { getOrInsert } from "../../base/get-or-insert";
 import { groupBy } from "../../base/group-by";
 import type { Probe } from "../../engine/runtime/program";
-import { REPORTS_MAX } from "../../engine/runtime/wire";
+import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
 import type { LoggedTurn } from "./logged-turns";
@@ -55,7 +55,7 @@ export class ServiceTasks {
     this.replicaFiles = findReplicaFiles(run);
     const turns = new Set(run.events.flatMap(({ n }) => run.lines.turnAt(n) ?? []));
     this.turns = groupBy([...turns], ({ server }) => server);
-    this.head = this.findHead();
+    this.head = this.findPassStart();
   }
 
   isInService({ file }: Pick<Probe, "file">): boolean {
@@ -152,7 +152,7 @@ export class ServiceTasks {
    * Finds the probe at which the apply loop's pass starts. Most servers must agree, because a leader's handlers may
    * also take new steps at that time.
    */
-  private findHead(): Probe | undefined {
+  private findPassStart(): Probe | undefined {
     const delivering = [...this.turns.values()].filter((own) => own.some(({ effects }) => effects.some(isDelivery)));
     const firsts = delivering.flatMap((own) => this.findNewStep(own) ?? []);
     const [most] = [...groupBy(firsts, (probe) => probe).values()].sort((a, b) => b.length - a.length);
@@ -202,7 +202,7 @@ export class ServiceTasks {
     for (const turn of turns) {
       if (!this.mayCatchUp(turn)) from = all.length;
       for (const delivery of turn.effects.filter(isDelivery)) all.push(delivery);
-      const read = from === all.length ? 0 : this.isUnsure(turn) ? Infinity : this.countPasses(turn);
+      const read = from === all.length ? 0 : this.isPassCountUnknown(turn) ? Infinity : this.countPasses(turn);
       from = Math.min(all.length, from + read);
       this.backlogs.set(turn, { all, from, to: all.length });
     }
@@ -229,14 +229,16 @@ export class ServiceTasks {
     const older = this.mayCatchUp(turn) ? this.unreadAfter(turn.previous!) : [];
     const waiting = [...older, ...turn.effects.filter(isDelivery)];
     const isInOrder = passes.length <= waiting.length || this.isCut(turn);
-    for (const [i, stretch] of passes.slice(0, this.isMixed(turn) ? REPORTS_MAX - 1 : undefined).entries()) {
-      const named = passes.length === waiting.length ? [] : this.namedIn(stretch, waiting);
+    for (const [i, stretch] of passes
+      .slice(0, this.hasMixedPasses(turn) ? PROBE_REPORTS_MAX - 1 : undefined)
+      .entries()) {
+      const named = passes.length === waiting.length ? [] : this.deliveriesReadIn(stretch, waiting);
       stretch.pass!.delivery = named.length > 1 ? undefined : (named.at(0) ?? (isInOrder ? waiting.at(i) : undefined));
     }
     return stretches;
   }
 
-  private namedIn({ steps }: Stretch, waiting: readonly Delivery[]): Delivery[] {
+  private deliveriesReadIn({ steps }: Stretch, waiting: readonly Delivery[]): Delivery[] {
     const isIndex = (probe: Probe): boolean => /^(command)?index$/i.test(pathOf(probe).at(-1) ?? "");
     const reads = steps.filter(({ probe }) => probe.kind === "read" && this.isInService(probe) && isIndex(probe));
     return waiting.filter(({ index }) => reads.some(({ result }) => result === `${index}`));
@@ -246,14 +248,14 @@ export class ServiceTasks {
     return this.head === undefined ? 0 : `\n${probed}`.split(`\n${this.run.structure.numberOf(this.head)} `).length - 1;
   }
 
-  private isUnsure(turn: LoggedTurn): boolean {
+  private isPassCountUnknown(turn: LoggedTurn): boolean {
     const [branch] = this.run.structure.around(this.head ?? {});
     const isDropped = turn.probed.startsWith("?") && this.run.lines.branchesOf(turn).includes(branch);
-    return turn.isLost || isDropped || this.isMixed(turn);
+    return turn.isLost || isDropped || this.hasMixedPasses(turn);
   }
 
-  private isMixed(turn: LoggedTurn): boolean {
-    return this.countPasses(turn) === REPORTS_MAX + 1 && !languageOfFile(this.head!.file)?.hasThreads;
+  private hasMixedPasses(turn: LoggedTurn): boolean {
+    return this.countPasses(turn) === PROBE_REPORTS_MAX + 1 && !languageOfFile(this.head!.file)?.hasThreads;
   }
 
   /** A promise's callback runs without a wait. So a pass keeps only the functions that it has called. */

@@ -28,11 +28,11 @@ function branchesOf({ code, structure, lines }: Recording, steps: readonly Step[
   }
   const probed = new Set(structure.probes.map(({ within }) => code.branches![within ?? -1]));
   const ran = new Set([...new Set(steps.map(({ turn }) => turn))].flatMap((turn) => lines.branchesOf(turn)));
-  const silent = [...ran].filter((each) => each.kind !== "function" && !each.test && !probed.has(each));
+  const unprobed = [...ran].filter((each) => each.kind !== "function" && !each.test && !probed.has(each));
   // Of several cases of one statement, the recording doesn't say which was this task's.
   const isOnlyCase = (branch: Branch): boolean =>
-    ![...own, ...silent].some((each) => each !== branch && each.kind === "block" && isSibling(each, branch));
-  for (const branch of silent) if (own.has(structure.around(branch)[0]) && isOnlyCase(branch)) own.add(branch);
+    ![...own, ...unprobed].some((each) => each !== branch && each.kind === "block" && isSibling(each, branch));
+  for (const branch of unprobed) if (own.has(structure.around(branch)[0]) && isOnlyCase(branch)) own.add(branch);
   // A task may go on in a branch that it entered long ago, such as the function around its loop.
   return [...own].filter((branch) => ran.has(branch));
 }
@@ -42,14 +42,14 @@ function isSibling(a: Branch, b: Branch): boolean {
 }
 
 /** Whether a line is a condition whose body never ran in the whole run, such as a check for a killed server. */
-function isIdle({ structure, lines }: Recording, own: readonly Step[]): boolean {
-  const bodies = own.flatMap(({ probe }) => (probe.kind === "test" ? structure.selectedBy(probe) : []));
+function isIdle({ structure, lines }: Recording, lineSteps: readonly Step[]): boolean {
+  const bodies = lineSteps.flatMap(({ probe }) => (probe.kind === "test" ? structure.selectedBy(probe) : []));
   return bodies.some((branch) => branch.kind === "block" && branch.test!.isTrue && lines.countOf(branch) === 0);
 }
 
 /** A line shows the values of its last execution, so it also has that one's outcome. */
-function outcomeOf({ outcome }: RanLine, own: readonly Step[]): RanLine["outcome"] {
-  const tests = own.filter(({ probe }) => probe.kind === "test");
+function outcomeOf({ outcome }: RanLine, lineSteps: readonly Step[]): RanLine["outcome"] {
+  const tests = lineSteps.filter(({ probe }) => probe.kind === "test");
   const isRepeated = tests.length > 1 && tests.every(({ probe }) => probe === tests[0].probe);
   return outcome !== undefined && isRepeated ? (tests.at(-1)!.result as "true" | "false") : outcome;
 }
@@ -59,7 +59,7 @@ function isLookup({ text }: ProbedValue): number {
   return Number(/\.get\(|\[/.test(text));
 }
 
-function turnsOf({ lines }: Recording, { file, line }: RanLine, branches: readonly Branch[]): number {
+function countTurns({ lines }: Recording, { file, line }: RanLine, branches: readonly Branch[]): number {
   const holds = (branch: Branch): boolean =>
     branch.file === file &&
     [...branch.lines, ...(branch.moreLines ?? []), branch.test ? branch.decidedAt : 0].includes(line);
@@ -69,14 +69,14 @@ function turnsOf({ lines }: Recording, { file, line }: RanLine, branches: readon
 function valuesOf(
   run: Recording,
   line: RanLine,
-  own: readonly Step[],
+  lineSteps: readonly Step[],
   hasValues: (step: Step) => boolean,
 ): ProbedValue[] {
-  const last = own.findLast(({ probe }) => probe.kind === "read");
+  const last = lineSteps.findLast(({ probe }) => probe.kind === "read");
   if (last === undefined || !hasValues(last)) return [];
   // A loop may go through the requests of all clients.
-  if (own.filter(({ probe, turn }) => probe === last.probe && turn === last.turn).length > 1) return [];
-  const execution = run.lines.executionOf(last).filter((step) => own.includes(step));
+  if (lineSteps.filter(({ probe, turn }) => probe === last.probe && turn === last.turn).length > 1) return [];
+  const execution = run.lines.executionOf(last).filter((step) => lineSteps.includes(step));
   const values = run.lines.valuesOf(last.turn, line, execution).map((each) => withConstantName(run, last, each));
   return values.sort((a, b) => isLookup(b) - isLookup(a));
 }
@@ -98,11 +98,11 @@ export function listBranchLines(
   return run.lines.linesOf({ ran: numbers.join(""), frames: [] }).flatMap((line): StepLine[] => {
     isInCall = isClutter(line) || (isInCall && line.part === "continuation");
     if (isInCall) return [];
-    const own = steps.filter(({ probe }) => probe.file === line.file && probe.line === line.line);
-    const values = valuesOf(run, line, own, hasValues);
-    const turns = turnsOf(run, line, branches);
-    const outcome = own.length === 0 || own.some(hasValues) ? outcomeOf(line, own) : undefined;
-    return [{ ...line, outcome, values, turns, isIdle: isIdle(run, own) }];
+    const lineSteps = steps.filter(({ probe }) => probe.file === line.file && probe.line === line.line);
+    const values = valuesOf(run, line, lineSteps, hasValues);
+    const turns = countTurns(run, line, branches);
+    const outcome = lineSteps.length === 0 || lineSteps.some(hasValues) ? outcomeOf(line, lineSteps) : undefined;
+    return [{ ...line, outcome, values, turns, isIdle: isIdle(run, lineSteps) }];
   });
 }
 

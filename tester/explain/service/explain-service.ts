@@ -10,14 +10,14 @@ import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
 import type { Explanation, KeyEvent } from "../diagnosis";
 import { diagnose } from "../explainers";
-import { clientRequestText } from "../message-phrases";
-import { stopFacts } from "../stop-facts";
+import { describeClientRequest } from "../message-phrases";
+import { collectStopFacts } from "../stop-facts";
 import { foldRepeats } from "../key-events";
 import { UNDER_WAY_US } from "../trace-index";
-import { serviceFacts } from "./facts";
-import { restoreWords, SERVICE_RULES } from "./hints";
+import { collectServiceFacts } from "./facts";
+import { describeRestore, SERVICE_RULES } from "./hints";
 import { diagnoseLayers, hasLayers, isAboutReplicas } from "./layers";
-import { requestFacts } from "./request-facts";
+import { collectLabelFacts } from "./request-facts";
 import { ServiceRun, type RpcAttempt, type ServiceOperation } from "./service-run";
 
 /** The key events include only the last few faults, and the last few attempts of a client. */
@@ -33,30 +33,31 @@ export function explainRun(
   states?: readonly Inspected[],
 ): Explanation {
   const found = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation, states);
-  const below = { ...found, facts: [...stopFacts(events, violation), ...(found.facts ?? [])] };
-  if (!events.some(({ kind }) => kind === "invoke")) return below;
+  const replicaLevel = { ...found, facts: [...collectStopFacts(events, violation), ...(found.facts ?? [])] };
+  if (!events.some(({ kind }) => kind === "invoke")) return replicaLevel;
   const run = new ServiceRun(events);
-  const labels = requestFacts(run, violation);
+  const labelFacts = collectLabelFacts(run, violation);
   // If two writes carry the same request ID, that explains whatever a server does with the second.
-  const isMislabeled = labels.some(({ kind }) => kind === "same-label");
-  const broken = below.broken.filter(({ isHint }) => !(isHint && isMislabeled));
+  const isMislabeled = labelFacts.some(({ kind }) => kind === "same-label");
+  const broken = replicaLevel.broken.filter(({ isHint }) => !(isHint && isMislabeled));
   const [first] = broken;
   const isGuessed = SERVICE_RULES.some((rule) => rule === first?.rule);
-  const facts = [...below.facts, ...labels, ...(isGuessed ? [] : serviceFacts(run, violation))];
-  const isBelow =
+  const facts = [...replicaLevel.facts, ...labelFacts, ...(isGuessed ? [] : collectServiceFacts(run, violation))];
+  const isReplicaFailure =
     isAboutReplicas(events, violation) || (first !== undefined && !isGuessed && !LIMIT_DEMANDS.includes(violation.law));
-  if (isBelow || violation.frames.length > 0) return { ...below, broken, facts };
+  if (isReplicaFailure || violation.frames.length > 0) return { ...replicaLevel, broken, facts };
   const story = LIMIT_DEMANDS.includes(violation.law) ? [] : selectKeyEvents(run, violation);
-  return { ...below, broken, facts, story, isStoryWhole: true };
+  return { ...replicaLevel, broken, facts, story, isStoryWhole: true };
 }
 
 function selectKeyEvents(run: ServiceRun, violation: Violation): KeyEvent[] {
   const { evidenceAt } = violation;
-  const subject = run.subjectOf(violation);
+  const subject = run.failedOperation(violation);
   // If the law lists its own evidence, that evidence already describes what the clients did.
-  const clients = evidenceAt === undefined && subject !== undefined ? clientsPart(run, subject, violation) : [];
+  const clients =
+    evidenceAt === undefined && subject !== undefined ? describeClientEvents(run, subject, violation) : [];
   const cited = [...(evidenceAt ?? clients.map(({ n }) => n)), ...(subject === undefined ? [] : [subject.invoke.n])];
-  const faults = faultsSince(run, cited.length === 0 ? 0 : Math.min(...cited), violation);
+  const faults = describeFaultsSince(run, cited.length === 0 ? 0 : Math.min(...cited), violation);
   return foldRepeats([...clients, ...faults].sort((a, b) => a.n - b.n));
 }
 
@@ -67,16 +68,16 @@ function lineAt({ n, atUs }: TraceEvent, text: string): KeyEvent {
 /**
  * Describes an operation's last attempts. For a wrong get, adds the write that it missed or saw twice, and any restore.
  */
-function clientsPart(run: ServiceRun, subject: ServiceOperation, { writeAt, n }: Violation): KeyEvent[] {
-  const write = run.operations.find(({ invoke }) => invoke.n === writeAt) ?? run.missedBy(subject) ?? subject;
+function describeClientEvents(run: ServiceRun, subject: ServiceOperation, { writeAt, n }: Violation): KeyEvent[] {
+  const write = run.operations.find(({ invoke }) => invoke.n === writeAt) ?? run.findMissedWrite(subject) ?? subject;
   const { index: word } = new EventDescriber([], run.servers, protocolIn(run.events).words).numbers;
   const entries = write.entries.filter((each) => each.n <= n).filter((_, i, all) => i === 0 || i === all.length - 1);
   const applies = entries.map((at) =>
-    lineAt(at, `${run.name(at.server)} applies ${run.tell(write)} at ${word} ${at.index}`),
+    lineAt(at, `${run.name(at.server)} applies ${run.describeOperation(write)} at ${word} ${at.index}`),
   );
   const server = subject.endedBy?.answer.server;
   const restore = server === undefined || write === subject ? undefined : run.restoreBefore(server, n);
-  const restores = restore === undefined ? [] : [lineAt(restore, `${run.name(server!)} ${restoreWords(restore)}`)];
+  const restores = restore === undefined ? [] : [lineAt(restore, `${run.name(server!)} ${describeRestore(restore)}`)];
   const ending = write !== subject && applies.length === 0 ? attemptLines(run, write).slice(-1) : [];
   return [...applies, ...ending, ...restores, ...attemptLines(run, subject)];
 }
@@ -89,7 +90,7 @@ function attemptLines(run: ServiceRun, { attempts: all, invoke }: ServiceOperati
   const attempts = all.filter(
     ({ send, answer, isReturned }) => isReturned || lost.has(send.call) || endUs - (answer ?? send).atUs > UNDER_WAY_US,
   );
-  const keyOf = (attempt: RpcAttempt): string => `${attempt.send.method} ${outcomeOf(attempt, lost)}`;
+  const keyOf = (attempt: RpcAttempt): string => `${attempt.send.method} ${describeOutcome(attempt, lost)}`;
   const lastReplies = new Map(attempts.filter((each) => each.isReturned).map((each) => [each.send.to, keyOf(each)]));
   const keys = [...new Set(attempts.map(keyOf).reverse())].slice(0, ATTEMPTS_MAX).reverse();
   return keys.map((key) => {
@@ -100,19 +101,22 @@ function attemptLines(run: ServiceRun, { attempts: all, invoke }: ServiceOperati
     const servers = [...new Set(same.map(({ send }) => send.to))].sort((a, b) => a - b).map(run.name);
     const last = same.at(-1)!;
     const times = same.length === 1 ? "" : ` (${same.length} times)`;
-    const request = `${run.name(invoke.server)}'s ${clientRequestText(last.send, invoke)} request`;
-    return lineAt(last.answer ?? last.send, `${request} to ${servers.join(", ")} ${outcomeOf(last, lost)}${times}`);
+    const request = `${run.name(invoke.server)}'s ${describeClientRequest(last.send, invoke)} request`;
+    return lineAt(
+      last.answer ?? last.send,
+      `${request} to ${servers.join(", ")} ${describeOutcome(last, lost)}${times}`,
+    );
   });
 }
 
-function outcomeOf({ send, arrival, answer, isReturned }: RpcAttempt, lost: ReadonlySet<number>): string {
+function describeOutcome({ send, arrival, answer, isReturned }: RpcAttempt, lost: ReadonlySet<number>): string {
   if (answer === undefined) return arrival === undefined ? "never arrives" : "gets no reply";
   const fate = lost.has(send.call) ? "is lost" : "hasn't arrived";
   return `gets ${brief(answer.reply, 32)}${isReturned ? "" : `, but the reply ${fate}`}`;
 }
 
 /** Groups events that the tester inflicts on several servers at the same time, so that they count as one fault. */
-function atOnce(events: readonly TraceEvent[]): TraceEvent[][] {
+function groupSimultaneous(events: readonly TraceEvent[]): TraceEvent[][] {
   const groups: TraceEvent[][] = [];
   for (const event of events) {
     const last = groups.at(-1);
@@ -123,7 +127,7 @@ function atOnce(events: readonly TraceEvent[]): TraceEvent[][] {
 }
 
 /** Describes the last faults and the last leader change since event `from`. The run's last fault is always included. */
-function faultsSince({ events, servers }: ServiceRun, from: number, { n }: Violation): KeyEvent[] {
+function describeFaultsSince({ events, servers }: ServiceRun, from: number, { n }: Violation): KeyEvent[] {
   const describer = new EventDescriber([], servers, protocolIn(events).words);
   const past = events.slice(0, n + 1);
   const isFault = (event: TraceEvent): boolean =>
@@ -131,7 +135,7 @@ function faultsSince({ events, servers }: ServiceRun, from: number, { n }: Viola
       ? !isIdle(event) && !["network", "release", "mend"].includes(event.verb)
       : ["crash", "boot", "pause", "resume", "kill"].includes(event.kind);
   const described = past.filter((event) => isFault(event) && describer.sentence(event) !== undefined);
-  const faults = atOnce(described).map((same) => {
+  const faults = groupSimultaneous(described).map((same) => {
     const names = same.flatMap((event) => ("server" in event ? [describer.name(event.server)] : [])).join(", ");
     return lineAt(same[0], new EventDescriber([], servers, {}, () => names).sentence(same[0])!);
   });

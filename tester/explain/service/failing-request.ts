@@ -50,10 +50,10 @@ export function findFailingRequest(run: ServiceRun, violation: Violation): Faili
   const cited = end && citedTry(run, violation, end);
   const isOfResult = end?.kind === "ok";
   const returned = isOfResult ? citedOperation(run, violation) : undefined;
-  const operation = cited?.operation ?? returned ?? run.subjectOf(violation);
+  const operation = cited?.operation ?? returned ?? run.failedOperation(violation);
   if (operation === undefined) return undefined;
   const atLeader = operation.tries.findLast(({ isAtLeader }) => isAtLeader);
   const last = cited ?? run.decidingTry(operation) ?? atLeader;
-  const write = run.operations.find(({ invoke }) => invoke.n === violation.writeAt) ?? run.missedBy(operation);
+  const write = run.operations.find(({ invoke }) => invoke.n === violation.writeAt) ?? run.findMissedWrite(operation);
   return { operation, last, write: write === operation ? undefined : write, isOfResult };
 }

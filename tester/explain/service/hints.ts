@@ -23,7 +23,7 @@ type ServiceRule = (typeof SERVICE_RULES)[number];
 type ServiceHint = Finding<ServiceRule>;
 
 /** The laws about the results that clerks received. */
-const HISTORY: readonly string[] = ["linearizable", "no-answer-without-majority", "answered-by-the-service"];
+const HISTORY_LAWS: readonly string[] = ["linearizable", "no-answer-without-majority", "answered-by-the-service"];
 
 /** Matches a reply that signals failure, either with a value such as `"err":"ErrTimeout"` or with a boolean flag. */
 export const REFUSAL =
@@ -35,7 +35,7 @@ const SUCCESS = /"(?:ok|success)"(?::true|(?!:))/i;
 const INDICES_MAX = 4;
 
 /** Returns a guess only if the guessed rule is among the protocol's `rules`. */
-export function serviceHint<Rule extends string>(
+export function guessServiceMistake<Rule extends string>(
   view: TraceIndex,
   violation: Violation,
   rules: Readonly<Record<Rule, unknown>>,
@@ -50,7 +50,7 @@ function hint(rule: ServiceRule, at: NodeEvent, what: string, subcase?: ServiceH
 }
 
 /** The trace shows that a service had a snapshot to load, but not whether it loaded it. */
-export function restoreWords({ kind }: TraceEvent): string {
+export function describeRestore({ kind }: TraceEvent): string {
   return kind === "boot" ? "restarts with a saved snapshot" : "delivers a snapshot to its service";
 }
 
@@ -73,51 +73,53 @@ class Guesses {
 
   first(): ServiceHint | undefined {
     const { law, writeAt } = this.violation;
-    const subject = this.run.subjectOf(this.violation);
-    if (subject === undefined || !HISTORY.includes(law)) return undefined;
-    if (subject.invoke.op !== "get") return this.misread(subject) ?? this.notApplied(subject);
+    const subject = this.run.failedOperation(this.violation);
+    if (subject === undefined || !HISTORY_LAWS.includes(law)) return undefined;
+    if (subject.invoke.op !== "get") return this.findMisreadRefusal(subject) ?? this.findUnappliedWrite(subject);
     const writes = this.run.operations.filter(({ invoke }) => invoke.key === subject.invoke.key && invoke.value);
     const named = writes.filter(({ invoke }) => invoke.n === writeAt);
     const ofWrite = (write: ServiceOperation): ServiceHint | undefined =>
-      this.twice(write, subject) ?? this.notApplied(write) ?? this.putBehind(write, subject);
-    return this.misread(subject) ?? firstOf([...named, ...writes], ofWrite) ?? this.stale(subject);
+      this.findRepeatedWrite(write, subject) ??
+      this.findUnappliedWrite(write) ??
+      this.findPutThatAppended(write, subject);
+    return this.findMisreadRefusal(subject) ?? firstOf([...named, ...writes], ofWrite) ?? this.findStaleRead(subject);
   }
 
   /**
    * Detects a clerk that treats a rejection as success. A reply counts as a rejection if it says so, or if it came from
    * a follower, doesn't claim success, and differs from the replies that leaders give to such operations.
    */
-  private misread(operation: ServiceOperation): ServiceHint | undefined {
+  private findMisreadRefusal(operation: ServiceOperation): ServiceHint | undefined {
     const { run } = this;
     const { endedBy, invoke, ok } = operation;
     if (endedBy === undefined) return undefined;
-    const frameOf = (each: ServiceOperation): string =>
+    const replyWithoutValue = (each: ServiceOperation): string =>
       each.endedBy!.answer.reply.replace(JSON.stringify(each.ok?.value ?? ""), "");
     const alike = run.operations.filter((each) => (each.invoke.op === "get") === (invoke.op === "get") && each.ok);
-    const usual = alike.filter((each) => each !== operation && each.endedBy?.isAtLeader).map(frameOf);
-    const isUnusual = new Set(usual).size < usual.length && !usual.includes(frameOf(operation));
-    const isSuspect = isUnusual && !SUCCESS.test(frameOf(operation)) && !run.leadsAfter(endedBy.answer);
-    if (!REFUSAL.test(frameOf(operation)) && !isSuspect) return undefined;
+    const usual = alike.filter((each) => each !== operation && each.endedBy?.isAtLeader).map(replyWithoutValue);
+    const isUnusual = new Set(usual).size < usual.length && !usual.includes(replyWithoutValue(operation));
+    const isSuspect = isUnusual && !SUCCESS.test(replyWithoutValue(operation)) && !run.leadsAfter(endedBy.answer);
+    if (!REFUSAL.test(replyWithoutValue(operation)) && !isSuspect) return undefined;
     const { server, reply } = endedBy.answer;
     const what = `${run.name(invoke.server)} stops retrying after ${run.name(server)} replies with ${brief(reply)}`;
     return hint("clerk-tries-on", ok!, what);
   }
 
   /** Detects a write that returns before any server has applied an entry with its value. */
-  private notApplied(write: ServiceOperation): ServiceHint | undefined {
+  private findUnappliedWrite(write: ServiceOperation): ServiceHint | undefined {
     const { run } = this;
     const { isTraceable, ok, entries, endedBy } = write;
     if (ok === undefined || !isTraceable || entries[0]?.n < ok.n) return undefined;
     // If the program encodes its commands, no entry shows a value, so a missing value proves nothing.
     if (this.violation.n !== ok.n && run.operations.every((each) => each.entries.length === 0)) return undefined;
     if (endedBy === undefined)
-      return hint("clerk-tries-on", ok, `${run.tell(write)} returns before any server has applied it`);
+      return hint("clerk-tries-on", ok, `${run.describeOperation(write)} returns before any server has applied it`);
     const { answer } = endedBy;
-    const replied = `${run.name(answer.server)} replies to ${run.tell(write)} with ${brief(answer.reply)}`;
+    const replied = `${run.name(answer.server)} replies to ${run.describeOperation(write)} with ${brief(answer.reply)}`;
     const applied = appliedBefore(run, answer);
     if (applied.length === 0 && this.bypassesLog(write, endedBy))
       return (
-        this.misread(write) ??
+        this.findMisreadRefusal(write) ??
         hint(
           "operation-executed-once",
           answer,
@@ -126,8 +128,8 @@ class Guesses {
         )
       );
     const otherwise = run.leadsAfter(answer) ? "before any server has applied it" : "while it isn't the leader";
-    const when = applied.length === 0 ? otherwise : whenItApplies(applied);
-    return this.misread(write) ?? hint("answered-when-applied", answer, `${replied} ${when}`);
+    const when = applied.length === 0 ? otherwise : describeApplyTime(applied);
+    return this.findMisreadRefusal(write) ?? hint("answered-when-applied", answer, `${replied} ${when}`);
   }
 
   /**
@@ -155,7 +157,7 @@ class Guesses {
    * Returns another write to the same key, if it lies between two entries of this write and the value `seen` suggests
    * that both were executed. Either a repeated put erased the other write, or a repeated append reappeared after a put.
    */
-  private overtaken(
+  private findWriteBetween(
     { invoke: { op, key } }: ServiceOperation,
     entries: ServiceOperation["entries"],
     seen: string,
@@ -168,22 +170,31 @@ class Guesses {
   }
 
   /** Detects a get whose result suggests that a write took effect twice. Only two copies in the result prove it. */
-  private twice(write: ServiceOperation, { ok, endedBy }: ServiceOperation): ServiceHint | undefined {
+  private findRepeatedWrite(write: ServiceOperation, { ok, endedBy }: ServiceOperation): ServiceHint | undefined {
     const { run } = this;
     const { op, value, n: begun } = write.invoke;
     const seen = ok!.value ?? "";
     const entries = write.entries.filter(({ n }) => n < ok!.n);
     const times = seen.split(value!).length - 1;
-    const other = times === 1 ? this.overtaken(write, entries, seen) : undefined;
+    const other = times === 1 ? this.findWriteBetween(write, entries, seen) : undefined;
     const isTwice = other !== undefined || (times > 1 && op === "append");
     if (!isTwice || !this.isDistinct(write)) return undefined;
     const restore = endedBy && run.restoreBefore(endedBy.answer.server, ok!.n);
     const isRestored = restore !== undefined && restore.n > (entries[0]?.n ?? begun);
     const rule = isRestored ? "snapshot-holds-the-service" : "operation-executed-once";
-    return hint(rule, entries.at(-1) ?? ok!, `${run.tell(write)} ${this.repetition(entries, other, seen)}`, "repeated");
+    return hint(
+      rule,
+      entries.at(-1) ?? ok!,
+      `${run.describeOperation(write)} ${this.describeRepetition(entries, other, seen)}`,
+      "repeated",
+    );
   }
 
-  private repetition(entries: ServiceOperation["entries"], other: ServiceOperation | undefined, seen: string): string {
+  private describeRepetition(
+    entries: ServiceOperation["entries"],
+    other: ServiceOperation | undefined,
+    seen: string,
+  ): string {
     if (entries.length < 2) return "takes effect more than once";
     const indices = entries.map(({ index }) => String(index));
     const places =
@@ -191,39 +202,43 @@ class Guesses {
         ? `${indices.length} indices from ${indices[0]} to ${indices.at(-1)}`
         : `indices ${listed(indices)}`;
     if (other === undefined) return `is in the log at ${places} and takes effect more than once`;
-    return `is in the log at ${places}, before and after ${this.run.tell(other)}, and a get reads ${JSON.stringify(brief(seen))}`;
+    return `is in the log at ${places}, before and after ${this.run.describeOperation(other)}, and a get reads ${JSON.stringify(brief(seen))}`;
   }
 
-  private putBehind(put: ServiceOperation, { ok }: ServiceOperation): ServiceHint | undefined {
+  private findPutThatAppended(put: ServiceOperation, { ok }: ServiceOperation): ServiceHint | undefined {
     if (put.invoke.op !== "put" || (ok?.value ?? "").indexOf(put.invoke.value!) <= 0 || !this.isDistinct(put))
       return undefined;
-    const what = `a get reads ${JSON.stringify(brief(ok!.value!))}, which has other text before ${this.run.tell(put)}`;
+    const what = `a get reads ${JSON.stringify(brief(ok!.value!))}, which has other text before ${this.run.describeOperation(put)}`;
     return hint("operations-mean-what-they-say", ok!, what);
   }
 
   /** Detects a get served by a server that is behind, or that restored its state from a snapshot. */
-  private stale(get: ServiceOperation): ServiceHint | undefined {
+  private findStaleRead(get: ServiceOperation): ServiceHint | undefined {
     const { run } = this;
     const answer = get.endedBy?.answer;
     if (answer === undefined) return undefined;
     const server = run.name(answer.server);
     if (this.violation.law === "no-answer-without-majority")
-      return hint("reads-see-all-writes", answer, `${server} replies to ${run.tell(get)} while it is cut off`);
-    const missed = run.missedBy(get);
+      return hint(
+        "reads-see-all-writes",
+        answer,
+        `${server} replies to ${run.describeOperation(get)} while it is cut off`,
+      );
+    const missed = run.findMissedWrite(get);
     const applied = run.appliedBy(answer.server, answer.n);
     if (missed !== undefined && applied !== undefined && applied < missed.entries[0].index) {
-      const behind = `has applied only up to index ${applied}, although ${run.tell(missed)} is at index ${missed.entries[0].index}`;
+      const behind = `has applied only up to index ${applied}, although ${run.describeOperation(missed)} is at index ${missed.entries[0].index}`;
       return hint("reads-see-all-writes", answer, `${server} replies to the get when it ${behind}`);
     }
     const restore = run.restoreBefore(answer.server, answer.n);
     if (restore === undefined || restore.n < (missed?.entries[0].n ?? 0)) return undefined;
-    const what = `${server} ${restoreWords(restore)}, and later replies to the get with ${brief(answer.reply)}`;
+    const what = `${server} ${describeRestore(restore)}, and later replies to the get with ${brief(answer.reply)}`;
     return hint("snapshot-holds-the-service", { ...restore, server: answer.server }, what);
   }
 }
 
 /** If one turn applies several entries, the trace doesn't show which of them caused a reply. */
-function whenItApplies(indexes: readonly number[]): string {
+function describeApplyTime(indexes: readonly number[]): string {
   return indexes.length === 1
     ? `when it applies index ${indexes[0]}, which doesn't contain that value`
     : `when it applies indices ${indexes[0]} to ${indexes.at(-1)}, none of which contains that value`;

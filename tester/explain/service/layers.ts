@@ -9,7 +9,7 @@ import type { Broken, Explanation } from "../diagnosis";
 import { brokenRules, diagnose } from "../explainers";
 import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../trace-index";
-import { brokenInWhole, factInWhole, groupTracesIn, type GroupTrace } from "../groups";
+import { brokenInWholeRun, factInWholeRun, splitIntoGroups, type GroupTrace } from "../groups";
 import { parseFrame } from "../../engine/trace/stack-frame";
 
 /** The demands that the replicas must meet without the service's help. */
@@ -17,9 +17,9 @@ const REPLICA_DEMANDS: readonly string[] = ["leader", "same-term", "calm", "agre
 
 const ABOUT_SERVICE = "Layer: this law is about the service";
 
-const PLAIN: Explanation = { broken: [], story: [], waiting: [], hidden: [] };
+const EMPTY_EXPLANATION: Explanation = { broken: [], story: [], waiting: [], hidden: [] };
 
-function has({ view }: GroupTrace, servers: readonly NodeId[]): boolean {
+function includesAny({ view }: GroupTrace, servers: readonly NodeId[]): boolean {
   return servers.some((id) => view.group.servers.includes(id));
 }
 
@@ -27,11 +27,11 @@ function has({ view }: GroupTrace, servers: readonly NodeId[]): boolean {
 function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
   const { view, events, places } = group;
   const n = places.filter((place) => place <= violation.n).length - 1;
-  const servers = violation.servers.filter((id) => has(group, [id])).map((id) => view.numberOf(id));
+  const servers = violation.servers.filter((id) => includesAny(group, [id])).map((id) => view.numberOf(id));
   const { broken, facts = [], story, waiting, hidden } = diagnose(events, { ...violation, n, servers }, group.states);
   return {
-    broken: broken.map((each) => brokenInWhole(each, group)),
-    facts: facts.map((fact) => factInWhole(fact, group)),
+    broken: broken.map((each) => brokenInWholeRun(each, group)),
+    facts: facts.map((fact) => factInWholeRun(fact, group)),
     story: story.map((line) => ({ ...line, n: places[line.n] })),
     waiting: waiting.map((wait) => ({ ...wait, server: view.nodeOf(wait.server) })),
     hidden,
@@ -53,30 +53,33 @@ export function diagnoseLayers(
   states?: readonly Inspected[],
 ): Explanation {
   const protocol = protocolIn(events);
-  const below = protocol.title ?? "the replica";
-  const groups = groupTracesIn(events, states);
-  const own = groups.find((group) => has(group, violation.servers));
+  const replicaName = protocol.title ?? "the replica";
+  const groups = splitIntoGroups(events, states);
+  const own = groups.find((group) => includesAny(group, violation.servers));
   if (own !== undefined && isAboutReplicas(events, violation)) {
-    const layer = `Layer: this law is about ${below}.`;
+    const layer = `Layer: this law is about ${replicaName}.`;
     return { ...diagnoseGroup(own, violation), layer };
   }
-  if (groups.length === 0) return { ...PLAIN, layer: "" };
+  if (groups.length === 0) return { ...EMPTY_EXPLANATION, layer: "" };
   const place = parseFrame(violation.frames.at(0));
   if (place?.file === protocol.replica.file)
-    return { ...PLAIN, layer: `Layer: the error is in ${below}. Also check what the service passes to it.` };
-  if (place !== undefined) return { ...PLAIN, layer: "" };
-  return ofService(events, violation, groups, below);
+    return {
+      ...EMPTY_EXPLANATION,
+      layer: `Layer: the error is in ${replicaName}. Also check what the service passes to it.`,
+    };
+  if (place !== undefined) return { ...EMPTY_EXPLANATION, layer: "" };
+  return explainServiceLaw(events, violation, groups, replicaName);
 }
 
 /**
  * Explains the violation of a service's law. It blames the replicas only for a mistake that can have led to the
  * violation.
  */
-function ofService(
+function explainServiceLaw(
   events: readonly TraceEvent[],
   violation: Violation,
   groups: readonly GroupTrace[],
-  below: string,
+  replicaName: string,
 ): Explanation {
   const hasMistake = groups.some(({ events: own, states, places }) =>
     brokenRules(own, states).some(({ n }) => places[n] <= violation.n),
@@ -85,13 +88,16 @@ function ofService(
   // Since such a bug can't be ruled out, don't blame the replicas.
   const mayBlame = hasMistake && !(events[0] as EventOf<"run">).facts.hasOwnMessages;
   const broken = mayBlame ? firstCauseIn(groups, violation) : [];
-  if (broken.length > 0) return { ...PLAIN, broken, layer: `${ABOUT_SERVICE}, but ${below} made a mistake first.` };
+  if (broken.length > 0)
+    return { ...EMPTY_EXPLANATION, broken, layer: `${ABOUT_SERVICE}, but ${replicaName} made a mistake first.` };
   const last = events[violation.n];
   // A lab may report a stuck run under a law of its own, so the demand in the last event decides.
   const isStuck = last?.kind === "unmet" && isAboutProgress({ law: last.demand });
-  const found = isStuck ? ofStuckService(last, violation, groups, below) : { ...PLAIN, layer: `${ABOUT_SERVICE}.` };
+  const found = isStuck
+    ? explainStuckService(last, violation, groups, replicaName)
+    : { ...EMPTY_EXPLANATION, layer: `${ABOUT_SERVICE}.` };
   if (!hasMistake) return found;
-  const mistake = `The tester also saw a mistake in ${below}, which may be unrelated: run the tests for ${below}.`;
+  const mistake = `The tester also saw a mistake in ${replicaName}, which may be unrelated: run the tests for ${replicaName}.`;
   return { ...found, broken: [], layer: `${found.layer} ${mistake}` };
 }
 
@@ -99,21 +105,25 @@ function ofService(
  * Replicas can get stuck without breaking a rule. So each group that had to make progress is examined as in the
  * protocol's own labs, and the first one that shows anything is reported.
  */
-function ofStuckService(
+function explainStuckService(
   { demand, servers }: EventOf<"unmet">,
   violation: Violation,
   groups: readonly GroupTrace[],
-  below: string,
+  replicaName: string,
 ): Explanation {
-  const owing = groups.filter((group) => has(group, servers));
-  const leaderless = demand === "operation" ? owing.find(({ events }) => leadersAtEnd(events).length === 0) : undefined;
+  const requiredGroups = groups.filter((group) => includesAny(group, servers));
+  const leaderless =
+    demand === "operation" ? requiredGroups.find(({ events }) => leadersAtEnd(events).length === 0) : undefined;
   if (leaderless !== undefined) {
-    const layer = `${ABOUT_SERVICE}, but ${below} has no leader at the end.`;
+    const layer = `${ABOUT_SERVICE}, but ${replicaName} has no leader at the end.`;
     return { ...diagnoseGroup(leaderless, { ...violation, law: "leader", servers }), layer };
   }
-  const examined = owing.map((group) => diagnoseGroup(group, { ...violation, law: demand, servers }));
-  const telling = examined.find(({ broken, facts = [] }) => broken.length > 0 || facts.length > 0);
-  return { ...(telling ?? PLAIN), layer: `Layer: the cause may be in the service or in ${below}.` };
+  const examined = requiredGroups.map((group) => diagnoseGroup(group, { ...violation, law: demand, servers }));
+  const informative = examined.find(({ broken, facts = [] }) => broken.length > 0 || facts.length > 0);
+  return {
+    ...(informative ?? EMPTY_EXPLANATION),
+    layer: `Layer: the cause may be in the service or in ${replicaName}.`,
+  };
 }
 
 /** Returns the earliest certain mistake of any group that can have led to the violation. */

@@ -3,7 +3,7 @@
  * about a reply or an entry, such as that the server replied when it applied another request's entry.
  */
 import { listed } from "../../base/text/shown";
-import { secondsOf, type EventOf } from "../../engine/trace/event";
+import { formatSeconds, type EventOf } from "../../engine/trace/event";
 import { inputsOf, readsOf } from "../replay/flow";
 import { changedField, pathOf } from "../replay/names";
 import type { Step } from "../replay/probed";
@@ -13,53 +13,53 @@ import type { ServiceOperation, Try } from "./service-run";
 /** The most earlier indices to list. */
 const INDICES_MAX = 3;
 /** Values are compared by this many characters, because the replay may truncate a longer string. */
-const SURE_CHARS = 20;
+const VALUE_PREFIX_LENGTH = 20;
 
 /** Says when a server replied: at once, at its request's entry for the second time, or at another request's entry. */
 export function describeReply(
   steps: RequestSteps,
-  own: Try,
+  attempt: Try,
   { handler, delivery, isOwn }: TrySteps,
 ): string | undefined {
   const { service, entries } = steps;
-  const { arrival, answer } = own;
+  const { arrival, answer } = attempt;
   if (answer === undefined || !service.hasLog(arrival.server)) return undefined;
-  if (delivery?.kind !== "apply") return describeRetry(steps, own);
-  const replied = `${service.name(arrival.server)} replied to ${service.describeRequest(own)}`;
+  if (delivery?.kind !== "apply") return describeRetry(steps, attempt);
+  const replied = `${service.name(arrival.server)} replied to ${service.describeRequest(attempt)}`;
   if (service.turnOf(delivery) !== service.turnOf(answer)) return undefined;
   if (!isOwn) {
-    const other = describeOtherEntry(steps, own, delivery, handler);
+    const other = describeOtherEntry(steps, attempt, delivery, handler);
     return other && `${replied} when it applied index ${delivery.index}, ${other}`;
   }
-  const earlier = entries.appliedBy(arrival.server, own, delivery.n).map(({ index }) => index);
+  const earlier = entries.appliedBy(arrival.server, attempt, delivery.n).map(({ index }) => index);
   const indices = [...new Set(earlier)].filter((index) => index !== delivery.index).slice(-INDICES_MAX);
   if (indices.length === 0) return undefined;
   const places = `${indices.length === 1 ? "index" : "indices"} ${listed(indices.map(String))}`;
   return `${replied} when it applied index ${delivery.index}. It had already applied the same request at ${places}.`;
 }
 
-function describeRetry({ service }: RequestSteps, own: Try): string | undefined {
-  const { operation, send, arrival, answer } = own;
+function describeRetry({ service }: RequestSteps, attempt: Try): string | undefined {
+  const { operation, send, arrival, answer } = attempt;
   const { trigger, effects = [] } = service.turnOf(answer!) ?? {};
   const first = operation.tries.find((each) => each.send.args === send.args && each.send.to === send.to)!;
   if (trigger !== arrival || effects.some(({ kind }) => kind === "save" || kind === "send")) return undefined;
   if (first.arrival === arrival || !first.isAtLeader) return undefined;
-  const got = `${service.name(send.to)} first got ${service.describeRequest(own)} at ${secondsOf(first.arrival.atUs)}`;
-  return `${got}. It replied to ${arrival.copy > 0 ? "a duplicate" : "the retry"} at once, without a new entry.`;
+  const firstArrival = `${service.name(send.to)} first got ${service.describeRequest(attempt)} at ${formatSeconds(first.arrival.atUs)}`;
+  return `${firstArrival}. It replied to ${arrival.copy > 0 ? "a duplicate" : "the retry"} at once, without a new entry.`;
 }
 
 function describeOtherEntry(
   steps: RequestSteps,
-  own: Try,
+  attempt: Try,
   entry: EventOf<"apply">,
   handler: readonly Step[],
 ): string | undefined {
   const { service, entries, run } = steps;
   const other = entries.tryIn(entry);
   if (other === undefined) return undefined;
-  const boot = service.eventsOf("boot", entry.server, other.arrival.n, own.arrival.n).at(-1);
+  const boot = service.eventsOf("boot", entry.server, other.arrival.n, attempt.arrival.n).at(-1);
   const age =
-    boot === undefined ? "" : `, from before ${service.name(entry.server)} restarted at ${secondsOf(boot.atUs)}`;
+    boot === undefined ? "" : `, from before ${service.name(entry.server)} restarted at ${formatSeconds(boot.atUs)}`;
   // The handler has registered itself under these values, to be woken later.
   const keys = handler.filter(({ probe }) => changedField(probe)).flatMap((step) => readsOf(run, step));
   const nameOf = ({ probe }: Step): string => pathOf(probe).at(-1) ?? "";
@@ -74,7 +74,7 @@ export function findStore(
   pass: readonly Step[],
   { invoke }: ServiceOperation,
 ): Step | undefined {
-  const value = JSON.stringify(invoke.value ?? "").slice(0, SURE_CHARS);
+  const value = JSON.stringify(invoke.value ?? "").slice(0, VALUE_PREFIX_LENGTH);
   const changes = pass.filter(({ probe }) => changedField(probe) !== undefined);
   return changes.find((step) => inputsOf(run, step).some(({ result }) => result.startsWith(value)));
 }
@@ -86,22 +86,22 @@ export function describeDivergence(
   write: ServiceOperation,
 ): string | undefined {
   const { service } = steps;
-  const own = steps.ofWholePass(entry);
-  if (own.length === 0) return undefined;
-  const isStored = findStore(steps, own, write) !== undefined;
+  const ownPass = steps.ofWholePass(entry);
+  if (ownPass.length === 0) return undefined;
+  const isStored = findStore(steps, ownPass, write) !== undefined;
   const others = service.eventsOf("apply").filter((each) => each.index === entry.index && each.server !== entry.server);
   for (const other of others) {
     const pass = steps.ofWholePass(other);
     if (pass.length === 0 || (findStore(steps, pass, write) !== undefined) === isStored) continue;
     const [executed, skipped] = (isStored ? [entry, other] : [other, entry]).map(({ server }) => service.name(server));
-    const did = `${executed} executed index ${entry.index}, but ${skipped} didn't`;
-    const fork = own.findIndex((step, i) => step.probe.kind === "test" && step.result !== pass.at(i)?.result);
+    const difference = `${executed} executed index ${entry.index}, but ${skipped} didn't`;
+    const fork = ownPass.findIndex((step, i) => step.probe.kind === "test" && step.result !== pass.at(i)?.result);
     const isDifferent = (step: Step, i: number): boolean =>
       i < fork && step.probe === pass.at(i)?.probe && step.probe.kind === "read" && step.result !== pass[i].result;
-    const at = own.findIndex((step, i) => isDifferent(step, i) && pathOf(step.probe).length > 1);
-    if (at < 0) return `${did}.`;
-    const values = `${own[at].result} on ${service.name(entry.server)}, and ${pass[at].result} on ${service.name(other.server)}`;
-    return `${did}: ${own[at].probe.text} was ${values}.`;
+    const at = ownPass.findIndex((step, i) => isDifferent(step, i) && pathOf(step.probe).length > 1);
+    if (at < 0) return `${difference}.`;
+    const values = `${ownPass[at].result} on ${service.name(entry.server)}, and ${pass[at].result} on ${service.name(other.server)}`;
+    return `${difference}: ${ownPass[at].probe.text} was ${values}.`;
   }
   return undefined;
 }

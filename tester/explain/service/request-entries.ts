@@ -18,11 +18,11 @@ interface Scalar {
 
 const SCALAR = /(?:"((?:[^"\\]|\\.)*)":\s*)?("(?:[^"\\]|\\.)*"(?!:)|-?\d[\d.e+-]*)|"(?:[^"\\]|\\.)*":/g;
 /** A server may spell the kind of an operation in its own way, and drop an empty value. */
-const UNTELLING = /^"(get|put|append|)"$/i;
+const IGNORED_VALUE = /^"(get|put|append|)"$/i;
 
 function scalarsIn(json: string): Scalar[] {
   const all = [...json.matchAll(SCALAR)].map(([, name = "", text = '""']) => ({ name: name.toLowerCase(), text }));
-  return all.filter(({ name, text }) => !name.startsWith("$") && !UNTELLING.test(text));
+  return all.filter(({ name, text }) => !name.startsWith("$") && !IGNORED_VALUE.test(text));
 }
 
 /**
@@ -58,9 +58,11 @@ export class RequestEntries {
   }
 
   /** Whether an entry surely holds the request of a try, or an equal one of the same operation. */
-  holds(entry: Entry, own: Try): boolean {
-    const found = this.isIn(entry.command, own) ? this.tryIn(entry) : undefined;
-    return found?.operation === own.operation && this.triesIn(entry).some(({ send }) => send.args === own.send.args);
+  holds(entry: Entry, attempt: Try): boolean {
+    const found = this.isIn(entry.command, attempt) ? this.tryIn(entry) : undefined;
+    return (
+      found?.operation === attempt.operation && this.triesIn(entry).some(({ send }) => send.args === attempt.send.args)
+    );
   }
 
   /** Returns a try whose request an entry holds, unless requests of several operations fit. */
@@ -70,9 +72,9 @@ export class RequestEntries {
   }
 
   /** Returns the events in which a server applied the request of a try, up to event `n`. */
-  appliedBy(server: NodeId, own: Try, n = Infinity): Entry[] {
-    const first = own.operation.tries.find(({ send }) => send.args === own.send.args)!;
-    return this.run.eventsOf("apply", server, first.arrival.n, n).filter((entry) => this.holds(entry, own));
+  appliedBy(server: NodeId, attempt: Try, n = Infinity): Entry[] {
+    const first = attempt.operation.tries.find(({ send }) => send.args === attempt.send.args)!;
+    return this.run.eventsOf("apply", server, first.arrival.n, n).filter((entry) => this.holds(entry, attempt));
   }
 
   /** Whether an entry has a field of this name and value. */

@@ -4,7 +4,7 @@
  * a retry from a new operation.
  */
 import { brief } from "../../engine/trace/brief";
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import type { Violation } from "../../laws/violation";
 import type { Fact, Observation } from "../diagnosis";
 import { factsFrom } from "./facts";
@@ -13,16 +13,20 @@ import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
 /** A shorter ID could appear in a snapshot by chance. */
 const ID_LENGTH_MIN = 6;
 
-export function requestFacts(run: ServiceRun, violation: Violation): Fact[] {
-  const subject = run.subjectOf(violation);
+export function collectLabelFacts(run: ServiceRun, violation: Violation): Fact[] {
+  const subject = run.failedOperation(violation);
   if (run.run.role !== "kv" || subject?.ok === undefined || violation.law === "longest-wait") return [];
-  const write = run.operations.find(({ invoke }) => invoke.n === violation.writeAt) ?? run.missedBy(subject) ?? subject;
+  const write =
+    run.operations.find(({ invoke }) => invoke.n === violation.writeAt) ?? run.findMissedWrite(subject) ?? subject;
   if (!write.invoke.value || write.attempts.length === 0) return [];
   const isRepeated = (subject.ok.value ?? "").split(write.invoke.value).length > 2;
   return factsFrom(
     isRepeated
-      ? { "changed-retry": changedRetry(run, write), "not-in-snapshot": notInSnapshot(run, write, subject) }
-      : { "same-label": sameLabel(run, write) },
+      ? {
+          "changed-retry": describeChangedRetry(run, write),
+          "not-in-snapshot": describeIdMissingFromSnapshot(run, write, subject),
+        }
+      : { "same-label": describeSameLabel(run, write) },
   );
 }
 
@@ -30,7 +34,7 @@ export function requestFacts(run: ServiceRun, violation: Violation): Fact[] {
 function labelOf({ invoke: { op, key, value } }: ServiceOperation, { send }: RpcAttempt): [string, unknown][] {
   const isOwn = (field: unknown): boolean =>
     typeof field === "string" && (field.toLowerCase() === op || field === key || field === value);
-  return Object.entries(fieldsOf(send.args)).filter(([, field]) => !isOwn(field));
+  return Object.entries(parseFields(send.args)).filter(([, field]) => !isOwn(field));
 }
 
 function formatLabel(label: readonly [string, unknown][]): string {
@@ -41,16 +45,16 @@ function isSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-function changedRetry(run: ServiceRun, write: ServiceOperation): Observation | undefined {
+function describeChangedRetry(run: ServiceRun, write: ServiceOperation): Observation | undefined {
   const [first, last] = [write.attempts[0], write.attempts.at(-1)!].map((attempt) => labelOf(write, attempt));
   if (isSame(first, last)) return undefined;
   return {
-    text: `${run.tell(write)} was first sent with {${formatLabel(first)}}, and retried with {${formatLabel(last)}}.`,
+    text: `${run.describeOperation(write)} was first sent with {${formatLabel(first)}}, and retried with {${formatLabel(last)}}.`,
     nodes: [write.invoke.server],
   };
 }
 
-function sameLabel(run: ServiceRun, write: ServiceOperation): Observation | undefined {
+function describeSameLabel(run: ServiceRun, write: ServiceOperation): Observation | undefined {
   const label = labelOf(write, write.attempts[0]);
   const other = run.operations.find(
     (each) =>
@@ -58,7 +62,7 @@ function sameLabel(run: ServiceRun, write: ServiceOperation): Observation | unde
   );
   if (other === undefined || label.length === 0) return undefined;
   return {
-    text: `${run.tell(other)} and ${run.tell(write)} were both sent with {${formatLabel(label)}}.`,
+    text: `${run.describeOperation(other)} and ${run.describeOperation(write)} were both sent with {${formatLabel(label)}}.`,
     nodes: [other.invoke.server, write.invoke.server],
   };
 }
@@ -66,7 +70,7 @@ function sameLabel(run: ServiceRun, write: ServiceOperation): Observation | unde
 /**
  * Reports that snapshots hold a write but not its clerk's ID, if the server that answered the get has started from one.
  */
-function notInSnapshot(
+function describeIdMissingFromSnapshot(
   run: ServiceRun,
   write: ServiceOperation,
   { endedBy }: ServiceOperation,
@@ -85,5 +89,5 @@ function notInSnapshot(
     snapshots.some((text) => ids.some(([, id]) => text.includes(String(id))))
   )
     return undefined;
-  return { text: `The snapshots that hold ${run.tell(write)} don't mention its ${formatLabel(ids)}.` };
+  return { text: `The snapshots that hold ${run.describeOperation(write)} don't mention its ${formatLabel(ids)}.` };
 }

@@ -27,9 +27,9 @@ export interface TrySteps {
 /** The number of ordinary replies from which the steps that wake a handler are learned. */
 const SAMPLE = 8;
 
-const known = new WeakMap<Recording, RequestSteps>();
+const cache = new WeakMap<Recording, RequestSteps>();
 
-function awaits(handler: readonly Step[], { index }: Delivery): boolean {
+function waitsForIndex(handler: readonly Step[], { index }: Delivery): boolean {
   return handler.some(({ probe, result }) => result === `${index}` && /index$/i.test(pathOf(probe).at(-1) ?? ""));
 }
 
@@ -37,7 +37,7 @@ export class RequestSteps {
   readonly service: ServiceRun;
   readonly entries: RequestEntries;
   readonly tasks: ServiceTasks;
-  private waking: string[] | undefined;
+  private wakingReports: string[] | undefined;
 
   private constructor(readonly run: Recording) {
     this.service = new ServiceRun(run.events);
@@ -46,8 +46,8 @@ export class RequestSteps {
   }
 
   static of(run: Recording): RequestSteps {
-    if (!known.has(run)) known.set(run, new RequestSteps(run));
-    return known.get(run)!;
+    if (!cache.has(run)) cache.set(run, new RequestSteps(run));
+    return cache.get(run)!;
   }
 
   ofDelivery(delivery: Delivery): Step[] {
@@ -65,17 +65,18 @@ export class RequestSteps {
     return this.tasks.stepsIn(this.tasks.follow(pass).stretches);
   }
 
-  ofTry(own: Try): TrySteps {
+  ofTry(attempt: Try): TrySteps {
     const { tasks, entries } = this;
-    const { arrival, answer } = own;
+    const { arrival, answer } = attempt;
     const first = tasks.handlerOf(arrival);
     const stretches = first === undefined ? [] : tasks.follow(first, answer?.n).stretches;
     const handler = tasks.stepsIn(stretches);
     const turn = answer && this.run.lines.turnAt(answer.n);
-    const woke = turn && this.wakerOf(own, turn, handler)?.pass!.delivery;
-    const delivery = woke ?? entries.appliedBy(arrival.server, own, answer?.n).findLast(({ n }) => n > arrival.n);
+    const wakingDelivery = turn && this.findWakingPass(attempt, turn, handler)?.pass!.delivery;
+    const delivery =
+      wakingDelivery ?? entries.appliedBy(arrival.server, attempt, answer?.n).findLast(({ n }) => n > arrival.n);
     if (delivery !== undefined) {
-      const isOwn = this.isOwn(delivery, own, handler);
+      const isOwn = this.isOwn(delivery, attempt, handler);
       return { handler, delivery, isOwn, others: this.ofDelivery(delivery) };
     }
     const isPrompted = turn !== undefined && turn !== first?.turn && !tasks.hasPass(turn);
@@ -96,38 +97,40 @@ export class RequestSteps {
    */
   listAt(event: TraceEvent): StepLine[] | undefined {
     if (isDelivery(event)) return listStepLines(this.run, this.ofDelivery(event));
-    const own = this.service.tryAt(event.n);
-    return own && this.listTry(this.ofTry(own), this.run.lines.turnAt(event.n));
+    const attempt = this.service.tryAt(event.n);
+    return attempt && this.listTry(this.ofTry(attempt), this.run.lines.turnAt(event.n));
   }
 
   /** Several clerks may send equal requests. Then only the index that the handler read tells its entry from theirs. */
-  private isOwn(delivery: Delivery, own: Try, handler: readonly Step[]): boolean {
+  private isOwn(delivery: Delivery, attempt: Try, handler: readonly Step[]): boolean {
     const { entries } = this;
-    if (delivery.kind !== "apply" || !entries.isIn(delivery.command, own)) return false;
-    return entries.holds(delivery, own) || (entries.tryIn(delivery) === undefined && awaits(handler, delivery));
+    if (delivery.kind !== "apply" || !entries.isIn(delivery.command, attempt)) return false;
+    return (
+      entries.holds(delivery, attempt) || (entries.tryIn(delivery) === undefined && waitsForIndex(handler, delivery))
+    );
   }
 
   /** Returns the pass that led to a reply, among those of its turn. */
-  private wakerOf(own: Try, turn: LoggedTurn, handler: readonly Step[]): Stretch | undefined {
+  private findWakingPass(own: Try, turn: LoggedTurn, handler: readonly Step[]): Stretch | undefined {
     const passes = this.tasks.passesIn(turn).filter(({ pass }) => (pass!.delivery?.n ?? Infinity) < own.answer!.n);
     if (turn.effects.filter(isDelivery).length <= 1) return passes.at(0);
-    const waking = (this.waking ??= this.learnWaking());
+    const wakingReports = (this.wakingReports ??= this.learnWakingReports());
     const scores = passes
       .map((pass) => this.reportsOf(pass))
-      .map((own) => waking.filter((each) => own.includes(each)).length);
+      .map((own) => wakingReports.filter((each) => own.includes(each)).length);
     const best = scores.reduce((most, score) => Math.max(most, score), 1);
-    const stirring = passes.filter((_, i) => scores[i] > 0);
+    const possibleWakers = passes.filter((_, i) => scores[i] > 0);
     const wakers = passes.filter((_, i) => scores[i] === best);
     const isOwn = ({ pass }: Stretch): boolean => this.isOwn(pass!.delivery!, own, handler);
-    const isAwaited = ({ pass }: Stretch): boolean => awaits(handler, pass!.delivery!);
+    const isAwaited = ({ pass }: Stretch): boolean => waitsForIndex(handler, pass!.delivery!);
     const replies = this.repliesIn(turn);
     const inOrder =
       wakers.length === replies.length || this.tasks.isCut(turn) ? wakers[replies.indexOf(own.answer!)] : undefined;
-    return stirring.find(isOwn) ?? stirring.find(isAwaited) ?? inOrder;
+    return possibleWakers.find(isOwn) ?? possibleWakers.find(isAwaited) ?? inOrder;
   }
 
   /** Returns the reports that passes always make before a reply, and that no turn without a reply has. */
-  private learnWaking(): string[] {
+  private learnWakingReports(): string[] {
     const { run, tasks } = this;
     const turns = new Set(run.events.flatMap((event) => (isDelivery(event) && run.lines.turnAt(event.n)) || []));
     const quiet = [...turns].filter((turn) => this.repliesIn(turn).length === 0 && !tasks.isCut(turn));

@@ -7,7 +7,7 @@ import { groupBy } from "../../base/group-by";
 import { groupsIn } from "../../engine/trace/groups";
 import { brief } from "../../engine/trace/brief";
 import { methodName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import { argumentsOf } from "../../engine/trace/operations";
 import type { Violation } from "../../laws/violation";
 import { TraceIndex, type NodeEvent } from "../trace-index";
@@ -79,7 +79,7 @@ export class ServiceRun extends TraceIndex {
   }
 
   /** Describes an operation: `C1's append of "x"`, `C0's get of "key"` or `C2's acquire`. */
-  tell({ invoke: { server, op, key, value = key, args } }: ServiceOperation): string {
+  describeOperation({ invoke: { server, op, key, value = key, args } }: ServiceOperation): string {
     return `${this.name(server)}'s ${op}${args === undefined ? ` of ${JSON.stringify(value)}` : ""}`;
   }
 
@@ -89,10 +89,10 @@ export class ServiceRun extends TraceIndex {
   }
 
   /** Names a request with its arguments: `C0's get("x")`. */
-  describeRequest(own: Try): string {
-    const { invoke } = own.operation;
-    const values = invoke.args === undefined ? argumentsOf(invoke) : Object.values(fieldsOf(own.send.args));
-    return `${this.nameRequest(own)}(${brief(values.map((each) => brief(JSON.stringify(each), 20)).join(", "), 44)})`;
+  describeRequest(attempt: Try): string {
+    const { invoke } = attempt.operation;
+    const values = invoke.args === undefined ? argumentsOf(invoke) : Object.values(parseFields(attempt.send.args));
+    return `${this.nameRequest(attempt)}(${brief(values.map((each) => brief(JSON.stringify(each), 20)).join(", "), 44)})`;
   }
 
   /** Returns the operation that sent a request. */
@@ -118,7 +118,7 @@ export class ServiceRun extends TraceIndex {
    * Returns the operation that a violation is about: the one that returned a wrong result, or the one that took
    * longest.
    */
-  subjectOf({ n, atUs, law, servers }: Violation): ServiceOperation | undefined {
+  failedOperation({ n, atUs, law, servers }: Violation): ServiceOperation | undefined {
     const named = this.operations.filter(({ invoke }) => servers.includes(invoke.server));
     if (law === "no-answer-without-majority") return named.findLast(({ ok }) => ok !== undefined);
     if (this.events[n]?.kind !== "unmet") return this.operations.find(({ ok }) => ok?.n === n);
@@ -170,14 +170,14 @@ export class ServiceRun extends TraceIndex {
    * Returns the first write that is missing from a get's result, although it was applied before the get started and no
    * put can have replaced it.
    */
-  missedBy({ invoke, ok }: ServiceOperation): ServiceOperation | undefined {
+  findMissedWrite({ invoke, ok }: ServiceOperation): ServiceOperation | undefined {
     const value = ok?.value;
     if (invoke.op !== "get" || ok === undefined || value === undefined) return undefined;
     const ofKey = this.operations.filter((each) => each.invoke.key === invoke.key && each.invoke.n < ok.n);
     const puts = ofKey.filter((each) => each.invoke.op === "put");
     return ofKey
       .filter((write) => write.entries[0]?.n < invoke.n && !value.includes(write.invoke.value!))
-      .sort((a, b) => placeOf(a) - placeOf(b))
+      .sort((a, b) => logPositionOf(a) - logPositionOf(b))
       .find((write) => !puts.some((put) => put !== write && mayReplace(put, write, ok.n)));
   }
 
@@ -241,7 +241,7 @@ export class ServiceRun extends TraceIndex {
 /** Whether a put can have taken effect after a write, and before event `n`. Its value may show in no entry. */
 function mayReplace(put: ServiceOperation, write: ServiceOperation, n: number): boolean {
   if (put.entries.length === 0) return (put.ok?.n ?? Infinity) > write.invoke.n;
-  return put.entries[0].n < n && placeOf(put) > placeOf(write);
+  return put.entries[0].n < n && logPositionOf(put) > logPositionOf(write);
 }
 
 /** Returns the string values in a JSON text, with their quotes. */
@@ -252,6 +252,6 @@ function textsIn(json: string): string[] {
 /**
  * Returns a write's position in the log: its first index, plus a fraction to order several writes within one command.
  */
-function placeOf({ entries: [{ index, command }], invoke }: ServiceOperation): number {
+function logPositionOf({ entries: [{ index, command }], invoke }: ServiceOperation): number {
   return index + command.indexOf(JSON.stringify(invoke.value)) / command.length;
 }

@@ -14,15 +14,15 @@ const MEASURED = 20;
  * received.
  */
 interface Delay {
-  step: keyof typeof STEPS;
+  step: keyof typeof STAGE_TEXTS;
   from: TraceEvent;
   fire: Turn["trigger"];
   operation: ServiceOperation;
 }
 
-const STEPS = { clerk: "goes on", send: "sends the entry to the other servers", answer: "replies" };
+const STAGE_TEXTS = { clerk: "goes on", send: "sends the entry to the other servers", answer: "replies" };
 
-function delaysOf(run: ServiceRun, operation: ServiceOperation): Delay[] {
+function findDelays(run: ServiceRun, operation: ServiceOperation): Delay[] {
   const { invoke, ok } = operation;
   const delays: Delay[] = [];
   let effect: TraceEvent | undefined = ok;
@@ -31,8 +31,8 @@ function delaysOf(run: ServiceRun, operation: ServiceOperation): Delay[] {
     if (trigger.kind === "fire") {
       const from = run.between(trigger.server, invoke.n - 1, trigger.n).findLast(isArrival);
       if (from === undefined) break;
-      const step = trigger.server === invoke.server ? "clerk" : effect?.kind === "send" ? "send" : "answer";
-      delays.push({ step, from, fire: trigger, operation });
+      const stage = trigger.server === invoke.server ? "clerk" : effect?.kind === "send" ? "send" : "answer";
+      delays.push({ step: stage, from, fire: trigger, operation });
       turn = run.turnOf(from);
       continue;
     }
@@ -52,15 +52,15 @@ const lengthOf = ({ from, fire }: Delay): number => fire.atUs - from.atUs;
  * Says where the last operations spent their time, by kind of fact. A fact about a timer lists in `at` the timer's
  * event and the arrival of the clerk's request.
  */
-export function slowOperations(run: ServiceRun): Record<string, Observation> {
+export function describeSlowOperations(run: ServiceRun): Record<string, Observation> {
   const operations = run.operations.filter(({ ok }) => ok !== undefined).slice(-MEASURED);
   if (operations.length === 0) return {};
 
-  const steps = groupBy(
-    operations.flatMap((each) => delaysOf(run, each)),
+  const byStage = groupBy(
+    operations.flatMap((each) => findDelays(run, each)),
     ({ step }) => step,
   );
-  const [delays = []] = [...steps.values()].sort((a, b) => sumBy(b, lengthOf) - sumBy(a, lengthOf));
+  const [delays = []] = [...byStage.values()].sort((a, b) => sumBy(b, lengthOf) - sumBy(a, lengthOf));
   const mean = (total: number): string => `${Math.round((10 * total) / operations.length) / 10}`;
   const totalUs = sumBy(operations, ({ invoke, ok }) => ok!.atUs - invoke.atUs);
   const requests = sumBy(operations, ({ attempts }) => attempts.length);
@@ -71,7 +71,7 @@ export function slowOperations(run: ServiceRun): Record<string, Observation> {
   const own = delays.filter(({ fire }) => fire.server === last?.fire.server);
   const waits =
     last &&
-    `${run.name(last.fire.server)} spends at least ${mean(sumBy(own, lengthOf) / 1_000)} ms of that waiting for a timer before it ${STEPS[last.step]}.`;
+    `${run.name(last.fire.server)} spends at least ${mean(sumBy(own, lengthOf) / 1_000)} ms of that waiting for a timer before it ${STAGE_TEXTS[last.step]}.`;
   const text = [`${takes}${sends}.`, waits ?? []].flat().join(" ");
   if (sends !== "") return { "many-requests": { text, nodes: [invoke.server], at: [(endedBy?.send ?? invoke).n] } };
   if (last === undefined) return { "time-spent": { text } };

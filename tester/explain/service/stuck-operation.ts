@@ -4,37 +4,41 @@
  */
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
-import { fieldsOf } from "../../engine/trace/json-text";
-import { secondsOf, type EventOf } from "../../engine/trace/event";
+import { parseFields } from "../../engine/trace/json-text";
+import { formatSeconds, type EventOf } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { SLOW_US } from "../../run/order/stuck-clerk";
 import type { Observation } from "../diagnosis";
-import { clientRequestText } from "../message-phrases";
+import { describeClientRequest } from "../message-phrases";
 import { REFUSAL } from "./hints";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
 
 /** An RPC returns within 7 s, so a client that is silent for longer has stopped retrying. */
 const SILENCE_US = 8_000_000;
 
-export function stuckOperation(
+export function describeStuckOperation(
   run: ServiceRun,
   subject: ServiceOperation,
   violation: Violation,
 ): Record<string, Observation | undefined> {
-  const waits = longestWait(run, subject, violation);
-  const silent = silence(run, subject, violation);
-  return { "request-waits": waits, "client-silent": silent, ...serversAsked(run, subject) };
+  const waits = describeLongestWait(run, subject, violation);
+  const silent = describeSilence(run, subject, violation);
+  return { "request-waits": waits, "client-silent": silent, ...describeServersAsked(run, subject) };
 }
 
 /**
  * Reports a client that stopped sending. The text says "in this test" because RPCs to nonexistent servers aren't
  * traced.
  */
-function silence(run: ServiceRun, { invoke, ok }: ServiceOperation, { n, atUs }: Violation): Observation | undefined {
+function describeSilence(
+  run: ServiceRun,
+  { invoke, ok }: ServiceOperation,
+  { n, atUs }: Violation,
+): Observation | undefined {
   const last = run.eventsOf("send", invoke.server, invoke.n).at(-1) ?? invoke;
   if (ok !== undefined || atUs - last.atUs < SILENCE_US) return undefined;
   return {
-    text: `${run.name(invoke.server)} sent no request to any server in this test after ${secondsOf(last.atUs)}.`,
+    text: `${run.name(invoke.server)} sent no request to any server in this test after ${formatSeconds(last.atUs)}.`,
     nodes: [invoke.server],
     at: [n, last.n],
   };
@@ -44,8 +48,8 @@ function silence(run: ServiceRun, { invoke, ok }: ServiceOperation, { n, atUs }:
  * Returns an entry that holds a request's values, if the server applied one before it replied. It may be another
  * request's.
  */
-function appliedFor(run: ServiceRun, { send, arrival, answer }: RpcAttempt): EventOf<"apply"> | undefined {
-  const values = Object.values(fieldsOf(send.args)).filter((value) => !/^(get|put|append|)$/i.test(String(value)));
+function findMatchingApply(run: ServiceRun, { send, arrival, answer }: RpcAttempt): EventOf<"apply"> | undefined {
+  const values = Object.values(parseFields(send.args)).filter((value) => !/^(get|put|append|)$/i.test(String(value)));
   const holds = (command: string, text: string): boolean =>
     /^\d+$/.test(text) ? command.split(/\D+/).includes(text) : command.includes(text);
   const texts = values.map((value) => JSON.stringify(value));
@@ -55,10 +59,14 @@ function appliedFor(run: ServiceRun, { send, arrival, answer }: RpcAttempt): Eve
 
 /** The events of a request on its server: its end, its arrival, and the apply of its entry if there is one. */
 function eventsOf(run: ServiceRun, attempt: RpcAttempt, endN: number): number[] {
-  return [endN, attempt.arrival!.n, ...[appliedFor(run, attempt) ?? []].flat().map(({ n }) => n)];
+  return [endN, attempt.arrival!.n, ...[findMatchingApply(run, attempt) ?? []].flat().map(({ n }) => n)];
 }
 
-function longestWait(run: ServiceRun, { invoke, attempts }: ServiceOperation, end: Violation): Observation | undefined {
+function describeLongestWait(
+  run: ServiceRun,
+  { invoke, attempts }: ServiceOperation,
+  end: Violation,
+): Observation | undefined {
   const waits = attempts.flatMap((attempt) => {
     const { arrival, answer } = attempt;
     const own = arrival && run.between(arrival.server, arrival.n, answer?.n);
@@ -68,49 +76,52 @@ function longestWait(run: ServiceRun, { invoke, attempts }: ServiceOperation, en
   const [longest] = waits.sort((a, b) => b.waitUs - a.waitUs);
   if (longest === undefined || longest.waitUs < SLOW_US) return undefined;
   const { attempt, own, arrival, waitUs } = longest;
-  const applied = appliedFor(run, attempt);
+  const applied = findMatchingApply(run, attempt);
   const deposed = attempt.isAtLeader ? own.find((each) => each.kind === "state" && !each.isLeader) : undefined;
-  const lost = deposed === undefined ? "" : ` It stopped being leader at ${secondsOf(deposed.atUs)}.`;
+  const lost = deposed === undefined ? "" : ` It stopped being leader at ${formatSeconds(deposed.atUs)}.`;
   const meanwhile =
-    applied === undefined ? lost : ` A matching entry was sent to its applyCh at ${secondsOf(applied.atUs)}.`;
+    applied === undefined ? lost : ` A matching entry was sent to its applyCh at ${formatSeconds(applied.atUs)}.`;
   const lastN = attempt.answer === undefined ? end.n : run.turnOf(attempt.answer)!.trigger.n - 1;
   return {
-    text: `${run.name(arrival.server)} left ${run.name(invoke.server)}'s request unanswered for ${secondsOf(waitUs)}.${meanwhile}`,
+    text: `${run.name(arrival.server)} left ${run.name(invoke.server)}'s request unanswered for ${formatSeconds(waitUs)}.${meanwhile}`,
     nodes: [arrival.server],
     at: eventsOf(run, attempt, Math.max(lastN, arrival.n)),
   };
 }
 
 /** Reports which servers received an operation's last requests, and what a leader did with them. */
-function serversAsked(run: ServiceRun, { invoke, ok, attempts }: ServiceOperation): Record<string, Observation> {
+function describeServersAsked(
+  run: ServiceRun,
+  { invoke, ok, attempts }: ServiceOperation,
+): Record<string, Observation> {
   const recent = attempts.slice(Math.floor(attempts.length / 2));
   if (recent.filter(({ send }) => run.hasLog(send.to)).length < 3) return {};
   const clerk = invoke.server;
   const waits =
     ok === undefined
       ? `${run.name(clerk)} waits for its ${invoke.op}.`
-      : `${run.name(clerk)}'s ${invoke.op} took ${secondsOf(ok.atUs - invoke.atUs)}.`;
+      : `${run.name(clerk)}'s ${invoke.op} took ${formatSeconds(ok.atUs - invoke.atUs)}.`;
   const last =
     recent.findLast(({ isAtLeader, answer }) => isAtLeader && answer) ?? recent.findLast((each) => each.isAtLeader);
   if (last === undefined) {
-    const text = `${waits} ${followersAsked(run, attempts, recent)}`;
+    const text = `${waits} ${describeFollowersAsked(run, attempts, recent)}`;
     return { "no-leader-asked": { text, nodes: [clerk], at: [recent.at(-1)!.send.n] } };
   }
   const leader = last.send.to;
-  const request = clientRequestText(last.send, invoke);
+  const request = describeClientRequest(last.send, invoke);
   const alike = recent.filter(
-    ({ send }) => send.method === last.send.method && clientRequestText(send, invoke) === request,
+    ({ send }) => send.method === last.send.method && describeClientRequest(send, invoke) === request,
   );
   const own = alike.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
   const lastOf = `${run.name(clerk)}'s last`;
-  const some =
+  const requestsText =
     alike.length === 1
       ? `${lastOf} ${request} request`
       : `${own.length} of ${lastOf} ${alike.length} ${request} requests`;
-  const got = `${run.name(leader)} received ${some} as leader`;
+  const receivedText = `${run.name(leader)} received ${requestsText} as leader`;
   const successor = run.successorOf(leader, last.arrival!.n);
   const entries = counted(run.eventsOf("apply", leader, own[0].arrival!.n, ok?.n).length, "entry", "entries");
-  const text = `${waits} ${got}, applied ${entries} meanwhile, and ${lastAnswer(own)}.`;
+  const text = `${waits} ${receivedText}, applied ${entries} meanwhile, and ${describeLastAnswer(own)}.`;
   const returned = run.eventsOf("return", clerk).find(({ call }) => call === last.send.call);
   if (successor !== undefined) {
     const replaced = `${text} ${run.name(successor)} has replaced it as leader.`;
@@ -134,7 +145,7 @@ function isRefusal(run: ServiceRun, { answer }: RpcAttempt, others: readonly Rpc
  * Names the followers that got the `recent` requests, and counts back to the last request that went elsewhere. With
  * just one follower, omits "None reached a leader": the test may have forced that.
  */
-function followersAsked(run: ServiceRun, all: readonly RpcAttempt[], recent: readonly RpcAttempt[]): string {
+function describeFollowersAsked(run: ServiceRun, all: readonly RpcAttempt[], recent: readonly RpcAttempt[]): string {
   const asked = [...new Set(recent.map(({ send }) => send.to))].sort((a, b) => a - b);
   const from =
     1 + all.findLastIndex(({ send, isAtLeader }) => !asked.includes(send.to) || (isAtLeader && asked.length > 1));
@@ -143,10 +154,10 @@ function followersAsked(run: ServiceRun, all: readonly RpcAttempt[], recent: rea
   if (asked.length > 1) return `${went}. None reached a leader.`;
   if (run.isPausedAtEnd(asked[0])) return `${went}.`;
   const applied = run.appliedBy(asked[0], Infinity);
-  return `${went}, which ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${lastAnswer(all.slice(from))}.`;
+  return `${went}, which ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${describeLastAnswer(all.slice(from))}.`;
 }
 
-function lastAnswer(attempts: readonly RpcAttempt[]): string {
+function describeLastAnswer(attempts: readonly RpcAttempt[]): string {
   const reply = attempts.findLast(({ answer }) => answer !== undefined)?.answer!.reply;
   if (reply === undefined) return "replied to none of them";
   // Quote only the error code if there is one, because truncating the whole reply could cut it off.

@@ -22,7 +22,7 @@ export function isDeadlock({ error, frames }: Pick<Violation, "error" | "frames"
   return error?.kind === "deadlock" && frames.length > 0;
 }
 
-function threadsIn(lines: readonly string[]): Thread[] {
+function parseThreads(lines: readonly string[]): Thread[] {
   return lines
     .join("\n")
     .split(/\n(?!\s*called by )/)
@@ -41,7 +41,7 @@ function threadsIn(lines: readonly string[]): Thread[] {
  */
 export function withBlockedCall(violation: Violation, servers: number): Violation {
   if (!isDeadlock(violation)) return violation;
-  const threads = threadsIn(violation.frames);
+  const threads = parseThreads(violation.frames);
   const calls = threads.filter(({ call }) => call !== undefined);
   if (calls.length === 0 || calls.some(({ frames }) => frames[0].includes(" for a lock "))) return violation;
   const name = nameOf(violation.servers[0], servers);

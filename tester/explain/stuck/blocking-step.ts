@@ -6,10 +6,10 @@ import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/runtime/program";
 import type { NodeId } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
-import { conditionBefore } from "./conditions";
+import { findBlockingCondition } from "./conditions";
 import type { NodeActivity, Wait } from "./node-activity";
-import { timerAt, timerSetters } from "./timers";
-import { isOtherPeersPause, requestOf, waitBefore, type BlockingStep } from "./waits";
+import { describeLastTimer, timerSetters } from "./timers";
+import { isOtherPeersPause, requestOf, findBlockingWait, type BlockingStep } from "./waits";
 
 const CALLS_MAX = 5;
 /** A node that polls has thousands of turns, which take only a few different paths. */
@@ -43,21 +43,21 @@ export function callChain(activity: NodeActivity, targets: readonly Probe[], sto
 }
 
 /** Returns what kept a timer's callback from setting the next timer. Otherwise describes the last timer. */
-function stoppedTimer(
+function findStoppedTimer(
   activity: NodeActivity,
   chain: readonly Probe[],
   turns: readonly LoggedTurn[],
 ): BlockingStep | undefined {
   const { structure, run } = activity;
   const setters = timerSetters(structure, chain);
-  const timer = timerAt(activity, setters);
+  const timer = describeLastTimer(activity, setters);
   if (timer?.kind !== "lapse") return timer;
   const isInRound = (setter: Probe): boolean =>
     activity.turns.some(
       (turn) => turn.trigger?.kind === "fire" && activity.hasRun(turn, structure.around(setter).at(-1)!),
     );
   const next = setters.filter(isInRound);
-  return waitBefore(activity, next, activity.openWaits()) ?? conditionBefore(run, next, turns) ?? timer;
+  return findBlockingWait(activity, next, activity.openWaits()) ?? findBlockingCondition(run, next, turns) ?? timer;
 }
 
 /**
@@ -67,7 +67,7 @@ function stoppedTimer(
  *
  * @param peer the only peer that the target didn't run for
  */
-export function blockingStepOf(
+export function findBlockingStep(
   activity: NodeActivity,
   levels: readonly Probe[][],
   peer?: NodeId,
@@ -83,15 +83,16 @@ export function blockingStepOf(
   const turns = distinctTurns(activity.turns, peer);
   const all = levels.flat();
   const newWaits = waits.filter(({ turn }) => turn.n >= (activity.turns.at(-1)?.n ?? Infinity));
-  const definite = waitBefore(activity, [...all, ...timerSetters(structure, all)], newWaits);
+  const definite = findBlockingWait(activity, [...all, ...timerSetters(structure, all)], newWaits);
   if (definite?.kind === "wait") return definite;
   // The handler of a reply may send again, but rightly doesn't if all is well. It is in the way only if it ends a loop.
   const isReply = ({ trigger }: LoggedTurn): boolean => peer !== undefined && trigger?.kind === "return";
   const conditionAt = (level: readonly Probe[]): BlockingStep | undefined =>
-    turns.flatMap((turn) => conditionBefore(run, level, [turn], isReply(turn)) ?? []).at(0);
-  const nearest = levels.map((level) => waitBefore(activity, level, newWaits) ?? conditionAt(level));
-  const found = stoppedTimer(activity, all, turns) ?? nearest.find(Boolean) ?? waitBefore(activity, all, waits);
+    turns.flatMap((turn) => findBlockingCondition(run, level, [turn], isReply(turn)) ?? []).at(0);
+  const nearest = levels.map((level) => findBlockingWait(activity, level, newWaits) ?? conditionAt(level));
+  const found =
+    findStoppedTimer(activity, all, turns) ?? nearest.find(Boolean) ?? findBlockingWait(activity, all, waits);
   // A worker that waits for a signal may be rightly idle. It is in the way only if no other wait could be.
   const others = waits.filter(({ probe }) => probe !== found?.probe);
-  return found?.kind === "signal" && waitBefore(activity, all, others) !== undefined ? undefined : found;
+  return found?.kind === "signal" && findBlockingWait(activity, all, others) !== undefined ? undefined : found;
 }

@@ -8,7 +8,7 @@ import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
 import type { ProgramStructure } from "../replay/program-structure";
 import type { Step } from "../replay/probed";
-import { placeOf, type Recording } from "../replay/recording";
+import { formatPlace, type Recording } from "../replay/recording";
 import type { BlockingStep } from "./waits";
 
 /** A condition on the way to a target, and the result that leads away from it. */
@@ -19,7 +19,7 @@ interface Fork {
   endsLoop?: boolean;
 }
 
-function leaves(structure: ProgramStructure, { file, lines }: Branch, how: RegExp): boolean {
+function hasExit(structure: ProgramStructure, { file, lines }: Branch, how: RegExp): boolean {
   return lines.some((line) => how.test(structure.textAt({ file, line })));
 }
 
@@ -32,9 +32,9 @@ function forksAt(structure: ProgramStructure, branch: Branch): Fork[] {
       return (
         each.decidedAt >= branch.decidedAt &&
         own.indexOf(each) < own.indexOf(branch) &&
-        leaves(structure, each, /\b(return|continue)\b/)
+        hasExit(structure, each, /\b(return|continue)\b/)
       );
-    return isLoop && structure.around(each).includes(branch) && leaves(structure, each, /\b(return|break)\b/);
+    return isLoop && structure.around(each).includes(branch) && hasExit(structure, each, /\b(return|break)\b/);
   };
   const exits = own.filter((each) => each.kind === "block" && isExit(each));
   return [
@@ -62,16 +62,16 @@ function blockingStepIn(
   const isReached = run.lines.branchesOf(turn).includes(run.structure.around(target)[0]);
   if (branch.test === undefined) {
     const exit = { file: branch.file, line: branch.lines.at(-1) ?? branch.line };
-    const says = `${when} didn't reach ${placeOf(target)}, because it exited at ${placeOf(exit)}.`;
+    const says = `${when} didn't reach ${formatPlace(target)}, because it exited at ${formatPlace(exit)}.`;
     return hasRun && !isReached ? { ...run.stepAtLine(turn, exit), kind: "condition", says } : undefined;
   }
-  const test = steps.findLast(({ probe, result: got }) => tests.includes(probe) && got === `${result}`);
+  const test = steps.findLast(({ probe, result: actual }) => tests.includes(probe) && actual === `${result}`);
   // A loop that has made a pass ends in the ordinary way.
   if (test === undefined || skipsItself(run, test) || (hasRun && run.structure.isLoop(branch))) return undefined;
   const says =
     target.line === test.probe.line || isReached
-      ? `${when} found the condition at ${placeOf(test.probe)} ${result}.`
-      : `${when} didn't reach ${placeOf(target)}, because the condition at ${placeOf(test.probe)} was ${result}.`;
+      ? `${when} found the condition at ${formatPlace(test.probe)} ${result}.`
+      : `${when} didn't reach ${formatPlace(target)}, because the condition at ${formatPlace(test.probe)} was ${result}.`;
   return { ...test, kind: "condition", says };
 }
 
@@ -80,18 +80,18 @@ function blockingStepIn(
  *
  * @param onlyLoopExits whether to look only at decisions that end a loop
  */
-export function conditionBefore(
+export function findBlockingCondition(
   run: Recording,
   targets: readonly Probe[],
   turns: readonly LoggedTurn[],
-  isOfLoops = false,
+  onlyLoopExits = false,
 ): BlockingStep | undefined {
   const { structure } = run;
   const forks = targets
     .flatMap((target) =>
       structure.around(target).flatMap((each) => forksAt(structure, each).map((fork) => ({ target, fork }))),
     )
-    .filter(({ fork }) => !isOfLoops || fork.endsLoop);
+    .filter(({ fork }) => !onlyLoopExits || fork.endsLoop);
   for (const turn of turns)
     for (const { target, fork } of forks) {
       const blocking = blockingStepIn(run, turn, fork, target);

@@ -7,13 +7,13 @@ import { parseFrame, type SourcePlace } from "../../engine/trace/stack-frame";
 import { THREAD } from "../../engine/trace/stalls";
 import type { Violation } from "../../laws/violation";
 import { callersOf } from "../replay/flow";
-import { reportsIn, type Step } from "../replay/probed";
+import { parseReports, type Step } from "../replay/probed";
 import type { AnnotatedStep, Recording } from "../replay/recording";
 
 type Stall = EventOf<"stall">;
 
 /** Marks the first thread in the report of a deadlock, which lists the likeliest cause first. */
-export function firstBlocked(run: Recording, { servers, n, frames }: Violation): AnnotatedStep | undefined {
+export function locateDeadlock(run: Recording, { servers, n, frames }: Violation): AnnotatedStep | undefined {
   return heldAt(run, servers[0], n, parseFrame(frames.at(0)), `a ${THREAD} waits here`);
 }
 
@@ -21,7 +21,7 @@ export function firstBlocked(run: Recording, { servers, n, frames }: Violation):
  * Marks the line before which a thread was stalled. The code above it is the race's window. If the stall is at the
  * start of a helper, the window is in its caller, so the call is marked.
  */
-export function stalledAt(run: Recording, stall: Stall): AnnotatedStep | undefined {
+export function locateStall(run: Recording, stall: Stall): AnnotatedStep | undefined {
   const held = heldAt(
     run,
     stall.server,
@@ -43,7 +43,7 @@ function callAround(run: Recording, stall: Stall, held: Step): Step | undefined 
   const mark = held.turn.probed.search(new RegExp(`^stall ${stall.stall}$`, "m"));
   if (earlier === undefined || mark < 0) return undefined;
   if (earlier === structure.functionAt(held.probe) && Number(line) < held.probe.line) return undefined;
-  const position = reportsIn(held.turn.probed.slice(0, mark), structure.probes).length;
+  const position = parseReports(held.turn.probed.slice(0, mark), structure.probes).length;
   const stack = callersOf(run, { ...held, position });
   const holders = [earlier, ...structure.callersOf(earlier).map((call) => structure.functionAround(call))];
   return stack.find(({ probe }) => holders.includes(structure.functionAround(probe))) ?? stack.at(0);

@@ -5,19 +5,19 @@
  * The readers of an `RWMutex` aren't known.
  */
 import type { Probe } from "../../engine/runtime/program";
-import { secondsOf, serverOf, type NodeId } from "../../engine/trace/event";
+import { formatSeconds, serverOf, type NodeId } from "../../engine/trace/event";
 import { THREAD } from "../../engine/trace/stalls";
 import { languageOfFile } from "../../submission/languages";
 import type { SourceLine } from "../replay/lines-that-ran";
 import type { LoggedTurn } from "../replay/logged-turns";
-import { endOf, placeOf, type AnnotatedStep, type Recording } from "../replay/recording";
+import { endOf, formatPlace, type AnnotatedStep, type Recording } from "../replay/recording";
 import { NodeActivity, type Wait } from "./node-activity";
 import { blockingCallers } from "./waits";
 
 /** A lock that has been held for less time may still be released. A demand may run out in an election timeout. */
-const KEPT_US = 250_000;
+const HELD_US = 250_000;
 /** The same, if the holder waits for a reply or a timer, which ends by itself. */
-const KEPT_WAITING_US = 1_000_000;
+const HELD_WAITING_US = 1_000_000;
 
 /** The most calls to follow from a wait up to the function that took the lock. */
 const CALLS_MAX = 3;
@@ -40,7 +40,7 @@ interface LockHolder {
  * Returns the line that is to blame for a lock still being held at event `n`, with sentences about it. One of the
  * `others` counts only if its holder's wait can't end by itself.
  */
-export function keptLock(
+export function findHeldLock(
   run: Recording,
   suspects: readonly NodeId[],
   others: readonly NodeId[],
@@ -48,8 +48,8 @@ export function keptLock(
 ): AnnotatedStep | undefined {
   if (!languageOfFile(run.code.probes?.[0]?.file ?? "")?.hasThreads) return undefined;
   for (const node of new Set([...suspects, ...others])) {
-    const keeper = keptLockOf(run, node, n, suspects.includes(node));
-    if (keeper !== undefined) return keeper;
+    const culprit = findHeldLockOn(run, node, n, suspects.includes(node));
+    if (culprit !== undefined) return culprit;
   }
   return undefined;
 }
@@ -58,23 +58,25 @@ export function keptLock(
  * If the recording ends early, a lock that it shows as held counts as still held, unless the node has since sent a
  * message or crashed.
  */
-function keptLockOf(run: Recording, node: NodeId, n: number, isSuspect: boolean): AnnotatedStep | undefined {
+function findHeldLockOn(run: Recording, node: NodeId, n: number, isSuspect: boolean): AnnotatedStep | undefined {
   const turn = run.lastTurn(node, n);
   if (turn === undefined) return undefined;
   const activity = new NodeActivity(run, node, 0, Math.min(n, turn.effects.at(-1)?.n ?? turn.n));
   const later = run.events.slice(activity.to + 1, n + 1).filter((event) => serverOf(event) === node);
-  const hasSpoken = later.some(({ kind }) => kind === "send" || kind === "answer");
-  const isOver = [...activity.life, ...later].some(({ kind }) => kind === "crash" || (kind === "kill" && !isSuspect));
-  const holds = hasSpoken || isOver ? [] : holdsIn(activity);
+  const hasSentMessage = later.some(({ kind }) => kind === "send" || kind === "answer");
+  const isOver = [...activity.eventsSinceBoot, ...later].some(
+    ({ kind }) => kind === "crash" || (kind === "kill" && !isSuspect),
+  );
+  const holds = hasSentMessage || isOver ? [] : findLockHolders(activity);
   const isUnseen = later.some((each) => each.kind === "pause" || run.lines.turnAt(each.n)?.isLost);
-  const keptUntilUs = run.events[isUnseen ? activity.to : n].atUs;
+  const heldUntilUs = run.events[isUnseen ? activity.to : n].atUs;
   const oldest = holds.find((hold) => {
-    const keptUs = keptUntilUs - hold.atUs;
+    const heldUs = heldUntilUs - hold.atUs;
     return endsByItself(activity, lastInChain(hold, holds))
-      ? isSuspect && keptUs >= KEPT_WAITING_US
-      : keptUs >= KEPT_US;
+      ? isSuspect && heldUs >= HELD_WAITING_US
+      : heldUs >= HELD_US;
   });
-  return oldest && keeperOf(activity, lastInChain(oldest, holds));
+  return oldest && describeHolder(activity, lastInChain(oldest, holds));
 }
 
 function endsByItself(activity: NodeActivity, hold: LockHolder): boolean {
@@ -82,7 +84,7 @@ function endsByItself(activity: NodeActivity, hold: LockHolder): boolean {
   return /^(reply|timer)/.test(holder?.object ?? "") && !(exit !== undefined && hasLeft(activity, hold, exit));
 }
 
-function holdsIn(activity: NodeActivity): LockHolder[] {
+function findLockHolders(activity: NodeActivity): LockHolder[] {
   const waits = activity.openWaits();
   return waits.flatMap((waiter) => {
     const [, id, probe, atUs, line] = /^lock (\d+) (\d+) (\d+) (\d+)$/.exec(waiter.object)?.map(Number) ?? [];
@@ -100,14 +102,14 @@ function lastInChain(first: LockHolder, all: readonly LockHolder[]): LockHolder 
   return [...chain].at(-1)!;
 }
 
-function keeperOf(activity: NodeActivity, hold: LockHolder): AnnotatedStep | undefined {
+function describeHolder(activity: NodeActivity, hold: LockHolder): AnnotatedStep | undefined {
   const { waiter, holder, taken, atUs, exit } = hold;
   const lock = waiter.probe.text.replace(/\.R?Lock\(\)$/, "");
-  const waiting = `Since ${activity.run.timeOf(waiter.turn)}, ${activity.name} has waited at ${placeOf(waiter.probe)} for ${lock}.`;
+  const waiting = `Since ${activity.run.timeOf(waiter.turn)}, ${activity.name} has waited at ${formatPlace(waiter.probe)} for ${lock}.`;
   const who = holder === waiter ? `The same ${THREAD}` : `A ${THREAD}`;
-  const locked = `${waiting} ${who} locked it at ${placeOf(taken)} at ${secondsOf(atUs)}`;
+  const locked = `${waiting} ${who} locked it at ${formatPlace(taken)} at ${formatSeconds(atUs)}`;
   if (exit !== undefined && hasLeft(activity, hold, exit)) {
-    const says = `${locked}, and passed ${placeOf(exit)} without unlocking it.`;
+    const says = `${locked}, and passed ${formatPlace(exit)} without unlocking it.`;
     return {
       ...activity.run.stepAtLine(turnOfExit(activity, hold), exit, `${lock} is still locked`),
       position: -1,
@@ -116,7 +118,7 @@ function keeperOf(activity: NodeActivity, hold: LockHolder): AnnotatedStep | und
   }
   // The holder may be waiting for a thread that the tester has stalled.
   if (holder === undefined || holder.object === "lock") return undefined;
-  const says = `${locked}, and still holds it${holder === waiter ? "" : ` while it waits ${waitText(holder)}`}.`;
+  const says = `${locked}, and still holds it${holder === waiter ? "" : ` while it waits ${describeWait(holder)}`}.`;
   const call = holder.object === "channel" ? undefined : callOf(activity, holder.probe, taken);
   const note = `it ${call === undefined ? "waits" : "calls this"} with ${lock} locked`;
   // The call may be older than the wait that it led to.
@@ -142,8 +144,8 @@ function turnOfExit(activity: NodeActivity, { waiter, atUs, exit }: LockHolder):
   return turns.findLast(ranExit) ?? turns.at(-1) ?? waiter.turn;
 }
 
-function waitText({ probe, object }: Wait): string {
-  const place = `at ${placeOf(probe)}`;
+function describeWait({ probe, object }: Wait): string {
+  const place = `at ${formatPlace(probe)}`;
   const [, sentOn] = /^([^<]+?) ?<-/.exec(probe.text) ?? [];
   if (object === "channel") return sentOn === undefined ? `${place} for a channel` : `${place} to send on ${sentOn}`;
   if (object.startsWith("lock")) return `${place} for another lock`;

@@ -24,11 +24,11 @@ export class NodeActivity {
   readonly structure: ProgramStructure;
   readonly name: string;
   /** The node's turns from its last boot to the end of the period, latest first. */
-  readonly lifeTurns: LoggedTurn[] = [];
+  readonly turnsSinceBoot: LoggedTurn[] = [];
   /** The period's turns, latest first. */
   readonly turns: LoggedTurn[];
   /** The node's events in all of those turns, oldest first. */
-  readonly life: readonly TraceEvent[];
+  readonly eventsSinceBoot: readonly TraceEvent[];
 
   /** @param from and `to` are event numbers. The turns of both events are part of the period. */
   constructor(
@@ -43,10 +43,10 @@ export class NodeActivity {
     // If the recording ends early, the last line or wait that is known would mislead.
     const isKnown = !run.lines.turnAt(own.findLast(({ n }) => run.lines.turnAt(n))?.n ?? -1)?.isLost;
     for (let turn = run.lastTurn(node, to); isKnown && turn !== undefined; turn = turn.previous)
-      this.lifeTurns.push(turn);
+      this.turnsSinceBoot.push(turn);
     const first = run.lines.turnAt(from);
-    this.turns = this.lifeTurns.filter((turn) => turn.n >= from || turn === first);
-    this.life = own.filter(({ n }) => n >= (this.lifeTurns.at(-1)?.n ?? 0));
+    this.turns = this.turnsSinceBoot.filter((turn) => turn.n >= from || turn === first);
+    this.eventsSinceBoot = own.filter(({ n }) => n >= (this.turnsSinceBoot.at(-1)?.n ?? 0));
   }
 
   hasRun(turn: LoggedTurn, branch: Branch): boolean {
@@ -55,14 +55,14 @@ export class NodeActivity {
 
   /** Returns the last step at one of the probes since the boot. */
   lastStepAt(probes: readonly Probe[]): Step | undefined {
-    return this.lifeTurns.length === 0 ? undefined : this.run.lastBefore(endOf(this.lifeTurns[0]), probes);
+    return this.turnsSinceBoot.length === 0 ? undefined : this.run.lastBefore(endOf(this.turnsSinceBoot[0]), probes);
   }
 
   /** Returns the waits that are open at the end of the period, oldest first. */
   openWaits(): Wait[] {
     const open = new Map<string, Wait>();
     const latest = new Map<Probe, LoggedTurn>();
-    for (const turn of this.lifeTurns.toReversed())
+    for (const turn of this.turnsSinceBoot.toReversed())
       for (const [, number, sign, id, object] of turn.probed.matchAll(/^(\d+) ([+-])(\d+) ?(.*)$/gm)) {
         const probe = this.structure.probes.at(Number(number));
         if (probe?.kind !== "wait") continue;

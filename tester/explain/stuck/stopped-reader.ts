@@ -1,14 +1,14 @@
 /** Finds a service that has stopped reading the messages that its replica delivers, and where its reader waits. */
 import type { NodeId } from "../../engine/trace/event";
 import { protocolIn } from "../../protocols/protocols";
-import { placeOf, type AnnotatedStep, type Recording } from "../replay/recording";
+import { formatPlace, type AnnotatedStep, type Recording } from "../replay/recording";
 import type { Delivery, Stretch } from "../replay/service-tasks";
 import { RequestSteps } from "../service/request-steps";
 import { NodeActivity } from "./node-activity";
 import { blockingStepAt } from "./waits";
 
 /** The tester may slow down a running service, but not for this long. */
-const PATIENCE_US = 2_000_000;
+const UNREAD_MIN_US = 2_000_000;
 
 export interface StoppedReader {
   says: string;
@@ -17,29 +17,35 @@ export interface StoppedReader {
   lastPass?: Stretch | undefined;
 }
 
-function describeUnread(run: Recording, name: string, unread: readonly Delivery[], read: Delivery | undefined): string {
+function describeUnread(
+  run: Recording,
+  name: string,
+  unread: readonly Delivery[],
+  lastRead: Delivery | undefined,
+): string {
   const title = protocolIn(run.events).title ?? "The replica";
   const isOne = unread.length === 1;
   const entries = isOne ? `index ${unread[0].index}` : `indices ${unread[0].index} to ${unread.at(-1)!.index}`;
-  const stopped = read === undefined ? "" : ` It stopped reading applyCh after index ${read.index}.`;
+  const stopped = lastRead === undefined ? "" : ` It stopped reading applyCh after index ${lastRead.index}.`;
   return `${title} delivered ${entries} on ${name}, but the service never executed ${isOne ? "it" : "them"}.${stopped}`;
 }
 
 /** Returns the messages that a running server's service has left unread for long. */
-function findUnread({ run, node, to, lifeTurns }: NodeActivity): readonly Delivery[] {
+function findUnread({ run, node, to, turnsSinceBoot }: NodeActivity): readonly Delivery[] {
   const { tasks, service } = RequestSteps.of(run);
   const { kind } = service.last(node, "boot", "resume", "pause", "crash", "kill") ?? {};
-  const unread = (kind === "boot" || kind === "resume") && lifeTurns.length > 0 ? tasks.unreadAfter(lifeTurns[0]) : [];
+  const unread =
+    (kind === "boot" || kind === "resume") && turnsSinceBoot.length > 0 ? tasks.unreadAfter(turnsSinceBoot[0]) : [];
   const heldUs = service.last(node, "resume", "stall", "unstall")?.atUs ?? 0;
-  return unread.length > 0 && run.events[to].atUs - Math.max(unread[0].atUs, heldUs) >= PATIENCE_US ? unread : [];
+  return unread.length > 0 && run.events[to].atUs - Math.max(unread[0].atUs, heldUs) >= UNREAD_MIN_US ? unread : [];
 }
 
-function findOn(run: Recording, server: NodeId, n: number): StoppedReader | undefined {
+function findStoppedReaderOn(run: Recording, server: NodeId, n: number): StoppedReader | undefined {
   const { tasks } = RequestSteps.of(run);
   const activity = new NodeActivity(run, server, n, n);
   const unread = findUnread(activity);
   if (unread.length === 0) return undefined;
-  const turn = activity.lifeTurns.find((each) => tasks.hasPass(each));
+  const turn = activity.turnsSinceBoot.find((each) => tasks.hasPass(each));
   const lastPass = turn && tasks.passesIn(turn).at(-1);
   const says = describeUnread(run, activity.name, unread, lastPass?.pass!.delivery);
   if (lastPass === undefined) return { says };
@@ -48,7 +54,7 @@ function findOn(run: Recording, server: NodeId, n: number): StoppedReader | unde
   if (own.some(({ probe }) => tasks.isReceive(probe))) return undefined;
   const wait = activity.openWaits().find(({ id }) => own.some(({ result }) => parseInt(result) === id));
   if (wait === undefined) return lastPass.turn.effects.includes(unread.at(-1)!) ? undefined : { says, lastPass };
-  const since = `Since ${run.timeOf(wait.turn)}, its reader has waited at ${placeOf(wait.probe)}.`;
+  const since = `Since ${run.timeOf(wait.turn)}, its reader has waited at ${formatPlace(wait.probe)}.`;
   return { says: `${says} ${since}`, wait: blockingStepAt(activity, wait), lastPass };
 }
 
@@ -65,7 +71,7 @@ export function findStoppedReader(run: Recording, nodes: readonly NodeId[], n: n
   const { tasks } = RequestSteps.of(run);
   if (tasks.head === undefined && !isNeverRead(run)) return undefined;
   for (const server of new Set(nodes.filter((id) => id < run.servers))) {
-    const found = findOn(run, server, n);
+    const found = findStoppedReaderOn(run, server, n);
     if (found !== undefined) return found;
   }
   return undefined;

@@ -6,7 +6,7 @@ import type { Probe } from "../../engine/runtime/program";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
 import type { ProgramStructure } from "../replay/program-structure";
-import { placeOf, type Recording } from "../replay/recording";
+import { formatPlace, type Recording } from "../replay/recording";
 import { NodeActivity } from "./node-activity";
 import { blockingStepAt, endsTimer, type BlockingStep } from "./waits";
 
@@ -23,13 +23,13 @@ export function timerSetters(structure: ProgramStructure, places: readonly Probe
 }
 
 /** Describes the last timer that one of the calls set, unless it keeps firing. */
-export function timerAt(activity: NodeActivity, setters: readonly Probe[]): BlockingStep | undefined {
+export function describeLastTimer(activity: NodeActivity, setters: readonly Probe[]): BlockingStep | undefined {
   const set = activity.lastStepAt(setters);
   if (set === undefined) return undefined;
-  const place = placeOf(set.probe);
+  const place = formatPlace(set.probe);
   const time = activity.run.timeOf(set.turn);
   const timers = set.turn.effects.filter((event) => event.kind === "arm");
-  const isPending = timers.length === 1 && !activity.life.some((each) => endsTimer(each, timers[0].timer));
+  const isPending = timers.length === 1 && !activity.eventsSinceBoot.some((each) => endsTimer(each, timers[0].timer));
   const isIdle = activity.turns.every(({ trigger, n }) => trigger?.kind !== "fire" || n <= activity.from);
   const isOld = set.turn.n <= activity.from;
   if (isPending && (isIdle || isOld)) {
@@ -41,7 +41,7 @@ export function timerAt(activity: NodeActivity, setters: readonly Probe[]): Bloc
 }
 
 /** Returns the wait that a timer's turn ended, or else the call that set the timer. */
-export function timerOf(run: Recording, turn: LoggedTurn | undefined): BlockingStep | undefined {
+export function findTimerSource(run: Recording, turn: LoggedTurn | undefined): BlockingStep | undefined {
   if (turn?.trigger?.kind !== "fire") return undefined;
   const { structure, lines } = run;
   const before = new NodeActivity(run, turn.server, 0, turn.n - 1);
@@ -50,9 +50,9 @@ export function timerOf(run: Recording, turn: LoggedTurn | undefined): BlockingS
   const firstOther = steps.findIndex(({ probe, result }) => probe.kind !== "wait" || result.startsWith("+"));
   const ended = steps.slice(0, firstOther === -1 ? undefined : firstOther).at(-1);
   const wait = ended && before.openWaits().find(({ id }) => id === -Number(ended.result));
-  if (wait !== undefined) return { ...blockingStepAt(before, wait), says: `It waits at ${placeOf(wait.probe)}.` };
+  if (wait !== undefined) return { ...blockingStepAt(before, wait), says: `It waits at ${formatPlace(wait.probe)}.` };
   const { timer } = turn.trigger;
-  const armed = before.lifeTurns.find(({ effects }) =>
+  const armed = before.turnsSinceBoot.find(({ effects }) =>
     effects.some((each) => each.kind === "arm" && each.timer === timer),
   );
   const arms = armed?.effects.filter((each) => each.kind === "arm") ?? [];
@@ -64,5 +64,5 @@ export function timerOf(run: Recording, turn: LoggedTurn | undefined): BlockingS
     calls.length > 0 && calls.length === arms.length
       ? calls[arms.findIndex((each) => each.timer === timer)]
       : before.lastStepAt(setters);
-  return set && { ...set, kind: "timer", says: `That timer was set at ${placeOf(set.probe)}.` };
+  return set && { ...set, kind: "timer", says: `That timer was set at ${formatPlace(set.probe)}.` };
 }

@@ -1,6 +1,6 @@
 import type { Probe } from "../../engine/runtime/program";
 import type { NodeActivity, Wait } from "./node-activity";
-import { isOtherPeersPause, waitBefore, withPeersValues, type BlockingStep } from "./waits";
+import { isOtherPeersPause, findBlockingWait, withPeersValues, type BlockingStep } from "./waits";
 
 test("a pause after a request's timeout belongs to that peer's loop, unless there is only one loop", () => {
   const probe = { kind: "wait" } as Probe;
@@ -10,7 +10,7 @@ test("a pause after a request's timeout belongs to that peer's loop, unless ther
       { kind: "send", to: 1 },
     ],
   };
-  const activity = { lifeTurns: [sent] } as unknown as NodeActivity;
+  const activity = { turnsSinceBoot: [sent] } as unknown as NodeActivity;
   const wait = {
     probe,
     object: "timer 2",
@@ -45,6 +45,6 @@ test("if tasks pile up at a lock, the sentence gives the time of the first", () 
     structure: { around: () => [0] },
     stepOf: () => ({}),
   } as unknown as NodeActivity;
-  const { says } = waitBefore(activity, [{ ...probe, line: 2 }], waits)!;
+  const { says } = findBlockingWait(activity, [{ ...probe, line: 2 }], waits)!;
   expect(says).toBe("Since 2 s, S2 has waited at raft.go:1 for a lock.");
 });

@@ -6,7 +6,7 @@ import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/runtime/program";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
-import { placeOf, type AnnotatedStep } from "../replay/recording";
+import { formatPlace, type AnnotatedStep } from "../replay/recording";
 import type { NodeActivity, Wait } from "./node-activity";
 
 /** What keeps a step from running. `says` is a sentence for the report. */
@@ -19,7 +19,7 @@ export interface BlockingStep extends AnnotatedStep {
 /** A shorter wait is a normal pause between two rounds of a loop. */
 const LONG_US = 100_000;
 
-const OBJECTS: Record<string, string> = { timer: "a timer", lock: "a lock", channel: "a channel" };
+const WAIT_OBJECT_TEXTS: Record<string, string> = { timer: "a timer", lock: "a lock", channel: "a channel" };
 
 /** Whether a wait comes before a target in its function, or in an earlier pass of a loop around both. */
 export function precedes(activity: NodeActivity, wait: Probe, target: Probe, isForReply: boolean): boolean {
@@ -42,7 +42,7 @@ export function blockingCallers({ structure }: NodeActivity, probe: Probe): Prob
 }
 
 /** Returns the newest wait that has held up one of the targets for at least half of the period. */
-export function waitBefore(
+export function findBlockingWait(
   activity: NodeActivity,
   targets: readonly Probe[],
   waits: readonly Wait[],
@@ -62,20 +62,20 @@ export function waitBefore(
 
 /** Tasks may pile up behind what holds up the first of them. Returns the period's first one that waits like `wait`. */
 function firstLike(activity: NodeActivity, wait: Wait, waits: readonly Wait[]): Wait {
-  const object = objectOf(activity, wait);
+  const object = describeWaitObject(activity, wait);
   const isAlike = (each: Wait): boolean =>
-    each.probe === wait.probe && each.turn.n >= activity.from && objectOf(activity, each) === object;
+    each.probe === wait.probe && each.turn.n >= activity.from && describeWaitObject(activity, each) === object;
   return waits.find((each) => each === wait || isAlike(each))!;
 }
 
 export function blockingStepAt(activity: NodeActivity, wait: Wait): BlockingStep {
-  const object = objectOf(activity, wait);
+  const object = describeWaitObject(activity, wait);
   const ending = object === undefined ? ", and nothing has woken it" : ` for ${object}`;
   return {
     ...activity.stepOf(wait),
     kind: object === undefined || wait.object === "channel" ? "signal" : "wait",
     note: "it waits here",
-    says: `Since ${activity.run.timeOf(wait.turn)}, ${activity.name} has waited at ${placeOf(wait.probe)}${ending}.`,
+    says: `Since ${activity.run.timeOf(wait.turn)}, ${activity.name} has waited at ${formatPlace(wait.probe)}${ending}.`,
   };
 }
 
@@ -83,8 +83,8 @@ export function blockingStepAt(activity: NodeActivity, wait: Wait): BlockingStep
 export function requestOf(activity: NodeActivity, { object, turn }: Wait): EventOf<"send"> | undefined {
   const [kind, number] = object.split(" ");
   if (kind !== "reply") return undefined;
-  const isOpen = ({ call }: EventOf<"send">): boolean => !activity.life.some((each) => settles(each, call));
-  const named = activity.life.filter((event) => event.kind === "send").at(Number(number) - 1);
+  const isOpen = ({ call }: EventOf<"send">): boolean => !activity.eventsSinceBoot.some((each) => endsCall(each, call));
+  const named = activity.eventsSinceBoot.filter((event) => event.kind === "send").at(Number(number) - 1);
   // A wait for several replies names only its last request, which may have been answered.
   return [named ?? [], turn.effects.filter((event) => event.kind === "send")].flat().find(isOpen);
 }
@@ -107,13 +107,13 @@ export function withPeersValues(activity: NodeActivity, step: BlockingStep, peer
 }
 
 /** Returns the peers of the turn in which a wait began, or else those of the turn that set its timeout. */
-function peersBefore({ lifeTurns }: NodeActivity, { turn: { trigger, effects } }: Wait): NodeId[] {
+function peersBefore({ turnsSinceBoot }: NodeActivity, { turn: { trigger, effects } }: Wait): NodeId[] {
   const own = receiversIn(effects);
   if (own.length > 0) return own;
   if (trigger?.kind === "return") return [trigger.from];
   if (trigger?.kind === "noreply") return [trigger.to];
   if (trigger?.kind !== "fire") return [];
-  const armed = lifeTurns.find((turn) =>
+  const armed = turnsSinceBoot.find((turn) =>
     turn.effects.some((each) => each.kind === "arm" && each.timer === trigger.timer),
   );
   return receiversIn(armed?.effects ?? []);
@@ -123,17 +123,17 @@ function receiversIn(events: readonly TraceEvent[]): NodeId[] {
   return events.flatMap((event) => (event.kind === "send" ? event.to : []));
 }
 
-function objectOf(activity: NodeActivity, wait: Wait): string | undefined {
+function describeWaitObject(activity: NodeActivity, wait: Wait): string | undefined {
   const [kind, number] = wait.object.split(" ");
-  if (kind === "timer" && activity.life.some((each) => endsTimer(each, Number(number)))) return undefined;
+  if (kind === "timer" && activity.eventsSinceBoot.some((each) => endsTimer(each, Number(number)))) return undefined;
   const request = requestOf(activity, wait);
-  return request === undefined ? OBJECTS[kind] : `a reply from ${activity.run.nameOf(request.to)}`;
+  return request === undefined ? WAIT_OBJECT_TEXTS[kind] : `a reply from ${activity.run.nameOf(request.to)}`;
 }
 
 export function endsTimer(event: TraceEvent, timer: number): boolean {
   return (event.kind === "fire" || event.kind === "disarm") && event.timer === timer;
 }
 
-export function settles(event: TraceEvent, call: number): boolean {
+export function endsCall(event: TraceEvent, call: number): boolean {
   return (event.kind === "return" || event.kind === "noreply") && event.call === call;
 }

@@ -9,9 +9,15 @@ import { brief } from "../../engine/trace/brief";
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, Naming, NodeId, TraceEvent } from "../../engine/trace/event";
 import { Findings } from "../finding";
-import { commitNumberIn, messageOf, replyOf, type VrMessage, type VrReply } from "../../protocols/vr/message";
-import { begins, executes, type Mistake } from "./new-primary";
-import { ReplicaSeen } from "./replica-seen";
+import {
+  findHighestCommitNumber,
+  parseRequest,
+  parseReply,
+  type VrMessage,
+  type VrReply,
+} from "../../protocols/vr/message";
+import { begins, checkExecution, type Mistake } from "./new-primary";
+import { ObservedReplica } from "./replica-seen";
 import type { VrRuleName } from "./rule";
 import type { DescribedLog } from "./view-change-logs";
 import type { NodeEvent } from "../trace-index";
@@ -25,9 +31,9 @@ interface VrCall {
 export class VrWatch {
   readonly findings: Findings<VrRuleName>;
   readonly calls = new Map<number, VrCall>();
-  private readonly seen: ReplicaSeen[];
+  private readonly replicas: ObservedReplica[];
   /** Views that have had a primary, or whose StartView was sent. */
-  private readonly begun = new Set([0]);
+  private readonly startedViews = new Set([0]);
   /** Whether any backup has sent a PrepareOK that we can read. */
   private hasAnswers = false;
   /** Whether any message has carried a commit-number in the field that the starter code uses for it. */
@@ -39,12 +45,12 @@ export class VrWatch {
     private readonly others: number,
   ) {
     this.findings = new Findings(run);
-    this.seen = Array.from({ length: run.servers }, () => new ReplicaSeen());
+    this.replicas = Array.from({ length: run.servers }, () => new ObservedReplica());
   }
 
   see(event: TraceEvent): void {
     if (!("server" in event) || event.server >= this.run.servers) return;
-    const replica = this.seen[event.server];
+    const replica = this.replicas[event.server];
     switch (event.kind) {
       case "boot":
         return replica.boot(event);
@@ -79,34 +85,38 @@ export class VrWatch {
     }
   }
 
-  private note(event: NodeEvent, mistake: Mistake | undefined): void {
+  private reportMistake(event: NodeEvent, mistake: Mistake | undefined): void {
     if (mistake !== undefined) this.findings.blame(mistake.rule, event, mistake.what);
   }
 
   // ---- Messages that a replica sends ----
 
-  private send(event: EventOf<"send">, replica: ReplicaSeen): void {
-    const message = messageOf(event.method, event.args);
+  private send(event: EventOf<"send">, replica: ObservedReplica): void {
+    const message = parseRequest(event.method, event.args);
     if (message === undefined || event.to >= this.run.servers) return;
     this.calls.set(event.call, { send: event, message, answers: [] });
     const { name, view } = message;
-    this.hasCommitNumbers ||= commitNumberIn(event.args) >= 0;
+    this.hasCommitNumbers ||= findHighestCommitNumber(event.args) >= 0;
     replica.sends(message);
     if (name === "startView" && view !== undefined) {
-      if (!this.begun.has(view) && message.opNumber !== undefined) {
-        this.note(event, begins(replica, view, message.opNumber, this.others));
+      if (!this.startedViews.has(view) && message.opNumber !== undefined) {
+        this.reportMistake(event, begins(replica, view, message.opNumber, this.others));
       }
-      this.begun.add(view);
+      this.startedViews.add(view);
       replica.opNumber = message.opNumber ?? 0;
     }
     if ((name === "startViewChange" || name === "doViewChange") && view !== undefined)
-      this.asks(event, replica, { ...message, view });
+      this.onViewChangeRequest(event, replica, { ...message, view });
   }
 
-  private asks(event: EventOf<"send">, replica: ReplicaSeen, message: VrMessage & { view: number }): void {
+  private onViewChangeRequest(
+    event: EventOf<"send">,
+    replica: ObservedReplica,
+    message: VrMessage & { view: number },
+  ): void {
     const { name, view } = message;
     this.checkNotRecovering(event, replica, `asks for view ${view}`);
-    if (name === "doViewChange") this.sendsLog(event, replica, message);
+    if (name === "doViewChange") this.checkDoViewChange(event, replica, message);
     if (view > replica.asked.view || replica.asked.incarnation !== replica.incarnation) {
       replica.asked = { view: Math.max(view, replica.asked.view), incarnation: replica.incarnation, n: event.n };
       // If the replica has just resumed from a pause, a queued message may already have started the view.
@@ -114,10 +124,14 @@ export class VrWatch {
     }
   }
 
-  private sendsLog(event: EventOf<"send">, replica: ReplicaSeen, message: VrMessage & { view: number }): void {
+  private checkDoViewChange(
+    event: EventOf<"send">,
+    replica: ObservedReplica,
+    message: VrMessage & { view: number },
+  ): void {
     const { view, opNumber } = message;
-    this.directs(event, replica, view);
-    const starters = replica.starters.get(view)?.size ?? 0;
+    this.checkLogRecipient(event, replica, view);
+    const starters = replica.viewChangeSenders.get(view)?.size ?? 0;
     const isFromBefore = replica.asked.view >= view && replica.asked.incarnation < replica.incarnation;
     if (starters < this.others && !isFromBefore && !replica.unread.has(view)) {
       this.findings.blame(
@@ -129,14 +143,19 @@ export class VrWatch {
     if (message.lastNormalView !== undefined) this.checkLastNormalView(event, replica, view, message.lastNormalView);
     if (opNumber !== undefined && opNumber < replica.opNumber) {
       const what = `had reported operations up to ${replica.opNumber}, but sends a log that ends at ${opNumber}`;
-      this.hasLost(event, replica, what);
+      this.reportShortenedLog(event, replica, what);
     }
   }
 
-  private checkLastNormalView(event: NodeEvent, { ledIn, normalIn }: ReplicaSeen, view: number, claimed: number): void {
-    const blame = (but: string): void =>
-      this.findings.blame("last-normal-view", event, `sends lastNormalView ${claimed}, but ${but}`);
-    if (!this.begun.has(claimed)) blame("that view never had a primary");
+  private checkLastNormalView(
+    event: NodeEvent,
+    { ledIn, normalIn }: ObservedReplica,
+    view: number,
+    claimed: number,
+  ): void {
+    const blame = (contradiction: string): void =>
+      this.findings.blame("last-normal-view", event, `sends lastNormalView ${claimed}, but ${contradiction}`);
+    if (!this.startedViews.has(claimed)) blame("that view never had a primary");
     // A message for an earlier view may be a retry. After a restart, `normalIn` starts at 0.
     else if (claimed < ledIn && ledIn < view && ledIn <= normalIn) blame(`has been primary of view ${ledIn}`);
   }
@@ -145,7 +164,7 @@ export class VrWatch {
    * Reports a log that became shorter, either at a checkpoint or while moving to another view. In the second case,
    * the rule is a guess: the replica may have reported operations that it never had.
    */
-  private hasLost(event: NodeEvent, { checkpointed, opNumber }: ReplicaSeen, what: string): void {
+  private reportShortenedLog(event: NodeEvent, { checkpointed, opNumber }: ObservedReplica, what: string): void {
     if (checkpointed === opNumber) this.findings.blame("checkpoint-and-log-fit", event, `${what}, after a checkpoint`);
     else this.findings.blame("log-kept-until-replaced", event, what, { isHint: true });
   }
@@ -153,7 +172,7 @@ export class VrWatch {
   /**
    * Reports a DoViewChange that is sent repeatedly to one backup, and never to the primary. Broadcasting it is legal.
    */
-  private directs(event: EventOf<"send">, replica: ReplicaSeen, view: number): void {
+  private checkLogRecipient(event: EventOf<"send">, replica: ObservedReplica, view: number): void {
     const primary = view % this.run.servers;
     const sent = replica.logSentTo.get(view) ?? [];
     replica.logSentTo.set(view, [...sent, event.to]);
@@ -168,19 +187,21 @@ export class VrWatch {
   }
 
   /** Reports an action that a recovering replica must not take until its recovery is complete. */
-  private checkNotRecovering(event: NodeEvent, replica: ReplicaSeen, action: string): void {
-    const { isRecovering, helpers } = replica;
+  private checkNotRecovering(event: NodeEvent, replica: ObservedReplica, action: string): void {
+    const { isRecovering, recoveryReplies } = replica;
     if (!isRecovering) return;
-    const lastAnswer = helpers.slice(-1).map(({ n }) => n);
+    const lastAnswer = recoveryReplies.slice(-1).map(({ n }) => n);
     // A replica can't recover without a log, and only a view's primary includes its log in a reply to Recovery.
-    if (helpers.every(({ from, view }) => view % this.run.servers !== from))
+    if (recoveryReplies.every(({ from, view }) => view % this.run.servers !== from))
       return this.findings.blame(
         "recovering-takes-no-part",
         event,
         `${action}, but no primary has answered its Recovery`,
         { ranAt: [event.n, ...lastAnswer] },
       );
-    const answers = [...new Set(helpers.map(({ from, view }) => `${this.findings.name(from)} in view ${view}`))];
+    const answers = [
+      ...new Set(recoveryReplies.map(({ from, view }) => `${this.findings.name(from)} in view ${view}`)),
+    ];
     this.findings.blame(
       "recovery-hears-the-primary",
       event,
@@ -189,9 +210,9 @@ export class VrWatch {
     );
   }
 
-  private answer(event: EventOf<"answer">, replica: ReplicaSeen): void {
+  private answer(event: EventOf<"answer">, replica: ObservedReplica): void {
     const call = this.calls.get(event.call);
-    const reply = call && replyOf(event.reply);
+    const reply = call && parseReply(event.reply);
     if (call === undefined || reply === undefined) return;
     call.answers.push(reply);
     const { name, view } = call.message;
@@ -199,12 +220,12 @@ export class VrWatch {
     if (name === "other" && reply.opNumber !== undefined) this.checkStateReply(event, replica);
     const isFromPrimary = name === "prepare" || name === "commit" || name === "startView";
     if (!isFromPrimary || view === undefined || reply.view !== view || reply.opNumber === undefined) return;
-    if (name === "startView") this.adopts(event, replica, { ...call.message, view }, reply.opNumber);
-    this.answersOk(event, replica, view, reply.opNumber);
+    if (name === "startView") this.checkStartViewReply(event, replica, { ...call.message, view }, reply.opNumber);
+    this.checkPrepareOk(event, replica, view, reply.opNumber);
   }
 
   /** Checks a reply to a replica that has lost its state or fallen behind. */
-  private checkStateReply(event: EventOf<"answer">, replica: ReplicaSeen): void {
+  private checkStateReply(event: EventOf<"answer">, replica: ObservedReplica): void {
     if (replica.mayBeNormal || replica.asked.incarnation !== replica.incarnation) return;
     this.findings.blame(
       "answered-in-status-normal",
@@ -214,14 +235,14 @@ export class VrWatch {
   }
 
   /** Checks that StartView replaces the replica's log, even if the old log was longer. */
-  private adopts(
+  private checkStartViewReply(
     event: EventOf<"answer">,
-    replica: ReplicaSeen,
+    replica: ObservedReplica,
     { view, opNumber = Infinity }: VrMessage & { view: number },
     ownNumber: number,
   ): void {
-    const isFirst = replica.heard < view;
-    replica.heard = Math.max(view, replica.heard);
+    const isFirst = replica.latestViewReceived < view;
+    replica.latestViewReceived = Math.max(view, replica.latestViewReceived);
     if (ownNumber <= opNumber || !isFirst || replica.longestStart > opNumber) return;
     this.findings.blame(
       "start-view-adopted",
@@ -230,7 +251,7 @@ export class VrWatch {
     );
   }
 
-  private answersOk(event: EventOf<"answer">, replica: ReplicaSeen, view: number, opNumber: number): void {
+  private checkPrepareOk(event: EventOf<"answer">, replica: ObservedReplica, view: number, opNumber: number): void {
     this.hasAnswers = true;
     this.checkNotRecovering(event, replica, `sends PrepareOK in view ${view}`);
     const { asked, incarnation } = replica;
@@ -254,45 +275,45 @@ export class VrWatch {
         `sends PrepareOK in view ${view}, but getState says that it is in view ${replica.view}`,
       );
     }
-    replica.isNormalIn(view);
+    replica.markNormalIn(view);
     replica.opNumber = opNumber;
   }
 
   // ---- Messages that a replica receives ----
 
-  private deliver(event: EventOf<"deliver">, replica: ReplicaSeen): void {
+  private deliver(event: EventOf<"deliver">, replica: ObservedReplica): void {
     const call = this.calls.get(event.call);
     replica.forming = 0;
     if (call === undefined) return;
     const { message, send } = call;
-    replica.committed = Math.max(replica.committed, commitNumberIn(send.args));
+    replica.committed = Math.max(replica.committed, findHighestCommitNumber(send.args));
     const { name, view } = message;
-    if (name === "other") replica.mayHave(message.opNumber);
+    if (name === "other") replica.raiseOpNumberBound(message.opNumber);
     if (view === undefined) return;
     if (name === "other") replica.unread.add(view);
     if (name === "startViewChange" || name === "doViewChange") {
       if (view % this.run.servers === event.server) replica.forming = view;
-      replica.starters.set(view, (replica.starters.get(view) ?? new Set<NodeId>()).add(event.from));
-      if (name === "doViewChange") replica.hearLog(view, event.from, describedLog(message));
-    } else replica.hearPrimary({ ...message, view });
+      replica.viewChangeSenders.set(view, (replica.viewChangeSenders.get(view) ?? new Set<NodeId>()).add(event.from));
+      if (name === "doViewChange") replica.recordDoViewChange(view, event.from, describedLog(message));
+    } else replica.recordPrimaryMessage({ ...message, view });
     // These two messages may replace the replica's log, now or soon.
     if (name !== "startView" && name !== "doViewChange") return;
     replica.opNumber = 0;
     replica.mayBeNormal = true;
   }
 
-  private return(event: EventOf<"return">, replica: ReplicaSeen): void {
+  private return(event: EventOf<"return">, replica: ObservedReplica): void {
     const call = this.calls.get(event.call);
     if (call === undefined || call.answers.length === 0) return;
     replica.forming = 0;
     const { name, view } = call.message;
     const reply = call.answers[0];
     replica.normalAtMost = Math.max(replica.normalAtMost, ...call.answers.map((each) => each.view ?? 0));
-    if (name === "recovery") this.helps(event, replica, call.answers);
+    if (name === "recovery") this.recordRecoveryReplies(event, replica, call.answers);
     if (name === "recovery" || name === "other") {
       replica.committed = Number.POSITIVE_INFINITY;
-      replica.heard = Math.max(replica.heard, ...call.answers.map((each) => each.view ?? 0));
-      replica.mayHave(name === "recovery" ? undefined : reply.opNumber);
+      replica.latestViewReceived = Math.max(replica.latestViewReceived, ...call.answers.map((each) => each.view ?? 0));
+      replica.raiseOpNumberBound(name === "recovery" ? undefined : reply.opNumber);
       replica.opNumber = 0;
       replica.mayBeNormal = true;
     }
@@ -306,12 +327,16 @@ export class VrWatch {
   /**
    * Records replies to Recovery. Any f + 1 replies suffice if one comes from the primary of the latest view among them.
    */
-  private helps({ from, n }: EventOf<"return">, replica: ReplicaSeen, answers: readonly VrReply[]): void {
-    const { helpers } = replica;
-    helpers.push(...answers.map(({ view = 0 }) => ({ from, view, n })));
+  private recordRecoveryReplies(
+    { from, n }: EventOf<"return">,
+    replica: ObservedReplica,
+    answers: readonly VrReply[],
+  ): void {
+    const { recoveryReplies } = replica;
+    recoveryReplies.push(...answers.map(({ view = 0 }) => ({ from, view, n })));
     const upTo = (view: number): number =>
-      new Set(helpers.filter((each) => each.view <= view).map((each) => each.from)).size;
-    const isEnough = helpers.some(
+      new Set(recoveryReplies.filter((each) => each.view <= view).map((each) => each.from)).size;
+    const isEnough = recoveryReplies.some(
       (each) => each.view % this.run.servers === each.from && upTo(each.view) > this.others,
     );
     if (isEnough || answers.some(({ view }) => view === undefined)) replica.isRecovering = false;
@@ -323,16 +348,16 @@ export class VrWatch {
    * The index that `start` returns may itself be wrong, so we trust it only if the replica's Prepare has the same
    * op-number.
    */
-  private recordStart(event: EventOf<"started">, replica: ReplicaSeen): void {
+  private recordStart(event: EventOf<"started">, replica: ObservedReplica): void {
     const { index, isLeader } = event;
     const { starting, opNumber } = replica;
     replica.starting = undefined;
     if (!isLeader || starting === undefined) return;
     replica.started.add(starting.command);
-    replica.mayHave(starting.prepared ?? Math.max(index, replica.opNumberAtMost + 1));
+    replica.raiseOpNumberBound(starting.prepared ?? Math.max(index, replica.opNumberAtMost + 1));
     if (starting.prepared !== index) return;
     if (index <= opNumber)
-      this.hasLost(
+      this.reportShortenedLog(
         event,
         replica,
         `had reported operation ${opNumber}, but prepares a new operation with op-number ${index}`,
@@ -340,10 +365,10 @@ export class VrWatch {
     replica.opNumber = index;
   }
 
-  private apply(event: EventOf<"apply">, replica: ReplicaSeen): void {
+  private apply(event: EventOf<"apply">, replica: ObservedReplica): void {
     const { index } = event;
     const { isPrimary, view, committed, applied } = replica;
-    this.note(event, executes(replica, index));
+    this.reportMistake(event, checkExecution(replica, index));
     replica.applied = index;
     replica.committedBefore = Math.max(index, replica.committedBefore);
     // If the replica skipped an index, the index itself may be wrong, so don't compare it with the commit-number.
@@ -356,7 +381,7 @@ export class VrWatch {
       );
     }
     if (!this.hasAnswers || !replica.started.has(canonical(event.command))) return;
-    const backups = this.seen.filter((_, id) => (replica.prepared.get(`${view} ${id}`) ?? 0) >= index).length;
+    const backups = this.replicas.filter((_, id) => (replica.prepared.get(`${view} ${id}`) ?? 0) >= index).length;
     if (backups >= this.others) return;
     this.findings.blame(
       "commit-needs-f-backups",
@@ -365,29 +390,29 @@ export class VrWatch {
     );
   }
 
-  private state(event: EventOf<"state">, replica: ReplicaSeen): void {
+  private state(event: EventOf<"state">, replica: ObservedReplica): void {
     const { server, term: view, isLeader } = event;
     if (view !== replica.view || !isLeader) replica.started.clear();
     replica.view = view;
     replica.isPrimary = isLeader;
     if (!isLeader || view === replica.ledIn) return;
     replica.ledIn = view;
-    this.begun.add(view);
-    replica.isNormalIn(view);
+    this.startedViews.add(view);
+    replica.markNormalIn(view);
     replica.mayBeNormal = true;
-    const says = `reports in getState that it is primary of view ${view}`;
+    const claim = `reports in getState that it is primary of view ${view}`;
     if (view % this.run.servers !== server)
       return this.findings.blame(
         "primary-by-turns",
         event,
-        `${says}, but that view's primary is ${this.findings.name(view % this.run.servers)}`,
+        `${claim}, but that view's primary is ${this.findings.name(view % this.run.servers)}`,
       );
     const senders = [...(replica.logs.get(view)?.keys() ?? [])].filter((id) => id !== server).length;
     if (view === 0 || senders >= this.others || replica.unread.has(view)) return;
     this.findings.blame(
       "majority-of-logs",
       event,
-      `${says} after DoViewChange from ${counted(senders, "other replica")}, but needs ${this.others}`,
+      `${claim} after DoViewChange from ${counted(senders, "other replica")}, but needs ${this.others}`,
     );
   }
 }

@@ -1,18 +1,18 @@
 /** Explains a failed run of Viewstamped Replication. */
 import { messageWords } from "../../protocols/vr/message-words";
-import { watchExplainer } from "../watch-explainer";
+import { createWatchExplainer } from "../watch-explainer";
 import { VrWatch } from "./detector";
-import { ofShiftedLog, ruleOf } from "./hints";
+import { guessShiftedLog, ruleOf } from "./hints";
 import { RULES } from "./rule";
 import { ProgressHints } from "./progress";
 
-export const { diagnose, brokenRules } = watchExplainer({
+export const { diagnose, brokenRules } = createWatchExplainer({
   rules: RULES,
   words: messageWords,
   Watch: VrWatch,
   ruleOf,
   snapshotRule: "checkpoint-and-log-fit",
-  hint: (run, violation) => new ProgressHints(run, violation).hint() ?? ofShiftedLog(run, violation),
+  hint: (run, violation) => new ProgressHints(run, violation).hint() ?? guessShiftedLog(run, violation),
   hidden({ calls }) {
     const names = new Set([...calls.values()].map(({ message }) => message.name));
     const isHidden = names.has("other") && !names.has("prepare") && !names.has("startViewChange");

@@ -10,7 +10,7 @@ import type { VrRuleName } from "./rule";
 import type { Hint } from "../watch-explainer";
 
 /** The rule to suspect when a given law or demand fails and there is no other evidence. */
-const LAWS: { readonly [law: string]: VrRuleName } = {
+const RULE_BY_LAW: { readonly [law: string]: VrRuleName } = {
   "index-of-start": "start-keeps-its-word",
   "start-keeps-its-promise": "start-keeps-its-word",
   "applied-in-order": "executed-in-order",
@@ -23,41 +23,41 @@ const LAWS: { readonly [law: string]: VrRuleName } = {
 
 export function ruleOf({ law, n }: Violation, { events }: TraceIndex): VrRuleName | undefined {
   const last = events.at(n);
-  return last?.kind === "throw" && last.error.code === "start-index" ? "start-keeps-its-word" : LAWS[law];
+  return last?.kind === "throw" && last.error.code === "start-index" ? "start-keeps-its-word" : RULE_BY_LAW[law];
 }
 
 /**
  * Detects a replica that executes an operation at too low an op-number, because its log lacks the operations in
  * between.
  */
-export function ofShiftedLog(run: TraceIndex, { law, n }: Violation): Hint<VrRuleName> | undefined {
+export function guessShiftedLog(run: TraceIndex, { law, n }: Violation): Hint<VrRuleName> | undefined {
   const last = run.events[n];
   if (law !== "same-command-same-index" || last.kind !== "apply") return undefined;
   const { index } = last;
   const first = run.eventsOf("apply").find((each) => each.index === index)!;
   for (const { server, command, ...at } of [last, first]) {
-    const place = placeOf(command, run.events);
-    if (place === undefined || place <= index) continue;
-    const isCovered = run.eventsOf("snapshot").some((each) => each.index === place - 1);
-    const what = `${run.name(server)} executes a command as operation ${index}, but start gave it op-number ${place}`;
+    const opNumber = opNumberOf(command, run.events);
+    if (opNumber === undefined || opNumber <= index) continue;
+    const isCovered = run.eventsOf("snapshot").some((each) => each.index === opNumber - 1);
+    const what = `${run.name(server)} executes a command as operation ${index}, but start gave it op-number ${opNumber}`;
     return {
       rule: isCovered ? "checkpoint-and-log-fit" : "prepared-in-order",
       servers: [server],
       n: at.n,
       atUs: at.atUs,
-      what: isCovered ? `${what}, and a checkpoint ends at ${place - 1}` : what,
+      what: isCovered ? `${what}, and a checkpoint ends at ${opNumber - 1}` : what,
     };
   }
   return undefined;
 }
 
 /** Returns the op-number that a primary gave to a command. A command that was accepted twice has no single one. */
-function placeOf(command: string, events: readonly TraceEvent[]): number | undefined {
-  const places: number[] = [];
-  let isAsked = false;
+function opNumberOf(command: string, events: readonly TraceEvent[]): number | undefined {
+  const opNumbers: number[] = [];
+  let isThisCommand = false;
   for (const event of events) {
-    if (event.kind === "start") isAsked = canonical(event.command) === canonical(command);
-    if (event.kind === "started" && isAsked && event.isLeader) places.push(event.index);
+    if (event.kind === "start") isThisCommand = canonical(event.command) === canonical(command);
+    if (event.kind === "started" && isThisCommand && event.isLeader) opNumbers.push(event.index);
   }
-  return places.length === 1 ? places[0] : undefined;
+  return opNumbers.length === 1 ? opNumbers[0] : undefined;
 }

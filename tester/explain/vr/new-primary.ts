@@ -2,9 +2,9 @@
  * For the diagnosis of Viewstamped Replication, compares a new primary's actions with the DoViewChange messages that it
  * received.
  */
-import type { ReplicaSeen } from "./replica-seen";
+import type { ObservedReplica } from "./replica-seen";
 import type { VrRuleName } from "./rule";
-import { passedOver, type DescribedLogs } from "./view-change-logs";
+import { findIgnoredBetterLog, type DescribedLogs } from "./view-change-logs";
 
 export interface Mistake {
   rule: VrRuleName;
@@ -16,14 +16,14 @@ export interface Mistake {
  *
  * @param others f, out of 2f + 1 replicas
  */
-export function begins(replica: ReplicaSeen, view: number, opNumber: number, others: number): Mistake | undefined {
+export function begins(replica: ObservedReplica, view: number, opNumber: number, others: number): Mistake | undefined {
   const logs: DescribedLogs = replica.logs.get(view) ?? new Map();
   const isOlder = [...logs.values()].every((log) => log !== undefined && log.lastNormalView < replica.normalIn);
   if (isOlder && opNumber > replica.opNumberAtMost) {
     const what = `starts view ${view} with a log that ends at ${opNumber}. Its own log is from view ${replica.normalIn}, and only logs from earlier views were that long`;
     return { rule: "best-log-wins", what };
   }
-  const best = passedOver(logs, others, replica.normalAtMost, opNumber);
+  const best = findIgnoredBetterLog(logs, others, replica.normalAtMost, opNumber);
   if (best === undefined) return undefined;
   const received = `had received a log from view ${best.lastNormalView} that ends at ${best.opNumber}`;
   const what = `starts view ${view} with a log that ends at ${opNumber}, but ${received}`;
@@ -34,7 +34,7 @@ export function begins(replica: ReplicaSeen, view: number, opNumber: number, oth
  * Detects a new primary that skips or repeats operations because it resumes execution after a commit-number that it
  * received.
  */
-export function executes(replica: ReplicaSeen, index: number): Mistake | undefined {
+export function checkExecution(replica: ObservedReplica, index: number): Mistake | undefined {
   const { applied, isPrimary } = replica;
   const view = replica.forming > 0 ? replica.forming : replica.view;
   if (applied === undefined || index === applied + 1 || !(isPrimary || replica.forming > 0)) return undefined;

@@ -5,8 +5,8 @@
 import { listed } from "../../base/text/shown";
 import { canonicalOf } from "../../engine/trace/canonical";
 import type { EventOf } from "../../engine/trace/event";
-import { fieldsOf } from "../../engine/trace/json-text";
-import { messageOf, replyOf, type VrMessage } from "../../protocols/vr/message";
+import { parseFields } from "../../engine/trace/json-text";
+import { parseRequest, parseReply, type VrMessage } from "../../protocols/vr/message";
 import { methodText, type ProtocolPhrases, type ReplyPhrase, type RequestPhrase } from "../phrases";
 import type { TraceIndex } from "../trace-index";
 
@@ -18,11 +18,11 @@ export const vrPhrases: ProtocolPhrases = {
 };
 
 function messageIn({ method, args }: EventOf<"send">): Partial<VrMessage> {
-  return messageOf(method, args) ?? {};
+  return parseRequest(method, args) ?? {};
 }
 
 /** Returns the numbers by which a log is ranked: ` (last normal view 0, op-number 2)`. */
-function rankOf({ lastNormalView, opNumber }: Partial<VrMessage>): string {
+function describeRank({ lastNormalView, opNumber }: Partial<VrMessage>): string {
   const known = [
     ...(lastNormalView === undefined ? [] : [`last normal view ${lastNormalView}`]),
     ...(opNumber === undefined ? [] : [`op-number ${opNumber}`]),
@@ -40,13 +40,14 @@ function request(send: EventOf<"send">): RequestPhrase {
   if (term === undefined) return { text: methodText(send) };
   if (name === "prepare" && opNumber) return { term, text: `prepare with op-number ${opNumber}` };
   if (name === "startViewChange") return { term, text: `${name} for view ${term}`, election: "ask" };
-  if (name === "doViewChange") return { term, text: `${name} for view ${term}${rankOf(message)}`, election: "support" };
-  return { term, text: name === "startView" ? `${name}${rankOf(message)}` : methodText(send) };
+  if (name === "doViewChange")
+    return { term, text: `${name} for view ${term}${describeRank(message)}`, election: "support" };
+  return { term, text: name === "startView" ? `${name}${describeRank(message)}` : methodText(send) };
 }
 
 function reply({ reply: json }: EventOf<"answer">, send: EventOf<"send">): ReplyPhrase {
   const asked = messageIn(send);
-  const { view, opNumber } = replyOf(json) ?? {};
+  const { view, opNumber } = parseReply(json) ?? {};
   if (asked.name === undefined || view === undefined) return {};
   if (opNumber === undefined) return { text: `that it is in view ${view}` };
   const where = view === asked.view ? "" : ` in view ${view}`;
@@ -54,7 +55,7 @@ function reply({ reply: json }: EventOf<"answer">, send: EventOf<"send">): Reply
 }
 
 function logIn({ args }: EventOf<"send">): string | undefined {
-  const { log } = fieldsOf(args);
+  const { log } = parseFields(args);
   return log === undefined ? undefined : canonicalOf(log);
 }
 
@@ -71,7 +72,8 @@ function choice({ server, term, n }: EventOf<"state">, run: TraceIndex): string 
   const latest = [...new Map(offers.map((send) => [send.server, send])).values()];
   const others = latest.filter((send) => (messageIn(send).opNumber ?? end) !== end || logIn(send) !== logIn(start));
   const same = latest.find((send) => !others.includes(send) && end > 0 && logIn(send) !== undefined);
-  const whose = (send: EventOf<"send">): string => `${run.name(send.server)}'s log${rankOf(messageIn(send))}`;
-  const rest = others.length === 0 ? "" : `, rather than ${listed(others.map(whose))}`;
-  return `takes ${same === undefined ? logText(end) : whose(same)}${rest}`;
+  const describeOffer = (send: EventOf<"send">): string =>
+    `${run.name(send.server)}'s log${describeRank(messageIn(send))}`;
+  const rest = others.length === 0 ? "" : `, rather than ${listed(others.map(describeOffer))}`;
+  return `takes ${same === undefined ? logText(end) : describeOffer(same)}${rest}`;
 }

@@ -2,10 +2,10 @@
  * Defines how the timeline page draws a Viewstamped Replication run: status, view, op-number, commit-number and message
  * names.
  */
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import { methodName } from "../../engine/trace/event";
-import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
-import { messageOf, replyOf } from "../../protocols/vr/message";
+import { formatKnown, plainLabel, type Gist, type MessageToLabel, type Picture } from "../picture";
+import { parseRequest, parseReply } from "../../protocols/vr/message";
 import { numbers } from "../../protocols/vr/numbers";
 import { BLANK_STATE, type Known, type ObservedState } from "../server-state";
 import { Servers } from "../server-tracker";
@@ -42,7 +42,7 @@ class VrServers extends Servers<VrState> {
     this.fields[id] = {};
   }
 
-  protected override tell(id: number, inspected: VrFields): void {
+  protected override onInspectedFields(id: number, inspected: VrFields): void {
     const { log, ...others } = inspected;
     const fields = Object.assign((this.fields[id] ??= {}), others);
     // A changed list is encoded as the number of unchanged items, followed by the new items.
@@ -66,12 +66,12 @@ export const picture: Picture<VrState> = {
   logWords: { snapshot: "checkpoint", committed: "committed" },
   servers: (count) => new VrServers(count, { ...BLANK_STATE, status: {}, opNumber: {} }),
   factsOf: ({ role, status, term, opNumber, commitIndex, lastApplied }) => [
-    { name: "role", text: inWords(role, (value) => (value === "leader" ? "primary" : "backup")) },
-    { name: "status", text: inWords(status) },
-    { name: "view", text: inWords(term) },
-    { name: "op-number", text: inWords(opNumber) },
-    { name: "commit-number", text: inWords(commitIndex) },
-    { name: "executed", text: inWords(lastApplied) },
+    { name: "role", text: formatKnown(role, (value) => (value === "leader" ? "primary" : "backup")) },
+    { name: "status", text: formatKnown(status) },
+    { name: "view", text: formatKnown(term) },
+    { name: "op-number", text: formatKnown(opNumber) },
+    { name: "commit-number", text: formatKnown(commitIndex) },
+    { name: "executed", text: formatKnown(lastApplied) },
   ],
   labelOf,
   gistOf: ({ method, part }) => (part === "request" ? GISTS.get(method) : undefined),
@@ -85,13 +85,13 @@ const GISTS = new Map<string, Gist>([
 ]);
 
 /** Returns a label such as `prepare v2 #7`, `ok v2 #7` or `startViewChange v3`. */
-function labelOf({ method, part, json }: Labelled): string {
-  const message = messageOf(method, json);
+function labelOf({ method, part, json }: MessageToLabel): string {
+  const message = parseRequest(method, json);
   if (message === undefined) return plainLabel({ method, part, json });
-  const { view, opNumber } = part === "reply" ? (replyOf(json) ?? {}) : message;
+  const { view, opNumber } = part === "reply" ? (parseReply(json) ?? {}) : message;
   const where = (view === undefined ? "" : ` v${view}`) + (opNumber === undefined ? "" : ` #${opNumber}`);
   if (part === "request") return `${methodName(method)}${where}`;
   return json === "null"
     ? "empty reply"
-    : `${message.name === "recovery" || "log" in fieldsOf(json) ? "state" : "ok"}${where}`;
+    : `${message.name === "recovery" || "log" in parseFields(json) ? "state" : "ok"}${where}`;
 }

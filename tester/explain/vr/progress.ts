@@ -1,15 +1,15 @@
 /** Guesses why a Viewstamped Replication run got stuck. Every guess cites an event. */
-import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { formatSeconds, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
-import { replyOf } from "../../protocols/vr/message";
-import { lastLifeOf, type Hint } from "../watch-explainer";
+import { parseReply } from "../../protocols/vr/message";
+import { activityOfLastBoot, type Hint } from "../watch-explainer";
 import type { VrRuleName } from "./rule";
 import { COMMAND_DEMANDS } from "../ranking";
 import { RECENT_US, type TraceIndex } from "../trace-index";
 
 type ProgressHint = Hint<VrRuleName>;
 
-interface Life {
+interface ReplicaSinceBoot {
   id: NodeId;
   boot: EventOf<"boot">;
   events: TraceEvent[];
@@ -20,31 +20,31 @@ interface Life {
 }
 
 export class ProgressHints {
-  private readonly lives: readonly Life[];
+  private readonly replicas: readonly ReplicaSinceBoot[];
 
   constructor(
     private readonly run: TraceIndex,
     private readonly violation: Violation,
   ) {
-    this.lives = run.ids.flatMap((id) => lifeOf(id, run) ?? []);
+    this.replicas = run.ids.flatMap((id) => activitySinceBoot(id, run) ?? []);
   }
 
   hint(): ProgressHint | undefined {
     const { law, servers } = this.violation;
-    const named = this.lives.filter(({ id }) => servers.includes(id));
-    if (law === "recovery") return named[0] && this.ofRecovery(named[0]);
-    if (law === "leader") return this.ofViewChange(named);
+    const named = this.replicas.filter(({ id }) => servers.includes(id));
+    if (law === "recovery") return named[0] && this.guessRecovery(named[0]);
+    if (law === "leader") return this.guessViewChange(named);
     if (!COMMAND_DEMANDS.includes(law)) return undefined;
-    const heard = this.lives.filter((life) => named.includes(life) || this.isHeard(life));
-    const primaries = heard.filter(({ state }) => state?.isLeader === true);
+    const reachable = this.replicas.filter((replica) => named.includes(replica) || this.isReachable(replica));
+    const primaries = reachable.filter(({ state }) => state?.isLeader === true);
     const [primary] = primaries.sort((a, b) => b.state!.term - a.state!.term);
-    if (primary === undefined) return this.ofViewChange(heard);
+    if (primary === undefined) return this.guessViewChange(reachable);
     const behind = named.find(({ applied }) => applied < primary.applied);
-    if (behind === undefined) return this.ofPrimary(primary, heard);
-    return behind.isRecovering ? this.ofRecovery(behind) : this.ofBackup(behind, primary);
+    if (behind === undefined) return this.guessPrimary(primary, reachable);
+    return behind.isRecovering ? this.guessRecovery(behind) : this.guessBackup(behind, primary);
   }
 
-  private at({ n, atUs }: TraceEvent, { id }: Life, rule: VrRuleName, action: string): ProgressHint {
+  private at({ n, atUs }: TraceEvent, { id }: ReplicaSinceBoot, rule: VrRuleName, action: string): ProgressHint {
     return { rule, n, atUs, servers: [id], what: `${this.run.name(id)} ${action}` };
   }
 
@@ -53,30 +53,31 @@ export class ProgressHints {
   }
 
   /** Whether the replica's messages were still reaching another replica at the end of the run. */
-  private isHeard({ id }: Life): boolean {
+  private isReachable({ id }: ReplicaSinceBoot): boolean {
     return this.run.eventsOf("deliver").some((each) => each.from === id && each.server !== id && !this.isLongAgo(each));
   }
 
-  private ofRecovery(life: Life): ProgressHint {
-    const asked = life.events.filter((event) => event.kind === "send");
-    const last = asked.at(-1);
-    const tell = (words: string): ProgressHint => this.at(life.boot, life, "recovery-ends", `restarts${words}`);
-    if (last === undefined) return tell(" but never asks for the log");
-    if (this.isLongAgo(last)) return tell(` but sends no request after ${secondsOf(last.atUs)}`);
-    const calls = new Set(asked.map(({ call }) => call));
+  private guessRecovery(replica: ReplicaSinceBoot): ProgressHint {
+    const requests = replica.events.filter((event) => event.kind === "send");
+    const last = requests.at(-1);
+    const restartHint = (suffix: string): ProgressHint =>
+      this.at(replica.boot, replica, "recovery-ends", `restarts${suffix}`);
+    if (last === undefined) return restartHint(" but never asks for the log");
+    if (this.isLongAgo(last)) return restartHint(` but sends no request after ${formatSeconds(last.atUs)}`);
+    const calls = new Set(requests.map(({ call }) => call));
     const answers = this.run.eventsOf("answer").filter(({ call }) => calls.has(call));
-    const views = answers.flatMap(({ reply }) => replyOf(reply)?.view ?? []);
-    const own = life.state?.term ?? 0;
+    const views = answers.flatMap(({ reply }) => parseReply(reply)?.view ?? []);
+    const own = replica.state?.term ?? 0;
     if (views.length === 0 || Math.max(...views) >= own)
-      return tell(` and keeps sending requests${life.applied === 0 ? ", but never executes anything" : ""}`);
-    return tell(
+      return restartHint(` and keeps sending requests${replica.applied === 0 ? ", but never executes anything" : ""}`);
+    return restartHint(
       `, is now in view ${own}, and keeps sending requests, although the others reply from view ${Math.max(...views)}`,
     );
   }
 
   /** Finds a replica that should ask for the next view. A recovering replica must not ask, so it is never blamed. */
-  private ofViewChange(lives: readonly Life[]): ProgressHint | undefined {
-    const waiting = lives.filter(({ isRecovering, state }) => !isRecovering && state?.isLeader === false);
+  private guessViewChange(replicas: readonly ReplicaSinceBoot[]): ProgressHint | undefined {
+    const waiting = replicas.filter(({ isRecovering, state }) => !isRecovering && state?.isLeader === false);
     const [latest] = waiting.sort((a, b) => b.state!.term - a.state!.term);
     if (latest === undefined || !this.isLongAgo(latest.state!) || isStillChangingViews(this.run, this.violation))
       return undefined;
@@ -85,16 +86,16 @@ export class ProgressHints {
   }
 
   /** Explains why the primary hasn't executed an operation that it accepted. */
-  private ofPrimary(primary: Life, heard: readonly Life[]): ProgressHint | undefined {
+  private guessPrimary(primary: ReplicaSinceBoot, reachable: readonly ReplicaSinceBoot[]): ProgressHint | undefined {
     const { events, state, applied } = primary;
-    const taken = events.filter((event) => event.kind === "started").findLast(({ isLeader }) => isLeader);
-    if (taken === undefined || taken.term !== state!.term || taken.index <= applied) return undefined;
-    const start = events.filter((event) => event.kind === "start").findLast(({ n }) => n < taken.n)!;
+    const accepted = events.filter((event) => event.kind === "started").findLast(({ isLeader }) => isLeader);
+    if (accepted === undefined || accepted.term !== state!.term || accepted.index <= applied) return undefined;
+    const start = events.filter((event) => event.kind === "start").findLast(({ n }) => n < accepted.n)!;
     const sent = events.findLast((event) => event.kind === "send" && event.args.includes(start.command));
     if (sent === undefined) return undefined;
     if (!this.isLongAgo(sent))
-      return heard.map((backup) => this.ofGap(backup, primary, taken.index)).find((hint) => hint);
-    const action = `sends operation ${taken.index} for the last time, and never executes it`;
+      return reachable.map((backup) => this.guessGap(backup, primary, accepted.index)).find((hint) => hint);
+    const action = `sends operation ${accepted.index} for the last time, and never executes it`;
     return this.at(sent, primary, "prepare-sent-again", action);
   }
 
@@ -102,7 +103,7 @@ export class ProgressHints {
    * Detects a backup that, at the end of the run, still reports a log shorter than the primary's, which ends at
    * `opNumber`.
    */
-  private ofGap(backup: Life, primary: Life, opNumber: number): ProgressHint | undefined {
+  private guessGap(backup: ReplicaSinceBoot, primary: ReplicaSinceBoot, opNumber: number): ProgressHint | undefined {
     const last = lastAnswer(backup, primary);
     if (last === undefined || this.isLongAgo(last.event) || last.opNumber >= opNumber) return undefined;
     const action = `reports operations only up to ${last.opNumber}, but ${this.run.name(primary.id)} has them up to ${opNumber}`;
@@ -110,7 +111,7 @@ export class ProgressHints {
   }
 
   /** Explains why a backup hasn't executed an operation that the primary has. */
-  private ofBackup(backup: Life, primary: Life): ProgressHint | undefined {
+  private guessBackup(backup: ReplicaSinceBoot, primary: ReplicaSinceBoot): ProgressHint | undefined {
     const index = backup.applied + 1;
     const executed = this.run.eventsOf("apply").find((each) => each.index === index);
     if (executed === undefined) return undefined;
@@ -119,7 +120,7 @@ export class ProgressHints {
       const action = `has operation ${index}, which ${this.run.name(primary.id)} has committed, but doesn't execute it`;
       return last.opNumber >= index
         ? this.at(last.event, backup, "commit-told-to-backups", action)
-        : this.ofGap(backup, primary, primary.applied);
+        : this.guessGap(backup, primary, primary.applied);
     }
     if (this.wasSent(backup, executed.command)) return undefined;
     const since = backup.boot.incarnation > 1 ? " after its restart" : "";
@@ -131,7 +132,7 @@ export class ProgressHints {
    * Whether a message with this command reached the replica. Also true if no message shows the command, as it may be
    * encoded.
    */
-  private wasSent({ events }: Life, command: string): boolean {
+  private wasSent({ events }: ReplicaSinceBoot, command: string): boolean {
     const carriers = this.run.events.flatMap((event) => {
       if (event.kind === "send") return event.args.includes(command) ? [`deliver ${event.call}`] : [];
       return event.kind === "answer" && event.reply.includes(command) ? [`return ${event.call}`] : [];
@@ -142,19 +143,22 @@ export class ProgressHints {
 }
 
 /** Returns a backup's last reply to the primary, if that reply includes an op-number. */
-function lastAnswer(backup: Life, primary: Life): { event: TraceEvent; opNumber: number } | undefined {
+function lastAnswer(
+  backup: ReplicaSinceBoot,
+  primary: ReplicaSinceBoot,
+): { event: TraceEvent; opNumber: number } | undefined {
   const event = backup.events.filter((each) => each.kind === "answer").findLast(({ to }) => to === primary.id);
-  const opNumber = event && replyOf(event.reply)?.opNumber;
+  const opNumber = event && parseReply(event.reply)?.opNumber;
   return event === undefined || opNumber === undefined ? undefined : { event, opNumber };
 }
 
 /** Returns a replica's activity since its last boot, or undefined if it is down. */
-function lifeOf(id: NodeId, run: TraceIndex): Life | undefined {
+function activitySinceBoot(id: NodeId, run: TraceIndex): ReplicaSinceBoot | undefined {
   const {
     events: [boot, ...events],
     change,
     applied,
-  } = lastLifeOf(id, run);
+  } = activityOfLastBoot(id, run);
   if (boot?.kind !== "boot" || change?.kind === "crash") return undefined;
   const states = events.filter((event) => event.kind === "state");
   const isRecovering = boot.incarnation > 1 && applied === 0 && !states.some(({ isLeader }) => isLeader);

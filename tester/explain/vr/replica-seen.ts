@@ -27,14 +27,14 @@ class VolatileReplica {
    */
   forming = 0;
   /** The latest view whose log the replica may have received. */
-  heard = -1;
+  latestViewReceived = -1;
   /** Undefined until the replica sends Recovery, and false once enough replicas have replied. */
   isRecovering: boolean | undefined = undefined;
-  helpers: { from: NodeId; view: number; n: number }[] = [];
+  recoveryReplies: { from: NodeId; view: number; n: number }[] = [];
   /** The recipients of the replica's DoViewChange for each view. */
   readonly logSentTo = new Map<number, NodeId[]>();
   /** For each view: the senders of the view change messages received, and the logs that they sent. */
-  readonly starters = new Map<number, Set<NodeId>>();
+  readonly viewChangeSenders = new Map<number, Set<NodeId>>();
   readonly logs = new Map<number, Map<NodeId, DescribedLog | undefined>>();
   /** As primary: the highest op-number that each backup has acknowledged, keyed by `view server`. */
   readonly prepared = new Map<string, number>();
@@ -42,7 +42,7 @@ class VolatileReplica {
   readonly started = new Set<string>();
 }
 
-export class ReplicaSeen extends VolatileReplica {
+export class ObservedReplica extends VolatileReplica {
   incarnation = 0;
   bootedAt = 0;
   /** The time at which the replica's last pause ended. It then handles all queued messages, one after another. */
@@ -75,7 +75,7 @@ export class ReplicaSeen extends VolatileReplica {
   starting: { command: string; prepared?: number | undefined } | undefined;
 
   /** Notes a DoViewChange. If a replica sends two different logs for one view, its log is unknown. */
-  hearLog(view: number, from: NodeId, log: DescribedLog | undefined): void {
+  recordDoViewChange(view: number, from: NodeId, log: DescribedLog | undefined): void {
     const logs = this.logs.get(view) ?? new Map<NodeId, DescribedLog | undefined>();
     const before = logs.get(from);
     const isSame = !logs.has(from) || JSON.stringify(before) === JSON.stringify(log);
@@ -91,7 +91,7 @@ export class ReplicaSeen extends VolatileReplica {
   /**
    * Records that a message may have extended the replica's log up to `opNumber`, or by any amount if that is undefined.
    */
-  mayHave(opNumber: number | undefined): void {
+  raiseOpNumberBound(opNumber: number | undefined): void {
     this.opNumberAtMost = Math.max(opNumber ?? Infinity, this.opNumberAtMost);
   }
 
@@ -99,16 +99,16 @@ export class ReplicaSeen extends VolatileReplica {
    * Records a message from a view that has started. The replica may have entered that view and adopted the operations
    * sent.
    */
-  hearPrimary({ name, view, opNumber }: VrMessage & { view: number }): void {
+  recordPrimaryMessage({ name, view, opNumber }: VrMessage & { view: number }): void {
     this.normalAtMost = Math.max(view, this.normalAtMost);
-    if (name !== "commit" && view >= this.normalIn) this.mayHave(opNumber);
-    if (name === "prepare" || name === "commit") this.heard = Math.max(view, this.heard);
+    if (name !== "commit" && view >= this.normalIn) this.raiseOpNumberBound(opNumber);
+    if (name === "prepare" || name === "commit") this.latestViewReceived = Math.max(view, this.latestViewReceived);
     if (name !== "startView" || view < this.startedView) return;
     this.longestStart = Math.max(opNumber ?? Infinity, view > this.startedView ? 0 : this.longestStart);
     this.startedView = view;
   }
 
-  isNormalIn(view: number): void {
+  markNormalIn(view: number): void {
     this.normalIn = Math.max(view, this.normalIn);
     this.normalAtMost = Math.max(view, this.normalAtMost);
   }

@@ -1,4 +1,4 @@
-import { passedOver, type DescribedLog } from "./view-change-logs";
+import { findIgnoredBetterLog, type DescribedLog } from "./view-change-logs";
 
 const log = (lastNormalView: number, opNumber: number): DescribedLog => ({ lastNormalView, opNumber, commitNumber: 0 });
 
@@ -10,10 +10,10 @@ test.each<[string, DescribedLog[], number, number, DescribedLog | undefined]>([
   ["may not have waited for the second log", [log(0, 3), log(1, 5)], 0, 3, undefined],
   ["takes neither of two", [log(0, 3), log(1, 5)], 0, 2, log(0, 3)],
 ])("a new primary %s", (_, logs, normalAtMost, opNumber, expected) => {
-  const found = passedOver(new Map(logs.map((each, from) => [from, each])), 1, normalAtMost, opNumber);
+  const found = findIgnoredBetterLog(new Map(logs.map((each, from) => [from, each])), 1, normalAtMost, opNumber);
   expect(found).toEqual(expected);
 });
 
 test("no conclusion is drawn from an unparsable log", () => {
-  expect(passedOver(new Map([[0, undefined]]), 1, 0, 3)).toBeUndefined();
+  expect(findIgnoredBetterLog(new Map([[0, undefined]]), 1, 0, 3)).toBeUndefined();
 });

@@ -27,7 +27,7 @@ function byRank(a: DescribedLog, b: DescribedLog): number {
  * @param normalAtMost an upper bound on the last normal view of the primary's own log
  * @param opNumber the end of the log that the primary chose
  */
-export function passedOver(
+export function findIgnoredBetterLog(
   logs: DescribedLogs,
   others: number,
   normalAtMost: number,

@@ -14,13 +14,13 @@ import type { Branch } from "../../engine/runtime/program";
 import { asSubstitute, isSubstitute } from "../../submission/substitute-file";
 import type { SubmittedFile } from "../../submission/file-selection";
 import { courseNamesIn, MISSING_NAMES } from "../course-names";
-import { headerOf } from "../header";
+import { parseHeader } from "../header";
 import type { GoFileSummary } from "../file-summary";
 import { originalOf } from "../originals";
 import { isCourseFile } from "../packages";
 import type { GoPlan } from "../plan";
 import { runTool, type BuildSite } from "./site";
-import { builtAdapter, kitFile } from "./toolchain";
+import { ensureAdapter, kitFile } from "./toolchain";
 
 interface AdapterLine {
   file: string;
@@ -50,10 +50,10 @@ export async function summarizeFiles(files: readonly SubmittedFile[], site: Buil
     .map((file) => ({
       name: file.name,
       text: file.text.replace(/^\ufeff/, ""),
-      course: isCourseFile(file) ? courseNamesIn(headerOf(file.text).package) : undefined,
+      course: isCourseFile(file) ? courseNamesIn(parseHeader(file.text).package) : undefined,
       original: isSubstitute(file.text) ? undefined : originalOf(file, kitFile),
     }));
-  const summaries = await ask<GoFileSummary[]>("summarize", sources, site);
+  const summaries = await callAdapter<GoFileSummary[]>("summarize", sources, site);
   // The summary of a course file has only the student's additions, and no comments. That also drops the marker of a
   // substitute (a secret file that the grader supplies), so put the marker back.
   const substitute = new Set(files.filter(({ text }) => isSubstitute(text)).map(({ name }) => name));
@@ -67,12 +67,12 @@ export async function summarizeFiles(files: readonly SubmittedFile[], site: Buil
  *
  * @param compiled the import configuration of the packages that are already compiled
  * @param mode a `plain` rewrite only redirects imports and drops test code. If it compiles and the `full` one doesn't,
- * the kit is at fault. An `instrumented` one is a full one in which the student's own files report what they do.
+ *   the kit is at fault. An `instrumented` one is a full one in which the student's own files report what they do.
  */
 export function rewrite(
   plan: GoPlan,
   compiled: string,
-  how: "plain" | "full" | "instrumented",
+  mode: "plain" | "full" | "instrumented",
   site: BuildSite,
 ): Promise<Rewritten> {
   const { packages, isService } = plan;
@@ -81,21 +81,21 @@ export function rewrite(
   const replaceable = packages.flatMap(({ isRaft, files }) => (isService && isRaft ? files : []));
   const substitute = replaceable.filter(({ text }) => isSubstitute(text)).map(({ name }) => name);
   const own =
-    how === "instrumented" ? plan.sources.filter((file) => !isSubstitute(file.text) && !isCourseFile(file)) : [];
-  const noted = own.map(({ name }) => name);
+    mode === "instrumented" ? plan.sources.filter((file) => !isSubstitute(file.text) && !isCourseFile(file)) : [];
+  const instrumentedFiles = own.map(({ name }) => name);
   const testerNames = [...MISSING_NAMES, ...plan.testerNames];
-  return ask(
+  return callAdapter(
     "rewrite",
-    { packages, substitute, noted, testerNames, compiled, isService, isPlain: how === "plain" },
+    { packages, substitute, noted: instrumentedFiles, testerNames, compiled, isService, isPlain: mode === "plain" },
     site,
   );
 }
 
 /** @throws MachineFault if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */
-async function ask<Answer>(command: string, request: object, site: BuildSite): Promise<Answer> {
+async function callAdapter<Answer>(command: string, request: object, site: BuildSite): Promise<Answer> {
   const [from, to] = ["request.json", "answer.json"].map((name) => join(site.scratch, name));
   writeFileSync(from, JSON.stringify(request));
-  const failure = await runTool(site, await builtAdapter(site.go), [command, from, to]);
+  const failure = await runTool(site, await ensureAdapter(site.go), [command, from, to]);
   if (failure === undefined) return JSON.parse(readFileSync(to, "utf8")) as Answer;
   const [reason] = failure.trim().split("\n");
   throw new MachineFault(

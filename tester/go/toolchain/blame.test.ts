@@ -1,11 +1,11 @@
-import { errorsIn, gapAmong, problemsAmong } from "./blame";
+import { parseErrors, findGapMessage, formatProblems } from "./blame";
 
 const SOURCE =
   'package raft\nimport (\n"syscall"\nrpc "6.5840/labrpc"\n"6.5840/tester1"\nsync "github.com/sasha-s/go-deadlock"\n)';
 
 function gapFor(printed: string): string | undefined {
   const files = [{ name: "raft/raft.go", text: SOURCE }];
-  return gapAmong(errorsIn(printed), { files, isOnLinux: (name) => name === "Gettid" });
+  return findGapMessage(parseErrors(printed), { files, isOnLinux: (name) => name === "Gettid" });
 }
 
 test.each([
@@ -36,16 +36,16 @@ test.each([
 ])("the student is to blame for %s", (error) => {
   const printed = `raft/raft.go:7:2: ${error}\nraft/raftlab.go:5:1: undefined: Make\n`;
   expect(gapFor(printed)).toBeUndefined();
-  expect(problemsAmong(errorsIn(printed))).toEqual([expect.objectContaining({ file: "raft/raft.go", line: 7 })]);
+  expect(formatProblems(parseErrors(printed))).toEqual([expect.objectContaining({ file: "raft/raft.go", line: 7 })]);
 });
 
 test("the student is to blame for a method that their own persister lacks", () => {
   const error = "rf.persister.SaveRaftState undefined (type *Persister has no field or method SaveRaftState)";
   const build = { files: [{ name: "raft/raft.go", text: SOURCE }], hasOwnPersister: true, isOnLinux: () => false };
-  expect(gapAmong(errorsIn(`raft/raft.go:7:2: ${error}`), build)).toBeUndefined();
+  expect(findGapMessage(parseErrors(`raft/raft.go:7:2: ${error}`), build)).toBeUndefined();
 });
 
 test("an error quotes a Call as the student wrote it", () => {
-  const [{ text }] = errorsIn('raft/raft.go:7:2: cannot use end.RaftlabCall("raft/raft.go", 7, name, a, b) as int');
+  const [{ text }] = parseErrors('raft/raft.go:7:2: cannot use end.RaftlabCall("raft/raft.go", 7, name, a, b) as int');
   expect(text).toBe("cannot use end.Call(name, a, b) as int");
 });

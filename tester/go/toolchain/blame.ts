@@ -2,10 +2,10 @@
  * Parses the Go compiler's errors, and decides whether the student or the kit caused them. An error that the kit caused
  * is a gap: the submission then gets no grade instead of a zero.
  */
-import { ADDED } from "../course-files";
+import { KIT_FILE_SUFFIX } from "../course-files";
 import { isCourseName } from "../course-names";
-import { gapSentence, missingIn } from "../gaps";
-import { headerOf } from "../header";
+import { gapSentence, parseMissingName } from "../gaps";
+import { parseHeader } from "../header";
 import { OUTSIDE_MODULES, RAFT_FOLDERS } from "../packages";
 import { isSubstitute } from "../../submission/substitute-file";
 import type { Problem } from "../../submission/compiler/problem";
@@ -21,29 +21,30 @@ export interface FailedBuild {
 }
 
 /** Parses the compiler's output, whose paths are relative to the submission's folder. */
-export function errorsIn(printed: string): Problem[] {
-  return printed
+export function parseErrors(output: string): Problem[] {
+  return output
     .trim()
     .split(/\r?\n(?!\t)/)
     .map((error) => {
-      const [, path, line, column = "1", words] =
+      const [, path, line, column = "1", message] =
         /^[/\\]?(.+?\.go):(\d+)(?::(\d+))?(?:\[.*?\])?: ([^]*)/.exec(error) ?? [];
-      const text = (words ?? error).replace(/\s*\n\s*/g, "; ").replace(/RaftlabCall(?:(\()".*?", \d+, )?/g, "Call$1");
+      const text = (message ?? error).replace(/\s*\n\s*/g, "; ").replace(/RaftlabCall(?:(\()".*?", \d+, )?/g, "Call$1");
       if (path === undefined) return { text };
       return { file: path.replaceAll("\\", "/"), line: Number(line), column: Number(column), text };
     });
 }
 
 /** Whether the error is in a file that the kit added. */
-function isAdded({ file }: Problem): boolean {
-  return file?.endsWith(ADDED) ?? false;
+function isInKitFile({ file }: Problem): boolean {
+  return file?.endsWith(KIT_FILE_SUFFIX) ?? false;
 }
 
 /** Returns the message for the first error that is the kit's fault, if any. */
-export function gapAmong(errors: readonly Problem[], build: FailedBuild): string | undefined {
-  const misfit = errors.map((error) => misfitOf(error, build)).find((each) => each !== undefined);
-  if (misfit !== undefined) return `The course's Raft doesn't build with this code (${misfit}), so there is no grade.`;
-  const gap = errors.map((error) => gapOf(error, build)).find((each) => each !== undefined);
+export function findGapMessage(errors: readonly Problem[], build: FailedBuild): string | undefined {
+  const mismatch = errors.map((error) => describeSubstituteMismatch(error, build)).find((each) => each !== undefined);
+  if (mismatch !== undefined)
+    return `The course's Raft doesn't build with this code (${mismatch}), so there is no grade.`;
+  const gap = errors.map((error) => describeGap(error, build)).find((each) => each !== undefined);
   return gap && gapSentence(gap);
 }
 
@@ -51,41 +52,41 @@ export function gapAmong(errors: readonly Problem[], build: FailedBuild): string
  * Describes a mismatch between the submission and the course's Raft, which the grader has substituted for the
  * student's. That Raft is secret, and the compiler's message may quote it, so only a name is reported.
  */
-function misfitOf({ file, line, text }: Problem, { files }: FailedBuild): string | undefined {
+function describeSubstituteMismatch({ file, line, text }: Problem, { files }: FailedBuild): string | undefined {
   const source = files.find(({ name }) => name === file)?.text;
   if (source === undefined || !files.some((each) => isSubstitute(each.text))) return undefined;
-  const missing = missingIn(text, source);
+  const missing = parseMissingName(text, source);
   if (!isSubstitute(source) && !RAFT_FOLDERS.includes(missing?.pkg ?? "")) return undefined;
   const name = missing?.name ?? /\(missing method (\w+)\)/.exec(text)?.[1];
   return name === undefined ? `an error at ${file}:${line}` : `${file}:${line} needs ${name}, which is missing`;
 }
 
 /** If the kit caused this error, returns the reason, which completes the sentence "raftlab …". */
-function gapOf(error: Problem, build: FailedBuild): string | undefined {
+function describeGap(error: Problem, build: FailedBuild): string | undefined {
   const { file, line, text } = error;
   const unbuilt = /^could not import (\S+)/.exec(text)?.[1];
   if (unbuilt !== undefined && build.testerNames?.includes(unbuilt))
     return `lacks the course's package ${unbuilt}, which ${file}:${line} imports`;
   if (unbuilt !== undefined) return `can't build the package ${unbuilt} here`;
-  const twice = /^(?:method )?(\S+) (?:redeclared|already declared)/.exec(text)?.[1];
-  if (twice !== undefined && (isAdded(error) || text.includes(ADDED)))
-    return `also declares ${twice}, which conflicts with this code`;
-  return lackingName(error, build);
+  const duplicate = /^(?:method )?(\S+) (?:redeclared|already declared)/.exec(text)?.[1];
+  if (duplicate !== undefined && (isInKitFile(error) || text.includes(KIT_FILE_SUFFIX)))
+    return `also declares ${duplicate}, which conflicts with this code`;
+  return describeMissingName(error, build);
 }
 
-function lackingName(
+function describeMissingName(
   { file, line, text }: Problem,
   { files, hasOwnPersister, testerNames, isOnLinux }: FailedBuild,
 ): string | undefined {
   const source = files.find(({ name }) => name === file)?.text;
-  const { pkg, name } = (source === undefined ? undefined : missingIn(text, source)) ?? {};
+  const { pkg, name } = (source === undefined ? undefined : parseMissingName(text, source)) ?? {};
   if (pkg === undefined || name === undefined) return undefined;
   // The build used the student's own persister, so the name is missing on their laptop too.
   if (name.startsWith("Persister.") && hasOwnPersister) return undefined;
   const missing = `lacks ${pkg}.${name}, which ${file}:${line} uses`;
   if ([...OUTSIDE_MODULES.values()].includes(pkg)) return `${missing}, although the real module may have it`;
   if (isCourseName(pkg, name)) return `${missing} and the course provides`;
-  if (pkg === headerOf(source!).package && testerNames?.includes(name)) return `${missing} and the tests declare`;
+  if (pkg === parseHeader(source!).package && testerNames?.includes(name)) return `${missing} and the tests declare`;
   return pkg === "syscall" && isOnLinux(name) ? `${missing} and Linux provides` : undefined;
 }
 
@@ -97,11 +98,11 @@ export function plainText({ text }: Problem): string {
 /**
  * Formats the errors for the student. Errors in the kit's files are shown only if the student's own files have none.
  */
-export function problemsAmong(errors: readonly Problem[]): Problem[] {
-  const own = errors.filter((error) => error.file !== undefined && !isAdded(error));
+export function formatProblems(errors: readonly Problem[]): Problem[] {
+  const own = errors.filter((error) => error.file !== undefined && !isInKitFile(error));
   return (own.length > 0 ? own : errors).map((error) => {
     const text = plainText(error);
     if (error.file === undefined) return { text: `Go can't build this code: ${text}` };
-    return isAdded(error) ? { text: `The code doesn't have the course's interface: ${text}` } : { ...error, text };
+    return isInKitFile(error) ? { text: `The code doesn't have the course's interface: ${text}` } : { ...error, text };
   });
 }

@@ -4,7 +4,7 @@
 const PACKAGE_LINE = /^[\w./-]+\r?\n/gm;
 
 /** A build with fewer packages than this is too quick to need a progress line. */
-const SHOWN_FROM = 5;
+const PACKAGES_MIN = 5;
 
 const CLEAR_LINE = "\r\x1b[K";
 
@@ -26,7 +26,7 @@ export class BuildProgress {
   add(text: string): void {
     this.printed += text;
     const count = this.printed.match(PACKAGE_LINE)?.length ?? 0;
-    if (count < SHOWN_FROM || !this.stream.isTTY) return;
+    if (count < PACKAGES_MIN || !this.stream.isTTY) return;
     this.isShown = true;
     this.stream.write(`${CLEAR_LINE}First build: Go is compiling ${this.what}, ${count} packages so far`);
   }

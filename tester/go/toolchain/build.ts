@@ -16,42 +16,42 @@ import type { GoProgram } from "../wasm/program";
 import { byName } from "../../submission/tree";
 import { checksumOf } from "../../submission/compiler/checksum";
 import { isSubstitute } from "../../submission/substitute-file";
-import { showProblem, type Compiled, type Problem } from "../../submission/compiler/problem";
+import { formatProblem, type Compiled, type Problem } from "../../submission/compiler/problem";
 import type { BuildRequest, ToolRunner } from "../../submission/language";
 import type { SubmittedFile } from "../../submission/file-selection";
 import { isIncluded, MINOR_MIN } from "../constraints";
-import { ADDED } from "../course-files";
-import { cluesIn, targetOf, type GoTarget } from "../edition";
+import { KIT_FILE_SUFFIX } from "../course-files";
+import { collectClues, chooseTarget, type GoTarget } from "../edition";
 import { gapSentence } from "../gaps";
 import { hasCourseFields, type GoFileSummary } from "../file-summary";
-import { planOf, type GoPackage, type GoPlan, type GoWorld, type Use } from "../plan";
+import { planBuild, type GoPackage, type GoPlan, type GoWorld, type Use } from "../plan";
 import { recordedVersion } from "../recorded-version";
 import { optionalClassesOf, withoutClasses } from "../service-table";
-import { hasRaft, unknownSkeleton } from "../unknown-skeleton";
+import { hasRaft, describeUnknownSkeleton } from "../unknown-skeleton";
 import { summarizeFiles, rewrite, type Rewritten } from "./adapter";
-import { errorsIn, gapAmong, plainText, problemsAmong, type FailedBuild } from "./blame";
-import { keepModule, keptModule, type BuiltModule } from "./kept-modules";
-import { mayBecomeStandard, mayBeNewer, newerSyntaxIn, notInThisGo, unknownSyntaxIn } from "./newer-names";
-import { archiveOf, OverLimit, runTool, sourcesOf, type BuildSite } from "./site";
-import { compiledPackages, isOnLinux, isStandard, kitFile, toolchain, type Toolchain } from "./toolchain";
+import { parseErrors, findGapMessage, plainText, formatProblems, type FailedBuild } from "./blame";
+import { cacheModule, readCachedModule, type BuiltModule } from "./kept-modules";
+import { mayBecomeStandard, mayBeNewer, findNewerSyntax, missingFeatureError, findUnknownSyntax } from "./newer-names";
+import { archiveOf, OverLimit, runTool, sourceFolderOf, type BuildSite } from "./site";
+import { compilePackages, isOnLinux, isStandard, kitFile, toolchain, type Toolchain } from "./toolchain";
 import { asWarnings, vet } from "./vet";
 
 /** A module needs no source map, because Go's runtime tracks line numbers itself. */
 const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
 
 /** Since Go 1.23, a timer's channel never holds a stale value. */
-const FRESH_TIMERS = 23;
+const NEW_TIMERS_MINOR = 23;
 /** Go 1.27 removes the setting that restores the old timers. */
-const ONLY_FRESH_TIMERS = 27;
+const OLD_TIMERS_REMOVED_MINOR = 27;
 
 /**
  * The least language version of an instrumented build, whose probes are generic functions. Go 1.21 has generics, and is
  * the last version in which older code keeps its meaning.
  */
-const FOR_PROBES = 21;
+const PROBES_MINOR = 21;
 
 /** The maximum number of characters that a message quotes from a loop. */
-const LOOP_MAX = 100;
+const LOOP_QUOTE_MAX = 100;
 
 /**
  * The header of each substitute file, that is, of the course's Raft when it replaces the student's. It pins the Go
@@ -71,29 +71,29 @@ let latest: { inputs: string; compiled: Compiled } | undefined;
  */
 export async function buildGo(
   submittedFiles: readonly SubmittedFile[],
-  order: BuildRequest,
+  request: BuildRequest,
   runner: ToolRunner,
 ): Promise<Compiled> {
-  if (!runner.isOwn || order.isInstrumented) return buildAnew(submittedFiles, order, runner);
-  const inputs = JSON.stringify([submittedFiles, order]);
+  if (!runner.isOwn || request.isInstrumented) return buildUncached(submittedFiles, request, runner);
+  const inputs = JSON.stringify([submittedFiles, request]);
   if (latest?.inputs === inputs) return latest.compiled;
-  const compiled = await buildAnew(submittedFiles, order, runner);
+  const compiled = await buildUncached(submittedFiles, request, runner);
   if (compiled.ok && compiled.lint !== undefined) latest = { inputs, compiled };
   return compiled;
 }
 
-async function buildAnew(
+async function buildUncached(
   submittedFiles: readonly SubmittedFile[],
-  order: BuildRequest,
+  request: BuildRequest,
   runner: ToolRunner,
 ): Promise<Compiled> {
-  if (order.protocol.replica.className !== "Raft") throw new KitGap(gapSentence("supports Go only in the Raft labs"));
+  if (request.protocol.replica.className !== "Raft") throw new KitGap(gapSentence("supports Go only in the Raft labs"));
   const go = await toolchain();
   const files = submittedFiles.filter((file) => !file.name.endsWith(".go") || isIncluded(file.text, go.minor));
-  const found = targetOf(order.role, files);
+  const found = chooseTarget(request.role, files);
   if ("gap" in found) throw new KitGap(found.gap);
   try {
-    return await inScratchFolder((scratch) => buildTarget(files, found.target, order, { go, scratch, runner }));
+    return await inScratchFolder((scratch) => buildTarget(files, found.target, request, { go, scratch, runner }));
   } catch (error) {
     if (error instanceof OverLimit) return { ok: false, problems: [error.problem] };
     throw error;
@@ -104,24 +104,24 @@ async function buildAnew(
 async function buildTarget(
   files: readonly SubmittedFile[],
   target: GoTarget,
-  order: BuildRequest,
+  request: BuildRequest,
   site: BuildSite,
 ): Promise<Compiled> {
   const sources = await summarizeFiles(files, site);
   const build = (each: GoTarget): Promise<Compiled> =>
-    buildPlan(planOf(files, sources, each, worldOf(site.go, order)), each, order, site);
+    buildPlan(planBuild(files, sources, each, worldOf(site.go, request)), each, request, site);
   const optional = typeof target === "string" ? [] : optionalClassesOf(target);
   if (typeof target === "string" || optional.length === 0) return build(target);
   const tryWithout = (...names: string[]): Promise<Compiled | undefined> =>
-    ifBuilt(build(withoutClasses(target, names)));
+    resultIfOk(build(withoutClasses(target, names)));
   let best = await tryWithout();
   if (best !== undefined) return best;
-  const least = await build(withoutClasses(target, optional));
-  if (least.ok && optional.length > 1) for (const name of optional) best ??= await tryWithout(name);
-  return best ?? least;
+  const minimal = await build(withoutClasses(target, optional));
+  if (minimal.ok && optional.length > 1) for (const name of optional) best ??= await tryWithout(name);
+  return best ?? minimal;
 }
 
-async function ifBuilt(building: Promise<Compiled>): Promise<Compiled | undefined> {
+async function resultIfOk(building: Promise<Compiled>): Promise<Compiled | undefined> {
   const compiled = await building.catch((error: unknown) => {
     if (!(error instanceof KitGap)) throw error;
   });
@@ -131,25 +131,25 @@ async function ifBuilt(building: Promise<Compiled>): Promise<Compiled | undefine
 async function buildPlan(
   plan: GoPlan,
   target: GoTarget,
-  { role: demanded, protocol: { name, replica }, environment, isInstrumented, listsUnchecked }: BuildRequest,
+  { role: requestedRole, protocol: { name, replica }, environment, isInstrumented, listsUnchecked }: BuildRequest,
   site: BuildSite,
 ): Promise<Compiled> {
   const { go } = site;
   if (plan.gap !== undefined) throw new KitGap(gapSentence(plan.gap));
   if (plan.problems.length > 0) return { ok: false, problems: plan.problems };
-  const packages = await compiledPackages(go, plan.standard);
+  const packages = await compilePackages(go, plan.standard);
   const rewritten = await rewrite(plan, packages, "full", site);
-  const module = await moduleOf(plan, rewritten, packages, site);
+  const module = await buildOrLoadModule(plan, rewritten, packages, site);
   // The build undoes changes to the course's files, and the student's code may depend on one. So show those warnings
   // with the errors.
   if (Array.isArray(module)) return { ok: false, problems: [...module, ...plan.warnings] };
   const instrumentedSources = isInstrumented ? await rewrite(plan, packages, "instrumented", site) : undefined;
-  const instrumented = instrumentedSources && (await moduleOf(plan, instrumentedSources, packages, site));
+  const instrumented = instrumentedSources && (await buildOrLoadModule(plan, instrumentedSources, packages, site));
   if (Array.isArray(instrumented)) return { ok: false, problems: instrumented };
   const own = plan.sources.filter(({ text }) => !isSubstitute(text));
   const inGo = {
     version: go.version,
-    loops: quotedLoops(rewritten, own),
+    loops: quoteLoops(rewritten, own),
     points: rewritten.points,
     skeleton: { title: plan.skeleton.title, parts: plan.skeleton.parts },
     environment,
@@ -165,7 +165,7 @@ async function buildPlan(
     probes: instrumentedSources?.probes,
     go: inGo,
   };
-  const service = demanded === "raft" ? undefined : demanded;
+  const service = requestedRole === "raft" ? undefined : requestedRole;
   const serving = { role: service?.name ?? "raft", service, hasOwnMessages: typeof target === "object" || undefined };
   const program: GoProgram = {
     ...serving,
@@ -184,7 +184,7 @@ function leniencyOf({ skeleton }: GoPlan, listsUnchecked = false): Pick<GoProgra
 }
 
 /** Builds the module, unless it is in the cache. */
-async function moduleOf(
+async function buildOrLoadModule(
   plan: GoPlan,
   rewritten: Rewritten,
   packages: string,
@@ -194,18 +194,18 @@ async function moduleOf(
   const key = checksumOf([
     { name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language, rewritten]) },
   ]);
-  const cachedModule = runner.isOwn ? keptModule(key) : undefined;
+  const cachedModule = runner.isOwn ? readCachedModule(key) : undefined;
   const module = cachedModule ?? (await compileAndLink(plan, rewritten, packages, site));
-  if (runner.isOwn && cachedModule === undefined && !Array.isArray(module)) keepModule(key, module);
+  if (runner.isOwn && cachedModule === undefined && !Array.isArray(module)) cacheModule(key, module);
   return module;
 }
 
 /** Returns the first line of each loop in these files, keyed by `file:line`. */
-function quotedLoops({ loops }: Rewritten, files: readonly GoFileSummary[]): Record<string, string> {
+function quoteLoops({ loops }: Rewritten, files: readonly GoFileSummary[]): Record<string, string> {
   const lines = new Map(files.map(({ name, text }) => [name, text.split("\n")]));
   const quoted: Record<string, string> = {};
   for (const { file, line } of loops)
-    if (lines.has(file)) quoted[`${file}:${line}`] = lines.get(file)![line - 1].trim().slice(0, LOOP_MAX);
+    if (lines.has(file)) quoted[`${file}:${line}`] = lines.get(file)![line - 1].trim().slice(0, LOOP_QUOTE_MAX);
   return quoted;
 }
 
@@ -234,25 +234,25 @@ async function compileAndLink(
   site: BuildSite,
 ): Promise<BuiltModule | Problem[]> {
   const all = await compileAll(plan, rewritten, packages, site);
-  if (all.length === 0) return finishModule(plan, rewritten, packages, site);
+  if (all.length === 0) return linkAndVet(plan, rewritten, packages, site);
   const newer = [...plan.unknown, ...rewritten.unknown.filter(mayBeNewer)].filter((use) =>
     all.some((error) => isAbout(error, use)),
   );
   const isCertain = (error: Problem): boolean =>
     error.text !== "too many errors" && !newer.some((use) => isAbout(error, use) || mayFollowFrom(error, use));
-  const errors = ownErrors(all.filter(isCertain), rewritten, plan, site.go);
-  const problems = problemsAmong(errors);
+  const errors = findStudentErrors(all.filter(isCertain), rewritten, plan, site.go);
+  const problems = formatProblems(errors);
   const unknown =
     errors.length === 0
       ? newer[0]
-      : (newerSyntaxIn(errors, plan.sources, site.go) ?? unknownSyntaxIn(problems, plan.language, site.go));
-  if (unknown !== undefined) throw notInThisGo(unknown, site.go, recordedVersion());
+      : (findNewerSyntax(errors, plan.sources, site.go) ?? findUnknownSyntax(problems, plan.language, site.go));
+  if (unknown !== undefined) throw missingFeatureError(unknown, site.go, recordedVersion());
   const plain = await rewrite(plan, packages, "plain", site);
   if ((await compileAll(plan, plain, packages, site)).some(isCertain)) {
-    blameSkeleton(errors, plan);
+    checkSkeletonInterface(errors, plan);
     return problems;
   }
-  throw new KitGap(gapSentence(`broke this code while adapting it to the simulator (${showProblem(problems[0])})`));
+  throw new KitGap(gapSentence(`broke this code while adapting it to the simulator (${formatProblem(problems[0])})`));
 }
 
 /**
@@ -261,10 +261,10 @@ async function compileAndLink(
  *
  * @throws KitGap if a Raft or its store compiles, but the kit can't call it
  */
-function blameSkeleton(errors: readonly Problem[], { skeleton, sources }: GoPlan): void {
-  const clues = cluesIn(sources);
-  if (errors.some(({ file }) => file !== ADDED) || !hasRaft(clues)) return;
-  throw new KitGap(unknownSkeleton(skeleton, clues, `the types differ (${plainText(errors[0])})`));
+function checkSkeletonInterface(errors: readonly Problem[], { skeleton, sources }: GoPlan): void {
+  const clues = collectClues(sources);
+  if (errors.some(({ file }) => file !== KIT_FILE_SUFFIX) || !hasRaft(clues)) return;
+  throw new KitGap(describeUnknownSkeleton(skeleton, clues, `the types differ (${plainText(errors[0])})`));
 }
 
 /**
@@ -273,7 +273,7 @@ function blameSkeleton(errors: readonly Problem[], { skeleton, sources }: GoPlan
  *
  * @throws KitGap if the kit may have caused one of the errors
  */
-function ownErrors(errors: Problem[], { mistakes }: Rewritten, plan: GoPlan, go: Toolchain): Problem[] {
+function findStudentErrors(errors: Problem[], { mistakes }: Rewritten, plan: GoPlan, go: Toolchain): Problem[] {
   const build: FailedBuild = {
     files: plan.sources,
     testerNames: plan.testerNames,
@@ -282,10 +282,10 @@ function ownErrors(errors: Problem[], { mistakes }: Rewritten, plan: GoPlan, go:
   };
   const own = errors.filter(
     (error) =>
-      mistakes.some(({ file, line }) => error.file === file && error.line === line) && !gapAmong([error], build),
+      mistakes.some(({ file, line }) => error.file === file && error.line === line) && !findGapMessage([error], build),
   );
   if (own.length > 0) return own;
-  const gap = gapAmong(errors, build);
+  const gap = findGapMessage(errors, build);
   if (gap !== undefined) throw new KitGap(gap);
   return errors;
 }
@@ -313,10 +313,10 @@ async function compileAll(
   site: BuildSite,
 ): Promise<Problem[]> {
   const { scratch, go } = site;
-  const sources = sourcesOf(site);
+  const sources = sourceFolderOf(site);
   const own = plan.packages.map(({ path }, i) => `packagefile ${path}=${archiveOf(site, i)}\n`);
   const list = writeText(join(scratch, "packages"), compiled + own.join(""));
-  const language = `-lang=go1.${Math.min(Math.max(plan.language ?? go.minor, branches ? FOR_PROBES : 0), go.minor)}`;
+  const language = `-lang=go1.${Math.min(Math.max(plan.language ?? go.minor, branches ? PROBES_MINOR : 0), go.minor)}`;
   const options = [language, "-complete", "-nolocalimports", "-pack", "-dwarf=false", "-trimpath", sources];
   for (const [i, each] of plan.packages.entries()) {
     const paths = each.files
@@ -324,16 +324,16 @@ async function compileAll(
       .map(({ name, text }) =>
         writeText(join(sources, name), (isSubstitute(text) ? SUBSTITUTE_HEAD : "") + texts[name]),
       );
-    const embeds = writeText(join(scratch, "embeds"), embedsOf(each, sources));
+    const embeds = writeText(join(scratch, "embeds"), writeEmbeddedFiles(each, sources));
     const places = ["-importcfg", list, "-embedcfg", embeds, "-p", each.path, "-o", archiveOf(site, i)];
     const failure = await runTool(site, join(go.tools, "compile"), [...options, ...places, ...paths]);
-    if (failure !== undefined) return errorsIn(failure.replaceAll(sources, ""));
+    if (failure !== undefined) return parseErrors(failure.replaceAll(sources, ""));
   }
   return [];
 }
 
 /** Writes the files that a package embeds, and returns the compiler's `-embedcfg` configuration for them. */
-function embedsOf({ files, embedded = [] }: GoPackage, sources: string): string {
+function writeEmbeddedFiles({ files, embedded = [] }: GoPackage, sources: string): string {
   const inPackage = ({ name }: SubmittedFile): string => posix.relative(posix.dirname(files[0].name), name);
   const all = embedded.flatMap(([, found]) => found);
   return JSON.stringify({
@@ -346,12 +346,7 @@ function embedsOf({ files, embedded = [] }: GoPackage, sources: string): string 
  * Links the compiled packages. If the code is the user's own, `go vet` runs in parallel, and takes less time than the
  * linker.
  */
-async function finishModule(
-  plan: GoPlan,
-  rewritten: Rewritten,
-  packages: string,
-  site: BuildSite,
-): Promise<BuiltModule> {
+async function linkAndVet(plan: GoPlan, rewritten: Rewritten, packages: string, site: BuildSite): Promise<BuiltModule> {
   // An instrumented copy is used for only one run, so optimizing it (`withDirectJumps`) would cost more than it saves.
   if (rewritten.branches) return { bytes: await linkModule(plan, site), lint: [] };
   const linking = linkModule(plan, site);
@@ -365,7 +360,7 @@ async function finishModule(
 /** @throws MachineFault if the linker rejects code that compiled */
 async function linkModule({ language = Infinity, packages }: GoPlan, site: BuildSite): Promise<Buffer> {
   const [list, module] = ["packages", "module.wasm"].map((name) => join(site.scratch, name));
-  const hasOldTimers = language < FRESH_TIMERS && site.go.minor < ONLY_FRESH_TIMERS;
+  const hasOldTimers = language < NEW_TIMERS_MINOR && site.go.minor < OLD_TIMERS_REMOVED_MINOR;
   // Make rand.Seed a no-op: servers that pass it the same number would get the same timeouts.
   const defaults = `-X=runtime.godebugDefault=adaptivestackstart=0,randseednop=1${hasOldTimers ? ",asynctimerchan=1" : ""}`;
   const options = ["-buildmode=c-shared", "-w", "-checklinkname=0", defaults, "-importcfg", list, "-o", module];

@@ -29,7 +29,7 @@ function fileOf(key: string): string {
 }
 
 /** Returns the cached module, if any. `key` is a hash of all inputs to the build. */
-export function keptModule(key: string): BuiltModule | undefined {
+export function readCachedModule(key: string): BuiltModule | undefined {
   try {
     const file = readFileSync(fileOf(key));
     const end = file.indexOf("\n");
@@ -39,7 +39,7 @@ export function keptModule(key: string): BuiltModule | undefined {
   }
 }
 
-export function keepModule(key: string, { bytes, lint }: BuiltModule): void {
+export function cacheModule(key: string, { bytes, lint }: BuiltModule): void {
   if (lint === undefined) return;
   try {
     mkdirSync(folder(), { recursive: true });

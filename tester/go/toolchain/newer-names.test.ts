@@ -2,7 +2,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { KitGap } from "../../base/fault";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
-import { mayBecomeStandard, mayBeNewer, newerSyntaxIn, notInThisGo, unknownSyntaxIn } from "./newer-names";
+import { mayBecomeStandard, mayBeNewer, findNewerSyntax, missingFeatureError, findUnknownSyntax } from "./newer-names";
 
 test("a slip of one letter is a typo, unless Go has added that name", () => {
   const typos = ["Slep", "Slee", "Sleeep", "Sleap", "Selep", "SLEEP", "Seconds"].map((name) => `time.${name}`);
@@ -26,7 +26,9 @@ test.each([
   [25, "var p term", "term is not a type", undefined],
   [26, "_ = S{f: id}", "cannot use generic function id without instantiation", "type inference in this place"],
 ])("Go 1.%i rejects %s, and a newer one may accept it", (minor, code, text, name) => {
-  expect(newerSyntaxIn([{ file: "a.go", line: 1, text }], [{ name: "a.go", text: code }], { minor })?.name).toBe(name);
+  expect(findNewerSyntax([{ file: "a.go", line: 1, text }], [{ name: "a.go", text: code }], { minor })?.name).toBe(
+    name,
+  );
 });
 
 test.each([
@@ -36,7 +38,7 @@ test.each([
   [99, 26, "syntax error: unexpected ?", true],
   [99, 99, "syntax error: unexpected ?", false],
 ])("with go 1.%i in go.mod and Go 1.%i, may %j be new syntax? %s", (language, minor, text, isInDoubt) => {
-  expect(unknownSyntaxIn([{ file: "a.go", line: 1, text }], language, { minor }) !== undefined).toBe(isInDoubt);
+  expect(findUnknownSyntax([{ file: "a.go", line: 1, text }], language, { minor }) !== undefined).toBe(isInDoubt);
 });
 
 test.each([
@@ -44,6 +46,6 @@ test.each([
   [undefined, true, /this machine's go1.25.0 doesn't have, so there is no grade. The code must avoid this feature.$/],
   ["1.26.3", false, /no grade yet. Install the course's Go 1.26.3,/],
 ])("the advice on a feature that Go 1.25 lacks, if the course has Go %s", (course, isFinal, advice) => {
-  const error = notInThisGo({ file: "a.go", line: 1, name: "x" }, { version: "go1.25.0", minor: 25 }, course);
+  const error = missingFeatureError({ file: "a.go", line: 1, name: "x" }, { version: "go1.25.0", minor: 25 }, course);
   expect([error instanceof KitGap, error.message]).toEqual([isFinal, expect.stringMatching(advice)]);
 });

@@ -8,7 +8,7 @@
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
-import { distance } from "../../base/usage-error";
+import { editDistance } from "../../base/usage-error";
 import { isFolder } from "../../base/disk";
 import { KitGap, MachineFault, type KitFault } from "../../base/fault";
 import type { Problem } from "../../submission/compiler/problem";
@@ -49,7 +49,7 @@ const MISTAKE = /^undefined: |^missing return|(declared|imported( as \S+)?) and 
  * If go.mod names a Go that is newer than both the compiler and the table, returns the first error that may be valid
  * code in that Go.
  */
-export function unknownSyntaxIn(
+export function findUnknownSyntax(
   errors: readonly Problem[],
   language: number | undefined,
   { minor }: Pick<Toolchain, "minor">,
@@ -60,7 +60,7 @@ export function unknownSyntaxIn(
 }
 
 /** Returns the first of these errors that a newer Go may accept. */
-export function newerSyntaxIn(
+export function findNewerSyntax(
   errors: readonly Problem[],
   files: readonly SubmittedFile[],
   { minor }: Pick<Toolchain, "minor">,
@@ -79,7 +79,7 @@ function isTypo(name: string, known: string): boolean {
   const meant = known.toLowerCase();
   if (Math.abs(typed.length - meant.length) > 1) return false;
   const swappedAt = (i: number): string => meant.slice(0, i) + meant.charAt(i + 1) + meant[i] + meant.slice(i + 2);
-  return distance(typed, meant) <= 1 || [...meant].some((_, i) => swappedAt(i) === typed);
+  return editDistance(typed, meant) <= 1 || [...meant].some((_, i) => swappedAt(i) === typed);
 }
 
 /**
@@ -110,7 +110,7 @@ export function mayBecomeStandard({ root }: Pick<Toolchain, "root">, path: strin
  *
  * @param course the version that the course has recorded, such as `1.26.3`
  */
-export function notInThisGo(
+export function missingFeatureError(
   { file, line, name }: Use,
   { version, minor }: Pick<Toolchain, "version" | "minor">,
   course: string | undefined,

@@ -19,8 +19,8 @@ function callsWith(setting: string): Promise<string[]> {
     writeFileSync(join(folder, "go"), script, { mode: 0o755 });
     jest.replaceProperty(process, "env", { PATH: folder, GOTOOLCHAIN: setting });
     jest.resetModules();
-    const { compiledPackages, toolchain } = jest.requireActual<typeof import("./toolchain")>("./toolchain");
-    await compiledPackages(await toolchain(), []);
+    const { compilePackages, toolchain } = jest.requireActual<typeof import("./toolchain")>("./toolchain");
+    await compilePackages(await toolchain(), []);
     return readFileSync(join(folder, "calls"), "utf8").trim().split("\n");
   });
 }

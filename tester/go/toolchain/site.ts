@@ -20,7 +20,7 @@ export function archiveOf({ scratch }: BuildSite, position: number): string {
 }
 
 /** Returns the folder of the rewritten sources. */
-export function sourcesOf({ scratch }: BuildSite): string {
+export function sourceFolderOf({ scratch }: BuildSite): string {
   return join(scratch, "src");
 }
 
@@ -32,12 +32,12 @@ export class OverLimit extends Error {
 }
 
 /** The tools are short-lived, so they collect garbage only once they are large. */
-const RUNTIME = { GOMAXPROCS: "2", GOGC: "off", GOMEMLIMIT: "256MiB" };
+const RUNTIME_SETTINGS = { GOMAXPROCS: "2", GOGC: "off", GOMEMLIMIT: "256MiB" };
 
 /** Returns undefined if the tool succeeds, and its output if it fails. @throws OverLimit */
 export async function runTool(site: BuildSite, program: string, args: readonly string[]): Promise<string | undefined> {
   const { go, scratch, runner } = site;
-  const env = { ...TARGET, ...RUNTIME };
+  const env = { ...TARGET, ...RUNTIME_SETTINGS };
   const end = await runner.run({ line: [program, ...args], env, reads: [go.tools, go.cache], scratch });
   if (end.kind === "excess") throw new OverLimit(end.problem);
   return end.kind === "done" ? undefined : end.printed;

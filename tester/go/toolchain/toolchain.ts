@@ -20,7 +20,7 @@ import { BuildProgress, withoutPackageLines } from "./build-progress";
 /** The kit's own Go module, relative to the kit. It replaces the course's packages, and runs a submission. */
 export const GO_INSIDE = "tester/go/inside";
 
-function advice(): string {
+function installAdvice(): string {
   return `install Go ${recordedVersion() ?? `1.${MINOR_MIN} or later`} from https://go.dev/dl/ and add it to your PATH`;
 }
 
@@ -64,13 +64,13 @@ async function go(args: readonly string[], settings: NodeJS.ProcessEnv, progress
     return (await running).stdout;
   } catch (error) {
     const { code, stderr = "", message } = error as NodeJS.ErrnoException & { stderr?: string };
-    if (code === "ENOENT") throw new MachineFault(`Code in Go needs the go command: ${advice()}.`);
+    if (code === "ENOENT") throw new MachineFault(`Code in Go needs the go command: ${installAdvice()}.`);
     const { GOTOOLCHAIN: pin = LOCAL } = settings;
     const reason = (withoutPackageLines(stderr) || message)
       .trim()
       .split("\n")
       .at(pin === LOCAL ? 0 : -1);
-    if (pin === LOCAL) throw new MachineFault(`Go doesn't work here (${reason}): ${advice()}.`);
+    if (pin === LOCAL) throw new MachineFault(`Go doesn't work here (${reason}): ${installAdvice()}.`);
     throw new MachineFault(
       `GOTOOLCHAIN selects ${pin}, which doesn't work here (${reason}). raftlab never downloads Go. Run go version to download it, or set GOTOOLCHAIN=local.`,
     );
@@ -97,22 +97,22 @@ function settingsOf({ pin, cache }: Toolchain): NodeJS.ProcessEnv {
   return { ...SETTINGS, GOTOOLCHAIN: pin, GOCACHE: cache };
 }
 
-let found: Toolchain | undefined;
+let cachedToolchain: Toolchain | undefined;
 
 /** @throws MachineFault if Go is missing or too old, or if this copy of the kit lacks its Go files */
 export async function toolchain(): Promise<Toolchain> {
-  if (found !== undefined) return found;
+  if (cachedToolchain !== undefined) return cachedToolchain;
   if (!existsSync(join(kitRoot(), GO_INSIDE)))
     throw new MachineFault("The autograder can't build Go, because it was bundled without --go.");
   const pin = await readPinnedRelease();
   const printed = await go(["env", "GOVERSION", "GOROOT", "GOTOOLDIR", "GOCACHE"], { ...SETTINGS, GOTOOLCHAIN: pin });
   const [version, root, tools, cache] = printed.split(/\r?\n/);
   const minor = minorOf(version);
-  if (minor < MINOR_MIN) throw new MachineFault(`This machine's version of Go is too old: ${advice()}.`);
+  if (minor < MINOR_MIN) throw new MachineFault(`This machine's version of Go is too old: ${installAdvice()}.`);
   // Go has no cache for a user without a home directory.
   const own = cache === "off" ? join(projectRoot(), BUILT, "go", "cache") : cache;
-  found = { version, minor, pin, root, tools: realpathSync(tools), cache: own };
-  return found;
+  cachedToolchain = { version, minor, pin, root, tools: realpathSync(tools), cache: own };
+  return cachedToolchain;
 }
 
 /** Whether an import path has the form of a public standard package, unlike `internal/abi` or `cmd/go`. */
@@ -159,7 +159,7 @@ function isUsable(listing: string): boolean {
  *
  * @returns the import configuration that tells the compiler and the linker where each package is
  */
-export async function compiledPackages(tools: Toolchain, standard: readonly string[]): Promise<string> {
+export async function compilePackages(tools: Toolchain, standard: readonly string[]): Promise<string> {
   const key = JSON.stringify([tools, standard]);
   const known = listings.get(key);
   if (known !== undefined && isUsable(known)) return known;
@@ -184,7 +184,7 @@ let adapter: Promise<string> | undefined;
 /**
  * Returns the path of the adapter. It is built once for each version of its sources and of Go, and saved in Go's cache.
  */
-export function builtAdapter(tools: Toolchain): Promise<string> {
+export function ensureAdapter(tools: Toolchain): Promise<string> {
   return (adapter ??= buildAdapter(tools).finally(() => (adapter = undefined)));
 }
 

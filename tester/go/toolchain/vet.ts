@@ -10,8 +10,8 @@ import { isSubstitute } from "../../submission/substitute-file";
 import { KV_FOLDER, SERVICE_FOLDERS } from "../packages";
 import type { GoPackage, GoPlan } from "../plan";
 import type { Rewritten } from "./adapter";
-import { errorsIn, plainText } from "./blame";
-import { archiveOf, OverLimit, runTool, sourcesOf, type BuildSite } from "./site";
+import { parseErrors, plainText } from "./blame";
+import { archiveOf, OverLimit, runTool, sourceFolderOf, type BuildSite } from "./site";
 
 /** `defaultVetFlags` in Go's cmd/go/internal/test, without the check that concerns only test files. */
 const CHECKS = "atomic bool buildtags directive errorsas ifaceassert nilfunc printf slog stringintconv"
@@ -54,14 +54,19 @@ export async function vet(
   site: BuildSite,
 ): Promise<Problem[] | undefined> {
   try {
-    return await ownFindings(plan, rewritten, compiled, site);
+    return await vetOwnPackages(plan, rewritten, compiled, site);
   } catch (error) {
     if (error instanceof OverLimit || error instanceof KitFault) return undefined;
     throw error;
   }
 }
 
-async function ownFindings(plan: GoPlan, { texts }: Rewritten, compiled: string, site: BuildSite): Promise<Problem[]> {
+async function vetOwnPackages(
+  plan: GoPlan,
+  { texts }: Rewritten,
+  compiled: string,
+  site: BuildSite,
+): Promise<Problem[]> {
   if (!["vet", "vet.exe"].some((name) => existsSync(join(site.go.tools, name)))) return [];
   const archives = Object.fromEntries([
     ...[...compiled.matchAll(/^packagefile (.+?)=(.+)/gm)].map(([, path, archive]) => [path, archive] as const),
@@ -74,25 +79,25 @@ async function ownFindings(plan: GoPlan, { texts }: Rewritten, compiled: string,
       Compiler: "gc",
       GoVersion: plan.language === undefined ? "" : `go1.${Math.min(plan.language, site.go.minor)}`,
       ImportPath: each.path,
-      GoFiles: each.files.filter(({ name }) => name in texts).map(({ name }) => join(sourcesOf(site), name)),
+      GoFiles: each.files.filter(({ name }) => name in texts).map(({ name }) => join(sourceFolderOf(site), name)),
       ImportMap: Object.fromEntries([...Object.keys(archives), "unsafe"].map((path) => [path, path])),
       PackageFile: archives,
       PackageVetx: facts,
       VetxOutput: `${archives[each.path]}.vetx`,
       VetxOnly: !isTested(each),
     };
-    findings.push(...(await findingsIn(config, site)));
+    findings.push(...(await vetPackage(config, site)));
     if (existsSync(config.VetxOutput)) facts[each.path] = config.VetxOutput;
   }
   const own = plan.sources.filter(({ text }) => !isSubstitute(text)).map(({ name }) => name);
   return findings.filter(({ file = "" }) => own.includes(file));
 }
 
-async function findingsIn(config: VetConfig, site: BuildSite): Promise<Problem[]> {
+async function vetPackage(config: VetConfig, site: BuildSite): Promise<Problem[]> {
   const file = join(site.scratch, "vet.cfg");
   writeFileSync(file, JSON.stringify(config));
   const output = await runTool(site, join(site.go.tools, "vet"), [...CHECKS, file]);
-  return output ? errorsIn(output.replaceAll(sourcesOf(site), "")) : [];
+  return output ? parseErrors(output.replaceAll(sourceFolderOf(site), "")) : [];
 }
 
 export function asWarnings(findings: readonly Problem[] | undefined): Problem[] | undefined {

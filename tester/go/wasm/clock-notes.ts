@@ -11,8 +11,8 @@ const MUTABLE = 1;
 const GLOBAL_EXPORT = 3;
 const FUNCTION_NAMES = 1;
 
-const EXPORTED = "isTimeAsked";
-const ASKING: readonly unknown[] = ["time.runtimeNow", "time.runtimeNano", "time.Sleep"];
+const FLAG_NAME = "isTimeAsked";
+const CLOCK_FUNCTIONS: readonly unknown[] = ["time.runtimeNow", "time.runtimeNano", "time.Sleep"];
 
 function encodeLeb128(value: number): number[] {
   return value < 0x80 ? [value] : [0x80 + (value % 0x80), ...encodeLeb128(Math.floor(value / 0x80))];
@@ -36,7 +36,7 @@ function namesIn(custom: Buffer): [number, string][] {
   return Array.from({ length: list.number() }, () => [list.number(), list.readSized().toString()]);
 }
 
-function withNote(body: Buffer, global: number): Buffer {
+function prependSetFlag(body: Buffer, global: number): Buffer {
   const code = new ByteReader(body).instructions();
   // A Go function's parameter is 0 when it starts, and not when it resumes.
   const note = [OP.localGet, 0, OP.isZero, OP.globalSet, ...encodeLeb128(global)];
@@ -46,25 +46,26 @@ function withNote(body: Buffer, global: number): Buffer {
 /** @param module the output of Go's linker, which imports only functions */
 export function withClockNotes(module: Buffer): Buffer {
   const sections = new ByteReader(module.subarray(HEADER_BYTES)).sections();
-  const lengthOf = (wanted: number): number => new ByteReader(sections.find(({ id }) => id === wanted)!.bytes).number();
+  const lengthOf = (sectionId: number): number =>
+    new ByteReader(sections.find(({ id }) => id === sectionId)!.bytes).number();
   const imports = lengthOf(SECTION.imports);
   const globals = lengthOf(SECTION.globals);
   const names = new Map(sections.flatMap(({ id, bytes }) => (id === SECTION.custom ? namesIn(bytes) : [])));
-  const exported = [...Buffer.concat(prefixWithSize(Buffer.from(EXPORTED))), GLOBAL_EXPORT, ...encodeLeb128(globals)];
-  const noted = (code: Buffer): Buffer => {
+  const exported = [...Buffer.concat(prefixWithSize(Buffer.from(FLAG_NAME))), GLOBAL_EXPORT, ...encodeLeb128(globals)];
+  const patchCode = (code: Buffer): Buffer => {
     const reader = new ByteReader(code);
     const bodies = Array.from({ length: reader.number() }, (_, i) => {
       const body = reader.readSized();
-      return ASKING.includes(names.get(imports + i)) ? withNote(body, globals) : body;
+      return CLOCK_FUNCTIONS.includes(names.get(imports + i)) ? prependSetFlag(body, globals) : body;
     });
     return Buffer.concat([Buffer.from(encodeLeb128(bodies.length)), ...bodies.flatMap(prefixWithSize)]);
   };
-  const changed = (id: number, bytes: Buffer): Buffer => {
+  const patchSection = (id: number, bytes: Buffer): Buffer => {
     const zero = [I32, MUTABLE, OP.constant, 0, OP.end];
     if (id === SECTION.globals) return appendToVector(bytes, zero);
     if (id === SECTION.exports) return appendToVector(bytes, exported);
-    return id === SECTION.code ? noted(bytes) : bytes;
+    return id === SECTION.code ? patchCode(bytes) : bytes;
   };
-  const parts = sections.flatMap(({ id, bytes }) => [Buffer.of(id), ...prefixWithSize(changed(id, bytes))]);
+  const parts = sections.flatMap(({ id, bytes }) => [Buffer.of(id), ...prefixWithSize(patchSection(id, bytes))]);
   return Buffer.concat([module.subarray(0, HEADER_BYTES), ...parts]);
 }

@@ -4,7 +4,7 @@
  */
 import { TIMER_MAX_MS, type WireField } from "../../engine/runtime/wire";
 
-const NS_A_US = 1_000;
+const NS_PER_US = 1_000;
 const TIMER_MIN_NS = 1_000_000;
 
 /**
@@ -43,7 +43,7 @@ export class GoClock {
 
   /** Advances the clock to an event's time, and returns the elapsed nanoseconds. */
   advanceTo(nowUs: number): number {
-    const passedNs = Math.max(0, nowUs * NS_A_US + this.aheadNs - this.nowNs);
+    const passedNs = Math.max(0, nowUs * NS_PER_US + this.aheadNs - this.nowNs);
     this.nowNs += passedNs;
     return passedNs;
   }
@@ -77,6 +77,6 @@ export class GoClock {
     if (delayNs > TIMER_MAX_MS * TIMER_MIN_NS) return undefined;
     for (const dueNs of this.armed.values()) if (dueNs <= this.nowNs + delayNs) return undefined;
     this.armed.set(++this.lastTimer, this.nowNs + delayNs);
-    return ["arm", this.lastTimer, Math.ceil(delayNs / NS_A_US)];
+    return ["arm", this.lastTimer, Math.ceil(delayNs / NS_PER_US)];
   }
 }

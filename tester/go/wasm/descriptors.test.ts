@@ -1,7 +1,7 @@
-import { Descriptors, type Opening } from "./descriptors";
-import { KEPT_BYTES_MAX, NAMES_MAX, type SystemCallError } from "./file-system";
+import { Descriptors, type OpenFlags } from "./descriptors";
+import { STORED_BYTES_MAX, NAMES_MAX, type SystemCallError } from "./file-system";
 
-const READ: Opening = {
+const READ: OpenFlags = {
   creates: false,
   isExclusive: false,
   truncates: false,
@@ -49,7 +49,7 @@ test("writing a long log succeeds, but only its start is kept", () => {
   const log = files.open("/a", APPEND);
   for (let i = 0; i < 100; i++) files.write(log, Buffer.alloc(100_000, "x"));
   expect(files.system.get("/a").size).toBe(10_000_000);
-  expect(files.read(log, 10_000_000, 0)).toHaveLength(KEPT_BYTES_MAX - files.system.get("/etc/hosts").size);
+  expect(files.read(log, 10_000_000, 0)).toHaveLength(STORED_BYTES_MAX - files.system.get("/etc/hosts").size);
   files.system.remove("/a", false);
   const next = files.open("/b", APPEND);
   files.write(next, Buffer.from("room again"));

@@ -13,7 +13,7 @@ export const ROOT = 3;
 const OPEN_MAX = 65_536;
 
 /** The flags of `open`. */
-export interface Opening {
+export interface OpenFlags {
   creates: boolean;
   isExclusive: boolean;
   truncates: boolean;
@@ -22,7 +22,7 @@ export interface Opening {
   writes: boolean;
 }
 
-export interface OpenFile extends Pick<Opening, "appends" | "writes"> {
+export interface OpenFile extends Pick<OpenFlags, "appends" | "writes"> {
   node: FileNode;
   path: string;
   position: number;
@@ -43,7 +43,7 @@ export class Descriptors {
     return this.files.get(descriptor) ?? fail("badDescriptor");
   }
 
-  open(path: string, { creates, isExclusive, truncates, wantsFolder, appends, writes }: Opening): number {
+  open(path: string, { creates, isExclusive, truncates, wantsFolder, appends, writes }: OpenFlags): number {
     if (this.files.size >= OPEN_MAX) fail("tooManyOpen");
     const isNew = creates && (isExclusive || this.system.find(path) === undefined);
     const node = isNew ? this.system.create(path, "file") : this.system.get(path);

@@ -51,7 +51,7 @@ function writeStat({ bytes }: FileUser, { kind, number, size }: FileNode, at: nu
   bytes.writeBigUInt64LE(BigInt(size), at + 32);
 }
 
-function contents(user: FileUser): SystemCalls {
+function readWriteCalls(user: FileUser): SystemCalls {
   const read = (descriptor: number, listAt: number, count: number, position: number | undefined, readAt: number) => {
     const [piece] = piecesAt(user, listAt, count);
     user.bytes.writeUInt32LE(user.world.files.read(descriptor, piece.length, position).copy(piece), readAt);
@@ -76,7 +76,7 @@ function contents(user: FileUser): SystemCalls {
 }
 
 /** Encodes a folder's entries, starting at index `first`. Each entry contains the index of the next one. */
-function entriesOf({ system }: Descriptors, folder: string, first: number): Buffer {
+function encodeEntries({ system }: Descriptors, folder: string, first: number): Buffer {
   const entries = system.list(folder).map((path, i) => {
     const name = Buffer.from(posix.basename(path));
     const { kind, number } = system.get(path);
@@ -90,7 +90,7 @@ function entriesOf({ system }: Descriptors, folder: string, first: number): Buff
   return Buffer.concat(entries.slice(first));
 }
 
-function openFiles(user: FileUser): SystemCalls {
+function descriptorCalls(user: FileUser): SystemCalls {
   const files = (): Descriptors => user.world.files;
   return {
     fd_prestat_get: (fd: number, at: number) =>
@@ -105,13 +105,13 @@ function openFiles(user: FileUser): SystemCalls {
     fd_readdir(fd: number, at: number, length: number, first: bigint, readAt: number) {
       const { node, path } = files().get(fd);
       if (node.kind !== "folder") fail("notFolder");
-      const entries = entriesOf(files(), path, Number(first));
+      const entries = encodeEntries(files(), path, Number(first));
       user.bytes.writeUInt32LE(entries.copy(user.bytes.subarray(at, at + length)), readAt);
     },
   };
 }
 
-function paths(user: FileUser): SystemCalls {
+function pathCalls(user: FileUser): SystemCalls {
   const system = () => user.world.files.system;
   const pathOf = (fd: number, at: number, length: number): string =>
     posix.resolve(user.world.files.get(fd).path, user.bytes.toString("utf8", at, at + length));
@@ -143,7 +143,7 @@ function paths(user: FileUser): SystemCalls {
   };
 }
 
-function answering(call: SystemCalls[string]): (...args: never[]) => number {
+function withErrorCode(call: SystemCalls[string]): (...args: never[]) => number {
   return (...args) => {
     try {
       call(...args);
@@ -156,6 +156,6 @@ function answering(call: SystemCalls[string]): (...args: never[]) => number {
 }
 
 export function fileImports(user: FileUser): Record<string, (...args: never[]) => number> {
-  const calls = Object.entries({ ...contents(user), ...openFiles(user), ...paths(user) });
-  return Object.fromEntries(calls.map(([name, call]) => [name, answering(call)]));
+  const calls = Object.entries({ ...readWriteCalls(user), ...descriptorCalls(user), ...pathCalls(user) });
+  return Object.fromEntries(calls.map(([name, call]) => [name, withErrorCode(call)]));
 }

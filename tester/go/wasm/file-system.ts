@@ -37,7 +37,7 @@ export function fail(error: keyof typeof ERRORS): never {
  * The maximum number of bytes stored for all files. Writes beyond the limit still succeed, because a long log must not
  * fail a run.
  */
-export const KEPT_BYTES_MAX = 2 * 1_048_576;
+export const STORED_BYTES_MAX = 2 * 1_048_576;
 
 /** The maximum number of files and folders. */
 export const NAMES_MAX = 4_096;
@@ -48,7 +48,7 @@ const PATH_MAX = 1_024;
 export class FileNode {
   /** The file's length, which may exceed the number of bytes stored. */
   size = 0;
-  kept: Buffer = Buffer.alloc(0);
+  stored: Buffer = Buffer.alloc(0);
 
   constructor(
     readonly kind: "file" | "folder" | "null" | "console",
@@ -66,7 +66,7 @@ export class FileSystem {
   private readonly nodes = new Map([["/", new FileNode("folder", 1)]]);
   private lastNumber = 1;
   /** The total size of all file buffers. */
-  private keptBytes = 0;
+  private storedBytes = 0;
 
   constructor() {
     for (const path of [ENVIRONMENT.PWD, ENVIRONMENT.TMPDIR]) this.create(path, "folder");
@@ -131,29 +131,29 @@ export class FileSystem {
 
   /** Reads from a file. The read reaches end-of-file where the stored bytes end. */
   read(file: FileNode, position: number, length: number): Buffer {
-    return file.kept.subarray(position, Math.min(position + length, file.size));
+    return file.stored.subarray(position, Math.min(position + length, file.size));
   }
 
   write(file: FileNode, position: number, bytes: Buffer): void {
     if (file.kind !== "file") return;
     if (position + bytes.length > file.size) this.resize(file, position + bytes.length);
-    if (position < file.kept.length) bytes.copy(file.kept, position);
+    if (position < file.stored.length) bytes.copy(file.stored, position);
   }
 
   resize(file: FileNode, size: number): void {
     if (file.kind !== "file") return;
-    const { length } = file.kept;
+    const { length } = file.stored;
     const isWhole = file.size <= length;
-    if (size < file.size) this.keep(file, Math.min(size, length));
-    else if (size > length && isWhole) this.keep(file, Math.max(size, 2 * length));
+    if (size < file.size) this.reallocate(file, Math.min(size, length));
+    else if (size > length && isWhole) this.reallocate(file, Math.max(size, 2 * length));
     file.size = size;
   }
 
-  private keep(file: FileNode, wanted: number): void {
-    const others = this.keptBytes - file.kept.length;
-    const kept = Buffer.alloc(Math.min(wanted, KEPT_BYTES_MAX - others));
-    file.kept.copy(kept);
-    file.kept = kept;
-    this.keptBytes = others + kept.length;
+  private reallocate(file: FileNode, requested: number): void {
+    const others = this.storedBytes - file.stored.length;
+    const stored = Buffer.alloc(Math.min(requested, STORED_BYTES_MAX - others));
+    file.stored.copy(stored);
+    file.stored = stored;
+    this.storedBytes = others + stored.length;
   }
 }

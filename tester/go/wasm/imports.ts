@@ -98,7 +98,7 @@ const PROGRAM_NAME = "raft";
 type Functions = Record<string, (...args: never[]) => number | void>;
 
 /** The imports for time and randomness. Pointers arrive as signed integers, so past 2 GB a RangeError ends the run. */
-function clockAndRandom(caller: CallingInstance): Functions {
+function clockAndRandomImports(caller: CallingInstance): Functions {
   return {
     clock_time_get(clock: number, _precision: bigint, at: number) {
       const { words, world, isTimeAsked } = caller;
@@ -117,7 +117,7 @@ function clockAndRandom(caller: CallingInstance): Functions {
   };
 }
 
-function process(caller: CallingInstance): Functions {
+function processImports(caller: CallingInstance): Functions {
   const sizes = (texts: readonly string[], countAt: number, sizeAt: number): number => {
     caller.bytes.writeUInt32LE(texts.length, countAt);
     caller.bytes.writeUInt32LE(Buffer.byteLength(texts.join("")) + texts.length, sizeAt);
@@ -148,7 +148,7 @@ function process(caller: CallingInstance): Functions {
  * Detects that all goroutines are blocked. The module's `step` function waits by reading file descriptor 0, and these
  * imports let that read return only when Go's runtime is about to sleep (inside/host/host.go).
  */
-function idling(caller: CallingInstance, files: Functions): Functions {
+function idleImports(caller: CallingInstance, files: Functions): Functions {
   let isIdle = false;
   return {
     fd_fdstat_get(descriptor: number, at: number) {
@@ -184,7 +184,7 @@ function idling(caller: CallingInstance, files: Functions): Functions {
   };
 }
 
-function mailbox(caller: CallingInstance): Functions {
+function kitImports(caller: CallingInstance): Functions {
   const text = (at: number, length: number): string =>
     length === 0 ? "" : caller.bytes.toString("utf8", at, at + length);
   const given = (position: number): string => caller.world.texts[position] ?? "";
@@ -210,10 +210,10 @@ function mailbox(caller: CallingInstance): Functions {
 }
 
 /** Returns the imports for one instance. All other WASI functions return "not supported". */
-export function importsFor(module: WasmModule, caller: CallingInstance): WasmImports {
+export function createImports(module: WasmModule, caller: CallingInstance): WasmImports {
   const refused = wasm.Module.imports(module).map(({ name }) => [name, () => NOT_SUPPORTED] as const);
   const files = fileImports(caller);
-  const own = { ...clockAndRandom(caller), ...process(caller), ...files, ...idling(caller, files) };
+  const own = { ...clockAndRandomImports(caller), ...processImports(caller), ...files, ...idleImports(caller, files) };
   const wasi = { ...Object.fromEntries(refused), ...own };
-  return { wasi_snapshot_preview1: wasi, raftlab: mailbox(caller) };
+  return { wasi_snapshot_preview1: wasi, raftlab: kitImports(caller) };
 }

@@ -35,7 +35,7 @@ interface TextField {
 }
 
 /** The locations of a Raft's fields and log, and the pointers that were followed to find them. */
-interface Places {
+interface FieldLocations {
   fields: NamedValue[];
   log: MemoryValue | undefined;
   all: TextField[];
@@ -53,15 +53,15 @@ const ENTRIES_MAX = 100_000;
  * The number of values that the inspection may read initially. This budget keeps it much cheaper than the run. When the
  * budget runs out, the inspection skips events, and reports the accumulated changes later.
  */
-const VALUES_AT_FIRST = 20_000;
+const INITIAL_VALUE_BUDGET = 20_000;
 /** The number of values that each event adds to the budget. */
-const VALUES_AN_EVENT = 80;
+const VALUES_PER_EVENT = 80;
 
 /**
  * The number of trailing entries to reread on every event if entries are pointers, because they may be modified in
  * place.
  */
-const REREAD = 2;
+const REREAD_ENTRIES = 2;
 
 const LOG = /^(raft)?(logs?|(log)?entries)$/i;
 
@@ -100,8 +100,8 @@ export class GoInspection {
   private bytes: Buffer = Buffer.alloc(0);
   /** A copy of the log's array from the last read. */
   private logBytes: Buffer = Buffer.alloc(0);
-  private valuesLeft = VALUES_AT_FIRST;
-  private known: Places | undefined;
+  private valuesLeft = INITIAL_VALUE_BUDGET;
+  private cachedLocations: FieldLocations | undefined;
 
   constructor(private readonly replica: ReplicaClass) {}
 
@@ -112,10 +112,10 @@ export class GoInspection {
   /** Returns what has changed, in the form of `Mailbox.inspect`. */
   changes(bytes: Buffer): string {
     this.bytes = bytes;
-    this.valuesLeft += VALUES_AN_EVENT;
+    this.valuesLeft += VALUES_PER_EVENT;
     if (this.valuesLeft < 0) return "";
     try {
-      const { fields, log, all } = this.places();
+      const { fields, log, all } = this.locateFields();
       const changed = [...this.changedFields(fields), ...this.changedLog(log), ...this.changedTexts(all)];
       return changed.length === 0 ? "" : `{${changed.join(",")}}`;
     } catch {
@@ -125,35 +125,42 @@ export class GoInspection {
   }
 
   /** Returns the locations of the fields, which are cached until a pointer on the path to them changes. */
-  private places(): Places {
+  private locateFields(): FieldLocations {
     if (this.layout === undefined) return { fields: [], log: undefined, all: [], pointers: [] };
-    if (this.known?.pointers.every(([at, target]) => this.word(at) === target)) return this.known;
-    const pointers: Places["pointers"] = [];
+    if (this.cachedLocations?.pointers.every(([at, target]) => this.word(at) === target)) return this.cachedLocations;
+    const pointers: FieldLocations["pointers"] = [];
     const raft = { at: this.layout[0], shape: JSON.parse(this.layout[3]) as GoType };
-    const all = this.fieldsOf(raft, pointers);
+    const all = this.collectFields(raft, pointers);
     const fields = this.replica.fields.flatMap((name): NamedValue[] => {
       const found = all.find(([own]) => own.toLowerCase() === name.toLowerCase());
       return found === undefined ? [] : [[name, found[1]]];
     });
     const log = all.find(([name, { shape }]) => LOG.test(name) && shape.kind === "slice")?.[1];
-    this.known = { fields, log, pointers, all: this.replica.showsAllFields ? this.shownIn("Raft", raft) : [] };
-    return this.known;
+    this.cachedLocations = {
+      fields,
+      log,
+      pointers,
+      all: this.replica.showsAllFields ? this.listTextFields("Raft", raft) : [],
+    };
+    return this.cachedLocations;
   }
 
   /**
    * Lists the fields to show as text. Those of a nested struct are listed one by one, and a sync/atomic type as its
    * value.
    */
-  private shownIn(name: string, { at, shape }: MemoryValue): TextField[] {
+  private listTextFields(name: string, { at, shape }: MemoryValue): TextField[] {
     const { kind, elem, fields } = shape;
     if (kind === "pointer" && elem?.fields !== undefined && this.word(at) !== 0)
-      return this.shownIn(name, { at: this.word(at), shape: elem });
+      return this.listTextFields(name, { at: this.word(at), shape: elem });
     if (fields === undefined)
       return kind === "map" || valueShapeOf(shape) ? [{ name, at, shape: valueShapeOf(shape) }] : [];
     const isAtomic = fields[0]?.[0] === "_";
     return fields
       .filter(([own]) => own !== "persister")
-      .flatMap(([own, offset, of]) => this.shownIn(isAtomic ? name : `${name}.${own}`, { at: at + offset, shape: of }));
+      .flatMap(([own, offset, fieldType]) =>
+        this.listTextFields(isAtomic ? name : `${name}.${own}`, { at: at + offset, shape: fieldType }),
+      );
   }
 
   /** Returns the member `all` of `Inspected.fields`, if a field's text has changed. */
@@ -191,7 +198,7 @@ export class GoInspection {
     const length = Math.min(this.word(log.at + 8), ENTRIES_MAX);
     const bytes = this.bytes.subarray(first, first + length * elem.size);
     const sameBytes = commonLength(bytes, this.logBytes);
-    const same = Math.max(0, Math.floor(sameBytes / elem.size) - (elem.kind === "pointer" ? REREAD : 0));
+    const same = Math.max(0, Math.floor(sameBytes / elem.size) - (elem.kind === "pointer" ? REREAD_ENTRIES : 0));
     const later = Array.from({ length: length - same }, (_, i) =>
       JSON.stringify(this.valueAt({ at: first + (same + i) * elem.size, shape: elem }) ?? null),
     );
@@ -203,25 +210,28 @@ export class GoInspection {
   private logChange(same: number, later: readonly string[]): string[] {
     const isFirst = this.reportedLog === undefined;
     const reported = (this.reportedLog ??= []);
-    let kept = same;
-    while (kept < same + later.length && later[kept - same] === reported[kept]) kept++;
-    const added = later.slice(kept - same);
-    if (added.length === 0 && kept === reported.length && !isFirst) return [];
-    reported.length = kept;
+    let retained = same;
+    while (retained < same + later.length && later[retained - same] === reported[retained]) retained++;
+    const added = later.slice(retained - same);
+    if (added.length === 0 && retained === reported.length && !isFirst) return [];
+    reported.length = retained;
     for (const entry of added) reported.push(entry);
-    return [`"${this.replica.log}":[${[kept, ...added].join(",")}]`];
+    return [`"${this.replica.log}":[${[retained, ...added].join(",")}]`];
   }
 
   /**
    * Returns a struct's fields, followed by those of nested structs. Records in `pointers` each pointer that it follows.
    */
-  private fieldsOf({ at, shape }: MemoryValue, pointers: Places["pointers"]): NamedValue[] {
+  private collectFields({ at, shape }: MemoryValue, pointers: FieldLocations["pointers"]): NamedValue[] {
     if (shape.kind === "pointer" && shape.elem?.fields !== undefined) {
       pointers.push([at, this.word(at)]);
-      return this.word(at) === 0 ? [] : this.fieldsOf({ at: this.word(at), shape: shape.elem }, pointers);
+      return this.word(at) === 0 ? [] : this.collectFields({ at: this.word(at), shape: shape.elem }, pointers);
     }
-    const own = (shape.fields ?? []).map(([name, offset, of]): NamedValue => [name, { at: at + offset, shape: of }]);
-    return [...own, ...own.flatMap(([, place]) => this.fieldsOf(place, pointers))];
+    const own = (shape.fields ?? []).map(([name, offset, fieldType]): NamedValue => [
+      name,
+      { at: at + offset, shape: fieldType },
+    ]);
+    return [...own, ...own.flatMap(([, place]) => this.collectFields(place, pointers))];
   }
 
   private word(at: number): number {
@@ -234,7 +244,7 @@ export class GoInspection {
     if (kind === "bool") return this.bytes[at] !== 0;
     if (INTEGER.test(kind)) return size === 8 ? Number(this.bytes.readBigInt64LE(at)) : this.bytes.readIntLE(at, size);
     if (kind === "string") return this.textAt(this.word(at), this.word(at + 8));
-    if (kind === "interface") return this.heldAt(at);
+    if (kind === "interface") return this.interfaceValueAt(at);
     if (fields !== undefined) return this.structAt(at, fields);
     if (elem === undefined) return undefined;
     const first = this.word(at);
@@ -247,7 +257,7 @@ export class GoInspection {
     return this.bytes.toString("utf8", at, at + Math.min(length, TEXT_MAX)) + (length > TEXT_MAX ? "…" : "");
   }
 
-  private heldAt(at: number): unknown {
+  private interfaceValueAt(at: number): unknown {
     const [, stringType, intType] = this.layout!;
     const shape = { [stringType]: STRING, [intType]: INT }[this.word(at)] as GoType | undefined;
     return shape && this.valueAt({ at: this.word(at + 8), shape });

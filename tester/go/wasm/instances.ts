@@ -4,15 +4,15 @@
  * An instance is wiped, and then initialized again. A copy of initialized memory would share the runtime's random
  * state, and any random numbers that `init` has drawn.
  */
-import { importsFor, type CallingInstance, type BootState } from "./imports";
+import { createImports, type CallingInstance, type BootState } from "./imports";
 import type { GoStep } from "./protocol";
 import { wasm, type WasmModule } from "./web-assembly";
 
 /** An instance whose memory has grown beyond this size isn't worth resetting. */
-const KEPT_BYTES_MAX = 24 * 1_048_576;
+const POOLED_BYTES_MAX = 24 * 1_048_576;
 
 /** The maximum size of the pool, which is enough for seven servers and their clerks. */
-const KEPT_MAX = 24;
+const POOL_SIZE_MAX = 24;
 
 interface GoExports {
   memory: { buffer: ArrayBuffer };
@@ -35,7 +35,7 @@ export class Instance implements CallingInstance {
     module: WasmModule,
     public world: BootState,
   ) {
-    this.exports = new wasm.Instance(module, importsFor(module, this)).exports as GoExports;
+    this.exports = new wasm.Instance(module, createImports(module, this)).exports as GoExports;
     this.isTimeAsked = this.exports.isTimeAsked;
     this.view = Buffer.from(this.exports.memory.buffer);
     this.wordView = new DataView(this.view.buffer);
@@ -84,7 +84,7 @@ export class Instance implements CallingInstance {
   }
 }
 
-export class Instances {
+export class InstancePool {
   private readonly free: Instance[] = [];
   /** The memory of an instance that has never run. */
   private pristine: Buffer | undefined;
@@ -108,6 +108,6 @@ export class Instances {
 
   /** Returns an instance to the pool. Its last call must have returned. */
   giveBack(instance: Instance): void {
-    if (this.free.length < KEPT_MAX && instance.bytes.length <= KEPT_BYTES_MAX) this.free.push(instance);
+    if (this.free.length < POOL_SIZE_MAX && instance.bytes.length <= POOLED_BYTES_MAX) this.free.push(instance);
   }
 }

@@ -11,7 +11,7 @@
  */
 import { Descriptors } from "./descriptors";
 import type { BootState } from "./imports";
-import type { Instance, Instances } from "./instances";
+import type { Instance, InstancePool } from "./instances";
 import type { GoProbe } from "./program";
 import { EFFECTS, type RawEffect } from "./protocol";
 import { GoRecorder, type NoteArguments } from "./recorder";
@@ -46,7 +46,7 @@ export class InstrumentedCopy implements BootState {
   /**
    * True once the instrumented copy has diverged from the graded instance, or has reached `EFFECTS_MAX`. It then stops.
    */
-  isLost = false;
+  isAbandoned = false;
   texts: readonly string[] = [];
   readonly files = new Descriptors();
   readonly skewNs: number;
@@ -61,7 +61,7 @@ export class InstrumentedCopy implements BootState {
   private nowNs = 0;
   private nowUs = 0;
 
-  constructor(instances: Instances, probes: readonly GoProbe[], graded: BootState) {
+  constructor(instances: InstancePool, probes: readonly GoProbe[], graded: BootState) {
     this.recorder = new GoRecorder(probes);
     this.skewNs = graded.skewNs;
     this.environment = graded.environment;
@@ -109,14 +109,15 @@ export class InstrumentedCopy implements BootState {
       return result;
     } finally {
       this.nowUs = nowUs;
-      this.isLost ||= this.crashesIn(call) !== hasCrashed || this.effects.join() !== this.script.effects.join();
+      this.isAbandoned ||=
+        this.replayAndDetectCrash(call) !== hasCrashed || this.effects.join() !== this.script.effects.join();
       this.effectsLeft -= this.effects.length;
-      if (this.effectsLeft < 0) this.isLost = true;
+      if (this.effectsLeft < 0) this.isAbandoned = true;
     }
   }
 
-  release(instances: Instances): void {
-    if (!this.isLost) instances.giveBack(this.instance);
+  release(instances: InstancePool): void {
+    if (!this.isAbandoned) instances.giveBack(this.instance);
   }
 
   /** Gives the program the times of the script. The runtime gets times between those. */
@@ -165,7 +166,7 @@ export class InstrumentedCopy implements BootState {
 
   writeLog(): void {}
 
-  private crashesIn(call: (instance: Instance) => unknown): boolean {
+  private replayAndDetectCrash(call: (instance: Instance) => unknown): boolean {
     this.next = 0;
     this.effects = [];
     this.nowNs = (this.script.firstNs ?? this.nowNs) - 1;

@@ -1,4 +1,4 @@
-import { leaksIn } from "./leaks";
+import { findLeaks } from "./leaks";
 
 const OWN = "submission/kvraft.(*KVServer).Get.func1()\n\tkvraft/server.go:70 +0x5\n";
 const HANDLER = `${OWN}raftlab/labrpc.Serve(0x1)\n\tlabrpc/labrpc.go:9 +0x5\n`;
@@ -8,13 +8,13 @@ function dump(count: number, status: string, { idStep = 3, stack = OWN } = {}): 
 }
 
 test("goroutines that pile up at one line get one warning", () => {
-  expect(leaksIn(dump(40, "chan send, 20 minutes"), () => "")).toEqual([
+  expect(findLeaks(dump(40, "chan send, 20 minutes"), () => "")).toEqual([
     { file: "kvraft/server.go", line: 70, text: expect.stringContaining("40 were still waiting to send on a channel") },
   ]);
 });
 
 test.each(["select", "sleep"])("goroutines that %s forever get a warning", (status) => {
-  expect(leaksIn(dump(40, status), () => dump(40, status))).toMatchObject([{ line: 70 }]);
+  expect(findLeaks(dump(40, status), () => dump(40, status))).toMatchObject([{ line: 70 }]);
 });
 
 test.each([
@@ -22,4 +22,4 @@ test.each([
   ["a pool of workers", dump(64, "chan receive", { idStep: 1 })],
   ["sleepers that end later", dump(40, "sleep")],
   ["unfinished handlers and their helpers", dump(40, "chan receive", { stack: HANDLER }) + dump(40, "chan receive")],
-])("there is no warning for %s", (_, text) => expect(leaksIn(text, () => "")).toEqual([]));
+])("there is no warning for %s", (_, text) => expect(findLeaks(text, () => "")).toEqual([]));

@@ -3,7 +3,7 @@
  */
 import { groupBy } from "../../base/group-by";
 import type { RunWarning } from "../../engine/runtime/mailbox";
-import { goroutinesIn, type Goroutine } from "./stacks";
+import { parseGoroutines, type Goroutine } from "./stacks";
 
 /**
  * The least number of goroutines at one line that counts as a leak. Fewer may just be a few for each peer or each term.
@@ -29,16 +29,17 @@ const IN_RPC = /^raftlab\/labrpc\./m;
  *
  * @param laterDump lets many more timeouts expire, and returns another dump. It is called at most once.
  */
-export function leaksIn(dump: string, laterDump: () => string): RunWarning[] {
+export function findLeaks(dump: string, laterDump: () => string): RunWarning[] {
   let later: Set<number> | undefined;
-  const lasts = (each: Goroutine): boolean =>
-    !TIMED.includes(each.status) || (later ??= new Set(blockedIn(goroutinesIn(laterDump())).map(idOf))).has(idOf(each));
-  const all = goroutinesIn(dump);
+  const isStillBlocked = (each: Goroutine): boolean =>
+    !TIMED.includes(each.status) ||
+    (later ??= new Set(blockedIn(parseGoroutines(laterDump())).map(idOf))).has(idOf(each));
+  const all = parseGoroutines(dump);
   // Each unfinished call or handler may have a helper that waits for it.
   const excused = all.filter(({ text }) => IN_RPC.test(text)).length;
-  const isMany = (pile: readonly Goroutine[]): boolean => batchesAmong(pile) - excused >= LEAKED_MIN;
+  const isMany = (pile: readonly Goroutine[]): boolean => countBatches(pile) - excused >= LEAKED_MIN;
   return [...groupBy(blockedIn(all), ({ frames }) => frames[0])].flatMap(([frame, pile]) => {
-    if (!isMany(pile) || !isMany(pile.filter(lasts))) return [];
+    if (!isMany(pile) || !isMany(pile.filter(isStillBlocked))) return [];
     const [, file, line] = /\((.*):(\d+)\)$/.exec(frame)!;
     const text =
       `goroutines pile up here. After the test, ${pile.length} were still waiting ${WAITS[pile[0].status]}. ` +
@@ -56,7 +57,7 @@ function idOf({ text }: Goroutine): number {
 }
 
 /** Counts the occasions on which goroutines were started. A pool of workers has consecutive ids, so it counts once. */
-function batchesAmong(pile: readonly Goroutine[]): number {
+function countBatches(pile: readonly Goroutine[]): number {
   const ids = new Set(pile.map(idOf));
   return [...ids].filter((id) => !ids.has(id - 1)).length;
 }

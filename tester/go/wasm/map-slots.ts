@@ -25,12 +25,12 @@ export function findSlots(types: RuntimeTypes, map: number, mapType: RuntimeType
   const [, slots] = group.fields;
   const array = types.at(slots.type);
   const type = types.at(array.elem);
-  const wanted = Math.min(types.word(map), most);
+  const limit = Math.min(types.word(map), most);
   const addresses: number[] = [];
   const { first, count } = groupsOf(types, map);
-  for (let i = 0; i < count && addresses.length < wanted; i++) {
+  for (let i = 0; i < count && addresses.length < limit; i++) {
     const at = first + i * group.size;
-    for (let slot = 0; slot < WORD_BYTES && addresses.length < wanted; slot++)
+    for (let slot = 0; slot < WORD_BYTES && addresses.length < limit; slot++)
       if ((types.bytes[at + slot] & UNUSED) === 0) addresses.push(at + slots.offset + slot * type.size);
   }
   return type.fields.length === 2 ? { type, addresses } : undefined;
@@ -55,7 +55,7 @@ export function isSyncMap({ owner, fields }: RuntimeType): boolean {
 
 /** Returns the addresses of the keys and values of a `sync.Map`, or undefined if it is built in another way. */
 export function findSyncEntries(types: RuntimeTypes, at: number, type: RuntimeType): number[][] | undefined {
-  const fieldOf = (struct: number, wanted: string) => types.at(struct).fields.find(({ name }) => name === wanted);
+  const fieldOf = (struct: number, fieldName: string) => types.at(struct).fields.find(({ name }) => name === fieldName);
   const trie = type.fields.at(-1)!;
   const root = fieldOf(trie.type, "root");
   if (root === undefined) return undefined;

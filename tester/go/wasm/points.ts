@@ -46,7 +46,7 @@ const SUBJECT_MAX = 60;
 const KILL_CHECK = /^(is)?killed$/i;
 
 /** A goroutine that is woken through a channel runs at once, so only a stall lets others act before it does. */
-const ON_CHANNELS: readonly (InstrumentedPoint["kind"] | undefined)[] = ["send", "receive", "select"];
+const CHANNEL_KINDS: readonly (InstrumentedPoint["kind"] | undefined)[] = ["send", "receive", "select"];
 
 interface GoroutineProgress {
   /** The number of its latest point. */
@@ -75,9 +75,9 @@ export class Goroutines {
     const point = this.points[number];
     const before = this.all.get(id) ?? { last: TESTER_CALLS, locks: 0 };
     if (point?.kind === "access" && (before.locks > 0 || KILL_CHECK.test(point.function))) return undefined;
-    const hasWaited = !this.running.has(id) && !ON_CHANNELS.includes(this.points[before.last]?.kind);
+    const hasWaited = !this.running.has(id) && !CHANNEL_KINDS.includes(this.points[before.last]?.kind);
     this.running.add(id);
-    this.all.set(id, after(before, point, number));
+    this.all.set(id, advanceProgress(before, point, number));
     if (point === undefined || ["enter", "unlock", "return"].includes(point.kind)) return undefined;
     // Go reuses the ids of goroutines, so `before` may describe one that has ended.
     if (point.kind === "start") return this.segmentOf({ last: TESTER_CALLS, locks: 0 }, number, "gap");
@@ -102,15 +102,15 @@ export class Goroutines {
       isInReplica: point.isInRaft,
       describe: () => ({
         place: `${point.file}:${point.line}`,
-        did: [...new Set([unlock, this.points[last]])].flatMap((each) => (each ? [actionAt(each)] : [])),
-        next: actionAt(point),
+        did: [...new Set([unlock, this.points[last]])].flatMap((each) => (each ? [describeAction(each)] : [])),
+        next: describeAction(point),
         rpcs: { isLast: this.points[last]?.kind === "call", isNext: point.kind === "call" },
       }),
     };
   }
 }
 
-function after(
+function advanceProgress(
   { unlock, locks }: GoroutineProgress,
   point: InstrumentedPoint | undefined,
   last: number,
@@ -134,7 +134,7 @@ function after(
 }
 
 /** Returns a phrase such as `released rf.mu at raft/raft.go:212 (in ticker)`. */
-function actionAt(point: InstrumentedPoint): string {
+function describeAction(point: InstrumentedPoint): string {
   const action = ACTIONS[point.kind].replace("%", () => point.subject.slice(0, SUBJECT_MAX));
   return `${action} at ${point.file}:${point.line} (in ${point.function})`;
 }

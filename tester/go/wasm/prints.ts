@@ -7,9 +7,9 @@ import { BUDGETS } from "../../engine/cluster/budget";
 /**
  * The fraction of the print budget that each boot of a Go server may use. The margin keeps printing from failing a run.
  */
-const SHARE = 0.9;
+const BUDGET_SHARE = 0.9;
 
-const LEFT_OUT = "… (too much output: the tester omits the rest of this second)";
+const OMITTED_NOTICE = "… (too much output: the tester omits the rest of this second)";
 
 export class PrintAllowance {
   private second = -1;
@@ -30,11 +30,11 @@ export class PrintAllowance {
     if (this.isSpent) return undefined;
     this.lines++;
     this.characters += line.length;
-    return this.isSpent ? LEFT_OUT : line;
+    return this.isSpent ? OMITTED_NOTICE : line;
   }
 
   private get isSpent(): boolean {
-    return this.lines > SHARE * BUDGETS.logs.limit || this.characters > SHARE * BUDGETS.logBytes.limit;
+    return this.lines > BUDGET_SHARE * BUDGETS.logs.limit || this.characters > BUDGET_SHARE * BUDGETS.logBytes.limit;
   }
 }
 

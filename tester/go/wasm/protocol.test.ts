@@ -1,6 +1,6 @@
 import type { ServiceInterface } from "../../engine/runtime/entries";
 import type { Boot } from "../../engine/runtime/mailbox";
-import { EFFECTS, nodeStep, stepOf } from "./protocol";
+import { EFFECTS, nodeStep, encodeEvent } from "./protocol";
 
 const SERVICE = {
   server: { className: "Shard" },
@@ -55,7 +55,7 @@ test("a server gets its disk and its limit", () => {
 });
 
 test("an operation names an exported method", () => {
-  expect(stepOf(["ask", 7, "changeConfigTo", "[1]", true])).toMatchObject({
+  expect(encodeEvent(["ask", 7, "changeConfigTo", "[1]", true])).toMatchObject({
     numbers: [7],
     texts: ["ChangeConfigTo", "[1]"],
   });

@@ -28,13 +28,22 @@ import { gobSize } from "./gob-size";
 import { Exit, type BootState } from "./imports";
 import { GoInspection, type MemoryLayout } from "./inspection";
 import type { Receiver } from "./service-fields";
-import { Instances, type Instance } from "./instances";
+import { InstancePool, type Instance } from "./instances";
 import { Goroutines } from "./points";
 import { LoggedLines, PrintAllowance } from "./prints";
 import type { GoProgram } from "./program";
-import { bootStep, DUMP, EFFECTS, GO_KILL_GRACE_US, nodeStep, stepOf, type GoStep, type RawEffect } from "./protocol";
+import {
+  bootStep,
+  DUMP,
+  EFFECTS,
+  GO_KILL_GRACE_US,
+  nodeStep,
+  encodeEvent,
+  type GoStep,
+  type RawEffect,
+} from "./protocol";
 import { review } from "./review";
-import { crashOf, deadlockOf, stackOverflow } from "./stacks";
+import { describeCrash, describeDeadlock, stackOverflow } from "./stacks";
 import { InstrumentedCopy } from "./instrumented-copy";
 import { wasm } from "./web-assembly";
 
@@ -55,15 +64,15 @@ const CHECK_EVERY_NS = 500_000_000;
 const SKEW_MAX_NS = 1_000_000;
 
 /** The maximum number of characters retained from the runtime's output in one event. */
-const REPORT_MAX = 65_536;
+const RUNTIME_OUTPUT_MAX = 65_536;
 
 /** Thrown to abort an event whose effects far exceed any budget. */
 class Flood extends Error {}
 
 /** A compiled Go module, shared by the realms of many runs. */
 export class LoadedGo implements Bootable {
-  readonly instances: Instances;
-  readonly instrumentedInstances: Instances | undefined;
+  readonly instances: InstancePool;
+  readonly instrumentedInstances: InstancePool | undefined;
   readonly checker: EffectChecker;
 
   constructor(readonly program: GoProgram) {
@@ -73,12 +82,12 @@ export class LoadedGo implements Bootable {
     );
     if (foreign !== undefined)
       throw new Error(`it imports ${foreign.module}.${foreign.name}, which the tester doesn't provide`);
-    this.instances = new Instances(module);
+    this.instances = new InstancePool(module);
     const { replica, service, go } = program;
     this.instrumentedInstances =
       go.instrumented === undefined
         ? undefined
-        : new Instances(new wasm.Module(Buffer.from(go.instrumented, "base64")));
+        : new InstancePool(new wasm.Module(Buffer.from(go.instrumented, "base64")));
     // The skeleton names the type of a service's server.
     this.checker = new EffectChecker(replica.className, service && "any");
   }
@@ -123,9 +132,9 @@ class GoRealm implements Mailbox, BootState {
   private readonly loggedLines = new LoggedLines();
   private nowUs = 0;
   /** The output of Go's runtime in the current event. */
-  private report = "";
+  private runtimeOutput = "";
   /** The id of the oldest call from the tester that is blocked (or 0), and how long that call has been blocked. */
-  private waiting = 0;
+  private blockedCall = 0;
   private waitedNs = 0;
   private killedAtUs = -Infinity;
   private isInKillGrace = false;
@@ -146,11 +155,11 @@ class GoRealm implements Mailbox, BootState {
     if (event[0] === "unstall") this.stalled.delete(event[1]);
     if (event[0] === "kill") this.killedAtUs = nowUs;
     this.isInKillGrace = nowUs - this.killedAtUs < GO_KILL_GRACE_US;
-    const isNeedless = event[0] === "fire" && !this.clock.recordFiring(event[1]);
+    const isObsoleteTimer = event[0] === "fire" && !this.clock.recordFiring(event[1]);
     try {
       if (event[0] === "boot") this.boot(JSON.parse(event[1]) as Boot);
-      else if (!isNeedless) this.run(stepOf(event));
-      if (this.waiting !== 0 && this.stalled.size === 0 && this.waitedNs >= DEADLOCK_S * 1e9) this.run(DUMP);
+      else if (!isObsoleteTimer) this.run(encodeEvent(event));
+      if (this.blockedCall !== 0 && this.stalled.size === 0 && this.waitedNs >= DEADLOCK_S * 1e9) this.run(DUMP);
     } catch (error) {
       this.instance = undefined;
       this.failure = this.failureOf(error);
@@ -162,16 +171,16 @@ class GoRealm implements Mailbox, BootState {
     const { effects: raw, state, failure } = this;
     // Print the runtime's output too: Go's builtin `println` writes to the runtime's descriptor, so its text ends up
     // there.
-    if (this.line !== "" || this.report !== "")
-      raw.push(...this.prints([this.line, ...this.report.split("\n")].filter((line) => line !== "")));
-    const timer = this.instance && this.clock.arm(this.waiting === 0 ? Infinity : CHECK_EVERY_NS);
+    if (this.line !== "" || this.runtimeOutput !== "")
+      raw.push(...this.prints([this.line, ...this.runtimeOutput.split("\n")].filter((line) => line !== "")));
+    const timer = this.instance && this.clock.arm(this.blockedCall === 0 ? Infinity : CHECK_EVERY_NS);
     if (timer !== undefined) raw.push(timer);
     if (state !== undefined && failure === undefined) raw.push(state);
     const effects = this.loaded.checker.check(raw, raw.length);
     if (failure !== undefined) effects.push(failure);
     this.effects = [];
     this.size = 0;
-    this.report = "";
+    this.runtimeOutput = "";
     this.line = "";
     this.failure = undefined;
     this.state = undefined;
@@ -183,11 +192,11 @@ class GoRealm implements Mailbox, BootState {
   }
 
   ran(): string | undefined {
-    return this.instrumented?.isLost === false ? this.instrumented.recorder.ran() : undefined;
+    return this.instrumented?.isAbandoned === false ? this.instrumented.recorder.ran() : undefined;
   }
 
   probed(): string {
-    return this.instrumented?.isLost === false ? this.instrumented.recorder.probed() : "";
+    return this.instrumented?.isAbandoned === false ? this.instrumented.recorder.probed() : "";
   }
 
   review(): RunWarning[] {
@@ -222,28 +231,28 @@ class GoRealm implements Mailbox, BootState {
 
   private run(step: GoStep): void {
     this.clock.idle(Infinity);
-    const waiting = this.call((instance) => instance.step(step, this.chooseStall !== undefined)) ?? 0;
-    if (waiting !== this.waiting) this.waitedNs = 0;
-    this.waiting = waiting;
+    const blockedCall = this.call((instance) => instance.step(step, this.chooseStall !== undefined)) ?? 0;
+    if (blockedCall !== this.blockedCall) this.waitedNs = 0;
+    this.blockedCall = blockedCall;
   }
 
   private call<Result>(call: (instance: Instance) => Result): Result | undefined {
     const { instance, instrumented } = this;
     return (
-      instance && (instrumented?.isLost === false ? instrumented.both(instance, this.nowUs, call) : call(instance))
+      instance && (instrumented?.isAbandoned === false ? instrumented.both(instance, this.nowUs, call) : call(instance))
     );
   }
 
   /** Converts an error caused by the module to a failure, and rethrows any other error. */
   private failureOf(error: unknown): Effect {
-    const { report } = this;
-    this.report = "";
+    const { runtimeOutput } = this;
+    this.runtimeOutput = "";
     if (error instanceof Flood)
       return misuse("this server sends, saves or prints too much in one event: check for a loop that never waits");
     const { name, message } = error as Error;
     if (/call stack size/.test(message)) return stackOverflow();
     if (!(error instanceof Exit) && !/^(Runtime|Range|Link)Error$/.test(name)) throw error;
-    return crashOf(report, message, this.loaded.program.go.loops);
+    return describeCrash(runtimeOutput, message, this.loaded.program.go.loops);
   }
 
   pass(point: number, goroutine: number): number {
@@ -274,7 +283,7 @@ class GoRealm implements Mailbox, BootState {
 
   write(descriptor: number, bytes: Buffer): void {
     if (descriptor === 2) {
-      this.report = (this.report + bytes.toString()).slice(-REPORT_MAX);
+      this.runtimeOutput = (this.runtimeOutput + bytes.toString()).slice(-RUNTIME_OUTPUT_MAX);
       return;
     }
     if (this.loggedLines.repeats(bytes, "console")) return;
@@ -304,7 +313,7 @@ class GoRealm implements Mailbox, BootState {
     if (fields[0] === "state") this.state = fields;
     else if (fields[0] === "layout") this.inspection.layout = fields.slice(1) as MemoryLayout;
     else if (fields[0] === "receiver") this.inspection.addReceiver(fields.slice(1) as Receiver);
-    else if (fields[0] === "goroutines") this.failure = deadlockOf(raw[3], DEADLOCK_S, go.loops);
+    else if (fields[0] === "goroutines") this.failure = describeDeadlock(raw[3], DEADLOCK_S, go.loops);
     else if (fields[0] === "holdTimers") this.clock.holdTimers(fields[1] === true);
     else if (fields[0] === "crashDoubt") this.crashDoubt = raw[3];
     else this.add(fields);

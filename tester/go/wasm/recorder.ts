@@ -20,7 +20,7 @@ const LEAVE = 6;
 export type NoteArguments = [kind: number, number: number, goroutine: number, address: number];
 
 /** The maximum number of lines in one turn, after which values are left out. */
-const TURN_MAX = 2_000;
+const TURN_LINES_MAX = 2_000;
 
 export class GoRecorder {
   /** True while the kit calls the submission with its locks forcibly released (inside/realm/peek.go). */
@@ -63,16 +63,16 @@ export class GoRecorder {
   probed(): string {
     this.waits.endTurn();
     const { lines, outdated } = this;
-    const kept = outdated.size === 0 ? lines : lines.filter((line) => !outdated.has(parseInt(line)));
+    const retained = outdated.size === 0 ? lines : lines.filter((line) => !outdated.has(parseInt(line)));
     const mark = outdated.size === 0 ? "" : `?${[...outdated].join()}\n`;
     this.lines = [];
     outdated.clear();
-    return mark + kept.map((line) => `${line}\n`).join("");
+    return mark + retained.map((line) => `${line}\n`).join("");
   }
 
   private read(probe: number, bytes: Buffer, address: number): void {
     const shape = this.probes[probe]?.shape;
-    if (this.lines.length >= TURN_MAX) {
+    if (this.lines.length >= TURN_LINES_MAX) {
       this.outdated.add(probe);
       return;
     }

@@ -9,7 +9,7 @@
 import type { RunWarning } from "../../engine/runtime/mailbox";
 import type { BootState } from "./imports";
 import type { Instance } from "./instances";
-import { LEAKED_MIN, leaksIn } from "./leaks";
+import { LEAKED_MIN, findLeaks } from "./leaks";
 import { DUMP, EFFECTS, WAKE, type RawEffect } from "./protocol";
 
 /** The clock jumps ahead this many times, so that goroutines that only wait for a timeout can end. */
@@ -41,9 +41,9 @@ export function review(instance: Instance): RunWarning[] {
     if (instance.review() >= LEAKED_MIN) instance.step(DUMP, WITH_STALLS);
     return dump;
   };
-  listen((_, raw) => warnings.push(doubtfulCall(raw)));
+  listen((_, raw) => warnings.push(describeCallMistake(raw)));
   if (instance.review() < LEAKED_MIN) return warnings;
-  return [...warnings, ...leaksIn(dumpAfter(JUMPS), () => dumpAfter(MORE_JUMPS))];
+  return [...warnings, ...findLeaks(dumpAfter(JUMPS), () => dumpAfter(MORE_JUMPS))];
 }
 
 /** The texts for each kind of mistake, in the order of inside/guest/review.go. */
@@ -56,6 +56,6 @@ const MISTAKES = [
     "Gob doesn't send zero values, so an old value can survive. Give each Call a new, empty reply.",
 ];
 
-function doubtfulCall([line, kind, , file, field]: RawEffect): RunWarning {
+function describeCallMistake([line, kind, , file, field]: RawEffect): RunWarning {
   return { file, line, text: MISTAKES[kind](field) };
 }

@@ -62,13 +62,13 @@ export class ServiceFields {
   /** Looks through an interface and a pointer. Returns undefined for nil. */
   private targetOf(value: Value): Value | undefined {
     const { types } = this;
-    const held = value.type.kind === "interface" ? this.heldBy(value) : value;
+    const held = value.type.kind === "interface" ? this.unwrapInterface(value) : value;
     if (held?.type.kind !== "pointer") return held;
     return types.word(held.at) === 0 ? undefined : { at: types.word(held.at), type: types.at(held.type.elem) };
   }
 
   /** An interface with methods starts with the address of a table, whose second word is the type. */
-  private heldBy({ at, type: { length: methods } }: Value): Value | undefined {
+  private unwrapInterface({ at, type: { length: methods } }: Value): Value | undefined {
     const { types } = this;
     const first = types.word(at);
     if (first === 0) return undefined;

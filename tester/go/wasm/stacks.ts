@@ -19,7 +19,7 @@ export interface Goroutine {
 /** Matches a frame in the submission, with its function, file and line. Generated files (raftlab.go) are excluded. */
 const FRAME = /^submission\/\S*?[\w-]\.(\S+)\(.*\)\n\t(?!\S*raftlab\.go)(.+\.go:\d+)/gm;
 
-export function goroutinesIn(printed: string): Goroutine[] {
+export function parseGoroutines(printed: string): Goroutine[] {
   const parts = printed.split(/^(?=goroutine \d+ )/m).filter((part) => part.startsWith("goroutine "));
   return parts.map((text) => ({
     status: /\[([^\],]*)/.exec(text)?.[1] ?? "",
@@ -44,7 +44,7 @@ function stackOf(goroutine: Goroutine | undefined): string[] {
 /** The first source line of each loop, keyed by its position, such as `raft/raft.go:12`. */
 export type Loops = Readonly<Record<string, string | undefined>>;
 
-function endless(goroutine: Goroutine, loops: Loops): Effect {
+function endlessLoopFailure(goroutine: Goroutine, loops: Loops): Effect {
   const place = /\((.*)\)$/.exec(goroutine.frames[0] ?? "")?.[1] ?? "";
   return failure("endless", loops[place] ?? "", stackOf(goroutine));
 }
@@ -63,9 +63,9 @@ export function stackOverflow(): Effect {
  * Returns the failure for a program that has terminated. `printed` is the Go runtime's output, and `how` is the
  * engine's error.
  */
-export function crashOf(printed: string, how: string, loops: Loops): Effect {
-  const goroutine = goroutinesIn(printed).at(0);
-  if (goroutine?.text.includes("raftlab/guest.endless(")) return endless(goroutine, loops);
+export function describeCrash(printed: string, how: string, loops: Loops): Effect {
+  const goroutine = parseGoroutines(printed).at(0);
+  if (goroutine?.text.includes("raftlab/guest.endless(")) return endlessLoopFailure(goroutine, loops);
   // Hide addresses, which don't help a student and differ between Go versions.
   const cause = /^(panic|fatal error): .*/m.exec(printed)?.[0].replace(/\b0x[0-9a-f]+/g, "0x…");
   if (cause === undefined)
@@ -90,10 +90,10 @@ const WAITS: readonly (readonly [RegExp, string])[] = [
  * Returns the failure for a server that has blocked a tester call for `seconds`. `printed` is the dump of all its
  * goroutines.
  */
-export function deadlockOf(printed: string, seconds: number, loops: Loops): Effect {
-  const goroutines = goroutinesIn(printed).filter(({ frames }) => frames.length > 0);
+export function describeDeadlock(printed: string, seconds: number, loops: Loops): Effect {
+  const goroutines = parseGoroutines(printed).filter(({ frames }) => frames.length > 0);
   const spinning = goroutines.find(({ text }) => text.includes("raftlab/guest.preempted("));
-  if (spinning !== undefined) return endless(spinning, loops);
+  if (spinning !== undefined) return endlessLoopFailure(spinning, loops);
   const waits = goroutines.map(({ status, text, frames }) => {
     const rank = WAITS.findIndex(([pattern]) => pattern.test(`${status}\n${text}`));
     const callers = frames.slice(1).map((frame) => `  called by ${frame}`);

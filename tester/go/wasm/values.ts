@@ -23,7 +23,7 @@ const KIND_AT = 23;
 /** The bits of that byte that hold the kind. */
 const KIND_MASK = 31;
 /** The kinds (`reflect.Kind`) that are shown inside an interface. */
-const HELD: Readonly<Record<number, ValueShape | undefined>> = {
+const INTERFACE_KINDS: Readonly<Record<number, ValueShape | undefined>> = {
   1: { kind: "bool", size: 1 },
   2: { kind: "int", size: 8 },
   6: { kind: "int", size: 8 },
@@ -47,22 +47,22 @@ function formatValue(bytes: Buffer, at: number, shape: ValueShape): string | und
       return `${bytes[at] !== 0}`;
     case "int":
     case "uint":
-      return integerText(bytes, at, shape);
+      return formatInteger(bytes, at, shape);
     case "float":
       return `${bytes.readDoubleLE(at)}`;
     case "duration":
       return `${Math.round(Number(bytes.readBigInt64LE(at)) / 1e3) / 1e3}ms`;
     case "struct":
-      return listText("{}", shape.fields!.length, (i) => {
+      return formatList("{}", shape.fields!.length, (i) => {
         const [name, offset, field] = shape.fields![i];
         return `${name}: ${formatValue(bytes, at + offset, field) ?? "…"}`;
       });
     default:
-      return indirectText(bytes, [bytes.readUInt32LE(at), at + WORD_BYTES], shape);
+      return formatIndirect(bytes, [bytes.readUInt32LE(at), at + WORD_BYTES], shape);
   }
 }
 
-function integerText(bytes: Buffer, at: number, { kind, size, names }: ValueShape): string {
+function formatInteger(bytes: Buffer, at: number, { kind, size, names }: ValueShape): string {
   const small = (): number => (kind === "int" ? bytes.readIntLE(at, size) : bytes.readUIntLE(at, size));
   const large = (): bigint => (kind === "int" ? bytes.readBigInt64LE(at) : bytes.readBigUInt64LE(at));
   const digits = `${size === WORD_BYTES ? large() : small()}`;
@@ -70,29 +70,29 @@ function integerText(bytes: Buffer, at: number, { kind, size, names }: ValueShap
 }
 
 /** Handles a value whose first word is an address. A string, a slice and an interface have a second word. */
-function indirectText(bytes: Buffer, [first, secondAt]: number[], { kind, elem }: ValueShape): string | undefined {
+function formatIndirect(bytes: Buffer, [first, secondAt]: number[], { kind, elem }: ValueShape): string | undefined {
   if (first === 0) return kind === "string" ? '""' : "nil";
   if (kind === "pointer") return `&${formatValue(bytes, first, elem!) ?? "…"}`;
   const second = bytes.readUInt32LE(secondAt);
   if (kind === "string") return JSON.stringify(bytes.toString("utf8", first, first + Math.min(second, 4 * TEXT_MAX)));
   if (kind === "interface") {
-    const held = HELD[bytes[first + KIND_AT] & KIND_MASK];
+    const held = INTERFACE_KINDS[bytes[first + KIND_AT] & KIND_MASK];
     return held && formatValue(bytes, second, held);
   }
-  return sliceText(bytes, first, second, elem);
+  return formatSlice(bytes, first, second, elem);
 }
 
 /** Gives only the length if the items don't fit. */
-function sliceText(bytes: Buffer, first: number, length: number, elem: ValueShape | undefined): string {
+function formatSlice(bytes: Buffer, first: number, length: number, elem: ValueShape | undefined): string {
   if (length === 0) return "[]";
   const isBytes = elem?.kind === "uint" && elem.size === 1;
-  const items = elem && listText("[]", length, (i) => formatValue(bytes, first + i * elem.size, elem) ?? "…");
+  const items = elem && formatList("[]", length, (i) => formatValue(bytes, first + i * elem.size, elem) ?? "…");
   if (!isBytes && items !== undefined && items.length <= TEXT_MAX) return items;
   return `[${length} ${isBytes ? "byte" : "item"}${length === 1 ? "" : "s"}]`;
 }
 
 /** Stops as soon as the text is too long. */
-function listText([opening, closing]: string, count: number, itemAt: (i: number) => string): string {
+function formatList([opening, closing]: string, count: number, itemAt: (i: number) => string): string {
   let text = opening;
   for (let i = 0; i < count && text.length <= TEXT_MAX; i++) text += `${i === 0 ? "" : ", "}${itemAt(i)}`;
   return text + closing;

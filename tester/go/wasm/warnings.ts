@@ -5,14 +5,14 @@
  * translates it with these functions. go/wording.slow.test.ts checks the result.
  */
 import { nameIn, type EventOf, type TraceEvent } from "../../engine/trace/event";
-import type { Reworded } from "../../submission/language";
+import type { RewordableViolation } from "../../submission/language";
 import { GO_KILL_GRACE_US } from "./protocol";
 
 /** The maximum number of warnings in one message. */
 const WARNINGS_MAX = 3;
 
 /** The texts that replace a law's own, by the law's name. */
-const GO_TEXTS: ReadonlyMap<string, Partial<Reworded>> = new Map([
+const GO_TEXTS: ReadonlyMap<string, Partial<RewordableViolation>> = new Map([
   [
     "killed-is-silent",
     {
@@ -59,7 +59,7 @@ export function spelledInGo(code: string): string {
 }
 
 /** Go has no exceptions, so the message for a panic must not say that something was thrown. */
-function whatHappened({ n, what, error }: Reworded, events: readonly TraceEvent[]): string {
+function describeFailure({ n, what, error }: RewordableViolation, events: readonly TraceEvent[]): string {
   const event = events.at(n);
   if (error === undefined || event?.kind !== "throw" || event.error.how !== "throw") return what;
   return `${nameIn(events[0] as EventOf<"run">, event.server)}: ${error.text}`;
@@ -69,12 +69,12 @@ function whatHappened({ n, what, error }: Reworded, events: readonly TraceEvent[
  * Adds a failed run's warnings to its message, such as one about a field that gob drops. In Go, only the kit logs at
  * the `warn` level, so the program's own output is never included.
  */
-export function withGoWarnings<T extends Reworded>(violation: T, events: readonly TraceEvent[]): T {
+export function withGoWarnings<T extends RewordableViolation>(violation: T, events: readonly TraceEvent[]): T {
   const warnings = events.filter((event) => event.kind === "log").filter(({ level }) => level === "warn");
   const doubts = warnings.filter(({ isDoubt }) => isDoubt);
   // A doubt is a warning that the kit may have caused the failure. It can withhold the grade, so it comes first.
   const texts = [...new Set([...doubts, ...warnings].map(({ text }) => text))].slice(0, WARNINGS_MAX);
-  const what = whatHappened(violation, events);
+  const what = describeFailure(violation, events);
   return {
     ...violation,
     ...GO_TEXTS.get(violation.law),

@@ -5,26 +5,26 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join, dirname } from "node:path";
 import { few } from "../../base/text/few";
-import { machineSentence, systemCode, withFile } from "../../base/machine-error";
+import { describeMachineError, systemCode, withFile } from "../../base/machine-error";
 import { makeFolder } from "../../base/make-folder";
 import { readText } from "../../base/read-text";
 import { protocolOf } from "../../protocols/protocols";
 import { changedFilesFault, fileNamesUnder, verifyChecksum } from "../../run/gate/checksum";
-import { asOwn, type SubstituteReplica } from "../../submission/substitute-file";
+import { withoutPastedMarker, type SubstituteReplica } from "../../submission/substitute-file";
 import { languageOfFiles } from "../../submission/languages";
 import { folderName } from "./folder-name";
 import type { Candidate } from "./candidate";
 import { collectForLabs } from "./for-labs";
-import { hashOf, objectionToOnly, type SubmittedFile, type UploadPath } from "./submission";
+import { hashOf, objectionToSoleUpload, type SubmittedFile, type UploadPath } from "./submission";
 import { currentCourse } from "../../course/course";
 
 /**
  * These errors abort the grading of the whole class. Otherwise incomplete copies would replace those already graded.
  */
-const NO_ROOM = ["ENOSPC", "EDQUOT", "EFBIG"];
+const OUT_OF_SPACE_CODES = ["ENOSPC", "EDQUOT", "EFBIG"];
 
 /** Empties `staging`, copies each submission's graded files into its own folder there, and returns the candidates. */
-export function candidatesOf(
+export function stageCandidates(
   submissions: readonly (Pick<Candidate, "name" | "open" | "openKind"> & { path: UploadPath })[],
   staging: string,
   labs?: readonly string[],
@@ -32,10 +32,10 @@ export function candidatesOf(
 ): Candidate[] {
   rmSync(staging, { recursive: true, force: true });
   return submissions.map(({ name, path, open, openKind }) => {
-    const candidate = candidateOf(name, path, join(staging, folderName(name)), labs, substitute, NO_ROOM);
+    const candidate = candidateOf(name, path, join(staging, folderName(name)), labs, substitute, OUT_OF_SPACE_CODES);
     // The reason in `open` may name other students, so the student is told only what is wrong with the upload itself.
     const objection =
-      (openKind === "unreadable" || openKind === "files") && objectionToOnly(collectForLabs(path, labs));
+      (openKind === "unreadable" || openKind === "files") && objectionToSoleUpload(collectForLabs(path, labs));
     return { ...candidate, open, openKind, objection: objection || undefined };
   });
 }
@@ -54,17 +54,17 @@ export function candidateOf(
   impl: string,
   labs?: readonly string[],
   substitute?: SubstituteReplica,
-  fatal: readonly string[] = [],
+  fatalCodes: readonly string[] = [],
 ): Candidate {
   const { files: own, ignored, notes, problem, fault, ownFolder, spareNote, ...found } = collectForLabs(path, labs);
   const { files, replicaNotes, keepsOwnReplica } = withSubstituteReplica(
-    languageOfFiles(own)?.hasThreads ? own.map(asOwn) : own,
+    languageOfFiles(own)?.hasThreads ? own.map(withoutPastedMarker) : own,
     substitute,
   );
-  const unstaged = stagingFault(files, impl, fatal);
-  const left = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
+  const stagingError = tryStageFiles(files, impl, fatalCodes);
+  const ignoredNotes = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
   const language = languageOfFiles(files);
-  const replaced = language === undefined ? [] : [language.replacedIn(files, currentCourse().holdsToSkeleton)];
+  const replacementNotes = language === undefined ? [] : [language.replacedIn(files, currentCourse().holdsToSkeleton)];
   return {
     name,
     hash: hashOf(files),
@@ -74,20 +74,20 @@ export function candidateOf(
     protocol: found.protocol,
     notes: [
       ...notes,
-      ...notesOn(found.protocol),
-      ...replaced,
+      ...protocolNotes(found.protocol),
+      ...replacementNotes,
       ...replicaNotes,
-      ...left,
+      ...ignoredNotes,
       ...(spareNote ? [spareNote] : []),
     ],
     keepsOwnReplica,
     problem,
-    fault: fault ?? unstaged,
+    fault: fault ?? stagingError,
     isSplit: found.isSplit,
   };
 }
 
-function notesOn(protocol: string | undefined): string[] {
+function protocolNotes(protocol: string | undefined): string[] {
   const title = protocol === undefined ? undefined : protocolOf(protocol).title;
   return title === undefined ? [] : [`The service was tested on ${title}.`];
 }
@@ -109,21 +109,25 @@ function withSubstituteReplica(
  * Stages the files. @returns the error message, if any; an error affects only this submission, and the next command
  * retries
  */
-function stagingFault(files: readonly SubmittedFile[], impl: string, fatal: readonly string[]): string | undefined {
+function tryStageFiles(
+  files: readonly SubmittedFile[],
+  impl: string,
+  fatalCodes: readonly string[],
+): string | undefined {
   try {
     stageFiles(files, impl);
     return undefined;
   } catch (error) {
     const code = systemCode(error);
-    if (code === undefined || fatal.includes(code)) throw error;
+    if (code === undefined || fatalCodes.includes(code)) throw error;
     return code === "ENOENT"
       ? changedFilesFault("it was removed while it was being written").message
-      : machineSentence(error);
+      : describeMachineError(error);
   }
 }
 
 /** Reads back the files that {@link stageFiles} wrote. @throws KitFault if they are missing or have changed */
-export function stagedFiles({ impl, hash }: Pick<Candidate, "impl" | "hash">): SubmittedFile[] {
+export function readStagedFiles({ impl, hash }: Pick<Candidate, "impl" | "hash">): SubmittedFile[] {
   verifyChecksum(impl, hash);
   return fileNamesUnder(impl).map((name) => ({ name, text: readText(impl, name) }));
 }

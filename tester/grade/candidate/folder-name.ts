@@ -12,8 +12,8 @@ const NAME_MAX = 80;
 /** File names that Windows reserves. */
 const RESERVED = /^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
 
-function withHash(kept: string, name: string): string {
-  return `${kept.replace(/^\.+|\.+$/g, "_").toLowerCase()}-${sha256([name]).slice(0, 8)}`;
+function withHash(sanitized: string, name: string): string {
+  return `${sanitized.replace(/^\.+|\.+$/g, "_").toLowerCase()}-${sha256([name]).slice(0, 8)}`;
 }
 
 /**
@@ -22,17 +22,17 @@ function withHash(kept: string, name: string): string {
  * folders.
  */
 export function folderName(name: string): string {
-  const kept = name
+  const sanitized = name
     .normalize("NFC")
     .slice(0, NAME_MAX)
     .replace(/[^\p{L}\p{M}\p{N}._-]/gu, "_");
   const isPlain =
-    kept === name &&
+    sanitized === name &&
     /^[\x21-\x7e]+$/.test(name) &&
     !/^\.|\.$/.test(name) &&
     !RESERVED.test(name) &&
     name === name.toLowerCase();
-  return isPlain ? name : withHash(kept, name);
+  return isPlain ? name : withHash(sanitized, name);
 }
 
 /**
@@ -44,7 +44,7 @@ export function olderFolderName(name: string): string {
 }
 
 /** Returns a submission's folder in `parent`, under its current or its old name, or undefined if there is none. */
-export function folderWithin(parent: string, submission: string): string | undefined {
+export function findSubmissionFolder(parent: string, submission: string): string | undefined {
   return [folderName(submission), olderFolderName(submission)]
     .map((name) => join(parent, name))
     .find((folder) => existsSync(folder));

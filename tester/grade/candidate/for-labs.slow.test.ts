@@ -2,16 +2,16 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { readFiles, readText } from "../../base/read-text";
 import { folderWith } from "../../build/course-sources/course.fixture";
-import { filesAt } from "../../build/course-sources/lab-files";
-import { protocolFor } from "../../cli/choose-protocol";
+import { listFiles } from "../../build/course-sources/lab-files";
+import { resolveProtocol } from "../../cli/choose-protocol";
 import { raftlab } from "../../cli/command.fixture";
 import { currentCourse, useCourse } from "../../course/course";
-import { collectForLabs, gapInProtocol } from "./for-labs";
+import { collectForLabs, whyProtocolIsUngradable } from "./for-labs";
 
 type Files = Record<string, string>;
 
 const STARTERS: Files = Object.fromEntries(
-  [...readFiles(kitRoot(), filesAt(kitRoot(), "starter"))].map(([name, text]) => [name, String(text)]),
+  [...readFiles(kitRoot(), listFiles(kitRoot(), "starter"))].map(([name, text]) => [name, String(text)]),
 );
 
 /** Returns the starters after a student has replaced each stub of these lab parts in starter/px/. */
@@ -42,7 +42,7 @@ describe("lab parts whose code is in different folders", () => {
     const impl = folderWith(files);
     const labs = list.split(",");
     expect(collectForLabs(impl, labs).fault).toMatch(SEPARATELY);
-    expect(() => protocolFor(labs, { impl })).toThrow(SEPARATELY);
+    expect(() => resolveProtocol(labs, { impl })).toThrow(SEPARATELY);
   });
 
   test("a class's grading doesn't advise a retry", async () => {
@@ -80,7 +80,7 @@ describe("the protocol of replica.ts", () => {
       "client.ts": STARTERS["starter/vr/client.ts"],
       "replica.ts": `${STARTERS["starter/raft.ts"]}// startViewChange, doViewChange\n`,
     });
-    expect(gapInProtocol(collectForLabs(folder, ["3a"]).protocol)).toMatch(/Keep the names/);
+    expect(whyProtocolIsUngradable(collectForLabs(folder, ["3a"]).protocol)).toMatch(/Keep the names/);
   });
 
   test("is the same in a bundle that lacks the protocol's own parts", () => {

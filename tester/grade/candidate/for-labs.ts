@@ -18,15 +18,15 @@ import {
   labNames,
   labPart,
   partsBelow,
-  protocolBuiltIn,
+  protocolImplementedIn,
   protocolOfLab,
   runsOnAnyReplica,
 } from "../../course/registry";
 import { protocolOf, protocols } from "../../protocols/protocols";
 import { blankComments } from "../../submission/blank";
 import { foldName } from "../../submission/file-name";
-import { gapsIn } from "../../submission/gaps";
-import { ownPath, specifiersIn } from "../../submission/imports";
+import { findGaps } from "../../submission/gaps";
+import { resolveRelativePath, findRelativeSpecifiers } from "../../submission/imports";
 import { collectSubmission, type Submission, type SubmittedFile, type UploadPath } from "./submission";
 
 export interface SubmissionForLabs extends Submission {
@@ -39,7 +39,7 @@ export interface SubmissionForLabs extends Submission {
 /** Returns the files that the submission has for a protocol. */
 type Collect = (protocol: string) => Submission;
 
-const SPLIT = "The code for these lab parts is in different folders, so test and grade them separately.";
+const SPLIT_MESSAGE = "The code for these lab parts is in different folders, so test and grade them separately.";
 
 /** The protocol of a replica that has the handlers of no known one. */
 const UNKNOWN_PROTOCOL = "plain";
@@ -48,12 +48,12 @@ const UNKNOWN_PROTOCOL = "plain";
  * The protocols whose starters are in subfolders of starter/. VR comes first, because a VR replica's code also contains
  * the names of Paxos's handlers.
  */
-const OTHERS = protocols.filter(({ replica }) => replica.file !== "raft.ts" && replica.handlers.length > 0);
+const OTHER_PROTOCOLS = protocols.filter(({ replica }) => replica.file !== "raft.ts" && replica.handlers.length > 0);
 
-function isImported(wanted: string, files: readonly SubmittedFile[]): boolean {
-  const isWanted = (path = ""): boolean => `${foldName(path).replace(/\.[jt]s$/, "")}.ts` === wanted;
+function isImported(fileName: string, files: readonly SubmittedFile[]): boolean {
+  const isThatFile = (path = ""): boolean => `${foldName(path).replace(/\.[jt]s$/, "")}.ts` === fileName;
   return files.some(({ name, text }) =>
-    specifiersIn(blankComments(text)).some((each) => isWanted(ownPath(name, each))),
+    findRelativeSpecifiers(blankComments(text)).some((each) => isThatFile(resolveRelativePath(name, each))),
   );
 }
 
@@ -64,10 +64,10 @@ export function isOnOtherReplica(files: readonly SubmittedFile[]): boolean {
 }
 
 /** Recognizes a replica by the names of its handlers, which the starter declares. */
-function protocolSpokenIn(files: readonly SubmittedFile[]): string {
+function detectProtocol(files: readonly SubmittedFile[]): string {
   const code = files.map(({ text }) => blankComments(text).toLowerCase()).join("\n");
   const isNamed = (handler: string): boolean => code.includes(handler.toLowerCase());
-  return OTHERS.find(({ replica }) => replica.handlers.every(isNamed))?.name ?? UNKNOWN_PROTOCOL;
+  return OTHER_PROTOCOLS.find(({ replica }) => replica.handlers.every(isNamed))?.name ?? UNKNOWN_PROTOCOL;
 }
 
 function hasFileOf({ files }: Submission, lab: string): boolean {
@@ -77,30 +77,32 @@ function hasFileOf({ files }: Submission, lab: string): boolean {
 }
 
 /** Counts the `todo` calls that remain for these services and those below them. A missing file makes it infinite. */
-function gapsLeft(submission: Submission, services: readonly string[]): number {
+function countTodos(submission: Submission, services: readonly string[]): number {
   if (!services.every((lab) => hasFileOf(submission, lab))) return Infinity;
   const counted = new Set(services);
   for (const lab of counted) for (const below of partsBelow(lab).filter(runsOnAnyReplica)) counted.add(below);
-  return gapsIn(submission.files).filter(({ lab }) => counted.has(lab)).length;
+  return findGaps(submission.files).filter(({ lab }) => counted.has(lab)).length;
 }
 
 /**
  * A copy of a handout has a starter for each protocol. Returns the one whose services have the fewest `todo` calls
  * left.
  */
-function furthest(services: readonly string[], collect: Collect): Submission {
+function collectMostComplete(services: readonly string[], collect: Collect): Submission {
   let best = collect(defaultProtocol());
-  for (const { name } of OTHERS) {
-    if (gapsLeft(best, services) === 0) break;
+  for (const { name } of OTHER_PROTOCOLS) {
+    if (countTodos(best, services) === 0) break;
     const other = collect(name);
-    if (gapsLeft(other, services) < gapsLeft(best, services)) best = other;
+    if (countTodos(other, services) < countTodos(best, services)) best = other;
   }
   return best;
 }
 
-function folderFor(labs: readonly string[], collect: Collect): Submission {
-  const isFree = labs.length > 0 && labs.every(runsOnAnyReplica);
-  return isFree ? furthest(labs, collect) : collect(protocolBuiltIn(labs) ?? defaultProtocol());
+function chooseStarter(labs: readonly string[], collect: Collect): Submission {
+  const runsOnAnyProtocol = labs.length > 0 && labs.every(runsOnAnyReplica);
+  return runsOnAnyProtocol
+    ? collectMostComplete(labs, collect)
+    : collect(protocolImplementedIn(labs) ?? defaultProtocol());
 }
 
 /**
@@ -108,24 +110,24 @@ function folderFor(labs: readonly string[], collect: Collect): Submission {
  * replica, that protocol decides the folder for the services too.
  */
 function isSplit(labs: readonly string[], chosen: Submission, collect: Collect): boolean {
-  const isFree = labs.every(runsOnAnyReplica);
+  const runsOnAnyProtocol = labs.every(runsOnAnyReplica);
   return labs.some((lab) => {
-    if (isFree) return gapsLeft(furthest([lab], collect), [lab]) < gapsLeft(chosen, [lab]);
+    if (runsOnAnyProtocol) return countTodos(collectMostComplete([lab], collect), [lab]) < countTodos(chosen, [lab]);
     return !hasFileOf(chosen, lab) && hasFileOf(collect(protocolOfLab(lab)), lab);
   });
 }
 
 /** Picks the starter folder that holds the code of these lab parts, and detects the protocol of its replica. */
-export function chooseForLabs(labs: readonly string[], collectAnew: Collect): SubmissionForLabs {
+export function chooseForLabs(labs: readonly string[], collectUncached: Collect): SubmissionForLabs {
   const collected = new Map<string, Submission>();
-  const collect: Collect = (protocol) => getOrInsert(collected, protocol, () => collectAnew(protocol));
-  const submission = folderFor(labs, collect);
+  const collect: Collect = (protocol) => getOrInsert(collected, protocol, () => collectUncached(protocol));
+  const submission = chooseStarter(labs, collect);
   if (isSplit(labs, submission, collect))
-    return { files: [], ignored: [], notes: [], problem: SPLIT, fault: SPLIT, isSplit: true };
-  const built = protocolBuiltIn(labs);
+    return { files: [], ignored: [], notes: [], problem: SPLIT_MESSAGE, fault: SPLIT_MESSAGE, isSplit: true };
+  const built = protocolImplementedIn(labs);
   if (!labs.some(runsOnAnyReplica) || built === defaultProtocol() || !isOnOtherReplica(submission.files))
     return submission;
-  return { ...submission, protocol: built ?? protocolSpokenIn(submission.files) };
+  return { ...submission, protocol: built ?? detectProtocol(submission.files) };
 }
 
 /** Collects an upload as the grader does for these lab parts. */
@@ -137,12 +139,15 @@ export function collectForLabs(path: UploadPath, labs: readonly string[] = []): 
  * Returns the submission's own protocol if this lab part runs on any replica, or undefined if the part's protocol
  * applies.
  */
-export function protocolUnder(lab: string, { protocol }: Pick<SubmissionForLabs, "protocol">): string | undefined {
+export function protocolOverrideFor(
+  lab: string,
+  { protocol }: Pick<SubmissionForLabs, "protocol">,
+): string | undefined {
   return runsOnAnyReplica(lab) ? protocol : undefined;
 }
 
 /** Returns why a service on this protocol gets no grade. A correct replica may fail the tests of another protocol. */
-export function gapInProtocol(protocol: string | undefined): string | undefined {
+export function whyProtocolIsUngradable(protocol: string | undefined): string | undefined {
   if (protocol !== UNKNOWN_PROTOCOL || labNames().some((lab) => labPart(lab).protocol === protocol)) return undefined;
   return "The grader can't tell which protocol replica.ts implements. Keep the names of the starter's RPC handlers.";
 }

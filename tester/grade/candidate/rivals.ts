@@ -5,29 +5,29 @@
  */
 import { kitRoot } from "../../base/kit-root";
 import { withPlainLineEnds } from "../../base/text/decode";
-import { filesIn } from "../../submission/sources";
+import { readSubmissionFiles } from "../../submission/sources";
 import { foldName, isDraft, isTestFile } from "../../submission/file-name";
 import { isMainFile } from "../../submission/take";
 import { originalName } from "../../submission/restored-names";
-import { surveyOf } from "../../submission/survey";
-import { textAt } from "../../submission/source-text";
+import { surveyFiles } from "../../submission/survey";
+import { readTextOrEmpty } from "../../submission/source-text";
 import type { Path, Tree } from "../../submission/tree";
 import type { SubmittedFile } from "../../submission/file-selection";
 
 /** The maximum number of files that are compared with the main file. */
 const COMPARED_MAX = 50;
 
-let starter: readonly string[] | undefined;
+let cachedStarterCode: readonly string[] | undefined;
 
 /** Drops blank lines and lines of comment, in which the starters of different releases differ. */
-function codeOf(text: string): string {
+function stripCommentLines(text: string): string {
   const lines = withPlainLineEnds(text).split("\n");
   return lines.filter((line) => !/^\s*(\/\/|\/?\*|$)/.test(line)).join("\n");
 }
 
-function isUntouched(text: string): boolean {
-  starter ??= filesIn(`${kitRoot()}/starter`).map((file) => codeOf(file.text));
-  return starter.includes(codeOf(text));
+function isUnchangedStarter(text: string): boolean {
+  cachedStarterCode ??= readSubmissionFiles(`${kitRoot()}/starter`).map((file) => stripCommentLines(file.text));
+  return cachedStarterCode.includes(stripCommentLines(text));
 }
 
 export function mainFileOf(files: readonly SubmittedFile[]): SubmittedFile | undefined {
@@ -37,7 +37,7 @@ export function mainFileOf(files: readonly SubmittedFile[]): SubmittedFile | und
 /** Whether the main file is missing, empty or still the starter's. */
 export function hasNoWork(files: readonly SubmittedFile[]): boolean {
   const text = mainFileOf(files)?.text ?? "";
-  return text.trim() === "" || isUntouched(text);
+  return text.trim() === "" || isUnchangedStarter(text);
 }
 
 /** Whether a source file declares what a main file must. */
@@ -46,10 +46,11 @@ export function declaresRaft(text: string): boolean {
 }
 
 /** Captures the file's own name in a name from Canvas, Moodle, Blackboard or Brightspace. */
-const UPLOAD = /^(?:.*(?:_\d+_\d+|anon_\w{5}_\d+|_assignsubmission_file|_\d{4}(?:-\d\d){5})_|\d+-\d+ - .* - )(.+)$/;
+const PLATFORM_FILE_NAME =
+  /^(?:.*(?:_\d+_\d+|anon_\w{5}_\d+|_assignsubmission_file|_\d{4}(?:-\d\d){5})_|\d+-\d+ - .* - )(.+)$/;
 
 function isUploadedMain(name: string): boolean {
-  return isMainFile(originalName(UPLOAD.exec(name)?.[1] ?? ""));
+  return isMainFile(originalName(PLATFORM_FILE_NAME.exec(name)?.[1] ?? ""));
 }
 
 export interface OtherVersions {
@@ -68,7 +69,7 @@ export interface OtherVersions {
  * @param files the files that were selected from `folder`
  * @param isOrdered set for separate uploads, whose order decides between the files
  */
-export function otherVersionsIn(
+export function findOtherVersions(
   tree: Tree,
   folder: Path,
   files: readonly SubmittedFile[],
@@ -89,12 +90,12 @@ export function otherVersionsIn(
   };
   const isSource = (name: string): boolean => /\.(ts|go)$/.test(foldName(originalName(name))) && !isTestFile(name);
   const mentionsRaft = (path: Path): number => Number(/raft/i.test(path.at(-1)!));
-  const taken = new Set(files.map(({ name }) => [...folder, name].join("/")));
+  const selectedPaths = new Set(files.map(({ name }) => [...folder, name].join("/")));
   const isOutside = (path: Path): boolean =>
-    path.at(-1)!.endsWith(".ts") && !isBeside(path) && !taken.has(path.join("/")) && !path.some(isDraft);
+    path.at(-1)!.endsWith(".ts") && !isBeside(path) && !selectedPaths.has(path.join("/")) && !path.some(isDraft);
   const isUnused = (path: Path): boolean => {
     const name = path.at(-1)!;
-    const isUsed = name.endsWith(".ts") ? isImported(name) : taken.has(path.join("/"));
+    const isUsed = name.endsWith(".ts") ? isImported(name) : selectedPaths.has(path.join("/"));
     return !isOrdered && isBeside(path) && isSource(name) && !isMainFile(name) && !isDraft(name) && !isUsed;
   };
   const isSpare = (path: Path): boolean => isUnused(path) || (isInHandout && isAtTop(path));
@@ -102,10 +103,10 @@ export function otherVersionsIn(
     (isSpare(path) && isUploadedMain(path.at(-1)!)) ||
     (!isInHandout && (isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path)))));
   const differs = (path: Path): boolean => {
-    const text = textAt(tree, path);
-    return text !== main?.text && !isUntouched(text) && (isCopy(path) || declaresRaft(text));
+    const text = readTextOrEmpty(tree, path);
+    return text !== main?.text && !isUnchangedStarter(text) && (isCopy(path) || declaresRaft(text));
   };
-  const all = [...surveyOf(tree).files].sort((a, b) => mentionsRaft(b) - mentionsRaft(a));
+  const all = [...surveyFiles(tree).files].sort((a, b) => mentionsRaft(b) - mentionsRaft(a));
   const rival = all.filter(isRival).slice(0, COMPARED_MAX).find(differs);
   return rival ? { rival } : { spare: all.filter(isSpare).slice(0, COMPARED_MAX).find(differs) };
 }

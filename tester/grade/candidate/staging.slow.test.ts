@@ -5,21 +5,21 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { limitsOf, MEMORY_LIMIT_MB } from "../../run/limits";
 import type { Sandbox } from "../../run/sandbox/sandbox";
-import { findStrict } from "../../run/sandbox/self-test";
+import { findStrictSandbox } from "../../run/sandbox/self-test";
 import { toyRaft } from "../../run/toy.fixture";
 import { sampleOf } from "../../dev/sample.fixture";
 import type { Candidate } from "./candidate";
 import { LocalExecutor } from "../execute/local";
 import { planLabs } from "../plan";
 import type { LabGrade } from "../result";
-import { candidateOf, candidatesOf } from "./candidates";
+import { candidateOf, stageCandidates } from "./candidates";
 import { ControlRuns } from "../execute/control";
 import { onUnix } from "../../base/platform/systems.fixture";
 
 // Each case has its own executor, so skip the control runs, which would take most of the time.
 jest.spyOn(ControlRuns.prototype, "recheck").mockResolvedValue();
 
-const found = findStrict();
+const found = findStrictSandbox();
 const SANDBOXES: Sandbox[] = [{ kind: "none" }, { kind: "process" }, ...("sandbox" in found ? [found.sandbox] : [])];
 
 let folder: string;
@@ -43,7 +43,7 @@ const [LAB] = planLabs(
   { count: 1 },
   { credit: "all" },
 );
-const stageCandidate = (): Candidate => candidatesOf([{ name: "ada", path: handedIn }], staging)[0];
+const stageCandidate = (): Candidate => stageCandidates([{ name: "ada", path: handedIn }], staging)[0];
 
 async function gradeInSandbox(candidate: Candidate, sandbox: Sandbox): Promise<LabGrade> {
   const confinement = { sandbox, limits: limitsOf(MEMORY_LIMIT_MB) };

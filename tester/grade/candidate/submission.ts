@@ -6,7 +6,7 @@
 import { lstatSync } from "node:fs";
 import { join, basename, dirname } from "node:path";
 import { few } from "../../base/text/few";
-import { machineSentence, systemCode } from "../../base/machine-error";
+import { describeMachineError, systemCode } from "../../base/machine-error";
 import { checksumOf } from "../../run/gate/checksum";
 import { interfaceOf } from "../../run/gate/compile";
 import { defaultProtocol } from "../../course/registry";
@@ -18,12 +18,12 @@ import { openArchive, openInnerArchive } from "../../submission/archive";
 import { originalName, RestoredNames } from "../../submission/restored-names";
 import { pathOnDisk } from "../../submission/disk-name";
 import { languageOfFiles } from "../../submission/languages";
-import { placeOf } from "../../submission/place";
-import { itemsOf, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
-import { surveyOf, type Survey } from "../../submission/survey";
-import { textAt } from "../../submission/source-text";
+import { findSourceFolder } from "../../submission/place";
+import { listSorted, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
+import { surveyFiles, type Survey } from "../../submission/survey";
+import { readTextOrEmpty } from "../../submission/source-text";
 import type { SubmittedFile, FileSelection } from "../../submission/file-selection";
-import { declaresRaft, hasNoWork, otherVersionsIn, type OtherVersions } from "./rivals";
+import { declaresRaft, hasNoWork, findOtherVersions, type OtherVersions } from "./rivals";
 
 export { isEntryFile } from "../../submission/take";
 export type { SubmittedFile } from "../../submission/file-selection";
@@ -36,7 +36,7 @@ const ARCHIVES_MAX = 8;
 /** How many archives may enclose each other. */
 const NESTING_MAX = 2;
 /** Matches names that mark the top folder of a repository. */
-export const IN_REPOSITORY = /^(\.git.*|makefile|package\.json|starter)$/i;
+export const REPOSITORY_MARKER = /^(\.git.*|makefile|package\.json|starter)$/i;
 
 /** Returns the submission's hash: the SHA-256 of its files' names and contents, in hex. */
 export function hashOf(files: readonly SubmittedFile[]): string {
@@ -80,7 +80,9 @@ function catchRefusal(collect: () => Submission): Submission {
     const code = systemCode(error);
     if (code === undefined) throw error;
     const problem = `The submission can't be read: ${code}.`;
-    return isMachineError(error) ? { ...nothing, problem, fault: machineSentence(error) } : { ...nothing, problem };
+    return isMachineError(error)
+      ? { ...nothing, problem, fault: describeMachineError(error) }
+      : { ...nothing, problem };
   }
 }
 
@@ -90,9 +92,9 @@ function isArchive(file: Path): boolean {
 }
 
 /** Says what a submission holds instead of code, or returns undefined if it may hold code after all. */
-function insteadOfCode(tree: Tree, { files, isComplete }: Survey): Submission["instead"] {
+function classifyNonCode(tree: Tree, { files, isComplete }: Survey): Submission["instead"] {
   const texts = files.filter((file) => /\.txt$/i.test(file.at(-1)!)).slice(0, TEXTS_MAX);
-  if (texts.some((file) => declaresRaft(textAt(tree, file)))) return undefined;
+  if (texts.some((file) => declaresRaft(readTextOrEmpty(tree, file)))) return undefined;
   const names = files
     .filter((file) => !isArchive(file))
     .map((file) => file.at(-1)!)
@@ -106,9 +108,9 @@ function insteadOfCode(tree: Tree, { files, isComplete }: Survey): Submission["i
  * Whether the folder has an entry with a matching name. A folder that can't be listed counts as empty, because this
  * only decides the paths shown in feedback, which must never affect a grade.
  */
-function hasName(tree: Tree, folder: Path, isWanted: (name: string) => boolean): boolean {
+function hasName(tree: Tree, folder: Path, matches: (name: string) => boolean): boolean {
   try {
-    return itemsOf(tree, folder).some(({ name }) => isWanted(name));
+    return listSorted(tree, folder).some(({ name }) => matches(name));
   } catch {
     return false;
   }
@@ -123,7 +125,7 @@ function folderInRepository(tree: Tree, folder: Path, files: readonly SubmittedF
   const hasPackages = languageOfFiles(files) !== undefined;
   const top = [
     folder.findIndex((name) => foldName(name) === "starter"),
-    folder.findIndex((_, depth) => hasName(tree, folder.slice(0, depth), (name) => IN_REPOSITORY.test(name))),
+    folder.findIndex((_, depth) => hasName(tree, folder.slice(0, depth), (name) => REPOSITORY_MARKER.test(name))),
     hasPackages ? folder.indexOf("src") : -1,
   ].find((depth) => depth >= 0);
   // Loose files may have been given their package's folder as a prefix, although that folder doesn't exist here.
@@ -133,10 +135,10 @@ function folderInRepository(tree: Tree, folder: Path, files: readonly SubmittedF
 }
 
 /** The contents of an archive inside a submission. */
-type Packed = Submission & { archive: string };
+type InnerArchive = Submission & { archive: string };
 
 class Collector {
-  private opened = 0;
+  private archivesOpened = 0;
 
   /** @param looksForRivals whether to look for other versions of the code after the files have been selected */
   constructor(
@@ -146,21 +148,21 @@ class Collector {
 
   /** Collects the submission at this path. */
   at(path: UploadPath): Submission {
-    if (typeof path !== "string") return this.from(new LooseFiles(path), 0);
+    if (typeof path !== "string") return this.collectFromTree(new LooseFiles(path), 0);
     const found = lstatSync(pathOnDisk(path), { throwIfNoEntry: false });
     if (found === undefined) throw new Refusal("The path doesn't exist.");
     if (found.isSymbolicLink()) throw new Refusal("The path is a link, and links are not followed.");
-    if (found.isDirectory()) return this.from(new FolderTree(path), 0, path);
-    if (archiveEnding(path) !== undefined) return this.from(openArchive(path, openBytes(path)), 1);
+    if (found.isDirectory()) return this.collectFromTree(new FolderTree(path), 0, path);
+    if (archiveEnding(path) !== undefined) return this.collectFromTree(openArchive(path, openBytes(path)), 1);
     throw new Refusal("The file isn't a zip.", "Submit a zip of the source files.");
   }
 
   /** @param nesting the number of archives around the tree */
-  private from(tree: Tree, nesting: number, top?: string): Submission {
+  private collectFromTree(tree: Tree, nesting: number, top?: string): Submission {
     try {
       const own = this.selectFiles(tree, top);
-      if (own.problem !== undefined) return this.fromArchives(tree, nesting, own);
-      return this.looksForRivals ? { ...own, doubt: own.doubt ?? this.packedRival(tree, nesting, own) } : own;
+      if (own.problem !== undefined) return this.collectFromArchives(tree, nesting, own);
+      return this.looksForRivals ? { ...own, doubt: own.doubt ?? this.findRivalInArchives(tree, nesting, own) } : own;
     } finally {
       tree.close();
     }
@@ -168,12 +170,12 @@ class Collector {
 
   private selectFiles(tree: Tree, top: string | undefined): Submission {
     const restored = new RestoredNames(tree);
-    const place = placeOf(restored, this.protocol, serviceFiles());
+    const place = findSourceFolder(restored, this.protocol, serviceFiles());
     const taken = takeFiles(restored, place.folder, interfaceOf(this.protocol).replica.file, serviceFiles());
     const folder = top !== undefined && place.folder.length > 0 ? join(top, ...place.folder) : top;
     const { rival, spare }: OtherVersions =
       this.looksForRivals && taken.problem === undefined
-        ? otherVersionsIn(tree, place.folder, taken.files, { isOrdered: tree instanceof LooseFiles })
+        ? findOtherVersions(tree, place.folder, taken.files, { isOrdered: tree instanceof LooseFiles })
         : {};
     return {
       ...taken,
@@ -182,32 +184,32 @@ class Collector {
       routineNote: place.routineNote,
       ownFolder: folderInRepository(tree, place.folder, taken.files),
       folder: folder !== undefined && restored.notes.size === 0 && pathOnDisk(folder) === folder ? folder : undefined,
-      doubt: rival && mayBeMeant(showName(rival.join("/"))),
+      doubt: rival && describeRival(showName(rival.join("/"))),
       spareNote: spare && `${showName(spare.join("/"))} holds another Raft, which was not graded.`,
     };
   }
 
   /** Reads inner archives, and drops those that hold only documents. */
-  private unpackArchives(tree: Tree, nesting: number, files: readonly Path[]): Packed[] {
+  private unpackArchives(tree: Tree, nesting: number, files: readonly Path[]): InnerArchive[] {
     const all = files
       .filter(isArchive)
       .slice(0, ARCHIVES_MAX + 1)
       .map((file) => ({
         archive: showName(file.join("/")),
         ...catchRefusal(() => {
-          if (nesting > NESTING_MAX || ++this.opened > ARCHIVES_MAX)
+          if (nesting > NESTING_MAX || ++this.archivesOpened > ARCHIVES_MAX)
             throw new Refusal("The submission has too many archives inside it.", "Submit one zip of the source files.");
-          return this.from(openInnerArchive(tree, file), nesting + 1);
+          return this.collectFromTree(openInnerArchive(tree, file), nesting + 1);
         }),
       }));
     return all.filter(({ instead }) => instead !== "documents");
   }
 
   /** Looks for the code in the archives of a tree that has no usable code of its own. */
-  private fromArchives(tree: Tree, nesting: number, own: Submission): Submission {
-    const survey = surveyOf(tree);
+  private collectFromArchives(tree: Tree, nesting: number, own: Submission): Submission {
+    const survey = surveyFiles(tree);
     if (survey.files.some((file) => isMainFile(file.at(-1)!))) return own;
-    const instead = insteadOfCode(tree, survey);
+    const instead = classifyNonCode(tree, survey);
     const packed = this.unpackArchives(tree, nesting, survey.files);
     if (packed.length === 0) return { ...own, instead };
     if (new Set(packed.map(({ files }) => hashOf(files))).size > 1) {
@@ -231,12 +233,13 @@ class Collector {
    * Looks for a different version of the code in an archive beside the selected files. An archive inside a repository
    * or another archive is ignored as a leftover, unless the selected files contain no work.
    */
-  private packedRival(tree: Tree, nesting: number, own: Submission): string | undefined {
+  private findRivalInArchives(tree: Tree, nesting: number, own: Submission): string | undefined {
     const names = tree
       .list([], Infinity)
       .map(({ name }) => name)
       .sort();
-    const isRepository = names.some((name) => IN_REPOSITORY.test(name)) && !names.map(originalName).some(isMainFile);
+    const isRepository =
+      names.some((name) => REPOSITORY_MARKER.test(name)) && !names.map(originalName).some(isMainFile);
     if ((nesting > 0 || isRepository) && !hasNoWork(own.files)) return undefined;
     const packed = this.unpackArchives(
       tree,
@@ -244,11 +247,11 @@ class Collector {
       names.filter((name) => !isDraft(name) && !name.startsWith(".")).map((name) => [name]),
     );
     const rival = packed.find(({ files, instead }) => instead === undefined && hashOf(files) !== hashOf(own.files));
-    return rival && mayBeMeant(rival.archive);
+    return rival && describeRival(rival.archive);
   }
 }
 
-function mayBeMeant(name: string): string {
+function describeRival(name: string): string {
   return `${name} may be the version that the student meant.`;
 }
 
@@ -268,7 +271,7 @@ export function collectSubmission(
 }
 
 /** Returns why an upload can't be graded if it is its author's only one. */
-export function objectionToOnly({ problem, doubt, instead, fault }: Submission): string | undefined {
+export function objectionToSoleUpload({ problem, doubt, instead, fault }: Submission): string | undefined {
   return fault !== undefined || instead !== undefined ? undefined : (problem ?? doubt);
 }
 

@@ -4,8 +4,8 @@ import { NO_PERSON } from "../roster/table/person";
 import { MISSING_TIME } from "../students/missing-time";
 import type { StudentRow } from "../students/row";
 import { NEW_ROW } from "../students/table";
-import { changeList } from "./change-list";
-import { changeLines } from "./change-text";
+import { buildChangeList } from "./change-list";
+import { formatChangeLines } from "./change-text";
 
 const DUE = "2026-12-07T23:59:59Z";
 
@@ -31,8 +31,8 @@ function classOf(members: Member[], due = DUE): GradesFile {
   return { format: "raftlab/grades/1", provenance, grades, students };
 }
 
-function linesOf(...[before, after, options]: Parameters<typeof changeList>): string[] {
-  return changeLines(changeList(before, after, options)).map((line) => line.trim().replace(/ {2,}/g, " | "));
+function linesOf(...[before, after, options]: Parameters<typeof buildChangeList>): string[] {
+  return formatChangeLines(buildChangeList(before, after, options)).map((line) => line.trim().replace(/ {2,}/g, " | "));
 }
 
 const at = (day: number, days?: number): Partial<Grade> => ({
@@ -175,6 +175,6 @@ test("a page may show a student's old total, unless it was that of somebody else
     { login: "ben", grade: { submission: "x" } },
   ]);
   const resubmitted = classOf([{ login: "ada", grade: { submission: "x2", ...weak } }]);
-  expect(changeList(before, swapped).newTotals).toEqual([]);
-  expect(changeList(before, resubmitted).newTotals).toMatchObject([{ before: 20, after: 17 }]);
+  expect(buildChangeList(before, swapped).newTotals).toEqual([]);
+  expect(buildChangeList(before, resubmitted).newTotals).toMatchObject([{ before: 20, after: 17 }]);
 });

@@ -7,16 +7,16 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { counted } from "../../base/text/counted";
-import { areSame } from "../students/adjustments/adjustments-file";
-import { numberIn } from "../formats/gradebook-column";
+import { areSameAdjustments } from "../students/adjustments/adjustments-file";
+import { parseGradebookNumber } from "../formats/gradebook-column";
 import type { Remark } from "../formats/gradebook";
 import type { Grade, GradesFile } from "../result";
 import { sheetOf } from "../sheet";
 import { studentKey } from "../student";
-import { commonGuessesIn, guessesOf, SHARED_MIN } from "./guesses";
-import { changedInputs, factsOf, hasNewFiles, teamChanges, whyNoTotal } from "./inputs";
-import { slipsIn } from "./slips";
-import { pairsOf, type Pair, type Standing } from "./standing";
+import { findCommonGuesses, findNewGuesses, SHARED_MIN } from "./guesses";
+import { describeChangedInputs, describeUnusualInputs, hasNewFiles, teamChanges, whyNoTotal } from "./inputs";
+import { findSlips } from "./slips";
+import { pairStandings, type Pair, type Standing } from "./standing";
 
 export interface Change {
   /** The student, or the submission if it belongs to nobody. */
@@ -55,19 +55,24 @@ interface ListOptions {
 }
 
 /** Lists what changed since `before`. For a first grading, it lists the students whose grade is unusual in some way. */
-export function changeList(before: GradesFile | undefined, after: GradesFile, options: ListOptions = {}): ChangeList {
-  const pairs = pairsOf(before, after).filter(({ was, is }) => [was, is].some(isOfInterest));
-  const guesses = commonGuessesIn(pairs);
+export function buildChangeList(
+  before: GradesFile | undefined,
+  after: GradesFile,
+  options: ListOptions = {},
+): ChangeList {
+  const pairs = pairStandings(before, after).filter(({ was, is }) => [was, is].some(isOfInterest));
+  const guesses = findCommonGuesses(pairs);
   const all = pairs.flatMap((pair) => {
-    const own = guessesOf(pair).filter(({ kind }) => !guesses.has(kind));
+    const own = findNewGuesses(pair).filter(({ kind }) => !guesses.has(kind));
     const change = before === undefined ? firstChange(pair.is!, options) : laterChange(pair, after, options);
     const notes = [...own.map(({ text }) => text), ...change.notes];
-    return change.isNews || own.length > 0 ? { ...identityOf(pair), inputs: change.inputs, notes } : [];
+    return change.isWorthListing || own.length > 0 ? { ...identityOf(pair), inputs: change.inputs, notes } : [];
   });
-  const rankOf = (each: Change): string => `${Number(before && each.before === each.after)} ${each.who.toLowerCase()}`;
-  all.sort((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1));
+  const sortKeyOf = (each: Change): string =>
+    `${Number(before && each.before === each.after)} ${each.who.toLowerCase()}`;
+  all.sort((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1));
   const graded = pairs.filter(({ is }) => is?.grade).length;
-  const { common, changes } = withoutCommon(all, graded);
+  const { common, changes } = extractCommonClauses(all, graded);
   const isFirst = before === undefined;
   return {
     isFirst,
@@ -117,19 +122,23 @@ function identityOf({ was, is }: Pair): Omit<Change, "inputs" | "notes"> {
   return { who: (is ?? was)!.label, submission: is?.grade?.submission, before: was?.points, after: is?.points };
 }
 
-type Clauses = Pick<Change, "inputs" | "notes"> & { isNews: boolean };
+type Clauses = Pick<Change, "inputs" | "notes"> & { isWorthListing: boolean };
 
 function remarksOf({ row }: Standing, { remarks }: ListOptions): readonly Remark[] {
   return (row && remarks?.get(row.key)) ?? [];
 }
 
 function notesOf(pair: Pair, options: ListOptions): string[] {
-  return [...slipsIn(pair), ...remarksOf(pair.is!, options).map(({ text }) => text)];
+  return [...findSlips(pair), ...remarksOf(pair.is!, options).map(({ text }) => text)];
 }
 
 function firstChange(is: Standing, options: ListOptions): Clauses {
-  const lack = is.points === undefined ? [whyNoTotal(is)] : is.grade?.isAbsent ? ["no submission"] : [];
-  return { inputs: [...lack, ...factsOf(is)], notes: notesOf({ is }, options), isNews: true };
+  const missingReasons = is.points === undefined ? [whyNoTotal(is)] : is.grade?.isAbsent ? ["no submission"] : [];
+  return {
+    inputs: [...missingReasons, ...describeUnusualInputs(is)],
+    notes: notesOf({ is }, options),
+    isWorthListing: true,
+  };
 }
 
 /** How many tests of a lab part explain a changed total by default. */
@@ -143,25 +152,25 @@ function whyGone({ grade }: Standing, { provenance }: GradesFile): string {
 
 function laterChange(pair: Pair, after: GradesFile, options: ListOptions): Clauses {
   const { was, is } = pair;
-  if (is === undefined) return { inputs: [whyGone(was!, after)], notes: [], isNews: hasNewTotal(pair) };
+  if (is === undefined) return { inputs: [whyGone(was!, after)], notes: [], isWorthListing: hasNewTotal(pair) };
   const old = was?.grade;
   const now = is.grade;
   const cells = hasNewTotal(pair) ? [] : cellChanges(was, is);
   const remarks = remarksOf(is, options);
-  const hasNewCells = !isDeepStrictEqual(cellFactsOf(was), cellFactsOf(is));
-  const isNews = [
+  const hasNewCells = !isDeepStrictEqual(cellStateOf(was), cellStateOf(is));
+  const isWorthListing = [
     hasNewTotal(pair),
     hasNewFiles(old, now),
     hasNewCircumstances(old, now),
-    !areSame(old?.adjustments, now?.adjustments),
+    !areSameAdjustments(old?.adjustments, now?.adjustments),
     is.isEnrolled && now === undefined && (!was?.isEnrolled || whyNoTotal(was) !== whyNoTotal(is)),
-    slipsIn(pair).length > 0,
+    findSlips(pair).length > 0,
     cells.length > 0,
     remarks.some(({ isUrgent }) => isUrgent || hasNewCells),
   ].includes(true);
-  if (!isNews) return { inputs: [], notes: [], isNews };
-  const inputs = [...changedInputs(was, is, options.testsMax ?? TESTS_SHOWN), ...cells];
-  return { inputs, notes: notesOf(pair, options), isNews };
+  if (!isWorthListing) return { inputs: [], notes: [], isWorthListing };
+  const inputs = [...describeChangedInputs(was, is, options.testsMax ?? TESTS_SHOWN), ...cells];
+  return { inputs, notes: notesOf(pair, options), isWorthListing };
 }
 
 /** Whether the late days or the team changed. A student's page shows both, even if the total stays the same. */
@@ -169,7 +178,7 @@ function hasNewCircumstances(was: Grade | undefined, is: Grade | undefined): boo
   return !!was && !!is && (was.lateness?.days !== is.lateness?.days || teamChanges(was, is).length > 0);
 }
 
-function cellFactsOf(standing: Standing | undefined): unknown {
+function cellStateOf(standing: Standing | undefined): unknown {
   const { published, closedColumns, listedBy = [] } = standing?.row ?? {};
   return [Object.entries(published?.cells ?? {}), closedColumns, listedBy.includes("gradebook")];
 }
@@ -185,14 +194,14 @@ function cellChanges(was: Standing | undefined, { row }: Standing): string[] {
     if (isReopened(column)) return `"${column}": now ${text}, and no longer excused or locked`;
     const before = old.get(column) ?? text;
     // A platform exports 30 as 30.00.
-    return before === text || numberIn(before) === numberIn(text)
+    return before === text || parseGradebookNumber(before) === parseGradebookNumber(text)
       ? []
       : `"${column}": ${before || "empty"} → ${text || "empty"}`;
   });
 }
 
 /** Finds the clauses that apply to everyone with a grade, and removes them from the individual changes. */
-function withoutCommon(all: readonly Change[], graded: number): { common: string[]; changes: Change[] } {
+function extractCommonClauses(all: readonly Change[], graded: number): { common: string[]; changes: Change[] } {
   const lines = all
     .filter(({ submission }) => submission !== undefined)
     .map(({ inputs, notes }) => [...inputs, ...notes]);

@@ -15,21 +15,21 @@ export interface Guess {
   text: string;
 }
 
-export function guessesOf({ was, is }: Pair): Guess[] {
+export function findNewGuesses({ was, is }: Pair): Guess[] {
   const old = was?.row;
   const row = is?.row;
   if (row === undefined) return [];
   const isKnown = (name: string): boolean => old?.submissions.some((each) => each.name === name) === true;
   const guesses = row.submissions.flatMap(({ name, guessedBecause: reason }) =>
-    reason === undefined || isKnown(name) ? [] : guessAbout("submissions", inQuotes(name), reason),
+    reason === undefined || isKnown(name) ? [] : describeGuess("submissions", inQuotes(name), reason),
   );
   const { gradebook, guessedBecause } = row;
   const label = gradebook && fullLabelOf(gradebook);
   if (guessedBecause === undefined || (old?.gradebook && fullLabelOf(old.gradebook) === label)) return guesses;
-  return [...guesses, guessAbout("rows in the gradebook", `the gradebook's row of ${label}`, guessedBecause)];
+  return [...guesses, describeGuess("rows in the gradebook", `the gradebook's row of ${label}`, guessedBecause)];
 }
 
-function guessAbout(things: string, thing: string, reason: string): Guess {
+function describeGuess(things: string, thing: string, reason: string): Guess {
   return { kind: `their ${things} by a guess, because ${reason}`, text: `gets ${thing} by a guess, because ${reason}` };
 }
 
@@ -37,9 +37,9 @@ function guessAbout(things: string, thing: string, reason: string): Guess {
 export const SHARED_MIN = 3;
 
 /** Returns a sentence for each kind of guess that most of the students with a submission share, by that kind. */
-export function commonGuessesIn(pairs: readonly Pair[]): Map<string, string> {
+export function findCommonGuesses(pairs: readonly Pair[]): Map<string, string> {
   const submitters = pairs.filter(({ is }) => is?.row?.submissions.length);
-  const kinds = [...groupBy(pairs.flatMap(guessesOf), ({ kind }) => kind)];
+  const kinds = [...groupBy(pairs.flatMap(findNewGuesses), ({ kind }) => kind)];
   const common = kinds.filter(([, { length }]) => length >= SHARED_MIN && length > submitters.length / 2);
   return new Map(common.map(([kind, { length }]) => [kind, `${counted(length, "student")} get ${kind}.`]));
 }

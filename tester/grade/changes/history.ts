@@ -32,7 +32,7 @@ export type History = z.infer<typeof historySchema>;
  * Whether `list` should replace `old`. A note that `old` already has doesn't count, because a note on a student's cell
  * is repeated until the gradebook is exported again. An empty `old` is always replaced.
  */
-function hasNews(list: ChangeList, old: ChangeList): boolean {
+function hasNewInformation(list: ChangeList, old: ChangeList): boolean {
   const known = new Set([...old.shared, ...old.changes.flatMap(({ who, notes }) => notes.map((note) => who + note))]);
   const isNew = ({ who, before, after, inputs, notes }: Change): boolean =>
     before !== after || inputs.length > 0 || notes.some((note) => !known.has(who + note));
@@ -43,19 +43,21 @@ function hasNews(list: ChangeList, old: ChangeList): boolean {
   );
 }
 
-export function historyAfter(
+export function updateHistory(
   old: History | undefined,
   { newTotals = [], ...list }: ChangeList,
   grades: readonly Grade[],
   today: string,
 ): History {
-  const { changes, changedOn } = old && !hasNews(list, old.changes) ? old : { changes: list, changedOn: today };
-  const pages = new Set<Change["submission"]>(grades.map(({ submission }) => submission));
+  const { changes, changedOn } =
+    old && !hasNewInformation(list, old.changes) ? old : { changes: list, changedOn: today };
+  const submissionsWithPage = new Set<Change["submission"]>(grades.map(({ submission }) => submission));
   const linked = changes.changes.map((each) =>
-    pages.has(each.submission) ? each : { ...each, submission: undefined },
+    submissionsWithPage.has(each.submission) ? each : { ...each, submission: undefined },
   );
   const isCurrent = ({ submission, after }: Change): boolean =>
-    pages.has(submission) && list.changes.every((each) => each.submission !== submission || each.after === after);
+    submissionsWithPage.has(submission) &&
+    list.changes.every((each) => each.submission !== submission || each.after === after);
   const totals = [...(old?.lastChanges ?? []).filter(isCurrent), ...newTotals.map((each) => ({ ...each, on: today }))];
   return {
     changes: { ...changes, changes: linked },

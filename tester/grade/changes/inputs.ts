@@ -6,34 +6,34 @@ import type { Adjustment } from "../../score/corrections";
 import { isSameAdjustment } from "../students/adjustments/adjustments-file";
 import { isOneOfSeveral, isWithheld, noGradeWords, rowProblemsOf, whyOpen, type Grade } from "../result";
 import { inQuotes } from "../roster/table/sheet";
-import { hasLost } from "../students/published";
+import { hasLostSubmission } from "../students/published";
 import { daysInWords } from "../students/timing";
-import { extendedTo, isSameDeadline } from "../time/deadline";
+import { extendDeadline, isSameDeadline } from "../time/deadline";
 import type { Standing } from "./standing";
-import { labChanges } from "./test-changes";
+import { describeTestChanges } from "./test-changes";
 
 /** Returns what sets a new grade apart: its lateness, its extension and its adjustments. */
-export function factsOf(standing: Standing): string[] {
+export function describeUnusualInputs(standing: Standing): string[] {
   const { lateness, adjustments = [] } = standing.grade ?? {};
-  const extension = extensionOf(standing);
+  const extension = describeExtension(standing);
   return [
     ...(lateness === undefined || isWithheld(standing.grade!)
       ? []
       : [lateness.days ? daysInWords(lateness.days) : "flagged as late"]),
     ...(extension === undefined ? [] : [`extension: ${extension}`]),
-    ...adjustments.map((each) => `adjustment: ${amountOf(each)}`),
+    ...adjustments.map((each) => `adjustment: ${describeAdjustment(each)}`),
   ];
 }
 
 /** A platform may list the class's deadline as a student's own, which is no extension. */
-function extensionOf({ extension, late }: Standing): string | undefined {
+function describeExtension({ extension, late }: Standing): string | undefined {
   if (late?.dueMs === undefined) return undefined;
-  const endMs = extendedTo(extension, late.dueMs);
+  const endMs = extendDeadline(extension, late.dueMs);
   if (endMs < late.dueMs || isSameDeadline(endMs, late.dueMs)) return undefined;
   return extension.replace(/^1 (day|hour)s$/, "1 $1").replace(/^(.{10})T(.{5}).*/, "until $1 $2");
 }
 
-export function amountOf({ kind, points, lab, reason }: Adjustment): string {
+export function describeAdjustment({ kind, points, lab, reason }: Adjustment): string {
   const amount = kind === "total" ? `total ${points}` : `${points < 0 ? "" : "+"}${points}`;
   return `${amount}${lab === undefined ? "" : ` in ${lab.toUpperCase()}`}, ${inQuotes(reason)}`;
 }
@@ -43,7 +43,7 @@ export function whyNoTotal({ row, grade, isEnrolled }: Standing): string {
   if (row !== undefined && row.submissions.length > 1) return `${row.submissions.length} submissions`;
   if (row?.isWaiting) return "a submission that may be this student's is open";
   if (grade === undefined && !isEnrolled) return "no longer in the class";
-  if (row !== undefined && hasLost(row) && grade === undefined) return "the graded submission is missing";
+  if (row !== undefined && hasLostSubmission(row) && grade === undefined) return "the graded submission is missing";
   if (grade === undefined) return row?.isMissing ? "no submission, although the platform has one" : "no submission";
   return whyGradeLacksTotal(grade);
 }
@@ -64,25 +64,30 @@ export function hasNewFiles(was: Grade | undefined, is: Grade | undefined): bool
  *
  * @param testsMax how many tests to name in each lab part, if the files are the same
  */
-export function changedInputs(was: Standing | undefined, is: Standing, testsMax: number): string[] {
+export function describeChangedInputs(was: Standing | undefined, is: Standing, testsMax: number): string[] {
   const old = was?.grade;
   const now = is.grade;
   if (now === undefined) return [whyNoTotal(is), ...(old?.isAbsent ? adjustmentChanges(old.adjustments, []) : [])];
   const status = is.points === undefined ? [whyNoTotal(is)] : [];
   if (old === undefined)
-    return [...(now.isAbsent ? [] : [`submission: ${inQuotes(now.submission)}`]), ...factsOf(is), ...status];
-  const tests = hasNewFiles(old, now) || now.isAbsent || status.length > 0 ? [] : labChanges(old, now, testsMax);
+    return [
+      ...(now.isAbsent ? [] : [`submission: ${inQuotes(now.submission)}`]),
+      ...describeUnusualInputs(is),
+      ...status,
+    ];
+  const tests =
+    hasNewFiles(old, now) || now.isAbsent || status.length > 0 ? [] : describeTestChanges(old, now, testsMax);
   return [
     ...fileChanges(old, now),
     ...lateChanges(was!, is),
     ...(old.submission === now.submission ? teamChanges(old, now) : []),
     ...(rowProblemsOf(now).length > 0 ? [] : adjustmentChanges(old.adjustments, now.adjustments)),
-    ...(status.length > 0 ? status : releaseOf(old)),
+    ...(status.length > 0 ? status : describeLiftedHold(old)),
     ...(tests.length > 0 ? [`tests: ${tests.join(" ").replace(/\.$/, "")}`] : []),
   ];
 }
 
-function releaseOf(old: Grade): string[] {
+function describeLiftedHold(old: Grade): string[] {
   if (isWithheld(old)) return ["no longer withheld"];
   return whyOpen(old) !== undefined || isOneOfSeveral(old) ? ["no longer open"] : [];
 }
@@ -103,13 +108,13 @@ export function teamChanges(old: Grade, now: Grade): string[] {
 function lateChanges(was: Standing, is: Standing): string[] {
   const [old, now] = [was, is].map(({ grade }) => ({ percent: 0, ...grade!.lateness }));
   if (old.days === now.days) return old.percent === now.percent ? [] : [`penalty: now ${now.percent}%`];
-  const inputs = lateInputs(was, is);
+  const inputs = changedLatenessInputs(was, is);
   const isUnknown = inputs.includes("time") && is.grade!.times === undefined;
   return [`${inputs.join(" and ")}: now ${isUnknown ? "unknown" : daysInWords(now.days)}`];
 }
 
 /** Returns the inputs that can have changed the late days. */
-function lateInputs(was: Standing, is: Standing): string[] {
+function changedLatenessInputs(was: Standing, is: Standing): string[] {
   const [old, now] = [was, is].map(({ grade, late }) => ({
     ...late,
     timeMs: Date.parse(grade!.times?.submitted ?? ""),
@@ -125,14 +130,14 @@ function lateInputs(was: Standing, is: Standing): string[] {
 
 function adjustmentChanges(old: readonly Adjustment[] = [], now: readonly Adjustment[] = []): string[] {
   return [
-    ...surplusOf(now, old).map((each) => `adjustment: ${amountOf(each)}`),
-    ...surplusOf(old, now).map((each) => `adjustment removed: ${amountOf(each)}`),
+    ...subtractAdjustments(now, old).map((each) => `adjustment: ${describeAdjustment(each)}`),
+    ...subtractAdjustments(old, now).map((each) => `adjustment removed: ${describeAdjustment(each)}`),
   ];
 }
 
 /** Returns the adjustments that occur more often in `one` than in `other`. */
-function surplusOf(one: readonly Adjustment[], other: readonly Adjustment[]): Adjustment[] {
-  const countIn = (all: readonly Adjustment[], wanted: Adjustment): number =>
-    all.filter((each) => isSameAdjustment(each, wanted)).length;
+function subtractAdjustments(one: readonly Adjustment[], other: readonly Adjustment[]): Adjustment[] {
+  const countIn = (all: readonly Adjustment[], adjustment: Adjustment): number =>
+    all.filter((each) => isSameAdjustment(each, adjustment)).length;
   return one.filter((each, i) => countIn(one.slice(0, i + 1), each) > countIn(other, each));
 }

@@ -2,11 +2,11 @@
  * Warns the instructor of likely slips (mistakes) in the inputs of a student's grade, such as an older attempt that has
  * replaced a newer one. It compares only two gradings, and never changes a grade.
  */
-import { areSame, isSameAdjustment } from "../students/adjustments/adjustments-file";
+import { areSameAdjustments, isSameAdjustment } from "../students/adjustments/adjustments-file";
 import { hasSetTotal } from "../hand-graded";
 import type { Grade } from "../result";
 import { isWaived } from "../students/missing-time";
-import { amountOf, hasNewFiles } from "./inputs";
+import { describeAdjustment, hasNewFiles } from "./inputs";
 import type { Pair, Standing } from "./standing";
 
 /** Returns the submission time in whole minutes, because a spreadsheet drops the seconds when it saves a file again. */
@@ -15,28 +15,28 @@ function minuteOf({ times }: Grade): number {
 }
 
 /** Returns the notes that need no comparison. */
-function statesOf({ grade, row }: Standing): string[] {
+function currentStateNotes({ grade, row }: Standing): string[] {
   const missing = grade!.isAbsent && row?.isMissing && "the platform has a submission that the download lacks";
   const waiver = isWaived(grade!) && "the adjustment waives the late penalty";
   return [missing, grade!.timeDispute, waiver].filter((note) => typeof note === "string");
 }
 
-export function slipsIn({ was, is }: Pair): string[] {
+export function findSlips({ was, is }: Pair): string[] {
   if (is?.grade === undefined) return [];
-  const states = statesOf(is);
+  const states = currentStateNotes(is);
   if (was?.grade === undefined) return states;
   const parts = hasTotalForOtherParts(was.grade, is.grade) ? ["the total was set for other lab parts"] : [];
-  if (hasNewFiles(was.grade, is.grade)) return [...slipsInFiles(was.grade, is.grade), ...parts, ...states];
-  const oldNotes = Object.is(minuteOf(was.grade), minuteOf(is.grade)) ? statesOf(was) : [];
+  if (hasNewFiles(was.grade, is.grade)) return [...findSlipsInNewFiles(was.grade, is.grade), ...parts, ...states];
+  const oldNotes = Object.is(minuteOf(was.grade), minuteOf(is.grade)) ? currentStateNotes(was) : [];
   return [...parts, ...states.filter((note) => !oldNotes.includes(note))];
 }
 
 function hasTotalForOtherParts(was: Grade, is: Grade): boolean {
   const [old, now] = [was, is].map(({ labs }) => labs.map(({ lab }) => lab).join());
-  return old !== now && hasSetTotal(is) && areSame(was.adjustments, is.adjustments);
+  return old !== now && hasSetTotal(is) && areSameAdjustments(was.adjustments, is.adjustments);
 }
 
-function slipsInFiles(was: Grade, is: Grade): string[] {
+function findSlipsInNewFiles(was: Grade, is: Grade): string[] {
   const isOlder = (is.uploadOrder ?? Infinity) < (was.uploadOrder ?? 0) || minuteOf(is) < minuteOf(was);
   const old = (is.adjustments ?? []).filter(
     (each) =>
@@ -47,7 +47,8 @@ function slipsInFiles(was: Grade, is: Grade): string[] {
     ...(minuteOf(is) === minuteOf(was) ? ["the same time as before"] : []),
     ...(isOlder ? ["an older attempt than before"] : []),
     ...old.map(
-      (each) => `the adjustment was made for ${was.isAbsent ? "no submission" : "other files"} (${amountOf(each)})`,
+      (each) =>
+        `the adjustment was made for ${was.isAbsent ? "no submission" : "other files"} (${describeAdjustment(each)})`,
     ),
   ];
 }

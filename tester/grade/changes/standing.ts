@@ -5,11 +5,11 @@
 import { indexBy } from "../../base/group-by";
 import { hasTotal, type Grade, type GradesFile } from "../result";
 import { sheetOf } from "../sheet";
-import { withTable } from "../students/join/convert";
+import { withStudentTable } from "../students/join/convert";
 import { pairRows } from "../students/join/join";
 import { gradeFinder, isInOtherShard } from "../students/published";
 import type { StudentRow } from "../students/row";
-import { enrollmentIn, labelOfRow, rowsBySubmission } from "../students/table";
+import { makeEnrollmentCheck, labelOfRow, rowsBySubmission } from "../students/table";
 import { longestExtension } from "../students/timing";
 import type { LateRule } from "../time/deadline";
 
@@ -33,10 +33,10 @@ export interface Pair {
   is?: Standing | undefined;
 }
 
-function standingsIn(file: GradesFile): Standing[] {
-  const { grades, students = [], provenance } = withTable(file);
+function collectStandings(file: GradesFile): Standing[] {
+  const { grades, students = [], provenance } = withStudentTable(file);
   const gradeOf = gradeFinder(grades);
-  const isEnrolled = enrollmentIn(students);
+  const isEnrolled = makeEnrollmentCheck(students);
   const owners = rowsBySubmission(students);
   const late = provenance?.late;
   const resultOf = (
@@ -51,7 +51,7 @@ function standingsIn(file: GradesFile): Standing[] {
     return { grade, points: grade && hasTotal(grade) ? sheetOf(grade).earned : undefined, late, extension };
   };
   const own = students.filter((row) => !isInOtherShard(row, gradeOf(row)));
-  const strays = grades.filter((each) => !each.isAbsent && !each.isForNobody && !owners.has(each.submission));
+  const unowned = grades.filter((each) => !each.isAbsent && !each.isForNobody && !owners.has(each.submission));
   return [
     ...own.map((row) => ({
       label: labelOfRow(row),
@@ -59,7 +59,7 @@ function standingsIn(file: GradesFile): Standing[] {
       isEnrolled: isEnrolled(row),
       ...resultOf(gradeOf(row), [row]),
     })),
-    ...strays.map((grade) => ({ label: grade.submission, isEnrolled: false, ...resultOf(grade) })),
+    ...unowned.map((grade) => ({ label: grade.submission, isEnrolled: false, ...resultOf(grade) })),
   ];
 }
 
@@ -67,7 +67,10 @@ function standingsIn(file: GradesFile): Standing[] {
  * Returns a function that finds a student's earlier standing. It matches rows by their contents first and by key
  * second, because a merged grading takes its keys from its shards.
  */
-function rowPairer(before: readonly Standing[], after: readonly Standing[]): (row: StudentRow) => Standing | undefined {
+function makeEarlierStandingFinder(
+  before: readonly Standing[],
+  after: readonly Standing[],
+): (row: StudentRow) => Standing | undefined {
   const listed = (all: readonly Standing[]): StudentRow[] =>
     all.flatMap(({ row }) => (row?.listedBy.length ? row : []));
   const { rightOf, leftOf } = pairRows(listed(after), listed(before));
@@ -81,16 +84,16 @@ function rowPairer(before: readonly Standing[], after: readonly Standing[]): (ro
 }
 
 /** Returns a pair for everyone in this grading, and then one for everyone who was only in the earlier one. */
-export function pairsOf(earlier: GradesFile | undefined, file: GradesFile): Pair[] {
-  const after = standingsIn(file);
-  const before = earlier === undefined ? [] : standingsIn(earlier);
-  const earlierOf = rowPairer(before, after);
-  const strays = new Map(before.filter(({ row }) => !row).map((each) => [each.label, each]));
+export function pairStandings(earlier: GradesFile | undefined, file: GradesFile): Pair[] {
+  const after = collectStandings(file);
+  const before = earlier === undefined ? [] : collectStandings(earlier);
+  const earlierOf = makeEarlierStandingFinder(before, after);
+  const unowned = new Map(before.filter(({ row }) => !row).map((each) => [each.label, each]));
   // In a grading without a table of students, a standing is a submission, so it is matched by the submission's name.
   const hadTable = before.some(({ row }) => row);
   const pairs = after.map((is) => {
     const own = is.row && earlierOf(is.row);
-    return { is, was: own ?? (is.row && hadTable ? undefined : is.grade && strays.get(is.grade.submission)) };
+    return { is, was: own ?? (is.row && hadTable ? undefined : is.grade && unowned.get(is.grade.submission)) };
   });
   const paired = new Set(pairs.map(({ was }) => was));
   const names = new Set(file.grades.map(({ submission }) => submission));

@@ -1,13 +1,13 @@
 import { FAILED_TEST, gradeOf, labWith, LOST_TEST, testWith } from "../grade.fixture";
 import type { LabGrade } from "../result";
-import { labChanges } from "./test-changes";
+import { describeTestChanges } from "./test-changes";
 
 const PASSED = labWith([testWith()]);
 const { token, violation } = FAILED_TEST.failure!;
 const WARNED = testWith({ scenario: FAILED_TEST.scenario, warnings: [{ law: violation.law, token, text: "" }] });
 
 const changesOf = (before: LabGrade[], after: LabGrade[], testsMax = Infinity): string[] =>
-  labChanges(gradeOf("ada", before), gradeOf("ada", after), testsMax);
+  describeTestChanges(gradeOf("ada", before), gradeOf("ada", after), testsMax);
 
 test.each<[LabGrade, LabGrade, string]>([
   [

@@ -7,25 +7,25 @@ import { counted } from "../../base/text/counted";
 import type { RegradeOptions } from "../folder/regrading";
 import { JOURNAL_FILE } from "../folder/outputs";
 import {
-  doneBefore,
+  countReusableParts,
   gradeAll,
   groundHashOf,
   type GraderContext,
   withPreviews,
   sampleOf,
-  verify,
+  verifyByRegrading,
 } from "../execute/grader";
 import type { Candidate } from "../candidate/candidate";
 import { graderKit, type GraderKit } from "../execute/grader-kit";
 import { GradeJournal } from "../execute/journal";
-import { planFor, type GradingPlan } from "../plan";
+import { planForSubmission, type GradingPlan } from "../plan";
 import { type Grade, type LabGrade, isLabGraded } from "../result";
 import { labNames } from "../../course/registry";
 import type { Listener } from "../listener";
 import { hostname } from "node:os";
 import { LocalExecutor } from "../execute/local";
-import { queueAddress } from "../execute/queue/redis";
-import { patienceFor, QueueExecutor } from "../execute/queue/executor";
+import { parseQueueAddress } from "../execute/queue/redis";
+import { progressTimeoutFor, QueueExecutor } from "../execute/queue/executor";
 import type { Confinement } from "../../run/sandbox/sandbox";
 
 export interface ExecutorOptions {
@@ -47,24 +47,24 @@ export interface ExecutorContext {
 
 type Executor = Pick<GraderContext, "atOnce" | "execute"> & { close(): Promise<void> };
 
-async function executorFor(candidates: readonly Candidate[], context: ExecutorContext): Promise<Executor> {
+async function openExecutor(candidates: readonly Candidate[], context: ExecutorContext): Promise<Executor> {
   const { options, confinement, signal } = context;
   const { queue, jobs: atOnce, timeoutMs } = options;
-  if (queue !== undefined) return queueExecutor(queue, graderKit(candidates), context);
+  if (queue !== undefined) return openQueueExecutor(queue, graderKit(candidates), context);
   // In a small class, each submission gets several child processes, so that no core is idle.
   const jobs = Math.max(1, Math.floor(atOnce / candidates.length));
   const local = new LocalExecutor({ jobs, timeoutMs, confinement, signal });
   return { atOnce, execute: local.execute.bind(local), close: async () => local.close() };
 }
 
-async function queueExecutor(
+async function openQueueExecutor(
   url: string,
   kit: GraderKit,
   { options: { out, env, timeoutMs }, signal, listener }: ExecutorContext,
 ): Promise<Executor> {
-  const address = queueAddress(url, env.RAFTLAB_QUEUE_PASSWORD);
+  const address = parseQueueAddress(url, env.RAFTLAB_QUEUE_PASSWORD);
 
-  const queue = await QueueExecutor.open(address, kit, signal, listener.note, patienceFor(timeoutMs));
+  const queue = await QueueExecutor.open(address, kit, signal, listener.note, progressTimeoutFor(timeoutMs));
   // Collecting a result removes it, so two graders must not share a job. Job keys therefore include the hostname and
   // folder.
   const execute: GraderContext["execute"] = (candidate, lab, earlier) => {
@@ -79,12 +79,12 @@ async function queueExecutor(
 export async function testClass(
   all: readonly Candidate[],
   plan: GradingPlan,
-  again: RegradeOptions,
-  testing: ExecutorContext,
+  regradeOptions: RegradeOptions,
+  executorContext: ExecutorContext,
 ): Promise<Grade[] | undefined> {
-  const { signal, listener } = testing;
-  const context = meansFrom(all, plan, testing.options.out, again);
-  const executor = await executorFor(all, testing);
+  const { signal, listener } = executorContext;
+  const context = prepareGraderContext(all, plan, executorContext.options.out, regradeOptions);
+  const executor = await openExecutor(all, executorContext);
   const parts = all.filter(({ open }) => open === undefined).length * plan.labs.length;
   const progress = listener.progress("lab parts");
   let count = 0;
@@ -92,9 +92,9 @@ export async function testClass(
     progress.update(++count, parts);
     if (!isOld) listener.graded(unit, count, parts);
   };
-  const before = doneBefore(all, plan, context);
+  const before = countReusableParts(all, plan, context);
   if (before > 0) listener.note(`${before} of ${parts} lab parts were already graded. Continuing from there.`);
-  const graded = await testAll(all, plan, { ...context, ...executor, signal, done }, listener).finally(() => {
+  const graded = await gradeWithPreviews(all, plan, { ...context, ...executor, signal, done }, listener).finally(() => {
     progress.clear();
     return executor.close();
   });
@@ -104,7 +104,7 @@ export async function testClass(
   return undefined;
 }
 
-async function testAll(
+async function gradeWithPreviews(
   all: readonly Candidate[],
   plan: GradingPlan,
   context: GraderContext,
@@ -119,27 +119,30 @@ async function testAll(
   return withPreviews(grades, all, plan, { ...context, done }).finally(() => progress.clear());
 }
 
-function meansFrom(
+function prepareGraderContext(
   all: readonly Candidate[],
   plan: GradingPlan,
   out: string,
-  again: RegradeOptions,
+  regradeOptions: RegradeOptions,
 ): Pick<GraderContext, "kit" | "journal" | "counts"> {
   const kit = graderKit();
   const labs = [...plan.labs, ...(plan.preview ?? [])];
-  const planned = all.flatMap((candidate) => labs.map((lab) => ({ candidate, lab: planFor(candidate, lab) })));
+  const planned = all.flatMap((candidate) =>
+    labs.map((lab) => ({ candidate, lab: planForSubmission(candidate, lab) })),
+  );
   const plans = new Map(planned.map(({ candidate, lab }) => [groundHashOf(kit, lab, candidate), lab]));
   const ground = { plans, labs: labNames() };
   const journal = new GradeJournal(join(out, JOURNAL_FILE), ground);
-  if (again.compare !== undefined && journal.size === 0) journal.takeOver(join(again.compare, JOURNAL_FILE), ground);
-  return { kit, journal, counts: (name, lab) => !isWantedAgain(name, lab, again) };
+  if (regradeOptions.compare !== undefined && journal.size === 0)
+    journal.importFrom(join(regradeOptions.compare, JOURNAL_FILE), ground);
+  return { kit, journal, counts: (name, lab) => !shouldRegrade(name, lab, regradeOptions) };
 }
 
 /**
  * --only limits --failed and --force to some submissions, and by itself implies --force. Ungraded parts are always
  * retried.
  */
-function isWantedAgain(name: string, lab: LabGrade, { force = false, failed = false, only }: RegradeOptions): boolean {
+function shouldRegrade(name: string, lab: LabGrade, { force = false, failed = false, only }: RegradeOptions): boolean {
   if (!isLabGraded(lab)) return true;
   if (only !== undefined && !only.includes(name)) return false;
   return force || (failed ? lab.earned < lab.points : only !== undefined);
@@ -154,17 +157,20 @@ export async function verifySample(
   { candidates, tested }: { candidates: readonly Candidate[]; tested: readonly Grade[] },
   plan: GradingPlan,
   size: number,
-  testing: ExecutorContext,
+  executorContext: ExecutorContext,
 ): Promise<boolean> {
-  const { signal, listener } = testing;
+  const { signal, listener } = executorContext;
 
   const sample = sampleOf(candidates, size);
-  const executor = await executorFor(sample, { ...testing, options: { ...testing.options, queue: undefined } });
-  const differing = await verify(sample, tested, plan, executor, signal);
+  const executor = await openExecutor(sample, {
+    ...executorContext,
+    options: { ...executorContext.options, queue: undefined },
+  });
+  const differing = await verifyByRegrading(sample, tested, plan, executor, signal);
   await executor.close();
   for (const { submission, lab, what } of differing) listener.result(`${submission} ${lab}: ${what}`);
   const count = counted(differing.length, "result differs", "results differ");
-  const whole = `${counted(sample.length, "submission")} graded again: ${count}.`;
-  listener.result(signal.aborted ? `Verification was interrupted: ${count} so far.` : whole);
+  const summary = `${counted(sample.length, "submission")} graded again: ${count}.`;
+  listener.result(signal.aborted ? `Verification was interrupted: ${count} so far.` : summary);
   return differing.length === 0 && !signal.aborted;
 }

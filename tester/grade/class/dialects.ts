@@ -11,18 +11,18 @@ import { Teams } from "../students/teams";
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
 import { indexBy } from "../../base/group-by";
-import { nearest, UsageError } from "../../base/usage-error";
+import { findNearestName, UsageError } from "../../base/usage-error";
 
 /** @throws UsageError */
 export function dialectNamed(name: string): Dialect {
   const found = all.find((each) => each.name === name);
   if (found !== undefined) return found;
-  throw new UsageError(noDialect(name));
+  throw new UsageError(describeUnknownDialect(name));
 }
 
-function noDialect(name: string): string {
+function describeUnknownDialect(name: string): string {
   const names = all.map((each) => each.name);
-  return `There is no dialect "${name}". Did you mean ${nearest(name, names)}?`;
+  return `There is no dialect "${name}". Did you mean ${findNearestName(name, names)}?`;
 }
 
 /**
@@ -33,17 +33,17 @@ function noDialect(name: string): string {
 export function withDialects(
   candidates: readonly Candidate[],
   roster: Enrollment | undefined,
-  held: readonly HandedIn[] = [],
+  handedIn: readonly HandedIn[] = [],
 ): readonly Candidate[] {
   if (roster === undefined) return candidates;
-  const authorInfo = indexBy(held, "name");
-  const teams = new Teams(roster, held);
+  const authorInfo = indexBy(handedIn, "name");
+  const teams = new Teams(roster, handedIn);
   return candidates.map((candidate) => {
     const name = teams
       .ownershipOf(authorInfo.get(candidate.name) ?? candidate)
       .owners.find(({ dialect }) => dialect !== "")?.dialect;
     if (name === undefined || (name === "raft" && defaultProtocol() === "raft")) return candidate;
     if (name === "raft" || all.some((each) => each.name === name)) return { ...candidate, dialect: name };
-    return { ...candidate, open: `${noDialect(name)} Correct the roster.` };
+    return { ...candidate, open: `${describeUnknownDialect(name)} Correct the roster.` };
   });
 }

@@ -7,11 +7,11 @@ import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
 import { currentCourse } from "../../course/course";
 import { isInEdition } from "../../course/editions";
-import { filesIn } from "../../submission/sources";
+import { readSubmissionFiles } from "../../submission/sources";
 import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
-import { versionDifference } from "../../submission/course-version";
+import { describeVersionMismatch } from "../../submission/course-version";
 import type { Candidate } from "../candidate/candidate";
-import { type Listener, tellList, tellLines } from "../listener";
+import { type Listener, reportList, noteLines } from "../listener";
 
 function upperCaseList(labs: readonly string[]): string {
   return labs.join(", ").toUpperCase();
@@ -20,14 +20,14 @@ function upperCaseList(labs: readonly string[]): string {
 /** Reports which course and year the submissions were written for, and which lab parts can be graded for each. */
 export function noteEditions(candidates: readonly Candidate[], labs: readonly string[], listener: Listener): void {
   const notes = candidates.flatMap(({ name, impl }) => {
-    const files = filesIn(impl);
+    const files = readSubmissionFiles(impl);
     const language = languageOfFiles(files);
     if (language === undefined) return [];
     const edition = language.editionOf(files);
-    const left = labs.filter((lab) => !isInEdition(edition, lab));
-    const taken = labs.filter((lab) => !left.includes(lab));
-    const takes = `raftlab can grade ${upperCaseList(taken) || "none of these lab parts"}.`;
-    const note = `in ${language.name} (${edition.title}): ${takes}${left.length === 0 ? "" : ` No grade for ${upperCaseList(left)}.`}`;
+    const unsupported = labs.filter((lab) => !isInEdition(edition, lab));
+    const supported = labs.filter((lab) => !unsupported.includes(lab));
+    const supportedSentence = `raftlab can grade ${upperCaseList(supported) || "none of these lab parts"}.`;
+    const note = `in ${language.name} (${edition.title}): ${supportedSentence}${unsupported.length === 0 ? "" : ` No grade for ${upperCaseList(unsupported)}.`}`;
     return { name, note };
   });
   const groups = [...groupBy(notes, ({ note }) => note)].sort(([a], [b]) => (a < b ? -1 : 1));
@@ -42,17 +42,17 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
 }
 
 /** Reports each compiler that grades here although the course has recorded another version. */
-export function noteOtherVersions(used: ByLanguage<string>, listener: Listener): void {
+export function noteCompilerMismatches(used: ByLanguage<string>, listener: Listener): void {
   for (const language of loadLanguages()) {
     const version = used[language.id];
-    if (version) tellLines(versionDifference(language, version, "This grading"), listener);
+    if (version) noteLines(describeVersionMismatch(language, version, "This grading"), listener);
   }
 }
 
 /** Reports the submissions that can't use the Raft from `--replica`. */
 export function noteOwnReplicas(candidates: readonly Candidate[], listener: Listener): void {
   const names = candidates.filter(({ keepsOwnReplica }) => keepsOwnReplica).map(({ name }) => name);
-  tellList(
+  reportList(
     listener.note,
     "These submissions use their own replica, because their protocol, language or edition doesn't match --replica",
     someNames(names),
@@ -63,10 +63,10 @@ export function noteOwnReplicas(candidates: readonly Candidate[], listener: List
  * Warns if the course's older defaults count tests that go beyond the original labs of a submission's language, which
  * its author therefore doesn't run.
  */
-export function noteOpenScope(candidates: readonly Candidate[], listener: Listener): void {
+export function noteTestsBeyondScope(candidates: readonly Candidate[], listener: Listener): void {
   const other = loadLanguages().find(({ id }) => candidates.some(({ language }) => language === id));
-  const { scope: asked, gradedScope, chargesStalls } = currentCourse();
-  if (other === undefined || gradedScope === asked) return;
+  const { scope: configuredScope, gradedScope, chargesStalls } = currentCourse();
+  if (other === undefined || gradedScope === configuredScope) return;
   const { title, scope } = other.course;
   listener.note(`These grades also count tests that go beyond ${title}.`);
   listener.note(`To decide whether they count, set scope to "${scope}" or "all" in raftlab.config.ts.`);

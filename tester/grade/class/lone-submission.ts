@@ -3,11 +3,11 @@
  * must work out for itself whether the upload can be graded, how late it is, and how the lab parts are weighted.
  */
 import { collectForLabs } from "../candidate/for-labs";
-import { objectionToOnly } from "../candidate/submission";
+import { objectionToSoleUpload } from "../candidate/submission";
 import { type Listener, noteOlderDefaults } from "../listener";
 import type { GradingPlan } from "../plan";
-import { type Grade, objectionIn } from "../result";
-import { withCircumstances } from "../sheet";
+import { type Grade, describeZodError } from "../result";
+import { withLatenessAndWeights } from "../sheet";
 import { isSameDeadline, latenessOf, timeInWords, type LateRule } from "../time/deadline";
 import { deadlineInWords, lateRuleFrom } from "../rules";
 import type { Rules } from "../options";
@@ -16,10 +16,10 @@ import { courseSettings, isWeighted } from "../settings";
 import type { Lateness } from "../../score/corrections";
 import { currentCourse } from "../../course/course";
 import * as z from "zod";
-import { parsedJson } from "../../base/text/json";
-import { typedText } from "../../base/typed-path";
+import { tryParseJson } from "../../base/text/json";
+import { readUserText } from "../../base/typed-path";
 import { UsageError } from "../../base/usage-error";
-import { momentFrom } from "../time/parse-date";
+import { parseMoment } from "../time/parse-date";
 
 /**
  * Returns why `raftlab grade` would withhold this upload's grade until the instructor decides. The sentence concerns
@@ -27,27 +27,27 @@ import { momentFrom } from "../time/parse-date";
  */
 export function objectionToUpload(path: string, labs: readonly string[], listener: Listener): string | undefined {
   const contents = collectForLabs(path, labs);
-  const objection = objectionToOnly(contents);
+  const objection = objectionToSoleUpload(contents);
   if (objection === undefined || contents.problem !== undefined || currentCourse().routesAgree) return objection;
   noteOlderDefaults(`This submission is graded, although raftlab grade would leave it open: ${objection}`, listener);
   return undefined;
 }
 
 /** Returns the function that adds the weights and the lateness to the results of the tests. @throws UsageError */
-export function circumstancesFrom(
+export function prepareWeightsAndLateness(
   options: Rules & { submitted?: string | undefined },
   { labs }: Pick<GradingPlan, "labs">,
   listener: Listener,
 ): (grade: Grade) => Grade {
-  const { lateness, notes = [] } = latenessFrom(options, listener);
+  const { lateness, notes = [] } = computeLateness(options, listener);
   const { routesAgree } = currentCourse();
   const worth = routesAgree ? courseSettings().grading.labs : {};
   if (!routesAgree && isWeighted(labs))
     noteOlderDefaults("This total leaves out the weights that raftlab grade applies.", listener);
-  return (grade) => withCircumstances({ ...grade, notes: [...notes, ...grade.notes] }, lateness, worth);
+  return (grade) => withLatenessAndWeights({ ...grade, notes: [...notes, ...grade.notes] }, lateness, worth);
 }
 
-function latenessFrom(
+function computeLateness(
   options: Rules & { submitted?: string | undefined },
   listener: Listener,
 ): { lateness?: Lateness | undefined; notes?: string[] } {
@@ -61,7 +61,7 @@ function latenessFrom(
     submittedAtMs,
     classDueMs = late.dueMs,
     extendedToMs = classDueMs,
-  } = submissionTimeFrom(options.submitted, late);
+  } = readSubmissionTime(options.submitted, late);
   const [ours, theirs] = [late.dueMs, classDueMs].map((ms) => timeInWords(ms, late.zone));
   // The student reads this too, because an instructor rarely opens the autograder's log.
   const notes = isSameDeadline(late.dueMs, classDueMs)
@@ -101,9 +101,9 @@ const metadataSchema = z.object({
 });
 
 /** @param typed a time, or the path of Gradescope's metadata @throws UsageError */
-export function submissionTimeFrom(typed: string, late: LateRule): SubmissionTime {
-  if (typed.endsWith(".json")) return timeInMetadata(typed);
-  const submittedAtMs = momentFrom(typed, late);
+export function readSubmissionTime(typed: string, late: LateRule): SubmissionTime {
+  if (typed.endsWith(".json")) return readTimeFromMetadata(typed);
+  const submittedAtMs = parseMoment(typed, late);
   if (submittedAtMs !== undefined) return { submittedAtMs };
   throw new UsageError(
     `--submitted takes a time, such as 2026-12-07T21:12+01:00, or Gradescope's submission_metadata.json, not "${typed}".`,
@@ -111,9 +111,9 @@ export function submissionTimeFrom(typed: string, late: LateRule): SubmissionTim
 }
 
 /** A team gets its members' longest extension. */
-function timeInMetadata(file: string): SubmissionTime {
-  const read = metadataSchema.safeParse(parsedJson(typedText(file, METADATA_BYTES_MAX)));
-  if (!read.success) throw new UsageError(`${file} isn't Gradescope's metadata (${objectionIn(read.error)}).`);
+function readTimeFromMetadata(file: string): SubmissionTime {
+  const read = metadataSchema.safeParse(tryParseJson(readUserText(file, METADATA_BYTES_MAX)));
+  if (!read.success) throw new UsageError(`${file} isn't Gradescope's metadata (${describeZodError(read.error)}).`);
   const { created_at: submittedAtMs, assignment, users } = read.data;
   const own = (users ?? []).flatMap((user) => user.assignment?.due_date ?? []);
   const classDueMs = assignment?.due_date ?? undefined;

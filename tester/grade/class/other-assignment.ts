@@ -4,8 +4,8 @@
  */
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { partsInWords } from "../folder/one-assignment";
-import { partsNamedBy, targetsIn } from "../formats/gradebook-targets";
+import { describeParts } from "../folder/one-assignment";
+import { partsNamedBy, chooseTargetColumns } from "../formats/gradebook-targets";
 import { someNames, type HandedIn } from "../intake/handed-in";
 import { warning, type Listener } from "../listener";
 import type { Gradebook } from "../roster/gradebook-rows";
@@ -33,11 +33,11 @@ function assignmentOf({ name, assignment, start = "" }: HandedIn): string {
  */
 function hasOwnColumn(named: readonly string[], { book, parts, gradebookColumn }: Assignment): boolean {
   if (book === undefined || gradebookColumn !== undefined) return false;
-  const [filled, second] = targetsIn(book, parts, undefined);
-  const isTheirs = (column: Column): boolean =>
+  const [filled, second] = chooseTargetColumns(book, parts, undefined);
+  const isColumnOfNamedParts = (column: Column): boolean =>
     column !== filled.column && column.meaning === undefined && partsNamedBy(column, parts).join() === named.join();
   // If several columns are filled, --gradebook-column couldn't confirm them, so the caller only warns.
-  return second === undefined && book.table.columns.some(isTheirs);
+  return second === undefined && book.table.columns.some(isColumnOfNamedParts);
 }
 
 /**
@@ -51,7 +51,7 @@ export function checkAssignment(submissions: readonly HandedIn[], graded: Assign
     const named = partsNamedBy({ name: title }, graded.parts);
     if (named.length === 0 || named.some((part) => graded.parts.includes(part))) continue;
     const names = someNames(own.map(({ name }) => name));
-    const problem = `You are grading ${partsInWords(graded.parts)}, but the download has work for ${inQuotes(title)}: ${names}.`;
+    const problem = `You are grading ${describeParts(graded.parts)}, but the download has work for ${inQuotes(title)}: ${names}.`;
     if (!hasOwnColumn(named, graded)) warning(listener).result(problem);
     else
       throw new UsageError(

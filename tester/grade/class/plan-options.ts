@@ -3,10 +3,10 @@
  * course's own Raft on which the students' services run.
  */
 import { counted } from "../../base/text/counted";
-import { typedText } from "../../base/typed-path";
+import { readUserText } from "../../base/typed-path";
 import { UsageError } from "../../base/usage-error";
-import { inEachScope, openSeedsOf, planLabs, type GradingPlan, planPreview } from "../plan";
-import { fingerprintOf, saltFrom } from "../salt";
+import { planInEachScope, publicSeedCountOf, planLabs, type GradingPlan, planPreview } from "../plan";
+import { fingerprintOf, loadSalt } from "../salt";
 import { chooseScenarios } from "../../course/choose-tests";
 import { currentCourse } from "../../course/course";
 import { labPart, protocolOfLab, runsOnAnyReplica } from "../../course/registry";
@@ -19,31 +19,31 @@ import { testsOf } from "../result";
 import { protocolOf } from "../../protocols/protocols";
 import { FILE_BYTES_MAX } from "../../submission/source-text";
 import { languageOfFiles, loadLanguages } from "../../submission/languages";
-import { specifiersIn } from "../../submission/imports";
+import { findRelativeSpecifiers } from "../../submission/imports";
 import { withSubstitute, type SubstituteReplica } from "../../submission/substitute-file";
 
 export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTests" | "format"> {
   salt?: string | undefined;
 }
 
-export function planFrom(options: PlanOptions, listener: Listener): GradingPlan {
+export function buildPlanFromOptions(options: PlanOptions, listener: Listener): GradingPlan {
   const { labs = [], salt, seeds = "grade", runAll = false, hiddenTests = "visible" } = options;
   const scenarios = chooseScenarios(labs);
-  const { key, phrase } = saltFrom(salt, listener);
+  const { key, phrase } = loadSalt(salt, listener);
   const count = seeds === "grade" ? undefined : seeds;
   const isWithheld = hiddenTests !== "visible" && (key !== undefined || scenarios.some(({ isHidden }) => isHidden));
   const runsPublicSeed = isWithheld && !currentCourse().routesAgree;
-  const labPlans = inEachScope(() =>
+  const labPlans = planInEachScope(() =>
     planLabs(chooseScenarios(labs), { key, phrase, count, runsPublicSeed }, partRulesOf(options)),
   );
   const plan: GradingPlan = { labs: labPlans, runsAll: runAll, salt: key && fingerprintOf(key) };
-  tellOfMissingOpenSeeds(plan, listener);
-  if (runsPublicSeed) tellOfCountedPublicSeed(plan, listener);
+  noteMissingPublicSeeds(plan, listener);
+  if (runsPublicSeed) noteCountedPublicSeed(plan, listener);
   const hasPreview = isWithheld && !runsPublicSeed && options.format?.includes("gradescope");
-  return hasPreview ? { ...plan, preview: inEachScope(() => planPreview(chooseScenarios(labs))) } : plan;
+  return hasPreview ? { ...plan, preview: planInEachScope(() => planPreview(chooseScenarios(labs))) } : plan;
 }
 
-function tellOfCountedPublicSeed(plan: GradingPlan, listener: Listener): void {
+function noteCountedPublicSeed(plan: GradingPlan, listener: Listener): void {
   if (plan.salt === undefined || testsOf(plan).every(({ schedule }) => schedule === undefined)) return;
   noteOlderDefaults(
     "With withheld results, a public seed counts too, so points may differ from those without.",
@@ -52,44 +52,44 @@ function tellOfCountedPublicSeed(plan: GradingPlan, listener: Listener): void {
 }
 
 /** A salt hides at least half of each test's seeds, so a test with only one seed has no public seed. */
-function tellOfMissingOpenSeeds(plan: GradingPlan, listener: Listener): void {
-  const count = testsOf(plan).filter((test) => !test.isHidden && openSeedsOf(test) === 0).length;
+function noteMissingPublicSeeds(plan: GradingPlan, listener: Listener): void {
+  const count = testsOf(plan).filter((test) => !test.isHidden && publicSeedCountOf(test) === 0).length;
   if (count === 0) return;
   listener.note(`The salt hides the only seed of ${counted(count, "test")}, so students can't see those runs.`);
   listener.note("A test needs two or more seeds for students to see any of its runs.");
 }
 
 /** @param typed the value of --credit, if the command line has one */
-export function tellOfUnusedCredit(typed: string | undefined, { safetyCap }: Rules, listener: Listener): void {
+export function noteUnusedCredit(typed: string | undefined, { safetyCap }: Rules, listener: Listener): void {
   if (typed !== undefined && safetyCap === "scale")
     listener.note(
       "--credit has no effect: each test earns the share of its seeds that pass. To choose, add --safety-cap 80.",
     );
 }
 
-const BUNDLED = "replica.ts";
+const BUNDLED_FILE_NAME = "replica.ts";
 
 /** Returns the replica that replaces each student's own, or undefined if no path was given. @throws UsageError */
-export function replicaFrom(path: string | undefined, { labs }: GradingPlan): SubstituteReplica | undefined {
+export function loadSubstituteReplica(path: string | undefined, { labs }: GradingPlan): SubstituteReplica | undefined {
   if (path === undefined) return undefined;
-  const own = labs.find(({ lab }) => labPart(lab).role === "raft");
-  if (own !== undefined)
+  const replicaLab = labs.find(({ lab }) => labPart(lab).role === "raft");
+  if (replicaLab !== undefined)
     throw new UsageError(
-      `Lab ${own.lab} tests the student's own replica, so it can't be graded with --replica. Choose other lab parts with --labs.`,
+      `Lab ${replicaLab.lab} tests the student's own replica, so it can't be graded with --replica. Choose other lab parts with --labs.`,
     );
   return (
     loadLanguages()
       .flatMap((language) => language.substituteReplicaAt(path) ?? [])
-      .at(0) ?? inTypeScript(path, labs[0].lab)
+      .at(0) ?? loadTypeScriptReplica(path, labs[0].lab)
   );
 }
 
-function inTypeScript(path: string, lab: string): SubstituteReplica {
+function loadTypeScriptReplica(path: string, lab: string): SubstituteReplica {
   const { file, className } = protocolOf(protocolOfLab(lab)).replica;
-  const text = typedText(path, FILE_BYTES_MAX);
+  const text = readUserText(path, FILE_BYTES_MAX);
   if (!new RegExp(`\\bexport\\b[^;]*\\b${className}\\b`).test(text))
     throw new UsageError(`--replica takes a file like ${file}, but ${path} exports no class ${className}.`);
-  const [imported] = specifiersIn(text);
+  const [imported] = findRelativeSpecifiers(text);
   if (imported !== undefined) throw new UsageError(`--replica takes a single file, but ${path} imports "${imported}".`);
   // oxlint-disable-next-line typescript/no-require-imports -- slow to load, and needed only here
   const { publicMembers } = require("./public-members") as typeof import("./public-members");
@@ -98,7 +98,7 @@ function inTypeScript(path: string, lab: string): SubstituteReplica {
     languageOfFiles(files) === undefined && !(runsOnAnyReplica(lab) && isOnOtherReplica(files));
   return {
     title: file,
-    bundled: { path: BUNDLED, files: [{ name: BUNDLED, text }] },
+    bundled: { path: BUNDLED_FILE_NAME, files: [{ name: BUNDLED_FILE_NAME, text }] },
     into: (files) => (fits(files) ? withSubstitute(files, substitute) : undefined),
   };
 }

@@ -6,22 +6,22 @@
 import { dirname, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { fillGradebook, type FilledGradebook } from "../formats/gradebook";
-import { isFile, namesIn } from "../../base/disk";
+import { isFile, listFolder } from "../../base/disk";
 import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
-import { jsonFile } from "../../base/text/json";
-import { changeList, type ChangeList } from "../changes/change-list";
-import { changeLines } from "../changes/change-text";
-import { historyAfter, type History } from "../changes/history";
-import { feedbackOf, feedbackZip, type Feedback } from "../formats/feedback-zip";
-import { stepsBack } from "../formats/steps-back";
+import { formatJsonFile } from "../../base/text/json";
+import { buildChangeList, type ChangeList } from "../changes/change-list";
+import { formatChangeLines } from "../changes/change-text";
+import { updateHistory, type History } from "../changes/history";
+import { planFeedbackZip, buildFeedbackZip, type Feedback } from "../formats/feedback-zip";
+import { listPublishingSteps } from "../formats/steps-back";
 import type { NoticeLog } from "../notices";
 import { deadlineInWords } from "../rules";
-import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
-import type { Copies, EarlierGrading } from "../folder/graded-folder";
+import { type RememberedOptions, MEMORY_FILE, formatMemoryFile } from "../folder/memory-file";
+import type { SubmissionCopies, EarlierGrading } from "../folder/graded-folder";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
 import {
-  classFiles,
+  formatClassFiles,
   type FormatContext,
   canWrite,
   lacksWeights,
@@ -31,19 +31,19 @@ import {
 } from "../formats/formats";
 import { gradesCsv } from "../formats/grades-csv";
 import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
-import { waysToDiffer } from "../provenance";
+import { describeDifferences } from "../provenance";
 import { pageFolder } from "../pages/markup";
-import { withoutNames, reportFiles } from "../pages/reports";
+import { withoutNames, renderReportFiles } from "../pages/reports";
 import { type GradesFile, testsOf, type Grade } from "../result";
-import { otherTimelines, removeOtherTimelines, TIMELINES, type WantedTimeline } from "../pages/timelines";
-import { type Listener, tell, tellList, noteOlderDefaults, warning } from "../listener";
-import { type Choices, namesWith } from "../options";
+import { findStaleTimelines, removeStaleTimelines, TIMELINES, type PlannedTimeline } from "../pages/timelines";
+import { type Listener, emitNotice, reportList, noteOlderDefaults, warning } from "../listener";
+import { type Choices, optionsWithTrait } from "../options";
 import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 import type { Gradebook } from "../roster/gradebook-rows";
 import { quotedList } from "../roster/table/table";
 import { withGradesPublished } from "../students/published";
-import { gradedPartsOf, partsIn, partsInWords } from "../folder/one-assignment";
+import { gradedPartsOf, partsIn, describeParts } from "../folder/one-assignment";
 import { EXIT } from "../../run/outcome";
 import { todayIn } from "../time/zone";
 
@@ -55,12 +55,12 @@ interface PublishedContents {
   /** The grades that --compare names. */
   compared?: GradesFile | undefined;
   /** If absent, the folder's timelines stay as they are. */
-  timelines?: readonly WantedTimeline[];
+  timelines?: readonly PlannedTimeline[];
   /** The text of the student pages that must stay unchanged because they may have been sent, by path. */
   sent?: ReadonlyMap<string, string>;
 }
 
-export interface WantedOutputs {
+export interface RequestedOutputs {
   /** `canvas` is set if the user typed the old --canvas option, which also writes canvas.csv. */
   options: Choices & { out: string; showHiddenRuns: boolean; canvas?: string };
   memory: RememberedOptions;
@@ -69,14 +69,14 @@ export interface WantedOutputs {
   book: Gradebook | undefined;
 }
 
-const ANONYMOUS = "anonymous";
+const ANONYMOUS_FOLDER = "anonymous";
 
 const SHOWN_MAX = 10;
 
 export class Publication {
   private readonly graded: GradesFile;
   private readonly timelines: PublishedContents["timelines"];
-  private readonly options: WantedOutputs["options"];
+  private readonly options: RequestedOutputs["options"];
   private readonly context: FormatContext;
   private readonly backup: Backup;
   private readonly outputs: Outputs;
@@ -98,31 +98,36 @@ export class Publication {
   /** Prepares the outputs without writing them. */
   constructor(
     { graded: unpublished, timelines, sent = new Map(), isMerge, compared }: PublishedContents,
-    { options, memory, context, book }: WantedOutputs,
+    { options, memory, context, book }: RequestedOutputs,
     private readonly past: EarlierGrading,
     private readonly log: NoticeLog,
   ) {
     const { out } = options;
     this.options = options;
-    const inputs = namesWith("file").flatMap((name) => memory.choices[name] ?? []);
+    const inputs = optionsWithTrait("file").flatMap((name) => memory.choices[name] ?? []);
     this.context = context;
     this.timelines = timelines;
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
     this.memory = memory;
     this.listener = log.about("outcome");
-    const { graded, gradebook } = publish(unpublished, book, options, isMerge ? undefined : past.before);
+    const { graded, gradebook } = fillAndRecordGrades(unpublished, book, options, isMerge ? undefined : past.before);
     this.graded = graded;
     this.gradebook = gradebook;
     const remarks = gradebook?.remarks;
-    const against = compared && changeList(compared, graded, { remarks, testsMax: Infinity });
-    const own = changeList(past.before, graded, { remarks });
-    this.changes = against && (own.isFirst || isDeepStrictEqual(own, against)) ? against : own;
-    this.comparison = compared ? comparisonLines(compared, graded, against === this.changes ? undefined : against) : [];
-    this.history = historyAfter(past.memory?.history, this.changes, graded.grades, todayIn(options.timeZone));
-    this.feedback = feedbackOf(graded);
+    const changesSinceCompared = compared && buildChangeList(compared, graded, { remarks, testsMax: Infinity });
+    const changesSinceLast = buildChangeList(past.before, graded, { remarks });
+    this.changes =
+      changesSinceCompared && (changesSinceLast.isFirst || isDeepStrictEqual(changesSinceLast, changesSinceCompared))
+        ? changesSinceCompared
+        : changesSinceLast;
+    this.comparison = compared
+      ? comparisonLines(compared, graded, changesSinceCompared === this.changes ? undefined : changesSinceCompared)
+      : [];
+    this.history = updateHistory(past.memory?.history, this.changes, graded.grades, todayIn(options.timeZone));
+    this.feedback = planFeedbackZip(graded);
     this.files = new Map([
-      [GRADES_FILE, jsonFile(graded)],
+      [GRADES_FILE, formatJsonFile(graded)],
       ["grades.csv", gradesCsv(graded.grades, graded.absent)],
       ...(graded.ledger === undefined ? [] : [[LEDGER_FILE, ledgerCsv(graded.ledger)] as const]),
       ...this.gradebookFiles(),
@@ -142,17 +147,17 @@ export class Publication {
   }
 
   /** Reports the changes, backs up the old grades, replaces every output, and removes outdated timelines. */
-  write(copies?: Copies): void {
+  write(copies?: SubmissionCopies): void {
     const { timelines, options } = this;
-    const files = this.allFiles(new Set(timelines && otherTimelines(timelines, options.out)));
+    const files = this.allFiles(new Set(timelines && findStaleTimelines(timelines, options.out)));
     const edited = this.outputs.replace(files, (outdated) => {
-      for (const path of outdated) if (path.startsWith("students/")) this.keepPage(path);
+      for (const path of outdated) if (path.startsWith("students/")) this.backUpPage(path);
       copies?.settle(this.backup, this.past.isOfSubmission);
-      if (timelines !== undefined) removeOtherTimelines(timelines, options.out);
-      for (const line of [...changeLines(this.changes), ...this.comparison]) this.listener.result(line);
+      if (timelines !== undefined) removeStaleTimelines(timelines, options.out);
+      for (const line of [...formatChangeLines(this.changes), ...this.comparison]) this.listener.result(line);
     });
     if (this.backup.path !== undefined) this.listener.note(`The previous files are saved in ${this.backup.path}.`);
-    tellList(
+    reportList(
       this.listener.note,
       "They include files that were edited or added by hand",
       few(edited, SHOWN_MAX).join(", "),
@@ -167,60 +172,60 @@ export class Publication {
 
   /** Reports the outputs, and writes them again: with links to the timelines that exist now, and with all warnings. */
   finish(): void {
-    this.tell();
+    this.reportOutputs();
     const files = this.allFiles(new Set());
     const { feedback, options } = this;
-    const zip = feedback ? [[feedback.zip, feedbackZip(feedback, files, options.out)] as const] : [];
+    const zip = feedback ? [[feedback.zip, buildFeedbackZip(feedback, files, options.out)] as const] : [];
     this.outputs.replace(new Map<string, string | Uint8Array>([...files, ...zip]));
   }
 
   /** Reports the late rule, missed goals, the changed pages, and where the optional outputs are. */
-  private tell(): void {
+  private reportOutputs(): void {
     const { out, anonymous, format: formats = [] } = this.options;
     for (const { open, mayOwn } of this.graded.absent ?? [])
       if (mayOwn?.length === 0) warning(this.listener).result(open!);
-    this.tellDeadline();
+    this.reportDeadline();
     const missed = this.graded.grades.filter((grade) => testsOf(grade).some((each) => each.notExercised));
     if (missed.length > 0)
       this.listener.note(
         `Some situations weren't exercised in ${counted(missed.length, "submission")}. See the report.`,
       );
-    if (anonymous) this.listener.result(`The report without names: ${join(out, ANONYMOUS, "report.html")}`);
-    for (const name of formats) this.tellFormat(name);
+    if (anonymous) this.listener.result(`The report without names: ${join(out, ANONYMOUS_FOLDER, "report.html")}`);
+    for (const name of formats) this.reportFormat(name);
     const hasChanged =
       !this.changes.isFirst &&
       this.changes.changes.some(({ after, inputs }) => after !== undefined && inputs.length > 0);
     if (hasChanged && !this.feedback && this.memory.assignment === undefined)
       this.listener.result(`Send the listed students their pages again: ${join(out, "students")}`);
-    this.tellGradebook();
-    this.tellStepsBack();
+    this.reportGradebook();
+    this.reportPublishingSteps();
   }
 
-  private tellStepsBack(): void {
+  private reportPublishingSteps(): void {
     const { feedback, listener } = this;
     if (feedback !== undefined)
-      tellList(
+      reportList(
         warning(listener).result,
         `${feedback.zip} has no folder for these students, so give them their pages by hand`,
         quotedList(feedback.unreached),
       );
-    const details = this.stepsBack(this.options.out).map((step, i) => `${i + 1}. ${step}`);
+    const details = this.publishingSteps(this.options.out).map((step, i) => `${i + 1}. ${step}`);
     if (details.length > 0)
-      tell({ stream: "result", text: "To publish the grades, in this order:", details }, listener);
+      emitNotice({ stream: "result", text: "To publish the grades, in this order:", details }, listener);
   }
 
-  private stepsBack(out: string): string[] {
+  private publishingSteps(out: string): string[] {
     const { graded, gradebook, feedback } = this;
-    return stepsBack(graded, out, {
+    return listPublishingSteps(graded, out, {
       gradebook: gradebook && { platform: gradebook.platform, file: GRADEBOOK_FILE },
       feedback,
     });
   }
 
-  private tellGradebook(): void {
+  private reportGradebook(): void {
     if (this.gradebook === undefined) return;
     const { notes, scales, columns, filled, listed } = this.gradebook;
-    for (const note of [...otherColumnIn(this.past.before, columns), ...notes])
+    for (const note of [...describeColumnChange(this.past.before, columns), ...notes])
       warning(this.log.about(scales.includes(note) ? "tables" : "outcome")).result(`gradebook: ${note}`);
     if (columns.length > 1)
       this.listener.result(`gradebook: Each of ${quotedList(columns)} gets the lab part that it names.`);
@@ -228,7 +233,7 @@ export class Publication {
     this.listener.result(`gradebook: ${filled} of ${counted(listed, "row")} filled in: ${file}`);
   }
 
-  private tellDeadline(): void {
+  private reportDeadline(): void {
     const { grades } = this.graded;
     const [now, before] = [this.graded, this.past.before].map((file) => ({
       rule: file?.provenance?.late,
@@ -241,10 +246,10 @@ export class Publication {
   }
 
   /** Backs up a student's page with its timelines, because she may have been sent them. */
-  private keepPage(page: string): void {
+  private backUpPage(page: string): void {
     const { out } = this.options;
     const folder = join(dirname(page), TIMELINES);
-    const timelines = namesIn(join(out, folder)).map((name) => join(folder, name));
+    const timelines = listFolder(join(out, folder)).map((name) => join(folder, name));
     for (const path of [page, ...timelines]) if (isFile(join(out, path))) this.backup.copy(path);
   }
 
@@ -261,24 +266,24 @@ export class Publication {
     const facts = {
       gradebook: this.gradebook && GRADEBOOK_FILE,
       shard: provenance?.shard,
-      heading: `${partsInWords(partsIn(this.graded))}, as of ${todayIn(this.options.timeZone)}`,
+      heading: `${describeParts(partsIn(this.graded))}, as of ${todayIn(this.options.timeZone)}`,
       ...this.history,
-      stepsBack: this.stepsBack("."),
+      stepsBack: this.publishingSteps("."),
       cautions: [...memory.cautions, ...this.log.passing],
       knowsStudents: this.graded.students?.some(({ listedBy }) => listedBy.length > 0),
     };
     const options = { showHidden: this.options.showHiddenRuns, absent, facts, version: provenance?.kit.version };
-    const pages = reportFiles(grades, this.options.out, {
+    const pages = renderReportFiles(grades, this.options.out, {
       ...options,
       outdated,
       isWithheld: withholdsResults(this.context),
     });
-    const memoryFile = [MEMORY_FILE, memoryText(memory, this.options.out)] as const;
+    const memoryFile = [MEMORY_FILE, formatMemoryFile(memory, this.options.out)] as const;
     return new Map([memoryFile, ...this.files, ...[...pages].filter(([path]) => !this.files.has(path))]);
   }
 
   /** Says where the files for a platform are, and where its numbers may differ from the grades. */
-  private tellFormat(name: FormatName): void {
+  private reportFormat(name: FormatName): void {
     const {
       graded: { grades },
       context,
@@ -309,7 +314,7 @@ export class Publication {
 
   private formatFiles(): [string, string][] {
     return (this.options.format ?? []).flatMap((format) =>
-      classFiles(format, this.graded.grades, this.context).map(({ name, text }): [string, string] => [
+      formatClassFiles(format, this.graded.grades, this.context).map(({ name, text }): [string, string] => [
         `${format}/${name}`,
         text,
       ]),
@@ -320,13 +325,13 @@ export class Publication {
     if (!this.options.anonymous) return [];
     const { grades, absent } = this.graded;
     const options = { showHidden: false, isAnonymous: true, absent };
-    const pages = reportFiles(withoutNames(grades), join(this.options.out, ANONYMOUS), options);
-    return [...pages].map(([path, text]) => [`${ANONYMOUS}/${path}`, text]);
+    const pages = renderReportFiles(withoutNames(grades), join(this.options.out, ANONYMOUS_FOLDER), options);
+    return [...pages].map(([path, text]) => [`${ANONYMOUS_FOLDER}/${path}`, text]);
   }
 }
 
 /** Fills in the gradebook, and records in the table what each student gets. @param before the folder's last grades */
-function publish(
+function fillAndRecordGrades(
   file: GradesFile,
   book: Gradebook | undefined,
   options: Choices,
@@ -343,7 +348,7 @@ function publish(
   return { graded: { ...file, students: gradebook?.students ?? students }, gradebook };
 }
 
-function otherColumnIn(before: GradesFile | undefined, columns: readonly string[]): string[] {
+function describeColumnChange(before: GradesFile | undefined, columns: readonly string[]): string[] {
   const old = new Set(before?.students?.flatMap(({ published }) => Object.keys(published?.cells ?? {})));
   if (old.size === 0 || columns.some((name) => old.has(name))) return [];
   return [`The column was ${quotedList([...old])}, and is now ${quotedList(columns)}. Check that it is the right one.`];
@@ -353,15 +358,16 @@ function otherColumnIn(before: GradesFile | undefined, columns: readonly string[
  * Returns the lines that `--compare` prints.
  *
  * @param list the changes since the compared grades, or undefined if they are already printed as the folder's own
- * changes
+ *   changes
  */
 function comparisonLines(before: GradesFile, after: GradesFile, list: ChangeList | undefined): string[] {
-  const ways = before.provenance && after.provenance ? waysToDiffer(before.provenance, after.provenance) : [];
-  const lines = list === undefined ? [] : changeLines({ ...list, heading: `${list.heading} against --compare` });
-  return [...lines, ...ways.map((way) => `Graded with ${way}.`)];
+  const differences =
+    before.provenance && after.provenance ? describeDifferences(before.provenance, after.provenance) : [];
+  const lines = list === undefined ? [] : formatChangeLines({ ...list, heading: `${list.heading} against --compare` });
+  return [...lines, ...differences.map((difference) => `Graded with ${difference}.`)];
 }
 
-export function pageOf({ submission }: Grade): string {
+export function studentPagePath({ submission }: Grade): string {
   return `${pageFolder("students", submission)}/index.html`;
 }
 

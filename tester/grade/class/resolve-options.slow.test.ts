@@ -4,9 +4,13 @@ import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { applyAdjustments } from "../students/adjustments/adjustments-file";
 import { ClassList } from "../students/adjustments/class-list";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
-import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards } from "../students/adjustments/folder-adjustments";
-import { pastOf } from "../folder/graded-folder";
-import { memoryText } from "../folder/memory-file";
+import {
+  collectAdjustments,
+  reportUnusedAdjustments,
+  mergeShardAdjustments,
+} from "../students/adjustments/folder-adjustments";
+import { readEarlierGrading } from "../folder/graded-folder";
+import { formatMemoryFile } from "../folder/memory-file";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
 import { gradeOf, labWith, testWith } from "../grade.fixture";
 import { noListener } from "../listener";
@@ -32,12 +36,12 @@ function resolve(typed: GradeOptions): Grading {
 function grade(out: string, labs: string, options: Partial<GradeOptions> = {}, submission = "ada") {
   said = "";
   const grading = resolve({ ...OPTIONS, out, ...(labs && { labs: labs.split(",") }), ...options });
-  const { adjustments, memory } = adjustmentsIn({ out, memory: grading.memory }, LIST, grading.check, listener);
+  const { adjustments, memory } = collectAdjustments({ out, memory: grading.memory }, LIST, grading.check, listener);
   const parts = grading.tests.labs.map(({ lab }) => labWith([testWith()], { lab }));
   const grades = applyAdjustments([gradeOf(submission, parts)], adjustments);
-  tellUnusedAdjustments(adjustments, grades, listener);
+  reportUnusedAdjustments(adjustments, grades, listener);
   put(out, {
-    "grading.json": memoryText(memory, out),
+    "grading.json": formatMemoryFile(memory, out),
     "grades.json": JSON.stringify({ format: "raftlab/grades/1", grades }),
   });
   return {
@@ -69,7 +73,10 @@ describe("a corrected option", () => {
   test("asks for the deadline if an older folder doesn't say how it was written", () => {
     const out = gradedFolder(LATE);
     put(out, {
-      "grading.json": memoryText({ choices: { due: "2026-12-07T23:59:59Z", timeZone: "UTC" }, fromSettings: [] }, out),
+      "grading.json": formatMemoryFile(
+        { choices: { due: "2026-12-07T23:59:59Z", timeZone: "UTC" }, fromSettings: [] },
+        out,
+      ),
     });
     expect(() => corrected(out, { timeZone: "Asia/Tokyo" })).toThrow("pass --due again");
   });
@@ -109,7 +116,11 @@ describe("another assignment", () => {
   });
 
   test("may be a bug hunt in the same lab part", () => {
-    const check = new AssignmentCheck("out", pastOf(gradedFolder(LATE), listener), partsOf([{ lab: "2a" }], "key"));
+    const check = new AssignmentCheck(
+      "out",
+      readEarlierGrading(gradedFolder(LATE), listener),
+      partsOf([{ lab: "2a" }], "key"),
+    );
     expect(() => check.checkOptions(LATE, undefined)).toThrow("for the bug hunt in Lab 2A");
   });
 });
@@ -167,9 +178,9 @@ test("merging applies a row in another shard's table, unless the submission's ow
   grade(folders[0], "2a");
   grade(folders[1], "2a", {}, "bob");
   expect(said).toContain("have no effect, because the submission is in another shard");
-  const shards = folders.map((folder) => ({ folder, ...pastOf(folder, listener) }));
-  expect(adjustmentsOfShards(shards, LIST, listener).get("ada")).toMatchObject([{ points: -1 }]);
+  const shards = folders.map((folder) => ({ folder, ...readEarlierGrading(folder, listener) }));
+  expect(mergeShardAdjustments(shards, LIST, listener).get("ada")).toMatchObject([{ points: -1 }]);
   put(folders[0], { "adjustments.csv": TABLE.replace("-1", "2") });
-  expect(adjustmentsOfShards(shards, LIST, listener).get("ada")).toMatchObject([{ points: 2 }]);
+  expect(mergeShardAdjustments(shards, LIST, listener).get("ada")).toMatchObject([{ points: 2 }]);
   expect(said).toContain(`another shard's replace them: "ada"`);
 });

@@ -4,44 +4,44 @@
  */
 import { labNames } from "../../course/registry";
 import { labsIn } from "../../course/choose-tests";
-import type { Confined } from "../../run/sandbox/choose-confinement";
+import type { ConfinementChoice } from "../../run/sandbox/choose-confinement";
 import type { SubstituteReplica } from "../../submission/substitute-file";
-import { pastOf, type EarlierGrading } from "../folder/graded-folder";
-import { gradesFileIn } from "../folder/grades-file";
-import { inheritedAgain, inheritedFrom } from "../folder/inheritance";
+import { readEarlierGrading, type EarlierGrading } from "../folder/graded-folder";
+import { readGradesFile } from "../folder/grades-file";
+import { refreshInheritedAdjustments, inheritOptions } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
-import { SavedOptions, type MemoryAsked } from "../folder/saved-options";
+import { SavedOptions, type TypedOptions } from "../folder/saved-options";
 import { warning, type Listener } from "../listener";
 import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
 import type { Roster, RosterOptions } from "../roster/roster";
 import { lateRuleFrom, type Defaults } from "../rules";
-import { listedRoster, rosterFrom } from "../roster/roster-options";
+import { rosterFromDownload, loadRoster } from "../roster/roster-options";
 import { courseSettings } from "../settings";
-import { contextFrom } from "../formats/formats";
+import { formatContextFromPlan } from "../formats/formats";
 import type { ExecutorOptions } from "./class-tests";
-import { planFrom, tellOfUnusedCredit, replicaFrom } from "./plan-options";
-import type { WantedOutputs } from "./publication";
-import { choicesIn } from "../options";
+import { buildPlanFromOptions, noteUnusedCredit, loadSubstituteReplica } from "./plan-options";
+import type { RequestedOutputs } from "./publication";
+import { pickChoices } from "../options";
 import type { GradesFile } from "../result";
-import { type Hunt, huntFrom } from "../hunt/hunt-grade";
+import { type Hunt, loadHunt } from "../hunt/hunt-grade";
 import type { StudentRow } from "../students/row";
-import { gradebookFrom } from "./gradebook-file";
-import { noticing, type Noticed } from "../notices";
+import { loadGradebook } from "./gradebook-file";
+import { collectNotices, type Noticed } from "../notices";
 import type { Assignment, ListedPerson } from "../platforms/platform";
 
 /**
  * The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's
  * settings.
  */
-export interface GradeOptions extends ExecutorOptions, MemoryAsked {
-  confined: Confined;
+export interface GradeOptions extends ExecutorOptions, TypedOptions {
+  confined: ConfinementChoice;
   /** The number of submissions to grade a second time, as a check. */
   verify?: number | undefined;
 }
 
 /** A grading's resolved options. */
-export interface ResolvedOptions extends Omit<WantedOutputs, "book"> {
+export interface ResolvedOptions extends Omit<RequestedOutputs, "book"> {
   /** The command's options, completed from the folder and the settings. */
   options: GradeOptions & Defaults;
   /** The `--match` options (which assign a submission to a student) on this command line. */
@@ -69,7 +69,7 @@ export interface ResolvedOptions extends Omit<WantedOutputs, "book"> {
 }
 
 /** A grading's options, and the tables that they name. Every stage reads this one value. */
-export interface Grading extends ResolvedOptions, WantedOutputs {
+export interface Grading extends ResolvedOptions, RequestedOutputs {
   options: ResolvedOptions["options"];
   roster: Roster | undefined;
 }
@@ -81,7 +81,7 @@ export interface Grading extends ResolvedOptions, WantedOutputs {
  * @throws UsageError
  */
 export function resolveOptions(typed: GradeOptions, assignment?: Assignment): Noticed<ResolvedOptions> {
-  return noticing("grading", (listener) => completeOptions(typed, assignment, listener));
+  return collectNotices("grading", (listener) => completeOptions(typed, assignment, listener));
 }
 
 /**
@@ -92,28 +92,28 @@ export function resolveOptions(typed: GradeOptions, assignment?: Assignment): No
  */
 export function readTables(resolved: ResolvedOptions, people?: readonly ListedPerson[]): Noticed<Grading> {
   const { options, reading, hunt, labs, check, reused } = resolved;
-  return noticing("class", (listener) => {
-    const roster = rosterFrom(options.roster, reading, listener) ?? hunt?.roster ?? listedRoster(people, reading);
+  return collectNotices("class", (listener) => {
+    const roster = loadRoster(options.roster, reading, listener) ?? hunt?.roster ?? rosterFromDownload(people, reading);
     const bookReading = { ...reading, isBesideRoster: roster !== undefined };
     const book =
       options.gradebook === undefined
         ? undefined
-        : gradebookFrom(options.gradebook, { ...options, parts: labs }, listener, bookReading);
+        : loadGradebook(options.gradebook, { ...options, parts: labs }, listener, bookReading);
     check.checkOptions(reused, roster);
     return { ...resolved, roster, book };
   });
 }
 
 function completeOptions(typed: GradeOptions, assignment: Assignment | undefined, listener: Listener): ResolvedOptions {
-  const compared = typed.compare === undefined ? undefined : gradesFileIn(typed.compare);
-  const { past, earlier, savedOptions } = savedOptionsFor(typed, assignment, listener);
-  const asked = savedOptions.options;
-  const hunt = asked.hunt === undefined ? undefined : huntFrom(asked.hunt);
+  const compared = typed.compare === undefined ? undefined : readGradesFile(typed.compare);
+  const { past, earlier, savedOptions } = loadSavedOptions(typed, assignment, listener);
+  const requested = savedOptions.options;
+  const hunt = requested.hunt === undefined ? undefined : loadHunt(requested.hunt);
   const { salt = typed.env.RAFTLAB_SALT } = typed;
-  const tests = planFrom({ ...asked, labs: hunt?.labs ?? asked.labs, salt }, warning(listener));
+  const tests = buildPlanFromOptions({ ...requested, labs: hunt?.labs ?? requested.labs, salt }, warning(listener));
   savedOptions.check(tests);
   const { options } = savedOptions;
-  tellOfUnusedCredit(typed.credit, options, warning(listener));
+  noteUnusedCredit(typed.credit, options, warning(listener));
   const late = lateRuleFrom(options, savedOptions.zone);
   const labs = { graded: labsIn(tests.labs), all: labNames() };
 
@@ -135,7 +135,7 @@ function completeOptions(typed: GradeOptions, assignment: Assignment | undefined
     hunt,
     tests,
     labs: labs.graded,
-    substitute: replicaFrom(options.replica, tests),
+    substitute: loadSubstituteReplica(options.replica, tests),
     reused: savedOptions.reused,
     students: earlier.before?.students ?? [],
     late,
@@ -143,7 +143,7 @@ function completeOptions(typed: GradeOptions, assignment: Assignment | undefined
     // If a lab part has been removed from the settings, it keeps its weight from the previous grading.
     worth: hunt ? {} : { ...earlier.before?.grades.at(0)?.worth, ...courseSettings().grading.labs },
     memory,
-    context: contextFrom(tests, options, typed.env),
+    context: formatContextFromPlan(tests, options, typed.env),
   };
 }
 
@@ -152,19 +152,24 @@ function unsavedMatches({ match }: GradeOptions, { memory }: EarlierGrading): st
 }
 
 /** A folder that has no options of its own starts with those of the folder that it is compared with. */
-function savedOptionsFor(
+function loadSavedOptions(
   typed: GradeOptions,
   assignment: Assignment | undefined,
   listener: Listener,
 ): { past: EarlierGrading; earlier: EarlierGrading; savedOptions: SavedOptions<GradeOptions> } {
   const { out, compare, forget = [] } = typed;
-  const dropped = [...forget, ...Object.keys(choicesIn(typed))];
-  const past = pastOf(out, listener, dropped);
-  const compared = past.memory === undefined && compare !== undefined ? pastOf(compare, listener, dropped) : undefined;
-  const saved = compared && inheritedFrom(compare!, compared, typed, listener);
+  const dropped = [...forget, ...Object.keys(pickChoices(typed))];
+  const past = readEarlierGrading(out, listener, dropped);
+  const compared =
+    past.memory === undefined && compare !== undefined ? readEarlierGrading(compare, listener, dropped) : undefined;
+  const saved = compared && inheritOptions(compare!, compared, typed, listener);
   const earlier = saved === undefined ? past : compared!;
-  const asked = withPlatformsDeadline(typed, assignment, earlier);
-  return { past, earlier, savedOptions: new SavedOptions(asked, past, listener, saved ?? inheritedAgain(past, typed)) };
+  const requested = withPlatformsDeadline(typed, assignment, earlier);
+  return {
+    past,
+    earlier,
+    savedOptions: new SavedOptions(requested, past, listener, saved ?? refreshInheritedAdjustments(past, typed)),
+  };
 }
 
 /** The download's deadline counts unless the instructor has given one. If it changes, the saved copy follows. */
@@ -175,8 +180,9 @@ function withPlatformsDeadline(
 ): GradeOptions {
   const { due, forget = [] } = typed;
   const saved = forget.includes("due") ? undefined : memory?.choices.due;
-  const isOwn = due !== undefined || (saved !== undefined && Date.parse(saved) !== memory?.assignment?.dueMs);
-  if (assignment === undefined || isOwn) return typed;
+  const isSetByInstructor =
+    due !== undefined || (saved !== undefined && Date.parse(saved) !== memory?.assignment?.dueMs);
+  if (assignment === undefined || isSetByInstructor) return typed;
   if (assignment.dueMs !== undefined) return { ...typed, due: new Date(assignment.dueMs).toISOString() };
   return saved === undefined ? typed : { ...typed, forget: [...forget, "due"] };
 }

@@ -2,7 +2,7 @@
 import { existsSync, lstatSync, rmSync } from "node:fs";
 import { canWrite, formatGrade, formatOf, type FormatContext, type FormatName } from "../formats/formats";
 import type { Grade } from "../result";
-import { writeTyped } from "../../base/typed-path";
+import { writeUserPath } from "../../base/typed-path";
 import { writeWholeFile } from "../../base/whole-file";
 
 /** A format and its destination: a file, or `-` for standard output. */
@@ -22,8 +22,8 @@ export class ResultFiles {
   ) {
     this.files = targets.filter(({ file }) => file !== "-");
     for (const { file } of this.files.filter((each) => !existsSync(each.file))) {
-      writeWhole(file, "");
-      remove(file);
+      writeUserFile(file, "");
+      removeIfRegularFile(file);
     }
   }
 
@@ -33,8 +33,8 @@ export class ResultFiles {
    */
   write(grade: Grade): void {
     for (const { format, file } of this.files) {
-      if (canWrite(format, gradeForFormat(format, grade))) writeWhole(file, this.text(format, grade));
-      else remove(file);
+      if (canWrite(format, gradeForFormat(format, grade))) writeUserFile(file, this.text(format, grade));
+      else removeIfRegularFile(file);
     }
   }
 
@@ -66,11 +66,11 @@ function gradeForFormat(format: FormatName, grade: Grade): Grade {
 }
 
 /** The destination may also be a device or a pipe, which must stay. */
-function remove(file: string): void {
+function removeIfRegularFile(file: string): void {
   if (lstatSync(file, { throwIfNoEntry: false })?.isFile()) rmSync(file);
 }
 
 /** Like {@link writeWholeFile}, for a path from the user. @throws UsageError if the path can't be written */
-export function writeWhole(file: string, text: string | Uint8Array): void {
-  writeTyped(file, () => writeWholeFile(file, text));
+export function writeUserFile(file: string, text: string | Uint8Array): void {
+  writeUserPath(file, () => writeWholeFile(file, text));
 }

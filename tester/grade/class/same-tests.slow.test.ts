@@ -1,12 +1,12 @@
 /** A student's command, a handout and the grader must choose the same tests, with the same points, in each language. */
 import { kitRoot } from "../../base/kit-root";
-import { releaseOf } from "../../build/course-sources/release";
+import { buildRelease } from "../../build/course-sources/release";
 import { withAdded } from "../../course/added";
 import { currentCourse, useCourse, type Course } from "../../course/course";
 import { inScope, scenariosOf } from "../../course/registry";
 import { noListener } from "../listener";
-import { planFor } from "../plan";
-import { planFrom } from "./plan-options";
+import { planForSubmission } from "../plan";
+import { buildPlanFromOptions } from "./plan-options";
 
 const checkout = currentCourse();
 afterEach(() => useCourse(() => checkout));
@@ -17,8 +17,8 @@ const pointsOf = (tests: readonly { name: string; points: number }[]): string[] 
 const testedUnder = (scope: string, lab: string): string[] => pointsOf(inScope(scope, () => scenariosOf(lab)));
 
 function listPoints(lab: string, language: "go" | undefined): string[] {
-  const [plan] = planFrom({ labs: [lab] }, noListener).labs;
-  return pointsOf(planFor({ language }, plan).tests);
+  const [plan] = buildPlanFromOptions({ labs: [lab] }, noListener).labs;
+  return pointsOf(planForSubmission({ language }, plan).tests);
 }
 
 test.each<[Partial<Course>, string, string]>([
@@ -43,7 +43,7 @@ test("a handout without the hidden tests gives the public ones the grader's poin
   const hidden = { secret: { ...part.scenarios["re-election"], points: 30 } };
   useCourse(() => ({ ...checkout, parts: { ...checkout.parts, "2a": withAdded(part, { lab: "2a", hidden }) } }));
   const counted = [listPoints("2a", undefined), listPoints("2a", "go")];
-  const { scope, tests } = releaseOf(kitRoot(), ["2a"]).settings;
+  const { scope, tests } = buildRelease(kitRoot(), ["2a"]).settings;
   useCourse(() => ({ ...checkout, tests }));
   expect(scope).toBe("auto");
   expect(["all", "go-labs"].map((each) => [...testedUnder(each, "2a"), "secret 30"])).toEqual(counted);

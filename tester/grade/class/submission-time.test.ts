@@ -3,14 +3,14 @@ import { folderWith } from "../folder/files.fixture";
 import { zoneNamed } from "../time/zone";
 import { gradeOf } from "../grade.fixture";
 import { noListener } from "../listener";
-import { circumstancesFrom, submissionTimeFrom } from "./lone-submission";
+import { prepareWeightsAndLateness, readSubmissionTime } from "./lone-submission";
 
 const RULE = { percentADay: 10, zone: zoneNamed("Europe/Berlin") };
 const CREATED = "2026-12-08T14:22:32.365935-08:00";
 const dueOn = (day: number) => ({ assignment: { due_date: `2026-12-${day}T23:59:00.000000-08:00` } });
 
 const timeIn = (metadata: unknown) =>
-  submissionTimeFrom(join(folderWith({ "m.json": JSON.stringify(metadata) }), "m.json"), RULE);
+  readSubmissionTime(join(folderWith({ "m.json": JSON.stringify(metadata) }), "m.json"), RULE);
 
 test.each([
   ["no users, as when an older submission is rerun", undefined, undefined],
@@ -23,12 +23,12 @@ test.each([
 });
 
 test("a time without a zone is in the class's zone", () => {
-  expect(submissionTimeFrom("2026-12-08 10:00", RULE)).toEqual({ submittedAtMs: Date.parse("2026-12-08T09:00Z") });
+  expect(readSubmissionTime("2026-12-08 10:00", RULE)).toEqual({ submittedAtMs: Date.parse("2026-12-08T09:00Z") });
 });
 
 test("an unreadable time is never taken for being on time", () => {
   expect(() => timeIn({ created_at: "yesterday" })).toThrow("isn't Gradescope's metadata (created_at");
-  expect(() => submissionTimeFrom("soon", RULE)).toThrow("--submitted takes a time");
+  expect(() => readSubmissionTime("soon", RULE)).toThrow("--submitted takes a time");
 });
 
 test.each([
@@ -36,7 +36,11 @@ test.each([
   ["UTC", [expect.stringContaining("Gradescope's due date is 11 December 2026, 07:59:59 +00:00 (UTC), but")]],
 ])("a deadline in %s is compared with Gradescope's", (timeZone, notes) => {
   const submitted = join(folderWith({ "m.json": JSON.stringify({ created_at: CREATED, ...dueOn(10) }) }), "m.json");
-  const complete = circumstancesFrom({ due: "2026-12-10 23:59", timeZone, submitted }, { labs: [] }, noListener);
+  const complete = prepareWeightsAndLateness(
+    { due: "2026-12-10 23:59", timeZone, submitted },
+    { labs: [] },
+    noListener,
+  );
   expect(complete(gradeOf("ada")).notes).toEqual(notes);
 });
 
@@ -47,5 +51,5 @@ test.each([
 ])("Gradescope has %s", (_, dates, days) => {
   const submitted = join(folderWith({ "m.json": JSON.stringify({ created_at: CREATED, ...dates }) }), "m.json");
   const rules = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10, submitted };
-  expect(circumstancesFrom(rules, { labs: [] }, noListener)(gradeOf("ada")).lateness?.days).toBe(days);
+  expect(prepareWeightsAndLateness(rules, { labs: [] }, noListener)(gradeOf("ada")).lateness?.days).toBe(days);
 });

@@ -4,13 +4,13 @@ import { parse } from "csv-parse/sync";
 import { kitRoot } from "../../base/kit-root";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
-import { gradesFileIn, hasGrades } from "../folder/grades-file";
+import { readGradesFile, hasGrades } from "../folder/grades-file";
 import { noListener } from "../listener";
 import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
 import { mergeFolders } from "./merge-folders";
-import { inheritedFrom } from "../folder/inheritance";
-import { pastOf } from "../folder/graded-folder";
+import { inheritOptions } from "../folder/inheritance";
+import { readEarlierGrading } from "../folder/graded-folder";
 import { LocalExecutor } from "../execute/local";
 
 // Other suites test the control run, which would take most of this one's time.
@@ -38,18 +38,18 @@ function pointsIn(out: string): string[] {
 
 test.each(FOLDERS)("in %s, a row changes one grade, and removing it restores the published ones", (sample) => {
   const out = copyOf(sample);
-  const stored = gradesFileIn(out);
+  const stored = readGradesFile(out);
   const published = pointsIn(out);
   const [{ submission }, ...others] = stored.grades;
   const table = filesIn(out)["adjustments.csv"] ?? "student,add,reason\n";
   put(out, { "adjustments.csv": `${table}${submission},1,Complaint\n` });
   const listed = adjust(out).match(/^ {2}.* → .*/gm);
   expect(listed).toEqual([expect.stringMatching(new RegExp(`${submission}.* adjustment: \\+1, "Complaint"$`))]);
-  expect(gradesFileIn(out).grades.slice(1)).toEqual(others);
+  expect(readGradesFile(out).grades.slice(1)).toEqual(others);
   expect(filesIn(out)[`students/${submission}/index.html`]).toContain("Complaint");
   put(out, { "adjustments.csv": table });
   expect(adjust(out)).toContain('adjustment removed: +1, "Complaint"');
-  const restored = gradesFileIn(out);
+  const restored = readGradesFile(out);
   // A command rewrites what is published, without the copy of the submission's hash that version 0.9 kept there.
   for (const row of stored.students ?? []) delete row.published?.hash;
   expect({ ...restored, students: stored.students && restored.students }).toEqual(stored);
@@ -163,7 +163,12 @@ describe("a class whose download and roster are gone", () => {
   test("a folder that inherits from this one takes an absent student's new row", async () => {
     const out = await grade(CLASS);
     put(out, rows("bo,2,Oral exam"));
-    const { carried } = inheritedFrom(out, pastOf(out, noListener), { out: folderWith() }, noListener)!.memory!;
+    const { carried } = inheritOptions(
+      out,
+      readEarlierGrading(out, noListener),
+      { out: folderWith() },
+      noListener,
+    )!.memory!;
     expect([...carried!.values()]).toMatchObject([[{ points: 2, reason: "Oral exam" }]]);
   });
 

@@ -13,42 +13,42 @@ import { UsageError } from "../../base/usage-error";
 import { withDefaults } from "../../course/course";
 import { RELEASES } from "../../settings";
 import { withAdjustments } from "../students/adjustments/apply";
-import { classListOf } from "../students/adjustments/class-list";
-import { adjustmentsIn, tellUnusedAdjustments } from "../students/adjustments/folder-adjustments";
-import { HeldFolder, pastOf, type EarlierGrading } from "../folder/graded-folder";
-import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
+import { buildClassList } from "../students/adjustments/class-list";
+import { collectAdjustments, reportUnusedAdjustments } from "../students/adjustments/folder-adjustments";
+import { LockedFolder, readEarlierGrading, type EarlierGrading } from "../folder/graded-folder";
+import { readGradesFile, hasGrades, reportGrades } from "../folder/grades-file";
 import type { RememberedOptions } from "../folder/memory-file";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
-import { ownGradebook } from "../folder/older-students";
+import { findWrittenGradebook } from "../folder/older-students";
 import { reusedChoices } from "../folder/saved-options";
 import { worstExitCode } from "../../run/outcome";
 import { warning, type Listener } from "../listener";
-import { NoticeLog, noticing } from "../notices";
-import { CHOICES, choicesIn, optionOf } from "../options";
+import { NoticeLog, collectNotices } from "../notices";
+import { CHOICES, pickChoices, flagNameOf } from "../options";
 import { defaultsOf } from "../provenance";
-import { hasTotal, rowProblemsOf, ungradedIn, type Grade, type GradesFile } from "../result";
-import { areSame } from "../students/adjustments/adjustments-file";
+import { hasTotal, rowProblemsOf, submissionsOfOtherShards, type Grade, type GradesFile } from "../result";
+import { areSameAdjustments } from "../students/adjustments/adjustments-file";
 import { studentKey } from "../student";
-import { pageOf, Publication } from "../class/publication";
+import { studentPagePath, Publication } from "../class/publication";
 import type { GradeOptions } from "../class/resolve-options";
-import { wantedBy, withGradebook, type ExportSource } from "./stored-class";
+import { chooseOutputs, withGradebook, type ExportSource } from "./stored-class";
 
 type AdjustOptions = Omit<GradeOptions, "jobs" | "timeoutMs" | "confined">;
 
 /** What this command can set or forget. Everything else decides how the class is tested, matched or timed. */
 const ADJUSTABLE = /^(gradebook|gradebookColumn|format|anonymous|adjustments)$/;
 
-const MAY_UNDO =
+const STALE_EXPORT_WARNING =
   "No export was read, so an import may undo later changes on the platform. To check, export it again and add --gradebook FILE.";
-const NO_GRADEBOOK = "To get a file to import, export the gradebook again and add --gradebook FILE.";
+const NO_GRADEBOOK_HINT = "To get a file to import, export the gradebook again and add --gradebook FILE.";
 
 /** @returns the exit code @throws UsageError, MachineFault */
 export function adjustClass(typed: AdjustOptions, listener: Listener): number {
   checkOptions(typed);
-  const heldFolder = new HeldFolder(typed.out, listener);
+  const heldFolder = new LockedFolder(typed.out, listener);
   try {
     heldFolder.copies.restore();
-    const stored = gradesFileIn(typed.out);
+    const stored = readGradesFile(typed.out);
     const defaults = RELEASES.find((each) => each === (stored.provenance && defaultsOf(stored.provenance)));
     return withDefaults(defaults, () => adjust(typed, listener));
   } finally {
@@ -67,53 +67,53 @@ function checkOptions(typed: AdjustOptions): void {
   const other = optionNames.find((name) => !ADJUSTABLE.test(name));
   if (other !== undefined)
     throw new UsageError(
-      `--${optionOf(other)} needs the folder of submissions, as in ${command}. To apply only the adjustments, leave it out.`,
+      `--${flagNameOf(other)} needs the folder of submissions, as in ${command}. To apply only the adjustments, leave it out.`,
     );
 }
 
-function adjust(typed: AdjustOptions, plain: Listener): number {
+function adjust(typed: AdjustOptions, baseListener: Listener): number {
   const { out, env } = typed;
-  const earlier = noticing("outcome", (listener) => pastOf(out, listener));
-  const log = new NoticeLog(plain, earlier.value.memory!.remarks);
+  const earlier = collectNotices("outcome", (listener) => readEarlierGrading(out, listener));
+  const log = new NoticeLog(baseListener, earlier.value.memory!.remarks);
   const past = log.accept(earlier);
   const listener = log.about("outcome");
   const stored = past.before!;
   listener.note(`Adjusting the grades in ${out}. New files, times, rosters or settings need the class folder.`);
 
   const check = new AssignmentCheck(out, past, partsIn(stored));
-  const folder = { out, memory: memoryAfter(typed, past.memory!), before: stored };
+  const folder = { out, memory: updateSavedOptions(typed, past.memory!), before: stored };
   const { choices } = folder.memory;
-  const { graded: joined, book } = withGradebook(stored, exportFor(typed, past), choices, log.about("tables"));
-  const { adjustments, memory } = adjustmentsIn(
+  const { graded: joined, book } = withGradebook(stored, chooseExportSource(typed, past), choices, log.about("tables"));
+  const { adjustments, memory } = collectAdjustments(
     folder,
-    classListOf(joined, ungradedIn(joined)),
+    buildClassList(joined, submissionsOfOtherShards(joined)),
     check,
     log.about("tables"),
   );
 
   const graded = withAdjustments(joined, adjustments);
   const { grades } = graded;
-  const sent = pagesIn(out, unchangedAmong(grades, stored.grades));
+  const unchangedPages = readStudentPages(out, findUnchangedGrades(grades, stored.grades));
   const showHiddenRuns = choices.showHiddenRuns ?? showedHiddenRuns(stored);
-  const outputs = { ...wantedBy(memory, grades, { out, env, showHiddenRuns }), book };
-  const publication = new Publication({ graded, sent }, outputs, past, log);
+  const outputs = { ...chooseOutputs(memory, grades, { out, env, showHiddenRuns }), book };
+  const publication = new Publication({ graded, sent: unchangedPages }, outputs, past, log);
   publication.write();
-  const code = tellGrades(grades, out, listener);
+  const code = reportGrades(grades, out, listener);
   if (!grades.every((grade) => hasTotal(grade) || rowProblemsOf(grade).length > 0))
     listener.result("To grade a submission again, add the class folder to the command.");
-  const unused = tellUnusedAdjustments(adjustments, grades, warning(listener));
+  const unusedAdjustmentsCode = reportUnusedAdjustments(adjustments, grades, warning(listener));
   if (typed.gradebook === undefined && (book ?? choices.gradebook) !== undefined)
-    warning(listener).result(`gradebook: ${book === undefined ? NO_GRADEBOOK : MAY_UNDO}`);
+    warning(listener).result(`gradebook: ${book === undefined ? NO_GRADEBOOK_HINT : STALE_EXPORT_WARNING}`);
   publication.finish();
-  return worstExitCode([code, unused, publication.exitCode]);
+  return worstExitCode([code, unusedAdjustmentsCode, publication.exitCode]);
 }
 
-function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): RememberedOptions {
+function updateSavedOptions(typed: AdjustOptions, memory: RememberedOptions): RememberedOptions {
   const { forget = [] } = typed;
   const reused = reusedChoices(memory, typed, forget);
   return {
     ...memory,
-    choices: { ...reused, ...choicesIn(typed) },
+    choices: { ...reused, ...pickChoices(typed) },
     ...(forget.includes("adjustments") && { carried: undefined, carriedFrom: undefined }),
   };
 }
@@ -122,9 +122,12 @@ function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): Remembere
  * Chooses the gradebook export to fill in. Unless the command names one, it is the folder's saved copy, because the
  * original file may be gone or may have been replaced by the next lab's.
  */
-function exportFor({ out, gradebook, forget }: AdjustOptions, { written, memory }: EarlierGrading): ExportSource {
+function chooseExportSource(
+  { out, gradebook, forget }: AdjustOptions,
+  { written, memory }: EarlierGrading,
+): ExportSource {
   if (gradebook !== undefined || forget?.includes("gradebook")) return { file: gradebook };
-  return memory!.exported === undefined ? { file: ownGradebook(out, written) } : { text: memory!.exported };
+  return memory!.exported === undefined ? { file: findWrittenGradebook(out, written) } : { text: memory!.exported };
 }
 
 /**
@@ -137,20 +140,20 @@ function showedHiddenRuns({ provenance }: GradesFile): boolean {
 }
 
 /** Returns the grades whose pages can stay as they were sent. */
-function unchangedAmong(grades: readonly Grade[], before: readonly Grade[]): Grade[] {
+function findUnchangedGrades(grades: readonly Grade[], before: readonly Grade[]): Grade[] {
   const earlier = indexBy(before, "submission");
   const factsOf = (grade: Grade): unknown => [hasTotal(grade), grade.students?.map(studentKey)];
   return grades.filter((grade) => {
     const was = earlier.get(grade.submission);
     return (
       was !== undefined &&
-      areSame(was.adjustments, grade.adjustments) &&
+      areSameAdjustments(was.adjustments, grade.adjustments) &&
       isDeepStrictEqual(factsOf(was), factsOf(grade))
     );
   });
 }
 
-function pagesIn(out: string, grades: readonly Grade[]): Map<string, string> {
-  const paths = grades.map(pageOf).filter((path) => isFile(join(out, path)));
+function readStudentPages(out: string, grades: readonly Grade[]): Map<string, string> {
+  const paths = grades.map(studentPagePath).filter((path) => isFile(join(out, path)));
   return new Map(paths.map((path) => [path, readFileSync(join(out, path), "utf8")]));
 }

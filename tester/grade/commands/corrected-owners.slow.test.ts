@@ -5,7 +5,7 @@ import { parse } from "csv-parse/sync";
 import { stringify } from "csv-stringify/sync";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
-import { gradesFileIn } from "../folder/grades-file";
+import { readGradesFile } from "../folder/grades-file";
 import { noListener } from "../listener";
 import { Hearing } from "../students/listed.fixture";
 import { adjustClass } from "./adjust-class";
@@ -516,7 +516,7 @@ test("a complaint gives no cell to a submission that the grading matched to nobo
 
 test("a complaint adds no row for namesakes who have no id", async () => {
   const course = courseWith({ "roster.csv": "name,team\nKim Lee,work\nKim Lee,other\n" });
-  const rowsIn = () => gradesFileIn(join(course.root, "out")).students!.map(({ key, listedBy }) => [key, listedBy]);
+  const rowsIn = () => readGradesFile(join(course.root, "out")).students!.map(({ key, listedBy }) => [key, listedBy]);
   await course.grade();
   const before = rowsIn();
   course.adjust();

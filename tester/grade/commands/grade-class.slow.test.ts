@@ -15,7 +15,7 @@ import { LocalExecutor } from "../execute/local";
 import { runUnit } from "../execute/unit";
 import { WaitingChildren } from "../execute/waiting-children";
 import { folderWith } from "../folder/files.fixture";
-import { gradesFileIn } from "../folder/grades-file";
+import { readGradesFile } from "../folder/grades-file";
 import { noListener } from "../listener";
 import { courseSettings } from "../settings";
 import { gradeClass } from "./grade-class";
@@ -57,7 +57,7 @@ beforeEach(() => {
 afterEach(() => jest.restoreAllMocks());
 afterAll(() => children.close());
 
-const totalsIn = (out: string): number[] => gradesFileIn(out).grades.map((grade) => sheetOf(grade).earned);
+const totalsIn = (out: string): number[] => readGradesFile(out).grades.map((grade) => sheetOf(grade).earned);
 const rosterWith = (text: string): string => join(folderWith({ "roster.csv": text }), "roster.csv");
 
 /** Grades the class, and returns Ada's and Bob's totals. */

@@ -6,9 +6,9 @@ import { isWithin } from "../../base/real-path";
 import { EXIT, worstExitCode } from "../../run/outcome";
 import { verifySample } from "../class/class-tests";
 
-import { HeldFolder, makeOut, saveFirstOptions, type Copies } from "../folder/graded-folder";
-import { noListener, type Listener, tellLines, warning } from "../listener";
-import { choicesIn, OptionError } from "../options";
+import { LockedFolder, createOutputFolder, saveFirstOptions, type SubmissionCopies } from "../folder/graded-folder";
+import { noListener, type Listener, noteLines, warning } from "../listener";
+import { pickChoices, OptionError } from "../options";
 import type { GradesFile } from "../result";
 import { NoticeLog } from "../notices";
 import { readAdjustments, type AdjustedGrading } from "../stages/adjustments";
@@ -22,7 +22,7 @@ import { readTables, resolveOptions, type GradeOptions, type Grading } from "../
 import type { Download } from "../intake/download";
 import { checkAssignment } from "../class/other-assignment";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
-import { memoryIn } from "../folder/memory-file";
+import { readMemoryFile } from "../folder/memory-file";
 import { withoutWrapper } from "../intake/open-download";
 import type { LastGrading } from "../intake/reopened";
 import type { Person } from "../roster/table/person";
@@ -52,12 +52,12 @@ export async function gradeClass(
   return inScratchFolder(async (scratch) => {
     const { out, forget = [] } = typed;
     const download = openClass(folder, scratch);
-    checkOut(folder, out);
-    const log = new NoticeLog(listener, memoryIn(out, [...forget, ...Object.keys(choicesIn(typed))])?.remarks);
+    checkOutputFolder(folder, out);
+    const log = new NoticeLog(listener, readMemoryFile(out, [...forget, ...Object.keys(pickChoices(typed))])?.remarks);
     const { plan, grading } = planClass(download, typed, scratch, log);
-    makeOut(out);
-    tellConfinement(typed.confined, log.about("class"));
-    const heldFolder = new HeldFolder(out, listener);
+    createOutputFolder(out);
+    reportConfinement(typed.confined, log.about("class"));
+    const heldFolder = new LockedFolder(out, listener);
     try {
       return await runPlan(plan, grading, heldFolder.copies, { log, signal });
     } finally {
@@ -76,7 +76,7 @@ function planClass(
   const { assignment, people } = download.manifest;
   const resolved = log.accept(resolveOptions(typed, assignment));
   const grading = log.accept(readTables(resolved, people));
-  const unwrapped = withoutWrapper(download, scratch, directoryOf(grading));
+  const unwrapped = withoutWrapper(download, scratch, buildStudentDirectory(grading));
   const ledger = log.accept(buildLedger(unwrapped, { ...grading, last: lastGradingOf(grading, scratch) }));
   checkAssignment(
     ledger.submissions,
@@ -91,7 +91,7 @@ function planClass(
 async function runPlan(
   plan: ClassPlan,
   grading: AdjustedGrading,
-  copies: Copies,
+  copies: SubmissionCopies,
   { log, signal }: { log: NoticeLog; signal: AbortSignal },
 ): Promise<GradedClass> {
   const { options, memory, adjustments } = grading;
@@ -106,11 +106,11 @@ async function runPlan(
   return { graded: grades.graded, exitCode: worstExitCode([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };
 }
 
-function tellConfinement({ notice, routineNotice }: GradeOptions["confined"], listener: Listener): void {
-  for (const line of notice?.split("\n") ?? []) tellLines(line, line === routineNotice ? listener : warning(listener));
+function reportConfinement({ notice, routineNotice }: GradeOptions["confined"], listener: Listener): void {
+  for (const line of notice?.split("\n") ?? []) noteLines(line, line === routineNotice ? listener : warning(listener));
 }
 
-function directoryOf({ roster, book }: Grading): Directory<Person> {
+function buildStudentDirectory({ roster, book }: Grading): Directory<Person> {
   return new Directory([...(roster?.students ?? []), ...(book?.entries.map(({ person }) => person) ?? [])]);
 }
 
@@ -120,7 +120,7 @@ function lastGradingOf({ past: { before }, compared, options }: Grading, scratch
   return { folder: before ? out : compare, graded: before ?? compared, scratch };
 }
 
-function checkOut(folder: string, out: string): void {
+function checkOutputFolder(folder: string, out: string): void {
   if (isWithin(folder, out)) {
     throw new OptionError(
       (nameOf) => `${nameOf("out")} ${out} is inside the folder of submissions. Name a folder outside of it.`,

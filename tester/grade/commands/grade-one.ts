@@ -9,26 +9,26 @@ import { gradeAll, withPreviews, type GraderContext } from "../execute/grader";
 import type { Candidate } from "../candidate/candidate";
 import { GradeJournal } from "../execute/journal";
 import { LocalExecutor } from "../execute/local";
-import { planFor, type GradingPlan } from "../plan";
+import { planForSubmission, type GradingPlan } from "../plan";
 import { type Grade, type LabGrade, exitCodeOf } from "../result";
 import { candidateOf } from "../candidate/candidates";
 import { faultGrade, type UnitConditions } from "../execute/unit";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
-import { machineSentence } from "../../base/machine-error";
+import { describeMachineError } from "../../base/machine-error";
 import { graderKit } from "../execute/grader-kit";
 import { labsIn } from "../../course/choose-tests";
-import type { Confined } from "../../run/sandbox/choose-confinement";
-import { contextFrom, type HiddenAsked } from "../formats/formats";
-import { planFrom, type PlanOptions, replicaFrom } from "../class/plan-options";
+import type { ConfinementChoice } from "../../run/sandbox/choose-confinement";
+import { formatContextFromPlan, type HiddenRunOptions } from "../formats/formats";
+import { buildPlanFromOptions, type PlanOptions, loadSubstituteReplica } from "../class/plan-options";
 import { withoutArchiveEnding } from "../../submission/file-name";
-import { type Listener, tellLines } from "../listener";
+import { type Listener, noteLines } from "../listener";
 import { ResultFiles, type ResultTarget } from "../class/result-files";
-import { circumstancesFrom, objectionToUpload } from "../class/lone-submission";
+import { prepareWeightsAndLateness, objectionToUpload } from "../class/lone-submission";
 
 const RESUBMIT =
   "To get a grade, correct that and submit again, with one version of each file, named as in the starter.";
 
-interface GradeOneOptions extends PlanOptions, HiddenAsked {
+interface GradeOneOptions extends PlanOptions, HiddenRunOptions {
   targets: readonly ResultTarget[];
   name?: string;
   /** The time of the submission, or the platform's file that has it. */
@@ -36,7 +36,7 @@ interface GradeOneOptions extends PlanOptions, HiddenAsked {
   jobs: number;
   /** The time limit for all lab parts together. */
   timeoutMs: number;
-  confined: Confined;
+  confined: ConfinementChoice;
   /** The environment may hold a platform's data about the submission. */
   env: Readonly<NodeJS.ProcessEnv>;
 }
@@ -56,11 +56,11 @@ export async function gradeOne(
   signal: AbortSignal,
 ): Promise<GradedOne> {
   const { targets, env, confined } = options;
-  const plan = planFrom({ ...options, format: targets.map(({ format }) => format) }, listener);
-  const substitute = replicaFrom(options.replica, plan);
-  const complete = circumstancesFrom(options, plan, listener);
-  const files = new ResultFiles(targets, contextFrom(plan, options, env));
-  tellLines(confined.notice, listener);
+  const plan = buildPlanFromOptions({ ...options, format: targets.map(({ format }) => format) }, listener);
+  const substitute = loadSubstituteReplica(options.replica, plan);
+  const addWeightsAndLateness = prepareWeightsAndLateness(options, plan, listener);
+  const files = new ResultFiles(targets, formatContextFromPlan(plan, options, env));
+  noteLines(confined.notice, listener);
   return inScratchFolder(async (scratch) => {
     const labs = labsIn(plan.labs);
     const staged = candidateOf(options.name ?? nameOf(path), path, join(scratch, "submission"), labs, substitute);
@@ -69,9 +69,15 @@ export async function gradeOne(
     if (open !== undefined) listener.note(open);
     // The student reads the result directly, without an instructor, so any file that can say "no grade" also says why.
     const candidate = open === undefined ? staged : { ...staged, open, notes: [open, ...staged.notes] };
-    const own = { ...plan, labs: plan.labs.map((lab) => planFor(candidate, lab)) };
-    const session = new SingleGrading(candidate, own, (grade) => files.write(complete(grade)), scratch, listener);
-    const grade = complete(await session.grade(options, signal));
+    const candidatePlan = { ...plan, labs: plan.labs.map((lab) => planForSubmission(candidate, lab)) };
+    const session = new SingleGrading(
+      candidate,
+      candidatePlan,
+      (grade) => files.write(addWeightsAndLateness(grade)),
+      scratch,
+      listener,
+    );
+    const grade = addWeightsAndLateness(await session.grade(options, signal));
     files.write(grade);
     return { grade, printed: files.formatForStdout(grade), exitCode: exitCodeOf([grade]) };
   });
@@ -85,7 +91,7 @@ function nameOf(path: string): string {
 /** Grades one submission. Publishes a draft after each test, because a platform may kill the process at any time. */
 class SingleGrading {
   private readonly beganAtMs = performance.now();
-  private readonly unwritable = new AbortController();
+  private readonly writeFailure = new AbortController();
   /** Absent once the results that count are complete. */
   private draft: Draft | undefined;
 
@@ -99,7 +105,7 @@ class SingleGrading {
 
   /** Returns the results of the tests. If the machine failed, every lab part is a fault. */
   async grade(options: GradeOneOptions, stop: AbortSignal): Promise<Grade> {
-    const signal = AbortSignal.any([stop, this.unwritable.signal]);
+    const signal = AbortSignal.any([stop, this.writeFailure.signal]);
     const local = new LocalExecutor(this.conditions(options, signal));
     const draft = new Draft(this.candidate, this.plan);
     this.draft = draft;
@@ -107,7 +113,7 @@ class SingleGrading {
       this.publish(draft.grade());
       return await this.runTests(draft, local, signal);
     } catch (error) {
-      const fault = this.tellFault(error);
+      const fault = this.reportMachineFault(error);
       return { ...draft.grade(), labs: this.plan.labs.map((lab) => faultGrade(lab, fault)) };
     } finally {
       local.close();
@@ -136,22 +142,22 @@ class SingleGrading {
     const [grade = draft.grade()] = await gradeAll([candidate], plan, context);
     this.draft = undefined;
     this.publish(grade);
-    const [whole = grade] = await withPreviews([grade], [candidate], plan, context).catch((error: unknown) => {
-      this.tellFault(error);
+    const [withPreview = grade] = await withPreviews([grade], [candidate], plan, context).catch((error: unknown) => {
+      this.reportMachineFault(error);
       return [];
     });
-    if (whole !== grade) this.publish(whole);
+    if (withPreview !== grade) this.publish(withPreview);
     const labs: LabGrade[] = [];
     for (const [i, lab] of plan.labs.entries())
-      labs.push(await local.withCounterexample(candidate, lab, whole.labs[i]));
-    return { ...whole, labs };
+      labs.push(await local.withCounterexample(candidate, lab, withPreview.labs[i]));
+    return { ...withPreview, labs };
   }
 
   /** Reports and returns the sentence for an error of the machine. Rethrows any other error. */
-  private tellFault(error: unknown): string {
-    const fault = machineSentence(error);
+  private reportMachineFault(error: unknown): string {
+    const fault = describeMachineError(error);
     if (fault === undefined) throw error;
-    tellLines(`raftlab: ${fault}`, this.listener);
+    noteLines(`raftlab: ${fault}`, this.listener);
     return fault;
   }
 
@@ -168,7 +174,7 @@ class SingleGrading {
       get timeoutMs() {
         return Math.max(0, endsAtMs - performance.now());
       },
-      heard: (lab, test) => {
+      onTestDone: (lab, test) => {
         this.draft?.addTest(lab, test);
         this.publishDraft();
       },
@@ -183,7 +189,7 @@ class SingleGrading {
     try {
       if (this.draft !== undefined) this.publish(this.draft.grade());
     } catch {
-      this.unwritable.abort();
+      this.writeFailure.abort();
     }
   }
 }

@@ -3,41 +3,41 @@
  * slice of the class graded separately) or of a section with its own roster.
  */
 import { join, basename } from "node:path";
-import { namesIn } from "../../base/disk";
+import { listFolder } from "../../base/disk";
 import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { writeWholeFile } from "../../base/whole-file";
 import { withAdjustments } from "../students/adjustments/apply";
-import { argumentsOf, type Choices, choicesIn } from "../options";
+import { argumentsOf, type Choices, pickChoices } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
 import { graderKit } from "../execute/grader-kit";
-import { mergeGrades, namesOf, type Merged, type Share } from "../merge";
+import { mergeGrades, formatMissingNames, type Merged, type ShardGrades } from "../merge";
 import { worstExitCode } from "../../run/outcome";
-import { possibleTimelines, TIMELINES, removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
-import { wantedBy, withGradebook } from "./stored-class";
+import { possibleTimelines, TIMELINES, removeStaleTimelines, type PlannedTimeline } from "../pages/timelines";
+import { chooseOutputs, withGradebook } from "./stored-class";
 import {
-  adjustmentsIn,
-  tellUnusedAdjustments,
-  adjustmentsOfShards,
+  collectAdjustments,
+  reportUnusedAdjustments,
+  mergeShardAdjustments,
   type Shard,
 } from "../students/adjustments/folder-adjustments";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
-import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
-import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
+import { LockedFolder, createOutputFolder, readEarlierGrading } from "../folder/graded-folder";
+import { readGradesFile, hasGrades, reportGrades } from "../folder/grades-file";
 import { JOURNAL_FILE } from "../folder/outputs";
 import { Publication } from "../class/publication";
-import { noListener, type Listener, tellList, warning } from "../listener";
+import { noListener, type Listener, reportList, warning } from "../listener";
 import { NoticeLog } from "../notices";
 import { GradeJournal } from "../execute/journal";
 import type { Grade, GradesFile } from "../result";
-import { joinMatches } from "../folder/saved-options";
-import { classListOf } from "../students/adjustments/class-list";
+import { mergeMatches } from "../folder/saved-options";
+import { buildClassList } from "../students/adjustments/class-list";
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
-import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
+import { folderName, findSubmissionFolder, olderFolderName } from "../candidate/folder-name";
 import { PAGE_FOLDERS, timelineFor } from "../pages/markup";
-import { Confirmed, matchesFor } from "../students/match/confirmed";
+import { ConfirmedMatches, filterMatches } from "../students/match/confirmed";
 import { mergeTables } from "../students/shards/merge-tables";
-import { areSections, asShards } from "../students/shards/sections";
+import { areSections, sectionsToShards } from "../students/shards/sections";
 import { studentKey } from "../student";
 import { withLossesSettled } from "../students/published";
 
@@ -49,49 +49,49 @@ export interface MergeOptions {
 }
 
 /** Merges `folders` into `options.out`, and returns the exit code. */
-export function mergeFolders(folders: readonly string[], options: MergeOptions, plain: Listener): number {
+export function mergeFolders(folders: readonly string[], options: MergeOptions, baseListener: Listener): number {
   const { out, env = {}, showHiddenRuns: showHidden = false } = options;
-  const past = pastOf(out, noListener);
-  const log = new NoticeLog(plain, past.memory?.remarks);
+  const past = readEarlierGrading(out, noListener);
+  const log = new NoticeLog(baseListener, past.memory?.remarks);
   const listener = log.about("outcome");
-  const shares = sharesIn(folders, options);
-  const sections = areSections(shares) ? asShards(shares) : undefined;
-  const found = mergeShards(folders, sections ?? shares, options, warning(listener));
+  const shares = readShardGrades(folders, options);
+  const sections = areSections(shares) ? sectionsToShards(shares) : undefined;
+  const merged = mergeShards(folders, sections ?? shares, options, warning(listener));
   if (folders.some((folder) => realPath(folder) === realPath(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
   const shards = shares.map(({ folder }, i) => {
-    const shard = { folder, ...pastOf(folder, listener) };
+    const shard = { folder, ...readEarlierGrading(folder, listener) };
     return sections === undefined ? shard : asSection(shard, sections[i]);
   });
-  const saved = memoryOf(shards);
-  const stored = withStudents(found, shards, past.before, saved.choices);
+  const saved = mergeSavedOptions(shards);
+  const stored = withStudents(merged, shards, past.before, saved.choices);
   const { graded: joined, book } = withGradebook(stored, { file: saved.choices.gradebook }, saved.choices, listener);
-  const list = classListOf(joined, found.missing);
-  const fromShards = adjustmentsOfShards(shards, list, listener);
-  const check = new AssignmentCheck(out, past, partsIn(found));
-  const own = { out, memory: { ...saved, fitted: past.memory?.fitted }, fromShards, before: past.before };
-  const { adjustments, memory } = adjustmentsIn(own, list, check, listener);
+  const list = buildClassList(joined, merged.missing);
+  const fromShards = mergeShardAdjustments(shards, list, listener);
+  const check = new AssignmentCheck(out, past, partsIn(merged));
+  const adjustmentSource = { out, memory: { ...saved, fitted: past.memory?.fitted }, fromShards, before: past.before };
+  const { adjustments, memory } = collectAdjustments(adjustmentSource, list, check, listener);
   const graded = withAdjustments(joined, adjustments);
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
-  const timelines = possibleTimelines(grades, found.provenance?.kit ?? graderKit(), showHidden);
-  const wanted = { ...wantedBy(memory, grades, { out, env, showHiddenRuns: showHidden }), book };
-  makeOut(out);
-  const heldFolder = new HeldFolder(out, listener);
+  const timelines = possibleTimelines(grades, merged.provenance?.kit ?? graderKit(), showHidden);
+  const outputs = { ...chooseOutputs(memory, grades, { out, env, showHiddenRuns: showHidden }), book };
+  createOutputFolder(out);
+  const heldFolder = new LockedFolder(out, listener);
   try {
-    const now = pastOf(out, listener);
+    const now = readEarlierGrading(out, listener);
     const contents = { graded, timelines, isMerge: true };
-    const publication = new Publication(contents, wanted, now, log);
-    tellReplacedOptions(now.memory?.choices ?? {}, memory.choices, warning(listener));
+    const publication = new Publication(contents, outputs, now, log);
+    reportReplacedOptions(now.memory?.choices ?? {}, memory.choices, warning(listener));
     gatherSubmissions(folders, heldFolder.copies.path, grades);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
-    for (const folder of folders) journal.takeOver(join(folder, JOURNAL_FILE));
+    for (const folder of folders) journal.importFrom(join(folder, JOURNAL_FILE));
     publication.write(heldFolder.copies);
-    const code = tellGrades(grades, out, listener);
-    const unused = tellUnusedAdjustments(adjustments, grades, warning(listener));
-    gatherTimelines(folders, found, timelines, out);
+    const code = reportGrades(grades, out, listener);
+    const unusedAdjustmentsCode = reportUnusedAdjustments(adjustments, grades, warning(listener));
+    gatherTimelines(folders, merged, timelines, out);
     publication.finish();
-    return worstExitCode([code, unused, publication.exitCode]);
+    return worstExitCode([code, unusedAdjustmentsCode, publication.exitCode]);
   } finally {
     heldFolder.release();
   }
@@ -101,18 +101,18 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
  * Adapts a section's folder for merging. Its roster is dropped, because it doesn't list the whole class, so a later
  * grading must name one. A `--match` is dropped if another section grades that submission.
  */
-function asSection(shard: Shard, { folder, ...share }: Share): Shard {
+function asSection(shard: Shard, { folder, ...share }: ShardGrades): Shard {
   const { choices, cautions } = shard.memory!;
   const submissions = share.provenance!.submissions.map(({ name }) => name);
   const graded = share.grades.map(({ submission }) => submission);
-  const [gone, foreign] = [submissions, graded].map((names) => new Confirmed(choices.match).unknownAmong(names));
-  const match = matchesFor(choices.match ?? [], (name) => gone.has(name) || !foreign.has(name));
+  const [gone, foreign] = [submissions, graded].map((names) => new ConfirmedMatches(choices.match).unknownAmong(names));
+  const match = filterMatches(choices.match ?? [], (name) => gone.has(name) || !foreign.has(name));
   return {
     ...shard,
     before: { ...shard.before!, ...share },
     memory: {
       ...shard.memory!,
-      choices: choicesIn({ ...choices, roster: undefined, match: match.length === 0 ? undefined : match }),
+      choices: pickChoices({ ...choices, roster: undefined, match: match.length === 0 ? undefined : match }),
       unnamed: ["roster"],
       cautions: cautions?.map(([first, ...rest]) => [`${folder}: ${first}`, ...rest]),
     },
@@ -120,15 +120,15 @@ function asSection(shard: Shard, { folder, ...share }: Share): Shard {
 }
 
 /** The merged folder remembers the first shard's options, and the matches of all shards. */
-function memoryOf(shards: readonly Shard[]): RememberedOptions {
+function mergeSavedOptions(shards: readonly Shard[]): RememberedOptions {
   const first = shards[0].memory!;
-  const matches = joinMatches(shards.map(({ memory }) => memory!.choices));
+  const matches = mergeMatches(shards.map(({ memory }) => memory!.choices));
   const cautions = shards.flatMap(({ memory }) => memory!.cautions ?? []);
   return {
     ...first,
     carriedFrom: undefined,
     remarks: undefined,
-    choices: choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
+    choices: pickChoices({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
     cautions: [...new Map(cautions.map((lines) => [lines.join("\n"), lines])).values()],
   };
 }
@@ -137,12 +137,12 @@ function memoryOf(shards: readonly Shard[]): RememberedOptions {
 function withStudents(
   { missing, ...merged }: Merged,
   shards: readonly Shard[],
-  own: GradesFile | undefined,
+  previous: GradesFile | undefined,
   choices: Choices,
 ): GradesFile {
   const files = shards.flatMap(({ before }) => before ?? []);
-  const rows = mergeTables(files, own?.students);
-  const matches = new Confirmed(choices.match);
+  const rows = mergeTables(files, previous?.students);
+  const matches = new ConfirmedMatches(choices.match);
   if (rows === undefined) return { format: "raftlab/grades/1", ...merged };
   const { students, lost } = withLossesSettled(rows, {
     names: new Set([...merged.grades.map(({ submission }) => submission), ...missing]),
@@ -157,44 +157,45 @@ function withStudents(
  * Reports the options that the merge overwrites. An earlier command in the merged folder may have chosen a newer
  * export, or corrected a match.
  */
-function tellReplacedOptions(own: Choices, merged: Choices, listener: Listener): void {
+function reportReplacedOptions(own: Choices, merged: Choices, listener: Listener): void {
   const [before, after] = [own, merged].map((choices) => argumentsOf(choices).map((words) => words.join(" ")));
   const replaced = before.filter((option) => !after.includes(option));
-  tellList(listener.note, "The shards' options replace this folder's own", replaced.join(", "));
+  reportList(listener.note, "The shards' options replace this folder's own", replaced.join(", "));
 }
 
 /** @throws UsageError if a folder has no grades */
-function sharesIn(folders: readonly string[], { allowMissing = false }: MergeOptions): Share[] {
+function readShardGrades(folders: readonly string[], { allowMissing = false }: MergeOptions): ShardGrades[] {
   const unfinished = folders.filter((folder) => !hasGrades(folder));
   if (unfinished.length === folders.length || (unfinished.length > 0 && !allowMissing))
     throw new UsageError(`There are no grades in ${unfinished.join(", ")}. Run that grade command again to finish it.`);
-  return folders.filter(hasGrades).map((folder) => ({ folder, ...gradesFileIn(folder) }));
+  return folders.filter(hasGrades).map((folder) => ({ folder, ...readGradesFile(folder) }));
 }
 
 /** @throws UsageError if the folders belong to different classes, or if a shard is missing */
 function mergeShards(
   folders: readonly string[],
-  shares: readonly Share[],
+  shares: readonly ShardGrades[],
   { allowMissing = false }: MergeOptions,
   listener: Listener,
 ): Merged {
-  const found = mergeGrades(shares);
-  if ("conflict" in found) throw new UsageError(`${found.conflict}.`);
-  const names = namesOf(found.missing);
+  const merged = mergeGrades(shares);
+  if ("conflict" in merged) throw new UsageError(`${merged.conflict}.`);
+  const names = formatMissingNames(merged.missing);
   if (names !== "" && !allowMissing)
     throw new UsageError(
       `There are no grades for ${names}. Merge all shards of the class, or add --allow-missing to continue without them.`,
     );
-  tellList(listener.note, "No grades for", names);
-  if (found.provenance === undefined) warnOfOlder(namesOf(copiesWithoutGrade(folders, found.grades)), listener);
-  return found;
+  reportList(listener.note, "No grades for", names);
+  if (merged.provenance === undefined)
+    warnOfOlderShards(formatMissingNames(copiesWithoutGrade(folders, merged.grades)), listener);
+  return merged;
 }
 
 /**
  * Shards from version 0.1 can't be checked against each other. This is only a warning, so that they can still be
  * merged.
  */
-function warnOfOlder(ungraded: string, listener: Listener): void {
+function warnOfOlderShards(ungraded: string, listener: Listener): void {
   listener.note(
     "These grades don't record how they were made, so raftlab can't check that all shards used the same salt and kit.",
   );
@@ -204,14 +205,14 @@ function warnOfOlder(ungraded: string, listener: Listener): void {
 function gatherTimelines(
   shards: readonly string[],
   { provenance }: Merged,
-  wanted: readonly WantedTimeline[],
+  timelines: readonly PlannedTimeline[],
   out: string,
 ): void {
   for (const shard of shards) {
-    if (provenance === undefined) for (const timeline of wanted) gatherOlderTimeline(shard, timeline, out);
+    if (provenance === undefined) for (const timeline of timelines) gatherOlderTimeline(shard, timeline, out);
     else for (const pages of PAGE_FOLDERS) copyTimelines(join(shard, pages), join(out, pages));
   }
-  if (provenance !== undefined) removeOtherTimelines(wanted, out);
+  if (provenance !== undefined) removeStaleTimelines(timelines, out);
 }
 
 /** Copies a file or a folder. It avoids `cpSync`, which garbles non-ASCII folder names on Windows in Node 22. */
@@ -224,19 +225,19 @@ function copyAll(from: string, to: string): void {
 function gatherSubmissions(shards: readonly string[], to: string, grades: readonly Grade[]): void {
   const renamed = new Map(grades.map(({ submission }) => [olderFolderName(submission), folderName(submission)]));
   for (const from of shards.map((shard) => join(shard, "submissions")))
-    for (const name of namesIn(from)) copyAll(join(from, name), join(to, renamed.get(name) ?? name));
+    for (const name of listFolder(from)) copyAll(join(from, name), join(to, renamed.get(name) ?? name));
 }
 
 function copyTimelines(from: string, to: string): void {
-  for (const name of namesIn(from)) {
+  for (const name of listFolder(from)) {
     const own = join(from, name, TIMELINES);
     if (existsSync(own)) copyAll(own, join(to, name, TIMELINES));
   }
 }
 
 /** Version 0.1 stored all timelines in `students`. Moves the timelines of hidden runs to the instructor's folder. */
-function gatherOlderTimeline(shard: string, { submission, file, reader }: WantedTimeline, out: string): void {
-  const pages = folderWithin(join(shard, "students"), submission);
+function gatherOlderTimeline(shard: string, { submission, file, reader }: PlannedTimeline, out: string): void {
+  const pages = findSubmissionFolder(join(shard, "students"), submission);
   const drawn = pages && join(pages, TIMELINES, basename(file));
   if (drawn === undefined || !existsSync(drawn)) return;
 
@@ -249,6 +250,6 @@ function gatherOlderTimeline(shard: string, { submission, file, reader }: Wanted
  */
 function copiesWithoutGrade(shards: readonly string[], grades: readonly Grade[]): string[] {
   const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
-  const copies = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));
+  const copies = new Set(shards.flatMap((shard) => listFolder(join(shard, "submissions"))));
   return [...copies].filter((name) => !graded.has(name)).sort();
 }

@@ -100,6 +100,6 @@ test("a suggested student isn't said to have submitted nothing", async () => {
 test("a word that is one student's login and another's name selects neither", () => {
   const lin = { name: "Lin Ing", id: "", login: "li" };
   const list = new ClassList([{ submission: "Li", students: [lin] }], [{ name: "Li", id: "", login: "l11" }]);
-  expect(list.meantBy("Li")).toMatchObject({ objection: expect.stringContaining("matches 2 students") });
-  expect(list.meantBy("Lin Ing")).toMatchObject({ entries: [{ submission: "Li" }] });
+  expect(list.resolveName("Li")).toMatchObject({ objection: expect.stringContaining("matches 2 students") });
+  expect(list.resolveName("Lin Ing")).toMatchObject({ entries: [{ submission: "Li" }] });
 });

@@ -4,14 +4,14 @@
  */
 import { isFile } from "../../base/disk";
 import type { RememberedOptions } from "../folder/memory-file";
-import { contextFor } from "../formats/formats";
+import { buildFormatContext } from "../formats/formats";
 import { warning, warnOf, type Listener } from "../listener";
 import type { Choices } from "../options";
 import { testsOf, type Grade, type GradesFile } from "../result";
 import { openGradebook, type Gradebook } from "../roster/gradebook-rows";
-import { Confirmed } from "../students/match/confirmed";
-import { explainingErrors } from "../roster/roster-options";
-import { summaryOf } from "../formats/gradebook";
+import { ConfirmedMatches } from "../students/match/confirmed";
+import { withTableErrors } from "../roster/roster-options";
+import { checkAndSummarizeGradebook } from "../formats/gradebook";
 import { withFirstMatch } from "../students/join/first-match";
 import { withExport } from "../students/join/stored";
 import { labNames } from "../../course/registry";
@@ -20,19 +20,19 @@ import { statusIn } from "../roster/table/status-column";
 import { signatureOf } from "../students/join/join";
 import { rowsBySubmission } from "../students/table";
 import { statusDispute } from "../students/timing";
-import { gradebookFrom } from "../class/gradebook-file";
-import type { WantedOutputs } from "../class/publication";
+import { loadGradebook } from "../class/gradebook-file";
+import type { RequestedOutputs } from "../class/publication";
 import { gradedPartsOf } from "../folder/one-assignment";
 
 /** Returns the outputs that the folder remembers, unless the command asks for others. */
-export function wantedBy(
+export function chooseOutputs(
   memory: RememberedOptions,
   grades: readonly Grade[],
-  { env, ...asked }: Choices & { out: string; env: Readonly<NodeJS.ProcessEnv> },
-): Omit<WantedOutputs, "book"> {
-  const options = { showHiddenRuns: false, ...memory.choices, ...asked };
+  { env, ...requested }: Choices & { out: string; env: Readonly<NodeJS.ProcessEnv> },
+): Omit<RequestedOutputs, "book"> {
+  const options = { showHiddenRuns: false, ...memory.choices, ...requested };
   const hasHiddenTests = grades.flatMap(testsOf).some(({ hidden }) => hidden);
-  const context = contextFor({ hasHidden: memory.salt !== undefined, hasHiddenTests }, options, env);
+  const context = buildFormatContext({ hasHidden: memory.salt !== undefined, hasHiddenTests }, options, env);
   return { options, memory, context };
 }
 
@@ -47,16 +47,16 @@ export function withGradebook(
   listener: Listener,
 ): { graded: GradesFile; book: Gradebook | undefined } {
   const parts = gradedPartsOf(stored);
-  const reading = {
+  const rosterOptions = {
     ...stored.provenance?.late,
     labs: { graded: parts, all: labNames() },
     isBesideRoster: !!choices.roster,
   };
-  const book = bookIn(source, { ...choices, parts }, listener, reading);
+  const book = readGradebook(source, { ...choices, parts }, listener, rosterOptions);
   if (book === undefined) return { graded: stored, book };
   const { graded, cautions } =
     stored.students === undefined
-      ? withFirstMatch(stored, book.entries, new Confirmed(choices.match))
+      ? withFirstMatch(stored, book.entries, new ConfirmedMatches(choices.match))
       : withExport(stored, book.entries);
   // Warnings about the folder's saved copy of the export were already shown by the grading that saved it.
   if ("text" in source) return { graded, book };
@@ -72,30 +72,30 @@ function withDisputes(file: GradesFile, { table, entries }: Gradebook): GradesFi
   const statuses = new Map(entries.map(({ person, rows }) => [signatureOf(person), statusIn(table, rows[0])]));
   const owners = rowsBySubmission(file.students ?? []);
   const grades = file.grades.map((grade) => {
-    const own = owners
+    const statusesOfOwners = owners
       .get(grade.submission)
       ?.flatMap(({ gradebook }) => (gradebook && statuses.get(signatureOf(gradebook))) ?? []);
-    const dispute = grade.times && statusDispute(grade.lateness?.days, own ?? []);
+    const dispute = grade.times && statusDispute(grade.lateness?.days, statusesOfOwners ?? []);
     return dispute ? { ...grade, timeDispute: dispute } : grade;
   });
   return { ...file, grades };
 }
 
-function bookIn(
+function readGradebook(
   source: ExportSource,
   options: Choices & { parts: string[] },
   listener: Listener,
-  reading: RosterOptions,
+  rosterOptions: RosterOptions,
 ): Gradebook | undefined {
   if ("text" in source)
-    return explainingErrors("The last export", "gradebook", () => {
+    return withTableErrors("The last export", "gradebook", () => {
       const book = openGradebook(source.text, options);
-      summaryOf(book, options);
+      checkAndSummarizeGradebook(book, options);
       return book;
     });
   const { file } = source;
   if (file === undefined) return undefined;
-  if (isFile(file)) return gradebookFrom(file, options, listener, reading);
+  if (isFile(file)) return loadGradebook(file, options, listener, rosterOptions);
   warning(listener).note(`${file} doesn't exist, so no gradebook is filled in.`);
   return undefined;
 }

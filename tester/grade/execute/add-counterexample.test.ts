@@ -8,12 +8,12 @@ import type { UnitConditions } from "./unit";
 
 const run = jest.fn();
 const found = jest.fn();
-const storyOf = jest.fn(() => ["S0 throws."]);
+const buildNarrativeTexts = jest.fn(() => ["S0 throws."]);
 const withPool = jest.fn((_program: Program, _options: object, use: (run: unknown) => unknown) => use(run));
 jest.doMock("../../run/child/with-pool", () => ({ withPool }));
 jest.doMock("../../engine/trace/trace", () => ({ Trace: { parse: () => ({ events: [] }) } }));
 jest.doMock("../../explain/explain", () => ({ explain: () => ({ failure: { origin: { n: 42 } } }) }));
-jest.doMock("../../report/narrative/story", () => ({ storyOf }));
+jest.doMock("../../report/narrative/story", () => ({ buildNarrativeTexts }));
 jest.doMock("../../search/shrink/counterexample", () => ({
   shrinkBudget: () => ({ isSpent: false }),
   shrinkRun: (name: RunRequest, plan: ShrinkPlan) => plan.run(name).then(found),
@@ -42,7 +42,7 @@ test("the search runs in the grade's sandbox, and its time counts", async () => 
 
 test("the story is given the event that the diagnosis blames", async () => {
   await add();
-  expect(storyOf).toHaveBeenLastCalledWith([], 42);
+  expect(buildNarrativeTexts).toHaveBeenLastCalledWith([], 42);
 });
 
 test.each<[string, () => unknown]>([

@@ -15,7 +15,7 @@ import { parseToken } from "../../course/token";
 import type { Program } from "../../engine/runtime/program";
 import { Trace } from "../../engine/trace/trace";
 import { explain } from "../../explain/explain";
-import { storyOf } from "../../report/narrative/story";
+import { buildNarrativeTexts } from "../../report/narrative/story";
 import { withPool } from "../../run/child/with-pool";
 import { GRADED_TRACE_MAX } from "../../run/limits";
 import type { Runner } from "../../run/runner";
@@ -76,7 +76,7 @@ async function shrinkFirst(
   for (const test of names.flatMap((name) => lab.tests.filter(({ scenario }) => scenario === name))) {
     if (test.failure === undefined || budget.isSpent) continue;
     const shrunk = await shrinkRun(parseToken(test.failure.token)!, { run, budgets: [budget] });
-    const counterexample = shrunk.counterexample && forHandingOver(shrunk.counterexample);
+    const counterexample = shrunk.counterexample && toStudentCounterexample(shrunk.counterexample);
     if (counterexample === undefined) continue;
     const failure = { ...test.failure, counterexample };
     return { ...lab, tests: lab.tests.map((each) => (each === test ? { ...test, failure } : each)) };
@@ -88,7 +88,7 @@ async function shrinkFirst(
  * Returns the counterexample as the student gets it, or undefined if it can't be handed out. Every step must apply on a
  * public seed, because a skipped one could carry text from the hidden run.
  */
-function forHandingOver({
+function toStudentCounterexample({
   isPublic,
   list,
   reply: { outcome, trace },
@@ -98,6 +98,6 @@ function forHandingOver({
   const methods = new Set(events.flatMap((event) => (event.kind === "send" ? methodName(event.method) : [])));
   if (list.steps.some((step) => step.kind === "timer" && step.method && !methods.has(step.method))) return undefined;
   const mistakeAt = explain({ shown: outcome, trace }).failure?.origin?.n;
-  const story = storyOf(events, mistakeAt).map((sentence) => cutShown(shownLine(sentence), SENTENCE_MAX));
+  const story = buildNarrativeTexts(events, mistakeAt).map((sentence) => cutShown(shownLine(sentence), SENTENCE_MAX));
   return { token: outcome.token, story };
 }

@@ -2,19 +2,19 @@ import { limitsOf } from "../../run/limits";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { outcomeWith } from "../../run/result.fixture";
-import { crashedOutcome, runawayOutcome } from "../../run/child/runaway";
+import { makeCrashedOutcome, makeRunawayOutcome } from "../../run/child/runaway";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { REQUEST } from "../../run/child/stub.fixture";
 import { controlReasonForProblems, controlReasonForTests, ControlRuns } from "./control";
 
 const NOWHERE = { rewriteFrames: () => [] } as never;
 const reasonFor = (...runs: RunOutcome[]) => controlReasonForTests([{ runs } as ScenarioResult]);
-const runaway = (excess: "cpu" | "memory") => runawayOutcome(REQUEST, excess, undefined, NOWHERE, limitsOf(512));
+const runaway = (excess: "cpu" | "memory") => makeRunawayOutcome(REQUEST, excess, undefined, NOWHERE, limitsOf(512));
 
 test("exceeded limits and crashes need a control run, but law violations don't", () => {
   expect(reasonFor(runaway("memory"), runaway("cpu"))).toBe("time");
   expect(reasonFor(runaway("memory"))).toBe("other");
-  expect(reasonFor(crashedOutcome(REQUEST, "SIGABRT"))).toBe("other");
+  expect(reasonFor(makeCrashedOutcome(REQUEST, "SIGABRT"))).toBe("other");
   const counted = { ...runaway("cpu"), traceHash: "a".repeat(64) };
   expect(reasonFor(counted, outcomeWith({ verdict: "pass", traceHash: "b".repeat(64) }))).toBeUndefined();
 });

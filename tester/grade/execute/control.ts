@@ -11,10 +11,10 @@
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { checkCommand } from "../../run/gate/typecheck";
+import { buildCheckCommand } from "../../run/gate/typecheck";
 import { CONTROL_FILES, CONTROL_PROTOCOL, CONTROL_TRACE_HASH } from "../../run/control/program";
 import { CONTROL_REQUEST } from "../../run/control/scenario";
-import { freshRuns } from "../../run/fresh-runs";
+import { createFreshRuns } from "../../run/fresh-runs";
 import { gate } from "../../run/gate/gate";
 import { GATE_CPU_LIMIT_MS } from "../../run/gate/gate-child";
 import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
@@ -52,7 +52,7 @@ interface ControlConditions {
  */
 const CONTROL_TIME_SHARE = 1 / 2;
 
-const CAUSE_MAX = 200;
+const CAUSE_LENGTH_MAX = 200;
 
 /** The control run failed. The message completes "the control program …". */
 class ControlFailure extends Error {}
@@ -74,7 +74,7 @@ export async function runControl(conditions: ControlConditions): Promise<string 
   } catch (error) {
     if (conditions.signal.aborted) return undefined;
     if (error instanceof ControlFailure) return error.message;
-    if (error instanceof KitFault) return `crashed (${causeIn(error.message)})`;
+    if (error instanceof KitFault) return `crashed (${summarizeError(error.message)})`;
     throw error;
   } finally {
     rmSync(scratch, { recursive: true, force: true, maxRetries: 3 });
@@ -90,10 +90,10 @@ interface Staged {
 function stageControl(scratch: string, texts: Readonly<Record<string, string>>): Staged {
   const handedIn = join(scratch, "handed-in");
   const impl = join(scratch, "staged");
-  const written = Object.entries(texts).map(([name, text]) => ({ name, text }));
-  stageFiles(written, handedIn);
+  const controlFiles = Object.entries(texts).map(([name, text]) => ({ name, text }));
+  stageFiles(controlFiles, handedIn);
   const { files, fault, problem = fault } = collectSubmission(handedIn, CONTROL_PROTOCOL);
-  if (problem !== undefined) throw new ControlFailure(`can't be copied here (${causeIn(problem)})`);
+  if (problem !== undefined) throw new ControlFailure(`can't be copied here (${summarizeError(problem)})`);
   stageFiles(files, impl);
   return { impl, hash: hashOf(files) };
 }
@@ -105,7 +105,9 @@ function stageControl(scratch: string, texts: Readonly<Record<string, string>>):
 function fillCaches({ impl }: Staged, { sandbox, limits }: Confinement): void {
   if (sandbox.kind === "none") return;
   fillSandboxCache(runCommand(kitRoot(), ["self-test"], limits));
-  fillSandboxCache(checkCommand("fresh", JSON.stringify(roleInterface("raft")), impl, { protocol: CONTROL_PROTOCOL }));
+  fillSandboxCache(
+    buildCheckCommand("fresh", JSON.stringify(roleInterface("raft")), impl, { protocol: CONTROL_PROTOCOL }),
+  );
 }
 
 async function compileControl({ impl, hash }: Staged, conditions: ControlConditions): Promise<Program> {
@@ -115,14 +117,18 @@ async function compileControl({ impl, hash }: Staged, conditions: ControlConditi
   const gated = await gate(impl, "raft", confinement, options);
   if ("program" in gated) return gated.program;
   if (!gated.problems.some(({ isOutOfTime }) => isOutOfTime))
-    throw new ControlFailure(`doesn't compile here (${causeIn(gated.problems[0].text)})`);
+    throw new ControlFailure(`doesn't compile here (${summarizeError(gated.problems[0].text)})`);
   throw new ControlFailure("compiles too slowly here (the machine may be too busy for this many --jobs)");
 }
 
 async function run(program: Program, { confinement, signal, language }: ControlConditions): Promise<void> {
-  const [{ verdict, violation, reason, traceHash }] = await freshRuns(program, confinement, signal)([CONTROL_REQUEST]);
+  const [{ verdict, violation, reason, traceHash }] = await createFreshRuns(
+    program,
+    confinement,
+    signal,
+  )([CONTROL_REQUEST]);
   if (verdict !== "pass")
-    throw new ControlFailure(`fails its run here (${causeIn(violation?.what ?? reason ?? verdict)})`);
+    throw new ControlFailure(`fails its run here (${summarizeError(violation?.what ?? reason ?? verdict)})`);
   if (language === undefined && traceHash !== CONTROL_TRACE_HASH)
     throw new ControlFailure(`produces a different trace here (${traceHash.slice(0, 12)})`);
 }
@@ -131,14 +137,14 @@ async function run(program: Program, { confinement, signal, language }: ControlC
  * Shortens an error text to one line without a period. From Node's crash output, it keeps the line that names the
  * error.
  */
-function causeIn(text: string): string {
+function summarizeError(text: string): string {
   const [first, ...rest] = text.trim().split(/\s*\n\s*/);
   const detail = rest.find((line) => /^\w*Error\b/.test(line)) ?? rest[0];
   const parts = detail === undefined ? [first] : [first, detail];
   return parts
     .map((part) => part.replace(/[.:]$/, ""))
     .join(": ")
-    .slice(0, CAUSE_MAX);
+    .slice(0, CAUSE_LENGTH_MAX);
 }
 
 /**

@@ -5,11 +5,11 @@
  */
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import type { CodeContext } from "../../report/code-context";
-import { failureText } from "../../report/failure";
-import { runStoryOf } from "../../report/narrative/run-story";
+import { renderFailure } from "../../report/failure";
+import { buildRunNarrative } from "../../report/narrative/run-story";
 import { fitToWidth } from "../../report/terminal/wrap";
-import { redactedText } from "../../report/redaction";
-import { paintFor } from "../../report/terminal/paint";
+import { renderRedactedFailure } from "../../report/redaction";
+import { createPaint } from "../../report/terminal/paint";
 import { WIDTH } from "../../report/terminal/width";
 import { clarityOf } from "../../explain/ease-of-fixing";
 import { explain } from "../../explain/explain";
@@ -37,30 +37,30 @@ const LINE_MAX = 500;
  *
  * @param sources the folder with the submission's files; the message refers to them as being in starter/
  */
-export function failureOf(result: ScenarioResult, sources: string): TestGrade["failure"] {
+export function explainFailure(result: ScenarioResult, sources: string): TestGrade["failure"] {
   const { shown: run, verdict } = result;
   const violation = run?.violation;
   if (run === undefined || violation === undefined || verdict === "unknown") return undefined;
-  const runReport = runReportFrom(run, result);
+  const runReport = buildRunReport(run, result);
   // Truncate before wrapping. Otherwise a long text would survive as many short lines.
-  const options = { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity };
-  const text = failureText(runReport, { ...options, codeContext: stepsContext(runReport, result) });
+  const options = { impl: DEFAULT_IMPL, sources, paint: createPaint(false), width: Infinity };
+  const text = renderFailure(runReport, { ...options, codeContext: narrativeContext(runReport, result) });
   const lines = text.trim().split("\n");
   const message = fitToWidth(paragraph(lines.map((each) => cutShown(shown(each), LINE_MAX))), WIDTH);
   const { failure } = runReport;
-  const outline = redactedText(runReport);
+  const outline = renderRedactedFailure(runReport);
   const found = { token: run.token, violation, message, outline, cause: failure!.cause, clarity: clarityOf(failure) };
   return run.harm === "repeated" ? { ...found, isRepeated: true } : found;
 }
 
 /** A grade has no code frames, but lists the numbered steps if the whole trace could be diagnosed. */
-function stepsContext(runReport: RunReport, { trace }: ScenarioResult): CodeContext {
+function narrativeContext(runReport: RunReport, { trace }: ScenarioResult): CodeContext {
   if (runReport.diagnosis === undefined || trace === undefined || trace.length > GRADED_TRACE_MAX) return {};
-  return { tell: () => runStoryOf(runReport, traceOf(runReport.run, trace).events) };
+  return { tell: () => buildRunNarrative(runReport, traceOf(runReport.run, trace).events) };
 }
 
 /** The trace comes from an untrusted child process. A malformed trace must not prevent a grade. */
-function runReportFrom(run: RunOutcome, { trace, traceExceeds, beginning }: ScenarioResult): RunReport {
+function buildRunReport(run: RunOutcome, { trace, traceExceeds, beginning }: ScenarioResult): RunReport {
   try {
     const isTooLong = trace !== undefined && trace.length > GRADED_TRACE_MAX;
     return explain({ shown: run, trace, traceExceeds: isTooLong ? GRADED_TRACE_MAX : traceExceeds, beginning });
@@ -76,22 +76,22 @@ const LONG_TRACE = 50_000;
  * The idle threads, which don't keep the process alive. There is at most one for each lab part being graded in
  * parallel.
  */
-const idle: Worker[] = [];
+const idleWorkers: Worker[] = [];
 
 /** Calls {@link explainFailure}, in a worker thread if the trace is long. */
-export async function failureInThread(result: ScenarioResult, sources: string): Promise<TestGrade["failure"]> {
-  if ((result.trace?.length ?? 0) < LONG_TRACE) return failureOf(result, sources);
+export async function explainFailureInThread(result: ScenarioResult, sources: string): Promise<TestGrade["failure"]> {
+  if ((result.trace?.length ?? 0) < LONG_TRACE) return explainFailure(result, sources);
   try {
-    const worker = idle.pop() ?? new Worker(builtFilePath("failure-worker.js"));
+    const worker = idleWorkers.pop() ?? new Worker(builtFilePath("failure-worker.js"));
     worker.postMessage([result, sources]);
     worker.ref();
     const [failure] = (await once(worker, "message")) as [TestGrade["failure"]];
     worker.unref();
-    idle.push(worker);
+    idleWorkers.push(worker);
     return failure;
   } catch {
     // The machine may be out of threads, so fall back to the main thread.
-    return failureOf(result, sources);
+    return explainFailure(result, sources);
   }
 }
 
@@ -100,17 +100,17 @@ export async function failureInThread(result: ScenarioResult, sources: string): 
  * prefers a run that the student may see.
  */
 export async function withFirstTraces(suite: SuiteResult, { tests }: LabPlan, runner: Runner): Promise<SuiteResult> {
-  const isOpen = ({ scenario, shown }: ScenarioResult): boolean =>
+  const isPublic = ({ scenario, shown }: ScenarioResult): boolean =>
     tests.some(
       (test) => test.name === scenario && test.points > 0 && !test.isHidden && !isHiddenSeed(test, shown!.seed),
     );
   const failed = suite.scenarios.filter(({ shown }) => shown?.violation !== undefined);
   const laws = groupBy(failed, ({ shown }) => shown!.violation!.law);
-  const firsts = [...laws.values()].map((alike) => alike.find(isOpen) ?? alike[0]);
+  const firsts = [...laws.values()].map((sameLaw) => sameLaw.find(isPublic) ?? sameLaw[0]);
   const scenarios: ScenarioResult[] = [];
   for (const result of suite.scenarios) {
-    const isWanted = result.traceExceeds !== undefined && firsts.includes(result);
-    scenarios.push(isWanted ? await withTrace(result, runner) : result);
+    const needsTrace = result.traceExceeds !== undefined && firsts.includes(result);
+    scenarios.push(needsTrace ? await withTrace(result, runner) : result);
   }
   return { ...suite, scenarios };
 }

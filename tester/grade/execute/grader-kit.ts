@@ -36,6 +36,6 @@ export function versionsIn(versions: ByLanguage<string>): string[] {
  * Identifies the code that decides a lab part's result. The scoring code isn't hashed, so the kit's version represents
  * it.
  */
-export function groundOf({ version, hash, nodeMajor, labs }: GraderKit, lab: string): string {
+export function judgingCodeIdOf({ version, hash, nodeMajor, labs }: GraderKit, lab: string): string {
   return `${version}\n${labs?.[lab] ?? hash}\n${nodeMajor}`;
 }

@@ -5,7 +5,7 @@ import { gradeAll, type GraderContext } from "./grader";
 import { type Candidate } from "../candidate/candidate";
 import { GradeJournal } from "./journal";
 import { planLabs, type GradingPlan } from "../plan";
-import { isGraded, unsupportedLabs } from "../result";
+import { isGraded, untaken } from "../result";
 import { unsupportedGrade } from "./unit";
 import { FAILED_TEST, labWith, LOST_TEST, testWith } from "../grade.fixture";
 
@@ -126,7 +126,7 @@ test("a lab whose prerequisite has a grader fault also gets a fault, and no poin
     status: "fault",
     because: "Lab 2A has no grade, and this lab part depends on it.",
   });
-  expect(unsupportedLabs(grade!)).toEqual([]);
+  expect(untaken(grade!)).toEqual([]);
 });
 
 test("a lab part that depends on an unsupported one is unsupported too, so nobody is told to retry", async () => {
@@ -137,7 +137,7 @@ test("a lab part that depends on an unsupported one is unsupported too, so nobod
     }),
   });
   const [grade] = await gradeAll([candidate("ada")], PLAN, unsupported);
-  expect(unsupportedLabs(grade!)).toEqual(["2A", "2B"]);
+  expect(untaken(grade!)).toEqual(["2A", "2B"]);
 });
 
 test("a grade stays valid if only the copy of its files is missing", async () => {

@@ -7,13 +7,20 @@ import { listed } from "../../base/text/shown";
 import { sha256 } from "../../base/platform/sha256";
 import pLimit from "p-limit";
 import type { GradeJournal } from "./journal";
-import { failedNeeds, planFor, planHash, type LabPlan, type GradingPlan, shareOfPrerequisite } from "../plan";
+import {
+  failedPrerequisitesOf,
+  planForSubmission,
+  planHash,
+  type LabPlan,
+  type GradingPlan,
+  shareOfPrerequisite,
+} from "../plan";
 import { type Grade, type LabGrade, type Unit, isLabGraded, type TestGrade } from "../result";
-import { faultGrade, makeUngraded, unsupportedGrade, withoutGrade } from "./unit";
+import { faultGrade, makeUngraded, unsupportedGrade, faultedUnit } from "./unit";
 import type { ByLanguage } from "../../submission/languages";
 import type { Candidate } from "../candidate/candidate";
-import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
-import { failingRuns, withMessages, type EarlierResult } from "./reuse";
+import { judgingCodeIdOf, versionsIn, type GraderKit } from "./grader-kit";
+import { planFailingRuns, withMessages, type EarlierResult } from "./reuse";
 import { labName } from "../../report/terminal/test-lines";
 import { isDeepStrictEqual } from "node:util";
 
@@ -36,7 +43,7 @@ export interface GraderContext {
   execute(candidate: Candidate, lab: LabPlan, earlier: readonly EarlierResult[]): Promise<Done | undefined>;
   signal: AbortSignal;
   /** Called when a lab part is done. */
-  done(unit: Unit, isOld: boolean): void;
+  done(unit: Unit, isFromJournal: boolean): void;
 }
 
 /**
@@ -52,7 +59,7 @@ export function gradeAll(
   const limit = pLimit(context.atOnce);
   const fresh = new Set<Unit>();
   return Promise.all(
-    candidates.map((candidate) => limit(() => new GradingState(candidate, plan, context, fresh).run())),
+    candidates.map((candidate) => limit(() => new SubmissionGrader(candidate, plan, context, fresh).run())),
   );
 }
 
@@ -74,7 +81,7 @@ export async function withPreviews(
 }
 
 /** Counts the lab parts whose results can be reused from the journal. */
-export function doneBefore(
+export function countReusableParts(
   candidates: readonly Candidate[],
   { labs }: GradingPlan,
   { kit, journal, counts }: Pick<GraderContext, "kit" | "journal" | "counts">,
@@ -83,14 +90,14 @@ export function doneBefore(
     if (candidate.open !== undefined) return [];
     const key = { submission: candidate.name, submissionHash: candidate.hash };
     return labs.flatMap((lab) => {
-      const groundHash = groundHashOf(kit, planFor(candidate, lab), candidate);
+      const groundHash = groundHashOf(kit, planForSubmission(candidate, lab), candidate);
       return journal.get({ ...key, groundHash, lab: lab.lab }) ?? [];
     });
   });
   return known.filter(({ submission, result }) => counts(submission, result)).length;
 }
 
-class GradingState {
+class SubmissionGrader {
   /** The fraction of its maximum points that each lab part has earned. */
   private readonly earned = new Map<string, number>();
   private readonly faults = new Map<string, LabGrade>();
@@ -106,38 +113,42 @@ class GradingState {
   async run(): Promise<Grade | undefined> {
     const { name: submission, hash: submissionHash, folder, notes } = this.candidate;
     const labs: LabGrade[] = [];
-    for (const lab of this.plan.labs.map((each) => planFor(this.candidate, each))) {
+    for (const lab of this.plan.labs.map((each) => planForSubmission(this.candidate, each))) {
       const result = await this.lab(lab);
       if (result === undefined) return undefined;
       labs.push(result);
       this.earned.set(lab.lab, shareOfPrerequisite(result, lab));
       if (result.status === "fault") this.faults.set(lab.lab, result);
     }
-    const ofBuilds = new Set(labs.flatMap((lab) => lab.notes ?? []));
-    return { submission, submissionHash, folder, notes: [...notes, ...ofBuilds], labs };
+    const buildNotes = new Set(labs.flatMap((lab) => lab.notes ?? []));
+    return { submission, submissionHash, folder, notes: [...notes, ...buildNotes], labs };
   }
 
   /** Returns the result of a lab part whose tests must not run, if this is one. */
-  private withoutRuns(lab: LabPlan): LabGrade | undefined {
+  private resultWithoutRunning(lab: LabPlan): LabGrade | undefined {
     const { open, openKind, objection, isSplit, fault } = this.candidate;
     if (open !== undefined) return { ...makeUngraded(lab, "fault", open), isOpen: true, openKind, objection };
     if (isSplit) return unsupportedGrade(lab, fault!);
-    const needs = failedNeeds(lab.lab, this.plan, this.earned);
-    const without = needs.filter((need) => this.faults.has(need));
-    if (without.length > 0) {
-      const because = `Lab ${listed(without.map(labName))} has no grade, and this lab part depends on it.`;
-      const isUnsupported = without.some((need) => this.faults.get(need)!.isUnsupported);
+    const failedPrerequisites = failedPrerequisitesOf(lab.lab, this.plan, this.earned);
+    const ungradedPrerequisites = failedPrerequisites.filter((need) => this.faults.has(need));
+    if (ungradedPrerequisites.length > 0) {
+      const because = `Lab ${listed(ungradedPrerequisites.map(labName))} has no grade, and this lab part depends on it.`;
+      const isUnsupported = ungradedPrerequisites.some((need) => this.faults.get(need)!.isUnsupported);
       return isUnsupported ? unsupportedGrade(lab, because) : faultGrade(lab, because);
     }
-    if (needs.length > 0)
-      return makeUngraded(lab, "not-run", `Lab ${listed(needs.map(labName))} failed, and this lab part depends on it.`);
+    if (failedPrerequisites.length > 0)
+      return makeUngraded(
+        lab,
+        "not-run",
+        `Lab ${listed(failedPrerequisites.map(labName))} failed, and this lab part depends on it.`,
+      );
     return undefined;
   }
 
   private async lab(lab: LabPlan): Promise<LabGrade | undefined> {
-    const { journal, counts, signal, done, kit } = this.context;
+    const { journal, counts, signal, done: onDone, kit } = this.context;
     const { name: submission, hash: submissionHash, fault } = this.candidate;
-    const settled = this.withoutRuns(lab);
+    const settled = this.resultWithoutRunning(lab);
     if (settled !== undefined) return settled;
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
@@ -146,19 +157,19 @@ class GradingState {
     // ran.
     const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
     if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
-      const unit = await this.explainAgain(known, lab);
-      if (unit !== undefined) done(unit, true);
+      const unit = await this.refreshMessages(known, lab);
+      if (unit !== undefined) onDone(unit, true);
       return unit?.result;
     }
     if (signal.aborted) return undefined;
     const graded =
       fault === undefined
         ? await this.context.execute(this.candidate, lab, this.earlier(groundHash))
-        : withoutGrade(lab, fault);
+        : faultedUnit(lab, fault);
     if (graded === undefined) return undefined;
     const unit = journal.add({ submission, submissionHash, groundHash, explanations: kit.explanations, ...graded });
     this.fresh.add(unit);
-    done(unit, false);
+    onDone(unit, false);
     return unit.result;
   }
 
@@ -166,20 +177,20 @@ class GradingState {
   private earlier(groundHash: string): EarlierResult[] {
     const { journal, counts, kit } = this.context;
     const { name, hash } = this.candidate;
-    const ofPlan = journal.all().filter((unit) => unit.groundHash === groundHash && unit.program !== undefined);
-    return ofPlan
+    const samePlan = journal.all().filter((unit) => unit.groundHash === groundHash && unit.program !== undefined);
+    return samePlan
       .filter((unit) => this.fresh.has(unit) || counts(name, unit.result))
       .map(({ submission, submissionHash, explanations, result, program }) => {
         const isOwn = submission === name || submissionHash === hash;
-        return { result, program, isOwn, hasThisKitsWords: explanations === kit.explanations };
+        return { result, program, isOwn, hasCurrentMessages: explanations === kit.explanations };
       })
       .reverse();
   }
 
   /** Updates a stored result's messages to this kit's wording, and keeps its points. Returns undefined if canceled. */
-  private async explainAgain(known: Unit, lab: LabPlan): Promise<Unit | undefined> {
+  private async refreshMessages(known: Unit, lab: LabPlan): Promise<Unit | undefined> {
     const { journal, kit, signal } = this.context;
-    const failing = failingRuns(known.result, lab);
+    const failing = planFailingRuns(known.result, lab);
     const isCurrent = known.explanations === kit.explanations || failing.tests.length === 0;
     if (isCurrent || this.candidate.fault !== undefined) return known;
     if (signal.aborted) return undefined;
@@ -196,7 +207,7 @@ class GradingState {
  * on.
  */
 export function groundHashOf(kit: GraderKit, lab: LabPlan, versions: ByLanguage<string>): string {
-  return sha256([`${groundOf(kit, lab.lab)}\n${planHash(lab)}${versionsIn(versions).join()}`]);
+  return sha256([`${judgingCodeIdOf(kit, lab.lab)}\n${planHash(lab)}${versionsIn(versions).join()}`]);
 }
 
 /** A lab part whose result changed when it was graded again. */
@@ -213,7 +224,7 @@ export function sampleOf<T>(all: readonly T[], count: number): T[] {
 }
 
 /** Grades a sample again. The same submission, kit and seeds must give the same verdicts, messages and traces. */
-export async function verify(
+export async function verifyByRegrading(
   sample: readonly Candidate[],
   grades: readonly Grade[],
   plan: GradingPlan,
@@ -227,17 +238,17 @@ export async function verify(
       const lab = plan.labs.find((each) => each.lab === before.lab)!;
       // A lab part that wasn't run or ended in a fault has no grade to compare.
       if (before.status === "not-run" || before.status === "fault" || signal.aborted) continue;
-      const done = await execute(candidate, { ...planFor(candidate, lab), toShrink: [] }, []);
-      const what = done && differenceOf(before, done.result);
+      const done = await execute(candidate, { ...planForSubmission(candidate, lab), toShrink: [] }, []);
+      const what = done && describeDifference(before, done.result);
       if (what !== undefined) differences.push({ submission: candidate.name, lab: lab.lab, what });
     }
   }
   return differences;
 }
 
-function differenceOf(before: LabGrade, after: LabGrade): string | undefined {
-  if (isDeepStrictEqual(plain(before), plain(after))) return undefined;
-  const test = before.tests.find((each, i) => !isDeepStrictEqual(plain(each), plain(after.tests[i])));
+function describeDifference(before: LabGrade, after: LabGrade): string | undefined {
+  if (isDeepStrictEqual(toComparable(before), toComparable(after))) return undefined;
+  const test = before.tests.find((each, i) => !isDeepStrictEqual(toComparable(each), toComparable(after.tests[i])));
   if (test === undefined) return `the status changed from ${before.status} to ${after.status}`;
   const other = after.tests.find(({ scenario }) => scenario === test.scenario);
   return `${test.scenario} changed from ${test.verdict} (${test.hash.slice(0, 12)}) to ${other?.verdict} (${other?.hash.slice(0, 12)})`;
@@ -247,7 +258,7 @@ function differenceOf(before: LabGrade, after: LabGrade): string | undefined {
  * Returns the value as the journal stores it, but without counterexamples. A machine-dependent test keeps only its
  * verdict, points and note.
  */
-function plain(value: unknown): unknown {
+function toComparable(value: unknown): unknown {
   return JSON.parse(JSON.stringify(value), (key, field: Partial<TestGrade> | null) => {
     if (key === "counterexample") return undefined;
     const { scenario, points, earned, verdict, note } = field ?? {};

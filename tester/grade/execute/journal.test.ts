@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { GradeJournal, type Ground } from "./journal";
+import { GradeJournal, type JournalExpectations } from "./journal";
 import { planLabs } from "../plan";
 import type { Unit } from "../result";
 import { FAULT_LAB, labWith, LOST_TEST, REJECTED_LAB, testWith, UNKNOWN_TEST } from "../grade.fixture";
@@ -125,7 +125,7 @@ test.each([labWith([LOST_TEST]), labWith([UNKNOWN_TEST]), REJECTED_LAB, FAULT_LA
 
 describe("with the current grading plan", () => {
   const scenario = { lab: "2a", name: "initial-election", title: "initial election", points: 20 };
-  const groundWith = (credit: "all" | "fraction", seeds = 100): Ground => {
+  const groundWith = (credit: "all" | "fraction", seeds = 100): JournalExpectations => {
     const [plan] = planLabs([scenario], { count: seeds }, { credit });
     return { plans: new Map([["g1", plan]]), labs: ["2a"] };
   };

@@ -6,20 +6,20 @@
 import { indexBy } from "../../base/group-by";
 import { Journal } from "../../base/journal";
 import { MachineFault } from "../../base/fault";
-import { parsedJson } from "../../base/text/json";
+import { tryParseJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";
 import { readTextOrEmpty } from "../../base/read-text";
 import { sumBy } from "../../base/sum";
 import { withFile } from "../../base/machine-error";
 import type { LabPlan, PlannedTest } from "../plan";
-import { objectionIn, unitSchema, type Unit, type LabGrade, type TestGrade } from "../result";
-import { scoredLab } from "./unit";
+import { describeZodError, unitSchema, type Unit, type LabGrade, type TestGrade } from "../result";
+import { scoreLab } from "./unit";
 import { earnedBySeeds } from "../../score/test-score";
 
 type UnitKey = Pick<Unit, "submission" | "submissionHash" | "groundHash"> & { lab: string };
 
 /** What the journal's lines are checked against. */
-export interface Ground {
+export interface JournalExpectations {
   /**
    * This grading's plans, by `groundHash`. Journal lines for other plans, such as an older kit's, may list different
    * tests.
@@ -41,10 +41,10 @@ export class GradeJournal {
   private readonly units: Journal<Unit>;
 
   /** @throws MachineFault if a line is invalid; the message identifies the line */
-  constructor(file: string, ground?: Ground) {
+  constructor(file: string, expected?: JournalExpectations) {
     this.units = new Journal(file, {
       keyOf,
-      read: (value, place) => unitIn(value, place, ground),
+      read: (value, place) => parseUnit(value, place, expected),
     });
   }
 
@@ -58,9 +58,9 @@ export class GradeJournal {
 
   /** @returns the unit exactly as it will be read back, with its fields in the schema's order */
   add(unit: Unit): Unit {
-    const kept = unitSchema.parse(JSON.parse(JSON.stringify(unit)));
-    this.units.add(kept);
-    return kept;
+    const stored = unitSchema.parse(JSON.parse(JSON.stringify(unit)));
+    this.units.add(stored);
+    return stored;
   }
 
   /**
@@ -69,11 +69,12 @@ export class GradeJournal {
    *
    * @param expected if given, only results for its plans are added
    */
-  takeOver(file: string, ground?: Ground): void {
+  importFrom(file: string, expected?: JournalExpectations): void {
     const lines = withFile(file, () => readTextOrEmpty(file)).split("\n");
-    const read = lines.map((line) => parseStored(unitSchema, parsedJson(line)));
+    const read = lines.map((line) => parseStored(unitSchema, tryParseJson(line)));
     const units = read.flatMap((each) => (each.success ? [each.data] : []));
-    const fits = (unit: Unit): boolean => !ground || (ground.plans.has(unit.groundHash) && !objectionTo(unit, ground));
+    const fits = (unit: Unit): boolean =>
+      !expected || (expected.plans.has(unit.groundHash) && !findUnitProblem(unit, expected));
     const latest = new Map(units.filter(fits).map((unit) => [keyOf(unit), unit]));
     for (const [key, unit] of latest) if (JSON.stringify(this.units.get(key)) !== JSON.stringify(unit)) this.add(unit);
   }
@@ -83,16 +84,16 @@ export class GradeJournal {
   }
 }
 
-function unitIn(value: unknown, place: string, ground: Ground | undefined): Unit {
+function parseUnit(value: unknown, place: string, expected: JournalExpectations | undefined): Unit {
   const read = parseStored(unitSchema, value);
-  const objection = read.success ? ground && objectionTo(read.data, ground) : objectionIn(read.error);
+  const objection = read.success ? expected && findUnitProblem(read.data, expected) : describeZodError(read.error);
   if (read.success && objection === undefined) return read.data;
   throw new MachineFault(
     `${place} is not a valid result (${objection}): fix or remove that line, or grade into another folder.`,
   );
 }
 
-function objectionTo({ groundHash, result }: Unit, { labs, plans }: Ground): string | undefined {
+function findUnitProblem({ groundHash, result }: Unit, { labs, plans }: JournalExpectations): string | undefined {
   if (!labs.includes(result.lab)) return `there is no lab ${result.lab}`;
   const plan = plans.get(groundHash);
   return plan && planMismatch(result, plan);
@@ -105,14 +106,14 @@ export function planMismatch(result: LabGrade, plan: LabPlan): string | undefine
   if (result.points !== points) return `its maximum is ${result.points} points instead of ${points}`;
   if (result.status !== "graded") return undefined;
   const planned = indexBy(plan.tests, "name");
-  const strange = result.tests.find(({ scenario }) => !planned.has(scenario));
-  if (strange !== undefined) return `there is no test ${plan.lab}/${strange.scenario}`;
+  const unplanned = result.tests.find(({ scenario }) => !planned.has(scenario));
+  if (unplanned !== undefined) return `there is no test ${plan.lab}/${unplanned.scenario}`;
   if (result.tests.length !== plan.tests.length) return "tests are missing";
   for (const test of result.tests) {
     const mismatch = testMismatch(test, planned.get(test.scenario)!, plan);
     if (mismatch !== undefined) return `${plan.lab}/${test.scenario}: ${mismatch}`;
   }
-  const { cap, earned } = scoredLab(plan.lab, result.tests, plan);
+  const { cap, earned } = scoreLab(plan.lab, result.tests, plan);
   if (result.cap !== cap) return `its cap is ${result.cap ?? "none"}, but its test results imply ${cap ?? "none"}`;
   return result.earned === earned ? undefined : `it has ${result.earned} points, but its test results imply ${earned}`;
 }
@@ -124,8 +125,8 @@ function testMismatch(
 ): string | undefined {
   if (test.hidden !== isHidden) return isHidden ? "it should be marked as hidden" : "it shouldn't be marked as hidden";
   if (test.points !== points) return `its maximum is ${test.points} points instead of ${points}`;
-  const most = Math.max(test.seedsPlanned, (schedule && test.seedsMax) ?? 0);
-  if (most !== seeds.length) return `it has ${most} seeds instead of ${seeds.length}`;
+  const seedCount = Math.max(test.seedsPlanned, (schedule && test.seedsMax) ?? 0);
+  if (seedCount !== seeds.length) return `it has ${seedCount} seeds instead of ${seeds.length}`;
   // A test with a machine-dependent result earns no points.
   const earned = test.note === undefined ? earnedBySeeds(test, rules) : 0;
   return test.earned === earned ? undefined : `its ${test.earned} points don't match the number of seeds that passed`;

@@ -1,7 +1,7 @@
 import { MachineFault } from "../../base/fault";
 import { folderWith } from "../../build/course-sources/course.fixture";
 import { go } from "../../go/index";
-import { withVersions } from "./language-versions";
+import { withCompilerVersions } from "./language-versions";
 
 const CLASS = [{ "raft.ts": "export class Raft {}" }, go.control].map((files) => ({
   name: "ada",
@@ -13,11 +13,11 @@ const [inTypeScript, inGo] = CLASS;
 
 test("only a Go submission gets this machine's Go version", async () => {
   jest.spyOn(go, "version").mockResolvedValue("go1.26.3");
-  expect(await withVersions(CLASS, { go: "go1.25.1" })).toEqual([inTypeScript, { ...inGo, go: "go1.26.3" }]);
+  expect(await withCompilerVersions(CLASS, { go: "go1.25.1" })).toEqual([inTypeScript, { ...inGo, go: "go1.26.3" }]);
 });
 
 test("a machine without Go keeps earlier grades, and makes no new ones", async () => {
   jest.spyOn(go, "version").mockRejectedValue(new MachineFault("Install Go."));
-  expect(await withVersions(CLASS, { go: "go1.25.1" })).toEqual([inTypeScript, { ...inGo, go: "go1.25.1" }]);
-  expect(await withVersions(CLASS)).toEqual([inTypeScript, { ...inGo, fault: "Install Go." }]);
+  expect(await withCompilerVersions(CLASS, { go: "go1.25.1" })).toEqual([inTypeScript, { ...inGo, go: "go1.25.1" }]);
+  expect(await withCompilerVersions(CLASS)).toEqual([inTypeScript, { ...inGo, fault: "Install Go." }]);
 });

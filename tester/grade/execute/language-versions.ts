@@ -1,6 +1,6 @@
 /** Finds the compiler version for each submission. Traces depend on the compiler, so grades record its version. */
-import { faultText } from "../../run/suite/suite";
-import { languageIn } from "../../submission/sources";
+import { describeFault } from "../../run/suite/suite";
+import { detectLanguage } from "../../submission/sources";
 import type { ByLanguage } from "../../submission/languages";
 import type { Language } from "../../submission/language";
 import type { Candidate } from "../candidate/candidate";
@@ -11,7 +11,7 @@ type Installed = ByLanguage<string> & Pick<Candidate, "fault">;
 export function findInstalled(language: Language): Promise<Installed> {
   return language.version().then(
     (version) => ({ [language.id]: version }),
-    (error: unknown) => ({ fault: faultText(error) }),
+    (error: unknown) => ({ fault: describeFault(error) }),
   );
 }
 
@@ -20,15 +20,21 @@ export function findInstalled(language: Language): Promise<Installed> {
  *
  * @param before the versions from the folder's earlier grades, which are used if this machine lacks the compiler
  */
-export async function withVersions(all: readonly Candidate[], before: ByLanguage<string> = {}): Promise<Candidate[]> {
-  const asked = new Map<Language, Promise<Installed>>();
+export async function withCompilerVersions(
+  all: readonly Candidate[],
+  before: ByLanguage<string> = {},
+): Promise<Candidate[]> {
+  const lookups = new Map<Language, Promise<Installed>>();
   const withVersion = async (each: Candidate): Promise<Candidate> => {
-    const language = (each.problem ?? each.fault) === undefined ? languageIn(each.impl) : undefined;
+    const language = (each.problem ?? each.fault) === undefined ? detectLanguage(each.impl) : undefined;
     if (language === undefined) return each;
-    if (!asked.has(language)) asked.set(language, findInstalled(language));
-    const found = await asked.get(language)!;
-    const kept = before[language.id];
-    return { ...each, ...(found.fault !== undefined && kept !== undefined ? { [language.id]: kept } : found) };
+    if (!lookups.has(language)) lookups.set(language, findInstalled(language));
+    const found = await lookups.get(language)!;
+    const earlierVersion = before[language.id];
+    return {
+      ...each,
+      ...(found.fault !== undefined && earlierVersion !== undefined ? { [language.id]: earlierVersion } : found),
+    };
   };
   return Promise.all(all.map(withVersion));
 }

@@ -7,13 +7,13 @@ import { LONE, THREE, toyRaft } from "../../run/toy.fixture";
 import { candidateOf } from "../candidate/candidates";
 import { withoutCounterexamples } from "../counterexamples";
 import { gradeWith } from "../grade.fixture";
-import { forStudents } from "../hidden";
+import { withoutHiddenRuns } from "../hidden";
 import { planLabs, type LabPlan } from "../plan";
 import { doneSchema, type Unit } from "../result";
 import { gradeAll } from "./grader";
 import { GradeJournal } from "./journal";
 import { LocalExecutor } from "./local";
-import { failingRuns, withMessages } from "./reuse";
+import { planFailingRuns, withMessages } from "./reuse";
 
 const folder = mkdtempSync(join(tmpdir(), "same-program-"));
 const { signal } = new AbortController();
@@ -95,10 +95,10 @@ test("a failure with a hidden seed gets the same counterexample on every route",
   const lab: LabPlan = { lab: "2a", credit: "all", tests: [{ ...THREE, seeds: [3_141_592_653] }] };
   const { result } = doneSchema.parse(await executor.execute(candidate, lab));
   expect(result.tests[0].failure!.counterexample!.token).toMatch(/^2a\/initial-election\/1\+y/);
-  expect(JSON.stringify(forStudents(gradeWith([result])))).not.toContain("3141592653");
+  expect(JSON.stringify(withoutHiddenRuns(gradeWith([result])))).not.toContain("3141592653");
 
   const [bare] = withoutCounterexamples(gradeWith([result])).labs;
   expect(await executor.withCounterexample(candidate, lab, bare)).toEqual(result);
-  const again = await executor.execute(candidate, failingRuns(bare, lab));
+  const again = await executor.execute(candidate, planFailingRuns(bare, lab));
   expect(withMessages(bare, again!.result)).toEqual(result);
 });

@@ -4,12 +4,12 @@
  */
 import { tmpdir } from "node:os";
 import { dirname } from "node:path";
-import { gapInProtocol } from "../candidate/for-labs";
+import { whyProtocolIsUngradable } from "../candidate/for-labs";
 import { labPart, protocolOfLab } from "../../course/registry";
 import type { Role } from "../../engine/trace/event";
 import { KitGap } from "../../base/fault";
-import { faultText } from "../../run/suite/suite";
-import { gapInLab, gate, type Gated } from "../../run/gate/gate";
+import { describeFault } from "../../run/suite/suite";
+import { whyUntestableInLab, gate, type GateResult } from "../../run/gate/gate";
 import { WarmChecker } from "../../run/gate/warm-checker";
 import { hasSpareMemory } from "../../run/limits";
 import type { Program } from "../../engine/runtime/program";
@@ -19,19 +19,19 @@ import type { Done } from "./grader";
 import type { Candidate } from "../candidate/candidate";
 import type { LabPlan } from "../plan";
 import type { LabGrade } from "../result";
-import { programOf, reuseFor, withRest, type EarlierResult } from "./reuse";
+import { programIdentityOf, findReusableResult, mergeRerunTests, type EarlierResult } from "./reuse";
 import { faultGrade, NO_COST, runUnit, makeUngraded, unsupportedGrade, type UnitConditions } from "./unit";
 import { WaitingChildren } from "./waiting-children";
-import { languageIn } from "../../submission/sources";
+import { detectLanguage } from "../../submission/sources";
 import type { Language } from "../../submission/language";
 import { controlReasonForProblems, ControlRuns } from "./control";
 
 /** The number of compiled programs to cache. Normally only a long-running worker reaches this limit. */
-const GATES_KEPT = 64;
+const CACHED_PROGRAMS_MAX = 64;
 
 /** Grades lab parts in child processes. It compiles and checks a submission once for each role (replica or service). */
 export class LocalExecutor {
-  private readonly gates = new Map<string, Promise<Gated>>();
+  private readonly compiledPrograms = new Map<string, Promise<GateResult>>();
   private readonly children: WaitingChildren;
   private readonly checker: WarmChecker | undefined;
   private readonly controlsByLanguage = new Map<Language | undefined, ControlRuns>();
@@ -75,7 +75,7 @@ export class LocalExecutor {
   async withCounterexample(candidate: Candidate, lab: LabPlan, result: LabGrade): Promise<LabGrade> {
     const tests = testsToShrink(result);
     if (tests.length === 0) return result;
-    const gated = await this.passGate(candidate, lab);
+    const gated = await this.compileOrReject(candidate, lab);
     return "program" in gated
       ? (await addCounterexample(result, tests, gated.program, this.conditions)).result
       : result;
@@ -86,21 +86,21 @@ export class LocalExecutor {
     lab: LabPlan,
     earlier: readonly EarlierResult[],
   ): Promise<Done | undefined> {
-    const gated = await this.passGate(candidate, lab);
+    const gated = await this.compileOrReject(candidate, lab);
     if (this.conditions.signal.aborted) return undefined;
     if (!("program" in gated)) return { result: gated, cost: NO_COST };
-    const reuse = reuseFor(gated.program, lab, earlier);
+    const reuse = findReusableResult(gated.program, lab, earlier);
     if (reuse === undefined) return this.run(candidate, gated.program, lab);
     const { kept, rest } = reuse;
     if (rest.tests.length === 0) return { ...kept, cost: NO_COST };
-    const again = await this.run(candidate, gated.program, rest);
-    return again && { ...withRest(lab, kept, again), cost: again.cost };
+    const rerun = await this.run(candidate, gated.program, rest);
+    return rerun && { ...mergeRerunTests(lab, kept, rerun), cost: rerun.cost };
   }
 
   private async run({ impl, hash }: Candidate, program: Program, lab: LabPlan): Promise<Done | undefined> {
     const done = await runUnit({ impl, hash }, program, lab, this.conditions, this.children);
     if (done?.controlReason !== undefined)
-      await this.controlsFor(languageIn(impl)).recheck(done.controlReason, dirname(impl));
+      await this.controlsFor(detectLanguage(impl)).recheck(done.controlReason, dirname(impl));
     if (done === undefined) return undefined;
     const beganAtMs = performance.now();
     const tests = lab.isPreview ? [] : (lab.toShrink ?? testsToShrink(done.result));
@@ -111,33 +111,34 @@ export class LocalExecutor {
     return {
       result,
       cost: { ...done.cost, cpuMs: done.cost.cpuMs + cpuMs, wallMs },
-      program: programOf(done, program),
+      program: programIdentityOf(done, program),
     };
   }
 
   /**
    * Returns the compiled program, or the lab part's result if it can't run. An error here affects no other submission.
    */
-  private async passGate(candidate: Candidate, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
+  private async compileOrReject(candidate: Candidate, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
     if (candidate.problem !== undefined) return makeUngraded(lab, "rejected", candidate.problem);
     try {
       const gated = await this.gate(candidate, labPart(lab.lab).role, lab.protocol ?? protocolOfLab(lab.lab));
       if ("problems" in gated)
         return makeUngraded(lab, "rejected", "The code has errors, so no test was run.", gated.problems);
-      const gap = gapInProtocol(lab.protocol) ?? gapInLab(gated.program, lab.lab);
-      return gap === undefined ? gated : unsupportedGrade(lab, gap);
+      const whyUnsupported = whyProtocolIsUngradable(lab.protocol) ?? whyUntestableInLab(gated.program, lab.lab);
+      return whyUnsupported === undefined ? gated : unsupportedGrade(lab, whyUnsupported);
     } catch (error) {
-      return error instanceof KitGap ? unsupportedGrade(lab, error.message) : faultGrade(lab, faultText(error));
+      return error instanceof KitGap ? unsupportedGrade(lab, error.message) : faultGrade(lab, describeFault(error));
     }
   }
 
   /** Compiles and checks a submission, and caches the result. Errors aren't cached, because the machine may recover. */
-  private gate(candidate: Candidate, role: Role, protocol: string): Promise<Gated> {
+  private gate(candidate: Candidate, role: Role, protocol: string): Promise<GateResult> {
     const key = `${role} ${protocol} ${candidate.hash}`;
-    const known = this.gates.get(key) ?? this.gateWithControl(candidate, role, protocol);
-    this.gates.set(key, known);
-    known.catch(() => this.gates.delete(key));
-    for (const oldest of this.gates.keys()) if (this.gates.size > GATES_KEPT) this.gates.delete(oldest);
+    const known = this.compiledPrograms.get(key) ?? this.compileWithControlRun(candidate, role, protocol);
+    this.compiledPrograms.set(key, known);
+    known.catch(() => this.compiledPrograms.delete(key));
+    for (const oldest of this.compiledPrograms.keys())
+      if (this.compiledPrograms.size > CACHED_PROGRAMS_MAX) this.compiledPrograms.delete(oldest);
     return known;
   }
 
@@ -148,11 +149,11 @@ export class LocalExecutor {
     return controls;
   }
 
-  private async gateWithControl({ impl, hash }: Candidate, role: Role, protocol: string): Promise<Gated> {
+  private async compileWithControlRun({ impl, hash }: Candidate, role: Role, protocol: string): Promise<GateResult> {
     const { confinement, signal } = this.conditions;
     const gated = await gate(impl, role, confinement, { protocol, checksum: hash, signal, checker: this.checker });
     if ("problems" in gated)
-      await this.controlsFor(languageIn(impl)).recheck(controlReasonForProblems(gated.problems), dirname(impl));
+      await this.controlsFor(detectLanguage(impl)).recheck(controlReasonForProblems(gated.problems), dirname(impl));
     return gated;
   }
 }

@@ -5,13 +5,13 @@ import type { ScenarioResult } from "../../run/result";
 import type { LabPlan } from "../plan";
 import type { FreshRuns } from "../../run/fresh-runs";
 import {
-  afterRepetition,
+  applyRepetition,
   asUnrepeatable,
   dependsOnMachine,
-  NOTE,
-  plannedSample,
+  UNREPEATABLE_NOTE,
+  planSample,
   REPEATED_RUNS,
-  repeatSome,
+  repeatSampleOfRuns,
 } from "./repetition";
 import { FAILED_TEST, testWith } from "../grade.fixture";
 
@@ -46,7 +46,7 @@ function processes(traceHash: (run: RunOutcome, times: number) => string) {
   return { asked, fresh };
 }
 
-const repeat = (fresh: FreshRuns, key = "ada", plan = PLAN) => repeatSome(RESULTS, plan, key, fresh);
+const repeat = (fresh: FreshRuns, key = "ada", plan = PLAN) => repeatSampleOfRuns(RESULTS, plan, key, fresh);
 
 test("repeats a fixed sample of runs that a student can't predict", async () => {
   const tokensOf = async (key: string, plan = PLAN): Promise<string[]> => {
@@ -69,7 +69,7 @@ test("repeats a fixed sample of runs that a student can't predict", async () => 
 });
 
 test("the planned sample is repeated, even if the only other runs with a hash are later failures", async () => {
-  const needsHash = plannedSample(PLAN, "ada");
+  const needsHash = planSample(PLAN, "ada");
   const results = RESULTS.map(({ scenario, runs }) =>
     resultWith(
       runs.map((run) =>
@@ -80,7 +80,7 @@ test("the planned sample is repeated, even if the only other runs with a hash ar
   );
   const few = processes(({ traceHash }) => traceHash);
   const all = processes(({ traceHash }) => traceHash);
-  await repeatSome(results, PLAN, "ada", few.fresh);
+  await repeatSampleOfRuns(results, PLAN, "ada", few.fresh);
   await repeat(all.fresh);
   expect([few.asked.length, few.asked]).toEqual([REPEATED_RUNS, all.asked]);
 });
@@ -102,31 +102,31 @@ test("a run killed by the watchdog in either process isn't compared", async () =
   expect((await repeat(fresh)).otherwise.size).toBe(0);
   const results = [resultWith([{ ...runOf("a", 1), traceHash: "" }], { scenario: "a" })];
   const { asked, fresh: never } = processes(() => "other");
-  expect((await repeatSome(results, PLAN, "ada", never)).otherwise.size).toBe(0);
+  expect((await repeatSampleOfRuns(results, PLAN, "ada", never)).otherwise.size).toBe(0);
   expect(asked).toEqual([]);
 });
 
 test("a run that doesn't finish when repeated makes its test's verdict unknown", async () => {
-  const repetition = await repeatSome(
+  const repetition = await repeatSampleOfRuns(
     [resultWith([runOf("a", 1)], { scenario: "a" })],
     PLAN,
     "ada",
     processes(() => "").fresh,
   );
-  expect(afterRepetition(testWith({ scenario: "a" }), repetition).verdict).toBe("unknown");
-  expect(afterRepetition(testWith({ scenario: "b" }), repetition).verdict).toBe("pass");
+  expect(applyRepetition(testWith({ scenario: "a" }), repetition).verdict).toBe("unknown");
+  expect(applyRepetition(testWith({ scenario: "b" }), repetition).verdict).toBe("pass");
 });
 
 test("all runs are repeated if there are fewer than the sample size", async () => {
   const { asked, fresh } = processes(({ traceHash }) => traceHash);
-  await repeatSome([resultWith([runOf("a", 1)], { scenario: "a" })], PLAN, "ada", fresh);
+  await repeatSampleOfRuns([resultWith([runOf("a", 1)], { scenario: "a" })], PLAN, "ada", fresh);
   expect(asked).toEqual(["2a/a/1"]);
 });
 
 test("a nondeterministic test that passed earns nothing and says why; one that failed keeps its failure", () => {
   const run = runOf("a", 7);
   const passed = asUnrepeatable(testWith(), run);
-  expect(passed).toMatchObject({ verdict: "fail", earned: 0, note: NOTE, failure: { token: "2a/a/7" } });
+  expect(passed).toMatchObject({ verdict: "fail", earned: 0, note: UNREPEATABLE_NOTE, failure: { token: "2a/a/7" } });
   expect(passed.failure!.message).toBe(`The same run always has the same result
 
   This run gave a different result when it was repeated in a fresh process, so the program depends on the machine.
@@ -136,7 +136,7 @@ test("a nondeterministic test that passed earns nothing and says why; one that f
   Often: code that measures how deep it can recurse, or that continues after a stack overflow.
 
   Replay:    npx raftlab replay 2a/a/7`);
-  expect(asUnrepeatable(FAILED_TEST, run)).toEqual({ ...FAILED_TEST, note: NOTE, isUnrepeatable: true });
+  expect(asUnrepeatable(FAILED_TEST, run)).toEqual({ ...FAILED_TEST, note: UNREPEATABLE_NOTE, isUnrepeatable: true });
   expect(dependsOnMachine({ ...asUnrepeatable(FAILED_TEST, run), note: "Reworded." })).toBe(true);
   const partly = { ...FAILED_TEST, earned: 12 };
   expect(asUnrepeatable(partly, run)).toMatchObject({ verdict: "fail", earned: 0, failure: passed.failure });
@@ -147,7 +147,7 @@ test("a run is repeated with its edits, and any other hash is a difference", asy
   const run = { ...runOf("b", 7), edits: "f1" };
   for (const hash of ["a", "c"]) {
     const fresh = jest.fn(processes(() => hash).fresh);
-    const { otherwise, cpuMs } = await repeatSome([resultWith([run], { scenario: "b" })], PLAN, "ada", fresh);
+    const { otherwise, cpuMs } = await repeatSampleOfRuns([resultWith([run], { scenario: "b" })], PLAN, "ada", fresh);
     expect([otherwise.get("b"), cpuMs]).toEqual([run, 2]);
     expect(fresh).toHaveBeenCalledWith([{ lab: "2a", scenario: "b", seed: 7, edits: "f1", trace: "never" }]);
   }
@@ -158,7 +158,8 @@ test.each([
   [8, [5, 6, 7, 8]],
 ])("two of %i runs are sampled, from the seeds %j", async (count, seeds) => {
   const { asked, fresh } = processes(({ traceHash }) => traceHash);
-  for (const key of "abcdefgh") await repeatSome([resultWith(RESULTS[0].runs.slice(0, count))], PLAN, key, fresh);
+  for (const key of "abcdefgh")
+    await repeatSampleOfRuns([resultWith(RESULTS[0].runs.slice(0, count))], PLAN, key, fresh);
   expect([asked.length, new Set(asked)]).toEqual([8 * 2, new Set(seeds.map((seed) => `2a/a/${seed}`))]);
 });
 
@@ -167,7 +168,7 @@ test.each([[RESULTS], [[...RESULTS].reverse()]])(
   async (results) => {
     const { asked, fresh } = processes(() => "other");
     const tests = results.map(({ scenario }) => PLAN.tests.find(({ name }) => name === scenario)!);
-    await repeatSome(results, { ...PLAN, tests }, "ada", fresh);
+    await repeatSampleOfRuns(results, { ...PLAN, tests }, "ada", fresh);
     const first = `2a/${results[0].scenario}/`;
     expect(asked.filter((token) => token.startsWith(first))).toEqual([`${first}30`]);
   },
@@ -177,8 +178,8 @@ test("an unfinished repetition puts only earned points in doubt, and a differenc
   const { scenario } = FAILED_TEST;
   const repetition = { otherwise: new Map<string, RunOutcome>(), unfinished: new Set([scenario]), cpuMs: 0 };
   const partly = { ...FAILED_TEST, earned: 0.5 };
-  expect(afterRepetition(FAILED_TEST, repetition)).toEqual(FAILED_TEST);
-  expect(afterRepetition(partly, repetition)).toEqual({
+  expect(applyRepetition(FAILED_TEST, repetition)).toEqual(FAILED_TEST);
+  expect(applyRepetition(partly, repetition)).toEqual({
     ...partly,
     verdict: "unknown",
     reason: expect.stringContaining("time or memory"),
@@ -186,7 +187,7 @@ test("an unfinished repetition puts only earned points in doubt, and a differenc
   });
   repetition.otherwise.set(scenario, runOf(scenario, 7));
   for (const test of [partly, testWith({ scenario, points: 0, earned: 0 })]) {
-    const { verdict, earned, failure } = afterRepetition(test, repetition);
+    const { verdict, earned, failure } = applyRepetition(test, repetition);
     expect([verdict, earned, failure!.violation.law]).toEqual(["fail", 0, "same-run-same-events"]);
     expect(failure!.outline).not.toContain(failure!.token);
   }

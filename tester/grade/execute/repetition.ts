@@ -29,11 +29,11 @@ import type { TestGrade } from "../result";
 export const REPEATED_RUNS = 2;
 
 /** The id of the law that an unrepeatable run violates. */
-const LAW = "same-run-same-events";
-const WHAT =
+const REPEATABILITY_LAW = "same-run-same-events";
+const UNREPEATABLE_MESSAGE =
   "This run gave a different result when it was repeated in a fresh process, so the program depends on the machine.";
 /** The note attached to a test that isn't repeatable. Students see the note, so it doesn't identify the run. */
-export const NOTE =
+export const UNREPEATABLE_NOTE =
   "The program depends on the machine: a run of this test gave a different result when it was repeated in a fresh process.";
 
 /** Whether a test isn't repeatable. Grades of versions up to 0.4 say so only in their note. */
@@ -50,7 +50,7 @@ export interface Repetition {
 }
 
 /** Returns whether a run has a trace to compare. A killed run has none, nor has a passing one outside the sample. */
-function comparable({ traceHash }: RunOutcome): boolean {
+function isComparable({ traceHash }: RunOutcome): boolean {
   return traceHash !== "";
 }
 
@@ -60,27 +60,27 @@ function comparable({ traceHash }: RunOutcome): boolean {
  * @param key identifies the program; together with the plan's hidden seeds, it selects the sample
  * @throws KitFault or GivenUp, from the pool
  */
-export async function repeatSome(
+export async function repeatSampleOfRuns(
   results: readonly ScenarioResult[],
   plan: LabPlan,
   key: string,
   fresh: FreshRuns,
 ): Promise<Repetition> {
-  const runs = results.flatMap((result) => result.runs.filter(comparable));
+  const runs = results.flatMap((result) => result.runs.filter(isComparable));
   let cpuMs = 0;
   const unfinished = new Set<string>();
   const repeat = async (chosen: readonly RunOutcome[]): Promise<RunOutcome[]> => {
     if (chosen.length === 0) return [];
     const again = await fresh(chosen.map(requestOf));
     cpuMs += sumBy(again, (run) => run.cpuMs);
-    for (const run of chosen.filter((_, i) => !comparable(again[i]))) unfinished.add(run.scenario);
-    return chosen.filter(({ traceHash }, i) => comparable(again[i]) && again[i].traceHash !== traceHash);
+    for (const run of chosen.filter((_, i) => !isComparable(again[i]))) unfinished.add(run.scenario);
+    return chosen.filter(({ traceHash }, i) => isComparable(again[i]) && again[i].traceHash !== traceHash);
   };
   const found: RunOutcome[] = [];
-  const isPlanned = plannedSample(plan, key);
+  const isPlanned = planSample(plan, key);
   const planned = runs.filter(({ scenario, seed }) => isPlanned(scenario, seed));
   // A planned seed doesn't run if an earlier one has ended its test.
-  const sample = [...new Set([...planned, ...sampleOf(runs, plan, key)])].slice(0, REPEATED_RUNS);
+  const sample = [...new Set([...planned, ...pickSample(runs, plan, key)])].slice(0, REPEATED_RUNS);
   // One difference could be the machine's fault, so confirm it in a second fresh process.
   for (const run of await repeat(sample)) found.push(...(await repeat([run])));
   if (found.length > 0) {
@@ -98,9 +98,9 @@ function requestOf({ lab, scenario, seed, edits }: RunOutcome): RunRequest {
 type SeedOfTest = Pick<RunOutcome, "scenario" | "seed">;
 
 /** Chooses the runs to repeat before any has run, so that no other passing run has to be hashed. */
-export function plannedSample(plan: LabPlan, key: string): (scenario: string, seed: number) => boolean {
+export function planSample(plan: LabPlan, key: string): (scenario: string, seed: number) => boolean {
   const planned = plan.tests.flatMap((test) => scheduleOf(test).seeds.map((seed) => ({ scenario: test.name, seed })));
-  const sample = sampleOf(planned, plan, key);
+  const sample = pickSample(planned, plan, key);
   return (scenario, seed) => sample.some((run) => run.scenario === scenario && run.seed === seed);
 }
 
@@ -108,7 +108,7 @@ export function plannedSample(plan: LabPlan, key: string): (scenario: string, se
  * Picks runs by a hash, which students can't predict without the hidden seeds. It picks from the later half of the
  * runs, because the early ones ran in nearly fresh processes anyway.
  */
-function sampleOf<Run extends SeedOfTest>(runs: readonly Run[], plan: LabPlan, key: string): Run[] {
+function pickSample<Run extends SeedOfTest>(runs: readonly Run[], plan: LabPlan, key: string): Run[] {
   const secret = `${planHash(plan)} ${key}`;
   const rank = ({ scenario, seed }: Run): string => sha256([`${secret} ${scenario} ${seed}`]);
   const later = runs.slice(runs.length > REPEATED_RUNS ? Math.min(runs.length >> 1, runs.length - REPEATED_RUNS) : 0);
@@ -117,7 +117,7 @@ function sampleOf<Run extends SeedOfTest>(runs: readonly Run[], plan: LabPlan, k
 }
 
 /** Returns a test's result, updated with the outcome of the repeated runs. */
-export function afterRepetition(test: TestGrade, { otherwise, unfinished }: Repetition): TestGrade {
+export function applyRepetition(test: TestGrade, { otherwise, unfinished }: Repetition): TestGrade {
   const run = otherwise.get(test.scenario);
   if (run !== undefined) return asUnrepeatable(test, run);
   if (!unfinished.has(test.scenario) || test.earned === 0) return test;
@@ -127,17 +127,19 @@ export function afterRepetition(test: TestGrade, { otherwise, unfinished }: Repe
 
 /** Gives zero points to a test that isn't repeatable. A test that had already failed keeps its own failure. */
 export function asUnrepeatable(test: TestGrade, run: RunOutcome): TestGrade {
-  const noted: TestGrade = { ...test, earned: 0, note: NOTE, isUnrepeatable: true };
-  return test.verdict === "pass" || test.earned > 0 ? { ...noted, verdict: "fail", failure: failureOf(run) } : noted;
+  const noted: TestGrade = { ...test, earned: 0, note: UNREPEATABLE_NOTE, isUnrepeatable: true };
+  return test.verdict === "pass" || test.earned > 0
+    ? { ...noted, verdict: "fail", failure: buildUnrepeatableFailure(run) }
+    : noted;
 }
 
-function failureOf({ token }: RunOutcome): NonNullable<TestGrade["failure"]> {
-  const words = wordsOfLaw(LAW);
+function buildUnrepeatableFailure({ token }: RunOutcome): NonNullable<TestGrade["failure"]> {
+  const words = wordsOfLaw(REPEATABILITY_LAW);
   const facts = { expected: "the same events for the same seed, in every process", got: "different events" } as const;
   const text = [
     shown(words.title),
     line``,
-    line`  ${WHAT}`,
+    line`  ${UNREPEATABLE_MESSAGE}`,
     line`    expected  ${facts.expected}`,
     line`    got       ${facts.got}`,
     line``,
@@ -145,7 +147,16 @@ function failureOf({ token }: RunOutcome): NonNullable<TestGrade["failure"]> {
   ];
   return {
     token,
-    violation: { law: LAW, ...words, n: 0, atUs: 0, servers: [], what: WHAT, ...facts, frames: [] },
+    violation: {
+      law: REPEATABILITY_LAW,
+      ...words,
+      n: 0,
+      atUs: 0,
+      servers: [],
+      what: UNREPEATABLE_MESSAGE,
+      ...facts,
+      frames: [],
+    },
     message: paragraph([...text, line``, line`  Replay:    ${npxReplayCommand(token, DEFAULT_IMPL)}`]),
     outline: paragraph(text),
     cause: words.title,

@@ -1,7 +1,7 @@
 import type { GoProgram } from "../../go/wasm/program";
 import { FAILED_TEST, labWith, testWith } from "../grade.fixture";
 import { planLabs } from "../plan";
-import { programOf, reuseFor, withRest, type EarlierResult } from "./reuse";
+import { programIdentityOf, findReusableResult, mergeRerunTests, type EarlierResult } from "./reuse";
 import { faultGrade, type UnitRun } from "./unit";
 
 const PROGRAM = { role: "raft", protocol: "raft", script: "one", hash: "sources" } as GoProgram;
@@ -16,11 +16,11 @@ const RUN: UnitRun = {
 };
 const EARLIER: EarlierResult = {
   result: RUN.result,
-  program: programOf(RUN, PROGRAM),
+  program: programIdentityOf(RUN, PROGRAM),
   isOwn: true,
-  hasThisKitsWords: true,
+  hasCurrentMessages: true,
 };
-const LOGGING = { program: programOf({ ...RUN, logsLines: true }, PROGRAM) };
+const LOGGING = { program: programIdentityOf({ ...RUN, logsLines: true }, PROGRAM) };
 const IN_GO = { go: { version: "go1.26", loops: {}, skeleton: { title: "", parts: [] } } };
 const IN_OLDER_GO = { ...PROGRAM, go: { ...IN_GO.go, version: "go1.25" } };
 const ALL = undefined;
@@ -29,15 +29,15 @@ test.each<[string, Partial<GoProgram>, Partial<EarlierResult>, string[] | undefi
   ["the same sources", {}, {}, []],
   ["other comments", { hash: "other" }, {}, ["bad"]],
   ["another student's result", {}, { isOwn: false }, ["bad"]],
-  ["a kit with other words", {}, { hasThisKitsWords: false }, ["bad"]],
+  ["a kit with other words", {}, { hasCurrentMessages: false }, ["bad"]],
   ["printed stacks and the same sources", {}, LOGGING, []],
   ["printed stacks and other comments", { hash: "other" }, LOGGING, ALL],
   ["other code", { script: "two" }, {}, ALL],
   ["a hunt", { isHunt: true }, {}, ALL],
-  ["another Go", IN_GO, { program: programOf(RUN, IN_OLDER_GO) }, ALL],
+  ["another Go", IN_GO, { program: programIdentityOf(RUN, IN_OLDER_GO) }, ALL],
   ["a line of an older kit", {}, { program: undefined }, ALL],
 ])("selects the tests to rerun after %s", (_, program, earlier, names) => {
-  const reuse = reuseFor({ ...PROGRAM, ...program }, LAB, [{ ...EARLIER, ...earlier }]);
+  const reuse = findReusableResult({ ...PROGRAM, ...program }, LAB, [{ ...EARLIER, ...earlier }]);
   expect(reuse?.rest.tests.map(({ name }) => name)).toEqual(names);
 });
 
@@ -48,13 +48,15 @@ test.each<[string, Partial<UnitRun>]>([
   ["a fault", { result: faultGrade(LAB, "The disk is full.") }],
 ])("a result with %s isn't reusable, and neither is a merged result that includes it", (_, changes) => {
   const run = { ...RUN, ...changes };
-  const program = programOf(run, PROGRAM);
+  const program = programIdentityOf(run, PROGRAM);
   expect(program).toBeUndefined();
-  expect(withRest(LAB, EARLIER, { result: run.result, program }).program).toBeUndefined();
+  expect(mergeRerunTests(LAB, EARLIER, { result: run.result, program }).program).toBeUndefined();
 });
 
 test("under the scale, a failed lab part is kept whole or not at all", () => {
   const lab = { ...LAB, safetyCap: "scale" } as const;
-  const rests = ["sources", "other"].map((hash) => reuseFor({ ...PROGRAM, hash }, lab, [EARLIER])?.rest.tests);
+  const rests = ["sources", "other"].map(
+    (hash) => findReusableResult({ ...PROGRAM, hash }, lab, [EARLIER])?.rest.tests,
+  );
   expect(rests).toEqual([[], undefined]);
 });

@@ -2,7 +2,7 @@
 import { outcomeWith, resultWith, VIOLATION } from "../../run/result.fixture";
 import type { LabPlan } from "../plan";
 import { playLab, type PlayedEnding } from "../played.fixture";
-import { outOfTime, testGrade } from "./test-grade";
+import { outOfTimeGrade, buildTestGrade } from "./test-grade";
 import type { Credit } from "../../score/rules";
 
 /** The last seed is hidden. */
@@ -50,7 +50,7 @@ test("public seeds are counted apart from hidden ones", () => {
 });
 
 const hashOf = (...traces: string[]) =>
-  testGrade(
+  buildTestGrade(
     resultWith(traces.map((traceHash) => outcomeWith({ verdict: "fail", violation: VIOLATION, traceHash }))),
     planOf("all"),
     undefined,
@@ -62,14 +62,14 @@ test("two results have the same hash only if their runs were identical", () => {
 });
 
 test("a passing run counts by its statistics, whether or not its trace was hashed", () => {
-  const of = (run: object) => testGrade(resultWith([outcomeWith(run)]), planOf("all"), undefined).hash;
+  const of = (run: object) => buildTestGrade(resultWith([outcomeWith(run)]), planOf("all"), undefined).hash;
   const { stats } = outcomeWith({});
   expect(of({ traceHash: "" })).toBe(of({ traceHash: "a" }));
   expect(of({ stats: { ...stats, bytes: stats.bytes + 1 } })).not.toBe(of({ stats }));
 });
 
 test("a test that never started has no verdict", () => {
-  expect(outOfTime(TEST)).toMatchObject({
+  expect(outOfTimeGrade(TEST)).toMatchObject({
     verdict: "unknown",
     earned: 0,
     reason: LATE,
@@ -88,9 +88,9 @@ test("a grade keeps each line's first warning", () => {
   ].map(([seed, line]) =>
     outcomeWith({ seed, token: `2a/x/${seed}`, warnings: [{ file: "raft.go", line, text: "It leaks." }] }),
   );
-  expect(testGrade(resultWith(runs), planOf("all"), undefined)).toMatchObject({
+  expect(buildTestGrade(resultWith(runs), planOf("all"), undefined)).toMatchObject({
     earned: resultWith(runs).points,
     warnings: [{ file: "raft.go", line: 30, text: "It leaks.", token: "2a/x/1" }],
   });
-  expect(testGrade(resultWith([outcomeWith({})]), planOf("all"), undefined)).not.toHaveProperty("warnings");
+  expect(buildTestGrade(resultWith([outcomeWith({})]), planOf("all"), undefined)).not.toHaveProperty("warnings");
 });

@@ -1,26 +1,26 @@
 /** Turns the runs of one test into its result in a grade. */
 import { sha256 } from "../../base/platform/sha256";
-import { notExercisedIn } from "../../run/order/schedule";
-import { warningsIn, type RunOutcome } from "../../run/outcome";
+import { findUnreachedGoals } from "../../run/order/schedule";
+import { collectWarnings, type RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { isHiddenSeed, scheduleOf, type LabPlan, type PlannedTest } from "../plan";
 import type { TestGrade } from "../result";
-import { seedsPassedIn } from "../../score/test-score";
+import { countPassedSeeds } from "../../score/test-score";
 
 const OUT_OF_TIME = "grading ran out of time";
 
-export function outOfTime(test: PlannedTest): TestGrade {
+export function outOfTimeGrade(test: PlannedTest): TestGrade {
   const { name: scenario, title, points, seeds } = test;
-  const counts = { seedsPlanned: seeds.length, seedsRun: 0, seedsPassed: 0, openSeeds: openSeedsIn([], test) };
+  const counts = { seedsPlanned: seeds.length, seedsRun: 0, seedsPassed: 0, openSeeds: countPublicSeeds([], test) };
   return { scenario, title, points, earned: 0, verdict: "unknown", ...counts, reason: OUT_OF_TIME, hash: hashOf([]) };
 }
 
-export function testGrade(result: ScenarioResult, plan: LabPlan, failure: TestGrade["failure"]): TestGrade {
+export function buildTestGrade(result: ScenarioResult, plan: LabPlan, failure: TestGrade["failure"]): TestGrade {
   const { scenario, title, points, earned, penalizedBy, failedFamilies, seedsPlanned, runs } = result;
   const planned = plan.tests.find(({ name }) => name === scenario)!;
-  const warnings = warningsIn(runs);
-  const notExercised = result.verdict === "pass" ? notExercisedIn(runs) : [];
-  const reason = doubtAbout(result);
+  const warnings = collectWarnings(runs);
+  const notExercised = result.verdict === "pass" ? findUnreachedGoals(runs) : [];
+  const reason = whyPointsUnknown(result);
   return {
     scenario,
     title,
@@ -31,8 +31,8 @@ export function testGrade(result: ScenarioResult, plan: LabPlan, failure: TestGr
     ...(planned.schedule && { seedsMax: planned.seeds.length }),
     ...(notExercised.length > 0 && { notExercised }),
     seedsRun: runs.length,
-    seedsPassed: seedsPassedIn(runs, plan),
-    openSeeds: openSeedsIn(runs, planned),
+    seedsPassed: countPassedSeeds(runs, plan),
+    openSeeds: countPublicSeeds(runs, planned),
     cappedBy: penalizedBy,
     ...(failedFamilies && { failedFamilies }),
     reason,
@@ -43,20 +43,20 @@ export function testGrade(result: ScenarioResult, plan: LabPlan, failure: TestGr
 }
 
 /** If the test's points depend on a run that is missing or has no verdict, returns why they aren't known yet. */
-function doubtAbout({ runs, lacks }: ScenarioResult): string | undefined {
+function whyPointsUnknown({ runs, lacks }: ScenarioResult): string | undefined {
   if (lacks !== "runs") return undefined;
   return runs.find(({ verdict }) => verdict === "unknown")?.reason ?? OUT_OF_TIME;
 }
 
 /** Counts the test's public (not hidden) seeds, and how many of them passed. */
-function openSeedsIn(runs: readonly RunOutcome[], test: PlannedTest): TestGrade["openSeeds"] {
+function countPublicSeeds(runs: readonly RunOutcome[], test: PlannedTest): TestGrade["openSeeds"] {
   const { seeds, afterFailure } = scheduleOf(test);
   // The seed that follows a failure is left out, since its presence would reveal that failure.
-  const further = runs.map(({ seed }) => seed).filter((seed) => seed !== afterFailure);
-  const open = new Set([...seeds, ...further].filter((seed) => !isHiddenSeed(test, seed)));
+  const playedSeeds = runs.map(({ seed }) => seed).filter((seed) => seed !== afterFailure);
+  const publicSeeds = new Set([...seeds, ...playedSeeds].filter((seed) => !isHiddenSeed(test, seed)));
   return {
-    planned: open.size,
-    passed: runs.filter(({ seed, verdict }) => verdict === "pass" && open.has(seed)).length,
+    planned: publicSeeds.size,
+    passed: runs.filter(({ seed, verdict }) => verdict === "pass" && publicSeeds.has(seed)).length,
   };
 }
 

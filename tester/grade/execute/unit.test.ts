@@ -12,8 +12,8 @@ import type { WaitingChildren } from "./waiting-children";
 const runSuite = jest.fn<Promise<SuiteResult>, [SuiteOptions]>();
 const fresh = jest.fn<ReturnType<FreshRuns>, []>();
 jest.doMock("../../run/suite-in-children", () => ({ runSuite }));
-jest.doMock("../../run/fresh-runs", () => ({ freshRuns: () => fresh }));
-jest.doMock("../../run/gate/compiled-hash", () => ({ compiledHash: () => "ab12" }));
+jest.doMock("../../run/fresh-runs", () => ({ createFreshRuns: () => fresh }));
+jest.doMock("../../run/gate/compiled-hash", () => ({ hashCompiledProgram: () => "ab12" }));
 const { runUnit } = jest.requireActual<typeof Unit>("./unit");
 
 const TEST = { lab: "2a", name: "initial-election", title: "initial election", points: 20, seeds: [7] };

@@ -6,8 +6,8 @@ import { GivenUp, KitFault } from "../../base/fault";
 import { indexBy } from "../../base/group-by";
 import { sumBy } from "../../base/sum";
 import type { SpareChildren } from "../../run/child/spare-children";
-import { compiledHash } from "../../run/gate/compiled-hash";
-import { freshRuns } from "../../run/fresh-runs";
+import { hashCompiledProgram } from "../../run/gate/compiled-hash";
+import { createFreshRuns } from "../../run/fresh-runs";
 import { FURTHER_TRACE_MAX } from "../../run/limits";
 import { runSuite } from "../../run/suite-in-children";
 import { thoroughnessOfTests } from "../../run/thoroughness";
@@ -16,11 +16,11 @@ import type { SuiteResult } from "../../run/result";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import type { Program } from "../../engine/runtime/program";
 import { languageOf } from "../../submission/languages";
-import { failureOf, failureInThread, withFirstTraces } from "./failure";
+import { explainFailure, explainFailureInThread, withFirstTraces } from "./failure";
 import { suiteOptionsOf, type LabPlan } from "../plan";
-import { afterRepetition, plannedSample, repeatSome, type Repetition } from "./repetition";
-import { type LabGrade, type TestGrade, type Unit, isAwaited } from "../result";
-import { outOfTime, testGrade } from "./test-grade";
+import { applyRepetition, planSample, repeatSampleOfRuns, type Repetition } from "./repetition";
+import { type LabGrade, type TestGrade, type Unit, isPending } from "../result";
+import { outOfTimeGrade, buildTestGrade } from "./test-grade";
 import type { WaitingChildren } from "./waiting-children";
 import type { Candidate } from "../candidate/candidate";
 import { controlReasonForTests, type ControlReason } from "./control";
@@ -43,7 +43,7 @@ export interface UnitConditions {
   confinement: Confinement;
   signal: AbortSignal;
   /** Called as each test finishes, unless its result needs a control run. Called again if the lab part is retried. */
-  heard?(lab: string, test: TestGrade): void;
+  onTestDone?(lab: string, test: TestGrade): void;
 }
 
 export interface UnitRun {
@@ -79,14 +79,14 @@ export async function runUnit(
    */
   let isQuick = true;
   for (let attempts = 1; ; attempts++) {
-    const needsHash = isQuick ? plannedSample(lab, compiledHash(gated)) : undefined;
+    const needsHash = isQuick ? planSample(lab, hashCompiledProgram(gated)) : undefined;
     const { suite, isMixed, repetition } = await children.use(hash, gated, async (runner, repeater) => {
       runner.isShared &&= isQuick;
       const endsAfter = (): boolean => runner.isMixed;
       const ran = await runOnce({ impl, gated, runner, needsHash, endsAfter }, lab, conditions);
       const suite = await withFirstTraces(ran, lab, runner);
       const { isMixed } = runner;
-      const repetition = isMixed ? NOT_REPEATED : await repetitionOf(suite, gated, lab, conditions, repeater);
+      const repetition = isMixed ? NOT_REPEATED : await checkRepeatability(suite, gated, lab, conditions, repeater);
       return { suite, isMixed, repetition };
     });
     if (conditions.signal.aborted) return undefined;
@@ -95,12 +95,12 @@ export async function runUnit(
     if (suite.fault !== undefined && attempts < ATTEMPTS_MAX) continue;
     // Discard the quick pass and start over. A program that behaves differently in shared realms must not get the
     // better of two results for each run. And if it depends on the machine, each test needs a run with a hash.
-    if (isQuick && (isMixed || !hasRepeatedAll(repetition))) {
+    if (isQuick && (isMixed || !isRepeatable(repetition))) {
       isQuick = false;
       attempts--;
       continue;
     }
-    const result = withBuildNotes(unlessInDoubt(await labGrade(suite, lab, repetition), lab, gated), gated);
+    const result = withBuildNotes(withholdIfInDoubt(await buildLabGrade(suite, lab, repetition), lab, gated), gated);
     const controlReason =
       controlReasonForTests(suite.scenarios) ?? (repetition.otherwise.size > 0 ? "other" : undefined);
     const logsLines = runs.find((run) => run.verdict === "pass" && run.logsLines)?.logsLines;
@@ -128,7 +128,7 @@ async function runOnce(
     return await runSuite(options, {
       scenario: (result) => {
         if (controlReasonForTests([result]) !== undefined) return;
-        conditions.heard?.(lab.lab, testGrade(result, lab, failureOf(result, options.impl)));
+        conditions.onTestDone?.(lab.lab, buildTestGrade(result, lab, explainFailure(result, options.impl)));
       },
     });
   } finally {
@@ -136,12 +136,12 @@ async function runOnce(
   }
 }
 
-function hasRepeatedAll({ otherwise, unfinished }: Repetition): boolean {
+function isRepeatable({ otherwise, unfinished }: Repetition): boolean {
   return otherwise.size + unfinished.size === 0;
 }
 
 /** Repeats a few runs in another process. Any machine error is recorded in `suite.fault`. */
-async function repetitionOf(
+async function checkRepeatability(
   suite: SuiteResult,
   gated: Program,
   lab: LabPlan,
@@ -150,10 +150,10 @@ async function repetitionOf(
 ): Promise<Repetition> {
   if (suite.fault !== undefined || signal.aborted) return NOT_REPEATED;
   try {
-    const fresh = freshRuns(gated, confinement, signal, repeater);
-    const repetition = await repeatSome(suite.scenarios, lab, compiledHash(gated), fresh);
+    const fresh = createFreshRuns(gated, confinement, signal, repeater);
+    const repetition = await repeatSampleOfRuns(suite.scenarios, lab, hashCompiledProgram(gated), fresh);
     // A program that depends on its process's history must not get to warm up this one too.
-    if (!hasRepeatedAll(repetition)) repeater.dismiss();
+    if (!isRepeatable(repetition)) repeater.dismiss();
     return repetition;
   } catch (error) {
     if (error instanceof KitFault) suite.fault = error.message;
@@ -162,13 +162,13 @@ async function repetitionOf(
   }
 }
 
-async function labGrade(suite: SuiteResult, plan: LabPlan, repetition: Repetition): Promise<LabGrade> {
+async function buildLabGrade(suite: SuiteResult, plan: LabPlan, repetition: Repetition): Promise<LabGrade> {
   const { fault } = suite;
   if (fault !== undefined) return faultGrade(plan, fault);
   const tests: TestGrade[] = [];
   for (const result of suite.scenarios) {
-    const test = testGrade(result, plan, await failureInThread(result, suite.impl));
-    tests.push(afterRepetition(test, repetition));
+    const test = buildTestGrade(result, plan, await explainFailureInThread(result, suite.impl));
+    tests.push(applyRepetition(test, repetition));
   }
   const grade = gradeSoFar(plan, tests);
   const hasPassed = grade.tests.every(({ verdict, note }) => verdict === "pass" && note === undefined);
@@ -184,7 +184,7 @@ function withBuildNotes(grade: LabGrade, { warnings = [] }: Program): LabGrade {
  * Withholds a service's grade if the kit may have caused a failure that costs points. This applies only to services in
  * a language other than TypeScript.
  */
-function unlessInDoubt(grade: LabGrade, plan: LabPlan, program: Program): LabGrade {
+function withholdIfInDoubt(grade: LabGrade, plan: LabPlan, program: Program): LabGrade {
   const language = currentCourse().holdsToSkeleton && program.service !== undefined ? languageOf(program) : undefined;
   const counted = grade.tests.filter(({ points }) => points > 0);
   if (language === undefined || !counted.some(({ failure }) => failure?.violation.isInDoubt)) return grade;
@@ -192,22 +192,22 @@ function unlessInDoubt(grade: LabGrade, plan: LabPlan, program: Program): LabGra
 }
 
 /** Returns a lab part's result from the tests that have finished. The other tests count as unknown. */
-export function gradeSoFar(plan: LabPlan, ended: readonly TestGrade[]): LabGrade {
-  const byName = indexBy(ended, "scenario");
+export function gradeSoFar(plan: LabPlan, finished: readonly TestGrade[]): LabGrade {
+  const byName = indexBy(finished, "scenario");
   const tests = plan.tests.map((test) => ({
-    ...(byName.get(test.name) ?? outOfTime(test)),
+    ...(byName.get(test.name) ?? outOfTimeGrade(test)),
     ...(test.isHidden && { hidden: test.isHidden }),
   }));
-  return scoredLab(plan.lab, tests, plan);
+  return scoreLab(plan.lab, tests, plan);
 }
 
 /** Returns the result of a lab part whose tests have run. */
-export function scoredLab(lab: string, tests: TestGrade[], rules: PartRules): LabGrade {
+export function scoreLab(lab: string, tests: TestGrade[], rules: PartRules): LabGrade {
   // A missing run may still fail. With `safetyCap: "scale"`, the other tests would then have to run their spare seeds.
-  const isOpen = tests.some(isAwaited);
+  const hasPendingTest = tests.some(isPending);
   const scores = tests.map((test): NamedTestScore => {
     if (test.verdict === "unknown") return { ...scoreOf(test), lacks: "runs" };
-    return { ...scoreOf(test), lacks: isOpen && test.seedsMax !== undefined ? "spare seeds" : undefined };
+    return { ...scoreOf(test), lacks: hasPendingTest && test.seedsMax !== undefined ? "spare seeds" : undefined };
   });
   const { deductions, ...score } = scorePart(scores, rules);
   return { lab, status: "graded", ...score, ...(deductions.length > 0 && { deductions }), problems: [], tests };
@@ -218,12 +218,12 @@ export function faultGrade(lab: LabPlan, fault: string): LabGrade {
   return lab.tests.some(({ isHidden }) => isHidden) ? { ...grade, hasHiddenTests: true } : grade;
 }
 
-export function unsupportedGrade(lab: LabPlan, gap: string): LabGrade {
-  return { ...faultGrade(lab, gap), isUnsupported: true };
+export function unsupportedGrade(lab: LabPlan, reason: string): LabGrade {
+  return { ...faultGrade(lab, reason), isUnsupported: true };
 }
 
 /** Returns the result of a lab part that hit a machine or kit error before any test ran. */
-export function withoutGrade(lab: LabPlan, fault: string): UnitRun {
+export function faultedUnit(lab: LabPlan, fault: string): UnitRun {
   return { result: faultGrade(lab, fault), cost: NO_COST };
 }
 

@@ -1,9 +1,9 @@
 import type { LabPlan } from "../plan";
-import { asUnrepeatable, NOTE } from "./repetition";
+import { asUnrepeatable, UNREPEATABLE_NOTE } from "./repetition";
 import type { LabGrade } from "../result";
 import { FAILED_TEST, gradeOf, labWith, testWith } from "../grade.fixture";
 import { outcomeWith } from "../../run/result.fixture";
-import { verify, type ChangedPart } from "./grader";
+import { verifyByRegrading, type ChangedPart } from "./grader";
 
 const PLAN: LabPlan = { lab: "2a", tests: [], credit: "all" };
 
@@ -12,7 +12,7 @@ function differences(before: LabGrade, after: LabGrade): Promise<ChangedPart[]> 
   const candidate = { name: "ada", hash: "", impl: "", notes: [] };
   const execute = () => Promise.resolve({ result: after, cost: { cpuMs: 1, wallMs: 1, attempts: 1 } });
   const plan = { labs: [PLAN], runsAll: false };
-  return verify([candidate], [gradeOf("ada", [before])], plan, { execute }, new AbortController().signal);
+  return verifyByRegrading([candidate], [gradeOf("ada", [before])], plan, { execute }, new AbortController().signal);
 }
 
 test("a different trace counts as a difference even if the verdict is the same", async () => {
@@ -28,7 +28,7 @@ test("only the outcome of a machine-dependent test is compared", async () => {
   const before = asUnrepeatable(testWith(), first);
   const after = asUnrepeatable(testWith({ hash: "cd34", seedsPassed: 99 }), second);
   expect(await differences(labWith([before]), labWith([after]))).toEqual([]);
-  const lost = { ...FAILED_TEST, note: NOTE };
+  const lost = { ...FAILED_TEST, note: UNREPEATABLE_NOTE };
   const reworded = { ...FAILED_TEST.failure!, message: "depth 7840" };
   expect(await differences(labWith([lost]), labWith([{ ...lost, failure: reworded }]))).toEqual([]);
   expect(await differences(labWith([before]), labWith([testWith()]))).toHaveLength(1);

@@ -2,7 +2,7 @@ import type { Program } from "../../engine/runtime/program";
 import { ChildRunner } from "../../run/child/child-runner";
 import type { Pool } from "../../run/child/pool";
 import { REQUEST } from "../../run/child/stub.fixture";
-import { freshRuns } from "../../run/fresh-runs";
+import { createFreshRuns } from "../../run/fresh-runs";
 import { compile } from "../../run/gate/compile";
 import { limitsOf } from "../../run/limits";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
@@ -48,7 +48,7 @@ test("a submission's next lab part reuses its child process, which loads that pa
 test("two submissions share no child process, and the first one's has ended when the second starts", async () => {
   const ada = await children.use("ada", program, childOf);
   await children.use("grace", program, async (pool) => {
-    expect(ada.isFit).toBe(false);
+    expect(ada.isReusable).toBe(false);
     expect(await childOf(pool)).not.toBe(ada);
   });
 });
@@ -58,7 +58,7 @@ test("concurrent lab parts share no child process, and one of the two is kept af
     await childOf(pool),
     await children.use("ada", program, childOf),
   ]);
-  expect(both.map(({ isFit }) => isFit)).toEqual([true, false]);
+  expect(both.map(({ isReusable }) => isReusable)).toEqual([true, false]);
 });
 
 test("as many submissions keep their children as were graded at once, and none at the end", async () => {
@@ -66,9 +66,9 @@ test("as many submissions keep their children as were graded at once, and none a
     await childOf(pool),
     await children.use("grace", program, childOf),
   ]);
-  expect(both.map(({ isFit }) => isFit)).toEqual([true, true]);
+  expect(both.map(({ isReusable }) => isReusable)).toEqual([true, true]);
   children.close();
-  expect(both.map(({ isFit }) => isFit)).toEqual([false, false]);
+  expect(both.map(({ isReusable }) => isReusable)).toEqual([false, false]);
 });
 
 test("a lab part whose runs were aborted doesn't affect the next one", async () => {
@@ -77,13 +77,13 @@ test("a lab part whose runs were aborted doesn't affect the next one", async () 
     return pool.run(REQUEST);
   });
   await expect(aborted).rejects.toThrow();
-  expect((await children.use("ada", program, childOf)).isFit).toBe(true);
+  expect((await children.use("ada", program, childOf)).isReusable).toBe(true);
 });
 
 /** Calls the submission's `FreshRuns` twice, and returns the children that did the runs. */
 function repeatersOf(submission: string): Promise<ChildRunner[]> {
   return children.use(submission, program, async (_, repeater) => {
-    const fresh = freshRuns(program, UNCONFINED, new AbortController().signal, repeater);
+    const fresh = createFreshRuns(program, UNCONFINED, new AbortController().signal, repeater);
     await fresh([REQUEST]);
     await fresh([REQUEST]);
     return run.mock.contexts.slice(-2) as ChildRunner[];
@@ -102,11 +102,11 @@ test("one child repeats the runs of all of a submission's lab parts, and a new o
 test("two submissions share no repeater", async () => {
   const [ada] = await repeatersOf("ada");
   const [grace] = await repeatersOf("grace");
-  expect([ada.isFit, grace.isFit]).toEqual([false, true]);
+  expect([ada.isReusable, grace.isReusable]).toEqual([false, true]);
 });
 
 test("with Gradescope's memory limit, a repeater ends with its lab part", async () => {
   children = new WaitingChildren(1, { ...UNCONFINED, limits: limitsOf(512) });
   const [repeater] = await repeatersOf("ada");
-  expect(repeater.isFit).toBe(false);
+  expect(repeater.isReusable).toBe(false);
 });

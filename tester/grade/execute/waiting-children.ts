@@ -28,7 +28,7 @@ export class WaitingChildren {
    * The peak number of pools in use at once. It limits how many submissions keep children; the longest-idle lose them
    * first.
    */
-  private most = 0;
+  private peakInUse = 0;
 
   /** @param jobs the number of children in each pool */
   constructor(
@@ -50,13 +50,13 @@ export class WaitingChildren {
       repeater: new SpareChildren(this.confinement),
     };
     this.waiting.delete(submissionHash);
-    this.most = Math.max(this.most, ++this.inUse);
-    this.endSurplus();
+    this.peakInUse = Math.max(this.peakInUse, ++this.inUse);
+    this.closeSurplus();
     try {
       return await work(new Pool(program, this.jobs, this.confinement, undefined, children.runners), children.repeater);
     } finally {
       this.inUse--;
-      this.keep(submissionHash, children);
+      this.storeIdle(submissionHash, children);
     }
   }
 
@@ -64,15 +64,16 @@ export class WaitingChildren {
     for (const submissionHash of [...this.waiting.keys()]) this.end(submissionHash);
   }
 
-  private keep(submissionHash: string, children: Children): void {
+  private storeIdle(submissionHash: string, children: Children): void {
     // Another lab part may have left idle children for this submission in the meantime. Keep only one set.
     this.end(submissionHash);
     if (!hasSpareMemory(this.confinement.limits)) children.repeater.dismiss();
     this.waiting.set(submissionHash, children);
   }
 
-  private endSurplus(): void {
-    for (const longest of this.waiting.keys()) if (this.waiting.size + this.inUse > this.most) this.end(longest);
+  private closeSurplus(): void {
+    for (const longestIdle of this.waiting.keys())
+      if (this.waiting.size + this.inUse > this.peakInUse) this.end(longestIdle);
   }
 
   private end(submissionHash: string): void {

@@ -3,8 +3,8 @@ import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, rmSync, st
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import * as z from "zod";
-import { parsedJson } from "../../base/text/json";
-import { unlessRefused, withFile } from "../../base/machine-error";
+import { tryParseJson } from "../../base/text/json";
+import { ignoreMachineErrors, withFile } from "../../base/machine-error";
 import { UsageError } from "../../base/usage-error";
 
 /** The lock's holder, as recorded in the lock file. */
@@ -18,7 +18,7 @@ const holderSchema = z.object({
 /**
  * The offset of the locked byte. It is past the file's contents, because Windows doesn't allow reading a locked range.
  */
-const LOCKED_AT = 2 ** 30;
+const LOCK_OFFSET = 2 ** 30;
 /**
  * The maximum number of attempts to lock. An attempt fails if the previous holder removes the file just after we open
  * it.
@@ -44,9 +44,9 @@ export class FolderLock {
     for (let tries = 1; ; tries++) {
       const descriptor = withFile(file, () => openSync(file, "a+"));
       try {
-        const lock = FolderLock.with(file, descriptor);
+        const lock = FolderLock.lockOpenFile(file, descriptor);
         // Retry if the previous holder has removed the file, because another process could create and lock a new one.
-        if (isAt(file, descriptor) || tries === TRIES_MAX) return lock;
+        if (isSameFile(file, descriptor) || tries === TRIES_MAX) return lock;
         closeSync(descriptor);
       } catch (error) {
         closeSync(descriptor);
@@ -55,16 +55,16 @@ export class FolderLock {
     }
   }
 
-  private static with(file: string, descriptor: number): FolderLock {
+  private static lockOpenFile(file: string, descriptor: number): FolderLock {
     const answer = tryLock(descriptor);
     if (typeof answer === "string") return new FolderLock(file, descriptor, answer);
-    if (!answer) throw new UsageError(lockedText(file));
-    if (isAt(file, descriptor)) sign(descriptor);
+    if (!answer) throw new UsageError(describeHolder(file));
+    if (isSameFile(file, descriptor)) writeHolder(descriptor);
     return new FolderLock(file, descriptor);
   }
 
   release(): void {
-    if (isAt(this.file, this.descriptor)) rmSync(this.file, { force: true });
+    if (isSameFile(this.file, this.descriptor)) rmSync(this.file, { force: true });
     closeSync(this.descriptor);
   }
 }
@@ -76,7 +76,7 @@ function tryLock(descriptor: number): boolean | string {
     const { tryLock } = require("fs-native-extensions") as {
       tryLock(fd: number, offset: number, length: number): boolean;
     };
-    return tryLock(descriptor, LOCKED_AT, 1);
+    return tryLock(descriptor, LOCK_OFFSET, 1);
   } catch (error) {
     const { code = "no such library" } = error as { code?: string };
     return `The grades folder can't be locked on this machine (${code}). Make sure that no other grader writes to it.`;
@@ -84,24 +84,24 @@ function tryLock(descriptor: number): boolean | string {
 }
 
 /** Returns whether the path still refers to the open file. */
-function isAt(file: string, descriptor: number): boolean {
+function isSameFile(file: string, descriptor: number): boolean {
   const found = statSync(file, { throwIfNoEntry: false });
   const open = fstatSync(descriptor);
   return found !== undefined && found.ino === open.ino && found.dev === open.dev;
 }
 
 /** Writes our identity into the lock file. A full disk is ignored, because the lock works anyway. */
-function sign(descriptor: number): void {
+function writeHolder(descriptor: number): void {
   const holder = { pid: process.pid, host: hostname(), since: new Date().toISOString() };
-  unlessRefused(() => {
+  ignoreMachineErrors(() => {
     ftruncateSync(descriptor, 0);
     writeSync(descriptor, `${JSON.stringify(holder)}\n`);
   });
 }
 
-function lockedText(file: string): string {
+function describeHolder(file: string): string {
   // The file may be empty, incomplete or in another format.
-  const holder = holderSchema.safeParse(parsedJson(unlessRefused(() => readFileSync(file, "utf8")) ?? "")).data;
+  const holder = holderSchema.safeParse(tryParseJson(ignoreMachineErrors(() => readFileSync(file, "utf8")) ?? "")).data;
   const who =
     holder === undefined
       ? "Another grader is writing into this folder"

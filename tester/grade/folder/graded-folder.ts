@@ -4,13 +4,13 @@
  */
 import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { type RememberedOptions, MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
-import { inferredMemory } from "./inferred-memory";
+import { type RememberedOptions, MEMORY_FILE, readMemoryFile, formatMemoryFile } from "./memory-file";
+import { inferSavedOptions } from "./inferred-memory";
 import {
-  listedOutputs,
+  readOutputList,
   type WrittenHashes,
-  submissionsEverIn,
-  unlistedOutputs,
+  makeSubmissionNameMatcher,
+  findOutputsByName,
   type IsOfSubmission,
   type Backup,
 } from "./outputs";
@@ -20,12 +20,12 @@ import { isFolder } from "../../base/disk";
 import { MachineFault } from "../../base/fault";
 import { makeFolder } from "../../base/make-folder";
 import { withFile } from "../../base/machine-error";
-import { writeTyped } from "../../base/typed-path";
+import { writeUserPath } from "../../base/typed-path";
 import { writeWholeFile } from "../../base/whole-file";
-import { gradesFileIn, hasGrades } from "./grades-file";
-import { type Listener, tellLines, warning } from "../listener";
+import { readGradesFile, hasGrades } from "./grades-file";
+import { type Listener, noteLines, warning } from "../listener";
 import { OptionError } from "../options";
-import { ownGradebook, withOlderStudents } from "./older-students";
+import { findWrittenGradebook, withOlderStudents } from "./older-students";
 
 /** What earlier commands left in a grades folder. */
 export interface EarlierGrading {
@@ -44,14 +44,14 @@ export interface EarlierGrading {
  * @param dropped the options that the command sets or forgets, whose saved values may be invalid
  * @throws MachineFault
  */
-export function pastOf(out: string, listener: Listener, dropped: readonly string[] = []): EarlierGrading {
-  const recorded = memoryIn(out, dropped);
-  const before = oldGradesIn(out, recorded !== undefined, listener);
-  const isOfSubmission = submissionsEverIn(out, before);
-  const written = listedOutputs(out) ?? unlistedOutputs(out, before, isOfSubmission);
-  const memory = recorded ?? (before && inferredMemory(before, out, [...written.keys()]));
+export function readEarlierGrading(out: string, listener: Listener, dropped: readonly string[] = []): EarlierGrading {
+  const recorded = readMemoryFile(out, dropped);
+  const before = readPreviousGrades(out, recorded !== undefined, listener);
+  const isOfSubmission = makeSubmissionNameMatcher(out, before);
+  const written = readOutputList(out) ?? findOutputsByName(out, before, isOfSubmission);
+  const memory = recorded ?? (before && inferSavedOptions(before, out, [...written.keys()]));
   return {
-    before: before && withOlderStudents(before, memory!, ownGradebook(out, written)),
+    before: before && withOlderStudents(before, memory!, findWrittenGradebook(out, written)),
     memory,
     written,
     isOfSubmission,
@@ -59,9 +59,9 @@ export function pastOf(out: string, listener: Listener, dropped: readonly string
 }
 
 /** Reads the previous grades. A damaged grades.json isn't fatal, because grading again is the way to repair it. */
-function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): GradesFile | undefined {
+function readPreviousGrades(out: string, hasMemory: boolean, listener: Listener): GradesFile | undefined {
   try {
-    return hasGrades(out) ? gradesFileIn(out) : undefined;
+    return hasGrades(out) ? readGradesFile(out) : undefined;
   } catch (error) {
     if (!(error instanceof MachineFault)) throw error;
     warning(listener).note(`The grades.json in ${out} is damaged. It will be backed up and replaced.`);
@@ -72,30 +72,30 @@ function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): Grade
 }
 
 /** Creates the grades folder. @throws UsageError if the path is a file, or if the folder can't be created */
-export function makeOut(out: string): void {
+export function createOutputFolder(out: string): void {
   if (existsSync(out) && !isFolder(out))
     throw new OptionError((nameOf) => `${nameOf("out")} ${out} is a file. Choose an empty or new folder.`);
-  writeTyped(out, () => makeFolder(out));
+  writeUserPath(out, () => makeFolder(out));
 }
 
 /**
  * Saves the options early, so that an interrupted first grading can resume. Later gradings save them with the grades.
  */
 export function saveFirstOptions(out: string, memory: RememberedOptions): void {
-  if (!hasGrades(out)) writeWholeFile(join(out, MEMORY_FILE), memoryText(memory, out));
+  if (!hasGrades(out)) writeWholeFile(join(out, MEMORY_FILE), formatMemoryFile(memory, out));
 }
 
 /** A grades folder that a command is using. It is locked, and its old copies of the submissions are set aside. */
-export class HeldFolder {
-  readonly copies: Copies;
+export class LockedFolder {
+  readonly copies: SubmissionCopies;
   private readonly lock: FolderLock;
 
   /** @throws UsageError if another grader holds the lock */
   constructor(out: string, listener: Listener) {
     this.lock = FolderLock.take(join(out, "lock"));
     try {
-      tellLines(this.lock.notice, listener);
-      this.copies = new Copies(out);
+      noteLines(this.lock.notice, listener);
+      this.copies = new SubmissionCopies(out);
     } catch (error) {
       this.lock.release();
       throw error;
@@ -112,30 +112,30 @@ export class HeldFolder {
   }
 }
 
-const COPIES = "submissions";
+const COPIES_FOLDER = "submissions";
 
 /** The grader's copies of the submissions. The old copies are set aside until the new grades are written. */
-export class Copies {
+export class SubmissionCopies {
   readonly path: string;
-  private readonly aside: string;
+  private readonly setAsidePath: string;
 
   /**
    * Sets the old copies aside. If an interrupted command already did so, keeps that backup and discards the newer
    * copies.
    */
   constructor(folder: string) {
-    this.path = join(folder, COPIES);
-    this.aside = `${this.path}.before`;
-    if (existsSync(this.aside)) rmSync(this.path, { recursive: true, force: true });
+    this.path = join(folder, COPIES_FOLDER);
+    this.setAsidePath = `${this.path}.before`;
+    if (existsSync(this.setAsidePath)) rmSync(this.path, { recursive: true, force: true });
     else if (existsSync(this.path) && lstatSync(this.path).isDirectory())
-      withFile(this.path, () => renameSync(this.path, this.aside));
+      withFile(this.path, () => renameSync(this.path, this.setAsidePath));
   }
 
   /** Restores the old copies, unless {@link settle} has been called. */
   restore(): void {
-    if (!existsSync(this.aside)) return;
+    if (!existsSync(this.setAsidePath)) return;
     rmSync(this.path, { recursive: true, force: true });
-    renameSync(this.aside, this.path);
+    renameSync(this.setAsidePath, this.path);
   }
 
   /**
@@ -143,16 +143,16 @@ export class Copies {
    * submission are put back where they were.
    */
   settle(backup: Backup, isOfSubmission: IsOfSubmission): void {
-    if (!existsSync(this.aside)) return;
+    if (!existsSync(this.setAsidePath)) return;
     makeFolder(this.path);
-    for (const name of readdirSync(this.aside)) {
-      const old = join(this.aside, name);
+    for (const name of readdirSync(this.setAsidePath)) {
+      const old = join(this.setAsidePath, name);
       const now = join(this.path, name);
       if (isContainedIn(old, now)) continue;
-      if (existsSync(now) || isOfSubmission(name)) backup.move(old, `${COPIES}/${name}`);
+      if (existsSync(now) || isOfSubmission(name)) backup.move(old, `${COPIES_FOLDER}/${name}`);
       else renameSync(old, now);
     }
-    rmSync(this.aside, { recursive: true });
+    rmSync(this.setAsidePath, { recursive: true });
   }
 }
 

@@ -1,11 +1,11 @@
 import { FAULT_LAB, gradeOf, labWith, testWith } from "../grade.fixture";
 import { noListener } from "../listener";
-import { tellGrades } from "./grades-file";
+import { reportGrades } from "./grades-file";
 
 test("the command suggests a retry only where it can help", () => {
   const lines: string[] = [];
   const grades = [gradeOf("ada", [FAULT_LAB]), gradeOf("bob", [{ ...FAULT_LAB, isUnsupported: true }])];
-  tellGrades(grades, "grades", { ...noListener, result: (each) => void lines.push(each) });
+  reportGrades(grades, "grades", { ...noListener, result: (each) => void lines.push(each) });
   expect(lines[0]).toMatch(/^0 submissions graded/);
   expect(lines.slice(1)).toEqual([
     "ada has no grade yet. Run the same command again to retry.",
@@ -16,6 +16,6 @@ test("the command suggests a retry only where it can help", () => {
 test("the command says why a test has no verdict", () => {
   const lines: string[] = [];
   const grade = gradeOf("ada", [labWith([testWith({ verdict: "unknown", earned: 0, reason: "A law threw." })])]);
-  tellGrades([grade], "grades", { ...noListener, result: (each) => void lines.push(each) });
+  reportGrades([grade], "grades", { ...noListener, result: (each) => void lines.push(each) });
   expect(lines[1]).toMatch(/^ada has no grade yet\..*A law threw\.$/);
 });

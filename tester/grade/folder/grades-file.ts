@@ -7,8 +7,8 @@ import {
   hasTotal,
   isGraded,
   rowProblemsOf,
-  objectionIn,
-  unsupportedLabs,
+  describeZodError,
+  untaken,
   whyOpen,
   type Grade,
   type GradesFile,
@@ -17,7 +17,7 @@ import {
 } from "../result";
 import { counted } from "../../base/text/counted";
 import { MachineFault } from "../../base/fault";
-import { parsedJson } from "../../base/text/json";
+import { tryParseJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";
 import { UsageError } from "../../base/usage-error";
 import { UNSUPPORTED_ADVICE } from "../hand-graded";
@@ -32,18 +32,18 @@ export function hasGrades(folder: string): boolean {
 }
 
 /** Reads and validates a folder's grades.json. @throws MachineFault if the file is damaged */
-export function gradesFileIn(folder: string): GradesFile {
+export function readGradesFile(folder: string): GradesFile {
   const file = join(folder, GRADES_FILE);
   if (!hasGrades(folder)) throw new UsageError(`There is no ${file}. Name an output folder of raftlab grade.`);
-  const read = parseStored(gradesFileSchema, parsedJson(readFileSync(file, "utf8")));
+  const read = parseStored(gradesFileSchema, tryParseJson(readFileSync(file, "utf8")));
   if (read.success) return read.data;
   throw new MachineFault(
-    `${file} is damaged (${objectionIn(read.error)}). Run that grade command again to rewrite it.`,
+    `${file} is damaged (${describeZodError(read.error)}). Run that grade command again to rewrite it.`,
   );
 }
 
 /** Reports how many submissions were graded, and which have no grade. @returns the exit code */
-export function tellGrades(grades: readonly Grade[], out: string, listener: Listener): number {
+export function reportGrades(grades: readonly Grade[], out: string, listener: Listener): number {
   const ungraded = grades.filter((each) => !isGraded(each));
   const full = grades.filter(hasAllPoints);
   const file = join(out, "grades.csv");
@@ -53,16 +53,16 @@ export function tellGrades(grades: readonly Grade[], out: string, listener: List
   for (const grade of ungraded) listener.result(whyUngraded(grade));
   for (const grade of grades)
     for (const { text } of rowProblemsOf(grade))
-      warning(listener).result(`${ownersOf(grade)} has no grade yet. ${text}`);
-  tellWithheld(grades.filter(waitsForTime), listener);
+      warning(listener).result(`${ownerLabelOf(grade)} has no grade yet. ${text}`);
+  reportWithheld(grades.filter(waitsForTime), listener);
   return exitCodeOf(grades);
 }
 
-function ownersOf({ students, submission }: Grade): string {
+function ownerLabelOf({ students, submission }: Grade): string {
   return students?.length === 1 ? fullLabelsOf(students) : submission;
 }
 
-function tellWithheld(grades: readonly Grade[], listener: Listener): void {
+function reportWithheld(grades: readonly Grade[], listener: Listener): void {
   if (grades.length === 0) return;
   const names = grades.map(({ students, submission }) =>
     students ? `${fullLabelsOf(students)}, submission ${submission}` : submission,
@@ -78,7 +78,7 @@ function whyUngraded(grade: Grade): string {
   const name = grade.submission;
   const open = whyOpen(grade);
   if (open !== undefined) return `${name} has no grade yet. ${open}`;
-  const labs = unsupportedLabs(grade).join(", ");
+  const labs = untaken(grade).join(", ");
   const reason = testsOf(grade).find(({ verdict }) => verdict === "unknown")?.reason;
   if (labs === "" && reason !== undefined)
     return `${name} has no grade yet. Run the same command again once this is resolved: ${reason}`;

@@ -1,16 +1,16 @@
 import { FAILED_TEST, gradeOf, labWith, provenanceWith, testWith, THREW_TEST } from "../grade.fixture";
 import type { GradingPlan } from "../plan";
 import type { GradesFile } from "../result";
-import { SOME_SALT, type RememberedOptions } from "./memory-file";
+import { UNKNOWN_SALT, type RememberedOptions } from "./memory-file";
 import { folderWith } from "./files.fixture";
-import { hasOtherHiddenSeeds, inferredMemory, areHiddenSeedsUnknown } from "./inferred-memory";
-import { submissionsEverIn, unlistedOutputs } from "./outputs";
+import { hasOtherHiddenSeeds, inferSavedOptions, areHiddenSeedsUnknown } from "./inferred-memory";
+import { makeSubmissionNameMatcher, findOutputsByName } from "./outputs";
 
 const FORMAT = "raftlab/grades/1";
 const WHOLE = labWith([testWith({ points: 100, earned: 100 })]);
 
 function memoryOf(file: Omit<GradesFile, "format">): RememberedOptions {
-  return inferredMemory({ format: FORMAT, ...file }, "", []);
+  return inferSavedOptions({ format: FORMAT, ...file }, "", []);
 }
 
 test("the salt, deadline and shard are inferred from provenance, but the roster must be given again", () => {
@@ -37,7 +37,7 @@ test("without provenance, test names, credit, --run-all and hidden seeds are inf
   const lost = labWith([{ ...FAILED_TEST, earned: 3 }, THREW_TEST]);
   expect(memoryOf({ grades: [gradeOf("ada", [lost, { ...WHOLE, lab: "2b" }])] })).toMatchObject({
     choices: { labs: ["2a/re-election", "2a/lone-server", "2b"], credit: "fraction", runAll: true },
-    salt: SOME_SALT,
+    salt: UNKNOWN_SALT,
   });
 });
 
@@ -81,9 +81,9 @@ test("output files and their formats are recognized by name, even for a student 
   };
   const folder = folderWith({ ...ours, ...others, "journal.jsonl": '{"submission":"gone"}\n{"subm' });
   const file: GradesFile = { format: FORMAT, provenance: provenanceWith(["ada"]), grades: [gradeOf("ada")] };
-  const paths = [...unlistedOutputs(folder, file, submissionsEverIn(folder, file)).keys()];
+  const paths = [...findOutputsByName(folder, file, makeSubmissionNameMatcher(folder, file)).keys()];
   expect(paths).toEqual(Object.keys(ours));
-  expect(inferredMemory(file, folder, paths).choices).toMatchObject({
+  expect(inferSavedOptions(file, folder, paths).choices).toMatchObject({
     format: ["gradescope", "junit"],
     hiddenTests: "after_published",
     anonymous: true,

@@ -9,39 +9,39 @@ import { isLab, scenariosOf } from "../../course/registry";
 import { parseToken } from "../../course/token";
 import { FORMAT_NAMES } from "../formats/formats";
 import { failedOnHiddenSeed } from "../hidden";
-import { failedNeeds, type GradingPlan } from "../plan";
+import { failedPrerequisitesOf, type GradingPlan } from "../plan";
 import type { Provenance } from "../provenance";
 import { type Grade, type GradesFile, type TestGrade, testsOf } from "../result";
-import { withValues, choicesIn, type Choices, namesWith } from "../options";
-import { SOME_SALT, type RememberedOptions } from "./memory-file";
+import { parseChoices, pickChoices, type Choices, optionsWithTrait } from "../options";
+import { UNKNOWN_SALT, type RememberedOptions } from "./memory-file";
 import { LAB_POINTS } from "../../score/rules";
 
 /** @param outputs the paths of the files that the grading left in the folder */
-export function inferredMemory(file: GradesFile, folder: string, outputs: readonly string[]): RememberedOptions {
+export function inferSavedOptions(file: GradesFile, folder: string, outputs: readonly string[]): RememberedOptions {
   const { grades, provenance, absent } = file;
   const isHunt = provenance?.hunt !== undefined;
   const hasRoster = absent !== undefined || grades.some(({ students }) => students !== undefined);
   const tests = grades.flatMap(testsOf);
-  const choices = choicesIn({
-    labs: isHunt ? undefined : labsOptionOf(grades),
+  const choices = pickChoices({
+    labs: isHunt ? undefined : inferLabsOption(grades),
     // A bug hunt's grade merges all tests into one, so take the number of seeds per test from the provenance.
-    seeds: seedsOf(isHunt || tests.length === 0 ? averageSeeds(provenance) : fixedCounts(tests)),
-    ...scoringOf(file),
-    ...withValues({ shard: provenance?.shard }),
-    ...deadlineOf(provenance),
-    ...outputChoices(folder, outputs),
+    seeds: inferSeedsOption(isHunt || tests.length === 0 ? averageSeeds(provenance) : fixedSeedCounts(tests)),
+    ...inferScoring(file),
+    ...parseChoices({ shard: provenance?.shard }),
+    ...inferDeadline(provenance),
+    ...inferOutputOptions(folder, outputs),
   });
   return {
     choices,
     fromSettings: choices.safetyCap === "none" ? ["safetyCap"] : [],
-    salt: provenance === undefined && tests.some(failedOnHiddenSeed) ? SOME_SALT : provenance?.salt,
+    salt: provenance === undefined && tests.some(failedOnHiddenSeed) ? UNKNOWN_SALT : provenance?.salt,
     unnamed: isHunt ? ["hunt"] : hasRoster ? ["roster"] : [],
   };
 }
 
 /** Returns the scoring options from the provenance, or infers them from the grades if there is none. */
-function scoringOf({ grades, provenance }: GradesFile): Choices {
-  return choicesIn({
+function inferScoring({ grades, provenance }: GradesFile): Choices {
+  return pickChoices({
     credit: provenance?.labs.at(0)?.credit ?? (grades.flatMap(testsOf).some(showsPartialCredit) ? "fraction" : "all"),
     safetyCap: provenance?.labs.at(0)?.safetyCap ?? "none",
     runAll: (provenance?.runsAll ?? grades.some(ranDespiteFailedPart)) || undefined,
@@ -49,7 +49,7 @@ function scoringOf({ grades, provenance }: GradesFile): Choices {
 }
 
 /** Infers --labs. If a lab part is worth fewer points than usual, only some of its tests were selected. */
-function labsOptionOf(grades: readonly Grade[]): string[] | undefined {
+function inferLabsOption(grades: readonly Grade[]): string[] | undefined {
   const parts = (grades.at(0)?.labs ?? []).filter(({ lab }) => isLab(lab));
   const names = parts.flatMap(({ lab, points }) => {
     const run = grades.flatMap(({ labs }) => labs.find((each) => each.lab === lab)?.tests ?? []);
@@ -63,7 +63,7 @@ function labsOptionOf(grades: readonly Grade[]): string[] | undefined {
  * Returns each test's number of seeds, or nothing if a test could stop once it reached its goals, which --seeds rules
  * out.
  */
-function fixedCounts(tests: readonly TestGrade[]): number[] {
+function fixedSeedCounts(tests: readonly TestGrade[]): number[] {
   return tests.some(({ seedsMax }) => seedsMax !== undefined) ? [] : tests.map((test) => test.seedsPlanned);
 }
 
@@ -72,7 +72,7 @@ function averageSeeds(provenance: Provenance | undefined): number[] {
 }
 
 /** Infers --seeds. The default counts differ between tests, so equal counts mean that the option was set. */
-function seedsOf(numbers: readonly number[]): number | undefined {
+function inferSeedsOption(numbers: readonly number[]): number | undefined {
   const [first] = numbers;
   return Number.isInteger(first) && first > 0 && numbers.every((each) => each === first) ? first : undefined;
 }
@@ -85,27 +85,28 @@ function showsPartialCredit({ verdict, earned, seedsRun, seedsPassed }: TestGrad
 /** Whether a lab part was graded although a part that it depends on had failed. Only --run-all allows that. */
 function ranDespiteFailedPart({ labs }: Grade): boolean {
   const earned = new Map(labs.map(({ lab, earned, points }) => [lab, points === 0 ? 1 : earned / points]));
-  const needsFailedPart = (lab: string): boolean => failedNeeds(lab, { labs: [], runsAll: false }, earned).length > 0;
+  const needsFailedPart = (lab: string): boolean =>
+    failedPrerequisitesOf(lab, { labs: [], runsAll: false }, earned).length > 0;
   return labs.some(({ lab, status }) => status === "graded" && isLab(lab) && needsFailedPart(lab));
 }
 
-function deadlineOf(provenance: Provenance | undefined): Choices {
+function inferDeadline(provenance: Provenance | undefined): Choices {
   const late = provenance?.late;
   if (late?.dueMs === undefined) return {};
-  return choicesIn(
+  return pickChoices(
     { ...late, due: new Date(late.dueMs).toISOString(), latePenalty: late.percentADay },
-    namesWith("rule"),
+    optionsWithTrait("rule"),
   );
 }
 
-function outputChoices(folder: string, outputs: readonly string[]): Choices {
+function inferOutputOptions(folder: string, outputs: readonly string[]): Choices {
   const within = (name: string): string[] => outputs.filter((path) => path.startsWith(`${name}/`));
   const formats = FORMAT_NAMES.filter((name) => within(name).length > 0);
   const result = within("gradescope").find((path) => existsSync(join(folder, path)));
   const text = result === undefined ? "" : readFileSync(join(folder, result), "utf8");
-  return choicesIn({
+  return pickChoices({
     format: formats.length === 0 ? undefined : formats,
-    ...withValues({ hiddenTests: /^ *"visibility": "(hidden|after_due_date|after_published)"/m.exec(text)?.[1] }),
+    ...parseChoices({ hiddenTests: /^ *"visibility": "(hidden|after_due_date|after_published)"/m.exec(text)?.[1] }),
     anonymous: within("anonymous").length > 0 || undefined,
   });
 }

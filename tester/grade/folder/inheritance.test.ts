@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gradeOf, gradeWith, provenanceWith } from "../grade.fixture";
-import { huntFrom } from "../hunt/hunt-grade";
+import { loadHunt } from "../hunt/hunt-grade";
 import { noListener } from "../listener";
 import type { Choices } from "../options";
 import type { EarlierGrading } from "./graded-folder";
-import { inheritedFrom } from "./inheritance";
-import type { MemoryAsked } from "./saved-options";
+import { inheritOptions } from "./inheritance";
+import type { TypedOptions } from "./saved-options";
 
 const adjustments = [{ kind: "add" as const, points: 5, reason: "Bonus" }];
 const CARRIED = new Map([["ada", adjustments]]);
@@ -25,8 +25,8 @@ function pastWith(choices: Choices, hunt?: string): EarlierGrading {
   };
 }
 
-const inherit = (past: EarlierGrading, typed: Partial<MemoryAsked> = {}, listener = noListener) =>
-  inheritedFrom("old", past, { out: "new", ...typed }, listener)?.memory;
+const inherit = (past: EarlierGrading, typed: Partial<TypedOptions> = {}, listener = noListener) =>
+  inheritOptions("old", past, { out: "new", ...typed }, listener)?.memory;
 
 test("the rules, the roster and the adjustments are inherited, but the outputs aren't", () => {
   const rules = { ...LATE, labs: ["2a"], seeds: 3, credit: "fraction", safetyCap: 50, runAll: true } as const;
@@ -76,7 +76,7 @@ describe("with files", () => {
     if (row !== undefined) writeFileSync(join(folder, "adjustments.csv"), row && `student,add,reason\n${row},Bonus`);
     const hear = jest.fn();
     const past = { ...pastWith({}), memory: { choices: {}, fromSettings: [], carried } };
-    const saved = inheritedFrom(folder, past, { out: "new" }, { ...noListener, note: hear, result: hear });
+    const saved = inheritOptions(folder, past, { out: "new" }, { ...noListener, note: hear, result: hear });
     expect(saved?.memory?.carried?.get("ada")).toEqual(points && [{ ...adjustments[0], points }]);
     expect(hear.mock.calls).toEqual(Array(notes).fill([expect.stringContaining("keeps the adjustments")]));
   });
@@ -86,7 +86,7 @@ describe("with files", () => {
     const student = { name: "Ada", id: "1", login: "ada", section: "" };
     const exercises = [{ student, folder: "ada", bug: "", sin: "", rules: [""], token: "", program: "" }];
     writeFileSync(hunt, JSON.stringify({ format: "raftlab/hunt/1", lab: "2a", salt: "", exercises }));
-    const same = pastWith(LATE, huntFrom(hunt).id);
+    const same = pastWith(LATE, loadHunt(hunt).id);
     expect(inherit(same, { hunt })?.choices).toEqual(LATE);
     for (const other of ["another key", undefined]) expect(inherit(pastWith(LATE, other), { hunt })).toBeUndefined();
     for (const typed of [{}, { labs: ["2a"] }]) expect(inherit(same, typed)).toBeUndefined();

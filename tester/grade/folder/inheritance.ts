@@ -5,32 +5,36 @@
 import { relative } from "node:path";
 import { chooseScenarios } from "../../course/choose-tests";
 import { noListener, warning, type Listener } from "../listener";
-import { ungradedIn } from "../result";
+import { submissionsOfOtherShards } from "../result";
 import { adjustmentsOf } from "../students/adjustments/adjustments-file";
-import { pastOf, type EarlierGrading } from "./graded-folder";
-import { partsIn, partsInWords, partsOf } from "./one-assignment";
-import type { MemoryAsked, FolderOptions } from "./saved-options";
-import { currentIn, followingStudents } from "../students/adjustments/folder-adjustments";
-import { choicesIn, namesWith } from "../options";
-import { classListOf } from "../students/adjustments/class-list";
-import { huntFrom } from "../hunt/hunt-grade";
+import { readEarlierGrading, type EarlierGrading } from "./graded-folder";
+import { partsIn, describeParts, partsOf } from "./one-assignment";
+import type { TypedOptions, FolderOptions } from "./saved-options";
+import { readCurrentAdjustments, withCurrentSubmissionNames } from "../students/adjustments/folder-adjustments";
+import { pickChoices, optionsWithTrait } from "../options";
+import { buildClassList } from "../students/adjustments/class-list";
+import { loadHunt } from "../hunt/hunt-grade";
 
 /** Returns the options to inherit from `folder`, or undefined if the command grades a different assignment. */
-export function inheritedFrom(
+export function inheritOptions(
   folder: string,
   { before, memory }: EarlierGrading,
-  typed: MemoryAsked,
+  typed: TypedOptions,
   listener: Listener,
 ): FolderOptions | undefined {
   if (before === undefined || memory === undefined) return undefined;
   const parts = partsIn(before);
-  if (!asksFor(typed, parts, before.provenance?.hunt)) {
-    listener.note(`${folder} is the folder of ${partsInWords(parts)}, so no deadline or adjustment is taken from it.`);
+  if (!isSameAssignment(typed, parts, before.provenance?.hunt)) {
+    listener.note(`${folder} is the folder of ${describeParts(parts)}, so no deadline or adjustment is taken from it.`);
     return undefined;
   }
   const current = typed.forget?.includes("adjustments")
     ? adjustmentsOf(before.grades)
-    : currentIn({ folder, before, memory }, classListOf(before, ungradedIn(before)), listener);
+    : readCurrentAdjustments(
+        { folder, before, memory },
+        buildClassList(before, submissionsOfOtherShards(before)),
+        listener,
+      );
   // The old export may be gone, or be the next lab's by now, so it isn't taken over.
   const matching = typed.gradebook === undefined ? [] : (["gradebookStudent"] as const);
   const { roster, gradebook } = memory.choices;
@@ -38,7 +42,11 @@ export function inheritedFrom(
     warning(listener).note(
       `In ${folder}, the gradebook helps to decide whose a submission is, and how late. To keep that, add --gradebook FILE.`,
     );
-  const choices = choicesIn(memory.choices, [...namesWith("rule"), ...namesWith("inherited"), ...matching]);
+  const choices = pickChoices(memory.choices, [
+    ...optionsWithTrait("rule"),
+    ...optionsWithTrait("inherited"),
+    ...matching,
+  ]);
   // Without a deadline, a roster that an old version didn't record can't change a total.
   const unnamed = choices.due === undefined ? [] : (memory.unnamed ?? []);
   return {
@@ -60,23 +68,30 @@ export function inheritedFrom(
  * If the command compares with the same folder as last time, reads that folder's adjustments again. Returns undefined
  * for any other command.
  */
-export function inheritedAgain({ before, memory }: EarlierGrading, typed: MemoryAsked): FolderOptions | undefined {
+export function refreshInheritedAdjustments(
+  { before, memory }: EarlierGrading,
+  typed: TypedOptions,
+): FolderOptions | undefined {
   const { out, compare } = typed;
   if (typed.forget?.includes("adjustments")) return undefined;
   if (compare === undefined || memory?.carriedFrom !== relative(out, compare)) return undefined;
-  const other = pastOf(compare, noListener);
-  const current = inheritedFrom(compare, other, typed, noListener)?.memory?.carried;
+  const other = readEarlierGrading(compare, noListener);
+  const current = inheritOptions(compare, other, typed, noListener)?.memory?.carried;
   if (current === undefined || before === undefined) return undefined;
-  const carried = followingStudents(current, other.before!.students ?? [], classListOf(before, ungradedIn(before)));
+  const carried = withCurrentSubmissionNames(
+    current,
+    other.before!.students ?? [],
+    buildClassList(before, submissionsOfOtherShards(before)),
+  );
   return { folder: out, memory: { ...memory, carried: new Map(carried) } };
 }
 
-function asksFor(
-  { labs, hunt, forget = [] }: MemoryAsked,
+function isSameAssignment(
+  { labs, hunt, forget = [] }: TypedOptions,
   parts: readonly string[],
   oldHunt: string | undefined,
 ): boolean {
-  if (hunt !== undefined) return oldHunt !== undefined && huntFrom(hunt).id === oldHunt;
+  if (hunt !== undefined) return oldHunt !== undefined && loadHunt(hunt).id === oldHunt;
   if (labs === undefined) return oldHunt === undefined && !forget.includes("labs");
   return partsOf(chooseScenarios(labs), undefined).join() === parts.join();
 }

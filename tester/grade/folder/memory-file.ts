@@ -11,15 +11,23 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import * as z from "zod";
-import { jsonFile, parsedJson } from "../../base/text/json";
+import { formatJsonFile, tryParseJson } from "../../base/text/json";
 import { MachineFault } from "../../base/fault";
 import { UsageError } from "../../base/usage-error";
 import { withFile } from "../../base/machine-error";
-import { adjustmentSchema, objectionIn } from "../result";
-import { CHOICES, textsOf, withValues, optionOf, type Choices, type ChoiceName, namesWith } from "../options";
+import { adjustmentSchema, describeZodError } from "../result";
+import {
+  CHOICES,
+  choicesToTexts,
+  parseChoices,
+  flagNameOf,
+  type Choices,
+  type ChoiceName,
+  optionsWithTrait,
+} from "../options";
 import type { Adjustment } from "../../score/corrections";
 import { placementSchema, type Placement } from "../students/join/convert";
-import { latestOf } from "../students/match/confirmed";
+import { latestMatches } from "../students/match/confirmed";
 import { historySchema, type History } from "../changes/history";
 import type { Caution } from "../listener";
 import type { Assignment } from "../platforms/platform";
@@ -28,7 +36,7 @@ export const MEMORY_FILE = "grading.json";
 const FORMAT = "raftlab/grading/1";
 
 /** The placeholder fingerprint for grades that have hidden seeds but don't record their salt. */
-export const SOME_SALT = "unknown";
+export const UNKNOWN_SALT = "unknown";
 
 /** The options that a folder was last graded with. */
 export interface RememberedOptions {
@@ -99,16 +107,16 @@ const fileSchema = z.object({
  *
  * @param folder must exist
  */
-export function memoryText(memory: RememberedOptions, folder: string): string {
+export function formatMemoryFile(memory: RememberedOptions, folder: string): string {
   const { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, exported, cautions } = memory;
-  const texts = textsOf(choices);
+  const texts = choicesToTexts(choices);
   const nearby: Record<string, string> = {};
-  for (const name of namesWith("file")) {
+  for (const name of optionsWithTrait("file")) {
     if (choices[name] === undefined) continue;
     texts[name] = resolve(choices[name]);
     nearby[name] = relative(realpathSync(folder), texts[name]).split(sep).join("/");
   }
-  return jsonFile({
+  return formatJsonFile({
     format: FORMAT,
     choices: texts,
     nearby,
@@ -129,14 +137,14 @@ export function memoryText(memory: RememberedOptions, folder: string): string {
 }
 
 /** Someone may have edited the file, so each value is validated like a command-line option. @throws UsageError */
-function storedChoices(texts: Record<string, unknown>, file: string, dropped: readonly string[]): Choices {
+function parseStoredChoices(texts: Record<string, unknown>, file: string, dropped: readonly string[]): Choices {
   const choices: Choices = {};
   for (const name of CHOICES) {
     try {
-      Object.assign(choices, withValues({ [name]: texts[name] }));
+      Object.assign(choices, parseChoices({ [name]: texts[name] }));
     } catch (cause) {
       if (dropped.includes(name)) continue;
-      const option = optionOf(name);
+      const option = flagNameOf(name);
       const advice = `pass --${option} again, or add --forget ${option}`;
       throw new UsageError(`${file} has an invalid value for "${name}": ${advice}.`, { cause });
     }
@@ -150,13 +158,13 @@ function storedChoices(texts: Record<string, unknown>, file: string, dropped: re
  * @param dropped the options that the command sets or forgets; invalid stored values are tolerated for these
  * @throws MachineFault if the file is damaged, and UsageError if the stored value of any other option is invalid
  */
-export function memoryIn(folder: string, dropped: readonly string[] = []): RememberedOptions | undefined {
+export function readMemoryFile(folder: string, dropped: readonly string[] = []): RememberedOptions | undefined {
   const file = join(folder, MEMORY_FILE);
   if (!existsSync(file)) return undefined;
-  const read = fileSchema.safeParse(parsedJson(withFile(file, () => readFileSync(file, "utf8"))));
+  const read = fileSchema.safeParse(tryParseJson(withFile(file, () => readFileSync(file, "utf8"))));
   if (!read.success)
     throw new MachineFault(
-      `${file} is damaged (${objectionIn(read.error)}). Remove it, and run the command again with all its options.`,
+      `${file} is damaged (${describeZodError(read.error)}). Remove it, and run the command again with all its options.`,
     );
   const {
     choices: texts,
@@ -171,10 +179,10 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     cautions,
     placements,
   } = read.data;
-  const choices = storedChoices(texts, file, dropped);
+  const choices = parseStoredChoices(texts, file, dropped);
   const gradebookMatches = texts.gradebookMatch;
-  if (gradebookMatches !== undefined) choices.match = latestOf([...gradebookMatches, ...(choices.match ?? [])]);
-  for (const name of namesWith("file")) {
+  if (gradebookMatches !== undefined) choices.match = latestMatches([...gradebookMatches, ...(choices.match ?? [])]);
+  for (const name of optionsWithTrait("file")) {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
     if (path && existsSync(path)) choices[name] = path;
   }

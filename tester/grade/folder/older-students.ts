@@ -5,18 +5,18 @@
 import { join } from "node:path";
 import { isFile } from "../../base/disk";
 import { isUsageError } from "../../base/usage-error";
-import { lastCellsIn } from "../formats/gradebook";
+import { readOlderCells } from "../formats/gradebook";
 import { noListener } from "../listener";
 import type { GradesFile } from "../result";
 import { openGradebook } from "../roster/gradebook-rows";
-import { Confirmed } from "../students/match/confirmed";
-import { readTable, rosterFrom } from "../roster/roster-options";
-import { converted } from "../students/join/convert";
+import { ConfirmedMatches } from "../students/match/confirmed";
+import { readTable, loadRoster } from "../roster/roster-options";
+import { convertOlderGrades } from "../students/join/convert";
 import type { RememberedOptions } from "./memory-file";
 import { CANVAS_FILE, GRADEBOOK_FILE, type WrittenHashes } from "./outputs";
 
 /** Returns the path of the gradebook that the folder wrote last, if it is still there. */
-export function ownGradebook(folder: string, written: WrittenHashes): string | undefined {
+export function findWrittenGradebook(folder: string, written: WrittenHashes): string | undefined {
   return [GRADEBOOK_FILE, CANVAS_FILE]
     .filter((name) => written.has(name))
     .map((name) => join(folder, name))
@@ -34,13 +34,13 @@ export function withOlderStudents(
   const cellsIn = (path: string) =>
     readTable(path, "gradebook", (source) => ({
       summary: [],
-      cells: lastCellsIn(openGradebook(source, options), choices.gradebookColumn),
+      cells: readOlderCells(openGradebook(source, options), choices.gradebookColumn),
     })).table.cells;
-  return converted(file, {
-    roster: ifReadable(() => rosterFrom(choices.roster, {}, noListener)?.students) ?? [],
+  return convertOlderGrades(file, {
+    roster: ifReadable(() => loadRoster(choices.roster, {}, noListener)?.students) ?? [],
     written: ifReadable(() => (gradebook === undefined ? undefined : cellsIn(gradebook))) ?? new Map(),
     placements,
-    matches: new Confirmed([...(choices.match ?? []), ...gradebookMatches]),
+    matches: new ConfirmedMatches([...(choices.match ?? []), ...gradebookMatches]),
   });
 }
 

@@ -2,7 +2,7 @@
 import { gradeOf, gradeWith, labWith, provenanceWith } from "../grade.fixture";
 import type { GradesFile } from "../result";
 import type { Choices } from "../options";
-import { AssignmentCheck, partsIn, partsInWords, partsOf } from "./one-assignment";
+import { AssignmentCheck, partsIn, describeParts, partsOf } from "./one-assignment";
 import type { Adjustment } from "../../score/corrections";
 
 const BONUS: Adjustment = { kind: "add", points: 15, reason: "Oral exam" };
@@ -21,9 +21,9 @@ test("a folder's parts come from its provenance, or else from its grades", () =>
   const grades = [gradeWith(labsOf("2c,2b"))];
   expect(partsIn({ grades })).toEqual(["2b", "2c"]);
   expect(partsIn({ grades: [] })).toHaveLength(0);
-  expect(() => partsInWords([])).not.toThrow();
+  expect(() => describeParts([])).not.toThrow();
   expect(partsIn({ grades, provenance: provenanceWith([], { hunt: "key" }) })).toEqual(["hunt:2a"]);
-  expect(partsInWords(partsOf(labsOf("2b,2a,2b"), "key"))).toBe("the bug hunt in Lab 2A, 2B");
+  expect(describeParts(partsOf(labsOf("2b,2a,2b"), "key"))).toBe("the bug hunt in Lab 2A, 2B");
 });
 
 test.each([

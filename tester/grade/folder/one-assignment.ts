@@ -8,16 +8,16 @@
 import { UsageError } from "../../base/usage-error";
 import type { GradesFile } from "../result";
 import { type Adjustments } from "../students/adjustments/adjustments-file";
-import { optionOf, type ChoiceName, type Choices, OPTIONS, CHOICES } from "../options";
+import { flagNameOf, type ChoiceName, type Choices, OPTIONS, CHOICES } from "../options";
 import type { EarlierGrading } from "./graded-folder";
 
-const HUNT = "hunt:";
+const HUNT_PREFIX = "hunt:";
 
 /**
  * Returns the parts of an assignment, such as `2a`. A bug hunt in that lab part counts as a different part, `hunt:2a`.
  */
 export function partsOf(labs: readonly { lab: string }[], hunt?: string): string[] {
-  return [...new Set(labs.map(({ lab }) => (hunt === undefined ? lab : `${HUNT}${lab}`)))].sort();
+  return [...new Set(labs.map(({ lab }) => (hunt === undefined ? lab : `${HUNT_PREFIX}${lab}`)))].sort();
 }
 
 export function partsIn({ grades, provenance }: Pick<GradesFile, "grades" | "provenance">): string[] {
@@ -26,12 +26,12 @@ export function partsIn({ grades, provenance }: Pick<GradesFile, "grades" | "pro
 
 /** Returns the graded lab parts. For a bug hunt, that is the part that it uses. */
 export function gradedPartsOf(file: GradesFile): string[] {
-  return partsIn(file).map((part) => part.replace(HUNT, ""));
+  return partsIn(file).map((part) => part.replace(HUNT_PREFIX, ""));
 }
 
-export function partsInWords(parts: readonly string[]): string {
-  const labs = parts.map((part) => part.replace(HUNT, "").toUpperCase()).join(", ");
-  return `${parts.at(0)?.startsWith(HUNT) ? "the bug hunt in " : ""}Lab ${labs}`;
+export function describeParts(parts: readonly string[]): string {
+  const labs = parts.map((part) => part.replace(HUNT_PREFIX, "").toUpperCase()).join(", ");
+  return `${parts.at(0)?.startsWith(HUNT_PREFIX) ? "the bug hunt in " : ""}Lab ${labs}`;
 }
 
 /** Compares the parts that a command grades with those that its folder has. */
@@ -39,7 +39,7 @@ export class AssignmentCheck {
   /** The parts that the assignment began with. */
   readonly firstParts: readonly string[];
   private readonly old: readonly string[];
-  private readonly isSame: boolean;
+  private readonly isSameAssignment: boolean;
 
   constructor(
     private readonly out: string,
@@ -48,11 +48,12 @@ export class AssignmentCheck {
   ) {
     const old = past.before === undefined ? (past.memory?.firstParts ?? parts) : partsIn(past.before);
     const first = past.memory?.firstParts ?? old;
-    const isKept = (part: string): boolean => parts.includes(part);
+    const isStillGraded = (part: string): boolean => parts.includes(part);
     // One of the first parts must remain. Otherwise adding 2B and then removing 2A would pass 2A's options on to 2B.
-    this.isSame = old.every(isKept) || (parts.every((part) => old.includes(part)) && first.some(isKept));
+    this.isSameAssignment =
+      old.every(isStillGraded) || (parts.every((part) => old.includes(part)) && first.some(isStillGraded));
     this.old = old;
-    this.firstParts = this.isSame ? first : parts;
+    this.firstParts = this.isSameAssignment ? first : parts;
   }
 
   /**
@@ -60,10 +61,10 @@ export class AssignmentCheck {
    * @throws UsageError if one of them was chosen for another assignment
    */
   checkOptions(reused: Choices, roster: { hasGeneralTimes: boolean } | undefined): void {
-    const isBound = (name: ChoiceName): boolean | undefined =>
+    const isTiedToAssignment = (name: ChoiceName): boolean | undefined =>
       name === "roster" ? roster?.hasGeneralTimes : OPTIONS[name].traits?.includes("assignment");
-    const names = CHOICES.filter((name) => reused[name] && isBound(name)).map(optionOf);
-    if (this.isSame || names.length === 0) return;
+    const names = CHOICES.filter((name) => reused[name] && isTiedToAssignment(name)).map(flagNameOf);
+    if (this.isSameAssignment || names.length === 0) return;
     const options = names.map((name) => `--${name}`).join(", ");
     throw this.refusal(
       options,
@@ -76,11 +77,11 @@ export class AssignmentCheck {
    * @throws UsageError if they may be for another assignment
    */
   checkAdjustments(adjustments: Adjustments, remedy: string): void {
-    if (!this.isSame && adjustments.size > 0) throw this.refusal("adjustments", `or ${remedy}`);
+    if (!this.isSameAssignment && adjustments.size > 0) throw this.refusal("adjustments", `or ${remedy}`);
   }
 
   private refusal(what: string, advice: string): UsageError {
-    const [old, now] = [this.old, this.parts].map(partsInWords);
+    const [old, now] = [this.old, this.parts].map(describeParts);
     return new UsageError(
       `${this.out} is the folder of ${old}, so its ${what} may not be meant for ${now}: grade into a new folder, ${advice}.`,
     );

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { Copies } from "./graded-folder";
-import { Backup, listedOutputs, Outputs } from "./outputs";
+import { SubmissionCopies } from "./graded-folder";
+import { Backup, readOutputList, Outputs } from "./outputs";
 import { filesIn, folderWith, put } from "./files.fixture";
 
 const OLD = {
@@ -15,7 +15,7 @@ const NEW = { "grades.json": "74", "grades.csv": "74", "autolab/ada.txt": "74" }
 
 /** Replaces the folder's outputs, as a grading command does. */
 function replace(folder: string, files: Record<string, string>, inputs: string[] = []): string[] {
-  const outputs = new Outputs(folder, listedOutputs(folder) ?? new Map(), new Backup(folder), inputs);
+  const outputs = new Outputs(folder, readOutputList(folder) ?? new Map(), new Backup(folder), inputs);
   return outputs.replace(new Map(Object.entries(files)));
 }
 
@@ -66,7 +66,7 @@ test("a command that can't write one output changes none", () => {
 
 test.each(["../roster.csv", "a/../../b", "/a", "C:/a", "..\\a"])("a file list with the path %s is invalid", (path) => {
   const list = { format: "raftlab/outputs/1", files: { [path]: "00" } };
-  expect(listedOutputs(folderWith({ "outputs.json": JSON.stringify(list) }))).toBeUndefined();
+  expect(readOutputList(folderWith({ "outputs.json": JSON.stringify(list) }))).toBeUndefined();
 });
 
 describe("the copies of the submissions", () => {
@@ -80,8 +80,8 @@ describe("the copies of the submissions", () => {
 
   test("are restored after an unfinished grading, even if an earlier one was killed", () => {
     const folder = folderWith(before);
-    put(new Copies(folder).path, { "ada/raft.ts": "half" });
-    const copies = new Copies(folder);
+    put(new SubmissionCopies(folder).path, { "ada/raft.ts": "half" });
+    const copies = new SubmissionCopies(folder);
     put(folder, staged);
     copies.restore();
     expect(filesIn(folder)).toEqual(before);
@@ -89,7 +89,7 @@ describe("the copies of the submissions", () => {
 
   test("are kept after being replaced", () => {
     const folder = folderWith(before);
-    const copies = new Copies(folder);
+    const copies = new SubmissionCopies(folder);
     put(folder, staged);
     copies.settle(new Backup(folder), (name) => name !== "notes.txt");
     copies.restore();

@@ -19,18 +19,18 @@ import {
 } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
-import { isFile, namesIn } from "../../base/disk";
-import { jsonFile, parsedJson } from "../../base/text/json";
+import { isFile, listFolder } from "../../base/disk";
+import { formatJsonFile, tryParseJson } from "../../base/text/json";
 import { makeFolder } from "../../base/make-folder";
 import { sha256 } from "../../base/platform/sha256";
-import { unlessRefused, withFile } from "../../base/machine-error";
+import { ignoreMachineErrors, withFile } from "../../base/machine-error";
 import { MEMORY_FILE } from "./memory-file";
 import { folderName, olderFolderName } from "../candidate/folder-name";
 import { FORMAT_NAMES, formatOf } from "../formats/formats";
 import { PAGE_FOLDERS } from "../pages/markup";
 import type { GradesFile } from "../result";
 
-const EARLIER = "earlier";
+const BACKUPS_FOLDER = "earlier";
 
 /** One command's backup folder. It is created with the next free number when the first file is backed up. */
 export class Backup {
@@ -40,26 +40,26 @@ export class Backup {
   constructor(private readonly folder: string) {}
 
   copy(path: string): void {
-    const place = this.placeOf(path);
+    const place = this.prepareDestination(path);
     if (!existsSync(place)) withFile(place, () => copyFileSync(join(this.folder, path), place));
   }
 
   /** Moves a file or a folder into the backup, under `path`. */
   move(from: string, path: string): void {
-    const place = this.placeOf(path);
+    const place = this.prepareDestination(path);
     withFile(place, () => renameSync(from, place));
   }
 
-  private placeOf(path: string): string {
-    this.path ??= this.next();
+  private prepareDestination(path: string): string {
+    this.path ??= this.nextBackupFolder();
     const place = join(this.path, path);
     makeFolder(dirname(place));
     return place;
   }
 
-  private next(): string {
-    const all = join(this.folder, EARLIER);
-    const numbers = namesIn(all)
+  private nextBackupFolder(): string {
+    const all = join(this.folder, BACKUPS_FOLDER);
+    const numbers = listFolder(all)
       .filter((name) => /^\d{1,9}$/.test(name))
       .map(Number);
     return join(all, String(Math.max(0, ...numbers) + 1));
@@ -81,7 +81,7 @@ export const GRADEBOOK_FILE = "gradebook.csv";
 export const CANVAS_FILE = "canvas.csv";
 
 /** The files with the whole class's grades. If one of them changes, all are backed up. */
-const TABLES = [GRADES_FILE, "grades.csv", GRADEBOOK_FILE, CANVAS_FILE];
+const GRADE_TABLES = [GRADES_FILE, "grades.csv", GRADEBOOK_FILE, CANVAS_FILE];
 
 const listSchema = z.object({
   format: z.literal(FORMAT),
@@ -89,13 +89,13 @@ const listSchema = z.object({
 });
 
 /** Reads outputs.json. Returns undefined if it is missing or invalid, or has a path that leads out of the folder. */
-export function listedOutputs(folder: string): WrittenHashes | undefined {
-  const read = listSchema.safeParse(parsedJson(bytesOf(join(folder, LIST_FILE))?.toString("utf8") ?? ""));
+export function readOutputList(folder: string): WrittenHashes | undefined {
+  const read = listSchema.safeParse(tryParseJson(readIfFile(join(folder, LIST_FILE))?.toString("utf8") ?? ""));
   return read.success ? new Map(Object.entries(read.data.files)) : undefined;
 }
 
 /** Returns a file's contents, or undefined if the path isn't a regular file. */
-function bytesOf(file: string): Buffer | undefined {
+function readIfFile(file: string): Buffer | undefined {
   return existsSync(file) && lstatSync(file).isFile() ? withFile(file, () => readFileSync(file)) : undefined;
 }
 
@@ -117,31 +117,31 @@ export class Outputs {
    */
   replace(files: OutputFiles, onReady?: (outdated: readonly string[]) => void): string[] {
     const next = new Map([...files].map(([path, text]) => [path, sha256([text])]));
-    const there = this.hashesOf([...this.written.keys(), ...next.keys()]);
+    const onDisk = this.hashExistingFiles([...this.written.keys(), ...next.keys()]);
     const isInput = (path: string): boolean => this.inputs.some((file) => resolve(file) === resolve(this.folder, path));
-    const outdated = [...there.keys()].filter((path) =>
-      next.has(path) ? next.get(path) !== there.get(path) : !isInput(path),
+    const outdated = [...onDisk.keys()].filter((path) =>
+      next.has(path) ? next.get(path) !== onDisk.get(path) : !isInput(path),
     );
-    const edited = outdated.filter((path) => path !== MEMORY_FILE && !this.isAsWritten(path, there.get(path)!));
-    const hasOldGrades = outdated.some((path) => TABLES.includes(path));
-    const tables = hasOldGrades ? [...TABLES, MEMORY_FILE].filter((path) => there.has(path)) : [];
-    const list = jsonFile({ format: FORMAT, files: Object.fromEntries(next) });
+    const edited = outdated.filter((path) => path !== MEMORY_FILE && !this.isAsWritten(path, onDisk.get(path)!));
+    const hasOldGrades = outdated.some((path) => GRADE_TABLES.includes(path));
+    const tables = hasOldGrades ? [...GRADE_TABLES, MEMORY_FILE].filter((path) => onDisk.has(path)) : [];
+    const list = formatJsonFile({ format: FORMAT, files: Object.fromEntries(next) });
     const drafts = new Map<string, string | Uint8Array>([
       [LIST_FILE, list],
-      ...[...files].filter(([path]) => there.get(path) !== next.get(path)),
+      ...[...files].filter(([path]) => onDisk.get(path) !== next.get(path)),
     ]);
     try {
       for (const [path, text] of drafts) this.writeDraft(path, text);
       for (const path of [...tables, ...edited]) this.backup.copy(path);
       onReady?.(outdated);
     } catch (error) {
-      for (const path of drafts.keys()) unlessRefused(() => this.tidy(path));
+      for (const path of drafts.keys()) ignoreMachineErrors(() => this.cleanUp(path));
       throw error;
     }
     // An interrupted grading needs these two files to resume, so they are overwritten but never removed.
     for (const path of outdated) if (path !== GRADES_FILE && path !== MEMORY_FILE) this.remove(path);
-    for (const path of this.written.keys()) if (!next.has(path)) this.tidy(path);
-    for (const [path, text] of drafts) this.adoptDraft(path, text);
+    for (const path of this.written.keys()) if (!next.has(path)) this.cleanUp(path);
+    for (const [path, text] of drafts) this.commitDraft(path, text);
     this.written = next;
     return edited;
   }
@@ -153,16 +153,16 @@ export class Outputs {
   }
 
   /** Renames the draft to the output's name. If that is a link or a device, it stays and is written to instead. */
-  private adoptDraft(path: string, text: string | Uint8Array): void {
+  private commitDraft(path: string, text: string | Uint8Array): void {
     const file = join(this.folder, path);
     if (lstatSync(file, { throwIfNoEntry: false })?.isFile() ?? true) return renameSync(`${file}.new`, file);
     this.remove(`${path}.new`);
     withFile(file, () => writeFileSync(file, text));
   }
 
-  private hashesOf(paths: readonly string[]): Map<string, string> {
+  private hashExistingFiles(paths: readonly string[]): Map<string, string> {
     const found = [...new Set(paths)].flatMap((path): [string, string][] => {
-      const bytes = bytesOf(join(this.folder, path));
+      const bytes = readIfFile(join(this.folder, path));
       return bytes === undefined ? [] : [[path, sha256([bytes])]];
     });
     return new Map(found);
@@ -178,7 +178,7 @@ export class Outputs {
   }
 
   /** Removes a file's leftover temporary copy, and any of its parent folders that are now empty. */
-  private tidy(path: string): void {
+  private cleanUp(path: string): void {
     if (isFile(join(this.folder, `${path}.new`))) this.remove(`${path}.new`);
     for (let above = dirname(path); above !== "."; above = dirname(above)) removeIfEmpty(join(this.folder, above));
   }
@@ -194,7 +194,7 @@ export const JOURNAL_FILE = "journal.jsonl";
 export type IsOfSubmission = (name: string) => boolean;
 
 /** Returns a predicate that matches every submission that was ever graded into the folder. */
-export function submissionsEverIn(folder: string, before: GradesFile | undefined): IsOfSubmission {
+export function makeSubmissionNameMatcher(folder: string, before: GradesFile | undefined): IsOfSubmission {
   const graded = before?.grades.map(({ submission }) => submission) ?? [];
   const staged = before?.provenance?.submissions.map(({ name }) => name) ?? [];
   const names = [...graded, ...staged, ...namesInJournal(join(folder, JOURNAL_FILE))];
@@ -206,26 +206,30 @@ const lineSchema = z.object({ submission: z.string() });
 
 function namesInJournal(file: string): string[] {
   const lines = isFile(file) ? readFileSync(file, "utf8").split("\n") : [];
-  return lines.flatMap((line) => lineSchema.safeParse(parsedJson(line)).data?.submission ?? []);
+  return lines.flatMap((line) => lineSchema.safeParse(tryParseJson(line)).data?.submission ?? []);
 }
 
 /**
  * For a folder without outputs.json, returns the files that have the location and the name of one of raftlab's outputs.
  */
-export function unlistedOutputs(folder: string, before: GradesFile | undefined, isOurs: IsOfSubmission): WrittenHashes {
+export function findOutputsByName(
+  folder: string,
+  before: GradesFile | undefined,
+  isOurs: IsOfSubmission,
+): WrittenHashes {
   if (!existsSync(join(folder, GRADES_FILE))) return new Map();
 
   const pages = (top: string, isPage: IsOfSubmission): string[] => [
     `${top}report.html`,
     ...PAGE_FOLDERS.flatMap((reader) =>
-      namesIn(join(folder, top, reader))
+      listFolder(join(folder, top, reader))
         .filter(isPage)
         .map((name) => `${top}${reader}/${name}/index.html`),
     ),
   ];
   const formats = FORMAT_NAMES.flatMap((format) => {
     const ending = `.${formatOf(format).ending}`;
-    const stems = namesIn(join(folder, format)).flatMap((name) =>
+    const stems = listFolder(join(folder, format)).flatMap((name) =>
       name.endsWith(ending) ? [name.slice(0, -ending.length)] : [],
     );
     return stems.filter((stem) => stem === format || isOurs(stem)).map((stem) => `${format}/${stem}${ending}`);

@@ -1,8 +1,8 @@
 /** Explains why a command is about to replace a folder's grades. */
 import { few } from "../../base/text/few";
-import { waysChanged, type Provenance, compareClasses } from "../provenance";
+import { describeChanges, type Provenance, compareClasses } from "../provenance";
 import type { GradesFile } from "../result";
-import { groundOf } from "../execute/grader-kit";
+import { judgingCodeIdOf } from "../execute/grader-kit";
 import { listUnder } from "../listener";
 
 export interface RegradeOptions {
@@ -21,35 +21,35 @@ function listNames(heading: string, names: readonly string[]): string[] {
 }
 
 /** Returns the reasons as sentences. The list is empty if the command grades the same class in the same way. */
-export function reasonsToRegrade(before: GradesFile, now: Provenance, again: RegradeOptions): string[] {
+export function reasonsToRegrade(before: GradesFile, now: Provenance, request: RegradeOptions): string[] {
   const { provenance } = before;
-  const ways = provenance === undefined ? ["a different version of raftlab"] : waysChanged(provenance, now);
-  const isSpared = again.only === undefined || (provenance !== undefined && hasSameGround(provenance, now));
+  const differences = provenance === undefined ? ["a different version of raftlab"] : describeChanges(provenance, now);
+  const canSkipOthers = request.only === undefined || (provenance !== undefined && hasSameKitAndPlan(provenance, now));
   return [
-    ...ways.map((way) => `This grading uses ${way}.`),
-    ...(isSpared ? [] : ["That changes the tests for everyone, so all submissions are regraded despite --only."]),
+    ...differences.map((difference) => `This grading uses ${difference}.`),
+    ...(canSkipOthers ? [] : ["That changes the tests for everyone, so all submissions are regraded despite --only."]),
     ...(provenance?.shard === now.shard
       ? []
       : [`This grading covers ${now.shard === undefined ? "all" : `shard ${now.shard}`} of the class.`]),
-    ...changesOfClass(before, now, again),
-    ...describeRequest(again),
+    ...describeClassChanges(before, now, request),
+    ...describeRequest(request),
   ];
 }
 
-function hasSameGround(one: Provenance, other: Provenance): boolean {
+function hasSameKitAndPlan(one: Provenance, other: Provenance): boolean {
   const groundsOf = ({ kit, labs }: Provenance): string =>
-    labs.map(({ lab, hash }) => `${groundOf(kit, lab)} ${hash}`).join(" ");
+    labs.map(({ lab, hash }) => `${judgingCodeIdOf(kit, lab)} ${hash}`).join(" ");
   return groundsOf(one) === groundsOf(other);
 }
 
-function changesOfClass({ grades, provenance }: GradesFile, now: Provenance, { only }: RegradeOptions): string[] {
+function describeClassChanges({ grades, provenance }: GradesFile, now: Provenance, { only }: RegradeOptions): string[] {
   const old =
     provenance?.submissions ??
     grades.map(({ submission, submissionHash }) => ({ name: submission, hash: submissionHash }));
   const { changed, moved } = compareClasses(old, now.submissions);
-  const unasked = changed.filter((name) => only?.includes(name) === false);
+  const changedOutsideOnly = changed.filter((name) => only?.includes(name) === false);
   return [
-    ...listNames("Also regraded despite --only, because the old results are for other files", unasked),
+    ...listNames("Also regraded despite --only, because the old results are for other files", changedOutsideOnly),
     ...listNames("Changed dialect", moved),
   ];
 }

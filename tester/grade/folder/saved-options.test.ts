@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { reusedChoices, saltObjection } from "./saved-options";
-import { SOME_SALT, type RememberedOptions, MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
-import { textsOf, withValues } from "../options";
+import { UNKNOWN_SALT, type RememberedOptions, MEMORY_FILE, readMemoryFile, formatMemoryFile } from "./memory-file";
+import { choicesToTexts, parseChoices } from "../options";
 
 const MEMORY: RememberedOptions = {
   choices: { labs: ["2a"], seeds: 4, due: "2026-12-07T23:59:00Z", timeZone: "UTC", latePenalty: 10, anonymous: true },
@@ -19,13 +19,13 @@ test("choices round-trip between text and values", () => {
     shard: { number: 2, of: 8 },
     format: ["junit", "autolab"],
   };
-  expect(withValues(texts)).toEqual({ ...texts, ...values });
-  expect(textsOf(withValues(texts))).toEqual(texts);
+  expect(parseChoices(texts)).toEqual({ ...texts, ...values });
+  expect(choicesToTexts(parseChoices(texts))).toEqual(texts);
 });
 
 test.each([{ dateOrder: "us" }, { seeds: "0" }, { shard: "3/2" }, { latePenalty: "101" }, { credit: "" }])(
   "%j is rejected",
-  (texts) => expect(() => withValues(texts)).toThrow(/^--[a-z-]+ takes .*, not "/),
+  (texts) => expect(() => parseChoices(texts)).toThrow(/^--[a-z-]+ takes .*, not "/),
 );
 
 test("a command reuses the saved choices that it doesn't override or clear", () => {
@@ -44,14 +44,14 @@ test.each([
   ["aa", "aa", "", undefined],
   [undefined, undefined, "only", undefined],
   ["aa", undefined, "", "the salt is missing"],
-  [SOME_SALT, undefined, "", "the salt is missing"],
+  [UNKNOWN_SALT, undefined, "", "the salt is missing"],
   ["aa", "bb", "", "a different salt from the one in RAFTLAB_SALT"],
   ["aa", "bb", "typed", undefined],
   ["aa", "bb", "typed only", "from the one in --salt"],
   [undefined, "bb", "", undefined],
   [undefined, "bb", "only", "without a salt, but RAFTLAB_SALT has one"],
 ])("the folder's salt is %s, and the command's is %s (%s): %s", (remembered, fingerprint, how, words) => {
-  const given = { fingerprint, isTyped: how.includes("typed"), isForSome: how.includes("only") };
+  const given = { fingerprint, isTyped: how.includes("typed"), isPartialRegrade: how.includes("only") };
   expect(saltObjection(remembered, given)).toEqual(words && expect.stringContaining(words));
 });
 
@@ -63,45 +63,45 @@ describe("the record", () => {
     const roster = join(top, "course", "roster.csv");
     mkdirSync(out, { recursive: true });
     writeFileSync(roster, "");
-    writeFileSync(join(out, MEMORY_FILE), memoryText({ ...MEMORY, choices: { roster }, salt: "aa" }, out));
+    writeFileSync(join(out, MEMORY_FILE), formatMemoryFile({ ...MEMORY, choices: { roster }, salt: "aa" }, out));
   });
   afterEach(() => rmSync(top, { recursive: true }));
 
   test("finds the roster after the whole course has moved", () => {
     renameSync(join(top, "course"), join(top, "moved"));
     const choices = { roster: join(top, "moved", "roster.csv") };
-    expect(memoryIn(join(top, "moved", "grades"))).toMatchObject({ choices, salt: "aa" });
+    expect(readMemoryFile(join(top, "moved", "grades"))).toMatchObject({ choices, salt: "aa" });
   });
 
   test("finds the roster after only the folder has moved", () => {
     renameSync(join(top, "course", "grades"), join(top, "grades"));
-    expect(memoryIn(join(top, "grades"))!.choices).toMatchObject({ roster: join(top, "course", "roster.csv") });
+    expect(readMemoryFile(join(top, "grades"))!.choices).toMatchObject({ roster: join(top, "course", "roster.csv") });
   });
 
   test("has no safety cap if it predates the cap, until the instructor adopts the settings", () => {
-    expect(memoryIn(join(top, "course", "grades"))).toMatchObject({
+    expect(readMemoryFile(join(top, "course", "grades"))).toMatchObject({
       choices: { safetyCap: "none" },
       fromSettings: ["safetyCap"],
     });
   });
 
   test("opens again after a script has asked for no formats", () => {
-    writeFileSync(join(top, MEMORY_FILE), memoryText({ ...MEMORY, choices: { format: [] } }, top));
-    expect(memoryIn(top)!.choices).toEqual({ safetyCap: "none" });
+    writeFileSync(join(top, MEMORY_FILE), formatMemoryFile({ ...MEMORY, choices: { format: [] } }, top));
+    expect(readMemoryFile(top)!.choices).toEqual({ safetyCap: "none" });
   });
 
   test.each(["many", 5])("with the seeds %p opens only for a command that drops them", (seeds) => {
-    const stored = JSON.parse(memoryText(MEMORY, top)) as { choices: object };
+    const stored = JSON.parse(formatMemoryFile(MEMORY, top)) as { choices: object };
     writeFileSync(join(top, MEMORY_FILE), JSON.stringify({ ...stored, choices: { labs: "2a", seeds } }));
-    expect(() => memoryIn(top, ["labs"])).toThrow(
+    expect(() => readMemoryFile(top, ["labs"])).toThrow(
       'invalid value for "seeds": pass --seeds again, or add --forget seeds.',
     );
-    expect(memoryIn(top, ["seeds"])!.choices).toEqual({ labs: ["2a"], safetyCap: "none" });
+    expect(readMemoryFile(top, ["seeds"])!.choices).toEqual({ labs: ["2a"], safetyCap: "none" });
   });
 
   test("is never treated as missing when it is corrupt", () => {
-    expect(memoryIn(top)).toBeUndefined();
+    expect(readMemoryFile(top)).toBeUndefined();
     writeFileSync(join(top, MEMORY_FILE), "{");
-    expect(() => memoryIn(top)).toThrow(/grading\.json is damaged/);
+    expect(() => readMemoryFile(top)).toThrow(/grading\.json is damaged/);
   });
 });

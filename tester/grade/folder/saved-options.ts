@@ -8,19 +8,19 @@ import { isAbsolute, relative } from "node:path";
 import type { Zone } from "luxon";
 import {
   CHOICES,
-  textsOf,
+  choicesToTexts,
   argumentsOf,
-  choicesIn,
-  optionOf,
+  pickChoices,
+  flagNameOf,
   type ChoiceName,
   type Choices,
-  namesWith,
+  optionsWithTrait,
   OPTIONS,
 } from "../options";
-import { SOME_SALT, type RememberedOptions } from "./memory-file";
+import { UNKNOWN_SALT, type RememberedOptions } from "./memory-file";
 import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
-import { Confirmed, latestOf, matchableNames, matchesFor } from "../students/match/confirmed";
-import { deadlineFrom, momentFrom, instantOf } from "../time/parse-date";
+import { ConfirmedMatches, latestMatches, matchableNames, filterMatches } from "../students/match/confirmed";
+import { parseDeadline, parseMoment, formatIsoTime } from "../time/parse-date";
 import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
 import type { EarlierGrading } from "./graded-folder";
@@ -34,7 +34,7 @@ import type { RegradeOptions } from "./regrading";
 export type Forgettable = ChoiceName | "salt" | "adjustments";
 
 /** The options as they were typed on the command line. */
-export interface MemoryAsked extends Choices, RegradeOptions {
+export interface TypedOptions extends Choices, RegradeOptions {
   out: string;
   forget?: readonly Forgettable[];
   salt?: string | undefined;
@@ -49,7 +49,7 @@ export interface FolderOptions {
 /**
  * Resolves a command's options. Command-line options override remembered ones, which override the course's settings.
  */
-export class SavedOptions<T extends MemoryAsked> {
+export class SavedOptions<T extends TypedOptions> {
   /** The class's time zone: from the command line, or else the remembered one, or else the machine's. */
   readonly zone: Zone;
   private readonly zoneName: string;
@@ -70,15 +70,15 @@ export class SavedOptions<T extends MemoryAsked> {
     this.checkFiles();
     this.zoneName = typed.timeZone ?? this.remembered.timeZone ?? machineZoneName();
     this.zone = zoneNamed(this.zoneName);
-    this.followCorrections();
-    this.tell();
-    this.tellOtherSettings();
+    this.resolveConflicts();
+    this.reportReusedOptions();
+    this.warnOfChangedSettings();
   }
 
   /** The command's options, completed from the folder and the settings. @throws UsageError */
   get options(): T & Defaults {
     return withSettings(
-      { ...this.typed, ...this.remembered, ...joinMatches([this.remembered, this.typed]) },
+      { ...this.typed, ...this.remembered, ...mergeMatches([this.remembered, this.typed]) },
       this.zone,
     );
   }
@@ -86,7 +86,7 @@ export class SavedOptions<T extends MemoryAsked> {
   /** Stops a command that would accidentally drop the folder's salt, roster or bug hunt. @throws UsageError */
   check(plan: GradingPlan): void {
     this.checkSalt(plan);
-    this.checkUnnamed();
+    this.checkUnrecordedFiles();
     if (this.remembered.due !== undefined && this.saved.memory!.choices.timeZone === undefined && !this.typed.timeZone)
       warning(this.listener).note(
         `The old grades don't record their time zone. If it wasn't ${this.zoneName}, use --time-zone.`,
@@ -96,11 +96,11 @@ export class SavedOptions<T extends MemoryAsked> {
   private checkSalt(plan: GradingPlan): void {
     const { typed, past } = this;
     const fingerprint = plan.salt;
-    if (past.memory === undefined) return this.tellOtherSalt(fingerprint);
+    if (past.memory === undefined) return this.warnOfMissingSalt(fingerprint);
     const isForgotten = this.forgotten.includes("salt");
-    const given = { fingerprint, isTyped: typed.salt !== undefined, isForSome: typed.only !== undefined };
+    const given = { fingerprint, isTyped: typed.salt !== undefined, isPartialRegrade: typed.only !== undefined };
     const mayBeSame =
-      past.memory.salt === SOME_SALT && past.before !== undefined && !hasOtherHiddenSeeds(past.before, plan);
+      past.memory.salt === UNKNOWN_SALT && past.before !== undefined && !hasOtherHiddenSeeds(past.before, plan);
     const objection =
       isForgotten || (mayBeSame && fingerprint !== undefined) ? undefined : saltObjection(past.memory.salt, given);
     if (objection !== undefined) throw new UsageError(`${typed.out} ${objection}`);
@@ -118,7 +118,7 @@ export class SavedOptions<T extends MemoryAsked> {
   /**
    * Warns if the folder that --compare names was graded with a salt. A salt is never stored, so it can't be inherited.
    */
-  private tellOtherSalt(fingerprint: string | undefined): void {
+  private warnOfMissingSalt(fingerprint: string | undefined): void {
     if (this.saved.memory?.salt === undefined || fingerprint !== undefined) return;
     const folder = this.saved.folder;
     warning(this.listener).note(
@@ -128,17 +128,17 @@ export class SavedOptions<T extends MemoryAsked> {
 
   /** Returns the options that the folder should remember from this command. */
   memory(salt: string | undefined, dueMs: number | undefined): RememberedOptions {
-    const named = { ...this.remembered, ...choicesIn(this.typed), ...joinMatches([this.remembered, this.typed]) };
+    const named = { ...this.remembered, ...pickChoices(this.typed), ...mergeMatches([this.remembered, this.typed]) };
     const all = pinDeadline(
-      { ...choicesIn(this.options, namesWith("setting")), ...named },
+      { ...pickChoices(this.options, optionsWithTrait("setting")), ...named },
       dueMs,
       this.zone,
       this.zoneName,
     );
     // A bug hunt's key file already names its lab part, so don't store --labs.
-    const choices = choicesIn(all.hunt === undefined ? all : { ...all, labs: undefined });
-    const fromSettings = namesWith("setting").filter(
-      (name) => name in choices && (named[name] === undefined || this.isOldSetting(name)),
+    const choices = pickChoices(all.hunt === undefined ? all : { ...all, labs: undefined });
+    const fromSettings = optionsWithTrait("setting").filter(
+      (name) => name in choices && (named[name] === undefined || this.isSavedFromSettings(name)),
     );
     const adjustmentsMemory = this.forgotten.includes("adjustments") ? undefined : this.saved.memory;
     const writtenDue = this.remembered.due === undefined ? this.options.due : this.saved.memory!.writtenDue;
@@ -162,14 +162,14 @@ export class SavedOptions<T extends MemoryAsked> {
    * Adapts the saved options to the command's own: a new --match replaces a saved one, and a new time zone or date
    * order reinterprets the saved deadline. @throws UsageError
    */
-  private followCorrections(): void {
+  private resolveConflicts(): void {
     const { typed, remembered, saved } = this;
     if (remembered.hunt !== undefined && typed.labs !== undefined)
       warning(this.listener).note(
         "--labs has no effect, because the saved --hunt names the lab part. To use it, add --forget hunt.",
       );
-    const corrected = new Confirmed(typed.match);
-    remembered.match = matchesFor(remembered.match ?? [], (submission) => corrected.of(submission) === undefined);
+    const corrected = new ConfirmedMatches(typed.match);
+    remembered.match = filterMatches(remembered.match ?? [], (submission) => corrected.of(submission) === undefined);
     if (remembered.match.length === 0) delete remembered.match;
     if (remembered.due === undefined) return;
     const { choices, writtenDue } = saved.memory!;
@@ -182,32 +182,32 @@ export class SavedOptions<T extends MemoryAsked> {
     remembered.due = writtenDue;
   }
 
-  private isOldSetting(name: ChoiceName): boolean {
+  private isSavedFromSettings(name: ChoiceName): boolean {
     return this.remembered[name] !== undefined && this.saved.memory!.fromSettings.includes(name);
   }
 
-  private checkUnnamed(): void {
+  private checkUnrecordedFiles(): void {
     const name = this.saved.memory?.unnamed?.find(
       (each) => this.typed[each] === undefined && !this.forgotten.includes(each),
     );
-    if (name !== undefined) throw this.lostFile(name, ", but the file wasn't recorded");
+    if (name !== undefined) throw this.missingFileError(name, ", but the file wasn't recorded");
   }
 
   private checkFiles(): void {
-    for (const name of namesWith("file")) {
+    for (const name of optionsWithTrait("file")) {
       const file = this.remembered[name];
       if (file === undefined || (name === "replica" ? existsSync(file) : isFile(file))) continue;
-      throw this.lostFile(name, ` ${file}, but that file no longer exists`);
+      throw this.missingFileError(name, ` ${file}, but that file no longer exists`);
     }
   }
 
-  private lostFile(name: string, how: string): UsageError {
+  private missingFileError(name: string, how: string): UsageError {
     return new UsageError(
       `${this.saved.folder} was graded with --${name}${how}: pass --${name} again, or add --forget ${name} to grade without it.`,
     );
   }
 
-  private tell(): void {
+  private reportReusedOptions(): void {
     const words = argumentsOf(this.remembered).map((each) =>
       each.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(" "),
     );
@@ -218,19 +218,19 @@ export class SavedOptions<T extends MemoryAsked> {
   }
 
   /** Warns if the settings have changed, because the folder keeps using the old values. */
-  private tellOtherSettings(): void {
+  private warnOfChangedSettings(): void {
     const { zone } = this;
-    for (const name of namesWith("setting").filter((each) => this.isOldSetting(each))) {
-      const set = textsOf(
-        withSettings(choicesIn({ ...this.remembered, [name]: undefined, ...choicesIn(this.typed) }), zone),
+    for (const name of optionsWithTrait("setting").filter((each) => this.isSavedFromSettings(each))) {
+      const currentSetting = choicesToTexts(
+        withSettings(pickChoices({ ...this.remembered, [name]: undefined, ...pickChoices(this.typed) }), zone),
       )[name];
       // Older versions stored a deadline of 23:59 as 23:59:00 instead of 23:59:59, so treat both as unchanged.
       const forms =
-        name === "due" && typeof set === "string"
-          ? [deadlineFrom, momentFrom].map((read) => instantOf(read(set, { zone })!, zone))
-          : [set];
-      const isSame = [set, ...forms].includes(textsOf(this.remembered)[name]);
-      const option = optionOf(name);
+        name === "due" && typeof currentSetting === "string"
+          ? [parseDeadline, parseMoment].map((read) => formatIsoTime(read(currentSetting, { zone })!, zone))
+          : [currentSetting];
+      const isSame = [currentSetting, ...forms].includes(choicesToTexts(this.remembered)[name]);
+      const option = flagNameOf(name);
       if (isSame) continue;
       const change =
         name === "safetyCap" && this.remembered[name] === "none"
@@ -242,8 +242,8 @@ export class SavedOptions<T extends MemoryAsked> {
 }
 
 /** Returns the matches of all these commands. A later one replaces an earlier one for its submission. */
-export function joinMatches(commands: readonly Choices[]): Choices {
-  const match = latestOf(commands.flatMap((each) => each.match ?? []));
+export function mergeMatches(commands: readonly Choices[]): Choices {
+  const match = latestMatches(commands.flatMap((each) => each.match ?? []));
   return match.length === 0 ? {} : { match };
 }
 
@@ -253,22 +253,22 @@ export function withCurrentMatches(
   typed: readonly string[] | undefined,
   submissions: readonly { name: string }[],
 ): RememberedOptions {
-  const matches = new Confirmed(typed);
+  const matches = new ConfirmedMatches(typed);
   const gone = matches.unknownAmong(matchableNames(submissions));
-  const currentMatches = matchesFor(
+  const currentMatches = filterMatches(
     memory.choices.match ?? [],
     (submission) => !gone.has(submission) || matches.of(submission) !== "",
   );
   return {
     ...memory,
-    choices: choicesIn({ ...memory.choices, match: currentMatches.length === 0 ? undefined : currentMatches }),
+    choices: pickChoices({ ...memory.choices, match: currentMatches.length === 0 ? undefined : currentMatches }),
   };
 }
 
 /** Returns the choices with paths relative to the working directory, where that is shorter. */
 function withShortPaths(choices: Choices): Choices {
   const short = { ...choices };
-  for (const name of namesWith("file")) {
+  for (const name of optionsWithTrait("file")) {
     const path = choices[name];
     if (path === undefined || !isAbsolute(path)) continue;
     const near = relative(process.cwd(), path);
@@ -290,7 +290,7 @@ export function reusedChoices(
     (typed[name] !== undefined && !OPTIONS[name].traits?.includes("list")) ||
     forgotten.some((each) => each === name || each === OPTIONS[name].needs) ||
     (hasOtherLabs && fromSettings.includes(name) && (name === "due" || name === "latePenalty"));
-  return choicesIn(
+  return pickChoices(
     choices,
     CHOICES.filter((name) => !isDropped(name)),
   );
@@ -301,7 +301,7 @@ interface SaltGiven {
   /** The salt came from --salt, not from the environment. */
   isTyped: boolean;
   /** The command regrades only some submissions (--only). */
-  isForSome: boolean;
+  isPartialRegrade: boolean;
 }
 
 /**
@@ -309,11 +309,11 @@ interface SaltGiven {
  * name.
  */
 export function saltObjection(remembered: string | undefined, given: SaltGiven): string | undefined {
-  const { fingerprint, isTyped, isForSome } = given;
+  const { fingerprint, isTyped, isPartialRegrade } = given;
   if (fingerprint === remembered) return undefined;
   if (fingerprint === undefined)
     return "was graded with hidden seeds, but the salt is missing: set RAFTLAB_SALT or use --salt, or add --forget salt to grade the whole class without hidden seeds.";
-  if (!isForSome && (isTyped || remembered === undefined)) return undefined;
+  if (!isPartialRegrade && (isTyped || remembered === undefined)) return undefined;
   const source = isTyped ? "--salt" : "RAFTLAB_SALT";
   const advice = "add --forget salt to regrade the whole class with the new salt.";
   if (remembered === undefined) return `was graded without a salt, but ${source} has one: leave it out, or ${advice}`;

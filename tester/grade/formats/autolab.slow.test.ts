@@ -2,16 +2,16 @@ import fc from "fast-check";
 import { FAULT_LAB, gradeWith, labWith, MIXED_GRADE, testWith } from "../grade.fixture";
 import { isGraded } from "../result";
 import { anyGrade } from "./any-grade.fixture";
-import { autolab } from "./autolab";
+import { formatAutolab } from "./autolab";
 import { golden } from "./golden-file.fixture";
 
 test("autolab.txt", () => {
-  const text = autolab(MIXED_GRADE);
+  const text = formatAutolab(MIXED_GRADE);
   expect(text).toBe(golden("autolab.txt", text));
 });
 
 test("a lab part left ungraded by a machine fault gets no score rather than 0", () => {
-  const text = autolab(gradeWith([labWith([testWith()]), FAULT_LAB]));
+  const text = formatAutolab(gradeWith([labWith([testWith()]), FAULT_LAB]));
   expect(text).toContain("Lab 2C: no grade yet\n");
   expect(text.endsWith('{"scores":{"2a":20,"2c":null}}\n')).toBe(true);
 });
@@ -19,7 +19,7 @@ test("a lab part left ungraded by a machine fault gets no score rather than 0", 
 test("the last line holds the scores, and no earlier line can be mistaken for it", () => {
   fc.assert(
     fc.property(anyGrade, (grade) => {
-      const lines = autolab(grade)
+      const lines = formatAutolab(grade)
         .trimEnd()
         .split(/\r\n|[\n\r\u2028\u2029\u0085]/);
       const scores = Object.fromEntries(

@@ -1,6 +1,6 @@
 /** The output of an Autolab autograder (docs.autolabproject.com, "Guide for Lab Authors"). */
-import { displayed } from "../../base/text/displayed";
-import { line, paragraph, shown, trimmed, type Shown } from "../../base/text/shown";
+import { escapeDeep } from "../../base/text/displayed";
+import { line, paragraph, shown, trimEnd, type Shown } from "../../base/text/shown";
 import { labTitle } from "../../report/terminal/test-lines";
 import type { Grade } from "../result";
 import { sheetLines, sheetOf, type GradeSheet } from "../sheet";
@@ -11,7 +11,7 @@ import { labScores } from "./lab-scores";
  * Returns the feedback, followed by the scores on the last line. Each lab part is one Autolab problem, named like `2a`,
  * whose maximum is the part's weight. The feedback is indented, so that no line of it can be mistaken for the scores.
  */
-export function autolab(grade: Grade, sheet: GradeSheet = sheetOf(grade)): Shown {
+export function formatAutolab(grade: Grade, sheet: GradeSheet = sheetOf(grade)): Shown {
   const { parts, certainty } = sheet;
   // A part without a grade gets null, which Autolab leaves blank. If we omitted the scores, Autolab would record a 0.
   const isWithheld = certainty === "missing" && parts.every((part) => part.certainty === "final");
@@ -27,7 +27,7 @@ export function autolab(grade: Grade, sheet: GradeSheet = sheetOf(grade)): Shown
     ]),
     line``,
   ]);
-  const [notes, sum] = [notesOf(grade, sheet), displayed(sheetLines(grade, sheet))].map((all) =>
+  const [notes, sum] = [notesOf(grade, sheet), escapeDeep(sheetLines(grade, sheet))].map((all) =>
     all.flatMap(indentLines),
   );
   const last = shown(JSON.stringify({ scores: Object.fromEntries(scores) as object }));
@@ -35,5 +35,5 @@ export function autolab(grade: Grade, sheet: GradeSheet = sheetOf(grade)): Shown
 }
 
 function indentLines(text: Shown): Shown[] {
-  return text.split("\n").map((each) => trimmed(line`    ${shown(each)}`));
+  return text.split("\n").map((each) => trimEnd(line`    ${shown(each)}`));
 }

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { FULL_GRADE, gradeWith, labWith, MIXED_GRADE, testWith } from "../grade.fixture";
 import { anyGrade } from "./any-grade.fixture";
-import { classroom50, type Classroom50Context } from "./classroom50";
+import { formatClassroom50, type Classroom50Context } from "./classroom50";
 import schema from "./classroom50.schema.json";
 import { golden } from "./golden-file.fixture";
 import { validatorOf } from "./validator.fixture";
@@ -20,7 +20,7 @@ const CONTEXT: Classroom50Context = {
 };
 
 test("classroom50.json", () => {
-  const text = classroom50(MIXED_GRADE, CONTEXT);
+  const text = formatClassroom50(MIXED_GRADE, CONTEXT);
   expect(text).toBe(golden("classroom50.json", text));
   expect(errorsIn(text)).toEqual([]);
 });
@@ -28,7 +28,7 @@ test("classroom50.json", () => {
 test("every grade matches the schema, with integer scores that don't exceed their maximum", () => {
   fc.assert(
     fc.property(anyGrade, (grade) => {
-      const text = classroom50(grade, CONTEXT);
+      const text = formatClassroom50(grade, CONTEXT);
       expect(errorsIn(text)).toEqual([]);
       const { tests, ...whole } = JSON.parse(text);
       for (const each of [whole, ...tests]) expect(each.score).toBeLessThanOrEqual(each["max-score"]);
@@ -38,11 +38,11 @@ test("every grade matches the schema, with integer scores that don't exceed thei
 
 test("partial credit is rounded down", () => {
   const grade = gradeWith([labWith([testWith({ earned: 19.99, verdict: "fail" })])]);
-  expect(JSON.parse(classroom50(grade, CONTEXT))).toMatchObject({ score: 19, "max-score": 20 });
+  expect(JSON.parse(formatClassroom50(grade, CONTEXT))).toMatchObject({ score: 19, "max-score": 20 });
 });
 
 test("the schema rejects invalid output", () => {
-  const right = JSON.parse(classroom50(FULL_GRADE, CONTEXT));
+  const right = JSON.parse(formatClassroom50(FULL_GRADE, CONTEXT));
   for (const wrong of [
     { ...right, score: 1.5 },
     { ...right, usernames: [] },

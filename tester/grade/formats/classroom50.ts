@@ -1,7 +1,7 @@
 /** Classroom 50's result.json (`classroom50/result/v1`; see "Advanced Autograding" in its wiki). */
 import { type Grade } from "../result";
 import { itemsOf, type ScoreItem } from "./item";
-import { jsonFile } from "../../base/text/json";
+import { formatJsonFile } from "../../base/text/json";
 import { shown } from "../../base/text/shown";
 import { roundPoints } from "../../score/round-points";
 import { sheetOf, sheetLines, type GradeSheet } from "../sheet";
@@ -37,25 +37,32 @@ export type Classroom50Context = ReturnType<typeof classroom50Context>;
  * Returns result.json. The collector accepts only integers, so points are rounded down. It doesn't compare the score
  * with the tests, which therefore keep their unweighted points.
  */
-export function classroom50(grade: Grade, context: Classroom50Context, sheet: GradeSheet = sheetOf(grade)): string {
+export function formatClassroom50(
+  grade: Grade,
+  context: Classroom50Context,
+  sheet: GradeSheet = sheetOf(grade),
+): string {
   const items = itemsOf(grade, sheet);
   const passed = items.every(({ status }) => status === "passed");
   const isWeighted = sheet.parts.some(({ weight }) => weight !== 1);
   const remarks = isWeighted ? sheetLines(grade, sheet) : sheet.corrections.map(({ reason }) => reason);
-  const tests = [...items.map(testOf), ...remarks.map((sentence) => remarkOf(sentence.trim(), passed))];
-  const most = isWeighted && (sheet.points < PERCENT || !Number.isInteger(sheet.points)) ? PERCENT : sheet.points;
-  const score = Math.min(most, Math.floor(most === sheet.points ? sheet.earned : roundPoints(sheet.share * most)));
-  return jsonFile({ schema: "classroom50/result/v1", ...context, score, "max-score": most, tests });
+  const tests = [...items.map(itemAsTest), ...remarks.map((sentence) => remarkAsTest(sentence.trim(), passed))];
+  const maxScore = isWeighted && (sheet.points < PERCENT || !Number.isInteger(sheet.points)) ? PERCENT : sheet.points;
+  const score = Math.min(
+    maxScore,
+    Math.floor(maxScore === sheet.points ? sheet.earned : roundPoints(sheet.share * maxScore)),
+  );
+  return formatJsonFile({ schema: "classroom50/result/v1", ...context, score, "max-score": maxScore, tests });
 }
 
 /**
  * The format has no field for remarks, so a remark becomes a zero-point test. It passes only if all real tests pass.
  */
-function remarkOf(sentence: string, passed: boolean): ReturnType<typeof testOf> {
+function remarkAsTest(sentence: string, passed: boolean): ReturnType<typeof itemAsTest> {
   return { "test-name": shown(sentence), passed, score: 0, "max-score": 0, message: shown(sentence) };
 }
 
-function testOf({ name, status, earned, points, message }: ScoreItem) {
+function itemAsTest({ name, status, earned, points, message }: ScoreItem) {
   const score = Math.max(0, Math.min(Math.floor(earned), points));
   return { "test-name": name, passed: status === "passed", score, "max-score": points, message };
 }

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { zipSync } from "fflate";
 import { indexBy } from "../../base/group-by";
-import { readNames, type PlatformUpload } from "../intake/read-names";
+import { parseUploadNames, type PlatformUpload } from "../intake/read-names";
 import { pageFolder } from "../pages/markup";
 import { withTimelinesInside } from "../pages/standalone-page";
 import type { Platform, Recipient } from "../platforms/platform";
@@ -10,7 +10,7 @@ import { PLATFORMS } from "../platforms/platforms";
 import type { GradesFile } from "../result";
 import { gradeFinder } from "../students/published";
 import type { StudentRow } from "../students/row";
-import { enrollmentIn, labelOfRow, personOf } from "../students/table";
+import { makeEnrollmentCheck, labelOfRow, personOf } from "../students/table";
 
 export interface Feedback {
   platform: Platform;
@@ -23,11 +23,15 @@ export interface Feedback {
 }
 
 /** Returns, for each submission, what the platform encoded in its file name, such as the student's id. */
-function uploadsIn({ ledger = [] }: GradesFile): Map<string, PlatformUpload | undefined> {
+function uploadsBySubmission({ ledger = [] }: GradesFile): Map<string, PlatformUpload | undefined> {
   const entries = ledger.map(({ entry }) => entry);
-  const read = readNames(entries, undefined);
-  const counting = ["open", "graded"].flatMap((wanted) => ledger.filter(({ state }) => state === wanted));
-  return new Map([...indexBy(counting, "submission")].map(([submission, { entry }]) => [submission, read.get(entry)]));
+  const read = parseUploadNames(entries, undefined);
+  const countedEntries = ["open", "graded"].flatMap((countedState) =>
+    ledger.filter(({ state }) => state === countedState),
+  );
+  return new Map(
+    [...indexBy(countedEntries, "submission")].map(([submission, { entry }]) => [submission, read.get(entry)]),
+  );
 }
 
 function recipientOf(row: StudentRow, upload: Recipient["upload"]): Recipient {
@@ -37,11 +41,11 @@ function recipientOf(row: StudentRow, upload: Recipient["upload"]): Recipient {
 }
 
 /** Returns undefined unless a platform can give some student her page. */
-export function feedbackOf(file: GradesFile): Feedback | undefined {
+export function planFeedbackZip(file: GradesFile): Feedback | undefined {
   const { grades, students = [] } = file;
   const gradeOf = gradeFinder(grades);
-  const uploads = uploadsIn(file);
-  const graded = students.filter(enrollmentIn(students)).flatMap((row) => {
+  const uploads = uploadsBySubmission(file);
+  const graded = students.filter(makeEnrollmentCheck(students)).flatMap((row) => {
     const submission = gradeOf(row)?.submission;
     return submission === undefined ? [] : { row, submission, upload: uploads.get(submission) };
   });
@@ -59,7 +63,11 @@ export function feedbackOf(file: GradesFile): Feedback | undefined {
 }
 
 /** The same pages give the same bytes. @param pages by their path in `out`, which has their timelines */
-export function feedbackZip({ submissions }: Feedback, pages: ReadonlyMap<string, string>, out: string): Uint8Array {
+export function buildFeedbackZip(
+  { submissions }: Feedback,
+  pages: ReadonlyMap<string, string>,
+  out: string,
+): Uint8Array {
   const entries = [...submissions].map(([path, submission]) => {
     const folder = pageFolder("students", submission);
     return [path, Buffer.from(withTimelinesInside(pages.get(`${folder}/index.html`)!, join(out, folder)))] as const;

@@ -5,14 +5,14 @@
 import { folderName } from "../candidate/folder-name";
 import { withoutCounterexamples } from "../counterexamples";
 import { withOwnPaths } from "../own-paths";
-import { forStudents, withoutHiddenTests } from "../hidden";
+import { withoutHiddenRuns, withoutHiddenTests } from "../hidden";
 import { type Grade, testsOf } from "../result";
-import { autolab } from "./autolab";
-import { classroom50, type Classroom50Context, classroom50Context } from "./classroom50";
+import { formatAutolab } from "./autolab";
+import { formatClassroom50, type Classroom50Context, classroom50Context } from "./classroom50";
 import { githubAnnotations, githubSummary } from "./github";
-import { gradescope, type GradescopeOptions, visibilityOf, type Visibility } from "./gradescope";
-import { junit } from "./junit";
-import { prairielearn } from "./prairielearn";
+import { formatGradescope, type GradescopeOptions, visibilityOf, type Visibility } from "./gradescope";
+import { formatJunit } from "./junit";
+import { formatPrairieLearn } from "./prairielearn";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { sheetWithoutWeights, withPointsSoFar } from "./lab-scores";
 import { currentCourse } from "../../course/course";
@@ -27,28 +27,32 @@ export interface FormatContext {
   showsHiddenRuns: boolean;
 }
 
-export type HiddenAsked = { hiddenTests?: Visibility; showHiddenRuns?: boolean };
+export type HiddenRunOptions = { hiddenTests?: Visibility; showHiddenRuns?: boolean };
 
 /** Returns the context that the formats need. Classroom 50 identifies the submission in environment variables. */
-export function contextFrom(plan: GradingPlan, asked: HiddenAsked, env: NodeJS.ProcessEnv): FormatContext {
+export function formatContextFromPlan(
+  plan: GradingPlan,
+  options: HiddenRunOptions,
+  env: NodeJS.ProcessEnv,
+): FormatContext {
   const tests = testsOf(plan);
   const hasHidden = tests.some((test) => test.seeds.some((seed) => isHiddenSeed(test, seed)));
-  return contextFor({ hasHidden, hasHiddenTests: tests.some(({ isHidden }) => isHidden) }, asked, env);
+  return buildFormatContext({ hasHidden, hasHiddenTests: tests.some(({ isHidden }) => isHidden) }, options, env);
 }
 
 /** Like {@link formatContextFromPlan}, but for merging existing grades, where there is no plan. */
-export function contextFor(
+export function buildFormatContext(
   { hasHidden, hasHiddenTests }: { hasHidden: boolean; hasHiddenTests: boolean },
-  asked: HiddenAsked,
+  options: HiddenRunOptions,
   env: NodeJS.ProcessEnv,
 ): FormatContext {
-  const { hiddenTests: visibility = "visible" } = asked;
+  const { hiddenTests: visibility = "visible" } = options;
   const preview = currentCourse().routesAgree && { showsPreview: true, hasHiddenTests };
   return {
     gradescope: { hiddenTests: visibility, ...preview, ...(hasHidden && { hidden: { visibility } }) },
     classroom50: classroom50Context(env),
     folder: env.RAFTLAB_FOLDER === "" ? "." : env.RAFTLAB_FOLDER,
-    showsHiddenRuns: asked.showHiddenRuns ?? false,
+    showsHiddenRuns: options.showHiddenRuns ?? false,
   };
 }
 
@@ -62,7 +66,7 @@ export interface GradeFormat {
   /** Whether the format leaves out the weights in a course with defaults before 0.6. */
   hadNoWeights?(grade: Grade, context: FormatContext): boolean;
   /** Returns one file for the whole class, if the platform wants that instead of one per submission. */
-  ofClass?(grades: readonly Grade[]): string;
+  formatClass?(grades: readonly Grade[]): string;
 }
 
 const FORMATS = {
@@ -70,22 +74,22 @@ const FORMATS = {
     ending: "json",
     isAlwaysAScore: true,
     hadNoWeights: (grade, context) => visibilityOf(grade, context.gradescope) !== "visible",
-    text: (grade, context, sheet) => gradescope(grade, context.gradescope, sheet),
+    text: (grade, context, sheet) => formatGradescope(grade, context.gradescope, sheet),
   },
   classroom50: {
     ending: "json",
     isAlwaysAScore: true,
     hadNoWeights: () => true,
-    text: (grade, context, sheet) => classroom50(grade, context.classroom50, sheet),
+    text: (grade, context, sheet) => formatClassroom50(grade, context.classroom50, sheet),
   },
-  prairielearn: { ending: "json", chargesLateness: true, text: prairielearn },
+  prairielearn: { ending: "json", chargesLateness: true, text: formatPrairieLearn },
   autolab: {
     ending: "txt",
     chargesLateness: true,
     hadNoWeights: () => true,
-    text: (grade, _, sheet) => autolab(grade, sheet),
+    text: (grade, _, sheet) => formatAutolab(grade, sheet),
   },
-  junit: { ending: "xml", text: (grade) => junit([grade]), ofClass: junit },
+  junit: { ending: "xml", text: (grade) => formatJunit([grade]), formatClass: formatJunit },
   "github-summary": { ending: "md", text: githubSummary },
   "github-annotations": { ending: "txt", text: (grade) => githubAnnotations(grade) },
 } as const satisfies Record<string, GradeFormat>;
@@ -121,16 +125,20 @@ export function lacksWeights(name: FormatName, grade: Grade, context: FormatCont
 
 export function formatGrade(name: FormatName, grade: Grade, context: FormatContext): string {
   const format = formatOf(name);
-  const seen = seenBy(name, format.isAlwaysAScore ? withPointsSoFar(grade) : grade, context);
-  return format.text(seen, context, lacksWeights(name, grade, context) ? sheetWithoutWeights(seen) : sheetOf(seen));
+  const redacted = redactForStudents(name, format.isAlwaysAScore ? withPointsSoFar(grade) : grade, context);
+  return format.text(
+    redacted,
+    context,
+    lacksWeights(name, grade, context) ? sheetWithoutWeights(redacted) : sheetOf(redacted),
+  );
 }
 
 /** Removes the details that students must not see. Any of the formats may reach a student. */
-function seenBy(name: FormatName, grade: Grade, context: FormatContext): Grade {
+function redactForStudents(name: FormatName, grade: Grade, context: FormatContext): Grade {
   // Only Gradescope can keep a counterexample back until it shows the results.
   const released = withholdsResults(context) && name !== "gradescope" ? withoutCounterexamples(grade) : grade;
-  const seen = withoutHiddenTests(context.showsHiddenRuns ? released : forStudents(released));
-  return withOwnPaths({ ...seen, folder: context.folder ?? grade.folder });
+  const redacted = withoutHiddenTests(context.showsHiddenRuns ? released : withoutHiddenRuns(released));
+  return withOwnPaths({ ...redacted, folder: context.folder ?? grade.folder });
 }
 
 /** Whether there are hidden seeds whose results students shouldn't see yet. */
@@ -142,14 +150,16 @@ export function withholdsResults({ gradescope: { hidden }, showsHiddenRuns }: Fo
  * Returns one file per submission, or one for the whole class if the format supports that. Names are relative to its
  * folder.
  */
-export function classFiles(
+export function formatClassFiles(
   name: FormatName,
   grades: readonly Grade[],
   context: FormatContext,
 ): { name: string; text: string }[] {
-  const { ending, ofClass } = formatOf(name);
-  if (ofClass !== undefined) {
-    return [{ name: `${name}.${ending}`, text: ofClass(grades.map((grade) => seenBy(name, grade, context))) }];
+  const { ending, formatClass } = formatOf(name);
+  if (formatClass !== undefined) {
+    return [
+      { name: `${name}.${ending}`, text: formatClass(grades.map((grade) => redactForStudents(name, grade, context))) },
+    ];
   }
   const writable = grades.filter((grade) => canWrite(name, grade));
   return writable.map((grade) => ({

@@ -1,6 +1,6 @@
 /** Output for GitHub Actions: a Markdown summary, and annotations on lines of code. */
-import { displayed, type Displayed } from "../../base/text/displayed";
-import { dressed, joined, line, paragraph, shown, shownLines, type Shown } from "../../base/text/shown";
+import { escapeDeep, type Displayed } from "../../base/text/displayed";
+import { applyStyle, joinShown, line, paragraph, shown, shownLines, type Shown } from "../../base/text/shown";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { itemsOf, type ScoreItem, notesOf, cut, oneLine } from "./item";
 import { labTitle } from "../../report/terminal/test-lines";
@@ -20,49 +20,49 @@ export function githubSummary(grade: Grade): Shown {
   const items = itemsOf(grade, sheet);
   const remarks = [...notesOf(grade, sheet), ...sheetLines(grade, sheet)];
   const rows = items.map(
-    ({ name, status, ...item }) => line`| ${cell(name)} | ${status} | ${item.earned} | ${item.points} |`,
+    ({ name, status, ...item }) => line`| ${escapeMarkdown(name)} | ${status} | ${item.earned} | ${item.points} |`,
   );
   const lines = [
-    line`## ${cell(grade.submission)}: ${shown(totalInWords(grade, sheet))}`,
+    line`## ${escapeMarkdown(grade.submission)}: ${shown(totalInWords(grade, sheet))}`,
     line``,
-    ...remarks.map((each) => line`- ${cell(each)}`),
+    ...remarks.map((each) => line`- ${escapeMarkdown(each)}`),
     line``,
     line`| test | result | points | out of |`,
     line`| ---- | ------ | -----: | -: |`,
     ...rows,
-    ...items.filter(({ status }) => status !== "passed").flatMap(details),
+    ...items.filter(({ status }) => status !== "passed").flatMap(formatDetails),
   ];
   // Join without escaping: a heading's ## looks like a CI command, but GitHub doesn't run commands in a summary.
-  return joined([...lines, line``], "\n");
+  return joinShown([...lines, line``], "\n");
 }
 
 /** Escapes Markdown and HTML in a text. */
-function cell(text: string): Shown {
-  return dressed(oneLine(text), (each) =>
+function escapeMarkdown(text: string): Shown {
+  return applyStyle(oneLine(text), (each) =>
     each.replace(/[\\`*_{}[\]<>()#+!|~&@:-]/g, (character) => `&#${character.codePointAt(0)};`),
   );
 }
 
-function details({ name, message, counterexample }: ScoreItem): Shown[] {
+function formatDetails({ name, message, counterexample }: ScoreItem): Shown[] {
   const text = cut(message, MESSAGE_MAX + (counterexample?.length ?? 0));
   // The fence must be longer than any run of backticks in the text.
   const fence = shown("`".repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length + 1))));
-  return [line``, line`### ${cell(name)}`, line``, line`${fence}text`, text, fence];
+  return [line``, line`### ${escapeMarkdown(name)}`, line``, line`${fence}text`, text, fence];
 }
 
 /** @param folder the submission's folder in its repository, such as `starter` or `""` */
 export function githubAnnotations(grade: Grade, folder = grade.folder ?? DEFAULT_IMPL): Shown {
-  const found = displayed(grade.labs).flatMap((lab) => [
-    ...problemsOf(lab, folder),
-    ...lab.tests.flatMap((test) => failureOf(lab.lab, test, folder) ?? []),
+  const found = escapeDeep(grade.labs).flatMap((lab) => [
+    ...annotateProblems(lab, folder),
+    ...lab.tests.flatMap((test) => annotateFailure(lab.lab, test, folder) ?? []),
   ]);
   const sheet = sheetOf(grade);
   const isPlain = sheet.corrections.length === 0 && grade.worth === undefined;
-  const sum = annotation("notice", { title: "Total" }, paragraph(displayed(sheetLines(grade, sheet))));
-  return joined(isPlain ? found : [...found, sum], "");
+  const sum = annotation("notice", { title: "Total" }, paragraph(escapeDeep(sheetLines(grade, sheet))));
+  return joinShown(isPlain ? found : [...found, sum], "");
 }
 
-function problemsOf({ lab, status, because = line``, problems }: Displayed<LabGrade>, folder: string): Shown[] {
+function annotateProblems({ lab, status, because = line``, problems }: Displayed<LabGrade>, folder: string): Shown[] {
   const title = labTitle(lab);
   if (status === "graded") return [];
   if (problems.length === 0) return [annotation("warning", { title }, because)];
@@ -71,16 +71,16 @@ function problemsOf({ lab, status, because = line``, problems }: Displayed<LabGr
   );
 }
 
-function failureOf(lab: Shown, test: Displayed<TestGrade>, folder: string): Shown | undefined {
+function annotateFailure(lab: Shown, test: Displayed<TestGrade>, folder: string): Shown | undefined {
   const { verdict, failure, reason = line`` } = test;
   const title = line`${labTitle(lab)}: ${shown(extraRunName(test) ?? test.title)}`;
   if (verdict === "unknown") return annotation("warning", { title }, line`Unknown: ${reason}`);
   if (failure === undefined) return undefined;
-  return annotation("error", { ...placeIn(failure.violation.frames, folder), title }, failure.message);
+  return annotation("error", { ...findThrowSite(failure.violation.frames, folder), title }, failure.message);
 }
 
 /** Returns the line in the student's code that threw, from the topmost frame with a location such as `raft.ts:12:5`. */
-function placeIn(frames: readonly string[], folder: string): Properties {
+function findThrowSite(frames: readonly string[], folder: string): Properties {
   const place = frames.map(parseFrame).find((frame) => frame !== undefined);
   return place === undefined ? {} : { file: ownPath(folder, place.file), line: place.line, col: place.column ?? 1 };
 }
@@ -91,15 +91,15 @@ type Properties = Readonly<Record<string, string | number | undefined>>;
 function annotation(level: "error" | "warning" | "notice", properties: Properties, message: Shown): Shown {
   const texts = Object.entries(properties)
     .filter(([, value]) => value !== undefined)
-    .map(([key, value]) => line`${shown(key)}=${property(oneLine(String(value)))}`);
-  return line`::${level} ${joined(texts, ",")}::${data(message)}\n`;
+    .map(([key, value]) => line`${shown(key)}=${escapeProperty(oneLine(String(value)))}`);
+  return line`::${level} ${joinShown(texts, ",")}::${escapeData(message)}\n`;
 }
 
 /** Escapes a command's message as GitHub's toolkit does. */
-function data(text: Shown): Shown {
-  return dressed(shownLines(text), (each) => each.replace(/%/g, "%25").replace(/\r/g, "%0D").replace(/\n/g, "%0A"));
+function escapeData(text: Shown): Shown {
+  return applyStyle(shownLines(text), (each) => each.replace(/%/g, "%25").replace(/\r/g, "%0D").replace(/\n/g, "%0A"));
 }
 
-function property(text: Shown): Shown {
-  return dressed(data(text), (each) => each.replace(/:/g, "%3A").replace(/,/g, "%2C"));
+function escapeProperty(text: Shown): Shown {
+  return applyStyle(escapeData(text), (each) => each.replace(/:/g, "%3A").replace(/,/g, "%2C"));
 }

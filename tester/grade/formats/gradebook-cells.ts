@@ -11,7 +11,7 @@ import type { Table } from "../roster/table/table";
 import type { StudentRow } from "../students/row";
 import { ColumnPoints } from "./gradebook-column";
 import { openGradeColumn } from "../platforms/platforms";
-import { sheetFor, type Target } from "./gradebook-targets";
+import { sheetForParts, type Target } from "./gradebook-targets";
 
 export interface CellChange {
   /** The new text. Absent if the cell isn't written. */
@@ -28,11 +28,11 @@ export interface CellChange {
 
 export const NO_CHANGE: CellChange = {};
 
-const BY_HAND = "remove it by hand if the platform has it";
+const REMOVE_BY_HAND = "remove it by hand if the platform has it";
 
-export class Cells {
+export class ColumnCells {
   /** How the platform takes this column's grades. */
-  readonly own: ReturnType<typeof openGradeColumn>;
+  readonly gradeColumn: ReturnType<typeof openGradeColumn>;
   readonly points: ColumnPoints;
   private readonly table: Table;
 
@@ -43,8 +43,8 @@ export class Cells {
     isScaled: boolean,
   ) {
     this.table = table;
-    this.own = openGradeColumn(table, target.column);
-    this.points = new ColumnPoints(table, target.column, this.own, isScaled);
+    this.gradeColumn = openGradeColumn(table, target.column);
+    this.points = new ColumnPoints(table, target.column, this.gradeColumn, isScaled);
   }
 
   /**
@@ -55,52 +55,55 @@ export class Cells {
     const points = published?.points ?? [];
     const lost = points.filter(({ state }) => state === "withdrawn");
     if (this.isEmpty(row)) return lost.length > 0 && lost.length === points.length;
-    return lost.some(({ value }) => value === this.points.earlierAt(row));
+    return lost.some(({ value }) => value === this.points.currentPointsAt(row));
   }
 
-  emptied(): CellChange {
-    const note = this.own.whenEmptied ?? `an import may not erase the old grade, so ${BY_HAND}`;
+  clearCell(): CellChange {
+    const note = this.gradeColumn.whenEmptied ?? `an import may not erase the old grade, so ${REMOVE_BY_HAND}`;
     return { text: "", note, isUrgent: true };
   }
 
   /** For a withdrawn grade that no import from this folder may erase, because the cell may now be a colleague's. */
   withdrawn(row: Row): CellChange {
-    return { note: `the grade was withdrawn, so ${BY_HAND}`, isUrgent: !this.isEmpty(row) };
+    return { note: `the grade was withdrawn, so ${REMOVE_BY_HAND}`, isUrgent: !this.isEmpty(row) };
   }
 
   /** For a student without a grade, whose cell stays as it was exported. */
-  left(row: Row): CellChange {
-    const kept = this.points.earlierAt(row);
-    const note = this.whyExcused(row) ?? (kept > 0 ? `the cell keeps its ${counted(kept, "point")}` : undefined);
+  leaveCell(row: Row): CellChange {
+    const existingPoints = this.points.currentPointsAt(row);
+    const note =
+      this.whyExcused(row) ??
+      (existingPoints > 0 ? `the cell keeps its ${counted(existingPoints, "point")}` : undefined);
     return { note };
   }
 
   isEmpty(row: Row): boolean {
-    return ["", "-"].includes(this.points.awaitedAt(row) ?? this.textAt(row));
+    return ["", "-"].includes(this.points.pendingPointsAt(row) ?? this.textAt(row));
   }
 
   /** Returns why a student needn't do this work, as a clause. */
   whyExcused(row: Row): string | undefined {
     const text = this.textAt(row).toUpperCase();
     if (["EX", "EXCUSED", "EXEMPT"].includes(text)) return "excused";
-    const isUnassigned = text === "N/A" && !this.own.hasNoMarks;
+    const isUnassigned = text === "N/A" && !this.gradeColumn.hasNoMarks;
     return isUnassigned ? "not assigned, or still anonymous (N/A)" : undefined;
   }
 
   /** Whether the platform takes no grade in this cell, whatever its value. */
   isClosed(row: Row): boolean {
-    return (this.whyExcused(row) ?? this.own.whyLocked?.(row)) !== undefined;
+    return (this.whyExcused(row) ?? this.gradeColumn.whyLocked?.(row)) !== undefined;
   }
 
-  filled(row: Row, whole: Grade, student: StudentRow): CellChange {
-    const { points, own, target } = this;
-    const { sheet } = sheetFor(whole, target.parts);
-    const refused = this.whyExcused(row) ?? own.whyLocked?.(row) ?? own.whyRefused?.(row, sheet.earned, sheet.points);
+  filled(row: Row, grade: Grade, student: StudentRow): CellChange {
+    const { points, gradeColumn, target } = this;
+    const { sheet } = sheetForParts(grade, target.parts);
+    const refused =
+      this.whyExcused(row) ?? gradeColumn.whyLocked?.(row) ?? gradeColumn.whyRefused?.(row, sheet.earned, sheet.points);
     if (refused !== undefined) return { note: `left out: ${refused}` };
     const value = points.valueAt(row, sheet);
     const maximum = points.maximumAt(row) ?? sheet.points;
-    const above = value > maximum ? own.whenAbove?.(value, maximum) : undefined;
-    const remark = above === undefined ? this.replacementAt(row, value, student) : { note: above };
+    const above = value > maximum ? gradeColumn.whenAbove?.(value, maximum) : undefined;
+    const remark = above === undefined ? this.describeReplacement(row, value, student) : { note: above };
     return { text: points.formatPoints(value), value, ...remark };
   }
 
@@ -109,15 +112,22 @@ export class Cells {
   }
 
   /** Returns a note if a new value replaces a grade that didn't come from this folder, or if it may fail to. */
-  private replacementAt(row: Row, value: number, { published }: StudentRow): Pick<CellChange, "note" | "isUrgent"> {
-    const earlier = this.points.earlierAt(row);
+  private describeReplacement(
+    row: Row,
+    value: number,
+    { published }: StudentRow,
+  ): Pick<CellChange, "note" | "isUrgent"> {
+    const earlier = this.points.currentPointsAt(row);
     const text = this.textAt(row);
     const isEmpty = this.isEmpty(row);
     if (earlier === value) return {};
-    if (this.own.whenZero !== undefined && value === 0)
-      return { note: `${this.own.whenZero}${isEmpty ? "" : `, or the grade stays ${text}`}`, isUrgent: !isEmpty };
+    if (this.gradeColumn.whenZero !== undefined && value === 0)
+      return {
+        note: `${this.gradeColumn.whenZero}${isEmpty ? "" : `, or the grade stays ${text}`}`,
+        isUrgent: !isEmpty,
+      };
     if (isEmpty || published?.points.some((each) => each.value === earlier))
-      return { note: this.own.whenChanged?.(row) };
+      return { note: this.gradeColumn.whenChanged?.(row) };
     return { note: `the import replaces the platform's ${text}`, isUrgent: true };
   }
 }

@@ -16,13 +16,13 @@ function isIdentity({ meaning }: Column): boolean {
 }
 
 /** Returns why a column can't take grades. @param student the column that --gradebook-student names */
-export function objectionTo(column: Column, student: Column | undefined): string | undefined {
+export function whyColumnTakesNoGrades(column: Column, student: Column | undefined): string | undefined {
   if (column === student || isIdentity(column)) return "identifies the students";
   return isCalculated(column) ? "is calculated by the platform" : undefined;
 }
 
 /** With this column, an import refuses to overwrite a newer grade. */
-const EXPORT_TIME = "lastdownloadedfromthiscourse";
+const EXPORT_TIME_COLUMN = "lastdownloadedfromthiscourse";
 
 /**
  * Returns the columns to keep beside the assignment's. In an import, any other column would overwrite newer grades or
@@ -33,15 +33,15 @@ const EXPORT_TIME = "lastdownloadedfromthiscourse";
  */
 export function columnsBeside(
   table: Table,
-  own: GradeColumn,
+  gradeColumn: GradeColumn,
   student: Column | undefined,
   purpose: { isForImport: boolean },
 ): readonly Column[] {
-  const meant = [student, ...[...PERSONAL, "most" as const].flatMap((meaning) => table.columnsOf(meaning))];
+  const identifying = [student, ...[...PERSONAL, "most" as const].flatMap((meaning) => table.columnsOf(meaning))];
   const read = table.columns.filter(
-    (each) => (meant.includes(each) && !hasSuffix(each)) || keyOf(each.name) === EXPORT_TIME,
+    (each) => (identifying.includes(each) && !hasSuffix(each)) || keyOf(each.name) === EXPORT_TIME_COLUMN,
   );
-  return own.columnsBeside?.(read, purpose) ?? read;
+  return gradeColumn.columnsBeside?.(read, purpose) ?? read;
 }
 
 type Total = Pick<GradeSheet, "earned" | "points" | "share">;
@@ -49,7 +49,7 @@ type Total = Pick<GradeSheet, "earned" | "points" | "share">;
 /**
  * Parses a number as the platforms do: the last comma or point starts the decimals. Returns NaN for any other text.
  */
-export function numberIn(text: string): number {
+export function parseGradebookNumber(text: string): number {
   const digits = text.normalize("NFKC").replace(/[\s'’]/g, "");
   return /^-?[\d.,]*\d(E[+-]?\d+)?$/.test(digits)
     ? Number(digits.replace(/[.,](?=.*[.,])/g, "").replace(",", "."))
@@ -58,28 +58,31 @@ export function numberIn(text: string): number {
 
 export class ColumnPoints {
   /** The column that repeats the maximum in each row. */
-  private readonly maxima: Column | undefined;
+  private readonly maximumColumn: Column | undefined;
   /** The column's greatest maximum, as it is written, or "" if it has none. */
-  private readonly greatest: string;
-  private readonly hasComma: boolean;
+  private readonly greatestMaximum: string;
+  private readonly hasDecimalComma: boolean;
 
   /** @throws TableError if grades can't be scaled to the maximum */
   constructor(
     private readonly table: Table,
     private readonly column: Column,
-    private readonly own: GradeColumn,
+    private readonly gradeColumn: GradeColumn,
     private readonly isScaled: boolean,
   ) {
-    if (isScaled && own.holdsNoPoints)
+    if (isScaled && gradeColumn.holdsNoPoints)
       throw new TableError(`its column ${inQuotes(column.name)} doesn't hold points: export the grades as points`);
-    this.maxima = own.maxima ?? table.columnsOf("most").at(0);
+    this.maximumColumn = gradeColumn.maxima ?? table.columnsOf("most").at(0);
     const texts = [...new Set(table.rows.map((row) => this.maximumText(row)))].filter(Boolean);
-    this.greatest = texts.sort((a, b) => numberIn(b) - numberIn(a)).at(0) ?? "";
-    this.hasComma = [this.greatest, ...table.rows.map((row) => table.peek(row, column))].some((text) =>
+    this.greatestMaximum = texts.sort((a, b) => parseGradebookNumber(b) - parseGradebookNumber(a)).at(0) ?? "";
+    this.hasDecimalComma = [this.greatestMaximum, ...table.rows.map((row) => table.peek(row, column))].some((text) =>
       /\d,\d+$/.test(text),
     );
     // GitHub Classroom writes 0 if it has run no tests of its own.
-    const unusable = texts.find((text) => !(numberIn(text) > 0) && (numberIn(text) !== 0 || this.maxima === undefined));
+    const unusable = texts.find(
+      (text) =>
+        !(parseGradebookNumber(text) > 0) && (parseGradebookNumber(text) !== 0 || this.maximumColumn === undefined),
+    );
     if (isScaled && unusable !== undefined)
       throw new TableError(
         `grades can't be scaled to ${inQuotes(unusable)}, the maximum of its column ${inQuotes(column.name)}: give the assignment a maximum above 0, and export it again`,
@@ -88,7 +91,7 @@ export class ColumnPoints {
 
   /** Returns undefined if the column has no maximum above 0. */
   maximumAt(row: Row): number | undefined {
-    return [this.maximumText(row), this.greatest].map(numberIn).find((maximum) => maximum > 0);
+    return [this.maximumText(row), this.greatestMaximum].map(parseGradebookNumber).find((maximum) => maximum > 0);
   }
 
   /** Returns the number for a row's cell, to two decimals. */
@@ -98,36 +101,38 @@ export class ColumnPoints {
   }
 
   /** If the cell marks an ungraded attempt, returns any earlier points in it. */
-  awaitedAt(row: Row): string | undefined {
-    return this.own.awaitedIn?.(this.table.peek(row, this.column));
+  pendingPointsAt(row: Row): string | undefined {
+    return this.gradeColumn.pendingPointsIn?.(this.table.peek(row, this.column));
   }
 
   /** Returns the points that a row's cell has now. It is NaN for an empty cell or a letter grade. */
-  earlierAt(row: Row): number {
-    const text = this.awaitedAt(row) ?? this.table.peek(row, this.column);
+  currentPointsAt(row: Row): number {
+    const text = this.pendingPointsAt(row) ?? this.table.peek(row, this.column);
     return text.endsWith("%")
-      ? roundPoints((numberIn(text.slice(0, -1)) * (this.maximumAt(row) ?? NaN)) / 100)
-      : numberIn(text);
+      ? roundPoints((parseGradebookNumber(text.slice(0, -1)) * (this.maximumAt(row) ?? NaN)) / 100)
+      : parseGradebookNumber(text);
   }
 
   formatPoints(value: number): string {
-    return String(value).replace(".", this.hasComma ? "," : ".");
+    return String(value).replace(".", this.hasDecimalComma ? "," : ".");
   }
 
   /** Returns a sentence if the column's maximum isn't that of the grades. */
-  notesFor({ points }: Total): string[] {
+  describeScaling({ points }: Total): string[] {
     const name = inQuotes(this.column.name);
-    const maximum = numberIn(this.greatest);
-    if (maximum === points || (this.greatest === "" && !this.isScaled)) return [];
-    if (this.greatest === "" || (this.isScaled && maximum === 0))
+    const maximum = parseGradebookNumber(this.greatestMaximum);
+    if (maximum === points || (this.greatestMaximum === "" && !this.isScaled)) return [];
+    if (this.greatestMaximum === "" || (this.isScaled && maximum === 0))
       return [`${name} has no maximum, so the grades are out of ${points} points.`];
-    const start = `${name} is out of ${this.greatest} points`;
+    const start = `${name} is out of ${this.greatestMaximum} points`;
     return this.isScaled
       ? [`${start}, so the grades are scaled from ${points}.`]
       : [`${start}, but these grades are out of ${points}. To scale them, set defaults = "0.6" in raftlab.config.ts.`];
   }
 
   private maximumText(row: Row): string {
-    return this.own.maximum ?? (this.maxima === undefined ? "" : this.table.peek(row, this.maxima));
+    return (
+      this.gradeColumn.maximum ?? (this.maximumColumn === undefined ? "" : this.table.peek(row, this.maximumColumn))
+    );
   }
 }

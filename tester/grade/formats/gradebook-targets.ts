@@ -4,15 +4,15 @@
  */
 import { sumBy } from "../../base/sum";
 import { electiveLabs, labNames } from "../../course/registry";
-import { assignmentIn, keyOf } from "../roster/table/columns";
+import { parseCanvasAssignment, keyOf } from "../roster/table/columns";
 import { LabNames } from "../roster/table/lab-columns";
 import { inQuotes, TableError } from "../roster/table/sheet";
 import { quotedList, type Column, type Table } from "../roster/table/table";
 import type { Gradebook } from "../roster/gradebook-rows";
 import type { Grade } from "../result";
 import { sheetOf, type GradeSheet } from "../sheet";
-import { objectionTo } from "./gradebook-column";
-import { titleOf } from "./gradebook-title";
+import { whyColumnTakesNoGrades } from "./gradebook-column";
+import { normalizeTitle } from "./gradebook-title";
 import { hasSuffix } from "../platforms/platforms";
 
 /** A column to fill in, and the lab parts whose points it gets. */
@@ -29,7 +29,7 @@ function labNamesFor(graded: readonly string[]): LabNames {
 
 /** Returns the lab parts that a header names. `Lab 2` names all parts of that lab. */
 export function partsNamedBy(column: Pick<Column, "name">, graded: readonly string[]): string[] {
-  return labNamesFor(graded).partsNamedBy({ name: titleOf(column, graded) });
+  return labNamesFor(graded).partsNamedBy({ name: normalizeTitle(column, graded) });
 }
 
 /**
@@ -50,20 +50,20 @@ function namesOf(columns: readonly Column[]): string {
 
 /** An export has a column for each assignment, or else a single one for the grade. */
 function candidatesIn(table: Table): readonly Column[] {
-  const assignments = table.columns.filter(({ name }) => assignmentIn(name) !== undefined);
+  const assignments = table.columns.filter(({ name }) => parseCanvasAssignment(name) !== undefined);
   return assignments.length > 0 ? assignments : table.columnsOf("grade");
 }
 
 /** Returns the column that the instructor named, or else the only assignment. @throws TableError */
-export function singleColumn(table: Table, wanted: string | undefined): Column | undefined {
+export function singleColumn(table: Table, requestedColumn: string | undefined): Column | undefined {
   const candidates = candidatesIn(table);
-  if (wanted === undefined) return candidates.length === 1 ? candidates[0] : undefined;
-  const namesFor = ({ name }: Column): string[] => [name, ...(assignmentIn(name) ?? [])];
-  const exact = candidates.filter((column) => namesFor(column).includes(wanted.trim()));
-  const near = candidates.filter((column) => namesFor(column).some((name) => keyOf(name) === keyOf(wanted)));
+  if (requestedColumn === undefined) return candidates.length === 1 ? candidates[0] : undefined;
+  const namesFor = ({ name }: Column): string[] => [name, ...(parseCanvasAssignment(name) ?? [])];
+  const exact = candidates.filter((column) => namesFor(column).includes(requestedColumn.trim()));
+  const near = candidates.filter((column) => namesFor(column).some((name) => keyOf(name) === keyOf(requestedColumn)));
   const chosen = exact.length > 0 ? exact : near;
   if (chosen.length === 1) return chosen[0];
-  return candidates.some(({ name }) => assignmentIn(name)) ? undefined : table.columnNamed(wanted);
+  return candidates.some(({ name }) => parseCanvasAssignment(name)) ? undefined : table.columnNamed(requestedColumn);
 }
 
 /**
@@ -74,7 +74,8 @@ function columnsByPart(columns: readonly Column[], graded: readonly string[]): C
   const names = labNamesFor(graded);
   const own = columns.flatMap((column) => {
     const parts = partsNamedBy(column, graded);
-    const isLab = names.meaningOf(column) === undefined && /^(.*(\blab|raft)|\W*\d)/i.test(titleOf(column, graded));
+    const isLab =
+      names.meaningOf(column) === undefined && /^(.*(\blab|raft)|\W*\d)/i.test(normalizeTitle(column, graded));
     return isLab && parts.length > 0 && parts.every((part) => graded.includes(part)) ? [{ column, parts }] : [];
   });
   const isClear = graded.every((part) => own.filter(({ parts }) => parts.includes(part)).length === 1);
@@ -87,42 +88,42 @@ function columnsByPart(columns: readonly Column[], graded: readonly string[]): C
  * @param requestedColumn the value of --gradebook-column
  * @throws TableError
  */
-export function targetsIn(
+export function chooseTargetColumns(
   { table, student }: Gradebook,
   graded: readonly string[],
-  wanted: string | undefined,
+  requestedColumn: string | undefined,
 ): Target[] {
-  const single = singleColumn(table, wanted);
-  const objection = single && objectionTo(single, student);
+  const single = singleColumn(table, requestedColumn);
+  const objection = single && whyColumnTakesNoGrades(single, student);
   if (objection !== undefined)
     throw new TableError(`its column ${inQuotes(single!.name)} ${objection}: choose another column to fill in`);
-  if (single !== undefined) return [targetOf(single, graded, wanted !== undefined)];
-  const allowed = table.columns.filter((column) => objectionTo(column, student) === undefined);
+  if (single !== undefined) return [targetForSingleColumn(single, graded, requestedColumn !== undefined)];
+  const allowed = table.columns.filter((column) => whyColumnTakesNoGrades(column, student) === undefined);
   const pools = [candidatesIn(table), allowed.filter(hasSuffix), allowed];
   const likely = pools.find(({ length }) => length > 0) ?? [];
-  const found = wanted === undefined ? columnsByPart(likely, graded) : [];
-  if (found.length > 0) return found.map((column) => chosenTarget(column, graded));
+  const found = requestedColumn === undefined ? columnsByPart(likely, graded) : [];
+  if (found.length > 0) return found.map((column) => targetForNamedParts(column, graded));
   const list = namesOf(likely);
   if (list === "") throw new TableError("it has no column for grades: create the assignment, and export it again");
-  const problem = `it doesn't have exactly one assignment${wanted === undefined ? "" : ` named ${inQuotes(wanted)}`}`;
+  const problem = `it doesn't have exactly one assignment${requestedColumn === undefined ? "" : ` named ${inQuotes(requestedColumn)}`}`;
   throw new TableError(`${problem}: use --gradebook-column to choose one of ${list}`);
 }
 
-function chosenTarget(column: Column, graded: readonly string[]): Target {
+function targetForNamedParts(column: Column, graded: readonly string[]): Target {
   const parts = partsNamedBy(column, graded);
-  return { column, parts, notes: saysMore(column, graded) ? [checkOf(column, parts)] : [] };
+  return { column, parts, notes: hasExtraWords(column, graded) ? [askToCheckColumn(column, parts)] : [] };
 }
 
 /** Matches the words that don't make a title another assignment's. Brightspace appends `Points Grade`. */
 const PLAIN_WORDS = /\b(raft|labs?|parts?|and)\b|\bPoints Grade\s*$/gi;
 
 /** Whether a title says more than the names of lab parts. `Lab 2A design doc` may be another assignment. */
-function saysMore(column: Column, graded: readonly string[]): boolean {
-  const rest = labNamesFor(graded).withoutLabs(titleOf(column, graded));
+function hasExtraWords(column: Column, graded: readonly string[]): boolean {
+  const rest = labNamesFor(graded).withoutLabs(normalizeTitle(column, graded));
   return /[\p{L}\d]/u.test(rest.replace(PLAIN_WORDS, ""));
 }
 
-function checkOf({ name }: Column, parts: readonly string[]): string {
+function askToCheckColumn({ name }: Column, parts: readonly string[]): string {
   return `These grades are for ${labsInWords(parts)}. Check that ${inQuotes(name)} is the right column before you import them.`;
 }
 
@@ -132,35 +133,39 @@ function checkOf({ name }: Column, parts: readonly string[]): string {
  *
  * @throws TableError
  */
-function targetOf(column: Column, graded: readonly string[], isChosen: boolean): Target {
+function targetForSingleColumn(column: Column, graded: readonly string[], isChosen: boolean): Target {
   const name = inQuotes(column.name);
   const named = partsNamedBy(column, graded);
   const parts = graded.filter((part) => named.includes(part));
-  const check = checkOf(column, graded);
-  const title = titleOf(column, graded);
+  const check = askToCheckColumn(column, graded);
+  const title = normalizeTitle(column, graded);
   const namesLetter = /\d[a-z](?![a-z])/i.test(title);
   if (!isChosen && graded.length > 1 && /\bparts?\b/i.test(title) && !namesLetter)
     throw new TableError(
       `its column ${name} doesn't say which of ${labsInWords(graded)} it is for: grade only those parts with --labs, and confirm the column with --gradebook-column`,
     );
   if (parts.length > 0) {
-    const isGuess = named.length > parts.length || (!isChosen && saysMore(column, graded));
-    return { column, parts, notes: [...restNotes(column, parts, graded), ...(isGuess ? [check] : [])] };
+    const isGuess = named.length > parts.length || (!isChosen && hasExtraWords(column, graded));
+    return { column, parts, notes: [...describeUnplacedParts(column, parts, graded), ...(isGuess ? [check] : [])] };
   }
   if (named.some((lab) => isInUse(lab, graded)) && namesLetter && !isChosen)
     throw new TableError(
       `its column ${name} is for ${labsInWords(named)}, but these grades are for ${labsInWords(graded)}: correct --labs, or confirm the column with --gradebook-column`,
     );
-  return { column, parts: graded, notes: graded.length > 0 && mayBeOther(column, graded, isChosen) ? [check] : [] };
+  return {
+    column,
+    parts: graded,
+    notes: graded.length > 0 && mayBeOtherAssignment(column, graded, isChosen) ? [check] : [],
+  };
 }
 
 /** Whether a column that names no graded part may be another assignment's, such as `Lab 7` or `Midterm`. */
-function mayBeOther(column: Column, graded: readonly string[], isChosen: boolean): boolean {
-  const isGuess = !isChosen && column.meaning !== "grade" && saysMore(column, graded);
-  return isGuess || labNamesFor(graded).isSpecial({ ...column, name: titleOf(column, graded) });
+function mayBeOtherAssignment(column: Column, graded: readonly string[], isChosen: boolean): boolean {
+  const isGuess = !isChosen && column.meaning !== "grade" && hasExtraWords(column, graded);
+  return isGuess || labNamesFor(graded).namesAssignment({ ...column, name: normalizeTitle(column, graded) });
 }
 
-function restNotes({ name }: Column, parts: readonly string[], graded: readonly string[]): string[] {
+function describeUnplacedParts({ name }: Column, parts: readonly string[], graded: readonly string[]): string[] {
   const rest = graded.filter((part) => !parts.includes(part));
   if (rest.length === 0) return [];
   return [`${inQuotes(name)} gets only ${labsInWords(parts)}. No column gets ${labsInWords(rest)}.`];
@@ -191,7 +196,7 @@ export function withoutExcusedShare(grade: Grade, excused: readonly string[]): G
  * Returns the grade reduced to some lab parts. An adjustment is divided among the parts in proportion to their maximum
  * points.
  */
-function shareOf(grade: Grade, parts: readonly string[]): Grade {
+function gradeForParts(grade: Grade, parts: readonly string[]): Grade {
   const adjustments = grade.adjustments?.flatMap((each) => {
     const sharing = partsSharing(each, grade);
     const mine = sharing.filter((lab) => parts.includes(lab));
@@ -204,24 +209,27 @@ function shareOf(grade: Grade, parts: readonly string[]): Grade {
 
 /** Returns the points of some lab parts after their share of the adjustments. They may be negative. */
 function balanceOf(grade: Grade, parts: readonly string[]): number {
-  const { adjustments = [], ...own } = shareOf(grade, parts);
+  const { adjustments = [], ...own } = gradeForParts(grade, parts);
   const { share, points } = sheetOf(own);
   const earned = adjustments.some(({ kind }) => kind === "total") ? 0 : share * points;
   return earned + sumBy(adjustments, (each) => each.points);
 }
 
-const PASSED_ON = "A lab part can't go below 0, so the others bear the rest of its deduction.";
+const OVERFLOW_REASON = "A lab part can't go below 0, so the others bear the rest of its deduction.";
 
 /** Returns the score sheet of some lab parts. If a deduction exceeds a part's points, the others bear the rest. */
-export function sheetFor(grade: Grade, parts: readonly string[]): { grade: Grade; sheet: GradeSheet } {
-  const own = shareOf(grade, parts);
+export function sheetForParts(grade: Grade, parts: readonly string[]): { grade: Grade; sheet: GradeSheet } {
+  const own = gradeForParts(grade, parts);
   if (own.labs.length === grade.labs.length || own.labs.length === 0) return { grade, sheet: sheetOf(grade) };
   const balances = grade.labs.map(({ lab }) => ({ lab, points: balanceOf(grade, [lab]) }));
   if (balances.every(({ points }) => points >= 0)) return { grade: own, sheet: sheetOf(own) };
   const credits = balances.filter(({ points }) => points > 0);
   const creditOf = (all: typeof credits): number => sumBy(all, ({ points }) => points);
-  const left = Math.max(0, creditOf(balances)) / (creditOf(credits) || 1);
-  const points = left * creditOf(credits.filter(({ lab }) => parts.includes(lab))) - balanceOf(grade, parts);
-  const settled = { ...own, adjustments: [...own.adjustments!, { kind: "add" as const, points, reason: PASSED_ON }] };
+  const remainingShare = Math.max(0, creditOf(balances)) / (creditOf(credits) || 1);
+  const points = remainingShare * creditOf(credits.filter(({ lab }) => parts.includes(lab))) - balanceOf(grade, parts);
+  const settled = {
+    ...own,
+    adjustments: [...own.adjustments!, { kind: "add" as const, points, reason: OVERFLOW_REASON }],
+  };
   return { grade: settled, sheet: sheetOf(settled) };
 }

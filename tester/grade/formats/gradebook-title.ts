@@ -2,13 +2,13 @@
  * Normalizes a gradebook's column header so that it names each lab part in one way. For example, `Lab 2 Part A` becomes
  * `Lab 2A`.
  */
-import { assignmentIn } from "../roster/table/columns";
+import { parseCanvasAssignment } from "../roster/table/columns";
 import type { Column } from "../roster/table/table";
-import { withSeriesInFull } from "../roster/table/lab-series";
+import { expandLabSeries } from "../roster/table/lab-series";
 import { withoutSuffix } from "../platforms/platforms";
 
 /** Matches what stands between a lab's number and its part's letter, as in `2 Part A`, `2 (A)` or `2-A`. */
-const GAP =
+const NUMBER_LETTER_GAP =
   /(?<=(?<![\d.])\d)(?:[\s,:(–_.-]*parts?\s*|\s?[(_.-]|\s(?=[a-f]\s*(?:$|[^\p{L}\s])))(?=[a-f](?![\p{L}\d]))/giu;
 
 /** Matches the start of `Part A` where no number comes right before it. */
@@ -21,9 +21,9 @@ function labOf(title: string, graded: readonly string[]): string | undefined {
 }
 
 /** Returns a header without what the platform has added, and with each lab part in full. */
-export function titleOf({ name }: Pick<Column, "name">, graded: readonly string[]): string {
-  const title = (assignmentIn(name)?.[0] ?? withoutSuffix(name)).replace(GAP, "");
+export function normalizeTitle({ name }: Pick<Column, "name">, graded: readonly string[]): string {
+  const title = (parseCanvasAssignment(name)?.[0] ?? withoutSuffix(name)).replace(NUMBER_LETTER_GAP, "");
   const lab = title.search(LONE_PART) >= 0 ? labOf(title, graded) : undefined;
   const joined = lab === undefined ? title : title.replace(/\blab[ _-]?\d\b/i, "Lab").replace(LONE_PART, lab);
-  return withSeriesInFull(joined);
+  return expandLabSeries(joined);
 }

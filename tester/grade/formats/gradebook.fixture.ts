@@ -2,14 +2,14 @@
 import { labsIn } from "../../course/choose-tests";
 import type { Grade } from "../result";
 import { openGradebook, type GradebookRowOptions } from "../roster/gradebook-rows";
-import { Confirmed } from "../students/match/confirmed";
+import { ConfirmedMatches } from "../students/match/confirmed";
 import type { TableSource } from "../roster/table/table";
-import { withTable } from "../students/join/convert";
+import { withStudentTable } from "../students/join/convert";
 import { withFirstMatch } from "../students/join/first-match";
 import { labelOfRow } from "../students/table";
 import {
   fillGradebook as fill,
-  summaryOf,
+  checkAndSummarizeGradebook,
   type FilledGradebook,
   type GradebookOptions as FillOptions,
 } from "./gradebook";
@@ -23,9 +23,9 @@ export function fillGradebook(
 ): FilledGradebook & { summary: string[]; guesses: string[]; cellNotes: string[] } {
   const options = { parts: labsIn(grades.at(0)?.labs ?? []), ...asked };
   const book = openGradebook(exported, options);
-  const summary = summaryOf(book, options);
-  const file = withTable({ format: "raftlab/grades/1", grades: [...grades] });
-  const { graded, cautions } = withFirstMatch(file, book.entries, new Confirmed(options.match));
+  const summary = checkAndSummarizeGradebook(book, options);
+  const file = withStudentTable({ format: "raftlab/grades/1", grades: [...grades] });
+  const { graded, cautions } = withFirstMatch(file, book.entries, new ConfirmedMatches(options.match));
   const students = graded.students!;
   const filled = fill(book, { grades: graded.grades, students }, options);
   return {

@@ -1,7 +1,7 @@
 import { parse } from "csv-parse/sync";
 import { stringify } from "csv-stringify/sync";
 import fc from "fast-check";
-import { handleOf } from "../roster/spellings";
+import { normalizeHandle } from "../roster/spellings";
 import { gradeWith, labWith, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import type { Grade } from "../result";
 import type { Student } from "../student";
@@ -236,7 +236,7 @@ test("whatever the names, each student gets the points and nobody else's cell ch
     minLength: 1,
     maxLength: 5,
     // Names that differ only in case or in invisible characters count as the same name.
-    selector: handleOf,
+    selector: normalizeHandle,
   });
   fc.assert(
     fc.property(anyNames, fc.boolean(), (names, quoted) => {

@@ -13,19 +13,19 @@ import { listUnder } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import type { Gradebook, GradebookEntry } from "../roster/gradebook-rows";
 import type { Platform } from "../platforms/platform";
-import { mayBeOne } from "../roster/spellings";
+import { mayBeSamePerson } from "../roster/spellings";
 import { PERSONAL } from "../roster/table/person";
-import { csvText } from "../roster/table/csv";
+import { formatCsv } from "../roster/table/csv";
 import { inQuotes, type Row } from "../roster/table/sheet";
 import { quotedList, type Column } from "../roster/table/table";
 import type { OlderRecords } from "../students/join/convert";
 import { signatureOf } from "../students/join/join";
-import { gradeFinder, isByHand, isInOtherShard, pointsOfBoth, UNPUBLISHED } from "../students/published";
-import { enrollmentIn, labelOfRow, rowsBySubmission } from "../students/table";
+import { gradeFinder, isByHand, isInOtherShard, mergePublishedPoints, UNPUBLISHED } from "../students/published";
+import { makeEnrollmentCheck, labelOfRow, rowsBySubmission } from "../students/table";
 import type { StudentRow } from "../students/row";
-import { Cells, NO_CHANGE, type CellChange } from "./gradebook-cells";
-import { columnsBeside, numberIn } from "./gradebook-column";
-import { sheetFor, singleColumn, targetsIn, withoutExcusedShare } from "./gradebook-targets";
+import { ColumnCells, NO_CHANGE, type CellChange } from "./gradebook-cells";
+import { columnsBeside, parseGradebookNumber } from "./gradebook-column";
+import { sheetForParts, singleColumn, chooseTargetColumns, withoutExcusedShare } from "./gradebook-targets";
 
 export interface GradebookOptions {
   /** The graded lab parts. */
@@ -84,75 +84,82 @@ interface Decision {
 }
 
 /** @throws TableError */
-function cellsIn(book: Gradebook, options: GradebookOptions): Cells[] {
+function openTargetColumns(book: Gradebook, options: GradebookOptions): ColumnCells[] {
   const { parts, gradebookColumn, isScaled = currentCourse().routesAgree } = options;
-  return targetsIn(book, parts, gradebookColumn).map((target) => new Cells(book, target, isScaled));
+  return chooseTargetColumns(book, parts, gradebookColumn).map((target) => new ColumnCells(book, target, isScaled));
 }
 
 /** Checks that a gradebook can be filled in. @returns which columns are used and which ignored @throws TableError */
-export function summaryOf(book: Gradebook, options: GradebookOptions, times: readonly Column[] = []): string[] {
+export function checkAndSummarizeGradebook(
+  book: Gradebook,
+  options: GradebookOptions,
+  times: readonly Column[] = [],
+): string[] {
   const { table, student } = book;
   const identity = [...PERSONAL, "status" as const].flatMap((each) => table.columnsOf(each));
-  const filled = cellsIn(book, options).flatMap(({ target, own }) => [target.column, ...(own.uses ?? [])]);
+  const filled = openTargetColumns(book, options).flatMap(({ target, gradeColumn }) => [
+    target.column,
+    ...(gradeColumn.uses ?? []),
+  ]);
   return table.summary([...(student ? [student] : []), ...identity, ...filled, ...times, ...table.columnsOf("most")]);
 }
 
 /** @throws TableError */
 export function fillGradebook(book: Gradebook, graded: GradedClass, options: GradebookOptions): FilledGradebook {
-  const all = cellsIn(book, options);
-  const decisions = decisionsFor(book, all, graded, options);
+  const targetColumns = openTargetColumns(book, options);
+  const decisions = decideCells(book, targetColumns, graded, options);
   const written = decisions.filter(({ changes }) => changes.some(({ text }) => text !== undefined));
-  const published = new Map(written.map((each) => [each.student, withCells(each)]));
-  const closed = new Map(decisions.map(({ student, entry }) => [student, closedColumnsOf(entry, all)]));
+  const published = new Map(written.map((each) => [each.student, withPublishedCells(each)]));
+  const closed = new Map(decisions.map(({ student, entry }) => [student, closedColumnsOf(entry, targetColumns)]));
   const filled = written.filter(({ grade }) => grade !== undefined);
   const [first] = graded.grades;
-  const scales = all.flatMap(({ points, target }) =>
-    first ? points.notesFor(sheetFor(first, target.parts).sheet) : [],
+  const scales = targetColumns.flatMap(({ points, target }) =>
+    first ? points.describeScaling(sheetForParts(first, target.parts).sheet) : [],
   );
   return {
     scales,
-    csv: csvWith(book, columnsToWrite(book, all, { isForImport: true }), written, written),
-    whole: csvWith(book, columnsToWrite(book, all, { isForImport: false }), filled, decisions),
+    csv: formatGradebookCsv(book, columnsToWrite(book, targetColumns, { isForImport: true }), written, written),
+    whole: formatGradebookCsv(book, columnsToWrite(book, targetColumns, { isForImport: false }), filled, decisions),
     notes: [
       ...scales,
 
-      ...strayNotes(graded),
-      ...all.flatMap(({ target }) => target.notes),
+      ...describeUnplacedGrades(graded),
+      ...targetColumns.flatMap(({ target }) => target.notes),
     ],
-    remarks: new Map(decisions.map((each) => [each.student.key, remarksOn(each, all)])),
-    columns: all.map(({ target }) => target.column.name),
+    remarks: new Map(decisions.map((each) => [each.student.key, remarksOn(each, targetColumns)])),
+    columns: targetColumns.map(({ target }) => target.column.name),
     filled: filled.length,
     listed: decisions.length,
-    platform: all[0].own.platform,
+    platform: targetColumns[0].gradeColumn.platform,
     students: graded.students.map((row) => ({ ...(published.get(row) ?? row), closedColumns: closed.get(row) })),
   };
 }
 
-function decisionsFor(
+function decideCells(
   { entries }: Gradebook,
-  all: readonly Cells[],
+  targetColumns: readonly ColumnCells[],
   { grades, students }: GradedClass,
   options: GradebookOptions,
 ): Decision[] {
   const listed = students.filter(({ listedBy }) => listedBy.includes("gradebook"));
   const rows = new Map(listed.map((row) => [signatureOf(row.gradebook!), row]));
-  const isEnrolled = enrollmentIn(students);
+  const isEnrolled = makeEnrollmentCheck(students);
   const gradeOf = gradeFinder(grades);
   return entries.map((entry) => {
     const student = rows.get(signatureOf(entry.person))!;
     const found = gradeOf(student);
-    const counts = found && hasTotal(found) && (isEnrolled(student) || isGuest(student, found, options));
-    const grade = counts ? withoutExcusedShare(found, excusedParts(entry, all)) : undefined;
-    const changeOf = (cells: Cells, row: Row): CellChange => {
+    const counts = found && hasTotal(found) && (isEnrolled(student) || isGradedOffRoster(student, found, options));
+    const grade = counts ? withoutExcusedShare(found, excusedParts(entry, targetColumns)) : undefined;
+    const changeOf = (cells: ColumnCells, row: Row): CellChange => {
       if (isInOtherShard(student, found)) return NO_CHANGE;
       if (grade !== undefined) return cells.filled(row, grade, student);
       if (!cells.isWithdrawn(row, student))
-        return isEnrolled(student) ? cells.left(row) : found ? OFF_ROSTER : NO_CHANGE;
+        return isEnrolled(student) ? cells.leaveCell(row) : found ? OFF_ROSTER : NO_CHANGE;
       const isErased = wasEmptied(student) && cells.isEmpty(row);
-      return isErased || !isEnrolled(student) ? cells.withdrawn(row) : cells.emptied();
+      return isErased || !isEnrolled(student) ? cells.withdrawn(row) : cells.clearCell();
     };
     const changes = entry.rows.flatMap((row) =>
-      all.map((cells) => ({ ...changeOf(cells, row), row, column: cells.target.column })),
+      targetColumns.map((cells) => ({ ...changeOf(cells, row), row, column: cells.target.column })),
     );
     return { student, entry, grade, changes };
   });
@@ -164,14 +171,18 @@ const OFF_ROSTER: CellChange = { note: "left out: not on the roster" };
  * Whether a student outside the roster gets a cell. Another TA may be the one who grades her, so this requires an
  * explicit --match and, if there is a late penalty, a known submission time.
  */
-function isGuest({ submissions }: StudentRow, { times, lateness }: Grade, options: GradebookOptions): boolean {
+function isGradedOffRoster(
+  { submissions }: StudentRow,
+  { times, lateness }: Grade,
+  options: GradebookOptions,
+): boolean {
   const isTimed = !options.chargesLateness || (times ?? lateness?.days) !== undefined;
   return isTimed && submissions.at(0)?.matchedBy === "match";
 }
 
-function remarksOn(decision: Decision, all: readonly Cells[]): Remark[] {
+function remarksOn(decision: Decision, targetColumns: readonly ColumnCells[]): Remark[] {
   const remarks = decision.changes.flatMap(({ note, isUrgent = false, column }) => {
-    const place = all.length > 1 ? `, ${inQuotes(column.name)}` : "";
+    const place = targetColumns.length > 1 ? `, ${inQuotes(column.name)}` : "";
     return note === undefined ? [] : { text: `gradebook${place}: ${note}`, isUrgent };
   });
   return [...indexBy(remarks, "text").values(), ...(hasTeamUpload(decision) ? [LONE_MEMBER] : [])];
@@ -186,16 +197,16 @@ const LONE_MEMBER: Remark = {
 function hasTeamUpload({ entry: { person }, grade }: Decision): boolean {
   const suffix = `_${person.canvasId}`;
   if (person.canvasId === "" || !grade?.submission.endsWith(suffix) || (grade.students?.length ?? 0) > 1) return false;
-  return !mayBeOne(person.name, grade.submission.slice(0, -suffix.length));
+  return !mayBeSamePerson(person.name, grade.submission.slice(0, -suffix.length));
 }
 
-function closedColumnsOf({ rows }: GradebookEntry, all: readonly Cells[]): string[] | undefined {
-  const closed = all.filter((cells) => cells.isClosed(rows[0]));
+function closedColumnsOf({ rows }: GradebookEntry, targetColumns: readonly ColumnCells[]): string[] | undefined {
+  const closed = targetColumns.filter((cells) => cells.isClosed(rows[0]));
   return closed.length === 0 ? undefined : closed.map(({ target }) => target.column.name);
 }
 
-function excusedParts({ rows }: GradebookEntry, all: readonly Cells[]): string[] {
-  return all.filter((cells) => cells.whyExcused(rows[0]) !== undefined).flatMap(({ target }) => target.parts);
+function excusedParts({ rows }: GradebookEntry, targetColumns: readonly ColumnCells[]): string[] {
+  return targetColumns.filter((cells) => cells.whyExcused(rows[0]) !== undefined).flatMap(({ target }) => target.parts);
 }
 
 function wasEmptied({ published = UNPUBLISHED }: StudentRow): boolean {
@@ -203,23 +214,23 @@ function wasEmptied({ published = UNPUBLISHED }: StudentRow): boolean {
   return texts.length > 0 && texts.every((text) => text === "");
 }
 
-function withCells({ student, grade, changes }: Decision): StudentRow {
+function withPublishedCells({ student, grade, changes }: Decision): StudentRow {
   const was = student.published ?? UNPUBLISHED;
   const written = changes.filter(({ text }) => text !== undefined);
   const cells = Object.fromEntries(written.map(({ column, text }) => [column.name, text!]));
   const state = grade && isByHand(grade) ? ("by hand" as const) : ("tested" as const);
   const added = written.flatMap(({ value }) => (value === undefined ? [] : [{ value, state }]));
-  return { ...student, published: { ...was, cells, points: pointsOfBoth(added, was.points) } };
+  return { ...student, published: { ...was, cells, points: mergePublishedPoints(added, was.points) } };
 }
 
 /** Returns sentences about the grades that reach no cell, because the gradebook lacks their students. */
-function strayNotes({ grades, students }: GradedClass): string[] {
+function describeUnplacedGrades({ grades, students }: GradedClass): string[] {
   const owners = rowsBySubmission(students);
   const gradeOf = gradeFinder(grades);
   const strays = grades.filter(
     (grade) => !grade.isAbsent && !grade.isForNobody && hasTotal(grade) && !owners.has(grade.submission),
   );
-  const isEnrolled = enrollmentIn(students);
+  const isEnrolled = makeEnrollmentCheck(students);
   const missing = students.filter(
     (row) => isEnrolled(row) && !row.listedBy.includes("gradebook") && gradeOf(row) !== undefined,
   );
@@ -237,19 +248,23 @@ function strayNotes({ grades, students }: GradedClass): string[] {
   ];
 }
 
-function columnsToWrite(book: Gradebook, all: readonly Cells[], purpose: { isForImport: boolean }): readonly Column[] {
+function columnsToWrite(
+  book: Gradebook,
+  targetColumns: readonly ColumnCells[],
+  purpose: { isForImport: boolean },
+): readonly Column[] {
   const { table, student } = book;
-  const [{ target, own }] = all;
+  const [{ target, gradeColumn }] = targetColumns;
   // A plain table with one grade and its maximum has no other assignment.
-  if (own.platform === undefined && target.column.meaning === "grade" && table.columnsOf("most").length === 1)
+  if (gradeColumn.platform === undefined && target.column.meaning === "grade" && table.columnsOf("most").length === 1)
     return table.columns;
-  const filled = all.map((cells) => cells.target.column);
-  const neededColumns = new Set([...filled, ...columnsBeside(table, own, student, purpose)]);
+  const filled = targetColumns.map((cells) => cells.target.column);
+  const neededColumns = new Set([...filled, ...columnsBeside(table, gradeColumn, student, purpose)]);
   return table.columns.filter((each) => neededColumns.has(each));
 }
 
 /** Writes the header, any rows about the assignments, and these students. No platform imports a title row. */
-function csvWith(
+function formatGradebookCsv(
   { table, entries }: Gradebook,
   columns: readonly Column[],
   written: readonly Decision[],
@@ -258,11 +273,11 @@ function csvWith(
   const texts = new Map<Row, Map<number, string>>();
   for (const { row, column, text } of written.flatMap(({ changes }) => changes))
     if (text !== undefined) texts.set(row, (texts.get(row) ?? new Map<number, string>()).set(column.index, text));
-  const handles = [...table.columnsOf("id"), ...table.columnsOf("login")];
-  const ofStudents = new Set(entries.flatMap(({ rows }) => rows));
+  const identityColumns = [...table.columnsOf("id"), ...table.columnsOf("login")];
+  const studentRows = new Set(entries.flatMap(({ rows }) => rows));
   const listedRows = new Set(listed.flatMap(({ entry }) => entry.rows));
-  const isKept = (row: Row): boolean =>
-    ofStudents.has(row) ? listedRows.has(row) : handles.every((column) => table.peek(row, column) === "");
+  const isIncluded = (row: Row): boolean =>
+    studentRows.has(row) ? listedRows.has(row) : identityColumns.every((column) => table.peek(row, column) === "");
   const cellsOf = (row: Row) =>
     columns.map(({ index }) => {
       const { text, quoted } = row.cells.at(index) ?? { text: "", quoted: false };
@@ -271,16 +286,19 @@ function csvWith(
   const { layout } = table.sheet;
   // A platform expects tabs only in a file with another ending.
   const separator = layout.separator === "\t" ? "," : layout.separator;
-  return csvText([table.header, ...table.rows.filter(isKept)].map(cellsOf), { ...layout, separator });
+  return formatCsv([table.header, ...table.rows.filter(isIncluded)].map(cellsOf), { ...layout, separator });
 }
 
 /** Returns each student's cell in a gradebook that an older version filled in. @throws TableError */
-export function lastCellsIn({ table, entries }: Gradebook, wanted: string | undefined): OlderRecords["written"] {
-  const column = singleColumn(table, wanted);
+export function readOlderCells(
+  { table, entries }: Gradebook,
+  requestedColumn: string | undefined,
+): OlderRecords["written"] {
+  const column = singleColumn(table, requestedColumn);
   return new Map(
     entries.map((entry) => {
       const text = column === undefined ? "" : table.peek(entry.rows[0], column);
-      return [entry, { column: column?.name ?? "", text, value: numberIn(text) }];
+      return [entry, { column: column?.name ?? "", text, value: parseGradebookNumber(text) }];
     }),
   );
 }

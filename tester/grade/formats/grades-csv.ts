@@ -4,14 +4,14 @@ import { problemLine } from "../../report/problems";
 import { shownLine } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
 import { isHandGraded } from "../hand-graded";
-import { TOGETHER } from "../submission-names";
+import { TEAM_SEPARATOR } from "../submission-names";
 import {
   hasTotal,
   isGraded,
   isOneOfSeveral,
   isWithheld,
   rowProblemsOf,
-  unsupportedLabs,
+  untaken,
   whyOpen,
   type Absent,
   type Grade,
@@ -25,7 +25,7 @@ import { roundPoints } from "../../score/round-points";
 
 export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" | "no grade" | "open" {
   if (whyOpen(grade) !== undefined) return "open";
-  if (unsupportedLabs(grade).length > 0) return "no grade";
+  if (untaken(grade).length > 0) return "no grade";
   if (!isGraded(grade)) return "grade again";
   return grade.labs.some((lab) => lab.status === "graded" || isHandGraded(lab)) ? "graded" : "rejected";
 }
@@ -34,7 +34,7 @@ export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" | 
  * Returns the tests that didn't pass, such as `2b/backup`. A lab part that wasn't run or was rejected is listed as a
  * whole.
  */
-function lostIn(grade: LabGrade): string[] {
+function failedTestNames(grade: LabGrade): string[] {
   const { lab, status, tests } = grade;
   if (status === "fault" || isHandGraded(grade)) return [];
   if (status !== "graded") return [`${lab} ${status}`];
@@ -43,7 +43,7 @@ function lostIn(grade: LabGrade): string[] {
 }
 
 /** Returns the lab part, or those of its tests, that must be graded again. */
-function unknownIn({ lab, status, tests }: LabGrade): string[] {
+function unknownTestNames({ lab, status, tests }: LabGrade): string[] {
   if (status === "fault") return [lab];
   return tests.filter(({ verdict }) => verdict === "unknown").map(({ scenario }) => `${lab}/${scenario}`);
 }
@@ -66,8 +66,8 @@ function reasonsIn({ labs, doubts }: Grade): string {
 function studentCells(students: readonly Student[] = []): string[] {
   return STUDENT_COLUMNS.map((column) => {
     const values = students.map((student) => shownLine(student[column]));
-    if (column === "section") return [...new Set(values)].filter(Boolean).join(TOGETHER);
-    return values.some(Boolean) ? values.join(TOGETHER) : "";
+    if (column === "section") return [...new Set(values)].filter(Boolean).join(TEAM_SEPARATOR);
+    return values.some(Boolean) ? values.join(TEAM_SEPARATOR) : "";
   });
 }
 
@@ -76,13 +76,15 @@ function lateCell({ lateness }: Grade): string {
   return lateness === undefined ? "" : String(lateness.days ?? "late");
 }
 
-const ADJUSTED = ["adjustment", "adjusted because"];
+const ADJUSTMENT_COLUMNS = ["adjustment", "adjusted because"];
 
 /** Returns the net change that the adjustments made, and their reasons. */
 function adjustmentCells(grade: Grade): (string | number)[] {
   if (grade.adjustments === undefined) return ["", ""];
-  const by = roundPoints(sumBy(sheetOf(grade).corrections, ({ kind, points }) => (kind === "adjustment" ? points : 0)));
-  return [hasTotal(grade) ? by : "", grade.adjustments.map(({ reason }) => shownLine(reason)).join("; ")];
+  const netChange = roundPoints(
+    sumBy(sheetOf(grade).corrections, ({ kind, points }) => (kind === "adjustment" ? points : 0)),
+  );
+  return [hasTotal(grade) ? netChange : "", grade.adjustments.map(({ reason }) => shownLine(reason)).join("; ")];
 }
 
 /**
@@ -100,7 +102,7 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = 
     late: string,
     cells: readonly unknown[],
   ) => [submission, ...(hasStudents ? studentCells(students) : []), ...(isLate ? [late] : []), ...cells];
-  const head = [
+  const resultColumns = [
     "status",
     "points",
     "of",
@@ -109,7 +111,7 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = 
     "unknown",
     "reason",
     "hash",
-    ...(isAdjusted ? ADJUSTED : []),
+    ...(isAdjusted ? ADJUSTMENT_COLUMNS : []),
   ];
   const rows = grades.map((grade) => {
     const { earned, points } = sheetOf(grade);
@@ -118,23 +120,28 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = 
       hasTotal(grade) ? String(earned) : "",
       points,
       ...grade.labs.map((lab) => (isLabGraded(lab) ? String(lab.earned) : "")),
-      grade.labs.flatMap(lostIn).join(" "),
-      grade.labs.flatMap(unknownIn).join(" "),
+      grade.labs.flatMap(failedTestNames).join(" "),
+      grade.labs.flatMap(unknownTestNames).join(" "),
       reasonsIn(grade),
       shortHash(grade.submissionHash),
       ...(isAdjusted ? adjustmentCells(grade) : []),
     ]);
   });
-  const without = absent.map(({ open, ...student }) => {
+  const absentRows = absent.map(({ open, ...student }) => {
     const cells: Partial<Record<string, string>> =
       open === undefined ? { status: "nothing handed in" } : { status: "open", reason: shownLine(open) };
     return rowOf(
       "",
       [student],
       "",
-      head.map((column) => cells[column] ?? ""),
+      resultColumns.map((column) => cells[column] ?? ""),
     );
   });
-  const heads = ["submission", ...(hasStudents ? STUDENT_COLUMNS : []), ...(isLate ? ["days late"] : []), ...head];
-  return stringify([heads, ...rows, ...without], { escape_formulas: true });
+  const header = [
+    "submission",
+    ...(hasStudents ? STUDENT_COLUMNS : []),
+    ...(isLate ? ["days late"] : []),
+    ...resultColumns,
+  ];
+  return stringify([header, ...rows, ...absentRows], { escape_formulas: true });
 }

@@ -9,10 +9,10 @@ import {
   UNJUDGED_GRADE,
   FAILED_TEST,
 } from "../grade.fixture";
-import { forStudents } from "../hidden";
+import { withoutHiddenRuns } from "../hidden";
 import { anyGrade } from "./any-grade.fixture";
 import { golden } from "./golden-file.fixture";
-import { gradescope, VISIBILITIES } from "./gradescope";
+import { formatGradescope, VISIBILITIES } from "./gradescope";
 import schema from "./gradescope.schema.json";
 import { validatorOf } from "./validator.fixture";
 import { sheetOf } from "../sheet";
@@ -23,10 +23,10 @@ const HIDDEN = { visibility: "after_due_date" as const };
 
 test.each([
   ["gradescope.json", MIXED_GRADE, { executionSeconds: 61.4 }],
-  ["gradescope-hidden.json", forStudents(MIXED_GRADE), { hidden: HIDDEN }],
+  ["gradescope-hidden.json", withoutHiddenRuns(MIXED_GRADE), { hidden: HIDDEN }],
   ["gradescope-unjudged.json", UNJUDGED_GRADE, {}],
 ])("%s", (file, grade, options) => {
-  const text = gradescope(grade, options);
+  const text = formatGradescope(grade, options);
   expect(text).toBe(golden(file, text));
   expect(errorsIn(text)).toEqual([]);
 });
@@ -35,7 +35,7 @@ test("a preview is all that students see while the results are withheld, whateve
   const preview = [labWith([testWith(), FAILED_TEST])];
   const seenOf = (labs: LabGrade[]) => {
     const { tests, ...rest } = JSON.parse(
-      gradescope(gradeWith(labs, { preview }), { hidden: HIDDEN, showsPreview: true }),
+      formatGradescope(gradeWith(labs, { preview }), { hidden: HIDDEN, showsPreview: true }),
     );
     return { ...rest, tests: tests.filter(({ visibility }: { visibility: string }) => visibility === "visible") };
   };
@@ -49,7 +49,7 @@ test("a preview is all that students see while the results are withheld, whateve
 });
 
 test("without a preview, students see no result at all, since a public run follows only a hidden failure", () => {
-  const { tests } = JSON.parse(gradescope(MIXED_GRADE, { hidden: HIDDEN, showsPreview: true }));
+  const { tests } = JSON.parse(formatGradescope(MIXED_GRADE, { hidden: HIDDEN, showsPreview: true }));
   expect(new Set(tests.map(({ visibility }: { visibility: string }) => visibility))).toEqual(
     new Set([HIDDEN.visibility]),
   );
@@ -59,7 +59,7 @@ test("every grade matches the schema, and its tests add up to its score", () => 
   const anyHidden = fc.option(fc.constantFrom(...VISIBILITIES), { nil: undefined });
   fc.assert(
     fc.property(anyGrade, anyHidden, (grade, visibility) => {
-      const text = gradescope(grade, visibility && { hidden: { visibility } });
+      const text = formatGradescope(grade, visibility && { hidden: { visibility } });
       expect(errorsIn(text)).toEqual([]);
       const { tests, score } = JSON.parse(text);
       const sum = tests.reduce((total: number, each: { score?: number }) => total + (each.score ?? 0), 0);
@@ -71,7 +71,7 @@ test("every grade matches the schema, and its tests add up to its score", () => 
 
 test("output visible to students reveals nothing about hidden seeds while they are hidden", () => {
   const grade = gradeWith([labWith([testWith(), { ...THREW_TEST, seedsRun: 4, seedsPassed: 3 }])]);
-  const { score, tests, output } = JSON.parse(gradescope(grade, { hidden: HIDDEN }));
+  const { score, tests, output } = JSON.parse(formatGradescope(grade, { hidden: HIDDEN }));
   const seen = tests.filter(({ visibility }: { visibility: string }) => visibility === "visible");
   expect(seen.map(({ status }: { status: string }) => status)).toEqual(["passed", "passed"]);
   expect(JSON.stringify([seen, output, score])).not.toMatch(/3000000000|threw|of \d+ points|score":[^0]/);
@@ -79,7 +79,7 @@ test("output visible to students reveals nothing about hidden seeds while they a
 });
 
 test("the schema rejects invalid output", () => {
-  const right = JSON.parse(gradescope(FULL_GRADE));
+  const right = JSON.parse(formatGradescope(FULL_GRADE));
   const wrongs = [
     { ...right, tests: [{ ...right.tests[0], visibility: "never" }] },
     { ...right, tests: [{ ...right.tests[0], max_score: undefined }] },

@@ -1,6 +1,6 @@
 /** Gradescope's results.json (gradescope-autograders.readthedocs.io, "Autograder Specifications"). */
-import { displayed } from "../../base/text/displayed";
-import { jsonFile } from "../../base/text/json";
+import { escapeDeep } from "../../base/text/displayed";
+import { formatJsonFile } from "../../base/text/json";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
 import { type Grade, type LabGrade, testsOf } from "../result";
@@ -40,7 +40,11 @@ export function visibilityOf(
  * withheld, students first see tests without points, which show the results of the public seeds. The top-level score is
  * then omitted, so that Gradescope adds up the tests and shows the sum once they are visible.
  */
-export function gradescope(grade: Grade, options: GradescopeOptions = {}, sheet: GradeSheet = sheetOf(grade)): string {
+export function formatGradescope(
+  grade: Grade,
+  options: GradescopeOptions = {},
+  sheet: GradeSheet = sheetOf(grade),
+): string {
   const { executionSeconds } = options;
   const visibility = visibilityOf(grade, options);
   const isWithheld = visibility !== "visible";
@@ -48,12 +52,12 @@ export function gradescope(grade: Grade, options: GradescopeOptions = {}, sheet:
     const items = numberItems(partItems(part, grade.labs[i], grade.folder), i);
     if (!isWithheld) return items.map(([number, item]) => scoreItem(number, item, part, visibility));
     if (!options.showsPreview) return items.flatMap((each) => splitTest(each, part, visibility, options));
-    const open = numberItems(previewItems(grade.preview ?? [], part.lab), i).flatMap(([number, item]) =>
-      openTest(number, item),
+    const publicTests = numberItems(previewItems(grade.preview ?? [], part.lab), i).flatMap(([number, item]) =>
+      publicSeedsTest(number, item),
     );
-    return [...open, ...items.map(([number, item]) => scoreDelayedItem(number, item, part, visibility))];
+    return [...publicTests, ...items.map(([number, item]) => scoreDelayedItem(number, item, part, visibility))];
   });
-  return jsonFile({
+  return formatJsonFile({
     score: isWithheld ? undefined : sheet.earned,
     execution_time: executionSeconds && Math.round(executionSeconds),
     output: summary(grade, sheet, visibility),
@@ -79,7 +83,7 @@ function previewItems(preview: readonly LabGrade[], lab: string): ScoreItem[] {
 /**
  * Removes the noise of binary fractions. Points and weights have two decimals each, so this loses nothing that counts.
  */
-function precise(points: number): number {
+function roundOffNoise(points: number): number {
   return Number(points.toFixed(6));
 }
 
@@ -98,8 +102,8 @@ function scoreItem(
   const test = {
     name,
     number,
-    score: precise(earned * weight),
-    max_score: precise(points * weight),
+    score: roundOffNoise(earned * weight),
+    max_score: roundOffNoise(points * weight),
     status: status === "passed" ? "passed" : "failed",
     output: message,
     output_format: "text",
@@ -111,12 +115,12 @@ function scoreItem(
 }
 
 /** Whether the item also appears among the tests that students see at once. Hidden tests and deductions don't. */
-function hasTwin({ isHiddenTest, earned }: ScoreItem): boolean {
+function hasPublicCounterpart({ isHiddenTest, earned }: ScoreItem): boolean {
   return !isHiddenTest && earned >= 0;
 }
 
 function scoreDelayedItem(number: string, item: ScoreItem, part: LabSheet, visibility: Visibility): GradescopeTest {
-  if (!hasTwin(item)) return scoreItem(number, item, part, visibility);
+  if (!hasPublicCounterpart(item)) return scoreItem(number, item, part, visibility);
   return { ...scoreItem(`${number}.2`, item, part, visibility), name: `${item.name} (all seeds)` };
 }
 
@@ -130,17 +134,17 @@ function splitTest(
   visibility: Visibility,
   { hidden }: GradescopeOptions,
 ): GradescopeTest[] {
-  if (!hasTwin(item)) return [scoreDelayedItem(number, item, part, visibility)];
+  if (!hasPublicCounterpart(item)) return [scoreDelayedItem(number, item, part, visibility)];
   if (hidden === undefined && item.status !== "not-run") return [scoreItem(number, item, part, "visible")];
-  return [...openTest(number, item), scoreDelayedItem(number, item, part, visibility)];
+  return [...publicSeedsTest(number, item), scoreDelayedItem(number, item, part, visibility)];
 }
 
-function openTest(number: string, { name, lab, open }: ScoreItem): GradescopeTest[] {
+function publicSeedsTest(number: string, { name, lab, open }: ScoreItem): GradescopeTest[] {
   if (open === undefined) return [];
   const status = open.status === "passed" ? "passed" : "failed";
   // Without a top-level score, the specification requires a score on every test.
-  const shown = { score: 0, max_score: 0, output: open.message, output_format: "text", visibility: "visible" };
-  const test = { name: `${name} (public seeds)`, number: `${number}.1`, status, ...shown, tags: [lab] };
+  const visibleFields = { score: 0, max_score: 0, output: open.message, output_format: "text", visibility: "visible" };
+  const test = { name: `${name} (public seeds)`, number: `${number}.1`, status, ...visibleFields, tags: [lab] };
   return [test];
 }
 
@@ -151,22 +155,22 @@ function totalTest(
   tests: readonly GradescopeTest[],
   visibility: Visibility,
 ): object[] {
-  const score = precise(sheet.earned - sumBy(tests, (test) => test.score));
+  const score = roundOffNoise(sheet.earned - sumBy(tests, (test) => test.score));
   if (score === 0 && sheet.parts.every(({ weight }) => weight === 1)) return [];
   const name = sheet.corrections.length > 0 ? "Late penalty and adjustments" : "Total";
-  const output = paragraph(displayed(sheetLines(grade, sheet)));
+  const output = paragraph(escapeDeep(sheetLines(grade, sheet)));
   return [
     { name, number: String(sheet.parts.length + 1), score, max_score: 0, output, output_format: "text", visibility },
   ];
 }
 
 function summary(grade: Grade, sheet: GradeSheet, visibility: Visibility): Shown {
-  const notes = displayed(grade.notes);
+  const notes = escapeDeep(grade.notes);
   if (sheet.certainty !== "final")
     return paragraph([
       ...notes,
       line`Some tests have no verdict yet. They count as 0 until the submission is graded again.`,
     ]);
-  if (visibility === "visible") return paragraph([...notesOf(grade, sheet), ...displayed(sheetLines(grade, sheet))]);
+  if (visibility === "visible") return paragraph([...notesOf(grade, sheet), ...escapeDeep(sheetLines(grade, sheet))]);
   return paragraph([...notes, line`The total and the results of hidden seeds and hidden tests will be shown later.`]);
 }

@@ -3,13 +3,13 @@
  * for platforms (Gradescope, JUnit and others) are built from these items.
  */
 import { counted } from "../../base/text/counted";
-import { displayed, type Displayed } from "../../base/text/displayed";
+import { escapeDeep, type Displayed } from "../../base/text/displayed";
 import { line, paragraph, shown, shownLine, shownLines, type Shown } from "../../base/text/shown";
 import { labName, labTitle } from "../../report/terminal/test-lines";
 import { problemLine } from "../../report/problems";
 import { counterexampleText } from "../counterexamples";
-import { EXTRA_RUN_WORDS } from "../extra-runs";
-import { HIDDEN_TOKEN, failedOnHiddenSeed, HIDDEN_TEST_WORDS } from "../hidden";
+import { EXTRA_RUN_EXPLANATION } from "../extra-runs";
+import { HIDDEN_TOKEN, failedOnHiddenSeed, HIDDEN_TEST_EXPLANATION } from "../hidden";
 import { type Grade, type LabGrade, type TestGrade, isOneOfSeveral, isUnsettled } from "../result";
 import { breaksOnlyUnchecked } from "../../score/run";
 import { keepsPoints, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
@@ -54,7 +54,7 @@ export function itemsOf(
 }
 
 export function partItems(part: LabSheet, stored: LabGrade, folder?: string): ScoreItem[] {
-  const lab = displayed(stored);
+  const lab = escapeDeep(stored);
   return lab.status === "graded"
     ? [...lab.tests.map((test) => testItem(lab, test, folder)), ...deductionItems(part)]
     : [labItem(lab)];
@@ -62,7 +62,7 @@ export function partItems(part: LabSheet, stored: LabGrade, folder?: string): Sc
 
 /** Returns a grade's notes, without those that the sum repeats. */
 export function notesOf({ notes }: Grade, { corrections, certainty }: GradeSheet): Shown[] {
-  return displayed(
+  return escapeDeep(
     notes.filter((note) => certainty === "missing" || corrections.every(({ reason }) => reason !== note)),
   );
 }
@@ -95,7 +95,7 @@ function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>, fold
     points: test.points,
     message: counterexample === undefined ? message : line`${message}\n\n${counterexample}`,
     ...(counterexample !== undefined && { counterexample }),
-    open: openResult(test, { status, message }),
+    open: publicSeedsResult(test, { status, message }),
     ...(test.hidden && { isHiddenTest: true }),
     ...(test.failure && { law: oneLine(test.failure.violation.title) }),
     ...(test.failure && test.failure.token !== HIDDEN_TOKEN && { token: test.failure.token }),
@@ -107,14 +107,14 @@ function withNote({ note }: Displayed<TestGrade>, message: Shown): Shown {
 }
 
 /** Returns the result of the public seeds alone. It is a pass only if there are public seeds and all of them passed. */
-function openResult(test: Displayed<TestGrade>, whole: NonNullable<ScoreItem["open"]>): ScoreItem["open"] {
-  const { planned, passed } = test.openSeeds ?? openSeedsOfOldGrade(test);
+function publicSeedsResult(test: Displayed<TestGrade>, overall: NonNullable<ScoreItem["open"]>): ScoreItem["open"] {
+  const { planned, passed } = test.openSeeds ?? publicSeedsOfOldGrade(test);
   // Use only the failure's message. The full message includes the points, which reveal the results of the hidden seeds.
   if (test.failure !== undefined && !failedOnHiddenSeed(test))
-    return { ...whole, message: withNote(test, test.failure.message) };
+    return { ...overall, message: withNote(test, test.failure.message) };
   if (planned === 0) return undefined;
   if (passed === planned) return { status: "passed", message: line`Passed with the public seeds.` };
-  if (test.failure === undefined) return whole;
+  if (test.failure === undefined) return overall;
   return { status: "failed", message: line`Did not pass with the public seeds. Run the test yourself to see why.` };
 }
 
@@ -122,7 +122,7 @@ function openResult(test: Displayed<TestGrade>, whole: NonNullable<ScoreItem["op
  * Older grades don't count their public seeds. Back then, the first of several seeds was public, and a test stopped at
  * its first failure.
  */
-function openSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: TestGrade): {
+function publicSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: TestGrade): {
   planned: number;
   passed: number;
 } {
@@ -164,7 +164,7 @@ function warningLines({ warnings = [] }: Displayed<TestGrade>): Shown[] {
 function testMessage(test: Displayed<TestGrade>): Shown {
   const { verdict, seedsPlanned, seedsPassed, seedsRun, earned, failure, reason } = test;
   if (test.hidden && verdict !== "unknown")
-    return line`${verdict === "pass" ? line`Passed` : line`Not passed`}. ${shown(HIDDEN_TEST_WORDS)}`;
+    return line`${verdict === "pass" ? line`Passed` : line`Not passed`}. ${shown(HIDDEN_TEST_EXPLANATION)}`;
   switch (verdict) {
     case "pass":
       return paragraph([line`Passed with ${counted(seedsPlanned, "seed")}.`, ...warningLines(test)]);
@@ -178,7 +178,7 @@ function testMessage(test: Displayed<TestGrade>): Shown {
       if (keepsPoints(test) && breaksOnlyUnchecked(test))
         return line`The test keeps its points, but a run broke a law that the course's own tests don't check:\n\n${message}`;
       if (keepsPoints(test))
-        return line`The test keeps its points, but an extra run failed. ${shown(EXTRA_RUN_WORDS)}\n\n${message}`;
+        return line`The test keeps its points, but an extra run failed. ${shown(EXTRA_RUN_EXPLANATION)}\n\n${message}`;
       const rest = seedsRun < seedsPlanned ? line` Those that didn't run earn nothing.` : "";
       return line`${seedsPassed} of ${counted(seedsPlanned, "seed")} passed.${rest} The first failure:\n\n${message}`;
     }
@@ -215,6 +215,6 @@ export function oneLine(text: string): Shown {
 export function cut(text: Shown, max: number): Shown {
   if (text.length <= max) return text;
   // Don't split a surrogate pair.
-  const kept = text.slice(0, max).replace(/[\uD800-\uDBFF]$/, "");
-  return line`${shownLines(kept)}\n… ${text.length - kept.length} more characters`;
+  const prefix = text.slice(0, max).replace(/[\uD800-\uDBFF]$/, "");
+  return line`${shownLines(prefix)}\n… ${text.length - prefix.length} more characters`;
 }

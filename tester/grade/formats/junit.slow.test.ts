@@ -6,9 +6,9 @@ import { validateXML } from "xmllint-wasm";
 import { FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE } from "../grade.fixture";
 import { anyGrade } from "./any-grade.fixture";
 import { golden } from "./golden-file.fixture";
-import { displayed } from "../../base/text/displayed";
+import { escapeDeep } from "../../base/text/displayed";
 import { itemsOf, oneLine } from "./item";
-import { junit } from "./junit";
+import { formatJunit } from "./junit";
 
 /** Set JUNIT_XSD to validate against another schema, such as Jenkins's junit-10.xsd. */
 const SCHEMA = process.env.JUNIT_XSD ?? join(__dirname, "junit.xsd");
@@ -34,26 +34,26 @@ function read(text: string): Document {
 }
 
 test("junit.xml", async () => {
-  const text = junit([FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE]);
+  const text = formatJunit([FULL_GRADE, MIXED_GRADE, UNJUDGED_GRADE]);
   expect(text).toBe(golden("junit.xml", text));
   expect(await errorsIn([text])).toEqual([]);
 });
 
 test("the output for any class matches the schema", async () => {
-  const texts = fc.sample(fc.array(anyGrade, { maxLength: 3 }), 50).map((grades) => junit(grades));
+  const texts = fc.sample(fc.array(anyGrade, { maxLength: 3 }), 50).map((grades) => formatJunit(grades));
   expect(await errorsIn(texts)).toEqual([]);
 });
 
 test("names and messages are parsed back as displayed", () => {
   fc.assert(
     fc.property(anyGrade, (grade) => {
-      const cases = Array.from(read(junit([grade])).getElementsByTagName("testcase"));
+      const cases = Array.from(read(formatJunit([grade])).getElementsByTagName("testcase"));
       const items = itemsOf(grade);
       expect(cases).toHaveLength(items.length);
       for (const [i, { name, lab, status, message }] of items.entries()) {
         expect(cases[i].getAttribute("name")).toContain(name);
         expect(cases[i].getAttribute("classname")).toBe(
-          oneLine(`${displayed(grade).submission.replace(/\./g, "_")}.${lab}`),
+          oneLine(`${escapeDeep(grade).submission.replace(/\./g, "_")}.${lab}`),
         );
         if (status !== "passed") expect(cases[i].textContent!.trim()).toBe(message.trim());
       }
@@ -62,7 +62,7 @@ test("names and messages are parsed back as displayed", () => {
 });
 
 test("the schema rejects invalid output", async () => {
-  const right = junit([MIXED_GRADE]);
+  const right = formatJunit([MIXED_GRADE]);
   const wrongs = [
     right.replace(/tests="\d+"/, 'tests="many"'),
     right.replace("<failure", "<oops").replace("</failure", "</oops"),

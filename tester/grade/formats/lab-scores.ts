@@ -1,5 +1,5 @@
 /** Reshapes a score sheet for platforms that add up the lab parts, and for courses with defaults before 0.6. */
-import { roundPoints, roundedTogether } from "../../score/round-points";
+import { roundPoints, roundPreservingSum } from "../../score/round-points";
 import type { Sheet } from "../../score/sheet";
 import { sumBy } from "../../base/sum";
 import type { Grade } from "../result";
@@ -14,16 +14,16 @@ type Amount = Pick<Sheet, "earned" | "points">;
  * @param parts the points to spread it over; by default the weighted ones
  */
 export function labScores(
-  { earned: total, points: most, subtotal, ...sheet }: Sheet,
+  { earned: total, points: maximum, subtotal, ...sheet }: Sheet,
   parts: readonly Amount[] = sheet.parts.map(({ weighted }) => weighted),
 ): number[] {
   const exact = parts.map(({ earned, points }) => {
     if (total === subtotal) return earned;
     if (total < subtotal) return (earned * total) / subtotal;
-    if (total <= most) return earned + ((points - earned) * (total - subtotal)) / (most - subtotal);
-    return most === 0 ? total / parts.length : (points * total) / most;
+    if (total <= maximum) return earned + ((points - earned) * (total - subtotal)) / (maximum - subtotal);
+    return maximum === 0 ? total / parts.length : (points * total) / maximum;
   });
-  return roundedTogether(exact);
+  return roundPreservingSum(exact);
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The expected numbers for the defaults of 0.5 are those that version 0.5 writes. */
 import { currentCourse, useCourse } from "../../course/course";
-import { scoredLab } from "../execute/unit";
+import { scoreLab } from "../execute/unit";
 import { gradeWith, labWith, LOST_TEST, testWith, UNKNOWN_TEST } from "../grade.fixture";
 import type { Grade } from "../result";
 import { canWrite, formatGrade, type FormatContext } from "./formats";
@@ -29,7 +29,7 @@ test.each<["0.5" | "0.6", Partial<Grade>, number[]]>([
 
 test("only older defaults give Gradescope the points so far", () => {
   const tests = [testWith({ points: 95, earned: 95 }), { ...UNKNOWN_TEST, points: 5 }];
-  const grade = gradeWith([scoredLab("2a", tests, { credit: "all", safetyCap: 80 })]);
+  const grade = gradeWith([scoreLab("2a", tests, { credit: "all", safetyCap: 80 })]);
   use("0.5");
   expect([canWrite("gradescope", grade), JSON.parse(formatGrade("gradescope", grade, CONTEXT)).score]).toEqual([
     true,

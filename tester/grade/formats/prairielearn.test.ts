@@ -10,7 +10,7 @@ import {
 } from "../grade.fixture";
 import { anyGrade } from "./any-grade.fixture";
 import { golden } from "./golden-file.fixture";
-import { prairielearn, PRAIRIELEARN_MAX_BYTES } from "./prairielearn";
+import { formatPrairieLearn, PRAIRIELEARN_MAX_BYTES } from "./prairielearn";
 import schema from "./prairielearn.schema.json";
 import { validatorOf } from "./validator.fixture";
 
@@ -21,25 +21,25 @@ test.each([
   ["prairielearn-rejected.json", gradeWith([REJECTED_LAB])],
   ["prairielearn-unjudged.json", UNJUDGED_GRADE],
 ])("%s", (file, grade) => {
-  const text = prairielearn(grade);
+  const text = formatPrairieLearn(grade);
   expect(text).toBe(golden(file, text));
   expect(errorsIn(text)).toEqual([]);
 });
 
 test("every grade matches the schema", () => {
-  fc.assert(fc.property(anyGrade, (grade) => expect(errorsIn(prairielearn(grade))).toEqual([])));
+  fc.assert(fc.property(anyGrade, (grade) => expect(errorsIn(formatPrairieLearn(grade))).toEqual([])));
 });
 
 test("a submission is gradable unless it has code errors or no verdict", () => {
   const gradable = [FULL_GRADE, MIXED_GRADE, gradeWith([REJECTED_LAB]), UNJUDGED_GRADE].map(
-    (grade) => JSON.parse(prairielearn(grade)).gradable,
+    (grade) => JSON.parse(formatPrairieLearn(grade)).gradable,
   );
   expect(gradable).toEqual([true, true, false, false]);
 });
 
 test("the output stays below 1 MB however long the feedback is", () => {
   const long = { ...FAILED_TEST, failure: { ...FAILED_TEST.failure!, message: "é".repeat(400_000) } };
-  const text = prairielearn(gradeWith([labWith(Array(8).fill(long))]));
+  const text = formatPrairieLearn(gradeWith([labWith(Array(8).fill(long))]));
   expect(Buffer.byteLength(text)).toBeLessThanOrEqual(PRAIRIELEARN_MAX_BYTES);
   expect(JSON.parse(text).tests[7].output).toMatch(/é\n… \d+ more characters$/);
 });

@@ -1,6 +1,6 @@
 /** PrairieLearn's results.json (prairielearn.readthedocs.io, "External Grading"). */
-import { displayed } from "../../base/text/displayed";
-import { jsonFile } from "../../base/text/json";
+import { escapeDeep } from "../../base/text/displayed";
+import { formatJsonFile } from "../../base/text/json";
 import { line, paragraph, type Shown } from "../../base/text/shown";
 import type { Grade } from "../result";
 import { itemsOf, type ScoreItem, notesOf, cut } from "./item";
@@ -16,34 +16,34 @@ const MESSAGE_MAX = [100_000, 10_000, 1_000, 100];
 /**
  * Returns results.json. Rejected and ungraded submissions are marked as not gradable, so they don't use up an attempt.
  */
-export function prairielearn(grade: Grade): string {
+export function formatPrairieLearn(grade: Grade): string {
   const items = itemsOf(grade);
   for (const max of MESSAGE_MAX) {
-    const text = jsonFile(resultsOf(grade, items, max));
+    const text = formatJsonFile(buildResults(grade, items, max));
     if (Buffer.byteLength(text) <= PRAIRIELEARN_MAX_BYTES) return text;
   }
-  return jsonFile(resultsOf(grade, [], 0));
+  return formatJsonFile(buildResults(grade, [], 0));
 }
 
-function resultsOf(grade: Grade, items: readonly ScoreItem[], max: number) {
+function buildResults(grade: Grade, items: readonly ScoreItem[], max: number) {
   const sheet = sheetOf(grade);
   const { earned, points, share } = sheet;
-  const errors = formatErrors(grade, sheet, max);
+  const errors = reasonsNotGradable(grade, sheet, max);
   if (errors.length > 0) {
-    const output = paragraph(displayed(grade.notes));
+    const output = paragraph(escapeDeep(grade.notes));
     return { gradable: false, message: "The submission wasn't graded.", output, format_errors: errors };
   }
   return {
     gradable: true,
     score: Math.min(1, share),
     message: `${earned} of ${points} points`,
-    output: paragraph([...notesOf(grade, sheet), ...displayed(sheetLines(grade, sheet))]),
+    output: paragraph([...notesOf(grade, sheet), ...escapeDeep(sheetLines(grade, sheet))]),
     tests: items.map((item) => testOf(item, max)),
   };
 }
 
 /** Returns the reasons why there is no score, if any. One rejected lab part doesn't void the points of another. */
-function formatErrors(grade: Grade, { certainty }: GradeSheet, max: number): Shown[] {
+function reasonsNotGradable(grade: Grade, { certainty }: GradeSheet, max: number): Shown[] {
   // An instructor may have graded a rejected submission by hand.
   const isRejected =
     grade.adjustments === undefined && grade.labs.every(({ status }) => status === "rejected" || status === "not-run");

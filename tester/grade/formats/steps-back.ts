@@ -8,7 +8,7 @@ import { platformOfManifest } from "../platforms/platforms";
 import type { GradesFile } from "../result";
 import type { Feedback } from "./feedback-zip";
 
-interface Written {
+interface WrittenFiles {
   gradebook: { platform: Platform | undefined; file: string } | undefined;
   feedback: Feedback | undefined;
 }
@@ -18,16 +18,16 @@ interface Written {
  *
  * @param out the grades folder, as the instructions should name it
  */
-export function stepsBack(
+export function listPublishingSteps(
   { ledger = [], provenance }: GradesFile,
   out: string,
-  { gradebook, feedback }: Written,
+  { gradebook, feedback }: WrittenFiles,
 ): string[] {
   if (provenance?.shard !== undefined) return [];
   const listing = ledger.map(({ entry }) => platformOfManifest(entry));
   const steps = [...new Set([gradebook?.platform, feedback?.platform, ...listing])].flatMap(
     (platform) =>
-      platform?.stepsBack?.({
+      platform?.publishingSteps?.({
         out,
         gradebook: gradebook?.platform === platform ? join(out, gradebook.file) : undefined,
         feedback: feedback?.platform === platform ? join(out, feedback.zip) : undefined,

@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FAILED_TEST, FAULT_LAB, gradeWith, labWith, REJECTED_LAB, testWith, UNKNOWN_TEST } from "../grade.fixture";
-import { changedLines, huntGrade, ruleIn } from "./hunt-grade";
+import { countChangedLines, huntGrade, parseNamedRule } from "./hunt-grade";
 import { Roster } from "../roster/roster";
-import { exercisesOf, rosterOf, type Exercise } from "./hunt-key";
+import { assignExercises, rosterFromKey, type Exercise } from "./hunt-key";
 import type { Grade, LabGrade } from "../result";
 
 const PROGRAM = `import { sleep } from "raftlab";
@@ -37,7 +37,7 @@ test.each([
   [`export const rule: string = 'One vote a term ';`, "one-vote-a-term"],
   [`/** such as "applied-once-in-order" */\nexport const rule = "";`, undefined],
   ["", undefined],
-])("an answer is parsed leniently: %s", (answer, rule) => expect(ruleIn(answer)).toBe(rule));
+])("an answer is parsed leniently: %s", (answer, rule) => expect(parseNamedRule(answer)).toBe(rule));
 
 describe("counting changed lines", () => {
   test("formatting, comments, types and unimported files don't count", () => {
@@ -46,23 +46,23 @@ describe("counting changed lines", () => {
       `// mine\n${PROGRAM.replace("start(): number {", "start()\n  {").replace("return 1", "return (1)")}`,
     );
     write("notes.ts", "export const notes = [1, 2, 3];\n");
-    expect(changedLines(PROGRAM, impl)).toBe(0);
+    expect(countChangedLines(PROGRAM, impl)).toBe(0);
   });
 
   test("wrapping a call, an object or a list doesn't count", () => {
     const before = `${PROGRAM}console.log(1, { a: 1, b: [2, 3] });\n`;
     write("raft.ts", `${PROGRAM}console.log(\n1,\n{\n/* first */\na: 1,\nb: [\n2,\n3,\n],\n},\n);\n`);
-    expect(changedLines(before, impl)).toBe(0);
+    expect(countChangedLines(before, impl)).toBe(0);
   });
 
   test("changed, added and removed lines count, including in imported files", () => {
     write("raft.ts", PROGRAM.replace("return 1", "return 2"));
-    expect(changedLines(PROGRAM, impl)).toBe(1);
+    expect(countChangedLines(PROGRAM, impl)).toBe(1);
     write("raft.ts", PROGRAM.replace("    void sleep(1);\n", ""));
-    expect(changedLines(PROGRAM, impl)).toBeGreaterThanOrEqual(1);
+    expect(countChangedLines(PROGRAM, impl)).toBeGreaterThanOrEqual(1);
     write("own.ts", `export class Raft {\n${"  x = 1;\n".repeat(30)}}\n`);
     write("raft.ts", `export { Raft } from "./own";\n`);
-    expect(changedLines(PROGRAM, impl)).toBeGreaterThanOrEqual(30);
+    expect(countChangedLines(PROGRAM, impl)).toBeGreaterThanOrEqual(30);
   });
 });
 
@@ -119,8 +119,8 @@ describe("points", () => {
 test("a submission's owner is found by name, number or login", () => {
   const bob = { ...EXERCISE, student: { name: "Bob B", id: "7", login: "bb1", section: "" }, folder: "bb1" };
   const key = { format: "raftlab/hunt/1" as const, lab: "2a", salt: "", exercises: [EXERCISE, bob] };
-  const roster = rosterOf(key);
-  const exercises = exercisesOf(roster.students, key);
+  const roster = rosterFromKey(key);
+  const exercises = assignExercises(roster.students, key);
   const found = ["ada", "bbob", "bb1", "7", "eve"].map((name) => exercises.get(roster.ownersOf(name)[0])?.folder);
   expect(found).toEqual(["ada", "bb1", "bb1", "bb1", undefined]);
 });
@@ -129,5 +129,5 @@ test("a new namesake doesn't get a classmate's exercise", () => {
   const first = { ...EXERCISE, student: { name: "Kim Lee", id: "", login: "kim", section: "" } };
   const key = { format: "raftlab/hunt/1" as const, lab: "2a", salt: "", exercises: [first] };
   const { students } = new Roster("name,id,login\nKim Lee,8,\nKim Lee,7,kim");
-  expect([...exercisesOf(students, key).keys()].map(({ id }) => id)).toEqual(["7"]);
+  expect([...assignExercises(students, key).keys()].map(({ id }) => id)).toEqual(["7"]);
 });

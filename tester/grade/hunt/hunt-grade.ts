@@ -13,18 +13,18 @@ import { buildSync, transformSync, type BuildOptions } from "esbuild";
 import { labName } from "../../report/terminal/test-lines";
 import { HUNT_FILE } from "../../run/gate/compile";
 import { NODE_SPECIFIERS } from "../../engine/runtime/node-modules/names";
-import { lookupAmong, withExactImports } from "../../submission/imports";
+import { createLookup, withExactImports } from "../../submission/imports";
 import { Sources } from "../../submission/sources";
-import { type Exercise, exercisesOf, huntOf, rosterOf, huntKeyIn } from "./hunt-key";
+import { type Exercise, assignExercises, huntIdOf, rosterFromKey, readHuntKey } from "./hunt-key";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { stageFiles } from "../candidate/candidates";
-import { scoredLab } from "../execute/unit";
+import { scoreLab } from "../execute/unit";
 import { earnedBySeeds } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
 import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import type { Enrollment, Roster } from "../roster/roster";
-import { matchOf } from "../students/match/owners";
+import { matchSubmission } from "../students/match/owners";
 
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;
 
@@ -35,7 +35,7 @@ const RULES: PartRules = { credit: "all" };
 export const FIX_LINES_MAX = 20;
 
 /** Returns a program's compiled lines, so that layout, comments, types and unused files don't count. */
-function linesOf(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[] {
+function compileToLines(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[] {
   const { outputFiles } = buildSync({
     ...program,
     bundle: true,
@@ -55,30 +55,30 @@ function linesOf(program: Pick<BuildOptions, "entryPoints" | "stdin">): string[]
 /**
  * Returns a submission's compiled lines. It compiles a copy with exact import paths, so that esbuild can resolve them.
  */
-function linesIn(sources: Sources): string[] {
-  const lookup = lookupAmong(sources.files);
+function compileSubmissionToLines(sources: Sources): string[] {
+  const lookup = createLookup(sources.files);
   const exact = sources.files.map((file) => ({ name: file.name, text: withExactImports(file, lookup) }));
   const folder = mkdtempSync(join(tmpdir(), "raftlab-hunt-"));
   try {
     stageFiles(exact, folder);
-    return linesOf({ entryPoints: [join(folder, sources.findByName("raft.ts")!.name)] });
+    return compileToLines({ entryPoints: [join(folder, sources.findByName("raft.ts")!.name)] });
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
 /** Returns the number of lines added or the number removed between `before` and `impl`, whichever is larger. */
-export function changedLines(before: string, impl: string): number {
-  const old = linesOf({ stdin: { contents: before, loader: "ts" } });
-  const now = linesIn(new Sources(impl));
+export function countChangedLines(before: string, impl: string): number {
+  const old = compileToLines({ stdin: { contents: before, loader: "ts" } });
+  const now = compileSubmissionToLines(new Sources(impl));
   const copies = groupBy(old, String);
   // Each old line can match only one new line.
-  const kept = now.filter((line) => copies.get(line)?.pop() !== undefined);
-  return Math.max(old.length, now.length) - kept.length;
+  const unchanged = now.filter((line) => copies.get(line)?.pop() !== undefined);
+  return Math.max(old.length, now.length) - unchanged.length;
 }
 
 /** Returns the normalized name in `rule = "…"`, or undefined if the student left it empty. */
-export function ruleIn(answer: string): string | undefined {
+export function parseNamedRule(answer: string): string | undefined {
   const named = /\brule\b[^=;]*=\s*(["'`])(.*?)\1/.exec(answer)?.[2];
   const rule = named
     ?.trim()
@@ -87,43 +87,47 @@ export function ruleIn(answer: string): string | undefined {
   return rule === "" ? undefined : rule;
 }
 
-function test(name: keyof typeof HUNT_POINTS, title: string, rest: Pick<TestGrade, "verdict" | "hash" | "note">) {
+function makeHuntTest(
+  name: keyof typeof HUNT_POINTS,
+  title: string,
+  rest: Pick<TestGrade, "verdict" | "hash" | "note">,
+) {
   const points = HUNT_POINTS[name];
   const seeds = { seedsPlanned: 1, seedsRun: 1, seedsPassed: rest.verdict === "pass" ? 1 : 0 };
   return { scenario: name, title, points, earned: earnedBySeeds({ points, ...seeds }, RULES), ...seeds, ...rest };
 }
 
-function gradeOfRule(answer: string, { rules, sin }: Exercise): TestGrade {
-  const named = ruleIn(answer);
+function gradeRule(answer: string, { rules, sin }: Exercise): TestGrade {
+  const named = parseNamedRule(answer);
   const opening = named === undefined ? `${HUNT_FILE} doesn't name a rule.` : `You named ${named}.`;
   const verdict = named !== undefined && rules.includes(named) ? "pass" : "fail";
   const note = verdict === "pass" ? opening : `${opening} The program broke ${rules[0]}: ${sin}`;
-  return test("rule", "the rule that the program broke", { verdict, note, hash: sha256([named ?? ""]) });
+  return makeHuntTest("rule", "the rule that the program broke", { verdict, note, hash: sha256([named ?? ""]) });
 }
 
 /** Every test of the lab part must pass, so that a change that only masks the bug fails. */
-function gradeOfFix({ lab, tests }: LabGrade, changed: number): TestGrade {
-  const lost = tests.filter(({ verdict }) => verdict !== "pass");
-  const unknown = lost.every(({ verdict }) => verdict === "unknown") ? lost.at(0) : undefined;
+function gradeFix({ lab, tests }: LabGrade, changed: number): TestGrade {
+  const notPassed = tests.filter(({ verdict }) => verdict !== "pass");
+  const unknown = notPassed.every(({ verdict }) => verdict === "unknown") ? notPassed.at(0) : undefined;
   const title = `the fix: every test of Lab ${labName(lab)} passes`;
-  const isAnother = changed > FIX_LINES_MAX;
-  const verdict = isAnother ? "fail" : lost.length === 0 ? "pass" : unknown === undefined ? "fail" : "unknown";
-  const note = isAnother
+  const isRewrite = changed > FIX_LINES_MAX;
+  const verdict = isRewrite ? "fail" : notPassed.length === 0 ? "pass" : unknown === undefined ? "fail" : "unknown";
+  const note = isRewrite
     ? `${counted(changed, "line")} differ from the program that you were given. A fix may change at most ${FIX_LINES_MAX} lines.`
     : verdict === "fail"
-      ? `${lost.length} of ${counted(tests.length, "test")} don't pass.`
+      ? `${notPassed.length} of ${counted(tests.length, "test")} don't pass.`
       : undefined;
   return {
-    ...test("fix", title, { verdict, note, hash: sha256([tests.map(({ hash }) => hash).join("\n")]) }),
+    ...makeHuntTest("fix", title, { verdict, note, hash: sha256([tests.map(({ hash }) => hash).join("\n")]) }),
     seedsPlanned: sumBy(tests, (each) => each.seedsPlanned),
     seedsRun: sumBy(tests, (each) => each.seedsRun),
     seedsPassed: sumBy(tests, (each) => each.seedsPassed),
     ...(verdict === "unknown" ? { reason: unknown?.reason } : {}),
-    failure: isAnother ? undefined : lost.find(({ failure }) => failure !== undefined)?.failure,
+    failure: isRewrite ? undefined : notPassed.find(({ failure }) => failure !== undefined)?.failure,
   };
 }
 
-function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string): LabGrade {
+function gradeHuntLab(lab: LabGrade, exercise: Exercise | undefined, impl: string): LabGrade {
   const points = HUNT_POINTS.fix + HUNT_POINTS.rule;
   if (lab.status === "fault") return { ...lab, points };
   if (exercise === undefined) {
@@ -132,8 +136,8 @@ function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string):
   }
   if (lab.status !== "graded") return { ...lab, points };
   const answer = new Sources(impl).findByName(HUNT_FILE)?.text ?? "";
-  const tests = [gradeOfFix(lab, changedLines(exercise.program, impl)), gradeOfRule(answer, exercise)];
-  return { ...scoredLab(lab.lab, tests, RULES), ...(lab.thoroughness && { thoroughness: lab.thoroughness }) };
+  const tests = [gradeFix(lab, countChangedLines(exercise.program, impl)), gradeRule(answer, exercise)];
+  return { ...scoreLab(lab.lab, tests, RULES), ...(lab.thoroughness && { thoroughness: lab.thoroughness }) };
 }
 
 /**
@@ -144,7 +148,7 @@ function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string):
  * @param impl the folder with the submission's files
  */
 export function huntGrade(graded: Grade, exercise: Exercise | undefined, impl: string): Grade {
-  return { ...graded, labs: graded.labs.map((lab) => huntedLab(lab, exercise, impl)) };
+  return { ...graded, labs: graded.labs.map((lab) => gradeHuntLab(lab, exercise, impl)) };
 }
 
 /** What a bug hunt changes in a grading. */
@@ -158,24 +162,24 @@ export interface Hunt {
   judged: (
     tested: readonly Grade[],
     candidates: readonly Candidate[],
-    held: readonly HandedIn[],
+    handedIn: readonly HandedIn[],
     table?: Enrollment,
   ) => readonly Grade[];
 }
 
 /** @param file the hunt's key @throws UsageError */
-export function huntFrom(file: string): Hunt {
-  const key = huntKeyIn(file);
-  const roster = rosterOf(key);
-  const judged: Hunt["judged"] = (tested, candidates, held, table = roster) => {
-    const authors = indexBy(held, "name");
+export function loadHunt(file: string): Hunt {
+  const key = readHuntKey(file);
+  const roster = rosterFromKey(key);
+  const gradeAll: Hunt["judged"] = (tested, candidates, handedIn, table = roster) => {
+    const authors = indexBy(handedIn, "name");
     const copies = indexBy(candidates, "name");
-    const exercises = exercisesOf(table.students, key);
+    const exercises = assignExercises(table.students, key);
     return tested.map((grade) => {
-      const { owners } = matchOf(table.directory, grade.submission, authors.get(grade.submission));
+      const { owners } = matchSubmission(table.directory, grade.submission, authors.get(grade.submission));
       const exercise = owners.length === 1 ? exercises.get(owners[0]) : undefined;
       return huntGrade(grade, exercise, copies.get(grade.submission)!.impl);
     });
   };
-  return { labs: [key.lab], roster, id: huntOf(key), judged };
+  return { labs: [key.lab], roster, id: huntIdOf(key), judged: gradeAll };
 }

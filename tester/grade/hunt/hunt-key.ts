@@ -2,16 +2,16 @@
  * The answer key of a bug hunt, an exercise in which each student gets a Raft with a planted bug. It holds each
  * student's buggy program. `raftlab hunt` writes it, and `raftlab grade` reads it.
  */
-import { parsedJson } from "../../base/text/json";
+import { tryParseJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";
 import { sha256 } from "../../base/platform/sha256";
-import { typedText } from "../../base/typed-path";
+import { readUserText } from "../../base/typed-path";
 import { UsageError } from "../../base/usage-error";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
 import { Roster } from "../roster/roster";
 import { STUDENT_COLUMNS, studentSchema } from "../student";
-import { objectionIn } from "../result";
+import { describeZodError } from "../result";
 import type { Person } from "../roster/table/person";
 import { Pairs, RULES } from "../students/join/pair-up";
 import { personFrom } from "../students/join/convert";
@@ -45,11 +45,11 @@ const huntKeySchema = z.strictObject({
 
 export type HuntKey = z.infer<typeof huntKeySchema>;
 
-export function huntOf(key: HuntKey): string {
+export function huntIdOf(key: HuntKey): string {
   return sha256([JSON.stringify(key)]).slice(0, 12);
 }
 
-export function rosterOf({ exercises }: Pick<HuntKey, "exercises">): Roster {
+export function rosterFromKey({ exercises }: Pick<HuntKey, "exercises">): Roster {
   return new Roster(
     stringify(
       exercises.map(({ student }) => student),
@@ -59,7 +59,7 @@ export function rosterOf({ exercises }: Pick<HuntKey, "exercises">): Roster {
 }
 
 /** Joins the key's students to those of the class. No exercise goes to two of them. */
-export function exercisesOf<T extends Person>(students: readonly T[], { exercises }: HuntKey): Map<T, Exercise> {
+export function assignExercises<T extends Person>(students: readonly T[], { exercises }: HuntKey): Map<T, Exercise> {
   return new Pairs<T, Exercise>().add(
     [...RULES.certain, ...RULES.guessed],
     [students, (student) => student],
@@ -68,11 +68,11 @@ export function exercisesOf<T extends Person>(students: readonly T[], { exercise
 }
 
 /** The size limit for an answer key, which takes about 20 KB per student. */
-const KEY_BYTES_MOST = 256 * 1024 * 1024;
+const KEY_BYTES_MAX = 256 * 1024 * 1024;
 
 /** Reads the key that `raftlab hunt` wrote. @throws UsageError */
-export function huntKeyIn(file: string): HuntKey {
-  const read = parseStored(huntKeySchema, parsedJson(typedText(file, KEY_BYTES_MOST)));
+export function readHuntKey(file: string): HuntKey {
+  const read = parseStored(huntKeySchema, tryParseJson(readUserText(file, KEY_BYTES_MAX)));
   if (read.success) return read.data;
-  throw new UsageError(`${file} isn't the key.json that raftlab hunt wrote (${objectionIn(read.error)}).`);
+  throw new UsageError(`${file} isn't the key.json that raftlab hunt wrote (${describeZodError(read.error)}).`);
 }

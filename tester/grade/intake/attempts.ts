@@ -7,15 +7,15 @@ import { foldName, isDocument, isDraft, isTestFile, showName } from "../../submi
 import { isMainFile } from "../../submission/take";
 import { languageOfFile } from "../../submission/languages";
 import { originalName } from "../../submission/restored-names";
-import { specifiersIn } from "../../submission/imports";
-import { textAt } from "../../submission/source-text";
+import { findRelativeSpecifiers } from "../../submission/imports";
+import { readTextOrEmpty } from "../../submission/source-text";
 import type { DownloadEntry } from "./download";
 import { collectForLabs } from "../candidate/for-labs";
 import { LooseFiles, type Submission, type UploadPath, isEntryFile } from "../candidate/submission";
 import { declaresRaft, mainFileOf } from "../candidate/rivals";
 
 /** The name in an import such as `"./log.js"`. */
-const IMPORTED = /["'`]\.\/([^"'`\n/]+)["'`]/g;
+const IMPORT_PATTERN = /["'`]\.\/([^"'`\n/]+)["'`]/g;
 
 function stemOf(file: string): string {
   const name = file.toLowerCase();
@@ -23,9 +23,9 @@ function stemOf(file: string): string {
 }
 
 /** Returns a file's imports, or none if it is unreadable. That error is reported later, when the submission is read. */
-function importsOf(path: string): string[] {
-  const text = textAt(new LooseFiles(new Map([["file", path]])), ["file"]);
-  return [...text.matchAll(IMPORTED)].map(([, name]) => stemOf(name));
+function readImports(path: string): string[] {
+  const text = readTextOrEmpty(new LooseFiles(new Map([["file", path]])), ["file"]);
+  return [...text.matchAll(IMPORT_PATTERN)].map(([, name]) => stemOf(name));
 }
 
 /**
@@ -35,19 +35,19 @@ function importsOf(path: string): string[] {
  * @param uploads one student's files, oldest first
  * @param version matches the platform's suffix. That may also be part of a name, so the student's imports decide.
  */
-function ownNames(uploads: readonly { file: string; path: string }[], version: RegExp): string[] {
+function restoreOriginalNames(uploads: readonly { file: string; path: string }[], version: RegExp): string[] {
   const sources = uploads.filter(({ file }) => /\.ts$/i.test(originalName(file)));
-  const imported = new Set(sources.flatMap(({ path }) => importsOf(path)));
+  const imported = new Set(sources.flatMap(({ path }) => readImports(path)));
   const files = uploads.map(({ file }) => (imported.has(stemOf(file)) || isDraft(file) ? file : originalName(file)));
-  const isWanted = (file: string): boolean => imported.has(stemOf(file)) || isEntryFile(`${stemOf(file)}.ts`);
-  const plainOf = (file: string): string => file.replace(version, "");
+  const isNeeded = (file: string): boolean => imported.has(stemOf(file)) || isEntryFile(`${stemOf(file)}.ts`);
+  const withoutVersion = (file: string): string => file.replace(version, "");
   return files.map((file) => {
-    const plain = plainOf(file);
+    const plain = withoutVersion(file);
     // If "./log" and "./log-2" are both imported and `log-2-1.ts` exists, that file is the real `log-2.ts`, and the
     // upload named `log-2.ts` is a re-upload of `log.ts`.
-    const isOwn =
-      isWanted(file) && !(isWanted(plain) && files.some((other) => other !== file && plainOf(other) === file));
-    return !isOwn && (isWanted(plain) || files.includes(plain)) ? plain : file;
+    const isOriginalName =
+      isNeeded(file) && !(isNeeded(plain) && files.some((other) => other !== file && withoutVersion(other) === file));
+    return !isOriginalName && (isNeeded(plain) || files.includes(plain)) ? plain : file;
   });
 }
 
@@ -65,7 +65,7 @@ export function isLooseDocument({ isWhole, file }: DownloadEntry): boolean {
   return !isWhole && (isDocument(file) || isTestFile(file));
 }
 
-function wholeAttempt(entry: DownloadEntry, labs: readonly string[]): Attempt {
+function readWholeAttempt(entry: DownloadEntry, labs: readonly string[]): Attempt {
   const { path, order } = entry;
   return { entries: [entry], path, order, contents: collectForLabs(path, labs) };
 }
@@ -76,7 +76,7 @@ function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[
   if (version === undefined) return uploads;
   // Of two files with the same order number, neither is newer, so each keeps its name.
   const byOrder = groupBy(uploads, ({ order }) => order);
-  const names = ownNames(uploads, version).map((name, i, all) => {
+  const names = restoreOriginalNames(uploads, version).map((name, i, all) => {
     const twins = byOrder.get(uploads[i].order)!.filter((each) => all[uploads.indexOf(each)] === name);
     return twins.length > 1 ? uploads[i].file : name;
   });
@@ -88,20 +88,22 @@ function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[
  * Returns a sentence for the instructor if an upload that nothing imports, such as `raft_final.ts`, may be a newer
  * version of the main file.
  */
-function newerVersionIn(
+function findNewerMainFile(
   entries: readonly DownloadEntry[],
   tree: LooseFiles,
   { files }: Submission,
 ): string | undefined {
   const main = entries.find(({ file }) => file === mainFileOf(files)?.name.split("/").at(-1));
   if (main === undefined) return undefined;
-  const imported = files.flatMap(({ text }) => specifiersIn(text)).map((path) => path.replace(/\.[jt]s$/, ""));
-  const mainText = textAt(tree, [main.file]);
+  const imported = files
+    .flatMap(({ text }) => findRelativeSpecifiers(text))
+    .map((path) => path.replace(/\.[jt]s$/, ""));
+  const mainText = readTextOrEmpty(tree, [main.file]);
   const rival = entries.find(({ file, order }) => {
     if (file === main.file || order < main.order || isTestFile(file) || /\.(md|d\.ts)$/.test(file)) return false;
     if (imported.includes(`./${file.replace(/\.[jt]s$/, "")}`) || (order === main.order && file.endsWith(".js")))
       return false;
-    const text = textAt(tree, [file]);
+    const text = readTextOrEmpty(tree, [file]);
     const isVersion = /^raft[-\d ()]*\.(?!ts$)/i.test(file) && !isDocument(file);
     const isHelper = languageOfFile(file) !== undefined && !isMainFile(file) && !declaresRaft(mainText);
     return text !== mainText && (isVersion || (declaresRaft(text) && !isHelper));
@@ -109,11 +111,11 @@ function newerVersionIn(
   return rival && `${showName(rival.file)} may be a newer version of ${showName(main.file)}.`;
 }
 
-function looseAttempt(uploads: readonly DownloadEntry[], labs: readonly string[]): Attempt {
+function readLooseAttempt(uploads: readonly DownloadEntry[], labs: readonly string[]): Attempt {
   const entries = newestFiles(uploads);
   const path = new Map(entries.map((each) => [each.file, each.path]));
   const contents = collectForLabs(path, labs);
-  const doubt = contents.doubt ?? newerVersionIn(entries, new LooseFiles(path), contents);
+  const doubt = contents.doubt ?? findNewerMainFile(entries, new LooseFiles(path), contents);
   return { entries, path, order: entries.at(-1)!.order, contents: { ...contents, doubt } };
 }
 
@@ -121,12 +123,12 @@ function looseAttempt(uploads: readonly DownloadEntry[], labs: readonly string[]
  * Returns the attempts, newest first. If the platform doesn't say where an attempt ends, only an archive with code ends
  * one.
  */
-export function attemptsOf(entries: readonly DownloadEntry[], labs: readonly string[]): Attempt[] {
-  const wholes = entries.filter(({ isWhole }) => isWhole).map((entry) => wholeAttempt(entry, labs));
+export function groupIntoAttempts(entries: readonly DownloadEntry[], labs: readonly string[]): Attempt[] {
+  const wholes = entries.filter(({ isWhole }) => isWhole).map((entry) => readWholeAttempt(entry, labs));
   const ends = wholes.filter(({ contents }) => contents.instead !== "documents");
   const loose = entries.filter(({ isWhole }) => !isWhole).sort((a, b) => a.order - b.order);
   const groups = groupBy(loose, ({ attempt, order }) => attempt ?? ends.filter((end) => end.order < order).length);
-  return [...wholes, ...[...groups.values()].map((uploads) => looseAttempt(uploads, labs))].sort(
+  return [...wholes, ...[...groups.values()].map((uploads) => readLooseAttempt(uploads, labs))].sort(
     (a, b) => b.order - a.order,
   );
 }

@@ -19,7 +19,7 @@ export function namesOfAttempt({ name, attempt, owner }: DownloadEntry): string[
  *
  * @param entries those of one student or team
  */
-export function discardedAmong(
+export function findDiscarded(
   entries: readonly DownloadEntry[],
   isForNobody: (name: string) => boolean,
 ): DownloadEntry[] {

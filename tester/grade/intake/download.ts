@@ -6,13 +6,13 @@ import { join } from "node:path";
 import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from "../../submission/file-name";
 import { byName, type TreeItem } from "../../submission/tree";
 import { FolderTree } from "../../submission/folder-tree";
-import { surveyOf } from "../../submission/survey";
+import { surveyFiles } from "../../submission/survey";
 import type { Skipped, Unpacked } from "../../submission/unpack-zip";
 import type { Directory, KnownStudent } from "../students/match/directory";
-import { matchOf } from "../students/match/owners";
+import { matchSubmission } from "../students/match/owners";
 import { isCollection } from "./folder-words";
 import { readManifests, type DownloadManifest } from "./manifest";
-import { readNames } from "./read-names";
+import { parseUploadNames } from "./read-names";
 import type { ListedSubmission, Platform, Upload } from "../platforms/platform";
 import { platformOfManifest } from "../platforms/platforms";
 import { lostItems, NOTHING_UNPACKED } from "./skipped-files";
@@ -53,12 +53,12 @@ export function isHousekeeping(name: string): boolean {
 
 /** Whether a folder such as `late/` has no files. A student's empty folder is a submission. */
 function isEmptyCollection(name: string, path: string, roster: Directory<KnownStudent> | undefined): boolean {
-  if (!isCollection(name) || (roster !== undefined && matchOf(roster, name).owners.length > 0)) return false;
-  const { files, isComplete } = surveyOf(new FolderTree(path));
+  if (!isCollection(name) || (roster !== undefined && matchSubmission(roster, name).owners.length > 0)) return false;
+  const { files, isComplete } = surveyFiles(new FolderTree(path));
   return isComplete && files.length === 0;
 }
 
-function dismissalOf(
+function whyNotASubmission(
   { name, kind }: TreeItem,
   path: string,
   platformInfo: Partial<DownloadEntry> | undefined,
@@ -72,7 +72,7 @@ function dismissalOf(
 }
 
 /** Returns an entry for each item, and for each submission that a manifest lists but the download lacks. */
-export function entriesOf(
+export function listEntries(
   { folder, items: onDisk, manifest, unpacked }: Download,
   roster: Directory<KnownStudent> | undefined,
 ): DownloadEntry[] {
@@ -83,7 +83,7 @@ export function entriesOf(
   const missing = [...manifest.submissions.keys()]
     .filter((name) => !stems.has(name))
     .map((name): TreeItem => ({ name, kind: "other" }));
-  const named = readNames(
+  const named = parseUploadNames(
     items.map(({ name }) => name).filter((name) => !isHousekeeping(name)),
     roster,
   );
@@ -93,11 +93,11 @@ export function entriesOf(
     const platformInfo: Partial<DownloadEntry> | undefined = metadata
       ? { ...metadata, order: metadata.submittedAtMs ?? NaN }
       : named.get(name);
-    const plain = { owner: stemOf(item), file: "", isLate: false, order: NaN, isText: false };
+    const defaults = { owner: stemOf(item), file: "", isLate: false, order: NaN, isText: false };
     const isWhole = kind !== "file" || (archiveEnding(name) !== undefined && !isDocument(name)) || !platformInfo?.file;
     const path = join(folder, name);
     const skipped = unpacked.skipped.filter((each) => each.path[0] === name);
-    const dismissal = dismissalOf(item, path, platformInfo, roster);
-    return { ...plain, ...platformInfo, name, path, isWhole, dismissal, skipped };
+    const dismissal = whyNotASubmission(item, path, platformInfo, roster);
+    return { ...defaults, ...platformInfo, name, path, isWhole, dismissal, skipped };
   });
 }

@@ -4,7 +4,7 @@
  */
 
 /** Matches the names that anyone may give to a folder of code. */
-export const COMMON_NAME =
+export const GENERIC_FOLDER_NAME =
   /^(src|source|code|solutions?|submissions?|reference|tests?|docs?|old|new|final|backup|\d{1,2})$/i;
 
 const ASSIGNMENT_WORD = /^(my|raft|paxos|labs?|assignment|homework|hw|project|pset|work|main|master)$/;
@@ -23,7 +23,7 @@ function wordsIn(name: string): string[] {
 
 /** Whether a folder's name says something other than that it holds code. A plain number may be a student's id. */
 export function mayNameStudent(name: string): boolean {
-  if (COMMON_NAME.test(name) || isCollection(name)) return false;
+  if (GENERIC_FOLDER_NAME.test(name) || isCollection(name)) return false;
   return /^\d+$/.test(name) || !wordsIn(name).every((word) => ASSIGNMENT_WORD.test(word));
 }
 

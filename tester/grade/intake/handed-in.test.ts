@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { listDownload } from "./download";
-import { handedIn, isUnlisted, type Inventory } from "./handed-in";
+import { buildInventory, isUnlisted, type Inventory } from "./handed-in";
 import { collectSubmission } from "../candidate/submission";
 
 let folder: string;
@@ -15,7 +15,7 @@ function put(...names: string[]): void {
     writeFileSync(join(folder, name), `// ${name}`);
   }
 }
-const takeInventory = (): Inventory => handedIn(listDownload(folder));
+const takeInventory = (): Inventory => buildInventory(listDownload(folder));
 const entriesThatAre = (wanted: string): string[] =>
   takeInventory()
     .rows.filter(({ state }) => state === wanted)

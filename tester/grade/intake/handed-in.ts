@@ -9,9 +9,9 @@ import { byName } from "../../submission/tree";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { possibleTeamsAmong } from "../students/match/owners";
 import { isLooseDocument, type Attempt } from "./attempts";
-import { sharedStart } from "../submission-names";
+import { sharedPrefix } from "../submission-names";
 import type { AuthorInfo } from "./author-info";
-import { entriesOf, type Download, type DownloadEntry, isHousekeeping } from "./download";
+import { listEntries, type Download, type DownloadEntry, isHousekeeping } from "./download";
 
 import { byEntry } from "./ledger";
 import type { LedgerRow } from "../result";
@@ -20,9 +20,9 @@ import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { openDownload, withoutWrapper } from "./open-download";
 import { accountIn, platformOfNumbered } from "../platforms/platforms";
 import { warningsAbout } from "./skipped-files";
-import { type Listener, tellList, warnOfAll, warning } from "../listener";
-import { discardedAmong, namesOfAttempt } from "./discarded";
-import { headCommitOf } from "./head-commit";
+import { type Listener, reportList, warnOfAll, warning } from "../listener";
+import { findDiscarded, namesOfAttempt } from "./discarded";
+import { readHeadCommit } from "./head-commit";
 
 /** One student's or team's submission, as the download has it. */
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs" | "assignment"> {
@@ -64,11 +64,11 @@ interface IntakeOptions {
 
 const DISCARDED = { state: "replaced", reason: "A --match gives it to nobody, so an earlier attempt counts." } as const;
 
-export function handedIn(
+export function buildInventory(
   download: Download,
   { roster, labs = [], isForNobody = () => false }: IntakeOptions = {},
 ): Inventory {
-  const entries = entriesOf(download, roster);
+  const entries = listEntries(download, roster);
   const rows = entries.flatMap(({ name, dismissal }): LedgerRow[] =>
     dismissal === undefined ? [] : [{ entry: name, state: "not a submission", submission: "", reason: dismissal }],
   );
@@ -76,15 +76,15 @@ export function handedIn(
     entries.filter(({ dismissal }) => dismissal === undefined),
     accountOf,
   );
-  const start = sharedStart([...owners.values()].map(([{ owner }]) => owner));
+  const start = sharedPrefix([...owners.values()].map(([{ owner }]) => owner));
   const submissions: HandedIn[] = [];
   for (const own of owners.values()) {
-    const discarded = discardedAmong(own, isForNobody);
+    const discarded = findDiscarded(own, isForNobody);
     const choice = chooseAttempt(
       own.filter((entry) => !discarded.includes(entry)),
       labs,
     );
-    const submission = submissionOf(choice, start);
+    const submission = buildSubmission(choice, start);
     submissions.push({
       ...submission,
       ...earlierNamesIn(own, submission),
@@ -128,7 +128,7 @@ export function isUnlisted({ name }: HandedIn): boolean {
   return platformOfNumbered(name) !== undefined;
 }
 
-function submissionOf(
+function buildSubmission(
   {
     attempt: {
       entries,
@@ -156,7 +156,7 @@ function submissionOf(
     openKind,
     isLate,
     submittedAtMs,
-    commit: typeof path === "string" ? headCommitOf(path) : undefined,
+    commit: typeof path === "string" ? readHeadCommit(path) : undefined,
     datesMs,
     submitters,
     platform,
@@ -174,27 +174,27 @@ export function someNames(names: readonly string[]): string {
 }
 
 /** Reports the entries that aren't graded although nothing is wrong, and those without a known author. */
-export function tellLeftOut({ rows, submissions, warnings }: Inventory, listener: Listener): void {
+export function reportLeftOut({ rows, submissions, warnings }: Inventory, listener: Listener): void {
   warnOfAll("The download's zip has unusual entries:", warnings, listener);
   const discarded = new Set(submissions.flatMap((each) => each.discarded ?? []));
-  const entries = (wanted: LedgerRow["state"]): string =>
+  const entries = (entryState: LedgerRow["state"]): string =>
     someNames(
       rows
-        .filter(({ entry, state }) => state === wanted && !isHousekeeping(entry) && !discarded.has(entry))
+        .filter(({ entry, state }) => state === entryState && !isHousekeeping(entry) && !discarded.has(entry))
         .map(({ entry }) => entry),
     );
-  tellList(
+  reportList(
     warning(listener).note,
     "These entries were ignored, because they have no uploaded code",
     entries("not a submission"),
   );
-  tellList(listener.note, "These entries were replaced by a newer or identical attempt", entries("replaced"));
+  reportList(listener.note, "These entries were replaced by a newer or identical attempt", entries("replaced"));
   const spares = submissions.flatMap(({ name, spareNote }) => (spareNote ? `${showName(name)}: ${spareNote}` : []));
   warnOfAll("These submissions have more than one Raft:", spares, listener);
   const unlisted = groupBy(submissions, ({ name }) => platformOfNumbered(name)?.manifest!.numbered!.listedIn);
   for (const [file, own] of unlisted)
     if (file !== undefined)
-      tellList(
+      reportList(
         warning(listener).note,
         `These submissions have no entry in ${file}, so their authors are unknown`,
         someNames(own.map(({ name }) => name)),
@@ -202,8 +202,8 @@ export function tellLeftOut({ rows, submissions, warnings }: Inventory, listener
 }
 
 /** Lists a download without a roster. @param scratch a folder to unpack it into @throws UsageError */
-export function submissionsIn(path: string, scratch: string, listener: Listener): Inventory {
-  const inventory = handedIn(withoutWrapper(openDownload(path, scratch), scratch));
-  tellLeftOut(inventory, listener);
+export function listSubmissions(path: string, scratch: string, listener: Listener): Inventory {
+  const inventory = buildInventory(withoutWrapper(openDownload(path, scratch), scratch));
+  reportLeftOut(inventory, listener);
   return inventory;
 }

@@ -1,16 +1,16 @@
 /** Reads which commit a clone has checked out. It doesn't run git, which would obey the folder's own configuration. */
 import { isFile, isFolder } from "../../base/disk";
 import { FolderTree } from "../../submission/folder-tree";
-import { textAt } from "../../submission/source-text";
+import { readTextOrEmpty } from "../../submission/source-text";
 
 const COMMIT = /^[0-9a-f]{40,64}\b/;
 
 /** Returns undefined unless the path is a clone. */
-export function headCommitOf(path: string): string | undefined {
+export function readHeadCommit(path: string): string | undefined {
   if (!isFolder(`${path}/.git`)) return undefined;
   const tree = new FolderTree(path);
   const read = (file: string): string =>
-    isFile(`${path}/.git/${file}`) ? textAt(tree, [".git", ...file.split("/")]) : "";
+    isFile(`${path}/.git/${file}`) ? readTextOrEmpty(tree, [".git", ...file.split("/")]) : "";
   const head = read("HEAD");
   const branch = /^ref: (refs(?:\/[^./\\\s][^/\\\s]*)+)$/m.exec(head)?.[1];
   if (branch === undefined) return COMMIT.exec(head)?.[0];

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { confinementFrom } from "../../run/sandbox/choose-confinement";
+import { chooseConfinement } from "../../run/sandbox/choose-confinement";
 import { gradeClass } from "../commands/grade-class";
 import { folderWith } from "../folder/files.fixture";
 import { noListener } from "../listener";
@@ -160,7 +160,7 @@ test("the command doesn't say that the students in a packed download submitted n
     labs: ["2a"],
     jobs: 1,
     timeoutMs: 600_000,
-    confined: confinementFrom("none"),
+    confined: chooseConfinement("none"),
     env: {},
   };
   const result = jest.fn();

@@ -13,15 +13,15 @@
 import { basename } from "node:path";
 import { showName } from "../../submission/file-name";
 import type { Listener } from "../listener";
-import { matchOf } from "../students/match/owners";
+import { matchSubmission } from "../students/match/owners";
 import type { Enrolled, Enrollment } from "../roster/roster";
 import { Teams } from "../students/teams";
 import type { Submitter } from "../platforms/platform";
 import { isAssignmentName } from "../submission-names";
-import { COMMON_NAME, isCollection, mayNameStudent } from "./folder-words";
+import { GENERIC_FOLDER_NAME, isCollection, mayNameStudent } from "./folder-words";
 
 import { type HandedIn, someNames } from "./handed-in";
-import { uploadsIn, type InnerUpload } from "./inner-uploads";
+import { listInnerUploads, type InnerUpload } from "./inner-uploads";
 import { addClaim, type Unclaimed } from "../students/match/unclaimed";
 
 /**
@@ -49,7 +49,7 @@ function mayShareAuthor({ name, author, submitters, start = "" }: HandedIn, uplo
   return submitters?.some((one) => upload.submitters?.some((other) => isSameSubmitter(one, other)) ?? true) ?? false;
 }
 
-function reasonFor(entry: string, [{ source, owner }, ...more]: readonly InnerUpload[]): string {
+function describeInnerDownload(entry: string, [{ source, owner }, ...more]: readonly InnerUpload[]): string {
   if (source === "folders" && more.length === 0)
     return `${entry} holds ${showName(owner)}, which seems to be named after a student. If it is that student's work, move it directly into the class folder, keep one attempt, and remove ${entry}. Otherwise, rename ${showName(owner)} to src.`;
   if (source === "folders")
@@ -87,15 +87,15 @@ class InnerDownloads {
     // An instructor may sort one student's uploads into a folder.
     const isOneStudent = uploads.every(({ owner, source }) => owner === uploads[0].owner && source !== "folders");
     if (rivals.length === 0 && students.length === 0 && isOneStudent && !isCollection(name)) return undefined;
-    return { reason: reasonFor(showName(basename(path)), uploads), rivals, students };
+    return { reason: describeInnerDownload(showName(basename(path)), uploads), rivals, students };
   }
 
   /** Returns the paths in an entry that may be other students' work, although nothing but their names suggests it. */
-  strangersIn(entry: HandedIn): string[] {
-    const isStrange = (folder: string): boolean =>
+  findForeignFolders(entry: HandedIn): string[] {
+    const mayBeAnotherStudent = (folder: string): boolean =>
       mayNameStudent(folder) && !folder.toLowerCase().includes(loginIn(entry.name, entry.start ?? ""));
-    const owners = this.uploadsOf(entry, isStrange).map(({ owner }) => owner);
-    return owners.every(isStrange) ? owners.map((owner) => `${entry.name}/${owner}`) : [];
+    const owners = this.uploadsOf(entry, mayBeAnotherStudent).map(({ owner }) => owner);
+    return owners.every(mayBeAnotherStudent) ? owners.map((owner) => `${entry.name}/${owner}`) : [];
   }
 
   hasAuthor(entry: HandedIn): boolean {
@@ -107,13 +107,13 @@ class InnerDownloads {
   private uploadsOf(entry: HandedIn, isStudentFolder: (name: string) => boolean): InnerUpload[] {
     const { path } = entry;
     if (typeof path !== "string" || this.hasAuthor(entry)) return [];
-    return uploadsIn(path, { roster: this.roster?.directory, isStudentFolder });
+    return listInnerUploads(path, { roster: this.roster?.directory, isStudentFolder });
   }
 
   /** Whether a folder inside an entry is named after a student, and not after the entry or the lab. */
   private isStudentFolder(owner: string, entry: HandedIn): boolean {
     const { name, start = "" } = entry;
-    if (COMMON_NAME.test(owner) || isAssignmentName(owner) || loginIn(owner, start) === loginIn(name, start))
+    if (GENERIC_FOLDER_NAME.test(owner) || isAssignmentName(owner) || loginIn(owner, start) === loginIn(name, start))
       return false;
     // GitHub's command-line tool clones `raft-labs-ada` into `raft-labs-submissions`.
     if (owner.startsWith(name.replace(/-submissions\b.*$/, "-")) && name.includes("-submissions")) return true;
@@ -128,7 +128,7 @@ class InnerDownloads {
   }
 
   private authorsOf(upload: InnerUpload): readonly Enrolled[] {
-    return this.roster === undefined ? [] : matchOf(this.roster.directory, upload.owner, upload).owners;
+    return this.roster === undefined ? [] : matchSubmission(this.roster.directory, upload.owner, upload).owners;
   }
 }
 
@@ -136,7 +136,7 @@ class InnerDownloads {
  * Returns the submissions and students whose grades are withheld because of an inner download. A folder that only may
  * be one gets a note.
  */
-export function innerDownloadsIn(
+export function findInnerDownloads(
   all: readonly HandedIn[],
   roster: Enrollment | undefined,
   listener: Listener,
@@ -150,10 +150,10 @@ export function innerDownloadsIn(
     for (const student of download.students) addClaim(found, student, each.name, download.reason);
   }
   const graded = all.filter(({ name }) => !found.submissions.has(name));
-  const strangers = graded.flatMap((each) => downloads.strangersIn(each));
-  if (strangers.length > 0)
+  const foreignFolders = graded.flatMap((each) => downloads.findForeignFolders(each));
+  if (foreignFolders.length > 0)
     listener.note(
-      `These count as part of the submission around them: ${strangers.map(showName).join(", ")}. If one is another student's work, move it directly into the class folder.`,
+      `These count as part of the submission around them: ${foreignFolders.map(showName).join(", ")}. If one is another student's work, move it directly into the class folder.`,
     );
   for (const { name } of graded.filter((each) => isCollection(each.name) && !downloads.hasAuthor(each)))
     listener.note(

@@ -15,8 +15,8 @@ import type { AuthorInfo } from "./author-info";
 import { isHousekeeping } from "./download";
 import type { Manifest, ManifestReader, Platform } from "../platforms/platform";
 import { PLATFORMS } from "../platforms/platforms";
-import { readNames } from "./read-names";
-import { IN_REPOSITORY } from "../candidate/submission";
+import { parseUploadNames } from "./read-names";
+import { REPOSITORY_MARKER } from "../candidate/submission";
 
 const DEPTH_MAX = 3;
 
@@ -39,16 +39,16 @@ interface UploadClues {
   isStudentFolder: (name: string) => boolean;
 }
 
-function treeAt(path: string): Tree | undefined {
+function openTree(path: string): Tree | undefined {
   if (lstatSync(pathOnDisk(path)).isDirectory()) return new FolderTree(path);
   return isReadableArchive(path) ? openArchive(path, openBytes(path)) : undefined;
 }
 
-export function uploadsIn(path: string, clues: UploadClues): InnerUpload[] {
+export function listInnerUploads(path: string, clues: UploadClues): InnerUpload[] {
   let tree: Tree | undefined;
   try {
-    tree = treeAt(path);
-    return tree === undefined ? [] : uploadsAt(tree, [], clues);
+    tree = openTree(path);
+    return tree === undefined ? [] : findUploads(tree, [], clues);
   } catch (error) {
     // An unreadable entry already gets no grade, with a reason of its own.
     if (error instanceof Refusal || systemCode(error) !== undefined) return [];
@@ -58,7 +58,7 @@ export function uploadsIn(path: string, clues: UploadClues): InnerUpload[] {
   }
 }
 
-function listedIn(tree: Tree, file: Path, { read, bytesMax }: ManifestReader): Manifest["submissions"] {
+function readManifestEntries(tree: Tree, file: Path, { read, bytesMax }: ManifestReader): Manifest["submissions"] {
   try {
     return read(decodeText(tree.read(file, bytesMax)).text, file.join("/")).submissions;
   } catch (error) {
@@ -74,27 +74,30 @@ function listedUploads(source: Platform, tree: Tree, folder: Path, items: readon
   if (manifest === undefined) return [];
   const names = items.map(({ name }) => withoutArchiveEnding(name));
   const listed = new Map(
-    names.filter(manifest.isFile).flatMap((name) => [...listedIn(tree, [...folder, name], manifest)]),
+    names.filter(manifest.isFile).flatMap((name) => [...readManifestEntries(tree, [...folder, name], manifest)]),
   );
   const all = new Set([...names.filter((name) => manifest.numbered?.folder.test(name)), ...listed.keys()]);
   return [...all].map((name) => ({ source, owner: name, ...listed.get(name) }));
 }
 
 /** Returns the uploads in a folder, or in the folders inside it if it has nothing else that may be code. */
-function uploadsAt(tree: Tree, folder: Path, clues: UploadClues): InnerUpload[] {
+function findUploads(tree: Tree, folder: Path, clues: UploadClues): InnerUpload[] {
   const all = tree.list(folder, Infinity);
   const items = all.filter(({ name }) => !isHousekeeping(name) && !isDocument(name));
   const names = items.map(({ name }) => name);
-  const read = readNames(names, clues.roster);
+  const read = parseUploadNames(names, clues.roster);
   if (read.size > 0 && read.size === names.length)
     return [...read.values()].map((upload) => ({ ...upload, source: upload.platform }));
-  if (names.some((name) => IN_REPOSITORY.test(name) || CODE_NAME.test(name)) || all.some(({ name }) => name === ".git"))
+  if (
+    names.some((name) => REPOSITORY_MARKER.test(name) || CODE_NAME.test(name)) ||
+    all.some(({ name }) => name === ".git")
+  )
     return [];
   const exported = PLATFORMS.flatMap((platform) => listedUploads(platform, tree, folder, all));
   if (exported.length > 0) return exported;
-  const wholes = items.filter(({ name, kind }) => kind === "folder" || archiveEnding(name) !== undefined);
-  const owners = wholes.map(({ name }) => withoutArchiveEnding(name));
+  const foldersAndArchives = items.filter(({ name, kind }) => kind === "folder" || archiveEnding(name) !== undefined);
+  const owners = foldersAndArchives.map(({ name }) => withoutArchiveEnding(name));
   if (owners.some(clues.isStudentFolder)) return owners.map((owner) => ({ source: "folders", owner }));
   const folders = folder.length === DEPTH_MAX ? [] : items.filter(({ kind }) => kind === "folder");
-  return folders.flatMap(({ name }) => uploadsAt(tree, [...folder, name], clues));
+  return folders.flatMap(({ name }) => findUploads(tree, [...folder, name], clues));
 }

@@ -5,15 +5,15 @@
  */
 import { few } from "../../base/text/few";
 import { isEntryFile } from "../../submission/take";
-import { lookupAmong, meantBy, ownPath, specifiersIn } from "../../submission/imports";
+import { createLookup, findImportedFile, resolveRelativePath, findRelativeSpecifiers } from "../../submission/imports";
 import { archiveEnding, isTestFile, showName } from "../../submission/file-name";
 import { languageOfFile } from "../../submission/languages";
-import { attemptsOf, isLooseDocument, type Attempt } from "./attempts";
+import { groupIntoAttempts, isLooseDocument, type Attempt } from "./attempts";
 import type { DownloadEntry } from "./download";
 import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { mainFileOf } from "../candidate/rivals";
-import { hashOf, objectionToOnly, type SubmittedFile } from "../candidate/submission";
+import { hashOf, objectionToSoleUpload, type SubmittedFile } from "../candidate/submission";
 import { objectionToSkipped } from "./skipped-files";
 
 const NAMES_SHOWN = 6;
@@ -38,17 +38,22 @@ function namesOf(attempts: readonly Attempt[]): string {
  * Returns a file of an older attempt that the newest one needs and lacks, as when a student uploads only what has
  * changed.
  */
-function leftBehind({ entries, contents: { files } }: Attempt, { contents: older }: Attempt): string | undefined {
+function findFileLeftBehind(
+  { entries, contents: { files } }: Attempt,
+  { contents: older }: Attempt,
+): string | undefined {
   if (mainFileOf(files) === undefined && mainFileOf(older.files) !== undefined) return mainFileOf(older.files)!.name;
 
-  const own = lookupAmong(files);
-  const earlier = lookupAmong(older.files);
-  const imported = files.flatMap(({ name, text }) => specifiersIn(text).flatMap((each) => ownPath(name, each) ?? []));
+  const own = createLookup(files);
+  const earlier = createLookup(older.files);
+  const imported = files.flatMap(({ name, text }) =>
+    findRelativeSpecifiers(text).flatMap((each) => resolveRelativePath(name, each) ?? []),
+  );
   const services = older.files.map(({ name }) => name).filter(isEntryFile);
-  const lacking = [...imported, ...services].filter((each) => meantBy(each, "code", own).files.length === 0);
+  const lacking = [...imported, ...services].filter((each) => findImportedFile(each, "code", own).files.length === 0);
   const isArchive = entries.some(({ name }) => archiveEnding(name) !== undefined);
-  const wanted = lacking.flatMap((each) => meantBy(each, "code", earlier).files).at(0);
-  return wanted ?? (isArchive ? undefined : missingFromPackage(files, older.files));
+  const neededFile = lacking.flatMap((each) => findImportedFile(each, "code", earlier).files).at(0);
+  return neededFile ?? (isArchive ? undefined : missingFromPackage(files, older.files));
 }
 
 /** The files of a package don't import each other, so an upload of only some of them may need the rest. */
@@ -64,32 +69,32 @@ function missingFromPackage(files: readonly SubmittedFile[], older: readonly Sub
  * Returns why the newest attempt can't be graded, and how to settle that. If it is the only one and plainly has no
  * source file, it earns 0 instead.
  */
-function questionAbout(newest: Attempt, older: readonly Attempt[]): string | undefined {
+function whyUngradable(newest: Attempt, older: readonly Attempt[]): string | undefined {
   const { problem, instead, fault, doubt } = newest.contents;
   if (fault !== undefined) return undefined;
   // A download may have only the last attempt, so a report that was handed in afterward hides the code.
   if (instead === "documents" && newest.entries.every(isLooseDocument))
-    return question(newest, "It isn't code, but the platform may have an earlier attempt.");
-  const objection = older.length === 0 ? objectionToOnly(newest.contents) : (problem ?? doubt);
-  if (objection !== undefined) return question(newest, objection);
-  const lacking = older.flatMap((each) => leftBehind(newest, each) ?? []).at(0);
+    return describeProblemAndRemedy(newest, "It isn't code, but the platform may have an earlier attempt.");
+  const objection = older.length === 0 ? objectionToSoleUpload(newest.contents) : (problem ?? doubt);
+  if (objection !== undefined) return describeProblemAndRemedy(newest, objection);
+  const lacking = older.flatMap((each) => findFileLeftBehind(newest, each) ?? []).at(0);
   if (lacking === undefined) return undefined;
-  const asked = question(newest, `It lacks ${showName(lacking)}, which an earlier attempt has.`);
-  return `${asked} To grade it as it is, remove the earlier attempts.`;
+  const message = describeProblemAndRemedy(newest, `It lacks ${showName(lacking)}, which an earlier attempt has.`);
+  return `${message} To grade it as it is, remove the earlier attempts.`;
 }
 
 /**
  * Returns the name for a folder that would replace the attempt, with the same owner and the same place in the order.
  */
-function folderFor({ entries }: Attempt): string {
+function replacementFolderName({ entries }: Attempt): string {
   const { name, owner, platform, submitters, file } = entries.at(-1)!;
   if (platform === undefined) return owner;
   return submitters === undefined && file === "" ? name : name.replace(/(?<![_ ])(\.\w+)+$/, "");
 }
 
-function question(newest: Attempt, objection: string): string {
+function describeProblemAndRemedy(newest: Attempt, objection: string): string {
   const names = namesOf([newest]);
-  const folder = showName(folderFor(newest));
+  const folder = showName(replacementFolderName(newest));
   const them = newest.entries.length === 1 ? "it" : "these files";
   const remedy =
     names === folder ? "make it a folder that holds" : `replace ${them} with a folder ${folder} that holds`;
@@ -102,7 +107,7 @@ function question(newest: Attempt, objection: string): string {
 }
 
 /** Returns the attempts that may be as new as the first one, and have other contents. */
-function tiesWith(newest: Attempt, others: readonly Attempt[]): Attempt[] {
+function findTies(newest: Attempt, others: readonly Attempt[]): Attempt[] {
   // Two entries have one path if their names differ only in encoding.
   const differs = ({ path, contents }: Attempt): boolean =>
     path === newest.path || hashOf(contents.files) !== hashOf(newest.contents.files);
@@ -110,21 +115,21 @@ function tiesWith(newest: Attempt, others: readonly Attempt[]): Attempt[] {
 }
 
 export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly string[]): ChosenAttempt {
-  const all = attemptsOf(entries, labs);
+  const all = groupIntoAttempts(entries, labs);
   const [attempt = all[0], ...older] = all.filter(({ contents }) => contents.instead !== "documents");
-  const ties = tiesWith(attempt, older);
+  const ties = findTies(attempt, older);
 
   const { problem } = attempt.entries[0];
   const skipped = entries.flatMap((entry) => entry.skipped);
-  const loss = objectionToSkipped(skipped, { hasCode: attempt.contents.files.length > 0 });
+  const unpackProblem = objectionToSkipped(skipped, { hasCode: attempt.contents.files.length > 0 });
   const open =
-    loss ??
+    unpackProblem ??
     (ties.length > 0
       ? `${namesOf([attempt, ...ties])}: Nothing says which is newer. To settle this, keep only the attempt that counts.`
-      : (problem ?? questionAbout(attempt, older)));
+      : (problem ?? whyUngradable(attempt, older)));
   const rowOf = (entry: DownloadEntry): Omit<LedgerRow, "entry" | "submission"> => {
     const own = all.find((each) => each.entries.some(({ name }) => name === entry.name));
-    if (loss !== undefined && entry.skipped.length > 0) return { state: "open", reason: loss };
+    if (unpackProblem !== undefined && entry.skipped.length > 0) return { state: "open", reason: unpackProblem };
     const isAllThereIs =
       own === attempt && (attempt.contents.instead === "documents" || attempt.entries.every(isLooseDocument));
     if (!isAllThereIs && (isLooseDocument(entry) || own?.contents.instead === "documents"))
@@ -138,7 +143,7 @@ export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly 
   return {
     attempt,
     open,
-    openKind: loss === undefined ? (open === undefined ? undefined : kind) : "unreadable",
+    openKind: unpackProblem === undefined ? (open === undefined ? undefined : kind) : "unreadable",
     rows: entries.map((entry) => ({ entry: entry.name, ...rowOf(entry) })),
   };
 }

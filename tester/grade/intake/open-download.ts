@@ -11,12 +11,12 @@ import { archiveEnding, isDocument, isZip, withoutArchiveEnding } from "../../su
 import { Refusal, type TreeItem } from "../../submission/tree";
 import { isUnpackedIn, unpackZip } from "../../submission/unpack-zip";
 import type { Directory, KnownStudent } from "../students/match/directory";
-import { matchOf } from "../students/match/owners";
+import { matchSubmission } from "../students/match/owners";
 import { isHousekeeping, listDownload, type Download } from "./download";
 import { mayNameStudent } from "./folder-words";
-import { uploadsIn } from "./inner-uploads";
+import { listInnerUploads } from "./inner-uploads";
 import { platformOfManifest } from "../platforms/platforms";
-import { readNames } from "./read-names";
+import { parseUploadNames } from "./read-names";
 import { enterWrapper } from "./skipped-files";
 
 /** @param scratch a folder to unpack a zip into @throws UsageError if the path or its metadata is unreadable */
@@ -45,9 +45,9 @@ function withoutOwnZip(download: Download, roster: Directory<KnownStudent> | und
   const { folder, items } = download;
   const isLeftOver = ({ name, kind }: TreeItem): boolean => {
     const path = join(folder, name);
-    if (kind !== "file" || !isZip(name) || readNames([name], roster).size > 0) return false;
-    const isThere = [folder, withoutArchiveEnding(path)].some((place) => isUnpackedIn(path, place));
-    return isThere && uploadsIn(path, { roster, isStudentFolder: mayNameStudent }).length > 0;
+    if (kind !== "file" || !isZip(name) || parseUploadNames([name], roster).size > 0) return false;
+    const isAlreadyUnpacked = [folder, withoutArchiveEnding(path)].some((place) => isUnpackedIn(path, place));
+    return isAlreadyUnpacked && listInnerUploads(path, { roster, isStudentFolder: mayNameStudent }).length > 0;
   };
   return { ...download, items: items.filter((item) => !isLeftOver(item)) };
 }
@@ -58,16 +58,16 @@ export function withoutWrapper(rawDownload: Download, scratch: string, roster?: 
   const { folder, items, manifest, isUnpacked } = download;
   const [only, other] = items.filter(({ name }) => !isHousekeeping(name) && !isDocument(name));
   if (only === undefined || other !== undefined || manifest.submissions.size > 0) return download;
-  const isStudent = (name: string): boolean => roster !== undefined && matchOf(roster, name).owners.length > 0;
+  const isStudent = (name: string): boolean => roster !== undefined && matchSubmission(roster, name).owners.length > 0;
   const { name, kind } = only;
   const isUpload =
     roster?.lookUp(withoutArchiveEnding(name)).length ||
-    readNames([name], roster).get(name)?.platform.names?.isUnmistakable;
+    parseUploadNames([name], roster).get(name)?.platform.names?.isUnmistakable;
   if (isUpload || !(kind === "folder" || (kind === "file" && isZip(name)))) return download;
   // The command-line tools of GitHub Classroom and Classroom 50 put this word into their folder's name.
   const isStudentFolder = isUnpacked || /submissions/i.test(name) ? mayNameStudent : isStudent;
   const path = join(folder, name);
-  if (uploadsIn(path, { roster, isStudentFolder }).length === 0) return download;
+  if (listInnerUploads(path, { roster, isStudentFolder }).length === 0) return download;
   const inner = openDownload(path, scratch);
   return withoutWrapper({ ...inner, unpacked: enterWrapper(download.unpacked, name, inner.unpacked) }, scratch, roster);
 }

@@ -5,13 +5,13 @@
 import type { Classmates, Platform, Upload } from "../platforms/platform";
 import { PLATFORMS } from "../platforms/platforms";
 import type { Directory, KnownStudent } from "../students/match/directory";
-import { matchOf } from "../students/match/owners";
+import { matchSubmission } from "../students/match/owners";
 
 export type PlatformUpload = Upload & { platform: Platform };
 
 function classmatesIn(roster: Directory<KnownStudent>, platform: Platform): Classmates {
   return {
-    has: (owner) => matchOf(roster, owner, { platform }).owners.length > 0,
+    has: (owner) => matchSubmission(roster, owner, { platform }).owners.length > 0,
     byHandle: roster.byHandle,
     lookUp: (text) => roster.lookUp(text),
   };
@@ -21,7 +21,7 @@ function classmatesIn(roster: Directory<KnownStudent>, platform: Platform): Clas
  * Returns the parsed upload for each name that a platform recognizes. It omits the other names, such as a folder that
  * the instructor added.
  */
-export function readNames(
+export function parseUploadNames(
   names: readonly string[],
   roster: Directory<KnownStudent> | undefined,
 ): ReadonlyMap<string, PlatformUpload> {

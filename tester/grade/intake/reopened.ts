@@ -5,11 +5,11 @@
 import { join } from "node:path";
 import { KitFault } from "../../base/fault";
 import { byName } from "../../submission/tree";
-import { stagedFiles, stageFiles } from "../candidate/candidates";
+import { readStagedFiles, stageFiles } from "../candidate/candidates";
 import { folderName } from "../candidate/folder-name";
 import { whyOpen, type Grade, type GradesFile } from "../result";
 import type { ClassTable } from "../students/enrollment";
-import { matchOf } from "../students/match/owners";
+import { matchSubmission } from "../students/match/owners";
 import type { HandedIn, Inventory } from "./handed-in";
 import { byEntry } from "./ledger";
 import { accountIn } from "../platforms/platforms";
@@ -22,7 +22,7 @@ export interface LastGrading {
   scratch: string;
 }
 
-const REASON = "Its attempt was reopened, so the files that were graded last still count.";
+const REOPENED_REASON = "Its attempt was reopened, so the files that were graded last still count.";
 
 export function withReopened(inventory: Inventory, { students, directory }: ClassTable, last: LastGrading): Inventory {
   const platform = students.find(({ status }) => status?.reopenedOn)?.status!.reopenedOn;
@@ -34,7 +34,7 @@ export function withReopened(inventory: Inventory, { students, directory }: Clas
       // She may have changed her team since.
       student.row.submissions.filter(
         ({ name, matchedBy }) =>
-          matchedBy === "match" || matchOf(directory, name, { platform }).owners.includes(student),
+          matchedBy === "match" || matchSubmission(directory, name, { platform }).owners.includes(student),
       ),
     );
   const copies = (last.graded?.grades ?? [])
@@ -43,13 +43,13 @@ export function withReopened(inventory: Inventory, { students, directory }: Clas
         !present.has(accountIn(submission, platform) ?? submission) &&
         reopenedSubmissions.some(({ name }) => name === submission),
     )
-    .flatMap((grade) => copyOf(grade, platform, last));
+    .flatMap((grade) => restoreGradedCopy(grade, platform, last));
   const rows = copies.map(({ name, open }) => ({
     // Keep the entry's old name, because it determines where the student's feedback page is uploaded.
     entry: last.graded?.ledger?.find(({ submission }) => submission === name)?.entry ?? name,
     state: open ? ("open" as const) : ("graded" as const),
     submission: name,
-    reason: open ?? REASON,
+    reason: open ?? REOPENED_REASON,
   }));
   return {
     ...inventory,
@@ -59,11 +59,11 @@ export function withReopened(inventory: Inventory, { students, directory }: Clas
 }
 
 /** Without an intact copy, the submission counts as lost. */
-function copyOf(grade: Grade, platform: Platform, { folder, scratch }: LastGrading): HandedIn[] {
+function restoreGradedCopy(grade: Grade, platform: Platform, { folder, scratch }: LastGrading): HandedIn[] {
   const { submission: name, submissionHash: hash, labs } = grade;
   const path = join(scratch, "reopened", folderName(name));
   try {
-    stageFiles(stagedFiles({ impl: join(folder, "submissions", folderName(name)), hash }), path);
+    stageFiles(readStagedFiles({ impl: join(folder, "submissions", folderName(name)), hash }), path);
   } catch (error) {
     if (error instanceof KitFault) return [];
     throw error;

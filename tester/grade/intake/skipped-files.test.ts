@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { noListener } from "../listener";
-import { submissionsIn } from "./handed-in";
+import { listSubmissions } from "./handed-in";
 
 const root = mkdtempSync(join(tmpdir(), "odd-zips-"));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -32,7 +32,7 @@ function read(zip: Buffer): { states: Record<string, string>; notes: string; scr
   mkdirSync(join(scratch, "class"));
   writeFileSync(join(scratch, "class", "submissions.zip"), zip);
   const notes: string[] = [];
-  const { submissions } = submissionsIn(join(scratch, "class"), scratch, {
+  const { submissions } = listSubmissions(join(scratch, "class"), scratch, {
     ...noListener,
     note: (each) => notes.push(each),
   });

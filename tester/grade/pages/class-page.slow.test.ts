@@ -2,11 +2,11 @@ import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { folderName } from "../candidate/folder-name";
 import { isGraded, type Grade, type TestGrade } from "../result";
-import { classPage, headlineOf } from "./class-page";
+import { renderClassPage, headlineOf } from "./class-page";
 import { type ClassData, columnsBy, rowsBy, failureRate } from "./class-data";
-import { clustersOf } from "./failure-clusters";
-import { distributionOf, medianOf } from "./distribution";
-import { classDataOf, columnsOf } from "./test-column";
+import { clusterFailures } from "./failure-clusters";
+import { buildHistogram, medianOf } from "./distribution";
+import { buildClassData, buildTestColumns } from "./test-column";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
 import { visibleName } from "./markup";
 import { visibleLines } from "./feedback/visible-text.fixture";
@@ -14,10 +14,10 @@ import { sheetOf } from "../sheet";
 
 const CLASS = sampleGrades(300);
 const EARNED = CLASS.map((grade) => sheetOf(grade).earned);
-const CLUSTERS = clustersOf(CLASS);
+const CLUSTERS = clusterFailures(CLASS);
 const PARTS = { script: "run();", style: "p{}" };
 const implOf = (name: string) => `grades/submissions/${folderName(name)}`;
-const dataOf = (grades: readonly Grade[]) => classDataOf(grades, columnsOf(grades), clustersOf(grades));
+const dataOf = (grades: readonly Grade[]) => buildClassData(grades, buildTestColumns(grades), clusterFailures(grades));
 const allTests = (grades: readonly Grade[]) => grades.flatMap(({ labs }) => labs.flatMap(({ tests }) => tests));
 /** The number of distinct tests in the class's grades. */
 const TESTS = new Set(
@@ -41,7 +41,7 @@ describe("the points", () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 700 }), fc.array(fc.nat(700)), (most, drawn) => {
         const values = drawn.map((value) => Math.min(value, most));
-        const bins = distributionOf(values, most);
+        const bins = buildHistogram(values, most);
         for (const { label, count } of bins) {
           const [low, high = low] = label.split("–").map(Number);
           expect(count).toBe(values.filter((value) => value >= low && value <= high).length);
@@ -64,7 +64,7 @@ describe("the points", () => {
 
 describe("tests, laws and causes", () => {
   test("a test's counts add up to those of the verdicts", () => {
-    const columns = columnsOf(CLASS);
+    const columns = buildTestColumns(CLASS);
     const sum = (of: "passed" | "failed" | "notStarted" | "unknown") =>
       columns.reduce((all, each) => all + each[of], 0);
     const having = (verdict: TestGrade["verdict"]) => allTests(CLASS).filter((each) => each.verdict === verdict).length;
@@ -81,9 +81,9 @@ describe("tests, laws and causes", () => {
   test("every failure is in one cluster, and in one law", () => {
     const failed = allTests(CLASS).filter(({ verdict }) => verdict === "fail").length;
     expect(CLUSTERS.reduce((sum, { failures }) => sum + failures, 0)).toBe(failed);
-    expect(clustersOf(CLASS, ({ violation }) => violation.title).reduce((sum, { failures }) => sum + failures, 0)).toBe(
-      failed,
-    );
+    expect(
+      clusterFailures(CLASS, ({ violation }) => violation.title).reduce((sum, { failures }) => sum + failures, 0),
+    ).toBe(failed);
   });
 
   test("a cluster lists each affected submission once, and shows the run of the highest-scoring one", () => {
@@ -133,25 +133,29 @@ describe("the heat map's order", () => {
 });
 
 describe("the page", () => {
-  const page = classPage(CLASS, { ...PARTS, implOf });
+  const page = renderClassPage(CLASS, { ...PARTS, implOf });
 
   test("is under 3 MB for a class of 300, even if everyone fails everything", () => {
     expect(page.length).toBeLessThan(3_000_000);
     const labs = CLASS[0].labs.map(failedWholly);
     const failing = CLASS.map((grade) => ({ ...grade, labs }));
-    expect(Buffer.byteLength(classPage(failing, { ...PARTS, implOf }))).toBeLessThan(3_000_000);
+    expect(Buffer.byteLength(renderClassPage(failing, { ...PARTS, implOf }))).toBeLessThan(3_000_000);
   });
 
   test("starts with the histogram, the mistakes and the students needing attention, even for a small class", () => {
     const firstOf = (text: string) => [...text.matchAll(/<section id="([\w-]+)">/g)].slice(0, 3).map(([, id]) => id);
     expect(firstOf(page)).toEqual(["points", "causes", "attention"]);
-    expect(firstOf(classPage(CLASS.slice(0, 3), { ...PARTS, implOf }))).toEqual(["points", "causes", "attention"]);
+    expect(firstOf(renderClassPage(CLASS.slice(0, 3), { ...PARTS, implOf }))).toEqual([
+      "points",
+      "causes",
+      "attention",
+    ]);
   });
 
   test("a regrade's changes come first, with their date and their direction", () => {
     const change = { who: "Ada", submission: "ada", before: 83, after: 36.5, inputs: ["new files"], notes: [] };
     const changes = { isFirst: false, heading: "1 of 3 grades changes", shared: [], changes: [change] };
-    const text = classPage(CLASS.slice(0, 3), { ...PARTS, implOf, facts: { changes, changedOn: "4 May" } });
+    const text = renderClassPage(CLASS.slice(0, 3), { ...PARTS, implOf, facts: { changes, changedOn: "4 May" } });
     expect(visibleLines(text).slice(3, 6)).toEqual([
       "1 of 3 grades changes on 4 May",
       "Student | Was | Now | Change | Why",
@@ -160,14 +164,16 @@ describe("the page", () => {
   });
 
   test("the same grades give the same page", () => {
-    expect(classPage(sampleGrades(30), { ...PARTS, implOf })).toBe(classPage(sampleGrades(30), { ...PARTS, implOf }));
+    expect(renderClassPage(sampleGrades(30), { ...PARTS, implOf })).toBe(
+      renderClassPage(sampleGrades(30), { ...PARTS, implOf }),
+    );
   });
 
   test("names are escaped", () => {
     const names = fc.oneof(fc.constantFrom(...ODD_NAMES), anyText(), fc.string());
     fc.assert(
       fc.property(fc.uniqueArray(names, { minLength: 1, maxLength: 4 }), (drawn) => {
-        const page = classPage(drawn.map(makeGrade), { ...PARTS, implOf });
+        const page = renderClassPage(drawn.map(makeGrade), { ...PARTS, implOf });
         expect(scriptsIn(page)).toBe(2);
         expect(page).not.toMatch(/<img|<!--/);
         const [, text] = /<script type="application\/json" id="data">(.*?)<\/script>/s.exec(page)!;
@@ -185,14 +191,14 @@ describe("the page", () => {
   });
 
   test("an empty class has a page too", () => {
-    expect(classPage([], { ...PARTS, implOf })).toContain("<h1>No grade yet</h1>");
+    expect(renderClassPage([], { ...PARTS, implOf })).toContain("<h1>No grade yet</h1>");
   });
 });
 
 /** Returns a lab part in which every test fails, each with a different seed. */
 function failedWholly(lab: Grade["labs"][number]): Grade["labs"][number] {
   const { lab: name } = lab;
-  const tests = columnsOf(CLASS).filter((each) => each.lab === name);
+  const tests = buildTestColumns(CLASS).filter((each) => each.lab === name);
   const known = allTests(CLASS).find(({ verdict }) => verdict === "fail")!;
   return {
     lab: name,

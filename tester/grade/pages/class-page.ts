@@ -1,7 +1,7 @@
 /** Assembles the class report, the HTML page that gives the instructor an overview of all grades, from its sections. */
-import { documentOf, escape, topBar, type PageParts } from "../../report/markup";
+import { renderDocument, escape, topBar, type PageParts } from "../../report/markup";
 import { counted } from "../../base/text/counted";
-import { displayed } from "../../base/text/displayed";
+import { escapeDeep } from "../../base/text/displayed";
 import { type Grade, hasTotal } from "../result";
 import type { Student } from "../student";
 import { absentSection, goalsSection, leftOutSection } from "./sections/left-out-section";
@@ -9,11 +9,11 @@ import { adjustmentsSection, submissionsSection } from "./sections/submissions-s
 import { attentionSection } from "./sections/attention-section";
 import { changesSection } from "./sections/changes-section";
 import { causesSection } from "./sections/causes-section";
-import { clustersOf } from "./failure-clusters";
+import { clusterFailures } from "./failure-clusters";
 import { heatSection, lawsSection, testsSection } from "./sections/tests-section";
 import { warningsSection } from "./sections/warnings-section";
 import { labPointsSection, pointsSection } from "./sections/points-section";
-import { classDataOf, columnsOf } from "./test-column";
+import { buildClassData, buildTestColumns } from "./test-column";
 import { INSTRUCTOR_TAG } from "./markup";
 import { labsInWords } from "./feedback/words";
 import { thoroughnessSection } from "./sections/thoroughness-section";
@@ -40,12 +40,12 @@ type PageSection = [id: string, label: string, markup: string];
  * distributed, what the class got wrong, and who needs attention. The page is self-contained, and links to
  * the submissions' pages.
  */
-export function classPage(
+export function renderClassPage(
   grades: readonly Grade[],
   { script, style, implOf, isAnonymous = false, absent = [], facts = {} }: ClassPageOptions,
 ): string {
-  const tests = columnsOf(grades);
-  const clusters = clustersOf(grades);
+  const tests = buildTestColumns(grades);
+  const clusters = clusterFailures(grades);
   const { title, sentences } = headlineOf(grades, absent.length);
   const namedAbsentees = isAnonymous ? [] : absent;
   const lead = [
@@ -82,7 +82,7 @@ ${lead.join("\n")}
 <nav aria-label="On this page">${links.join(" ")}</nav>
 ${main}
 </main>`;
-  return documentOf({ title, style, script, body, data: displayed(classDataOf(grades, tests, clusters)) });
+  return renderDocument({ title, style, script, body, data: escapeDeep(buildClassData(grades, tests, clusters)) });
 }
 
 /**

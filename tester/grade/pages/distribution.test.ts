@@ -1,4 +1,4 @@
-import { distributionOf } from "./distribution";
+import { buildHistogram } from "./distribution";
 
 test.each([
   [7.27, 7.5, "7"],
@@ -8,5 +8,5 @@ test.each([
   [12.6, 125, "1–12"],
   [99.5, 100, "90–99"],
 ])("%d of %d points belong to the bin %s", (value, most, label) => {
-  expect(distributionOf([value], most).filter(({ count }) => count > 0)).toEqual([{ label, count: 1 }]);
+  expect(buildHistogram([value], most).filter(({ count }) => count > 0)).toEqual([{ label, count: 1 }]);
 });

@@ -7,7 +7,7 @@ export interface Bin {
 }
 
 /** The maximum number of bins between zero and full points. */
-const BETWEEN_MAX = 10;
+const INNER_BINS_MAX = 10;
 
 export function medianOf(values: readonly number[]): number | undefined {
   if (values.length === 0) return undefined;
@@ -21,21 +21,22 @@ export function medianOf(values: readonly number[]): number | undefined {
  *
  * @param maxPoints the maximum points, which weights can make any positive number
  */
-export function distributionOf(values: readonly number[], most: number): Bin[] {
-  const top = Math.ceil(most);
-  const between = Math.min(BETWEEN_MAX, top);
-  const bins = Array.from({ length: between }, (_, i): Bin => {
-    const low = i === 0 ? 1 : Math.ceil((top * i) / between);
-    const high = Math.ceil((top * (i + 1)) / between) - 1;
+export function buildHistogram(values: readonly number[], maxPoints: number): Bin[] {
+  const top = Math.ceil(maxPoints);
+  const innerBins = Math.min(INNER_BINS_MAX, top);
+  const bins = Array.from({ length: innerBins }, (_, i): Bin => {
+    const low = i === 0 ? 1 : Math.ceil((top * i) / innerBins);
+    const high = Math.ceil((top * (i + 1)) / innerBins) - 1;
     // If the maximum is small, the first bin holds only fractions below 1.
     const label = low > high ? `<${low}` : low === high ? String(low) : `${low}–${high}`;
     return { label, count: 0 };
   });
-  const none: Bin = { label: "0", count: 0 };
-  const all: Bin = { label: String(most), count: 0 };
+  const zeroBin: Bin = { label: "0", count: 0 };
+  const fullBin: Bin = { label: String(maxPoints), count: 0 };
   for (const value of values) {
-    const bin = value <= 0 ? none : value >= most ? all : bins[Math.floor((Math.floor(value) * between) / top)];
+    const bin =
+      value <= 0 ? zeroBin : value >= maxPoints ? fullBin : bins[Math.floor((Math.floor(value) * innerBins) / top)];
     bin.count++;
   }
-  return [none, ...bins, all];
+  return [zeroBin, ...bins, fullBin];
 }

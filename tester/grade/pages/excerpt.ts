@@ -7,11 +7,11 @@ import { brief } from "../../engine/trace/brief";
 import type { ExplainedResult } from "../../explain/explain";
 import type { RunReport } from "../../explain/run-report";
 import { protocolOfLab } from "../../course/registry";
-import { readmeHint } from "../../report/readme-hint";
-import { bestSentences } from "../../report/best-sentence";
-import { codeContextOf } from "../../report/code-context";
-import { frameOf, type Frame } from "../../report/html-frame";
-import { ruleOf } from "../../report/rule-text";
+import { findReadmeHint } from "../../report/readme-hint";
+import { chooseBestSentences } from "../../report/best-sentence";
+import { buildCodeContext } from "../../report/code-context";
+import { buildFrame, type Frame } from "../../report/html-frame";
+import { describeBrokenRule } from "../../report/rule-text";
 
 export interface Excerpt {
   headline: string;
@@ -27,18 +27,18 @@ export interface Excerpt {
 const TEXT_MAX = 500;
 const FACTS_MAX = 3;
 
-export function excerptOf(result: ExplainedResult): Excerpt {
+export function buildExcerpt(result: ExplainedResult): Excerpt {
   const { runReport } = result;
-  const context = codeContextOf(result);
-  const { source, sentences } = bestSentences({ run: runReport!.run, failure: runReport!.failure! }, context);
+  const context = buildCodeContext(result);
+  const { source, sentences } = chooseBestSentences({ run: runReport!.run, failure: runReport!.failure! }, context);
   const [headline, ...facts] = sentences
     .slice(0, 1 + FACTS_MAX)
     .map((text) => cutShown(shownLine(source === "rule" ? line`${text}.` : text), TEXT_MAX));
-  const frame = context.site && frameOf(context.site);
+  const frame = context.site && buildFrame(context.site);
   for (const each of frame?.lines ?? []) each.text = brief(each.text, TEXT_MAX);
   return {
     headline,
-    rule: ruleOf(runReport!),
+    rule: describeBrokenRule(runReport!),
     frame,
     facts,
     hint: context.site?.isWait ? undefined : hintOf(runReport!),
@@ -48,7 +48,7 @@ export function excerptOf(result: ExplainedResult): Excerpt {
 /** A README's hint is about one rule, so the page gives it only beside that rule. */
 function hintOf({ run, failure, diagnosis }: RunReport): string | undefined {
   if (!failure?.origin?.isCertain || !diagnosis?.readAgain) return undefined;
-  return readmeHint(diagnosis.broken[0].rule, protocolOfLab(run.lab))?.replace(/`|\*\*/g, "");
+  return findReadmeHint(diagnosis.broken[0].rule, protocolOfLab(run.lab))?.replace(/`|\*\*/g, "");
 }
 
 /**

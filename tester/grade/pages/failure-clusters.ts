@@ -40,7 +40,7 @@ interface FailedSubmissionTest {
   failure: NonNullable<TestGrade["failure"]>;
 }
 
-function failuresOf(grades: readonly Grade[]): FailedSubmissionTest[] {
+function collectFailures(grades: readonly Grade[]): FailedSubmissionTest[] {
   return grades.flatMap((grade, submission) => {
     const points = sheetOf(grade).earned;
     return grade.labs.flatMap(({ lab, tests }) =>
@@ -61,11 +61,11 @@ function unique<T>(all: readonly T[]): T[] {
  * Groups the failures by cause, and then by test. Causes are sorted by number of submissions, then by number of
  * failures.
  */
-export function clustersOf(
+export function clusterFailures(
   grades: readonly Grade[],
   causeOf = (failure: FailedSubmissionTest["failure"]) => failure.cause,
 ): FailureCluster[] {
-  const clusters = [...groupBy(failuresOf(grades), ({ failure }) => causeOf(failure))].map(
+  const clusters = [...groupBy(collectFailures(grades), ({ failure }) => causeOf(failure))].map(
     ([cause, own]): FailureCluster => ({
       cause,
       sources: unique(

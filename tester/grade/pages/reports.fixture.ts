@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import type { Grade } from "../result";
 import { writeWholeFile } from "../../base/whole-file";
-import { reportFiles, type ReportOptions } from "./reports";
+import { renderReportFiles, type ReportOptions } from "./reports";
 
 export function writeReports(grades: readonly Grade[], folder: string, options: ReportOptions): void {
-  for (const [path, page] of reportFiles(grades, folder, options)) writeWholeFile(join(folder, path), page);
+  for (const [path, page] of renderReportFiles(grades, folder, options)) writeWholeFile(join(folder, path), page);
 }

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, THREW_TEST } from "../grade.fixture";
-import { reportFiles } from "./reports";
+import { renderReportFiles } from "./reports";
 import { writeReports } from "./reports.fixture";
-import { codeLine } from "./timelines";
+import { excerptLine } from "./timelines";
 
 const folder = mkdtempSync(join(tmpdir(), "reports-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -29,7 +29,7 @@ test("only pages with a banner show hidden seeds, and they are stored apart from
 test("the class page lists students with no submission, and the anonymous page counts them", () => {
   const absent = [{ name: "Dov <b>Tal", id: "4", login: "", section: "" }];
   const pageOf = (isAnonymous: boolean): string =>
-    reportFiles([FULL_GRADE], folder, { showHidden: false, isAnonymous, absent }).get("report.html")!;
+    renderReportFiles([FULL_GRADE], folder, { showHidden: false, isAnonymous, absent }).get("report.html")!;
   expect(pageOf(false)).toContain("<td><bdi>Dov &#60;b&#62;Tal</bdi></td><td><bdi>4</bdi></td></tr>");
   expect(pageOf(true)).toContain("1 student submitted nothing.");
   expect(pageOf(true)).not.toContain("Dov");
@@ -41,8 +41,8 @@ test.each(["html", "code"])("a page shows the code from a run's .%s file, but no
   mkdirSync(timelines, { recursive: true });
   const codes = { "2a-re-election-7": "raft.ts:12 --> <b>", [`2a-lone-server-${HIDDEN}`]: "raft.ts:34" };
   for (const [run, code] of Object.entries(codes))
-    writeFileSync(join(timelines, `${run}.${ending}`), `${codeLine(code)}<!-- the key -->\n`);
-  const pages = reportFiles([gradeWith([labWith([FAILED_TEST, THREW_TEST])])], out, { showHidden: false });
+    writeFileSync(join(timelines, `${run}.${ending}`), `${excerptLine(code)}<!-- the key -->\n`);
+  const pages = renderReportFiles([gradeWith([labWith([FAILED_TEST, THREW_TEST])])], out, { showHidden: false });
   expect(pages.get("students/ada/index.html")).toContain("raft.ts:12 --&#62; &#60;b&#62;");
   expect(pages.get("students/ada/index.html")).not.toContain("raft.ts:34");
   expect(pages.get("instructor/ada/index.html")).toContain("raft.ts:34");
@@ -50,6 +50,6 @@ test.each(["html", "code"])("a page shows the code from a run's .%s file, but no
 
 test("the same grades give the same bytes", () => {
   const pages = (): unknown =>
-    reportFiles([gradeWith([labWith([THREW_TEST])]), FULL_GRADE], folder, { showHidden: true });
+    renderReportFiles([gradeWith([labWith([THREW_TEST])]), FULL_GRADE], folder, { showHidden: true });
   expect(pages()).toEqual(pages());
 });

@@ -6,15 +6,15 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { sha256 } from "../../base/platform/sha256";
 import type { OutputName } from "../../base/outputs";
-import { builtFile } from "../../run/kit-identity";
+import { readBuiltFile } from "../../run/kit-identity";
 import { withoutCounterexamples } from "../counterexamples";
 import { withoutHiddenTests, withholdRuns, labWithoutHiddenTests } from "../hidden";
 import { folderName } from "../candidate/folder-name";
 import { type Absent, type Grade, type TestGrade, isOneOfSeveral, type LabGrade } from "../result";
-import { classPage } from "./class-page";
+import { renderClassPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./markup";
-import { studentPage } from "./student-page";
-import { codeFileFor, excerptIn, timelineFile } from "./timelines";
+import { renderStudentPage } from "./student-page";
+import { codeFileFor, readExcerpt, timelineFile } from "./timelines";
 import type { FolderFacts } from "./sections/next-section";
 
 export interface ReportOptions {
@@ -38,44 +38,46 @@ export interface ReportOptions {
  * `students/<folder>/index.html` for the student, and `instructor/<folder>/index.html`, which hides nothing. The pages
  * link to the timelines that exist in `folder`. The same grades always give the same bytes.
  */
-export function reportFiles(
+export function renderReportFiles(
   grades: readonly Grade[],
   folder: string,
   { showHidden, isWithheld = false, isAnonymous = false, absent = [], facts, outdated, version }: ReportOptions,
 ): Map<string, string> {
-  const built = (name: OutputName) => builtFile(name).toString("utf8");
+  const built = (name: OutputName) => readBuiltFile(name).toString("utf8");
   const implOf = (submission: string) =>
     isAnonymous ? undefined : join(folder, "submissions", folderName(submission));
   const isCurrent = (file: string): boolean => !outdated?.has(file) && !outdated?.has(codeFileFor(file));
   const parts = { script: built("class-page.js"), style: built("class-page.css") };
-  const missing = absent.filter(({ open }) => open === undefined);
+  const missing = absent.filter(({ open: studentFolderLink }) => studentFolderLink === undefined);
   const withWaiting = { ...facts, waiting: absent.length - missing.length };
-  const report = classPage(grades, { ...parts, implOf, isAnonymous, absent: missing, facts: withWaiting });
+  const report = renderClassPage(grades, { ...parts, implOf, isAnonymous, absent: missing, facts: withWaiting });
   const pages = new Map([["report.html", report]]);
   const style = built("student-page.css");
   for (const reader of PAGE_FOLDERS) {
     const isInstructor = reader === "instructor";
     for (const grade of grades) {
       const path = pageFolder(reader, grade.submission);
-      const own = join(folder, path);
-      const open = isInstructor ? `../../${pageFolder("students", grade.submission)}/` : "";
+      const pageDirectory = join(folder, path);
+      const studentFolderLink = isInstructor ? `../../${pageFolder("students", grade.submission)}/` : "";
       // The instructor's page also uses the timelines in the student's folder.
       const placesOf = ({ failure }: TestGrade): string[] => {
         const file = failure && timelineFile(failure.token);
-        return file === undefined ? [] : [file, `${open}${file}`].filter((place) => isCurrent(join(own, place)));
+        return file === undefined
+          ? []
+          : [file, `${studentFolderLink}${file}`].filter((place) => isCurrent(join(pageDirectory, place)));
       };
       const impl = isInstructor ? implOf(grade.submission) : undefined;
       const released = isWithheld ? withoutCounterexamples(grade) : grade;
-      const page = studentPage(isInstructor ? grade : withoutHiddenTests(released), {
+      const page = renderStudentPage(isInstructor ? grade : withoutHiddenTests(released), {
         style,
         version,
         changes: facts?.lastChanges,
         showHidden: showHidden || isInstructor,
         impl,
-        timelineOf: (test) => placesOf(test).find((place) => existsSync(join(own, place))),
+        timelineOf: (test) => placesOf(test).find((place) => existsSync(join(pageDirectory, place))),
         excerptOf: (test) =>
           placesOf(test)
-            .flatMap((place) => excerptIn(join(own, place)) ?? [])
+            .flatMap((place) => readExcerpt(join(pageDirectory, place)) ?? [])
             .at(0),
       });
       pages.set(`${path}/index.html`, page);
@@ -88,7 +90,7 @@ export function reportFiles(
  * A nameless student with several submissions. It keeps such a total out of the anonymous report's median, as in the
  * named report.
  */
-const WITH_SEVERAL = { name: "", id: "", login: "", section: "", submissions: 2 };
+const PLACEHOLDER_WITH_SEVERAL = { name: "", id: "", login: "", section: "", submissions: 2 };
 
 /** Returns a sort key that doesn't reveal the alphabetical order of the names. */
 function orderOf({ submission, submissionHash }: Grade): string {
@@ -104,7 +106,7 @@ export function withoutNames(grades: readonly Grade[]): Grade[] {
     submissionHash: "",
     notes: [],
     ...withholdRuns({ labs: labs.map(labWithoutHiddenTests).map(withoutReasons) }, () => true),
-    ...(isOneOfSeveral({ students }) && { students: [WITH_SEVERAL] }),
+    ...(isOneOfSeveral({ students }) && { students: [PLACEHOLDER_WITH_SEVERAL] }),
     doubts: doubts?.map(({ about, isSettled }) => ({ about, isSettled, text: "" })),
     lateness,
     worth,

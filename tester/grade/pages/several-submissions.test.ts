@@ -1,14 +1,14 @@
 import { folderWith } from "../folder/files.fixture";
-import { tellGrades } from "../folder/grades-file";
+import { reportGrades } from "../folder/grades-file";
 import { gradeOf } from "../grade.fixture";
 import { noListener } from "../listener";
-import { withoutNames, reportFiles } from "./reports";
+import { withoutNames, renderReportFiles } from "./reports";
 
 const students = [{ name: "Ada", id: "1", login: "ada", section: "", submissions: 2 }];
 const GRADES = ["ada", "1"].map((name) => ({ ...gradeOf(name), students }));
 
 test.each([false, true])("no page shows a total for a student with two submissions (anonymous: %s)", (isAnonymous) => {
-  const files = reportFiles(isAnonymous ? withoutNames(GRADES) : GRADES, folderWith(), {
+  const files = renderReportFiles(isAnonymous ? withoutNames(GRADES) : GRADES, folderWith(), {
     showHidden: false,
     isAnonymous,
   });
@@ -19,6 +19,6 @@ test.each([false, true])("no page shows a total for a student with two submissio
 
 test("the summary counts neither submission", () => {
   const result = jest.fn();
-  tellGrades(GRADES, "grades", { ...noListener, result });
+  reportGrades(GRADES, "grades", { ...noListener, result });
   expect(result).toHaveBeenCalledWith(expect.stringContaining("0 submissions graded, 0 with full points"));
 });

@@ -1,13 +1,13 @@
-import { documentOf } from "../../report/markup";
+import { renderDocument } from "../../report/markup";
 import { folderWith } from "../folder/files.fixture";
 import { standalonePage } from "./standalone-page";
 
 const LINK = '<a href="timelines/1.html">Timeline</a>';
-const TIMELINE = documentOf({ title: "", style: "", body: "<p>$& &amp; </body></p>", script: 'draw("1")' });
+const TIMELINE = renderDocument({ title: "", style: "", body: "<p>$& &amp; </body></p>", script: 'draw("1")' });
 
 function pageWith(body: string): string {
   const out = folderWith({
-    "students/ann/index.html": documentOf({ title: "", style: "", body }),
+    "students/ann/index.html": renderDocument({ title: "", style: "", body }),
     "students/ann/timelines/1.html": TIMELINE,
     "students/ann/timelines/2.html": "unlinked",
     "instructor/ann/timelines/1.html": "hidden",

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { withOwnPaths } from "../own-paths";
-import { contextFor, formatGrade } from "../formats/formats";
+import { buildFormatContext, formatGrade } from "../formats/formats";
 import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, REJECTED_LAB, testWith } from "../grade.fixture";
 import { failedOnHiddenSeed, withoutHiddenTests } from "../hidden";
 import type { Grade, TestGrade } from "../result";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
 import { parseExcerpt, type Excerpt } from "./excerpt";
-import { studentPage } from "./student-page";
+import { renderStudentPage } from "./student-page";
 import { visibleLines } from "./feedback/visible-text.fixture";
 
 const CLASS = sampleGrades(60);
@@ -21,7 +21,7 @@ const OPTIONS = { style: "", showHidden: true, impl: "grades/submissions/x", tim
 const seedOf = ({ failure }: TestGrade) => failure!.token.split("/")[2];
 
 test("an instructor's copy has each failure's command, and each cause's message", () => {
-  const page = studentPage(GRADE, OPTIONS);
+  const page = renderStudentPage(GRADE, OPTIONS);
   for (const { failure } of failedTests(GRADE)) {
     expect(page).toContain(`<span>${failure!.token}</span> <span>--impl</span> <span>grades/submissions/x</span>`);
   }
@@ -29,19 +29,19 @@ test("an instructor's copy has each failure's command, and each cause's message"
 });
 
 test("a page names the version that made the grade, if that is known", () => {
-  expect(studentPage(GRADE, { ...OPTIONS, version: "0.5.0" })).toContain("Graded with raftlab 0.5.0.");
-  expect(studentPage(GRADE, OPTIONS)).not.toContain("Graded with");
+  expect(renderStudentPage(GRADE, { ...OPTIONS, version: "0.5.0" })).toContain("Graded with raftlab 0.5.0.");
+  expect(renderStudentPage(GRADE, OPTIONS)).not.toContain("Graded with");
 });
 
 test("a test that keeps its points isn't marked as failed, and the page says where the rules are", () => {
   const audited = { ...FAILED_TEST, earned: FAILED_TEST.points, seedsPassed: 100, seedsRun: 100 };
-  const page = studentPage(gradeWith([labWith([audited])]), OPTIONS);
+  const page = renderStudentPage(gradeWith([labWith([audited])]), OPTIONS);
   expect(page.match(/>(failed|run failed)</g)).toEqual([">run failed<"]);
   expect(page).toContain("docs/students/running-tests.md");
 });
 
 test("a student's copy shows all public seeds and no hidden seeds", () => {
-  const page = studentPage(GRADE, { ...OPTIONS, showHidden: false, impl: undefined });
+  const page = renderStudentPage(GRADE, { ...OPTIONS, showHidden: false, impl: undefined });
   const hidden = failedTests(GRADE).filter(failedOnHiddenSeed);
   expect(hidden.length).toBeGreaterThan(0);
   for (const test of hidden) expect(page).not.toContain(seedOf(test));
@@ -56,34 +56,34 @@ test("a message keeps its line breaks, and text from the submission stays indent
     ...lab,
     tests: lab.tests.map((test) => (test.failure ? { ...test, failure: { ...test.failure, message } } : test)),
   }));
-  expect(studentPage({ ...GRADE, labs }, OPTIONS)).toContain(`<pre class="message">${message}</pre>`);
+  expect(renderStudentPage({ ...GRADE, labs }, OPTIONS)).toContain(`<pre class="message">${message}</pre>`);
 });
 
 test("the page starts with the failures and shows the seed at which a test stopped", () => {
-  const page = studentPage(gradeWith([labWith([testWith(), FAILED_TEST])]), OPTIONS);
+  const page = renderStudentPage(gradeWith([labWith([testWith(), FAILED_TEST])]), OPTIONS);
   expect(page).toContain(">stopped at seed 7 of 100<");
   expect(page.indexOf("<article")).toBeLessThan(page.indexOf("initial election"));
-  expect(studentPage(FULL_GRADE, OPTIONS)).not.toContain("<article");
+  expect(renderStudentPage(FULL_GRADE, OPTIONS)).not.toContain("<article");
 });
 
 test("a failed test that keeps its points explains why", () => {
-  const page = studentPage(gradeWith([labWith([{ ...FAILED_TEST, points: 6, earned: 6 }])]), OPTIONS);
+  const page = renderStudentPage(gradeWith([labWith([{ ...FAILED_TEST, points: 6, earned: 6 }])]), OPTIONS);
   expect(visibleLines(page).join("\n")).toMatch(/\| 7 run; the test keeps its points, because .* \| 6 of 6$/m);
 });
 
 test("a timeline is linked where there is one", () => {
   const { scenario } = failedTests(GRADE).find((each) => !failedOnHiddenSeed(each))!;
   const timelineOf = (test: TestGrade) => (test.scenario === scenario ? "timelines/a&b.html" : undefined);
-  const page = studentPage(GRADE, { ...OPTIONS, timelineOf });
+  const page = renderStudentPage(GRADE, { ...OPTIONS, timelineOf });
   expect(page).toContain(`<a class="button" href="timelines/a&#38;b.html">See how it happened</a>`);
-  expect(studentPage(GRADE, OPTIONS)).not.toContain("See how it happened");
+  expect(renderStudentPage(GRADE, OPTIONS)).not.toContain("See how it happened");
 });
 
 test("a rejected submission's page lists its problems", () => {
   const rejected =
     CLASS.find(({ labs }) => labs[0].status === "rejected") ??
     sampleGrades(300).find(({ labs }) => labs[0].status === "rejected")!;
-  expect(studentPage(rejected, OPTIONS)).toContain("raft.ts(12,5): error TS2322");
+  expect(renderStudentPage(rejected, OPTIONS)).toContain("raft.ts(12,5): error TS2322");
 });
 
 test("nothing runs on the page, whatever a name or a message says, and nobody else is named", () => {
@@ -94,7 +94,7 @@ test("nothing runs on the page, whatever a name or a message says, and nobody el
         ...lab,
         tests: lab.tests.map((test) => (test.failure ? { ...test, failure: { ...test.failure, message } } : test)),
       }));
-      const page = studentPage({ ...GRADE, submission: name, notes: [message], labs }, OPTIONS);
+      const page = renderStudentPage({ ...GRADE, submission: name, notes: [message], labs }, OPTIONS);
       expect(page).not.toMatch(/<script|<img|<!--/i);
       expect(page).not.toContain("script-src");
       expect(page).not.toContain("student-");
@@ -106,21 +106,21 @@ test("nothing runs on the page, whatever a name or a message says, and nobody el
 test("a warning appears once and as text, unless it comes from a hidden test", () => {
   const warned = (line: number) => testWith({ warnings: [{ file: "<b>.go", line, text: "<i>", token: "2a/x/1" }] });
   const grade = gradeWith([labWith([warned(30), warned(30), { ...warned(40), hidden: true }])]);
-  const page = studentPage(withoutHiddenTests(grade), { ...OPTIONS, showHidden: false });
+  const page = renderStudentPage(withoutHiddenTests(grade), { ...OPTIONS, showHidden: false });
   expect(page.match(/\.go:\d+|<b>\.go|<i>/g)).toEqual([".go:30"]);
-  expect(studentPage(FULL_GRADE, OPTIONS)).not.toContain("Warnings");
+  expect(renderStudentPage(FULL_GRADE, OPTIONS)).not.toContain("Warnings");
 });
 
 test("a late student's page has the two times that the late days were counted from", () => {
   const times = { submitted: "2026-12-09T04:00:00Z", due: "2026-12-07T23:59:59.999-08:00" };
-  expect(studentPage({ ...FULL_GRADE, times }, { ...OPTIONS, showHidden: false, impl: undefined })).toContain(
+  expect(renderStudentPage({ ...FULL_GRADE, times }, { ...OPTIONS, showHidden: false, impl: undefined })).toContain(
     "made on 2026-12-09 at 04:00:00 (UTC). It was due on 2026-12-07 at 23:59:59 (UTC-08:00).",
   );
 });
 
 test("only the instructor's page says that a time is disputed", () => {
   const grade = { ...FULL_GRADE, timeDispute: "late by the download" };
-  const pages = ["ada", undefined].map((impl) => studentPage(grade, { ...OPTIONS, showHidden: false, impl }));
+  const pages = ["ada", undefined].map((impl) => renderStudentPage(grade, { ...OPTIONS, showHidden: false, impl }));
   expect(pages.map((page) => page.includes(grade.timeDispute))).toEqual([true, false]);
 });
 
@@ -129,7 +129,7 @@ function failedOn(token: string, cause = FAILED_TEST.failure!.cause): TestGrade 
 }
 
 function ownPage(grade: Grade, excerpt?: Excerpt): string {
-  return studentPage(grade, { ...OPTIONS, impl: undefined, showHidden: false, excerptOf: () => excerpt });
+  return renderStudentPage(grade, { ...OPTIONS, impl: undefined, showHidden: false, excerptOf: () => excerpt });
 }
 
 function firstHeading(...labs: Grade["labs"]): string {
@@ -194,7 +194,7 @@ describe("a changed grade", () => {
     on: "4 May",
   };
   const noticeOf = (changes: (typeof change)[]) =>
-    visibleLines(studentPage(FULL_GRADE, { ...OPTIONS, changes })).find((line) => line.includes("changed"));
+    visibleLines(renderStudentPage(FULL_GRADE, { ...OPTIONS, changes })).find((line) => line.includes("changed"));
 
   test("is explained, without the instructor's notes or the names of tests", () => {
     expect(noticeOf([change])).toBe("Your grade changed from 23 to 20 on 4 May (new files).");
@@ -227,7 +227,7 @@ test("the folder follows the whole of a wrapped token", () => {
 });
 
 test("the folder that a platform names is used in messages too", () => {
-  const context = contextFor({ hasHidden: false, hasHiddenTests: false }, {}, { RAFTLAB_FOLDER: "lab" });
+  const context = buildFormatContext({ hasHidden: false, hasHiddenTests: false }, {}, { RAFTLAB_FOLDER: "lab" });
   expect(formatGrade("github-annotations", gradeWith([labWith([FAILED_TEST])]), context)).toContain("--impl lab");
 });
 
@@ -235,8 +235,12 @@ test("a page and a platform use the student's own paths", () => {
   const message = "at f (starter/raft.ts:3:1)\n\n  Replay:    npx raftlab replay 2a/x/1";
   const failure = { ...FAILED_TEST.failure!, token: "2a/x/1", message };
   const grade = { ...gradeWith([labWith([{ ...FAILED_TEST, failure }])]), folder: "src" };
-  const page = visibleLines(studentPage(grade, { ...OPTIONS, impl: undefined })).join();
-  const feedback = formatGrade("autolab", grade, contextFor({ hasHidden: false, hasHiddenTests: false }, {}, {}));
+  const page = visibleLines(renderStudentPage(grade, { ...OPTIONS, impl: undefined })).join();
+  const feedback = formatGrade(
+    "autolab",
+    grade,
+    buildFormatContext({ hasHidden: false, hasHiddenTests: false }, {}, {}),
+  );
   for (const text of [page, feedback])
     for (const part of ["(src/raft.ts:3", "2a/x/1 --impl src"]) expect(text).toContain(part);
 });
@@ -245,7 +249,7 @@ test("a hidden run that did no harm says why it costs points", () => {
   const hidden = failedTests(GRADE).find(failedOnHiddenSeed)!;
   const pageWith = (isRepeated?: true) => {
     const labs = [labWith([{ ...hidden, failure: { ...hidden.failure!, isRepeated } }])];
-    return studentPage(gradeWith(labs), { ...OPTIONS, showHidden: false });
+    return renderStudentPage(gradeWith(labs), { ...OPTIONS, showHidden: false });
   };
   expect(pageWith(true)).toContain("3 extra runs of one seed broke the same law");
   expect(pageWith()).not.toContain("extra runs of one seed");

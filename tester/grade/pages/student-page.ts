@@ -4,15 +4,15 @@
  */
 import { counted } from "../../base/text/counted";
 import { DEFAULT_IMPL, implOption, WHERE_TO_RUN } from "../../report/run-commands";
-import { documentOf, escape, isolate, topBar } from "../../report/markup";
-import { forStudents } from "../hidden";
+import { renderDocument, escape, isolate, topBar } from "../../report/markup";
+import { withoutHiddenRuns } from "../hidden";
 import { shortHash } from "../candidate/submission";
 import { hasTotal, isOneOfSeveral, noGradeWords, testsOf, type Grade } from "../result";
 import { severalSubmissionsInWords } from "../student";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { INSTRUCTOR_TAG, nameMarkup, section, visibleName } from "./markup";
 import type { FailedTestOptions } from "./feedback/failed-tests";
-import { allTests } from "./feedback/all-tests";
+import { renderAllTests } from "./feedback/all-tests";
 import { changeNotice, type DatedChange } from "./feedback/change-notice";
 import { labsInWords } from "./feedback/words";
 import { lossCards, warningsSection } from "./feedback/losses-section";
@@ -35,8 +35,8 @@ const COSTS_LINE = `<p>A cost is in points of the total, before any late penalty
 const RULES_LINE = `<p>In your handout, <code>docs/students/running-tests.md</code> explains the points under “How you earn points”, and <code>glossary.md</code> beside it explains words such as seed and safety law.</p>`;
 
 /** The page has no script, mentions no other student, and reveals no hidden seed unless `showHidden` is set. */
-export function studentPage(all: Grade, options: StudentPageOptions): string {
-  const grade = options.showHidden ? all : forStudents(all);
+export function renderStudentPage(fullGrade: Grade, options: StudentPageOptions): string {
+  const grade = options.showHidden ? fullGrade : withoutHiddenRuns(fullGrade);
   const { labs, folder = DEFAULT_IMPL } = grade;
   const { impl = folder } = options;
   const sheet = sheetOf(grade);
@@ -57,7 +57,7 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
     ...(isInstructor ? instructorLines(grade) : []),
     ...cards,
     hasResults(grade)
-      ? section("points", "How the points add up", pointsTable(labs, sheet, linksTo), allTests(labs))
+      ? section("points", "How the points add up", pointsTable(labs, sheet, linksTo), renderAllTests(labs))
       : "",
     ...warningsSection(labs, impl, folder),
   ];
@@ -68,7 +68,7 @@ ${main.join("\n")}
 <footer>
 ${footerOf(grade, cards.length > 0, options).join("\n")}
 </footer>`;
-  return documentOf({ title: `${names.map(visibleName).join(" and ")}: ${scoreText}`, style: options.style, body });
+  return renderDocument({ title: `${names.map(visibleName).join(" and ")}: ${scoreText}`, style: options.style, body });
 }
 
 function hasResults({ labs }: Grade): boolean {

@@ -8,7 +8,7 @@ import { sheetOf } from "../sheet";
 import { groupBy } from "../../base/group-by";
 
 /** Returns every test that appears in a grade, grouped by lab part, in order of first appearance. */
-export function columnsOf(grades: readonly Grade[]): TestColumn[] {
+export function buildTestColumns(grades: readonly Grade[]): TestColumn[] {
   const byLab = groupBy(
     grades.flatMap(({ labs }) => labs),
     ({ lab }) => lab,
@@ -20,7 +20,8 @@ export function columnsOf(grades: readonly Grade[]): TestColumn[] {
 
 function columnOf(lab: string, results: readonly TestGrade[]): TestColumn {
   const { scenario, title, points } = results[0];
-  const count = (wanted: TestGrade["verdict"]): number => results.filter(({ verdict }) => verdict === wanted).length;
+  const count = (countedVerdict: TestGrade["verdict"]): number =>
+    results.filter(({ verdict }) => verdict === countedVerdict).length;
   return {
     lab,
     scenario,
@@ -39,17 +40,17 @@ export function nameOfTest({ lab, scenario }: Pick<TestColumn, "lab" | "scenario
   return `${lab}/${scenario}`;
 }
 
-const OF_VERDICT = { pass: "p", fail: "f", unknown: "u", "not-started": "s", "not-run": "n" } as const;
-const OF_STATUS = { graded: "n", "not-run": "n", "graded by hand": "n", rejected: "r", fault: "x" } as const;
+const MARK_BY_VERDICT = { pass: "p", fail: "f", unknown: "u", "not-started": "s", "not-run": "n" } as const;
+const MARK_BY_STATUS = { graded: "n", "not-run": "n", "graded by hand": "n", rejected: "r", fault: "x" } as const;
 
 /** Returns a test's mark. If the test has no result, the lab part's status decides. */
 export function markOf(lab: LabGrade | undefined, scenario: string): GradeMark {
   const test = lab?.tests.find((each) => each.scenario === scenario);
-  return test === undefined ? OF_STATUS[lab ? displayStatusOf(lab) : "not-run"] : OF_VERDICT[test.verdict];
+  return test === undefined ? MARK_BY_STATUS[lab ? displayStatusOf(lab) : "not-run"] : MARK_BY_VERDICT[test.verdict];
 }
 
 /** Returns the data for the class report's script. It is compact, because it covers each test of each submission. */
-export function classDataOf(
+export function buildClassData(
   grades: readonly Grade[],
   tests: readonly TestColumn[],
   clusters: readonly FailureCluster[],

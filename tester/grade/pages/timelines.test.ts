@@ -2,14 +2,14 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { sha256 } from "../../base/platform/sha256";
-import { groundOf } from "../execute/grader-kit";
+import { judgingCodeIdOf } from "../execute/grader-kit";
 import { FAILED_TEST, gradeWith, labWith, testWith, THREW_TEST, UNKNOWN_TEST } from "../grade.fixture";
 import {
   missingTimelines,
   possibleTimelines,
-  removeOtherTimelines,
-  wantedTimelines,
-  type WantedTimeline,
+  removeStaleTimelines,
+  planTimelines,
+  type PlannedTimeline,
 } from "./timelines";
 
 const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
@@ -19,9 +19,9 @@ const GRADE = gradeWith([
   labWith([testWith()], { lab: "2b" }),
 ]);
 
-const wantedOf = (choice: "first" | "all" | "none", showHidden = true, grade = GRADE, kit = KIT): WantedTimeline[] =>
-  wantedTimelines([grade], kit, { choice, showHidden });
-const filesOf = (wanted: readonly WantedTimeline[]): string[] => wanted.map(({ file }) => file);
+const wantedOf = (choice: "first" | "all" | "none", showHidden = true, grade = GRADE, kit = KIT): PlannedTimeline[] =>
+  planTimelines([grade], kit, { choice, showHidden });
+const filesOf = (wanted: readonly PlannedTimeline[]): string[] => wanted.map(({ file }) => file);
 
 const FIRST = "students/ada/timelines/2a-re-election-7.html";
 const HIDDEN = "students/ada/timelines/2a-lone-server-3000000000.html";
@@ -86,7 +86,7 @@ test("a changed submission or kit gives a new timeline at the same path", () => 
 });
 
 test("an older kit's timelines keep their keys, whichever failure it chose", () => {
-  const ground = [groundOf(KIT, "2a"), "c0ffee", "2a/re-election/7", "ab12"].flat().join("\n");
+  const ground = [judgingCodeIdOf(KIT, "2a"), "c0ffee", "2a/re-election/7", "ab12"].flat().join("\n");
   expect(wantedOf("first")[0].key).toBe(sha256([ground]));
   expect(filesOf(possibleTimelines([GRADE], KIT, true))).toContain(HIDDEN.replace(".html", ".code"));
 });
@@ -100,7 +100,7 @@ describe("cleaning up timeline files", () => {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), text);
   };
-  const whole = ({ key }: WantedTimeline): string => `<!doctype html>\n<!-- raftlab timeline ${key} -->\n`;
+  const whole = ({ key }: PlannedTimeline): string => `<!doctype html>\n<!-- raftlab timeline ${key} -->\n`;
 
   test("keeps complete pages and the instructor's files; removes partial, draft, outdated and stray pages", () => {
     const wanted = wantedOf("all");
@@ -112,7 +112,7 @@ describe("cleaning up timeline files", () => {
     const own = ["2a-re-election-9.html", "notes.txt"];
     for (const name of own) put(`students/ada/timelines/${name}`, "mine");
     expect(missingTimelines(wanted, folder)).toEqual([hidden]);
-    removeOtherTimelines(wanted, folder);
+    removeStaleTimelines(wanted, folder);
     expect(readdirSync(dirname(join(folder, first.file)))).toEqual(["2a-re-election-7.html", ...own]);
     expect(existsSync(join(folder, "students/bob"))).toBe(false);
     put(hidden.file, whole(first));
@@ -122,7 +122,7 @@ describe("cleaning up timeline files", () => {
   test("removes a student's timeline that shows a hidden seed, even if it is complete", () => {
     const wanted = wantedOf("all");
     for (const each of wanted) put(each.file, whole(each));
-    removeOtherTimelines(wantedOf("all", false), folder);
+    removeStaleTimelines(wantedOf("all", false), folder);
     expect(wanted.map(({ file }) => existsSync(join(folder, file)))).toEqual([true, false]);
   });
 });

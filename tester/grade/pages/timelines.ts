@@ -6,7 +6,7 @@
  */
 import { rmSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { isFile, namesIn } from "../../base/disk";
+import { isFile, listFolder } from "../../base/disk";
 import { readPart } from "../../base/read-part";
 import { sha256 } from "../../base/platform/sha256";
 import { LONG_EVENTS } from "../../run/limits";
@@ -14,19 +14,19 @@ import { removeIfEmpty } from "../folder/outputs";
 import { failedOnHiddenSeed } from "../hidden";
 import { PAGE_FOLDERS, pageFolder, type PageAudience } from "./markup";
 import type { Grade, TestGrade } from "../result";
-import { groundOf, type GraderKit } from "../execute/grader-kit";
+import { judgingCodeIdOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import type { ExplainedResult } from "../../explain/explain";
-import { excerptOf, parseExcerpt, type Excerpt } from "./excerpt";
+import { buildExcerpt, parseExcerpt, type Excerpt } from "./excerpt";
 import { bestExplained } from "./best-explained";
 import { parseToken } from "../../course/token";
 import { sheetOf } from "../sheet";
-import { lossesOf } from "./feedback/losses";
+import { groupLosses } from "./feedback/losses";
 
 type TimelineChoice = Grading["pages"]["timelines"];
 
-export interface WantedTimeline {
+export interface PlannedTimeline {
   submission: string;
   /** The SHA-256 of the submission's files, in hex. */
   hash: string;
@@ -58,26 +58,32 @@ export function timelineFile(token: string): string | undefined {
  * Returns the timelines that a class should have. Those of hidden tests go to the instructor's folder, and so do those
  * of hidden seeds, unless `showHidden` is set. With `none`, a student's first failure still gets its code.
  */
-export function wantedTimelines(
+export function planTimelines(
   grades: readonly Grade[],
   kit: GraderKit,
   { choice, showHidden }: { choice: TimelineChoice; showHidden: boolean },
-): WantedTimeline[] {
-  const isOpen = (test: TestGrade): boolean =>
+): PlannedTimeline[] {
+  const isPublic = (test: TestGrade): boolean =>
     hasTrace(test) && !test.hidden && (showHidden || !failedOnHiddenSeed(test));
   return grades.flatMap((grade) => {
-    const costliest = choice === "first" ? costliestFailure(grade, isOpen) : undefined;
+    const costliest = choice === "first" ? costliestFailure(grade, isPublic) : undefined;
     return grade.labs.flatMap(({ lab, tests }) => {
-      const drawn = tests.filter(hasTrace);
-      const open = drawn.filter(isOpen);
-      const first = bestExplained(open);
+      const withTrace = tests.filter(hasTrace);
+      const publicTests = withTrace.filter(isPublic);
+      const first = bestExplained(publicTests);
       if (choice === "none") return first ? [codeOnly(planTimeline(grade, lab, first, kit, "students"))] : [];
       // The instructor also gets the first failure if it is hidden, unless its run is long and a public one is drawn
       // anyway.
       const isExtra = (test: TestGrade): boolean =>
-        test === drawn[0] && !open.includes(test) && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS);
-      const chosen = drawn.filter((test) => choice === "all" || test === first || test === costliest || isExtra(test));
-      return chosen.map((test) => planTimeline(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
+        test === withTrace[0] &&
+        !publicTests.includes(test) &&
+        (publicTests.length === 0 || test.failure!.violation.n < LONG_EVENTS);
+      const chosen = withTrace.filter(
+        (test) => choice === "all" || test === first || test === costliest || isExtra(test),
+      );
+      return chosen.map((test) =>
+        planTimeline(grade, lab, test, kit, publicTests.includes(test) ? "students" : "instructor"),
+      );
     });
   });
 }
@@ -86,20 +92,20 @@ export function wantedTimelines(
  * Returns a test of the mistake that costs the student the most, among those that she may see. Returns undefined if a
  * lab part's first failure belongs to a mistake that costs as much, because that one has a timeline anyway.
  */
-function costliestFailure(grade: Grade, isOpen: (test: TestGrade) => boolean): TestGrade | undefined {
-  const losses = lossesOf(grade.labs, sheetOf(grade)).filter((loss) => loss.kind === "tests");
-  const open = losses.filter(({ tests }) => tests.some(isOpen));
-  const costliest = open.filter(({ cost }) => cost === open[0].cost);
-  const isDrawn = costliest.some(({ lab, tests }) => tests.includes(bestExplained(lab.tests.filter(isOpen))!));
-  return isDrawn ? undefined : bestExplained(costliest.at(0)?.tests.filter(isOpen) ?? []);
+function costliestFailure(grade: Grade, isPublic: (test: TestGrade) => boolean): TestGrade | undefined {
+  const losses = groupLosses(grade.labs, sheetOf(grade)).filter((loss) => loss.kind === "tests");
+  const publicLosses = losses.filter(({ tests }) => tests.some(isPublic));
+  const costliest = publicLosses.filter(({ cost }) => cost === publicLosses[0].cost);
+  const isDrawn = costliest.some(({ lab, tests }) => tests.includes(bestExplained(lab.tests.filter(isPublic))!));
+  return isDrawn ? undefined : bestExplained(costliest.at(0)?.tests.filter(isPublic) ?? []);
 }
 
 /**
  * Returns every timeline that any version of the kit may have drawn, since versions may choose a student's first
  * failure differently.
  */
-export function possibleTimelines(grades: readonly Grade[], kit: GraderKit, showHidden: boolean): WantedTimeline[] {
-  const all = wantedTimelines(grades, kit, { choice: "all", showHidden });
+export function possibleTimelines(grades: readonly Grade[], kit: GraderKit, showHidden: boolean): PlannedTimeline[] {
+  const all = planTimelines(grades, kit, { choice: "all", showHidden });
   return [...all, ...all.filter(({ reader }) => reader === "students").map(codeOnly)];
 }
 
@@ -114,17 +120,24 @@ function planTimeline(
   test: TestGrade,
   kit: GraderKit,
   reader: PageAudience,
-): WantedTimeline {
+): PlannedTimeline {
   const { submission, submissionHash, folder = DEFAULT_IMPL } = grade;
   const { token } = test.failure!;
-  const ground = [groundOf(kit, lab), submissionHash, grade.folder ?? [], token, test.hash, kit.explanations ?? []]
+  const dependencies = [
+    judgingCodeIdOf(kit, lab),
+    submissionHash,
+    grade.folder ?? [],
+    token,
+    test.hash,
+    kit.explanations ?? [],
+  ]
     .flat()
     .join("\n");
   const file = `${pageFolder(reader, submission)}/${timelineFile(token)}`;
-  return { submission, hash: submissionHash, folder, lab, test, token, reader, file, key: sha256([ground]) };
+  return { submission, hash: submissionHash, folder, lab, test, token, reader, file, key: sha256([dependencies]) };
 }
 
-function codeOnly(timeline: WantedTimeline): WantedTimeline {
+function codeOnly(timeline: PlannedTimeline): PlannedTimeline {
   return { ...timeline, file: codeFileFor(timeline.file), key: sha256([timeline.key]), isCodeOnly: true };
 }
 
@@ -132,19 +145,19 @@ function codeOnly(timeline: WantedTimeline): WantedTimeline {
  * Returns the paths that a timeline may have. A run that is too long to draw leaves a `.code` file with only its key,
  * so that no later command repeats it.
  */
-function pathsOf({ file }: WantedTimeline, folder: string): string[] {
+function pathsOf({ file }: PlannedTimeline, folder: string): string[] {
   return [file, codeFileFor(file)].map((each) => join(folder, each));
 }
 
 /** Returns a timeline's last line, which shows that the file was written completely. */
-export function lastLine(key: string): string {
+export function keyLine(key: string): string {
   return `<!-- raftlab timeline ${key} -->\n`;
 }
 
 /** Returns the key in a file's last line, or undefined if the file isn't a complete timeline. */
-function keyIn(path: string): string | undefined {
+function readKey(path: string): string | undefined {
   if (!isFile(path)) return undefined;
-  const end = readPart(path, -lastLine("0".repeat(64)).length).toString("utf8");
+  const end = readPart(path, -keyLine("0".repeat(64)).length).toString("utf8");
   return /^<!-- raftlab timeline ([0-9a-f]{64}) -->\n$/.exec(end)?.[1];
 }
 
@@ -152,30 +165,30 @@ function keyIn(path: string): string | undefined {
 const TIMELINE_NAME = /^[a-z0-9-]+-\d+\.(html|code)(\.new)?$/;
 
 /** Returns the paths of the timelines that are outdated, incomplete or no longer wanted. */
-export function otherTimelines(all: readonly WantedTimeline[], folder: string): string[] {
+export function findStaleTimelines(all: readonly PlannedTimeline[], folder: string): string[] {
   const known = new Set(all.map(({ file }) => join(folder, file)));
   const current = new Set(all.flatMap((each) => pathsOf(each, folder).map((path) => `${path} ${each.key}`)));
-  const within = (path: string): string[] => namesIn(path).map((name) => join(path, name));
+  const within = (path: string): string[] => listFolder(path).map((name) => join(path, name));
   const pages = PAGE_FOLDERS.flatMap((name) => within(join(folder, name)));
   const files = pages.flatMap((page) => within(join(page, TIMELINES)));
   return files.filter((file) => {
     if (!TIMELINE_NAME.test(basename(file))) return false;
-    const key = keyIn(file);
+    const key = readKey(file);
     const isOurs = key !== undefined || known.has(file) || file.endsWith(".new");
     return isOurs && !current.has(`${file} ${key}`);
   });
 }
 
-export function removeOtherTimelines(all: readonly WantedTimeline[], folder: string): void {
-  for (const file of otherTimelines(all, folder)) {
+export function removeStaleTimelines(all: readonly PlannedTimeline[], folder: string): void {
+  for (const file of findStaleTimelines(all, folder)) {
     rmSync(file);
     removeIfEmpty(dirname(file));
     removeIfEmpty(dirname(dirname(file)));
   }
 }
 
-export function missingTimelines(all: readonly WantedTimeline[], folder: string): WantedTimeline[] {
-  return all.filter((each) => pathsOf(each, folder).every((path) => keyIn(path) !== each.key));
+export function missingTimelines(all: readonly PlannedTimeline[], folder: string): PlannedTimeline[] {
+  return all.filter((each) => pathsOf(each, folder).every((path) => readKey(path) !== each.key));
 }
 
 /** How much of a file's end is read to find the excerpt. It is more than any excerpt takes. */
@@ -186,20 +199,20 @@ export function codeFileFor(timeline: string): string {
   return timeline.replace(/\.html$/, ".code");
 }
 
-export function codeTextOf(result: ExplainedResult): string {
-  return JSON.stringify(excerptOf(result));
+export function serializeExcerpt(result: ExplainedResult): string {
+  return JSON.stringify(buildExcerpt(result));
 }
 
 /**
  * Returns the comment that holds the excerpt, a timeline's second-to-last line. Base64 keeps the submission's text from
  * ending the comment.
  */
-export function codeLine(text: string): string {
+export function excerptLine(text: string): string {
   return `<!-- raftlab code ${Buffer.from(text).toString("base64")} -->\n`;
 }
 
 /** Returns the excerpt that is stored in a timeline or in its place, if any. */
-export function excerptIn(timeline: string): Excerpt | undefined {
+export function readExcerpt(timeline: string): Excerpt | undefined {
   const path = [timeline, codeFileFor(timeline)].find(isFile);
   if (path === undefined) return undefined;
   const tail = readPart(path, -TAIL_BYTES).toString("utf8");

@@ -1,7 +1,7 @@
-import { contextFor, formatGrade } from "../formats/formats";
+import { buildFormatContext, formatGrade } from "../formats/formats";
 import { gradeWith, labWith, testWith } from "../grade.fixture";
 import { warningsSection } from "./sections/warnings-section";
-import { studentPage } from "./student-page";
+import { renderStudentPage } from "./student-page";
 
 const TITLE = "A healthy leader stays leader";
 const PUBLIC = "2a/x/1+g3.1v9";
@@ -12,9 +12,18 @@ const gradeWarning = (token: string) =>
 
 const VIEWS = {
   page: (token: string) =>
-    studentPage(gradeWarning(token), { style: "", timelineOf: () => undefined, impl: undefined, showHidden: false }),
+    renderStudentPage(gradeWarning(token), {
+      style: "",
+      timelineOf: () => undefined,
+      impl: undefined,
+      showHidden: false,
+    }),
   platform: (token: string) =>
-    formatGrade("gradescope", gradeWarning(token), contextFor({ hasHidden: true, hasHiddenTests: false }, {}, {})),
+    formatGrade(
+      "gradescope",
+      gradeWarning(token),
+      buildFormatContext({ hasHidden: true, hasHiddenTests: false }, {}, {}),
+    ),
 };
 
 describe.each(Object.entries(VIEWS))("a student's %s", (_, view) => {

@@ -1,18 +1,18 @@
 /** Blackboard and Brightspace write their names in the language of whoever downloads. */
 import { folderWith } from "../folder/files.fixture";
 import { listDownload } from "../intake/download";
-import { handedIn } from "../intake/handed-in";
-import { readNames } from "../intake/read-names";
+import { buildInventory } from "../intake/handed-in";
+import { parseUploadNames } from "../intake/read-names";
 
 /** Returns the states of the files, in the given order. Each file has code of its own. */
 function statesOf(paths: readonly string[]): string[] {
   const folder = folderWith(Object.fromEntries(paths.map((path, i) => [path, `export class Raft {} // ${i}`])));
-  const { rows } = handedIn(listDownload(folder));
+  const { rows } = buildInventory(listDownload(folder));
   return paths.map((path) => rows.find(({ entry }) => entry === path.split("/")[0])!.state);
 }
 
 function authorsIn(names: readonly string[]): (string | undefined)[] {
-  const read = readNames(names, undefined);
+  const read = parseUploadNames(names, undefined);
   return names.map((name) => read.get(name)?.author ?? read.get(name)?.platform.name);
 }
 

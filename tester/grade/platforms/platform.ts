@@ -18,7 +18,7 @@ export interface Platform {
   readonly gradebook?: GradebookReader;
   readonly feedback?: FeedbackLayout;
   /** Returns what the instructor does to publish the grades, in order. */
-  readonly stepsBack?: (files: FilesBack) => string[];
+  readonly publishingSteps?: (files: FilesToPublish) => string[];
 }
 
 /** What an entry's name in a download says. */
@@ -209,7 +209,7 @@ export interface GradeColumn {
     | ((read: readonly Column[], purpose: { isForImport: boolean }) => readonly Column[] | undefined)
     | undefined;
   /** For a cell that marks an ungraded attempt, returns any earlier points in it. */
-  awaitedIn?: (text: string) => string | undefined;
+  pendingPointsIn?: (text: string) => string | undefined;
   /** Returns why a row takes no grade, whatever its value, as a clause. */
   whyLocked?: (row: Row) => string | undefined;
   /** Returns why a row doesn't take these points, as a clause. */
@@ -243,7 +243,7 @@ interface FeedbackLayout {
 }
 
 /** The paths of a graded folder and its files. A file that wasn't written for this platform is absent. */
-interface FilesBack {
+interface FilesToPublish {
   out: string;
   gradebook?: string | undefined;
   feedback?: string | undefined;

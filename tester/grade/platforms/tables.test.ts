@@ -1,4 +1,4 @@
-import { personIn } from "../roster/table/person";
+import { parsePerson } from "../roster/table/person";
 import { Table } from "../roster/table/table";
 
 test.each([
@@ -21,5 +21,5 @@ test.each([
 ])("the header of %j says that it is %s", (text, platform, account) => {
   const table = new Table(text);
   expect(table.platform.name).toBe(platform);
-  expect(personIn(table, table.rows.at(-1)!)).toMatchObject({ canvasId: "", participant: "", ...account });
+  expect(parsePerson(table, table.rows.at(-1)!)).toMatchObject({ canvasId: "", participant: "", ...account });
 });

@@ -2,12 +2,12 @@
 import { groupBy } from "../../base/group-by";
 import { labNames } from "../../course/registry";
 import { participantNumberOf } from "../platforms/platform";
-import { handleOf } from "./spellings";
-import { factsIn, groupingOf, type Enrolled, type RosterFacts, type RosterOptions } from "./roster";
+import { normalizeHandle } from "./spellings";
+import { readTimesAndDialect, groupingOf, type Enrolled, type RosterFacts, type RosterOptions } from "./roster";
 import { IDENTITY } from "./table/columns";
 import { LabNames } from "./table/lab-columns";
-import { accountOf, NO_PERSON, personIn, type Person } from "./table/person";
-import { checkMostRows, type Row } from "./table/sheet";
+import { accountOf, NO_PERSON, parsePerson, type Person } from "./table/person";
+import { checkMostRowsAreReadable, type Row } from "./table/sheet";
 import { Table, type Column, type TableSource } from "./table/table";
 import { RosterTimes } from "./table/times";
 
@@ -39,9 +39,9 @@ export interface Gradebook {
 export function openGradebook(exported: TableSource, options: GradebookRowOptions): Gradebook {
   const { gradebookStudent: name, parts, hunt } = options;
   const table = new Table(exported, name === undefined ? [] : [name]);
-  if (hunt === undefined) new LabNames({ graded: parts, all: labNames() }).narrow(table);
+  if (hunt === undefined) new LabNames({ graded: parts, all: labNames() }).selectColumnsForGradedLabs(table);
   const student = name === undefined ? undefined : table.columnNamed(name);
-  const listed = table.rows.flatMap((row) => entryIn(table, row, student));
+  const listed = table.rows.flatMap((row) => parseEntry(table, row, student));
   const entries = [...groupBy(listed, identityOf).values()].map((repeats) => ({
     ...repeats[0],
     rows: repeats.flatMap(({ rows }) => rows),
@@ -55,8 +55,8 @@ function identityOf({ person, rows }: GradebookEntry): string | Row {
 }
 
 /** Skips the rows that a platform adds to the students. */
-function entryIn(table: Table, row: Row, student: Column | undefined): GradebookEntry[] {
-  const person = personIn(table, row);
+function parseEntry(table: Table, row: Row, student: Column | undefined): GradebookEntry[] {
+  const person = parsePerson(table, row);
   if (person === undefined && IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0)) return [];
   const text = student === undefined ? "" : table.text(row, student);
   if (person !== undefined && (student === undefined || (student.meaning === "id" && text === person.participant)))
@@ -73,10 +73,10 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Gradebook
 /** A value that only one student has in the chosen column is the name of that student's submission. */
 function withSubmissionNames(entries: readonly GradebookEntry[], table: Table, student: Column): GradebookEntry[] {
   const textOf = ({ rows }: GradebookEntry): string => table.text(rows[0], student);
-  const holders = groupBy(entries, (entry) => handleOf(textOf(entry)));
+  const holders = groupBy(entries, (entry) => normalizeHandle(textOf(entry)));
   return entries.map((entry) => {
     const text = textOf(entry);
-    if (text === "" || holders.get(handleOf(text))!.length > 1) return entry;
+    if (text === "" || holders.get(normalizeHandle(text))!.length > 1) return entry;
     const submissionNames = [...new Set([...entry.person.submissionNames, text])];
     return { ...entry, person: { ...entry.person, submissionNames } };
   });
@@ -88,8 +88,11 @@ export function asRoster(
   options: RosterOptions,
 ): RosterFacts & { notes: string[]; zoneNotes: string[] } {
   const times = new RosterTimes(table, options);
-  const students = entries.map(({ person, rows: [row] }): Enrolled => ({ ...person, ...factsIn(table, row, times) }));
-  checkMostRows(students);
+  const students = entries.map(({ person, rows: [row] }): Enrolled => ({
+    ...person,
+    ...readTimesAndDialect(table, row, times),
+  }));
+  checkMostRowsAreReadable(students);
   return {
     students,
     grouping: options.isIndividual ? "none" : groupingOf(table),

@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { attribute, type Attributed } from "../students/attribution";
+import { attributeGrades, type Attributed } from "../students/attribution";
 import { latenessOf } from "../time/deadline";
 import { deadlineInWords, lateRuleFrom } from "../rules";
-import { remarkOnMatches, tellMatches } from "../students/tell-matches";
-import { readTable, rosterFrom } from "./roster-options";
+import { reportMatchRemarks, reportMatchProblems } from "../students/tell-matches";
+import { readTable, loadRoster } from "./roster-options";
 import { zoneNamed } from "../time/zone";
 import { gradeOf } from "../grade.fixture";
 import { noListener } from "../listener";
@@ -24,10 +24,10 @@ const ASKED = { due: "2026-12-07 23:59", latePenalty: 10 };
 
 test("an ambiguous cell stops the command with its file, row and value, unless the option resolves it", () => {
   writeFileSync(file, "login,submitted\nal1,\ngh2,11/12/2026 10:00\n");
-  expect(() => rosterFrom(file, lateRuleFrom(ASKED), listener)).toThrow(
+  expect(() => loadRoster(file, lateRuleFrom(ASKED), listener)).toThrow(
     `${file}, cell B3 ("submitted"): "11/12/2026 10:00" could be 11 December or 12 November: add --date-order`,
   );
-  const { students } = rosterFrom(file, lateRuleFrom({ ...ASKED, dateOrder: "day-first" }), listener)!;
+  const { students } = loadRoster(file, lateRuleFrom({ ...ASKED, dateOrder: "day-first" }), listener)!;
   expect(students[1].submittedAtMs).toBe(new Date(2026, 11, 11, 10).getTime());
 });
 
@@ -49,7 +49,7 @@ test("times and late days use the class's time zone, not the machine's", () => {
     file,
     "login,submitted,extension\na,2026-11-01 23:30,\nb,2026-11-02 00:30 CST,\nc,2026-11-01 23:30,1\n",
   );
-  const { students } = rosterFrom(file, late, listener)!;
+  const { students } = loadRoster(file, late, listener)!;
   expect(late.dueMs).toBe(Date.UTC(2026, 10, 1, 4, 59, 59));
   expect(students[0].submittedAtMs).toBe(Date.UTC(2026, 10, 2, 5, 30));
   expect(students.map((each) => latenessOf({ ...each, isLate: false }, late)?.days)).toEqual([1, 2, undefined]);
@@ -69,8 +69,8 @@ test("the command says what it read, who has two submissions, and whose time is 
   writeFileSync(file, Buffer.from("Systems 2026\nname;login;room\nZo\xeb Lee;zl1;4\n", "latin1"));
   const late = lateRuleFrom(ASKED);
   const held = ["zl1", "Zoë Lee"].map((name) => ({ name, path: name, isLate: false }));
-  const attributed = attribute([], held, { late, roster: rosterFrom(file, late, listener) });
-  for (const tell of [tellMatches, remarkOnMatches]) tell(attributed, listener);
+  const attributed = attributeGrades([], held, { late, roster: loadRoster(file, late, listener) });
+  for (const tell of [reportMatchProblems, reportMatchRemarks]) tell(attributed, listener);
   expect(said).toEqual([
     expect.stringMatching(/^Roster .+class\.csv: 1 student\.$/),
     '  Columns used: "name", "login".',
@@ -93,9 +93,9 @@ test("a penalty needs a deadline, which is read in the given date order", () => 
 });
 
 test("a roster is optional, but a file that isn't one is refused", () => {
-  expect(rosterFrom(undefined, {}, listener)).toBeUndefined();
+  expect(loadRoster(undefined, {}, listener)).toBeUndefined();
   writeFileSync(file, "room,floor\n4,1\n");
-  expect(() => rosterFrom(file, {}, listener)).toThrow(`${file} can't be used as a roster`);
+  expect(() => loadRoster(file, {}, listener)).toThrow(`${file} can't be used as a roster`);
 });
 
 const [ADA, BOB] = ["Ada", "Bob"].map((name) => ({ name, id: "", login: "", section: "" }));
@@ -114,8 +114,8 @@ test.each<[Partial<Attributed>, string[]]>([
     ["Ada has 3 submissions", "Bob has 3 submissions", "Add --match", "A team shares one submission"],
   ],
 ])("finding %# about the roster is reported by itself", (found, lines) => {
-  for (const tell of [tellMatches, remarkOnMatches])
-    tell({ ...attribute([], [], { late: lateRuleFrom({}) }), ...found }, listener);
+  for (const tell of [reportMatchProblems, reportMatchRemarks])
+    tell({ ...attributeGrades([], [], { late: lateRuleFrom({}) }), ...found }, listener);
   expect(said).toEqual(lines.map((words): unknown => expect.stringContaining(words)));
 });
 
@@ -138,7 +138,7 @@ test("a late time is reported if Canvas didn't mark the upload as late", () => {
   writeFileSync(file, "login,submitted\nada,2026-12-08 10:00\n");
   const late = lateRuleFrom(ASKED);
   const held = [{ name: "ada", path: "ada", isLate: false, platform: CANVAS }];
-  const { grades } = attribute([gradeOf("ada")], held, { late, roster: rosterFrom(file, late, listener) });
+  const { grades } = attributeGrades([gradeOf("ada")], held, { late, roster: loadRoster(file, late, listener) });
   expect(grades).toMatchObject([
     { lateness: { days: 1 }, timeDispute: "counts as 1 day late, but is on time by the download" },
   ]);

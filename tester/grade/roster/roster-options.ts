@@ -4,17 +4,17 @@
  */
 import { basename } from "node:path";
 import { Roster, type RosterOptions } from "./roster";
-import { spreadsheetIn } from "./spreadsheet";
+import { readSpreadsheet } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
 import { counted } from "../../base/text/counted";
 import { UsageError } from "../../base/usage-error";
-import { type Listener, type Notice, tellSummary, warnOfAll } from "../listener";
+import { type Listener, type Notice, noteSummary, warnOfAll } from "../listener";
 import { stringify } from "csv-stringify/sync";
 import type { ListedPerson } from "../platforms/platform";
 
 /** Turns an error in a table into a sentence about its file. @param kind the kind of table @throws UsageError */
-export function explainingErrors<T>(file: string, kind: string, read: () => T): T {
+export function withTableErrors<T>(file: string, kind: string, read: () => T): T {
   try {
     return read();
   } catch (error) {
@@ -33,11 +33,11 @@ export function readTable<T extends { summary: readonly string[]; cautions?: rea
   kind: string,
   read: (source: TableSource) => T,
 ): { table: T; summary: readonly string[]; cautions: string[] } {
-  return explainingErrors(file, kind, () => {
-    const { source, isLegacy } = spreadsheetIn(file);
+  return withTableErrors(file, kind, () => {
+    const { source, isEncodingGuessed } = readSpreadsheet(file);
     const table = read(source);
     const { summary, cautions = [] } = table;
-    return { table, summary, cautions: [...(isLegacy ? [GUESSED_ENCODING] : []), ...cautions] };
+    return { table, summary, cautions: [...(isEncodingGuessed ? [GUESSED_ENCODING] : []), ...cautions] };
   });
 }
 
@@ -52,17 +52,20 @@ export function tableHeading(kind: string, file: string, count?: string): Pick<N
 }
 
 /** Reads the roster, if a file is given. @throws UsageError if the file isn't a valid roster */
-export function rosterFrom(file: string | undefined, options: RosterOptions, listener: Listener): Roster | undefined {
+export function loadRoster(file: string | undefined, options: RosterOptions, listener: Listener): Roster | undefined {
   if (file === undefined) return undefined;
   const { table: roster, summary, cautions } = readTable(file, "roster", (source) => new Roster(source, options));
   const count = counted(roster.students.length, "student");
-  tellSummary({ ...tableHeading("Roster", file, count), details: summary }, listener);
+  noteSummary({ ...tableHeading("Roster", file, count), details: summary }, listener);
   warnOfAll("In the roster:", cautions, listener);
   return roster;
 }
 
 /** Returns the roster of a download that lists its own class. @throws UsageError */
-export function listedRoster(people: readonly ListedPerson[] | undefined, options: RosterOptions): Roster | undefined {
+export function rosterFromDownload(
+  people: readonly ListedPerson[] | undefined,
+  options: RosterOptions,
+): Roster | undefined {
   if (people === undefined) return undefined;
   const rows = people.map(({ name, id, login, section = "", team = "", dueMs }) => [
     name,
@@ -73,5 +76,5 @@ export function listedRoster(people: readonly ListedPerson[] | undefined, option
     dueMs === undefined ? "" : new Date(dueMs).toISOString().replace(".000", ""),
   ]);
   const csv = stringify([["name", "id", "login", "section", "team", "due date"], ...rows], { quoted: true });
-  return explainingErrors("The download's list of students", "roster", () => new Roster(csv, options));
+  return withTableErrors("The download's list of students", "roster", () => new Roster(csv, options));
 }

@@ -5,12 +5,19 @@
 import { labNames } from "../../course/registry";
 import type { AuthorInfo } from "../intake/author-info";
 import { Directory } from "../students/match/directory";
-import { matchOf } from "../students/match/owners";
-import { handleOf } from "./spellings";
+import { matchSubmission } from "../students/match/owners";
+import { normalizeHandle } from "./spellings";
 
 import { LabNames } from "./table/lab-columns";
-import { PERSONAL, personIn, teamColumns, type Person } from "./table/person";
-import { checkMostRows, inQuotes, readAround, RowError, TableError, type Row } from "./table/sheet";
+import { PERSONAL, parsePerson, teamColumns, type Person } from "./table/person";
+import {
+  checkMostRowsAreReadable,
+  inQuotes,
+  readSkippingBadCells,
+  RowError,
+  TableError,
+  type Row,
+} from "./table/sheet";
 import { quotedList, Table, type TableSource } from "./table/table";
 import type { TimeOptions } from "./table/time-column";
 
@@ -80,27 +87,28 @@ export class Roster {
   constructor(source: TableSource, options: RosterOptions = {}) {
     const shifted = new Map<number, RowError>();
     const table = rosterTable(new Table(source, [], shifted));
-    if (options.labs !== undefined && !options.isIndividual) new LabNames(options.labs).narrow(table);
+    if (options.labs !== undefined && !options.isIndividual)
+      new LabNames(options.labs).selectColumnsForGradedLabs(table);
     const times = new RosterTimes(table, options);
     const isStaff = (row: Row): boolean => STAFF.test(table.value(row, "role"));
-    const all = table.rows.filter((row) => !isStaff(row)).flatMap((row) => studentRowsIn(table, row, times));
+    const all = table.rows.filter((row) => !isStaff(row)).flatMap((row) => parseStudentRow(table, row, times));
     for (const { row, student } of all) if (shifted.has(row.number)) student.problem = shifted.get(row.number)!.message;
-    const comments = commentsAmong(all);
+    const comments = findCommentRows(all);
     const studentRows = all.filter((each) => !comments.includes(each));
     if (studentRows.length === 0) throw new TableError("it has no students in it");
     const uniqueRows = withoutRepeats(studentRows);
     this.students = uniqueRows.map(({ student }) => student);
     // Without `keepsProblems`, only the rows with a problem are passed, so a single one makes the check throw.
-    checkMostRows(this.students.filter(({ problem }) => options.keepsProblems || problem));
-    this.unreadTimes = times.unread(uniqueRows.map(({ row }) => row));
+    checkMostRowsAreReadable(this.students.filter(({ problem }) => options.keepsProblems || problem));
+    this.unreadTimes = times.unparsedColumns(uniqueRows.map(({ row }) => row));
     this.labTeams = labTeamsIn(table, uniqueRows);
-    this.hasGeneralTimes = times.hasGeneral;
+    this.hasGeneralTimes = times.hasGeneralTimes;
     this.grouping = options.isIndividual ? "none" : groupingOf(table);
     this.directory = new Directory(this.students);
     const used = [...PERSONAL, "role" as const, "dialect" as const, "status" as const, "commit" as const].flatMap(
       (meaning) => table.columnsOf(meaning),
     );
-    const staff = table.rows.filter(isStaff).flatMap((row) => personIn(table, row) ?? []);
+    const staff = table.rows.filter(isStaff).flatMap((row) => parsePerson(table, row) ?? []);
     this.summary = [
       ...table.summary([...used, ...times.columns, ...(table.platform.table?.flagColumns?.(table) ?? [])]),
       ...listUnder("Left out as staff", quotedList(staff.map((each) => each.name || each.login))),
@@ -108,14 +116,14 @@ export class Roster {
     ];
     this.cautions = [
       ...listUnder("Left out as comments", quotedList(comments.map(markedHandleOf))),
-      ...ownerlessCells(table),
+      ...describeOwnerlessCells(table),
       ...times.cautions,
     ];
   }
 
   /** Returns the authors of the submission with this name: one student, a team, or no one. `Teams` adds teammates. */
   ownersOf(submission: string, authorInfo?: AuthorInfo): readonly Enrolled[] {
-    return matchOf(this.directory, submission, authorInfo).owners;
+    return matchSubmission(this.directory, submission, authorInfo).owners;
   }
 }
 
@@ -133,7 +141,7 @@ function markedHandleOf({ row, student }: RosterRow): string {
  * Returns the rows that are commented out with a leading `#`. If most rows have one, none is a comment, because
  * Brightspace writes it in every row.
  */
-function commentsAmong(all: readonly RosterRow[]): RosterRow[] {
+function findCommentRows(all: readonly RosterRow[]): RosterRow[] {
   const marked = all.filter(markedHandleOf);
   return 2 * marked.length <= all.length ? marked : [];
 }
@@ -146,26 +154,29 @@ export function groupingOf(table: Table): Roster["grouping"] {
 function labTeamsIn(table: Table, studentRows: readonly RosterRow[]): UnreadColumn[] {
   const names = new LabNames({ graded: [], all: labNames() });
   const columns = table.columns.filter((column) => names.meaningOf(column) === "team");
-  if (!columns.some((column) => names.isSpecial(column))) return [];
+  if (!columns.some((column) => names.namesAssignment(column))) return [];
   return columns.map((column) => ({ name: column.name, cells: studentRows.map(({ row }) => table.peek(row, column)) }));
 }
 
-function ownerlessCells(table: Table): string[] {
+function describeOwnerlessCells(table: Table): string[] {
   const columns = [...table.columnsOf("team"), ...table.columnsOf("dialect")];
   const textsIn = (row: Row): string[] => columns.map((column) => table.peek(row, column)).filter(Boolean);
   const texts = table.rows
-    .filter((row) => textsIn(row).length > 0 && !readAround(row, (each) => ({ person: personIn(table, each) })).person)
+    .filter(
+      (row) =>
+        textsIn(row).length > 0 && !readSkippingBadCells(row, (each) => ({ person: parsePerson(table, each) })).person,
+    )
     .flatMap(textsIn);
   return listUnder("Cells ignored, because their rows have no student", quotedList(texts));
 }
 
-function studentRowsIn(table: Table, row: Row, times: RosterTimes): RosterRow[] {
-  const { person, problem } = readAround(row, (each) => ({ person: personIn(table, each) }));
+function parseStudentRow(table: Table, row: Row, times: RosterTimes): RosterRow[] {
+  const { person, problem } = readSkippingBadCells(row, (each) => ({ person: parsePerson(table, each) }));
   if (person === undefined) {
     if (problem !== undefined) throw new RowError(problem);
-    const lost = times.columns.find((column) => /\d/.test(table.peek(row, column)));
-    if (lost !== undefined)
-      throw table.errorAt(row, lost, "is in a row without a student: add a name, an id or a login");
+    const orphanTime = times.columns.find((column) => /\d/.test(table.peek(row, column)));
+    if (orphanTime !== undefined)
+      throw table.errorAt(row, orphanTime, "is in a row without a student: add a name, an id or a login");
     return [];
   }
   const isMerged = (text: string): boolean => /[\r\n]/.test(text) && text.includes(table.sheet.layout.separator);
@@ -175,14 +186,22 @@ function studentRowsIn(table: Table, row: Row, times: RosterTimes): RosterRow[] 
   return [
     {
       row,
-      student: { ...person, ...factsIn(table, row, times), ...(commit && { commit }), ...(problem && { problem }) },
+      student: {
+        ...person,
+        ...readTimesAndDialect(table, row, times),
+        ...(commit && { commit }),
+        ...(problem && { problem }),
+      },
     },
   ];
 }
 
 /** Returns a row's times and dialect. */
-export function factsIn(table: Table, row: Row, times: RosterTimes): Times & Pick<Enrolled, "dialect"> {
-  return readAround(row, (each) => ({ ...times.of(each), dialect: table.value(each, "dialect").toLowerCase() }));
+export function readTimesAndDialect(table: Table, row: Row, times: RosterTimes): Times & Pick<Enrolled, "dialect"> {
+  return readSkippingBadCells(row, (each) => ({
+    ...times.of(each),
+    dialect: table.value(each, "dialect").toLowerCase(),
+  }));
 }
 
 /**
@@ -197,7 +216,7 @@ function withoutRepeats(studentRows: readonly RosterRow[]): RosterRow[] {
   const uniqueRows = studentRows.filter((next) => {
     for (const column of ["id", "login"] as const) {
       if (next.student[column] === "") continue;
-      const key = `${column} ${handleOf(next.student[column])}`;
+      const key = `${column} ${normalizeHandle(next.student[column])}`;
       const first = seen.get(key) ?? next;
       seen.set(key, first);
       if (first === next) continue;
@@ -215,7 +234,8 @@ function withoutRepeats(studentRows: readonly RosterRow[]): RosterRow[] {
 /** Only the section may differ between a student's rows. @throws RowError if they may be two students' */
 function checkRepeat(first: RosterRow, next: RosterRow, shared: string): void {
   const fields = ["id", "login", "name", "team", "dialect", "extension", "submittedAtMs"] as const;
-  const valueOf = ({ student }: RosterRow, field: (typeof fields)[number]): string => handleOf(String(student[field]));
+  const valueOf = ({ student }: RosterRow, field: (typeof fields)[number]): string =>
+    normalizeHandle(String(student[field]));
   const field = fields.find((each) => valueOf(first, each) !== valueOf(next, each));
   const what = field === "submittedAtMs" ? "submission time" : field;
   const problem = `rows ${first.row.number} and ${next.row.number} have the same ${shared}, but a different ${what}: keep one row for each student`;

@@ -6,7 +6,7 @@ import { cleanCell } from "./table/sheet";
  * Normalizes a handle, that is, an id or a login. It ignores case, Brightspace's leading `#`, leading zeros (which
  * spreadsheets drop) and a trailing `.0`.
  */
-export function handleOf(text: string): string {
+export function normalizeHandle(text: string): string {
   return cleanCell(text)
     .normalize("NFC")
     .toLowerCase()
@@ -16,7 +16,7 @@ export function handleOf(text: string): string {
 
 /** Returns the part of an email address before the `@`, or "" for any other text. */
 export function mailboxOf(text: string): string {
-  return text.includes("@") ? handleOf(text.slice(0, text.indexOf("@"))) : "";
+  return text.includes("@") ? normalizeHandle(text.slice(0, text.indexOf("@"))) : "";
 }
 
 /** Returns only the letters and digits, in lowercase. It handles every script. */
@@ -39,7 +39,7 @@ export function rotationsOf(name: string): string[] {
 }
 
 /** The ASCII spellings of letters that Unicode doesn't split into a base letter and an accent. */
-const TYPED: Readonly<Record<string, string>> = {
+const ASCII_SPELLINGS: Readonly<Record<string, string>> = {
   ß: "ss",
   æ: "ae",
   œ: "oe",
@@ -59,7 +59,7 @@ export function plainSpellingsOf(name: string): string[] {
   const letters = name
     .toLowerCase()
     .normalize("NFD")
-    .replace(/[ßæœøłđðþı]/g, (letter) => TYPED[letter]);
+    .replace(/[ßæœøłđðþı]/g, (letter) => ASCII_SPELLINGS[letter]);
   const spellings = [letters, letters.replace(/(?<=[aou])\u0308/g, "e")];
   return [...new Set(spellings.map((each) => each.replace(/[\u0300-\u036f]/g, "")))];
 }
@@ -79,7 +79,7 @@ export function wordsOf(name: string): string[] {
 }
 
 /** Returns whether two names could belong to one person: one is empty, or a word of one occurs in the other. */
-export function mayBeOne(one: string, other: string): boolean {
+export function mayBeSamePerson(one: string, other: string): boolean {
   const isIn = (name: string, whole: string): boolean => wordsOf(name).some((word) => keyOf(whole).includes(word));
   return one === "" || other === "" || keyOf(one) === keyOf(other) || isIn(one, other) || isIn(other, one);
 }
@@ -87,7 +87,7 @@ export function mayBeOne(one: string, other: string): boolean {
 /**
  * Normalizes a team's name. A roster may say `4` for `Team 4`. Separated digits stay apart, so that `1.1` isn't `11`.
  */
-export function teamOf(text: string): string {
+export function normalizeTeamName(text: string): string {
   // Moodle escapes `&` as `&amp;`, and then drops the `&` from folder names.
   const name = text.replace(/&?amp;/g, "");
   return (keepAlphanumerics(name.replace(/(?<=\d)\D+(?=\d)/g, "x")) || name).replace(/^(team|group|gruppe)(?=\d)/, "");

@@ -6,7 +6,7 @@ import { stringify } from "csv-stringify/sync";
 import fc from "fast-check";
 import { zipSync } from "fflate";
 import { build } from "node-xlsx";
-import { spreadsheetIn } from "./spreadsheet";
+import { readSpreadsheet } from "./spreadsheet";
 import { Table } from "./table/table";
 
 const folder = mkdtempSync(join(tmpdir(), "spreadsheet-"));
@@ -19,7 +19,7 @@ function rowsOf(table: Table): string[][] {
 
 function rowsIn(content: string | Uint8Array): string[][] {
   writeFileSync(file, content);
-  return rowsOf(new Table(spreadsheetIn(file).source));
+  return rowsOf(new Table(readSpreadsheet(file).source));
 }
 
 const TEXT = 'Name;Student_ID \r\n"D’Œuf, Žofie";007\r\n\r\n;\r\nKim;8\r\n';
@@ -58,7 +58,7 @@ test.each<[string, string | Buffer]>([
 test("the encoding is reported as a guess only if it was guessed", () => {
   const isLegacy = (content: string | Buffer): boolean => {
     writeFileSync(file, content);
-    return spreadsheetIn(file).isLegacy;
+    return readSpreadsheet(file).isEncodingGuessed;
   };
   expect([WINDOWS, TEXT, utf16(TEXT)].map(isLegacy)).toEqual([true, false, false]);
 });
@@ -155,7 +155,7 @@ test("rejects an oversized file and a workbook that is too large when unpacked",
   header.writeUInt32LE(packed.length, 18);
   expect(() => rowsIn(Buffer.concat([header, packed]))).toThrow("it exceeds the limit of 32 MB when unpacked");
   truncateSync(file, 17 * 2 ** 20);
-  expect(() => spreadsheetIn(file)).toThrow("is too large: the limit is 16 MB.");
+  expect(() => readSpreadsheet(file)).toThrow("is too large: the limit is 16 MB.");
 });
 
 /** Returns the parts of a workbook whose sheets are stored in these files. */

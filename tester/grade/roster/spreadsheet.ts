@@ -4,10 +4,10 @@
  * Supporting more legacy encodings would need an option, because the bytes don't identify them. Supporting `.xls` and
  * `.ods` would need a size limit.
  */
-import { readFileUpTo, textIn } from "../../base/platform/text-file";
+import { readFileUpTo, decodeTextFile } from "../../base/platform/text-file";
 import { TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
-import { workbookSheets } from "./table/workbook";
+import { readWorkbookSheets } from "./table/workbook";
 
 const FILE_BYTES_MAX = 16 * 2 ** 20;
 
@@ -20,16 +20,19 @@ interface Spreadsheet {
   /** CSV text keeps its byte order mark, so that a gradebook can be written back unchanged. */
   source: TableSource;
   /** The file isn't Unicode, so its encoding is a guess. */
-  isLegacy: boolean;
+  isEncodingGuessed: boolean;
 }
 
 /** @throws FileError, TableError */
-export function spreadsheetIn(file: string): Spreadsheet {
+export function readSpreadsheet(file: string): Spreadsheet {
   const bytes = readFileUpTo(file, FILE_BYTES_MAX);
   const start = bytes.toString("hex", 0, 4);
-  if (ZIP.test(start)) return { source: workbookSheets(bytes), isLegacy: false };
+  if (ZIP.test(start)) return { source: readWorkbookSheets(bytes), isEncodingGuessed: false };
   if (OLD_OFFICE.test(start))
     throw new TableError("it is an old .xls workbook or is password-protected: save it as .xlsx or as “CSV UTF-8”");
-  const { text, encoding } = textIn(bytes, file);
-  return { source: BYTE_ORDER_MARK.test(start) ? `\uFEFF${text}` : text, isLegacy: encoding === "windows-1252" };
+  const { text, encoding } = decodeTextFile(bytes, file);
+  return {
+    source: BYTE_ORDER_MARK.test(start) ? `\uFEFF${text}` : text,
+    isEncodingGuessed: encoding === "windows-1252",
+  };
 }

@@ -4,9 +4,9 @@
  */
 import type { Grading } from "../class/resolve-options";
 import { withCurrentMatches } from "../folder/saved-options";
-import { noticing, type Noticed } from "../notices";
+import { collectNotices, type Noticed } from "../notices";
 import type { Adjustments } from "../students/adjustments/adjustments-file";
-import { adjustmentsIn } from "../students/adjustments/folder-adjustments";
+import { collectAdjustments } from "../students/adjustments/folder-adjustments";
 import type { ClassPlan } from "./plan";
 
 /** A grading with its adjustments. Its `memory` has only the matches and inherited adjustments that fit this class. */
@@ -19,5 +19,5 @@ export function readAdjustments({ ledger, list }: ClassPlan, grading: Grading): 
   const { options, newMatches, students, past, check } = grading;
   const memory = withCurrentMatches(grading.memory, newMatches, ledger.submissions);
   const folder = { out: options.out, memory, students, before: past.before };
-  return noticing("tables", (listener) => ({ ...grading, ...adjustmentsIn(folder, list, check, listener) }));
+  return collectNotices("tables", (listener) => ({ ...grading, ...collectAdjustments(folder, list, check, listener) }));
 }

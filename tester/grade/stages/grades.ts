@@ -5,13 +5,13 @@
 import { withAdjustments } from "../students/adjustments/apply";
 import type { Adjustments } from "../students/adjustments/adjustments-file";
 import type { GradesFile } from "../result";
-import { attribute, type Attributed } from "../students/attribution";
-import { recordOf, type Ledger } from "./ledger";
+import { attributeGrades, type Attributed } from "../students/attribution";
+import { toStoredLedger, type Ledger } from "./ledger";
 import type { ClassResults } from "./results";
 import type { Grading } from "../class/resolve-options";
 import type { Hunt } from "../hunt/hunt-grade";
-import { noticing, type Noticed } from "../notices";
-import { remarkOnMatches } from "../students/tell-matches";
+import { collectNotices, type Noticed } from "../notices";
+import { reportMatchRemarks } from "../students/tell-matches";
 
 export interface ClassGrades {
   ledger: Ledger;
@@ -31,18 +31,24 @@ export function computeGrades(
 ): Noticed<ClassGrades> {
   const { submissions, table: roster } = ledger;
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
-  const attributed = attribute(hunt?.judged(tested, candidates, submissions, roster) ?? tested, submissions, {
+  const attributed = attributeGrades(hunt?.judged(tested, candidates, submissions, roster) ?? tested, submissions, {
     late,
     roster,
     worth,
     hashes,
   });
   const graded = withAdjustments(
-    { format: "raftlab/grades/1", provenance, grades: attributed.grades, ...recordOf(ledger, attributed), students },
+    {
+      format: "raftlab/grades/1",
+      provenance,
+      grades: attributed.grades,
+      ...toStoredLedger(ledger, attributed),
+      students,
+    },
     adjustments,
   );
-  return noticing("class", (listener) => {
-    remarkOnMatches(attributed, listener);
+  return collectNotices("class", (listener) => {
+    reportMatchRemarks(attributed, listener);
     return { ledger, attributed, graded };
   });
 }

@@ -13,15 +13,15 @@ import { mainFileOf } from "../candidate/rivals";
 import { Roster } from "../roster/roster";
 import { Teams } from "../students/teams";
 import { buildLedger, type Ledger } from "./ledger";
-import { choicesIn } from "../options";
-import { matchOf } from "../students/match/owners";
+import { pickChoices } from "../options";
+import { matchSubmission } from "../students/match/owners";
 
 const scratch = join(folderWith(), "class");
 
 function ledgerFor(files: DownloadFiles, roster?: string, all?: string[]): Ledger {
   rmSync(scratch, { recursive: true, force: true });
   write(scratch, { ".keep": "", ...files });
-  const typed = choicesIn({ match: all });
+  const typed = pickChoices({ match: all });
   const options = {
     roster: roster === undefined ? undefined : new Roster(roster),
     options: typed,
@@ -140,7 +140,7 @@ test("a finished Raft is no rival of another protocol's untouched starter", () =
 test("the roster shows that names aren't Canvas's", () => {
   const files = { "cs_4510_7001_ines/raft.ts": OLD, "cs_4510_7002_omar/raft.ts": NEW };
   const { submissions, table } = ledgerFor(files, "id,login\n7001,ines\n7002,omar");
-  expect(submissions.map((each) => matchOf(table!.directory, each.name, each).owners[0].login)).toEqual([
+  expect(submissions.map((each) => matchSubmission(table!.directory, each.name, each).owners[0].login)).toEqual([
     "ines",
     "omar",
   ]);
@@ -183,7 +183,9 @@ test("an open submission records what is in doubt, which its student may see", (
 describe("a user's number outlasts her name", () => {
   const WORKSHEET = "Identifier,Full name,Email address\nParticipant 40213,Noor Haddad,noor";
   const outcomesOf = ({ submissions, table }: Ledger): string[] =>
-    submissions.map((each) => `${matchOf(table!.directory, each.name, each).owners.at(0)?.login}: ${outcomeOf(each)}`);
+    submissions.map(
+      (each) => `${matchSubmission(table!.directory, each.name, each).owners.at(0)?.login}: ${outcomeOf(each)}`,
+    );
 
   test.each([
     ["name,id,login\nNoor Haddad,31,noor", "haddadnoor_31_9001_raft.ts", "khannura_31_9555_raft.ts", NEW],

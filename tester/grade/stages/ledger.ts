@@ -3,27 +3,27 @@
  * which says what became of each file of the download, and the table of students.
  */
 import { UsageError } from "../../base/usage-error";
-import { listingOf, timesIn } from "../class/gradebook-file";
+import { readGradebookAsRoster, readGradebookTimes } from "../class/gradebook-file";
 import type { Grading } from "../class/resolve-options";
 import type { Download } from "../intake/download";
-import { handedIn, type HandedIn, tellLeftOut } from "../intake/handed-in";
-import { innerDownloadsIn } from "../intake/inner-downloads";
+import { buildInventory, type HandedIn, reportLeftOut } from "../intake/handed-in";
+import { findInnerDownloads } from "../intake/inner-downloads";
 import { reopenRows } from "../intake/ledger";
 import { withReopened, type LastGrading } from "../intake/reopened";
-import { unclaimedIn, type Unclaimed } from "../students/match/unclaimed";
+import { findUnclaimed, type Unclaimed } from "../students/match/unclaimed";
 import { warning, type Listener } from "../listener";
 import type { Choices } from "../options";
 import type { LedgerRow, GradesFile } from "../result";
 import type { Attributed } from "../students/attribution";
-import { Confirmed, matchableNames, matchesFor } from "../students/match/confirmed";
+import { ConfirmedMatches, matchableNames, filterMatches } from "../students/match/confirmed";
 import { labelOf } from "../students/match/match";
 import type { RosterFacts, RosterOptions } from "../roster/roster";
 import { studentKey } from "../student";
-import { classTableOf, NO_LISTING, type ClassTable, type Listing } from "../students/enrollment";
-import { joinStudents, stillKnown } from "../students/join/join";
-import { linksBy } from "../students/join/links";
+import { buildClassTable, NO_LISTING, type ClassTable, type Listing } from "../students/enrollment";
+import { joinStudents, withoutDeparted } from "../students/join/join";
+import { inferLinks } from "../students/join/links";
 import type { StudentRow } from "../students/row";
-import { noticing, type Noticed } from "../notices";
+import { collectNotices, type Noticed } from "../notices";
 import { withRestOfClass } from "../students/exceptions";
 import { withListedFacts } from "../students/listed-facts";
 
@@ -48,24 +48,30 @@ interface LedgerOptions extends Partial<Pick<Grading, "labs" | "book" | "newMatc
 }
 
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
-export function buildLedger(download: Download, asked: LedgerOptions): Noticed<Ledger> {
-  const { roster, book, reading = {} } = asked;
-  const whole = roster && book && withRestOfClass(roster, book, reading);
-  return noticing("class", (listener) => {
-    if (whole) listener.note("Everybody on the roster is late or has an extension, so the gradebook lists the class.");
-    const listed = roster && withListedFacts(whole ?? roster, download.manifest.people);
-    return accountFor(download, { ...asked, roster: listed }, listener);
+export function buildLedger(download: Download, ledgerOptions: LedgerOptions): Noticed<Ledger> {
+  const { roster, book, reading = {} } = ledgerOptions;
+  const fullRoster = roster && book && withRestOfClass(roster, book, reading);
+  return collectNotices("class", (listener) => {
+    if (fullRoster)
+      listener.note("Everybody on the roster is late or has an extension, so the gradebook lists the class.");
+    const listed = roster && withListedFacts(fullRoster ?? roster, download.manifest.people);
+    return resolveSubmissions(download, { ...ledgerOptions, roster: listed }, listener);
   });
 }
 
-function accountFor(download: Download, asked: LedgerOptions, listener: Listener): Ledger {
-  const warner = warning(listener);
-  const { held, table } = joinClass(download, listingIn(asked, listener), asked, listener);
-  const { submissions } = held;
-  const unclaimed = unclaimedIn(submissions, table);
-  const inner = innerDownloadsIn(submissions, table, warner);
+function resolveSubmissions(download: Download, ledgerOptions: LedgerOptions, listener: Listener): Ledger {
+  const warningListener = warning(listener);
+  const { held: inventory, table } = joinClass(
+    download,
+    chooseClassListing(ledgerOptions, listener),
+    ledgerOptions,
+    listener,
+  );
+  const { submissions } = inventory;
+  const unclaimed = findUnclaimed(submissions, table);
+  const inner = findInnerDownloads(submissions, table, warningListener);
   // Unpacking a download may settle the other doubts, so its reason comes first.
-  const rows = held.rows.map((row) =>
+  const rows = inventory.rows.map((row) =>
     row.state === "open" ? { ...row, reason: inner.submissions.get(row.submission) ?? row.reason } : row,
   );
   return {
@@ -82,51 +88,51 @@ function accountFor(download: Download, asked: LedgerOptions, listener: Listener
   };
 }
 
-function listingIn({ roster, book, options, reading = {} }: LedgerOptions, listener: Listener): Listing {
+function chooseClassListing({ roster, book, options, reading = {} }: LedgerOptions, listener: Listener): Listing {
   if (roster !== undefined)
-    return { ...roster, table: "roster", exportedTimes: book && timesIn(book, options.gradebook!, reading) };
-  return book === undefined ? NO_LISTING : listingOf(options.gradebook!, book, reading, listener);
+    return { ...roster, table: "roster", exportedTimes: book && readGradebookTimes(book, options.gradebook!, reading) };
+  return book === undefined ? NO_LISTING : readGradebookAsRoster(options.gradebook!, book, reading, listener);
 }
 
 /** Joins the tables, reads the download with their help, and applies the instructor's matches. @throws UsageError */
 function joinClass(
   download: Download,
   listing: Listing,
-  asked: LedgerOptions,
+  ledgerOptions: LedgerOptions,
   listener: Listener,
-): { held: ReturnType<typeof handedIn>; table: ClassTable | undefined } {
-  const { roster, book, options, labs, newMatches = [], students: stored = [] } = asked;
+): { held: ReturnType<typeof buildInventory>; table: ClassTable | undefined } {
+  const { roster, book, options, labs, newMatches = [], students: stored = [] } = ledgerOptions;
   const sources = { roster: roster?.students, entries: book?.entries, stored };
   const first = joinStudents(sources);
-  const unlinked = listing === NO_LISTING ? undefined : classTableOf(stillKnown(first.rows), listing);
-  const matches = new Confirmed(options.match);
+  const unlinked = listing === NO_LISTING ? undefined : buildClassTable(withoutDeparted(first.rows), listing);
+  const matches = new ConfirmedMatches(options.match);
   const isForNobody = (name: string): boolean => matches.of(name) === "";
-  const found = handedIn(download, { roster: unlinked?.directory, labs, isForNobody });
-  const inventory = unlinked && asked.last ? withReopened(found, unlinked, asked.last) : found;
-  tellLeftOut(inventory, listener);
+  const found = buildInventory(download, { roster: unlinked?.directory, labs, isForNobody });
+  const inventory = unlinked && ledgerOptions.last ? withReopened(found, unlinked, ledgerOptions.last) : found;
+  reportLeftOut(inventory, listener);
   const names = inventory.submissions.map(({ name }) => name);
-  const typed = new Confirmed(newMatches);
+  const typed = new ConfirmedMatches(newMatches);
   typed.checkSubmissions(
     matchableNames(inventory.submissions),
     new Set(stored.flatMap(({ published }) => published?.submission ?? [])),
   );
   if (unlinked === undefined) {
     const discarded = inventory.submissions.flatMap((each) => each.discarded ?? []);
-    if (matchesFor(newMatches, (name) => !discarded.includes(name)).length > 0)
+    if (filterMatches(newMatches, (name) => !discarded.includes(name)).length > 0)
       throw new UsageError("--match needs --roster or --gradebook.");
     return { held: inventory, table: undefined };
   }
-  const submissions = matches.addedTo(inventory.submissions);
-  const links = linksBy(submissions, unlinked);
+  const submissions = matches.applyTo(inventory.submissions);
+  const links = inferLinks(submissions, unlinked);
   const joined = links.length === 0 ? first : joinStudents(sources, links);
-  const table = joined === first ? unlinked : classTableOf(stillKnown(joined.rows), listing);
+  const table = joined === first ? unlinked : buildClassTable(withoutDeparted(joined.rows), listing);
   matches.checkStudents(names, table.directory, (name) => typed.of(name) !== undefined);
   for (const each of joined.refusals) warning(listener).result(each);
   return { held: { ...inventory, submissions }, table };
 }
 
 /** Returns the ledger as grades.json stores it. The entries of a student with several submissions are open too. */
-export function recordOf(
+export function toStoredLedger(
   { rows, waiting }: Ledger,
   { absent, doubles }: Attributed,
 ): Pick<GradesFile, "absent" | "ledger"> {

@@ -1,5 +1,5 @@
 /** The third stage of grading a class: decides which submissions take which tests. */
-import { nearest, UsageError } from "../../base/usage-error";
+import { findNearestName, UsageError } from "../../base/usage-error";
 import type { Choices } from "../options";
 import { ClassList } from "../students/adjustments/class-list";
 import type { RegradeOptions } from "../folder/regrading";
@@ -41,22 +41,22 @@ function classListOf({ submissions, table, rows }: Ledger): ClassList {
     students: owners.filter((owner) => authors.includes(owner) || !allAuthors.has(owner)),
   }));
   const owners = new Set(entries.flatMap(({ students }) => students));
-  const without = table?.students.filter((student) => !owners.has(student)) ?? [];
+  const studentsWithoutSubmission = table?.students.filter((student) => !owners.has(student)) ?? [];
   return new ClassList(
     entries,
-    without.filter(({ isOffRoster }) => !isOffRoster),
-    without.filter(({ isOffRoster }) => isOffRoster),
+    studentsWithoutSubmission.filter(({ isOffRoster }) => !isOffRoster),
+    studentsWithoutSubmission.filter(({ isOffRoster }) => isOffRoster),
     rows,
   );
 }
 
 /** Returns the submissions that an argument of --only refers to. @throws UsageError */
-function submissionsNamed(name: string, list: ClassList, part: readonly HandedIn[]): string[] {
-  const meant = list.meantBy(name);
+function submissionsNamed(name: string, list: ClassList, shardSubmissions: readonly HandedIn[]): string[] {
+  const meant = list.resolveName(name);
   if ("objection" in meant && meant.isUnknown)
-    throw new UsageError(`There is no submission "${name}". Did you mean ${nearest(name, list.names)}?`);
+    throw new UsageError(`There is no submission "${name}". Did you mean ${findNearestName(name, list.names)}?`);
   if ("objection" in meant) throw new UsageError(`--only "${name}" ${meant.objection}.`);
   const names = meant.entries.map(({ submission }) => submission);
-  if (part.some((each) => names.includes(each.name))) return names;
+  if (shardSubmissions.some((each) => names.includes(each.name))) return names;
   throw new UsageError(`--only "${name}" is in another shard of the class.`);
 }

@@ -1,25 +1,25 @@
 /** The fourth stage of grading a class: copies the submissions and tests them. */
 import { testClass, type ExecutorContext } from "../class/class-tests";
 import { withDialects } from "../class/dialects";
-import { noteEditions, noteOpenScope, noteOtherVersions, noteOwnReplicas } from "../class/language-notes";
+import { noteEditions, noteTestsBeyondScope, noteCompilerMismatches, noteOwnReplicas } from "../class/language-notes";
 import { graderKit } from "../execute/grader-kit";
-import { withVersions } from "../execute/language-versions";
+import { withCompilerVersions } from "../execute/language-versions";
 import { reasonsToRegrade } from "../folder/regrading";
 import type { Candidate } from "../candidate/candidate";
-import { candidatesOf } from "../candidate/candidates";
+import { stageCandidates } from "../candidate/candidates";
 import { shardOf } from "../merge";
-import { provenanceOf, type Provenance } from "../provenance";
+import { buildProvenance, type Provenance } from "../provenance";
 import type { Grade } from "../result";
 import { courseSettings } from "../settings";
 import type { Ledger } from "./ledger";
 import type { ClassPlan } from "./plan";
 import type { Grading } from "../class/resolve-options";
-import { textsOf, choicesIn } from "../options";
-import { tellSummary, warning } from "../listener";
-import { noticing, type Noticed } from "../notices";
+import { choicesToTexts, pickChoices } from "../options";
+import { noteSummary, warning } from "../listener";
+import { collectNotices, type Noticed } from "../notices";
 import { labsIn } from "../../course/choose-tests";
 import type { StudentRow } from "../students/row";
-import { studentsOf } from "./students";
+import { completeStudentTable } from "./students";
 
 export interface PreparedClass {
   ledger: Ledger;
@@ -43,23 +43,23 @@ export async function prepareSubmissions(
   const { options, substitute, past, late, hunt, labs } = grading;
   const { before } = past;
   const { submissions, table } = ledger;
-  const all = withDialects(candidatesOf(submissions, staging, labs, substitute), table, submissions);
-  const candidates = await withVersions(shardOf(all, shard), before?.provenance?.kit);
-  const part = shard?.of === 1 ? undefined : textsOf(choicesIn({ shard })).shard;
-  const circumstances = { late, shard: part, settings: courseSettings(), hunt: hunt?.id };
-  const provenance = provenanceOf(all, tests, graderKit(candidates), circumstances);
-  const { students, lost = [] } = studentsOf(ledger, provenance.submissions, grading);
+  const all = withDialects(stageCandidates(submissions, staging, labs, substitute), table, submissions);
+  const candidates = await withCompilerVersions(shardOf(all, shard), before?.provenance?.kit);
+  const shardText = shard?.of === 1 ? undefined : choicesToTexts(pickChoices({ shard })).shard;
+  const circumstances = { late, shard: shardText, settings: courseSettings(), hunt: hunt?.id };
+  const provenance = buildProvenance(all, tests, graderKit(candidates), circumstances);
+  const { students, lost = [] } = completeStudentTable(ledger, provenance.submissions, grading);
   const waiting = new Map([...lost, ...ledger.waiting]);
-  return noticing("grading", (listener) => {
+  return collectNotices("grading", (listener) => {
     const details = before === undefined ? [] : reasonsToRegrade(before, provenance, again);
-    tellSummary(
+    noteSummary(
       { text: `Replacing grades in ${options.out}, with a backup of the old ones. Reasons:`, details },
       listener,
     );
     noteEditions(all, labsIn(tests.labs), warning(listener));
-    noteOtherVersions(provenance.kit, warning(listener));
+    noteCompilerMismatches(provenance.kit, warning(listener));
     noteOwnReplicas(all, warning(listener));
-    noteOpenScope(all, warning(listener));
+    noteTestsBeyondScope(all, warning(listener));
     return { ledger: { ...ledger, waiting }, candidates, provenance, students };
   });
 }

@@ -2,10 +2,10 @@
 import { indexBy } from "../../base/group-by";
 import type { Grading } from "../class/resolve-options";
 import type { Provenance } from "../provenance";
-import { attribute } from "../students/attribution";
-import { Confirmed } from "../students/match/confirmed";
-import { matchOf } from "../students/match/owners";
-import { leftOver } from "../students/join/join";
+import { attributeGrades } from "../students/attribution";
+import { ConfirmedMatches } from "../students/match/confirmed";
+import { matchSubmission } from "../students/match/owners";
+import { rowsOfDeparted } from "../students/join/join";
 import { withLossesSettled } from "../students/published";
 import type { StudentRow } from "../students/row";
 import { labelOfRow } from "../students/table";
@@ -17,15 +17,15 @@ type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students">;
  * Returns the table of students, and those whose previously graded work is missing from the download. Returns neither
  * if the folder knows no students.
  */
-export function studentsOf(
+export function completeStudentTable(
   { table, submissions, waiting }: Ledger,
   files: Provenance["submissions"],
   { late, typedMatches, students: stored }: StudentsOptions,
 ): Partial<ReturnType<typeof withLossesSettled>> {
-  if (table === undefined) return stored.some(({ published }) => published) ? { students: leftOver(stored) } : {};
-  const typed = new Confirmed(typedMatches);
+  if (table === undefined) return stored.some(({ published }) => published) ? { students: rowsOfDeparted(stored) } : {};
+  const typed = new ConfirmedMatches(typedMatches);
   const hashes = new Map(files.map(({ name, hash }) => [name, hash]));
-  const { attempts } = attribute([], submissions, { late, roster: table, hashes });
+  const { attempts } = attributeGrades([], submissions, { late, roster: table, hashes });
   const rows = table.students.map(({ key, row, extension, status, isOffRoster }): StudentRow => {
     const own = attempts.get(key) ?? [];
     const isWaiting = (own.length === 0 && waiting.has(key)) || undefined;
@@ -37,7 +37,7 @@ export function studentsOf(
     names: new Set(byName.keys()),
     isDecided: (name) => typed.of(name) !== undefined,
     wordFor(name) {
-      const { owners } = matchOf(table.directory, name, byName.get(name));
+      const { owners } = matchSubmission(table.directory, name, byName.get(name));
       return owners.map((owner) => table.directory.uniqueNameOf(owner) ?? "LOGIN").join("+");
     },
   });

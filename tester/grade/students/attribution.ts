@@ -9,18 +9,18 @@ import type { Caution } from "../listener";
 import { lacksTime, MISSING_TIME } from "./missing-time";
 import type { Directory } from "./match/directory";
 import { matchInWords } from "./match/match";
-import { matchOf } from "./match/owners";
+import { matchSubmission } from "./match/owners";
 import type { Enrolled, Enrollment } from "../roster/roster";
 import { type Student, studentKey, severalSubmissionsInWords } from "../student";
 import { Teams, type Ownership } from "./teams";
-import { timesOf, timingOf, type Timing } from "./timing";
-import { withCircumstances } from "../sheet";
+import { timesOf, resolveTiming, type Timing } from "./timing";
+import { withLatenessAndWeights } from "../sheet";
 import { indexBy } from "../../base/group-by";
 import { studentOf as listed } from "./table";
 import type { Attempt } from "./row";
 
 /** A student who has more than one submission. */
-interface Double {
+interface SeveralSubmissions {
   student: Student;
   submissions: string[];
   /** Some of them are a teammate's. */
@@ -44,7 +44,7 @@ export interface Attributed {
   sharingTeams: string[];
   /** A warning for each submission that may belong to further students, if the instructor confirms it. */
   undecided: Map<string, Caution>;
-  doubles: Double[];
+  doubles: SeveralSubmissions[];
   /** The submissions that count as on time only because nothing says when they were made. */
   untimed: string[];
 }
@@ -59,28 +59,35 @@ interface CourseRecords {
   hashes?: ReadonlyMap<string, string>;
 }
 
-type Owned = HandedIn & Ownership;
+type OwnedSubmission = HandedIn & Ownership;
 
 /**
  * Adds the students and the lateness to the grades.
  *
  * @param handedIn the whole class, even if only one shard was graded
  */
-export function attribute(
+export function attributeGrades(
   grades: readonly Grade[],
-  held: readonly HandedIn[],
+  handedIn: readonly HandedIn[],
   { late, roster, worth = {}, hashes = new Map() }: CourseRecords,
 ): Attributed {
-  const teams = new Teams(roster, held);
-  const owned = held.map((each) => ({ ...each, ...teams.ownershipOf(each) }));
-  const daysLateOf = (each: Owned): number => timingOf(each, each.authors, late).lateness?.days ?? 0;
-  const shares = sharesOf(owned);
-  const byStudent = new Map([...shares].map(([student, own]) => [student, counting(student, own, hashes, daysLateOf)]));
+  const teams = new Teams(roster, handedIn);
+  const owned = handedIn.map((each) => ({ ...each, ...teams.ownershipOf(each) }));
+  const daysLateOf = (each: OwnedSubmission): number => resolveTiming(each, each.authors, late).lateness?.days ?? 0;
+  const submissionsByOwner = groupByOwner(owned);
+  const byStudent = new Map(
+    [...submissionsByOwner].map(([student, own]) => [
+      student,
+      selectCountingSubmissions(student, own, hashes, daysLateOf),
+    ]),
+  );
   const all = owned.map((each) => {
     const students = each.owners.filter((owner) => byStudent.get(owner)!.includes(each));
     // The time of a teammate who could get any of several submissions must not make one of their authors late.
-    const timed = students.filter((student) => each.authors.includes(student) || shares.get(student)!.length === 1);
-    return { ...each, students, timing: timingOf(each, timed, late) };
+    const timed = students.filter(
+      (student) => each.authors.includes(student) || submissionsByOwner.get(student)!.length === 1,
+    );
+    return { ...each, students, timing: resolveTiming(each, timed, late) };
   });
   const byName = indexBy(all, "name");
   const submissionsOf = (student: Enrolled): typeof all =>
@@ -88,7 +95,7 @@ export function attribute(
   const studentOf = (enrolled: Enrolled): Student => listed(enrolled, submissionsOf(enrolled).length);
   const attemptsOf = (student: Enrolled): Attempt[] =>
     submissionsOf(student).map((each) => {
-      const others = shares.get(student)!.filter((other) => !byStudent.get(student)!.includes(other));
+      const others = submissionsByOwner.get(student)!.filter((other) => !byStudent.get(student)!.includes(other));
       return {
         name: each.name,
         hash: hashes.get(each.name) ?? "",
@@ -98,8 +105,8 @@ export function attribute(
       };
     });
   const attempts = new Map([...byStudent.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
-  const namesOf = (isWanted: (each: (typeof all)[number]) => boolean): string[] =>
-    all.filter(isWanted).map(({ name }) => name);
+  const namesOf = (matches: (each: (typeof all)[number]) => boolean): string[] =>
+    all.filter(matches).map(({ name }) => name);
   const teammates = all.flatMap(({ students, authors }) => students.filter((owner) => !authors.includes(owner)));
   return {
     grades: grades.map((grade) => {
@@ -109,7 +116,10 @@ export function attribute(
       const missing = isWanted && lacksTime(each.timing, late) ? [MISSING_TIME] : [];
       const reasons = problems.length > 0 ? problems.map((text) => ({ about: "row", text })) : missing;
       const doubts = reasons.length > 0 && { doubts: reasons };
-      return withStudents({ ...withRecords(grade, each, late, worth), ...doubts }, each.students.map(studentOf));
+      return withStudents(
+        { ...withSubmissionFacts(grade, each, late, worth), ...doubts },
+        each.students.map(studentOf),
+      );
     }),
     absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
     offRoster: [...byStudent.keys()]
@@ -118,15 +128,15 @@ export function attribute(
     attempts,
     sharingTeams: [...new Set(teammates.map(({ team }) => team))].sort(),
     strangers: roster === undefined ? [] : namesOf(({ owners, confirmed }) => owners.length === 0 && confirmed !== ""),
-    lacksNames: roster?.students.every(({ name }) => name === "") === true && all.some(isNamedStranger),
-    undecided: roster === undefined ? new Map<string, Caution>() : undecidedIn(all, roster),
-    doubles: doublesIn(byStudent, studentOf),
+    lacksNames: roster?.students.every(({ name }) => name === "") === true && all.some(isUnmatchedFullName),
+    undecided: roster === undefined ? new Map<string, Caution>() : findUndecidedMatches(all, roster),
+    doubles: findSeveralSubmissions(byStudent, studentOf),
     untimed: late.dueMs === undefined ? [] : namesOf(isUntimed),
   };
 }
 
 /** Whether nothing says when the submission was made. If a platform flags each late upload, the others need no time. */
-function isUntimed({ platform, timing, open }: Owned & { timing: Timing }): boolean {
+function isUntimed({ platform, timing, open }: OwnedSubmission & { timing: Timing }): boolean {
   if (open !== undefined) return false;
   const { submittedAtMs, isFlagged, dispute, problems } = timing;
   return (
@@ -134,24 +144,24 @@ function isUntimed({ platform, timing, open }: Owned & { timing: Timing }): bool
   );
 }
 
-function isNamedStranger({ name, author = name, owners, confirmed }: Owned): boolean {
+function isUnmatchedFullName({ name, author = name, owners, confirmed }: OwnedSubmission): boolean {
   return owners.length === 0 && confirmed === undefined && /\p{L},? \p{L}/u.test(author);
 }
 
-function undecidedIn(all: readonly Owned[], { directory }: Enrollment): Map<string, Caution> {
-  const matches = all.map((each) => ({ name: each.name, match: matchOf(directory, each.name, each) }));
+function findUndecidedMatches(all: readonly OwnedSubmission[], { directory }: Enrollment): Map<string, Caution> {
+  const matches = all.map((each) => ({ name: each.name, match: matchSubmission(directory, each.name, each) }));
   const open = matches.filter(({ match }) => match.candidates.length > 0);
   return new Map(open.map(({ name, match }) => [name, matchInWords(name, match, directory)]));
 }
 
-function withRecords(
+function withSubmissionFacts(
   grade: Grade,
   { timing, submitters, confirmed, uploadOrder }: HandedIn & { timing: Timing },
   late: LateRule,
   worth: Readonly<Record<string, number>>,
 ): Grade {
   return {
-    ...withCircumstances(grade, timing.lateness, worth),
+    ...withLatenessAndWeights(grade, timing.lateness, worth),
     ...timesOf(timing, late),
     ...(submitters && { submitters: [...submitters] }),
     ...(uploadOrder && { uploadOrder }),
@@ -160,22 +170,23 @@ function withRecords(
   };
 }
 
-function sharesOf(all: readonly Owned[]): Map<Enrolled, Owned[]> {
-  const shares = new Map<Enrolled, Owned[]>();
-  for (const each of all) for (const owner of each.owners) shares.set(owner, [...(shares.get(owner) ?? []), each]);
-  return shares;
+function groupByOwner(all: readonly OwnedSubmission[]): Map<Enrolled, OwnedSubmission[]> {
+  const submissionsByOwner = new Map<Enrolled, OwnedSubmission[]>();
+  for (const each of all)
+    for (const owner of each.owners) submissionsByOwner.set(owner, [...(submissionsByOwner.get(owner) ?? []), each]);
+  return submissionsByOwner;
 }
 
 /**
  * Returns the submissions that count for a student. If teammates hand in the same files, there is nothing to choose:
  * authors keep their own copies, and the others get the one with the fewest late days.
  */
-function counting(
+function selectCountingSubmissions(
   student: Enrolled,
-  submissions: Owned[],
+  submissions: OwnedSubmission[],
   hashes: ReadonlyMap<string, string>,
-  daysLateOf: (submission: Owned) => number,
-): Owned[] {
+  daysLateOf: (submission: OwnedSubmission) => number,
+): OwnedSubmission[] {
   // An open submission may hold newer work than its hash shows.
   if (submissions.length === 1 || submissions.some(({ open }) => open !== undefined)) return submissions;
   if (new Set(submissions.map(({ name }) => hashes.get(name) ?? name)).size > 1) return submissions;
@@ -185,17 +196,20 @@ function counting(
 
 function matchedBy(
   student: Enrolled,
-  submission: Owned,
+  submission: OwnedSubmission,
   directory: Directory<Enrolled>,
 ): Pick<Attempt, "matchedBy" | "guessedBecause"> {
-  const { reasons, candidates } = matchOf(directory, submission.name, submission);
+  const { reasons, candidates } = matchSubmission(directory, submission.name, submission);
   // If there are candidates, the reasons are about them and not about this student.
   const guess = reasons.length > 0 && candidates.length === 0 && { guessedBecause: reasons.join(", and ") };
   if (!submission.authors.includes(student)) return { matchedBy: "teammate", ...guess };
   return { matchedBy: submission.confirmed !== undefined ? "match" : guess ? "guess" : "id", ...guess };
 }
 
-function doublesIn(byStudent: ReadonlyMap<Enrolled, Owned[]>, studentOf: (each: Enrolled) => Student): Double[] {
+function findSeveralSubmissions(
+  byStudent: ReadonlyMap<Enrolled, OwnedSubmission[]>,
+  studentOf: (each: Enrolled) => Student,
+): SeveralSubmissions[] {
   return [...byStudent]
     .filter(([, submissions]) => submissions.length > 1)
     .map(([student, submissions]) => ({

@@ -5,19 +5,19 @@
 import { Directory } from "./match/directory";
 import type { Enrolled, Enrollment, RosterFacts } from "../roster/roster";
 import { signatureOf } from "./join/join";
-import { pastOfRow, personFinder } from "./table";
+import { historyOfRow, personFinder } from "./table";
 import type { StudentRow } from "./row";
 import { isNoTeam } from "../roster/table/person";
 import type { Times } from "../roster/table/times";
 
-export interface Member extends Enrolled {
+export interface ClassMember extends Enrolled {
   key: string;
   row: StudentRow;
 }
 
 export interface ClassTable extends Enrollment {
-  students: readonly Member[];
-  directory: Directory<Member>;
+  students: readonly ClassMember[];
+  directory: Directory<ClassMember>;
 }
 
 /** A student's times in the gradebook. `error` is a sentence, if the row is unreadable. */
@@ -42,7 +42,7 @@ function lastFactsOf({ published, submissions, extension = "" }: StudentRow): Fa
   return { ...none, extension, submittedAtMs: time ? Date.parse(time) : undefined, formerTeam: published.team };
 }
 
-function timesOf(
+function combineTimes(
   { submissions }: StudentRow,
   own: Times,
   exported: ExportedTimes = { extension: "" },
@@ -59,21 +59,21 @@ function timesOf(
   };
 }
 
-export function classTableOf(rows: readonly StudentRow[], listing: Listing): ClassTable {
+export function buildClassTable(rows: readonly StudentRow[], listing: Listing): ClassTable {
   const bySignature = new Map(listing.students.map((student) => [signatureOf(student), student]));
   const listedAs = (row: StudentRow): Enrolled | undefined =>
     row.listedBy.includes(listing.table) ? bySignature.get(signatureOf(row[listing.table]!)) : undefined;
   // If the roster has no teams, the gradebook's may name a submission, but their members share no other.
   const hasTeams = listing.students.some(({ team }) => !isNoTeam(team));
   const personOf = personFinder(rows);
-  const students = rows.map((row): Member => {
+  const students = rows.map((row): ClassMember => {
     const listed = listedAs(row);
     const book = row.listedBy.includes("gradebook") ? row.gradebook : undefined;
     const exported = book && listing.exportedTimes?.get(signatureOf(book));
     const own = listed ?? lastFactsOf(row);
     const team = own.team || (hasTeams ? "" : (book?.team ?? ""));
     const facts = {
-      ...timesOf(row, own, exported),
+      ...combineTimes(row, own, exported),
       problem: own.problem && `In the ${listing.table}, ${own.problem}.`,
       dialect: own.dialect,
       ...(listed?.commit && { commit: listed.commit }),
@@ -81,7 +81,7 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
       exportedTeam: book?.team,
       formerTeam: own.formerTeam,
     };
-    return { ...personOf(row), ...pastOfRow(row), ...facts, key: row.key, row, isOffRoster: listed === undefined };
+    return { ...personOf(row), ...historyOfRow(row), ...facts, key: row.key, row, isOffRoster: listed === undefined };
   });
   return { students, directory: new Directory(students), grouping: hasTeams ? listing.grouping : "none" };
 }

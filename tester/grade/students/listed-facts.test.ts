@@ -1,6 +1,6 @@
 import type { ListedPerson } from "../platforms/platform";
 import { Roster } from "../roster/roster";
-import { listedRoster } from "../roster/roster-options";
+import { rosterFromDownload } from "../roster/roster-options";
 import { joinStudents } from "./join/join";
 import { withListedFacts } from "./listed-facts";
 
@@ -8,7 +8,7 @@ const DUE = "2026-12-10T04:59:59.000Z";
 
 test("a student keeps her row when the platform reveals her name", () => {
   const rowsOf = (person: ListedPerson, stored: Parameters<typeof joinStudents>[0]["stored"]): typeof stored => {
-    const roster = withListedFacts(listedRoster([person], {})!, [person]).students;
+    const roster = withListedFacts(rosterFromDownload([person], {})!, [person]).students;
     return joinStudents({ roster, entries: undefined, stored }).rows;
   };
   const before = rowsOf({ user: "17", name: "Participant 86", id: "moodle-17", login: "" }, []);

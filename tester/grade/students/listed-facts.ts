@@ -7,7 +7,7 @@ import type { ListedPerson } from "../platforms/platform";
 import type { Enrolled, RosterFacts } from "../roster/roster";
 import { Directory } from "./match/directory";
 import { isExact } from "./match/match";
-import { sameStudent } from "./match/same-student";
+import { findSameStudent } from "./match/same-student";
 
 /**
  * An extension on the roster takes priority. A student who matches several people of the manifest gets nothing from it.
@@ -17,7 +17,7 @@ export function withListedFacts(roster: RosterFacts, people: readonly ListedPers
   const directory = new Directory(roster.students);
   const matches = people.map((person) => {
     const { name, id, login } = person;
-    return { person, match: sameStudent(directory, { name, id, login }) };
+    return { person, match: findSameStudent(directory, { name, id, login }) };
   });
   const claims = groupBy(matches, ({ match: { owners } }) => (owners.length === 1 ? owners[0] : undefined));
   const withFacts = (student: Enrolled): Enrolled => {

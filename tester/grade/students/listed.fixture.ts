@@ -1,5 +1,5 @@
 /** Checks a command's list of changes against the totals that its folder had before, and has afterwards. */
-import { gradesFileIn, hasGrades } from "../folder/grades-file";
+import { readGradesFile, hasGrades } from "../folder/grades-file";
 import { noListener, type Listener } from "../listener";
 import { hasTotal, type GradesFile } from "../result";
 import { sheetOf } from "../sheet";
@@ -26,7 +26,7 @@ export class Hearing {
   constructor(private readonly out: string) {
     const hear = (sentence: string): void => void this.said.push(sentence);
     this.listener = { ...noListener, note: hear, result: hear };
-    this.before = hasGrades(out) ? gradesFileIn(out) : undefined;
+    this.before = hasGrades(out) ? readGradesFile(out) : undefined;
   }
 
   /** The lines of the list of changes, with two spaces between their columns. */
@@ -40,7 +40,7 @@ export class Hearing {
   /** Expects one line, with the old and the new points, for each student whose total has changed. */
   checked<T>(result: T): T {
     if (this.before === undefined) return result;
-    const files = [this.before, gradesFileIn(this.out)];
+    const files = [this.before, readGradesFile(this.out)];
     const [old, now] = files.map(totalsIn);
     const rows = new Map(files.flatMap(({ students = [] }) => students).map((row) => [row.key, row]));
     const gradeOf = gradeFinder(files[1].grades);

@@ -6,12 +6,12 @@
  */
 import { indexBy } from "../../base/group-by";
 import { hasSetTotal, isHandGraded } from "../hand-graded";
-import { hasTotal, rowProblemsOf, ungradedIn, type Grade, type GradesFile } from "../result";
+import { hasTotal, rowProblemsOf, submissionsOfOtherShards, type Grade, type GradesFile } from "../result";
 import type { Unclaimed } from "./match/unclaimed";
 import { shellWord } from "./match/match";
 import { inQuotes } from "../roster/table/sheet";
-import { NO_SUBMISSION } from "../student";
-import { enrollmentIn, labelOfRow, personOf, rowsBySubmission } from "./table";
+import { NO_SUBMISSION_PREFIX } from "../student";
+import { makeEnrollmentCheck, labelOfRow, personOf, rowsBySubmission } from "./table";
 import type { Published, StudentRow } from "./row";
 
 export const UNPUBLISHED: Published = { cells: {}, points: [] };
@@ -20,7 +20,7 @@ export const UNPUBLISHED: Published = { cells: {}, points: [] };
 export function gradeFinder(grades: readonly Grade[]): (row: StudentRow) => Grade | undefined {
   const byName = indexBy(grades, "submission");
   return ({ key, submissions, isWaiting }) =>
-    submissions.length > 1 || isWaiting ? undefined : byName.get(submissions.at(0)?.name ?? NO_SUBMISSION + key);
+    submissions.length > 1 || isWaiting ? undefined : byName.get(submissions.at(0)?.name ?? NO_SUBMISSION_PREFIX + key);
 }
 
 export interface Decisions {
@@ -33,7 +33,7 @@ export interface Decisions {
 }
 
 /** Whether the student had a published grade, but has no submission any more. */
-export function hasLost({ published, submissions }: StudentRow): boolean {
+export function hasLostSubmission({ published, submissions }: StudentRow): boolean {
   return published?.submission !== undefined && !published.isWithdrawn && submissions.length === 0;
 }
 
@@ -47,18 +47,22 @@ export function withLossesSettled(
   decisions: Decisions,
 ): { students: StudentRow[]; lost: Unclaimed["students"] } {
   const owners = rowsBySubmission(rows);
-  const isEnrolled = enrollmentIn(rows);
+  const isEnrolled = makeEnrollmentCheck(rows);
   const students = rows.map((row) =>
-    hasLost(row) && decisions.isDecided(row.published!.submission!) ? withdrawn(row) : row,
+    hasLostSubmission(row) && decisions.isDecided(row.published!.submission!) ? withPointsWithdrawn(row) : row,
   );
-  const lost = students.filter((row) => hasLost(row) && isEnrolled(row));
+  const lost = students.filter((row) => hasLostSubmission(row) && isEnrolled(row));
   return {
     students,
-    lost: new Map(lost.map((row) => [row.key, { open: lossOf(row, owners, decisions), mayOwn: [] }])),
+    lost: new Map(lost.map((row) => [row.key, { open: describeLoss(row, owners, decisions), mayOwn: [] }])),
   };
 }
 
-function lossOf(row: StudentRow, owners: ReadonlyMap<string, StudentRow[]>, { names, wordFor }: Decisions): string {
+function describeLoss(
+  row: StudentRow,
+  owners: ReadonlyMap<string, StudentRow[]>,
+  { names, wordFor }: Decisions,
+): string {
   const submission = row.published!.submission!;
   const others = owners.get(submission)?.map(labelOfRow).join(" and ") ?? "nobody";
   const fate = names.has(submission)
@@ -68,7 +72,7 @@ function lossOf(row: StudentRow, owners: ReadonlyMap<string, StudentRow[]>, { na
   return `${labelOfRow(row)} has no grade, because ${inQuotes(submission)} ${fate}, or withdraw the old grade with --match ${match}`;
 }
 
-function withdrawn(row: StudentRow): StudentRow {
+function withPointsWithdrawn(row: StudentRow): StudentRow {
   const published = row.published!;
   const points = published.points.map(({ value }) => ({ value, state: "withdrawn" as const }));
   return { ...row, published: { ...published, isWithdrawn: true, points } };
@@ -87,10 +91,10 @@ export function isByHand({ isAbsent, labs }: Grade): boolean {
 export function withGradesPublished(file: GradesFile, before: readonly Grade[] = []): StudentRow[] {
   const gradeOf = gradeFinder(file.grades);
   const earlierOf = gradeFinder(before);
-  const isEnrolled = enrollmentIn(file.students ?? []);
-  const isWholeClass = ungradedIn(file).length === 0;
+  const isEnrolled = makeEnrollmentCheck(file.students ?? []);
+  const isWholeClass = submissionsOfOtherShards(file).length === 0;
   const isOnHold = (row: StudentRow, grade: Grade | undefined): boolean =>
-    grade === undefined ? hasLost(row) && isEnrolled(row) : rowProblemsOf(grade).length > 0;
+    grade === undefined ? hasLostSubmission(row) && isEnrolled(row) : rowProblemsOf(grade).length > 0;
   return (file.students ?? []).map((row) => {
     const grade = gradeOf(row);
     const { cells, points, team: former } = row.published ?? UNPUBLISHED;
@@ -99,7 +103,7 @@ export function withGradesPublished(file: GradesFile, before: readonly Grade[] =
       const entry = entryOf(grade, file);
       return grade.isAbsent ? row : { ...row, published: { submission: grade.submission, entry, team, cells, points } };
     }
-    if (isInOtherShard(row, grade)) return followingAttempt(row);
+    if (isInOtherShard(row, grade)) return withCurrentAttempt(row);
     if (isOnHold(row, grade)) return row;
     // Another shard may have the student's adjustment.
     const isKnown = grade !== undefined || isWholeClass || earlierOf(row) !== undefined;
@@ -121,7 +125,7 @@ export function isInOtherShard({ submissions, isWaiting }: StudentRow, grade: Gr
 }
 
 /** A new attempt takes the place of the published one, even if another shard grades it. */
-function followingAttempt(row: StudentRow): StudentRow {
+function withCurrentAttempt(row: StudentRow): StudentRow {
   const { published, submissions } = row;
   if (published?.submission === undefined || published.isWithdrawn) return row;
   return { ...row, published: { ...published, submission: submissions[0].name } };
@@ -137,6 +141,6 @@ function withoutHandGrade(row: StudentRow): StudentRow {
 }
 
 /** Returns the points of both lists, in order. For a value that both have, the first list's state counts. */
-export function pointsOfBoth(first: Published["points"], second: Published["points"]): Published["points"] {
+export function mergePublishedPoints(first: Published["points"], second: Published["points"]): Published["points"] {
   return [...indexBy([...second, ...first], "value").values()].sort((a, b) => a.value - b.value);
 }

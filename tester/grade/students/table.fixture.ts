@@ -1,9 +1,9 @@
 /** For tests: the table of students that a roster alone gives. */
 import type { Roster } from "../roster/roster";
-import { classTableOf, type ClassTable } from "./enrollment";
+import { buildClassTable, type ClassTable } from "./enrollment";
 import { joinStudents } from "./join/join";
 
 export function tableOf(roster: Roster): ClassTable {
   const { rows } = joinStudents({ roster: roster.students, entries: undefined, stored: [] });
-  return classTableOf(rows, { ...roster, table: "roster" });
+  return buildClassTable(rows, { ...roster, table: "roster" });
 }

@@ -5,7 +5,7 @@
  * If each output matched students for itself, a correction could miss one. So the roster and the gradebook are joined
  * once, into this table.
  */
-import { aliasesOf, Directory, type Past } from "./match/directory";
+import { aliasesOf, Directory, type StudentHistory } from "./match/directory";
 import { fullLabelOf } from "./match/match";
 import { NO_PERSON, type Person } from "../roster/table/person";
 import { studentKey, type Student } from "../student";
@@ -34,7 +34,7 @@ export function personOf({ roster, gradebook }: StudentRow): Person {
   };
 }
 
-export function pastOfRow({ formerLogins, listedBy, published }: StudentRow): Past {
+export function historyOfRow({ formerLogins, listedBy, published }: StudentRow): StudentHistory {
   const lastSubmission = published?.isWithdrawn ? undefined : published?.submission;
   return {
     formerLogins,
@@ -55,7 +55,7 @@ export function personFinder(rows: readonly StudentRow[]): (row: StudentRow) => 
 }
 
 /** Returns a function that says whether a student is in the class: on the roster, or without one, in the gradebook. */
-export function enrollmentIn(rows: readonly StudentRow[]): (row: StudentRow) => boolean {
+export function makeEnrollmentCheck(rows: readonly StudentRow[]): (row: StudentRow) => boolean {
   const listing = rows.some(({ listedBy }) => listedBy.includes("roster")) ? "roster" : "gradebook";
   return ({ listedBy }) => listedBy.includes(listing);
 }

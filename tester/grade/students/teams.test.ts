@@ -1,12 +1,12 @@
 import { fillGradebook } from "../formats/gradebook.fixture";
 import { gradeOf } from "../grade.fixture";
-import { attribute, type Attributed } from "./attribution";
+import { attributeGrades, type Attributed } from "./attribution";
 import { Teams } from "./teams";
 import type { LateRule } from "../time/deadline";
-import { momentFrom } from "../time/parse-date";
+import { parseMoment } from "../time/parse-date";
 import { Roster } from "../roster/roster";
 
-const RULE: LateRule = { dueMs: momentFrom("2026-12-07 23:59")!, percentADay: 10 };
+const RULE: LateRule = { dueMs: parseMoment("2026-12-07 23:59")!, percentADay: 10 };
 const on = (day: number): string => `2026-12-0${day} 10:00`;
 
 interface TeamCase {
@@ -19,10 +19,10 @@ interface TeamCase {
 function gradeTeams(table: string, names: string[], options: TeamCase = {}): Attributed {
   const { late = RULE, platformDay, hashes = {}, isIndividual = false } = options;
   const roster = new Roster(table, { ...late, isIndividual, labs: { graded: ["2a"], all: ["2a", "2b"] } });
-  const submittedAtMs = platformDay && momentFrom(on(platformDay));
+  const submittedAtMs = platformDay && parseMoment(on(platformDay));
   const held = names.map((name) => ({ name, path: name, isLate: false, submittedAtMs }));
   const grades = names.map((name) => gradeOf(name));
-  return attribute(grades, held, { late, roster, hashes: new Map(Object.entries(hashes)) });
+  return attributeGrades(grades, held, { late, roster, hashes: new Map(Object.entries(hashes)) });
 }
 
 const ownersIn = ({ grades }: Attributed) =>
@@ -94,7 +94,7 @@ test("a teammate's open submission withholds the grade, even if its files look t
     { name: "b", path: "b", isLate: false, open: "A newer upload is damaged." },
   ];
   const hashes = new Map(held.map(({ name }) => [name, "1"]));
-  expect(attribute([], held, { late: RULE, roster: new Roster(TRIO), hashes }).doubles).toHaveLength(3);
+  expect(attributeGrades([], held, { late: RULE, roster: new Roster(TRIO), hashes }).doubles).toHaveLength(3);
 });
 
 test("a doubtful submission may belong to the teammates of its candidates", () => {

@@ -7,7 +7,7 @@
 import { groupBy } from "../../base/group-by";
 import type { AuthorInfo } from "../intake/author-info";
 import { NOBODY } from "./match/match";
-import { matchOf } from "./match/owners";
+import { matchSubmission } from "./match/owners";
 import type { Enrolled, Enrollment } from "../roster/roster";
 import { isNoTeam, teamKey } from "../roster/table/person";
 
@@ -33,11 +33,11 @@ export class Teams {
   /** @param handedIn the submissions of the whole class, even if only one shard is graded */
   constructor(
     private readonly roster: Enrollment | undefined,
-    held: readonly NamedAuthor[],
+    handedIn: readonly NamedAuthor[],
   ) {
     const joined = roster?.students.filter(({ team }) => !isNoTeam(team));
     this.members = joined === undefined ? new Map() : groupBy(joined, ({ team }) => teamKey(team));
-    this.areShared = roster?.grouping === "teams" || (roster?.grouping === "groups" && this.submitTogether(held));
+    this.areShared = roster?.grouping === "teams" || (roster?.grouping === "groups" && this.areGroupsTeams(handedIn));
   }
 
   ownershipOf(submission: NamedAuthor): Ownership {
@@ -60,16 +60,18 @@ export class Teams {
   }
 
   private matchOf(submission: NamedAuthor): Pick<Ownership, "owners" | "candidates"> {
-    return this.roster === undefined ? NOBODY : matchOf(this.roster.directory, submission.name, submission);
+    return this.roster === undefined ? NOBODY : matchSubmission(this.roster.directory, submission.name, submission);
   }
 
   /**
    * A "group" may be a tutorial. Groups count as teams only if most of those that submitted are small and did so once.
    */
-  private submitTogether(held: readonly NamedAuthor[]): boolean {
-    const groups = held.flatMap((each) => this.teamsOf(this.matchOf(each).owners)).filter(({ length }) => length > 1);
-    const submissions = [...groupBy(groups, ([{ team }]) => team).values()];
-    const teams = submissions.filter(([members, ...more]) => more.length === 0 && members.length <= TEAM_SIZE_MAX);
-    return teams.length > submissions.length / 2;
+  private areGroupsTeams(handedIn: readonly NamedAuthor[]): boolean {
+    const groups = handedIn
+      .flatMap((each) => this.teamsOf(this.matchOf(each).owners))
+      .filter(({ length }) => length > 1);
+    const byGroup = [...groupBy(groups, ([{ team }]) => team).values()];
+    const teams = byGroup.filter(([members, ...more]) => more.length === 0 && members.length <= TEAM_SIZE_MAX);
+    return teams.length > byGroup.length / 2;
   }
 }

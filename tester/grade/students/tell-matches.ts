@@ -4,7 +4,7 @@
  */
 import { few } from "../../base/text/few";
 import { showName } from "../../submission/file-name";
-import { tellList, warning, warnOf, type Listener } from "../listener";
+import { reportList, warning, warnOf, type Listener } from "../listener";
 import type { Attributed } from "./attribution";
 import { labelOf } from "./match/match";
 import { quotedList } from "../roster/table/table";
@@ -16,20 +16,20 @@ function semicolonList(names: readonly string[]): string {
 }
 
 /** Reports what needs no decision. */
-export function remarkOnMatches({ sharingTeams, offRoster, untimed }: Attributed, listener: Listener): void {
+export function reportMatchRemarks({ sharingTeams, offRoster, untimed }: Attributed, listener: Listener): void {
   const warn = warning(listener).result;
-  tellList(warn, "In these teams, one member's submission counts for all", quotedList(sharingTeams));
-  tellList(warn, "These students have a submission, but aren't on the roster", semicolonList(offRoster.map(labelOf)));
-  tellList(
+  reportList(warn, "In these teams, one member's submission counts for all", quotedList(sharingTeams));
+  reportList(warn, "These students have a submission, but aren't on the roster", semicolonList(offRoster.map(labelOf)));
+  reportList(
     warn,
     'These submissions have no "submitted" time, so no late days are counted',
     semicolonList(untimed.map(showName)),
   );
 }
 
-export function tellMatches(attributed: Attributed, listener: Listener): void {
+export function reportMatchProblems(attributed: Attributed, listener: Listener): void {
   const { undecided, strangers, lacksNames } = attributed;
-  tellList(listener.result, "These submissions match no student", semicolonList(strangers.map(showName)));
+  reportList(listener.result, "These submissions match no student", semicolonList(strangers.map(showName)));
   if (lacksNames)
     listener.result(
       "The download has the students' names, but your tables don't. Export the gradebook again with first and last names, or add them to the roster.",
@@ -37,10 +37,10 @@ export function tellMatches(attributed: Attributed, listener: Listener): void {
   else if (strangers.some((name) => !undecided.has(name)))
     listener.result("To give one to a student, add --match SUBMISSION=LOGIN.");
   for (const caution of undecided.values()) warnOf(caution, listener);
-  tellDoubles(attributed, warning(listener));
+  reportSeveralSubmissions(attributed, warning(listener));
 }
 
-function tellDoubles({ doubles }: Attributed, listener: Listener): void {
+function reportSeveralSubmissions({ doubles }: Attributed, listener: Listener): void {
   for (const { student, submissions, isByTeam } of doubles) {
     const who = isByTeam ? `The team of ${labelOf(student)}` : labelOf(student);
     const many = submissions.length === 2 ? "two" : submissions.length;

@@ -2,8 +2,8 @@
 import { counted } from "../../base/text/counted";
 import type { HandedIn } from "../intake/handed-in";
 import type { Grade } from "../result";
-import { instantOf, inZone } from "../time/parse-date";
-import { deadlineWith, extendedTo, latenessOf, type LateRule } from "../time/deadline";
+import { formatIsoTime, inZone } from "../time/parse-date";
+import { deadlineWith, extendDeadline, latenessOf, type LateRule } from "../time/deadline";
 import type { Enrolled } from "../roster/roster";
 import type { Ownership } from "./teams";
 import type { SubmissionStatus } from "../platforms/platform";
@@ -34,12 +34,12 @@ export function daysInWords(days: number | undefined): string {
 export function timesOf(timing: Timing, { dueMs, zone }: LateRule): Pick<Grade, "times"> {
   const { submittedAtMs, extension } = timing;
   if (submittedAtMs === undefined || dueMs === undefined) return {};
-  const due = instantOf(deadlineWith(extension, dueMs, zone), zone);
-  return { times: { submitted: instantOf(submittedAtMs, zone), due } };
+  const due = formatIsoTime(deadlineWith(extension, dueMs, zone), zone);
+  return { times: { submitted: formatIsoTime(submittedAtMs, zone), due } };
 }
 
 export function longestExtension(team: readonly Times[], { dueMs = 0, zone }: Partial<LateRule>): string {
-  const endMs = ({ extension }: Times): number => extendedTo(extension, dueMs, zone);
+  const endMs = ({ extension }: Times): number => extendDeadline(extension, dueMs, zone);
   return [...team].sort((a, b) => endMs(b) - endMs(a)).at(0)?.extension ?? "";
 }
 
@@ -51,7 +51,7 @@ export function longestExtension(team: readonly Times[], { dueMs = 0, zone }: Pa
  *
  * @param timed the students whose times count
  */
-export function timingOf(submission: Dated & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
+export function resolveTiming(submission: Dated & Ownership, timed: readonly Enrolled[], rule: LateRule): Timing {
   const { submittedAtMs: platformMs, datesMs = [], authors, owners } = submission;
   const extension = longestExtension(owners, rule);
   const daysAt = (submittedAtMs: number): number | undefined => daysLate({ submittedAtMs, extension }, rule);
@@ -66,23 +66,23 @@ export function timingOf(submission: Dated & Ownership, timed: readonly Enrolled
   const isLate = submission.isLate || waitsForTime;
   const isFlagged = isLate || authors.some(({ status }) => status?.isLate);
   const statuses = timed.flatMap(({ status }) => status ?? []);
-  const dispute = waitsForTime ? undefined : disputeOf({ ...submission, statuses, exportedMs }, times, rule);
+  const dispute = waitsForTime ? undefined : findTimeDispute({ ...submission, statuses, exportedMs }, times, rule);
   const lateness = latenessOf({ isLate, ...times }, rule);
   const needsExport = rule.percentADay > 0 && (times.submittedAtMs === undefined || lateness);
   const problems = [
     ...owners.flatMap((each) => each.problem ?? ((needsExport && !each.isOffRoster && each.exportError) || [])),
-    ...(rule.percentADay > 0 ? otherCommitIn(submission, timed) : []),
+    ...(rule.percentADay > 0 ? findCommitMismatch(submission, timed) : []),
   ];
   return { ...times, isFlagged, dispute, lateness, problems: [...new Set(problems)] };
 }
 
 /** Returns a sentence if the roster's time is that of other files. A student may have pushed again since. */
-function otherCommitIn({ commit: head }: Dated, timed: readonly Enrolled[]): string[] {
+function findCommitMismatch({ commit: head }: Dated, timed: readonly Enrolled[]): string[] {
   const listed = timed.flatMap(({ commit }) => commit ?? []);
   if (head === undefined || listed.length === 0 || listed.some((each) => head.startsWith(each))) return [];
-  const [found, wanted] = [head, listed[0]].map((commit) => commit.slice(0, 7));
+  const [found, expected] = [head, listed[0]].map((commit) => commit.slice(0, 7));
   return [
-    `The roster has the time of commit ${wanted}, but the folder has commit ${found}. Run "git checkout ${wanted}" there. Or correct the time in that row, and clear the cells that name the commit.`,
+    `The roster has the time of commit ${expected}, but the folder has commit ${found}. Run "git checkout ${expected}" there. Or correct the time in that row, and clear the cells that name the commit.`,
   ];
 }
 
@@ -97,7 +97,7 @@ function timesIn({ platform, isLate, submittedAtMs, datesMs = [] }: Dated, { due
 }
 
 /** Compares the time that counts with the platform's flag, the download's time or date, and the gradebook's time. */
-function disputeOf(
+function findTimeDispute(
   platform: Dated & { statuses: SubmissionStatus[]; exportedMs: number | undefined },
   { submittedAtMs, extension }: Times,
   rule: LateRule,
@@ -124,6 +124,6 @@ export function statusDispute(own: number | undefined, statuses: readonly Submis
   if (clearStatuses.length === 0 || clearStatuses.some(({ days }) => (days === undefined ? own : days === (own ?? 0))))
     return undefined;
   const [{ days }] = clearStatuses;
-  const theirs = days === undefined ? "flags it as late" : `shows it as ${daysInWords(days || undefined)}`;
-  return `counts as ${daysInWords(own)}, but the platform ${theirs}`;
+  const platformVerdict = days === undefined ? "flags it as late" : `shows it as ${daysInWords(days || undefined)}`;
+  return `counts as ${daysInWords(own)}, but the platform ${platformVerdict}`;
 }

@@ -31,7 +31,7 @@ const FILLERS = new Set("at of the de del a à alle às um om den kl klo г о �
 /** Matches a word. Thai abbreviates with dots between the letters, and Portuguese and Māori have hyphens. */
 const WORD = /(?:[\p{L}\p{M}]|(?<=\p{sc=Thai})\.(?=\p{sc=Thai}))+(?:-feira|-ā-\p{L}+)?/gu;
 
-function wordOf(text: string): string {
+function normalizeWord(text: string): string {
   return text.toLowerCase().replace(/[.॰]$/, "");
 }
 
@@ -42,7 +42,7 @@ interface CalendarWords {
 
 const wordsByLanguage = new Map<string, CalendarWords>();
 
-function wordsOf(locale: string): CalendarWords {
+function calendarWordsOf(locale: string): CalendarWords {
   if (!wordsByLanguage.has(locale)) {
     const lengths = ["long", "short"] as const;
     const months = lengths.flatMap((length) => [
@@ -50,21 +50,21 @@ function wordsOf(locale: string): CalendarWords {
       Info.monthsFormat(length, { locale }),
     ]);
     const numbered = [...months, OTHER_MONTHS[locale] ?? []].flatMap((names) =>
-      names.map((name, i): [string, number] => [wordOf(name), i + 1]),
+      names.map((name, i): [string, number] => [normalizeWord(name), i + 1]),
     );
     wordsByLanguage.set(locale, {
       months: new Map([...numbered, ["sept", 9]]),
-      weekdays: new Set(lengths.flatMap((length) => Info.weekdays(length, { locale })).map(wordOf)),
+      weekdays: new Set(lengths.flatMap((length) => Info.weekdays(length, { locale })).map(normalizeWord)),
     });
   }
   return wordsByLanguage.get(locale)!;
 }
 
 /** Parses a month's name, which may follow a weekday's name. */
-function monthFrom(words: readonly string[]): number | undefined {
+function parseMonth(words: readonly string[]): number | undefined {
   if (words.length > 2) return undefined;
   for (const language of LANGUAGES) {
-    const { months, weekdays } = wordsOf(language);
+    const { months, weekdays } = calendarWordsOf(language);
     const month = months.get(words.at(-1)!);
     if (month !== undefined && (words.length === 1 || weekdays.has(words[0]))) return month;
   }
@@ -72,7 +72,7 @@ function monthFrom(words: readonly string[]): number | undefined {
 }
 
 function isWeekday(word: string): boolean {
-  return LANGUAGES.some((language) => wordsOf(language).weekdays.has(word));
+  return LANGUAGES.some((language) => calendarWordsOf(language).weekdays.has(word));
 }
 
 function dayOf(year: string, month: number | string, day: string): Day[] {
@@ -81,7 +81,7 @@ function dayOf(year: string, month: number | string, day: string): Day[] {
   return [{ year: Number(year) + (isShort ? 2000 : 0), month: Number(month), day: Number(day), isShort }];
 }
 
-function fromNumbers(text: string): Day[] {
+function parseNumericDate(text: string): Day[] {
   const [, first, separator, second, third] = /^(\d+)([-/.]) ?(\d\d?)\2 ?(\d+)\.?$/.exec(text) ?? [];
   if (first === undefined) return [];
   if (first.length === 4) return dayOf(first, second, third);
@@ -95,7 +95,7 @@ function fromNumbers(text: string): Day[] {
 }
 
 /** Returns each way to read a date: none for invalid text, and two for `12/9/2026`. */
-export function daysFrom(text: string): Day[] {
+export function parseDays(text: string): Day[] {
   const plain = text
     .normalize("NFC")
     .toLowerCase()
@@ -106,8 +106,8 @@ export function daysFrom(text: string): Day[] {
   const words = (plain.match(WORD) ?? []).filter((word) => !FILLERS.has(word));
   const numbers = plain.match(/\d+/g) ?? [];
   if (numbers.length === 3 && words.length <= 1 && words.every(isWeekday))
-    return fromNumbers(plain.replace(/^[\p{L}\s,.]+|[\p{L}\s,@-]+$/gu, ""));
-  const month = numbers.length === 2 && words.length > 0 ? monthFrom(words) : undefined;
+    return parseNumericDate(plain.replace(/^[\p{L}\s,.]+|[\p{L}\s,@-]+$/gu, ""));
+  const month = numbers.length === 2 && words.length > 0 ? parseMonth(words) : undefined;
   if (month === undefined || /[^\p{L}\p{M}\d\s,./@-]/u.test(plain)) return [];
   const [one, other] = numbers as [string, string];
   return one.length === 4 ? dayOf(one, month, other) : dayOf(other, month, one);

@@ -1,12 +1,12 @@
 import { latenessSchema } from "../result";
 import { latenessOf, type LateRule } from "./deadline";
-import { deadlineFrom, momentFrom } from "./parse-date";
+import { parseDeadline, parseMoment } from "./parse-date";
 import { zoneNamed } from "./zone";
-import { latenessInWords } from "../../score/corrections";
+import { describeLateness } from "../../score/corrections";
 
-const DUE = momentFrom("2026-12-07 23:59")!;
+const DUE = parseMoment("2026-12-07 23:59")!;
 const RULE: LateRule = { dueMs: DUE, percentADay: 10 };
-const at = (text: string, extension = "") => ({ isLate: false, submittedAtMs: momentFrom(text)!, extension });
+const at = (text: string, extension = "") => ({ isLate: false, submittedAtMs: parseMoment(text)!, extension });
 
 test.each([
   ["2026-12-07 23:59", "", undefined],
@@ -39,9 +39,9 @@ test("if the time is unknown, the platform's late flag is used, with no penalty"
 });
 
 test("the student is told that the submission was late", () => {
-  expect(latenessInWords({ percent: 0 })).toBe("The submission was late.");
-  expect(latenessInWords({ days: 1, percent: 0 })).toBe("The submission was 1 day late.");
-  expect(latenessInWords({ days: 2, percent: 20 })).toBe(
+  expect(describeLateness({ percent: 0 })).toBe("The submission was late.");
+  expect(describeLateness({ days: 1, percent: 0 })).toBe("The submission was 1 day late.");
+  expect(describeLateness({ days: 2, percent: 20 })).toBe(
     "The submission was 2 days late, which costs 20% of its points.",
   );
 });
@@ -62,7 +62,7 @@ test.each([
   ["2026-03-07 23:59", "", "2026-03-09T00:00:00-04:00", 2],
 ])("due %s in New York with the extension %j, submitted at %s: %s days late", (due, extension, time, days) => {
   const zone = zoneNamed("America/New_York");
-  const rule = { dueMs: deadlineFrom(due, { zone }), percentADay: 0, zone };
+  const rule = { dueMs: parseDeadline(due, { zone }), percentADay: 0, zone };
   const submitted = { isLate: false, submittedAtMs: Date.parse(time), extension };
   expect(latenessOf(submitted, rule)).toEqual(days && { days, percent: 0 });
 });

@@ -1,6 +1,6 @@
 /** The late rule: a student's individual deadline, and how many days late a submission is. */
 import { DateTime, type Zone } from "luxon";
-import { daysAfter, momentFrom, type DateLocale } from "./parse-date";
+import { daysAfter, parseMoment, type DateLocale } from "./parse-date";
 import type { Lateness } from "../../score/corrections";
 import * as z from "zod";
 import { DATE_ORDERS } from "./day";
@@ -42,19 +42,19 @@ const HOUR_MS = 60 * MINUTE_MS;
  *
  * @param extension from the roster: days, hours, a time, or ""
  */
-export function extendedTo(extension: string, dueMs: number, zone?: Zone): number {
+export function extendDeadline(extension: string, dueMs: number, zone?: Zone): number {
   if (extension === "") return dueMs;
   const [, count, unit] = /^([\d.]+) (days|hours)$/.exec(extension) ?? [];
   if (unit === "hours") return dueMs + Number(count) * HOUR_MS;
   if (unit === "days") return daysAfter(dueMs, Math.floor(Number(count)), zone) + (Number(count) % 1) * 24 * HOUR_MS;
-  const moment = momentFrom(extension, { zone });
+  const moment = parseMoment(extension, { zone });
   if (moment === undefined) throw new Error(`The roster's checks missed the invalid extension "${extension}"`);
   return moment;
 }
 
 /** Returns a student's own deadline. An extension never makes it earlier. */
 export function deadlineWith(extension: string, dueMs: number, zone?: Zone): number {
-  return Math.max(dueMs, extendedTo(extension, dueMs, zone));
+  return Math.max(dueMs, extendDeadline(extension, dueMs, zone));
 }
 
 interface HandIn {

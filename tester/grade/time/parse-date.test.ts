@@ -1,4 +1,4 @@
-import { momentFrom } from "./parse-date";
+import { parseMoment } from "./parse-date";
 
 test.each([
   "2026-12-07T12:00Z",
@@ -19,7 +19,7 @@ test.each([
   "Mon Dec 07 2026 13:00:00 GMT+0100 (Central European Standard Time)",
   "December 7th, 2026 at 7am EST",
   "1796644800",
-])("%j is noon UTC", (text) => expect(momentFrom(text)).toBe(Date.UTC(2026, 11, 7, 12)));
+])("%j is noon UTC", (text) => expect(parseMoment(text)).toBe(Date.UTC(2026, 11, 7, 12)));
 
 test.each([
   "2026-12-17 21:30",
@@ -37,17 +37,17 @@ test.each([
   "czwartek, 17 grudnia 2026, 21:30",
   "2026年 12月 17日(木曜日) 21:30",
   "46373.8958333333",
-])("%j is in the machine's zone", (text) => expect(momentFrom(text)).toBe(new Date(2026, 11, 17, 21, 30).getTime()));
+])("%j is in the machine's zone", (text) => expect(parseMoment(text)).toBe(new Date(2026, 11, 17, 21, 30).getTime()));
 
 test("a date without a time means the end of that day, and 12 AM means its start", () => {
   for (const text of ["2026-12-17", "17.12.2026", "Dec 17, 2026", "46373", "20261217"])
-    expect(momentFrom(text)).toBe(new Date(2026, 11, 17, 23, 59, 59).getTime());
-  expect(momentFrom("2026-12-17 12:05 AM")).toBe(new Date(2026, 11, 17, 0, 5).getTime());
+    expect(parseMoment(text)).toBe(new Date(2026, 11, 17, 23, 59, 59).getTime());
+  expect(parseMoment("2026-12-17 12:05 AM")).toBe(new Date(2026, 11, 17, 0, 5).getTime());
 });
 
 test("an ambiguous day and month require an explicit order", () => {
   const moments = [undefined, "day-first" as const, "month-first" as const].map((order) =>
-    momentFrom("3/4/2026 10:00", { dateOrder: order }),
+    parseMoment("3/4/2026 10:00", { dateOrder: order }),
   );
   expect(moments).toEqual([undefined, new Date(2026, 3, 3, 10).getTime(), new Date(2026, 2, 4, 10).getTime()]);
 });
@@ -69,8 +69,8 @@ test.each([
   "2026-12-07 12:00 or later",
   "2026-12-07 10:00-12:00 13:00",
   "before 2026-12-07",
-])("%j is not a valid time", (text) => expect(momentFrom(text)).toBeUndefined());
+])("%j is not a valid time", (text) => expect(parseMoment(text)).toBeUndefined());
 
 test("an error of the kit isn't mistaken for an unreadable time", () => {
-  expect(() => momentFrom(undefined as never)).toThrow(TypeError);
+  expect(() => parseMoment(undefined as never)).toThrow(TypeError);
 });

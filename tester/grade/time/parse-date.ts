@@ -7,7 +7,7 @@
  */
 import { DateTime, type Zone } from "luxon";
 import type { DateOrder } from "./day";
-import { deadlineOf, readingsOf, TimeError, type TimeReading } from "./readings";
+import { deadlineOf, parseTimeReadings, TimeError, type TimeReading } from "./readings";
 
 /** A class's conventions for dates and times. */
 export interface DateLocale {
@@ -18,9 +18,9 @@ export interface DateLocale {
 }
 
 /** Returns undefined if the text isn't a time or is ambiguous. */
-function readingOf(text: string, { zone, dateOrder }: DateLocale): TimeReading | undefined {
+function parseUnambiguous(text: string, { zone, dateOrder }: DateLocale): TimeReading | undefined {
   try {
-    const all = readingsOf(text, zone).filter(({ isShort }) => !isShort);
+    const all = parseTimeReadings(text, zone).filter(({ isShort }) => !isShort);
     const readings = all.length > 1 ? all.filter((reading) => reading.order === dateOrder) : all;
     return readings.length === 1 ? readings[0] : undefined;
   } catch (error) {
@@ -30,14 +30,14 @@ function readingOf(text: string, { zone, dateOrder }: DateLocale): TimeReading |
 }
 
 /** Returns milliseconds since 1970, or undefined if the text isn't a time. A date alone means the end of that day. */
-export function momentFrom(text: string, locale: DateLocale = {}): number | undefined {
-  const reading = readingOf(text, locale);
+export function parseMoment(text: string, locale: DateLocale = {}): number | undefined {
+  const reading = parseUnambiguous(text, locale);
   return reading && deadlineOf({ ...reading, hasSeconds: true }).toMillis();
 }
 
 /** Like {@link parseMoment}, but a time without seconds means the end of that minute. */
-export function deadlineFrom(text: string, locale: DateLocale = {}): number | undefined {
-  const reading = readingOf(text, locale);
+export function parseDeadline(text: string, locale: DateLocale = {}): number | undefined {
+  const reading = parseUnambiguous(text, locale);
   return reading && deadlineOf(reading).toMillis();
 }
 
@@ -55,6 +55,6 @@ export function daysAfter(ms: number, days: number, zone?: Zone): number {
     .toMillis();
 }
 
-export function instantOf(ms: number, zone: Zone | undefined): string {
+export function formatIsoTime(ms: number, zone: Zone | undefined): string {
   return DateTime.fromMillis(ms, zone && { zone }).toISO({ suppressMilliseconds: true })!;
 }

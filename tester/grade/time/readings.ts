@@ -1,7 +1,7 @@
 /** Splits a string into date, time and zone, and returns every point in time that it could mean. */
 import { DateTime, type Zone } from "luxon";
-import { daysFrom, type Day } from "./day";
-import { isAmbiguousZone, zoneFrom } from "./zone";
+import { parseDays, type Day } from "./day";
+import { isAmbiguousZone, parseZone } from "./zone";
 
 export interface TimeReading extends Pick<Day, "order" | "isShort"> {
   /** For a date without a time, this is the start of the day. */
@@ -24,7 +24,7 @@ const SERIAL = { start: DateTime.utc(1899, 12, 30), min: 36_526, max: 73_050 };
 const TEXT_CHARS_MAX = 120;
 
 /** Rewrites Excel serial dates, Unix timestamps and ISO's basic format in the usual notation. */
-function spelledOut(text: string): string {
+function toUsualNotation(text: string): string {
   const usual = "yyyy-MM-dd HH:mm:ss";
   const days = /^\d{5}([.,]\d+)?$/.test(text) ? Number(text.replace(",", ".")) : 0;
   if (days >= SERIAL.min && days <= SERIAL.max)
@@ -48,7 +48,7 @@ function withoutClock(text: string): TimeParts {
 }
 
 /** Returns undefined for an impossible time, such as 13:00 AM. */
-function partsOf(text: string): TimeParts | undefined {
+function splitTime(text: string): TimeParts | undefined {
   // Don't accept a dotted time such as `9.12` at the start of the text, where it could be the beginning of a date.
   const found = [...text.matchAll(CLOCK)].filter(({ 0: all, index }) => index > 0 || !/^\d+\./.test(all)).at(-1);
   if (found === undefined) return withoutClock(text);
@@ -65,7 +65,7 @@ function partsOf(text: string): TimeParts | undefined {
 }
 
 function isZone(text: string): boolean {
-  return isAmbiguousZone(text) || zoneFrom(text) !== undefined;
+  return isAmbiguousZone(text) || parseZone(text) !== undefined;
 }
 
 /** Thrown if a string isn't a valid time. The message completes a sentence that starts by quoting the string. */
@@ -80,14 +80,14 @@ export class TimeError extends Error {
  * @param defaultZone the zone to use if the text has none
  * @throws TimeError if the zone's name is ambiguous
  */
-export function readingsOf(text: string, own?: Zone, otherwise = own): TimeReading[] {
+export function parseTimeReadings(text: string, classZone?: Zone, defaultZone = classZone): TimeReading[] {
   const plain = text.normalize("NFKC").replace(/\s+/g, " ").replace(/[−–]/g, "-").trim();
-  const parts = plain.length > TEXT_CHARS_MAX ? undefined : partsOf(spelledOut(plain));
+  const parts = plain.length > TEXT_CHARS_MAX ? undefined : splitTime(toUsualNotation(plain));
   if (parts === undefined) return [];
-  const zone = parts.zone === undefined ? (otherwise ?? "system") : zoneFrom(parts.zone, own);
+  const zone = parts.zone === undefined ? (defaultZone ?? "system") : parseZone(parts.zone, classZone);
   if (zone === undefined)
     throw new TimeError(`has the ambiguous time zone ${parts.zone}: write its offset, such as -06:00`);
-  return daysFrom(parts.day).flatMap(({ year, month, day, ...how }) => {
+  return parseDays(parts.day).flatMap(({ year, month, day, ...how }) => {
     const moment = DateTime.fromObject({ year, month, day, ...parts.clock }, { zone });
     const hasZone = parts.zone !== undefined;
     const hasSeconds = parts.clock?.second !== undefined;

@@ -2,7 +2,7 @@
 import { DateTime, FixedOffsetZone, IANAZone, SystemZone, type Zone } from "luxon";
 
 /** The unambiguous abbreviations, with their UTC offsets in hours. */
-const HOURS: ReadonlyMap<string, number> = new Map(
+const OFFSET_HOURS: ReadonlyMap<string, number> = new Map(
   Object.entries({
     "Z UT UTC GMT WET": 0,
     "WEST WAT CET MEZ": 1,
@@ -71,7 +71,7 @@ export function zoneNamed(name = machineZoneName()): Zone {
 }
 
 /** Returns the offset in hours that an ambiguous abbreviation means in the class's zone, if any fits. */
-function ownOf(abbreviation: string, zone: Zone): number | undefined {
+function resolveAmbiguousOffset(abbreviation: string, zone: Zone): number | undefined {
   const meanings = AMBIGUOUS.get(abbreviation);
   if (meanings === undefined) return undefined;
   // The zone's offsets in January and July, in hours.
@@ -87,14 +87,14 @@ function ownOf(abbreviation: string, zone: Zone): number | undefined {
  *
  * @param classZone the class's time zone
  */
-export function zoneFrom(text: string, own: Zone = SystemZone.instance): Zone | undefined {
+export function parseZone(text: string, classZone: Zone = SystemZone.instance): Zone | undefined {
   const upper = text.toUpperCase();
   const [, sign, hours, minutes = "0"] = OFFSET.exec(upper) ?? [];
   if (sign !== undefined) {
     const offset = Number(hours) * 60 + Number(minutes);
     return offset > 14 * 60 ? undefined : FixedOffsetZone.instance(sign === "-" ? -offset : offset);
   }
-  const known = HOURS.get(upper) ?? ownOf(upper, own);
+  const known = OFFSET_HOURS.get(upper) ?? resolveAmbiguousOffset(upper, classZone);
   if (known !== undefined) return FixedOffsetZone.instance(known * 60);
   const name = REGIONS.get(upper) ?? text;
   return /^[a-z]+\/[\w/+-]+$/i.test(name) && IANAZone.create(name).isValid ? IANAZone.create(name) : undefined;

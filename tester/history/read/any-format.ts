@@ -4,7 +4,7 @@
  */
 import { EdnFormat } from "./edn/lines";
 import type { FormatReader, Sink } from "./event";
-import { isBareColumns, isLogged, LogFormat } from "./log-lines";
+import { isBareColumns, hasOperation, LogFormat } from "./log-lines";
 import { TraceFormat } from "./trace-lines";
 
 const UNKNOWN_FORMAT = "doesn't start a history: expected a raftlab trace, or Jepsen's EDN, JSON or log format";
@@ -12,7 +12,7 @@ const UNKNOWN_FORMAT = "doesn't start a history: expected a raftlab trace, or Je
 /** Matches a line with only opening brackets, which could start either EDN or JSON. */
 const ONLY_OPENS = /^\s*(?:[[{]|\[\s*\{)\s*$/;
 /** At most two such lines can come first: one opens the list of events, and one opens the first event. */
-const OPENING_LINES_MOST = 2;
+const OPENING_LINES_MAX = 2;
 
 /**
  * Matches a tag or a map, possibly inside a vector or list. A bracket alone isn't enough: some logs start with
@@ -61,13 +61,13 @@ export class AnyFormat implements FormatReader {
   private recognize(text: string, line: number): void {
     if (/^\s*(?:;|$)/.test(text)) return;
     const isFirst = this.unrecognizedLine === undefined;
-    if (isFirst && this.opening.length < OPENING_LINES_MOST && ONLY_OPENS.test(text)) {
+    if (isFirst && this.opening.length < OPENING_LINES_MAX && ONLY_OPENS.test(text)) {
       this.opening.push({ text, line });
       return;
     }
     const format = isFirst ? this.formatBegunBy(text) : undefined;
     if (format !== undefined) this.begin(format);
-    else if (isLogged(text)) this.begin(new LogFormat(this.sink, false));
+    else if (hasOperation(text)) this.begin(new LogFormat(this.sink, false));
     else this.unrecognizedLine ??= line;
   }
 

@@ -6,12 +6,12 @@ import type { Model } from "../../laws/linearizability/model";
 import type { SearchHints } from "../../laws/linearizability/search-hints";
 import { AnyFormat } from "./any-format";
 import type { HistoryEvent, LineProblem } from "./event";
-import { keyValueWords } from "./key-value";
-import { addThousandsSeparators, OPERATIONS_MOST, PROBLEMS_MOST } from "./limits";
+import { keyValueVocabulary } from "./key-value";
+import { addThousandsSeparators, OPERATIONS_MAX, PROBLEMS_MAX } from "./limits";
 import { Lines } from "./lines";
 import { type Paired, Pairing } from "./pair";
-import { registerWords } from "./register";
-import { spell } from "./value";
+import { registerVocabulary } from "./register";
+import { canonicalForm } from "./value";
 import type { Vocabulary } from "./vocabulary";
 
 export const MODELS = ["key-value", "register"] as const;
@@ -30,19 +30,19 @@ export interface ParsedHistory extends Paired<unknown, unknown> {
   clock: "line" | "event";
 }
 
-const WORDS: Readonly<Record<ModelName, Vocabulary<unknown, unknown>>> = {
-  "key-value": keyValueWords,
-  register: registerWords,
+const VOCABULARIES: Readonly<Record<ModelName, Vocabulary<unknown, unknown>>> = {
+  "key-value": keyValueVocabulary,
+  register: registerVocabulary,
 };
 
 /** A decoder writes this character in place of invalid bytes, so different values may have become equal. */
-const LOST = "\uFFFD";
-const HAS_LOST = "has a key or value with the character U+FFFD, which indicates an encoding error";
+const REPLACEMENT_CHARACTER = "\uFFFD";
+const ENCODING_ERROR = "has a key or value with the character U+FFFD, which indicates an encoding error";
 /** NUL bytes appear in UTF-16 text, and in files where a crash left a hole. */
-const HAS_ZEROS = "contains NUL bytes, so the file is damaged, mixes encodings or isn't text: save it as UTF-8";
+const NUL_ERROR = "contains NUL bytes, so the file is damaged, mixes encodings or isn't text: save it as UTF-8";
 
 function modelWith(f = ""): ModelName | undefined {
-  return MODELS.find((name) => WORDS[name].functions.includes(f));
+  return MODELS.find((name) => VOCABULARIES[name].functions.includes(f));
 }
 
 /**
@@ -59,8 +59,8 @@ export class HistoryReader {
   private name: ModelName | undefined;
   private pairing: Pairing<unknown, unknown> | undefined;
   /** True if any line so far contained the {@link REPLACEMENT_CHARACTER}. */
-  private hasLost = false;
-  private hasZeros = false;
+  private hasReplacementCharacter = false;
+  private hasNul = false;
   private hasModel = true;
 
   constructor(choice: ModelName | "auto" = "auto") {
@@ -72,45 +72,48 @@ export class HistoryReader {
   }
 
   /** True if reading more would be useless, because the file is too large or unreadable. */
-  get isFull(): boolean {
+  get shouldStop(): boolean {
     const problems = this.problems.length + (this.pairing?.problems.length ?? 0);
-    const isUnreadable = this.lines.fault !== undefined || this.hasZeros || !this.hasModel;
-    return isUnreadable || problems >= PROBLEMS_MOST || (this.pairing?.count ?? 0) > OPERATIONS_MOST;
+    const isUnreadable = this.lines.fault !== undefined || this.hasNul || !this.hasModel;
+    return isUnreadable || problems >= PROBLEMS_MAX || (this.pairing?.count ?? 0) > OPERATIONS_MAX;
   }
 
   /** Returns the history. Call it after the last chunk. */
   end(): ParsedHistory {
     this.lines.end();
-    if (!this.hasZeros && this.hasModel) this.format.end();
+    if (!this.hasNul && this.hasModel) this.format.end();
     if (this.lines.fault !== undefined) this.problems.push(this.lines.fault);
     const name = this.name ?? MODELS[0];
-    const { model, hintsOf } = WORDS[name];
-    const paired = (this.pairing ?? new Pairing(WORDS[name])).end();
+    const { model, hintsOf } = VOCABULARIES[name];
+    const paired = (this.pairing ?? new Pairing(VOCABULARIES[name])).end();
     const problems = [...this.problems, ...paired.problems].sort((a, b) => a.line - b.line);
     const clock = this.format.isTrace ? "event" : "line";
     return { name, hasModel: this.hasModel, model, hints: hintsOf(paired.operations), clock, ...paired, problems };
   }
 
   private take(text: string, line: number): void {
-    if (this.isFull) return;
-    this.hasZeros = text.includes("\0");
-    if (this.hasZeros) return this.problem(line, HAS_ZEROS);
-    this.hasLost ||= text.includes(LOST);
+    if (this.shouldStop) return;
+    this.hasNul = text.includes("\0");
+    if (this.hasNul) return this.problem(line, NUL_ERROR);
+    this.hasReplacementCharacter ||= text.includes(REPLACEMENT_CHARACTER);
     // Concatenated files can each start with a byte order mark.
     this.format.take(text.startsWith("\uFEFF") ? text.slice(1) : text, line);
   }
 
   private event(event: HistoryEvent): void {
     if (!this.hasModel || this.refusesModel(event)) return;
-    if (this.hasLost && [event.key, event.value].some((each) => each !== undefined && spell(each).includes(LOST)))
-      this.problem(event.line, HAS_LOST);
+    if (
+      this.hasReplacementCharacter &&
+      [event.key, event.value].some((each) => each !== undefined && canonicalForm(each).includes(REPLACEMENT_CHARACTER))
+    )
+      this.problem(event.line, ENCODING_ERROR);
     this.name ??= modelWith(event.f) ?? MODELS[0];
-    this.pairing ??= new Pairing(WORDS[this.name]);
+    this.pairing ??= new Pairing(VOCABULARIES[this.name]);
     this.pairing.take(event);
-    if (this.pairing.count !== OPERATIONS_MOST + 1) return;
+    if (this.pairing.count !== OPERATIONS_MAX + 1) return;
     this.problem(
       event.line,
-      `starts operation ${addThousandsSeparators(OPERATIONS_MOST + 1)}, but the limit is ${addThousandsSeparators(OPERATIONS_MOST)} operations`,
+      `starts operation ${addThousandsSeparators(OPERATIONS_MAX + 1)}, but the limit is ${addThousandsSeparators(OPERATIONS_MAX)} operations`,
     );
   }
 
@@ -120,14 +123,14 @@ export class HistoryReader {
    */
   private refusesModel({ type, f, line }: HistoryEvent): boolean {
     if (type !== "invoke" || f === undefined || modelWith(f) !== undefined) return false;
-    if (this.name !== undefined && otherSubjectOf(f) === undefined) return false;
-    this.problem(line, noModelFor(f));
+    if (this.name !== undefined && otherWorkloadOf(f) === undefined) return false;
+    this.problem(line, describeMissingModel(f));
     this.hasModel = false;
     return true;
   }
 
   private problem(line: number, text: string): void {
-    if (this.problems.length < PROBLEMS_MOST) this.problems.push({ line, text });
+    if (this.problems.length < PROBLEMS_MAX) this.problems.push({ line, text });
   }
 }
 
@@ -138,7 +141,7 @@ export function readHistory(text: string, choice: ModelName | "auto" = "auto"): 
 }
 
 /** The operations of Jepsen's other workloads. */
-const OTHER_SUBJECTS: Readonly<Record<string, readonly string[]>> = {
+const OTHER_WORKLOADS: Readonly<Record<string, readonly string[]>> = {
   locks: ["acquire", "release", "lock", "unlock"],
   queues: ["enqueue", "dequeue", "drain"],
   "sets or counters": ["add", "remove", "inc", "dec", "increment", "decrement"],
@@ -146,13 +149,13 @@ const OTHER_SUBJECTS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Returns what an operation works on, such as `locks`, or undefined if it isn't known. */
-function otherSubjectOf(f: string | undefined): string | undefined {
-  return Object.keys(OTHER_SUBJECTS).find((subject) => OTHER_SUBJECTS[subject].some((name) => name === f));
+function otherWorkloadOf(f: string | undefined): string | undefined {
+  return Object.keys(OTHER_WORKLOADS).find((subject) => OTHER_WORKLOADS[subject].some((name) => name === f));
 }
 
 /** Returns the error message, which completes a sentence that starts with "line 7". */
-function noModelFor(f: string): string {
-  const subject = otherSubjectOf(f);
+function describeMissingModel(f: string): string {
+  const subject = otherWorkloadOf(f);
   const lack = subject === undefined ? "no model has that operation" : `there is no model for ${subject}`;
   return `calls ${f}, but ${lack}. The models are key-value (get, put, append) and register (read, write, cas)`;
 }

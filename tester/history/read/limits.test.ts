@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUDGET } from "../../laws/linearizability/budget";
 import { HistoryReader, readHistory } from "./history";
-import { DEPTH_MOST, FILE_MOST, LINE_MOST, OPERATIONS_MOST, PROBLEMS_MOST, VALUES_MOST } from "./limits";
+import { DEPTH_MAX, FILE_MAX, LINE_MAX, OPERATIONS_MAX, PROBLEMS_MAX, VALUES_MAX } from "./limits";
 
 const problems = (text: string) => readHistory(text).problems.map(({ line, text }) => `${line} ${text}`);
-const DEEP = `nests values deeper than the limit of ${DEPTH_MOST} levels`;
+const DEEP = `nests values deeper than the limit of ${DEPTH_MAX} levels`;
 
 const nest = (levels: number) => "[".repeat(levels) + "]".repeat(levels);
 const TRACE = `{"n":1,"atUs":1,"kind":"invoke","server":3,"operation":1,"op":"put","key":"k","value":`;
@@ -39,14 +39,14 @@ describe("deeply nested values produce a single error message", () => {
 });
 
 test("an overlong line is rejected with one error message, without being buffered in full", () => {
-  const sentence = `1 exceeds the limit of ${LINE_MOST.toLocaleString("en-US")} characters: write one event per line`;
+  const sentence = `1 exceeds the limit of ${LINE_MAX.toLocaleString("en-US")} characters: write one event per line`;
   for (const begin of ['{:process 0, :value "', "0\t:invoke\t:read\t", '{"n":1,"x":"', "<html>"]) {
     const reader = new HistoryReader();
     reader.feed(begin);
     const piece = "a".repeat(1024 * 1024);
     let fed = 0;
-    for (; !reader.isFull; fed += piece.length) reader.feed(piece);
-    expect(fed).toBeLessThanOrEqual(LINE_MOST + piece.length);
+    for (; !reader.shouldStop; fed += piece.length) reader.feed(piece);
+    expect(fed).toBeLessThanOrEqual(LINE_MAX + piece.length);
     expect(reader.end().problems.map(({ line, text }) => `${line} ${text}`)).toEqual([sentence]);
   }
 });
@@ -58,7 +58,7 @@ test("one line may contain many events", () => {
 
 test("the number of reported errors is capped", () => {
   const line = `{:process 0, :type :maybe, :f :get}`;
-  expect(problems(`${line}\n`.repeat(PROBLEMS_MOST + 500))).toHaveLength(PROBLEMS_MOST);
+  expect(problems(`${line}\n`.repeat(PROBLEMS_MAX + 500))).toHaveLength(PROBLEMS_MAX);
 });
 
 test("a log line that repeats its prefix a million times doesn't hang the reader", () => {
@@ -80,7 +80,7 @@ test("input chunks may be split at any position", () => {
 
 test("docs/reference/check-history.md lists the actual limits", () => {
   const page = readFileSync(join(__dirname, "..", "..", "..", "docs", "reference", "check-history.md"), "utf8");
-  const limits = [FILE_MOST, LINE_MOST, OPERATIONS_MOST, VALUES_MOST, DEPTH_MOST, PROBLEMS_MOST];
+  const limits = [FILE_MAX, LINE_MAX, OPERATIONS_MAX, VALUES_MAX, DEPTH_MAX, PROBLEMS_MAX];
   for (const limit of limits) expect(page).toMatch(new RegExp(`\\| ${limit.toLocaleString("en-US")} +\\|`));
   expect(page).toContain(`${BUDGET.steps.toLocaleString("en-US")} by default`);
   expect(page).toContain(`at most ${BUDGET.memoryBytes / 1024 / 1024} MiB`);

@@ -1,6 +1,6 @@
 import { withPlainLineEnds } from "../../base/text/decode";
 import type { LineProblem } from "./event";
-import { addThousandsSeparators, LINE_MOST } from "./limits";
+import { addThousandsSeparators, LINE_MAX } from "./limits";
 
 /** Splits a stream of chunks into lines. It buffers at most {@link LINE_MAX} characters. */
 export class Lines {
@@ -8,7 +8,7 @@ export class Lines {
   fault: LineProblem | undefined;
   private line = 1;
   /** The part of the current line that has arrived. */
-  private begun = "";
+  private partialLine = "";
   /**
    * One or two carriage returns at the end of the previous chunk, held back because the next may start with a line
    * feed.
@@ -29,17 +29,17 @@ export class Lines {
   }
 
   private add(piece: string): void {
-    this.begun += piece;
-    if (this.begun.length <= LINE_MOST) return;
-    const text = `exceeds the limit of ${addThousandsSeparators(LINE_MOST)} characters: write one event per line`;
+    this.partialLine += piece;
+    if (this.partialLine.length <= LINE_MAX) return;
+    const text = `exceeds the limit of ${addThousandsSeparators(LINE_MAX)} characters: write one event per line`;
     this.fault = { line: this.line, text };
-    this.begun = "";
+    this.partialLine = "";
   }
 
   /** Ends the current line. Call it after the last chunk. */
   end(): void {
     if (this.fault !== undefined) return;
-    this.take(this.begun, this.line++);
-    this.begun = "";
+    this.take(this.partialLine, this.line++);
+    this.partialLine = "";
   }
 }

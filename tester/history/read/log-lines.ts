@@ -1,5 +1,5 @@
 /** Finds the operations in the lines of a Jepsen log. */
-import { ednValue } from "./edn/lines";
+import { parseEdnValue } from "./edn/lines";
 import { quote, type EventType, type FormatReader, type HistoryEvent, type Sink } from "./event";
 import { TOO_DEEP, TOO_MANY } from "./limits";
 import { isNemesis } from "./nemesis";
@@ -33,7 +33,7 @@ function operationIn(text: string): string | undefined {
   return logger === null ? undefined : text.slice(logger.index + logger[0].length).replace(/^:(?=\d)/, "");
 }
 
-export function isLogged(line: string): boolean {
+export function hasOperation(line: string): boolean {
   return operationIn(line) !== undefined;
 }
 
@@ -42,20 +42,20 @@ export function isBareColumns(line: string): boolean {
   return COLUMNS.test(line);
 }
 
-function eventOf(operation: string, text: string, line: number): HistoryEvent | string | undefined {
+function parseEvent(operation: string, text: string, line: number): HistoryEvent | string | undefined {
   const columns = COLUMNS.exec(operation);
   if (columns === null) return `doesn't have the columns client, :type, :f and value: ${quote(text)}`;
-  const [, client, typeName, name, shown] = columns;
+  const [, client, typeName, name, valueText] = columns;
   const type = typeName.toLowerCase() as EventType;
   const f = name.toLowerCase();
   if (isNemesis(client, f)) return undefined;
   // The value of a `fail` or `info` event doesn't matter, and without tabs it can't be told apart from the error
   // message.
   if (type === "fail" || type === "info") return { line, type, client, f };
-  const value = ednValue(shown);
+  const value = parseEdnValue(valueText);
   if (typeof value !== "string") return { line, type, client, f, value };
   if (value === "too deep") return TOO_DEEP;
-  return value === "too many" ? TOO_MANY : `has the value ${quote(shown)}, which isn't EDN`;
+  return value === "too many" ? TOO_MANY : `has the value ${quote(valueText)}, which isn't EDN`;
 }
 
 /** Reads the tab-separated lines that Jepsen's logger writes. */
@@ -69,7 +69,7 @@ export class LogFormat implements FormatReader {
   take(text: string, line: number): void {
     const operation = operationIn(text);
     if (operation === undefined && (!this.isBare || text.trim() === "")) return;
-    const event = eventOf(operation ?? text, text, line);
+    const event = parseEvent(operation ?? text, text, line);
     if (typeof event === "string") this.sink.problem(line, event);
     else if (event !== undefined) this.sink.event(event);
   }

@@ -1,8 +1,11 @@
 /** Distinguishes fault injectors (Jepsen's "nemesis") from clients. */
-import { keyValueWords } from "./key-value";
-import { registerWords } from "./register";
+import { keyValueVocabulary } from "./key-value";
+import { registerVocabulary } from "./register";
 
-const FUNCTIONS: ReadonlySet<string | undefined> = new Set([...keyValueWords.functions, ...registerWords.functions]);
+const FUNCTIONS: ReadonlySet<string | undefined> = new Set([
+  ...keyValueVocabulary.functions,
+  ...registerVocabulary.functions,
+]);
 
 /**
  * Returns whether a process injects faults. In Jepsen, clients have numbers and fault injectors have names. Other tools

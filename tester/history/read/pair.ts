@@ -6,7 +6,7 @@
  */
 import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent, LineProblem } from "./event";
-import { spell } from "./value";
+import { canonicalForm } from "./value";
 import type { Vocabulary } from "./vocabulary";
 
 interface OpenInvocation<Input> {
@@ -33,7 +33,7 @@ export class Pairing<Input, Output> {
   private readonly done: Operation<Input, Output>[] = [];
   private readonly open = new Map<string, OpenInvocation<Input>>();
   /** Clients that had an error. Their later events are skipped to avoid follow-on errors. */
-  private readonly lost = new Set<string>();
+  private readonly skippedClients = new Set<string>();
   private last = -1;
   private failed = 0;
 
@@ -47,11 +47,11 @@ export class Pairing<Input, Output> {
     // If events share a line or their numbers don't increase, use their order in the file.
     this.last = Math.max(event.number ?? event.line, this.last + 1);
     if (event.atUs !== undefined) this.timesUs.set(this.last, event.atUs);
-    if (this.lost.has(event.client)) return;
+    if (this.skippedClients.has(event.client)) return;
     const problem = event.type === "invoke" ? this.invoke(event) : this.settle(event);
     if (problem === undefined) return;
     this.problems.push({ line: event.line, text: problem });
-    this.lost.add(event.client);
+    this.skippedClients.add(event.client);
   }
 
   /** Opens an operation. Returns an error message, if any. */
@@ -76,7 +76,7 @@ export class Pairing<Input, Output> {
     const { client, type } = event;
     const open = this.open.get(client);
     if (open === undefined) return `reports ${type} for client ${client}, which has no open operation`;
-    const mismatch = mismatchOf(open.event, event);
+    const mismatch = describeMismatch(open.event, event);
     if (mismatch !== undefined) return mismatch;
     this.open.delete(client);
     if (type === "fail") this.failed++;
@@ -101,15 +101,16 @@ export class Pairing<Input, Output> {
   }
 }
 
-function mismatchOf(invoked: HistoryEvent, returned: HistoryEvent): string | undefined {
+function describeMismatch(invoked: HistoryEvent, returned: HistoryEvent): string | undefined {
   const { client, type } = returned;
-  const asked = `the open operation of client ${client} is the ${invoked.f} from line ${invoked.line}`;
-  if (returned.f !== undefined && returned.f !== invoked.f) return `reports ${type} for ${returned.f}, but ${asked}`;
+  const openOperation = `the open operation of client ${client} is the ${invoked.f} from line ${invoked.line}`;
+  if (returned.f !== undefined && returned.f !== invoked.f)
+    return `reports ${type} for ${returned.f}, but ${openOperation}`;
   if (returned.operation !== invoked.operation) {
-    return `reports ${type} for operation ${returned.operation}, but ${asked} (operation ${invoked.operation})`;
+    return `reports ${type} for operation ${returned.operation}, but ${openOperation} (operation ${invoked.operation})`;
   }
   if (returned.key === undefined) return undefined;
-  const key = spell(returned.key);
-  const askedKey = invoked.key === undefined ? "none" : spell(invoked.key);
-  return key === askedKey ? undefined : `reports ${type} for key ${key}, but ${asked} (key ${askedKey})`;
+  const key = canonicalForm(returned.key);
+  const invokedKey = invoked.key === undefined ? "none" : canonicalForm(invoked.key);
+  return key === invokedKey ? undefined : `reports ${type} for key ${key}, but ${openOperation} (key ${invokedKey})`;
 }

@@ -2,7 +2,7 @@
 import { register, registerHints } from "../../laws/linearizability/register";
 import type { RegisterInput, RegisterOutput } from "../../laws/linearizability/model-operations";
 import type { HistoryEvent } from "./event";
-import { NIL, spell, type Value } from "./value";
+import { NIL, canonicalForm, type Value } from "./value";
 import type { Vocabulary } from "./vocabulary";
 
 interface KeyAndValue {
@@ -20,10 +20,10 @@ function pairOf(value: Value | undefined): readonly [Value, Value] | undefined {
  * pair, `[from to]`, so a `cas` has a key only if its second element is itself a vector.
  */
 function readKeyAndValue({ f, key, value }: HistoryEvent): KeyAndValue {
-  if (key !== undefined && key.kind !== "nil") return { key: spell(key), value };
+  if (key !== undefined && key.kind !== "nil") return { key: canonicalForm(key), value };
   const tuple = pairOf(value);
   if (tuple === undefined || (f === "cas" && tuple[1].kind !== "sequence")) return { key: "", value };
-  return { key: spell(tuple[0]), value: tuple[1] };
+  return { key: canonicalForm(tuple[0]), value: tuple[1] };
 }
 
 function inputOf(event: HistoryEvent): RegisterInput | string {
@@ -32,11 +32,11 @@ function inputOf(event: HistoryEvent): RegisterInput | string {
     case "read":
       return { op: "read", key };
     case "write":
-      return value === undefined ? "calls write without a value" : { op: "write", key, value: spell(value) };
+      return value === undefined ? "calls write without a value" : { op: "write", key, value: canonicalForm(value) };
     default: {
       const pair = pairOf(value);
       if (pair === undefined) return "calls cas without a vector [from to]";
-      return { op: "cas", key, from: spell(pair[0]), to: spell(pair[1]) };
+      return { op: "cas", key, from: canonicalForm(pair[0]), to: canonicalForm(pair[1]) };
     }
   }
 }
@@ -48,7 +48,9 @@ function outputOf(event: HistoryEvent, input: RegisterInput): { output: Register
     return `completes a ${input.op} with a different key than its invocation`;
   }
   if (input.op === "read") {
-    return value === undefined ? "completes a read but doesn't say what value was read" : { output: spell(value) };
+    return value === undefined
+      ? "completes a read but doesn't say what value was read"
+      : { output: canonicalForm(value) };
   }
   if (hasValue) {
     const again = inputOf({ ...event, f: input.op });
@@ -59,9 +61,9 @@ function outputOf(event: HistoryEvent, input: RegisterInput): { output: Register
 }
 
 /** The operations read, write and cas, on one register or on several with keys. */
-export const registerWords: Vocabulary<RegisterInput, RegisterOutput> = {
+export const registerVocabulary: Vocabulary<RegisterInput, RegisterOutput> = {
   name: "register",
-  model: register(spell(NIL)),
+  model: register(canonicalForm(NIL)),
   hintsOf: () => registerHints,
   functions: ["read", "write", "cas"],
   inputOf,

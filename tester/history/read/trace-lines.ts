@@ -2,25 +2,25 @@
  * Reads the clients' operations from one of the kit's own traces, as one of the formats that `raftlab check-history`
  * accepts.
  */
-import { parsedJson } from "../../base/text/json";
+import { tryParseJson } from "../../base/text/json";
 import * as z from "zod";
 import { formatVersionError } from "../../engine/trace/shape";
 import { nameOf } from "../../engine/trace/event";
 import { quote, type FormatReader, type HistoryEvent, type Sink } from "./event";
-import { DEPTH_MOST, TOO_DEEP } from "./limits";
+import { DEPTH_MAX, TOO_DEEP } from "./limits";
 import { textValue } from "./value";
 
 /** An upper bound on the number of events in a run. It keeps event numbers small enough to increment exactly. */
-const EVENTS_MOST = 1e12;
+const EVENTS_MAX = 1e12;
 
-const number = z.int().nonnegative().max(EVENTS_MOST);
+const number = z.int().nonnegative().max(EVENTS_MAX);
 const stamp = { n: number, atUs: z.number(), server: z.number(), operation: z.number() };
 const text = z.string().transform(textValue);
 const invoke = z.object({ ...stamp, op: z.string(), key: text, value: text.optional() });
 const ok = z.object({ ...stamp, value: text.optional() });
 const run = z.object({ servers: z.number() });
 
-function complaint(kind: string, error: z.ZodError): string {
+function describeInvalidField(kind: string, error: z.ZodError): string {
   const [{ path, message }] = error.issues;
   return `is an \`${kind}\` event with an invalid field "${path.join(".")}": ${message}`;
 }
@@ -50,20 +50,20 @@ export class TraceFormat implements FormatReader {
   end(): void {}
 
   private parse(text: string, line: number): { kind?: unknown } | undefined {
-    if (nestsDeeperThan(DEPTH_MOST, text)) {
+    if (nestsDeeperThan(DEPTH_MAX, text)) {
       // Only `run`, `invoke` and `ok` events are read, so any other event may nest to any depth.
       if (!/^\{"n":\d+,"atUs":\d+,"kind":"(?!run|invoke|ok)\w/.test(text)) this.sink.problem(line, TOO_DEEP);
       return undefined;
     }
-    const event = parsedJson(text);
+    const event = tryParseJson(text);
     if (typeof event === "object" && event !== null) return event;
     this.sink.problem(line, `isn't a valid JSON object: ${quote(text)}`);
     return undefined;
   }
 
   private run(event: object, line: number): void {
-    const objection = formatVersionError(event);
-    if (objection !== undefined) return this.sink.problem(line, objection);
+    const versionError = formatVersionError(event);
+    if (versionError !== undefined) return this.sink.problem(line, versionError);
     this.servers = run.safeParse(event).data?.servers ?? 0;
   }
 
@@ -71,14 +71,14 @@ export class TraceFormat implements FormatReader {
     if ("args" in event)
       return this.sink.problem(line, "is an operation of a lab-specific service: check it with raftlab replay");
     const { data, error } = invoke.safeParse(event);
-    if (error) return this.sink.problem(line, complaint("invoke", error));
+    if (error) return this.sink.problem(line, describeInvalidField("invoke", error));
     const { op: f, ...rest } = data;
     this.push({ line, type: "invoke", f, ...rest });
   }
 
   private ok(event: object, line: number): void {
     const { data, error } = ok.safeParse(event);
-    if (error) return this.sink.problem(line, complaint("ok", error));
+    if (error) return this.sink.problem(line, describeInvalidField("ok", error));
     this.push({ line, type: "ok", ...data });
   }
 
@@ -93,11 +93,11 @@ function nestsDeeperThan(levels: number, text: string): boolean {
   let depth = 0;
   let isInText = false;
   for (let i = 0; i < text.length && depth <= levels; i++) {
-    const sign = text[i];
-    if (sign === '"') isInText = !isInText;
-    else if (isInText) i += sign === "\\" ? 1 : 0;
-    else if (sign === "[" || sign === "{") depth++;
-    else if (sign === "]" || sign === "}") depth--;
+    const char = text[i];
+    if (char === '"') isInText = !isInText;
+    else if (isInText) i += char === "\\" ? 1 : 0;
+    else if (char === "[" || char === "{") depth++;
+    else if (char === "]" || char === "}") depth--;
   }
   return depth > levels;
 }

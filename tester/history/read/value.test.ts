@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { EdnReader } from "./edn/reader";
-import { spell } from "./value";
+import { canonicalForm } from "./value";
 import { shareOf } from "../../dev/sample.fixture";
 
 /** The test's own representation of a value, independent of the code under test. */
@@ -105,7 +105,7 @@ function write(value: ValueTree, isOther: boolean): string {
 function spellingOf(text: string): string {
   const value = new EdnReader(text).next();
   if (typeof value === "string") throw new Error(`${text} is ${value}`);
-  return spell(value);
+  return canonicalForm(value);
 }
 
 test("two values have the same canonical form if and only if they are equal", () => {
@@ -134,7 +134,7 @@ test("a canonical form parses as EDN to the same value", () => {
   );
   fc.assert(
     fc.property(anyText(), (text) => {
-      const spelling = spell({ kind: "text", text });
+      const spelling = canonicalForm({ kind: "text", text });
       expect(spellingOf(spelling)).toBe(spelling);
     }),
   );

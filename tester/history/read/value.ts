@@ -32,21 +32,21 @@ export function textValue(text: string): Value {
  * type (`1`, `1.0`, `1N`, `"1"`, `:a`, `":a"`), writes lists as vectors, and sorts sets and maps. Recursion is safe
  * here, because a value nests at most `DEPTH_MAX` levels deep.
  */
-export function spell(value: Value): string {
+export function canonicalForm(value: Value): string {
   switch (value.kind) {
     case "text":
       return JSON.stringify(value.text);
     case "sequence":
-      return `[${value.items.map(spell).join(" ")}]`;
+      return `[${value.items.map(canonicalForm).join(" ")}]`;
     case "set":
       return `#{${[...value.elements].sort().join(" ")}}`;
     case "map":
       return `{${[...value.entries]
         .sort(([a], [b]) => (a < b ? -1 : 1))
-        .map(([key, each]) => `${key} ${spell(each)}`)
+        .map(([key, each]) => `${key} ${canonicalForm(each)}`)
         .join(", ")}}`;
     case "tagged":
-      return `#${value.tag} ${spell(value.of)}`;
+      return `#${value.tag} ${canonicalForm(value.of)}`;
     default:
       return value.spelling;
   }

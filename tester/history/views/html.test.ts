@@ -1,8 +1,8 @@
 import type { HistoryReport } from "./history-report";
-import { historyPage } from "./html";
-import { historyText } from "./terminal";
+import { renderHistoryPage } from "./html";
+import { formatHistoryReport } from "./terminal";
 import { shorten } from "./words";
-import { paintFor } from "../../report/terminal/paint";
+import { createPaint } from "../../report/terminal/paint";
 
 const REPORT: HistoryReport = {
   file: "a<b>.txt",
@@ -44,7 +44,7 @@ const REPORT: HistoryReport = {
 };
 
 describe("the page", () => {
-  const page = historyPage(REPORT, { script: "run();", style: "p{}" });
+  const page = renderHistoryPage(REPORT, { script: "run();", style: "p{}" });
 
   test("escapes markup in the history", () => {
     expect(page.match(/<\/script>/g)).toHaveLength(2);
@@ -62,13 +62,13 @@ describe("the page", () => {
   });
 
   test("shows no smallest set for a linearizable history", () => {
-    const right = historyPage({ ...REPORT, verdict: "linearizable", stop: undefined }, { script: "", style: "" });
+    const right = renderHistoryPage({ ...REPORT, verdict: "linearizable", stop: undefined }, { script: "", style: "" });
     expect(right).not.toContain("smallest set");
   });
 });
 
 test("the terminal report shows the verdict and the smallest failing set", () => {
-  expect(historyText(REPORT, "FILE", paintFor(false)).split("\n")).toEqual([
+  expect(formatHistoryReport(REPORT, "FILE", createPaint(false)).split("\n")).toEqual([
     "a<b>.txt: a key-value history, 2 operations by 2 clients on 1 key; 1 never returned.",
     "",
     REPORT.headline,
@@ -90,7 +90,7 @@ test("the terminal report shows the verdict and the smallest failing set", () =>
 test("a terminal shows the first dozen of a large set", () => {
   const [first] = REPORT.data.operations;
   const operations = Array.from({ length: 15 }, (_, i) => ({ ...first, from: i }));
-  const text = historyText({ ...REPORT, data: { ...REPORT.data, operations } }, "FILE", paintFor(false));
+  const text = formatHistoryReport({ ...REPORT, data: { ...REPORT.data, operations } }, "FILE", createPaint(false));
   expect(text).toContain("  … and 3 more: the picture shows them all\n");
   expect(text.match(/put\(/g)).toHaveLength(12);
 });

@@ -48,14 +48,14 @@ export function byName(a: string, b: string): number {
  * Returns the x position of each event. Events are spaced evenly, so idle time takes no room. Extra space is added
  * where a bar would be too narrow to read.
  */
-function positions(shown: readonly PageOperation[], { stepPx, narrowestPx }: Scale): Map<number, number> {
-  const begunAt = new Map<number, number>();
-  for (const { from, to } of shown) if (to !== null) begunAt.set(to, from);
-  const events = shown.flatMap(({ from, to }) => (to === null ? [from] : [from, to])).sort((a, b) => a - b);
+function computePositions(operations: readonly PageOperation[], { stepPx, narrowestPx }: Scale): Map<number, number> {
+  const invocationByReturn = new Map<number, number>();
+  for (const { from, to } of operations) if (to !== null) invocationByReturn.set(to, from);
+  const events = operations.flatMap(({ from, to }) => (to === null ? [from] : [from, to])).sort((a, b) => a - b);
   const found = new Map<number, number>();
   let at = 0;
   for (const event of events) {
-    const from = begunAt.get(event);
+    const from = invocationByReturn.get(event);
     if (from !== undefined) at = Math.max(at, found.get(from)! + narrowestPx - stepPx);
     at += stepPx;
     found.set(event, at);
@@ -67,7 +67,7 @@ function positions(shown: readonly PageOperation[], { stepPx, narrowestPx }: Sca
  * Places the point at which each operation takes effect: inside its bar, just after the latest invocation among the
  * operation and those ordered before it. Points that fall between the same two events are spaced evenly.
  */
-function points(bars: readonly Bar[], stepPx: number): void {
+function placePoints(bars: readonly Bar[], stepPx: number): void {
   const ordered = bars
     .filter(({ operation }) => operation.place !== null)
     .sort((a, b) => a.operation.place! - b.operation.place!);
@@ -78,7 +78,7 @@ function points(bars: readonly Bar[], stepPx: number): void {
   }
 }
 
-function rowsOf(bars: readonly Bar[]): Pick<HistoryLayout, "lanes" | "rows"> {
+function assignRows(bars: readonly Bar[]): Pick<HistoryLayout, "lanes" | "rows"> {
   const marked = new Set<string>();
   for (const { operation } of bars) if (operation.isSmallest || operation.isStuck) marked.add(operation.client);
   const rank = (client: string) => (marked.has(client) ? 0 : 1);
@@ -109,17 +109,17 @@ function highest(values: Iterable<number>): number {
 }
 
 /** Computes the chart's layout. The operations must be sorted by invocation. */
-export function layOut(shown: readonly PageOperation[], scale: Scale): HistoryLayout {
-  const at = positions(shown, scale);
+export function layOut(operations: readonly PageOperation[], scale: Scale): HistoryLayout {
+  const at = computePositions(operations, scale);
   const widthPx = highest(at.values()) + scale.narrowestPx;
-  const bars = shown.map((operation): Bar => {
+  const bars = operations.map((operation): Bar => {
     const leftPx = at.get(operation.from)!;
     const rightPx = operation.to === null ? widthPx : at.get(operation.to)!;
     return { operation, leftPx, widthPx: rightPx - leftPx, row: 0 };
   });
-  for (const ofPart of groupBy(bars, ({ operation }) => operation.part).values()) points(ofPart, scale.stepPx);
+  for (const ofPart of groupBy(bars, ({ operation }) => operation.part).values()) placePoints(ofPart, scale.stepPx);
   const stuck = bars.filter(({ operation }) => operation.isStuck);
   const reached = bars.filter(({ pointPx }) => pointPx !== undefined).map((bar) => bar.leftPx + bar.pointPx!);
   const stopPx = stuck.length === 0 ? undefined : highest(reached) + scale.stepPx / 4;
-  return { bars, widthPx, stopPx, ...rowsOf(bars) };
+  return { bars, widthPx, stopPx, ...assignRows(bars) };
 }

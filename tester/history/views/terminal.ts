@@ -1,9 +1,9 @@
 /** Formats the report of `raftlab check-history`, which checks a history for linearizability, for a terminal. */
-import { displayed } from "../../base/text/displayed";
-import { joined, line, padded, paragraph, shown, shownLine, trimmed, type Shown } from "../../base/text/shown";
+import { escapeDeep } from "../../base/text/displayed";
+import { joinShown, line, padded, paragraph, shown, shownLine, trimEnd, type Shown } from "../../base/text/shown";
 import type { Paint } from "../../report/terminal/paint";
 import type { HistoryReport, PageOperation } from "./history-report";
-import { countsOf, shorten, smallestOf, spanOf, stuckOf } from "./words";
+import { formatCounts, shorten, smallestOf, formatSpan, stuckOf } from "./words";
 
 const DESCRIPTION_MAX = 100;
 const ROWS_MAX = 12;
@@ -12,15 +12,15 @@ function table(rows: readonly (readonly Shown[])[]): Shown[] {
   const widths = rows[0].map((_, i) => Math.max(...rows.map((row) => row[i].length)));
   return rows.map((row) => {
     const cells = row.map((cell, i) => padded(cell, widths[i]));
-    return trimmed(line`  ${joined(cells, "  ")}`);
+    return trimEnd(line`  ${joinShown(cells, "  ")}`);
   });
 }
 
-function rowsOf(operations: readonly PageOperation[], clock: "line" | "event"): Shown[] {
+function formatOperations(operations: readonly PageOperation[], clock: "line" | "event"): Shown[] {
   const first = operations.slice(0, ROWS_MAX);
   const rows = first.map((each) => [
     shownLine(each.client),
-    spanOf(each),
+    formatSpan(each),
     shownLine(shorten(each.text, DESCRIPTION_MAX)),
   ]);
   const lines = table([[line`client`, line`${clock}s`, line`operation → result`], ...rows]);
@@ -28,7 +28,7 @@ function rowsOf(operations: readonly PageOperation[], clock: "line" | "event"): 
   return more === 0 ? lines : [...lines, line`  … and ${more} more: the picture shows them all`];
 }
 
-function violationOf(report: HistoryReport, paint: Paint): Shown[] {
+function formatViolation(report: HistoryReport, paint: Paint): Shown[] {
   const { data, stop } = report;
   const smallest = smallestOf(report);
   const stuck = stuckOf(report);
@@ -37,26 +37,26 @@ function violationOf(report: HistoryReport, paint: Paint): Shown[] {
     lines.push(
       line``,
       paint.strong(line`The smallest set found that has no valid order:`),
-      ...rowsOf(smallest, data.clock),
+      ...formatOperations(smallest, data.clock),
     );
   }
   if (stop !== undefined) {
-    lines.push(line``, paint.strong(shown(stop)), ...(stuck.length > 0 ? rowsOf(stuck, data.clock) : []));
+    lines.push(line``, paint.strong(shown(stop)), ...(stuck.length > 0 ? formatOperations(stuck, data.clock) : []));
   }
   return lines;
 }
 
 /** @param picture the path of the HTML page, or a hint on how to get one */
-export function historyText(report: HistoryReport, picture: string, paint: Paint): Shown {
+export function formatHistoryReport(report: HistoryReport, picture: string, paint: Paint): Shown {
   const { verdict } = report;
-  const { file, model, headline, sentences } = displayed({ ...report, data: undefined });
-  const say = { linearizable: paint.good, not: paint.bad, unknown: paint.doubt }[verdict];
+  const { file, model, headline, sentences } = escapeDeep({ ...report, data: undefined });
+  const paintHeadline = { linearizable: paint.good, not: paint.bad, unknown: paint.doubt }[verdict];
   const lines = [
-    line`${file}: a ${model} history, ${countsOf(report)}.`,
+    line`${file}: a ${model} history, ${formatCounts(report)}.`,
     line``,
-    say(headline),
+    paintHeadline(headline),
     ...sentences.map((sentence) => line`  ${sentence}`),
   ];
-  if (verdict === "not") lines.push(...violationOf(report, paint));
+  if (verdict === "not") lines.push(...formatViolation(report, paint));
   return paragraph([...lines, line``, line`Picture:  ${shownLine(picture)}`, line``]);
 }

@@ -4,7 +4,7 @@ import { line, type Shown } from "../../base/text/shown";
 import type { HistoryReport, PageOperation } from "./history-report";
 
 /** Returns a summary such as `405 operations by 10 clients on 10 keys; 3 never returned`. */
-export function countsOf({ data, model }: Pick<HistoryReport, "data" | "model">): Shown {
+export function formatCounts({ data, model }: Pick<HistoryReport, "data" | "model">): Shown {
   const clients = new Set(data.operations.map(({ client }) => client)).size;
   const open = data.operations.filter(({ to }) => to === null).length;
   const parts = counted(data.parts.length, model === "register" ? "register" : "key");
@@ -13,7 +13,7 @@ export function countsOf({ data, model }: Pick<HistoryReport, "data" | "model">)
 }
 
 /** Formats an operation's range of events: `12–18`, or `12–` if it never returned. */
-export function spanOf({ from, to }: Pick<PageOperation, "from" | "to">): Shown {
+export function formatSpan({ from, to }: Pick<PageOperation, "from" | "to">): Shown {
   return line`${from}–${to ?? ""}`;
 }
 

@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../../engine/trace/event";
-import { goal, missedGoals, resultsOfGoals } from "./goal";
+import { goal, missedGoals, evaluateGoals } from "./goal";
 import { IndexedRun } from "./run-view";
 
 const EVENTS = [
@@ -38,13 +38,13 @@ test("a range of events excludes its ends and other nodes", () => {
 
 test("a mark is a reached goal only if every round reached it", () => {
   const goals = ["always", "sometimes", "never tried"].map((name) => goal(name));
-  expect(missedGoals(resultsOfGoals(goals, run))).toEqual(["sometimes", "never tried"]);
+  expect(missedGoals(evaluateGoals(goals, run))).toEqual(["sometimes", "never tried"]);
 });
 
 test("a goal that doesn't apply isn't missed", () => {
   const yes = () => true;
   const no = () => false;
-  expect(resultsOfGoals([goal("a", no, no), goal("b", no, yes), goal("c", yes, no)], run)).toEqual([
+  expect(evaluateGoals([goal("a", no, no), goal("b", no, yes), goal("c", yes, no)], run)).toEqual([
     { name: "b", isReached: false },
     { name: "c", isReached: true },
   ]);
@@ -52,5 +52,5 @@ test("a goal that doesn't apply isn't missed", () => {
 
 test("a goal that throws is missed", () => {
   const throws = (): boolean => run.all("apply")[0].index > 0;
-  expect(missedGoals(resultsOfGoals([goal("a", throws), goal("b", () => false, throws)], run))).toEqual(["a", "b"]);
+  expect(missedGoals(evaluateGoals([goal("a", throws), goal("b", () => false, throws)], run))).toEqual(["a", "b"]);
 });

@@ -45,22 +45,22 @@ export function goal(name: string, isReached?: Goal["isReached"], appliesTo?: Go
  * Returns undefined if the goal doesn't apply. A goal that throws counts as missed, so that an unusual program still
  * gets its grade.
  */
-function resultOf(wanted: Goal, run: RunView): GoalResult | undefined {
-  const name = wanted.name.slice(0, GOAL_CHARS_MAX);
+function evaluateGoal(target: Goal, run: RunView): GoalResult | undefined {
+  const name = target.name.slice(0, GOAL_CHARS_MAX);
   try {
-    const isReached = Boolean(wanted.isReached(run));
-    return isReached || (wanted.appliesTo?.(run) ?? true) ? { name, isReached } : undefined;
+    const isReached = Boolean(target.isReached(run));
+    return isReached || (target.appliesTo?.(run) ?? true) ? { name, isReached } : undefined;
   } catch (error) {
     return { name, isReached: false, error: String(error).slice(0, GOAL_CHARS_MAX) };
   }
 }
 
-export function reaches(run: RunView, wanted: Goal): boolean {
-  return resultOf(wanted, run)?.isReached === true;
+export function reaches(run: RunView, target: Goal): boolean {
+  return evaluateGoal(target, run)?.isReached === true;
 }
 
-export function resultsOfGoals(goals: readonly Goal[], run: RunView): GoalResult[] {
-  return goals.slice(0, GOALS_MAX).flatMap((each) => resultOf(each, run) ?? []);
+export function evaluateGoals(goals: readonly Goal[], run: RunView): GoalResult[] {
+  return goals.slice(0, GOALS_MAX).flatMap((each) => evaluateGoal(each, run) ?? []);
 }
 
 /** Returns each goal once. It counts as reached if any of the results says so. */

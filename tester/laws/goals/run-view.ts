@@ -6,8 +6,8 @@ import { countBefore } from "../../engine/trace/count-before";
 import { groupBy } from "../../base/group-by";
 import type { Mark } from "../../engine/cluster/marks";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { isTurn, turnsOf, type Turn } from "../../engine/trace/turns";
-import { isAboutTimers, withoutIdleTurns, withoutTimers } from "../../engine/trace/timers";
+import { isTurn, splitIntoTurns, type Turn } from "../../engine/trace/turns";
+import { isTimerEvent, withoutIdleTurns, withoutTimers } from "../../engine/trace/timers";
 
 /** What `getState` reported. */
 export interface TermAndRole {
@@ -57,7 +57,7 @@ export class IndexedRun implements RunView {
   readonly servers: number;
   private readonly byKind = new Map<string, TraceEvent[]>();
   private readonly byNode = new Map<string, Map<NodeId, TraceEvent[]>>();
-  private handled: Delivery[] | undefined;
+  private cachedDeliveries: Delivery[] | undefined;
 
   constructor(
     readonly events: readonly TraceEvent[],
@@ -73,24 +73,24 @@ export class IndexedRun implements RunView {
   }
 
   between<K extends TraceEvent["kind"]>(kind: K, node: NodeId, after: number, before = Infinity): EventOf<K>[] {
-    const own = this.ofNode(kind, node);
-    return own.slice(countUpTo(own, after), countUpTo(own, before - 1)) as EventOf<K>[];
+    const nodeEvents = this.eventsOfNode(kind, node);
+    return nodeEvents.slice(countUpTo(nodeEvents, after), countUpTo(nodeEvents, before - 1)) as EventOf<K>[];
   }
 
   stateAt(server: NodeId, n: number): TermAndRole {
-    const states = this.ofNode("state", server) as EventOf<"state">[];
+    const states = this.eventsOfNode("state", server) as EventOf<"state">[];
     return states[countUpTo(states, n) - 1] ?? AT_BOOT;
   }
 
   get deliveries(): readonly Delivery[] {
-    return (this.handled ??= deliveriesIn(this));
+    return (this.cachedDeliveries ??= collectDeliveries(this));
   }
 
   private candidatesFor(kind: TraceEvent["kind"]): readonly TraceEvent[] {
-    return isAboutTimers({ kind }) ? this.events : withoutTimers(this.events);
+    return isTimerEvent({ kind }) ? this.events : withoutTimers(this.events);
   }
 
-  private ofNode(kind: TraceEvent["kind"], node: NodeId): TraceEvent[] {
+  private eventsOfNode(kind: TraceEvent["kind"], node: NodeId): TraceEvent[] {
     const groups = this.byNode.get(kind) ?? groupBy(this.all(kind), serverOf);
     this.byNode.set(kind, groups);
     return groups.get(node) ?? [];
@@ -102,7 +102,7 @@ function countUpTo(events: readonly TraceEvent[], n: number): number {
   return countBefore(events, n + 1);
 }
 
-function deliveriesIn(run: RunView): Delivery[] {
+function collectDeliveries(run: RunView): Delivery[] {
   type Origin = Pick<Delivery, "request" | "sent" | "sender">;
   const requests = new Map<number, Origin>();
   const replies = new Map<number, Origin>();
@@ -117,7 +117,7 @@ function deliveriesIn(run: RunView): Delivery[] {
       deliveries.push({ from: arrived.from, to, request, sent, arrived, n, sender, before: run.stateAt(to, n), after });
     }
   };
-  for (const turn of turnsOf(withoutIdleTurns(run.events)).filter(isTurn)) {
+  for (const turn of splitIntoTurns(withoutIdleTurns(run.events)).filter(isTurn)) {
     const sender = run.stateAt(turn.server, (turn.effects.at(-1) ?? turn.trigger).n);
     receive(turn, sender);
     for (const sent of turn.effects) {

@@ -3,7 +3,7 @@
  * write, or a value that nobody wrote.
  */
 import { addIfNew } from "../../base/add-if-new";
-import { firstMissing, type MissedWrite } from "./missing";
+import { findFirstMissedWrite, type MissedWrite } from "./missing";
 import { Writers, type KeyValueOperation, type Reading } from "./reading";
 
 /** An error in a key/value history that is visible without searching for an order. */
@@ -54,7 +54,7 @@ export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: I
     if (early !== undefined) return describe.early(get, early);
     readings.push({ get, shows, base: shows[0]?.input.op === "put" ? shows[0] : undefined });
   }
-  const missing = firstMissing(readings, writes);
+  const missing = findFirstMissedWrite(readings, writes);
   if (missing === undefined) return undefined;
   const { get, seen } = missing;
   if (seen.length === 0) return describe.describeLost(missing);
@@ -72,19 +72,19 @@ class AnomalyDescriber {
   constructor(private readonly instantOf: InstantOf) {}
 
   describeLost({ get, write, mayBeHidden }: MissedWrite): Anomaly {
-    const what = `${this.wrote(write)}, but ${this.get(get)} didn't see it, and neither did any other get.`;
+    const what = `${this.describeWrite(write)}, but ${this.get(get)} didn't see it, and neither did any other get.`;
     return this.anomaly("lost write", get, [write, get], what, expectedAnswer(write, mayBeHidden));
   }
 
   stale({ get, write, mayBeHidden }: MissedWrite, seenBy: KeyValueOperation): Anomaly {
-    const what = `${this.wrote(write)}, and ${this.get(seenBy)} saw it, but ${this.get(get)} didn't.`;
+    const what = `${this.describeWrite(write)}, and ${this.get(seenBy)} saw it, but ${this.get(get)} didn't.`;
     return this.anomaly("stale read", get, [write, seenBy, get], what, expectedAnswer(write, mayBeHidden));
   }
 
   describeDuplicated(get: KeyValueOperation, write: KeyValueOperation): Anomaly {
-    const what = `${this.wrote(write)}, but ${this.get(get)} saw it more than once.`;
+    const what = `${this.describeWrite(write)}, but ${this.get(get)} saw it more than once.`;
     const found = this.anomaly("duplicated write", get, [write, get], what, `${quoteValue(write)} once`);
-    return { ...found, got: aroundBothOccurrences(get.output!, write.input.value) };
+    return { ...found, got: excerptBothOccurrences(get.output!, write.input.value) };
   }
 
   /** Describes a get that saw a value before the write of that value began. */
@@ -110,7 +110,7 @@ class AnomalyDescriber {
   }
 
   /** Describes a write: `C2 appended "x 2 7 y" to "k" (0.804 s to 0.911 s)`. */
-  private wrote(write: KeyValueOperation): string {
+  private describeWrite(write: KeyValueOperation): string {
     const { op, key } = write.input;
     const did = op === "put" ? "put" : "appended";
     const end = write.returnedAt === undefined ? ", without an answer" : ` to ${this.instantOf(write.returnedAt)}`;
@@ -131,15 +131,15 @@ function quoteValue({ input }: KeyValueOperation): string {
 }
 
 /** Shortens a long value so that both occurrences of `part` stay visible. */
-function aroundBothOccurrences(text: string, part: string): string {
+function excerptBothOccurrences(text: string, part: string): string {
   if (text.length <= BRIEF_MAX) return brief(text);
   const first = text.indexOf(part);
   const second = text.indexOf(part, first + part.length);
-  const around = (from: number, to: number): string => text.slice(Math.max(0, from - 10), to + part.length + 10);
+  const excerpt = (from: number, to: number): string => text.slice(Math.max(0, from - 10), to + part.length + 10);
   // Excerpts that overlap would show some writes twice.
   const overlap = second - first <= part.length + 20;
-  const shown = overlap ? [around(first, second)] : [around(first, first), around(second, second)];
-  return brief(`…${shown.join("…")}…`);
+  const excerpts = overlap ? [excerpt(first, second)] : [excerpt(first, first), excerpt(second, second)];
+  return brief(`…${excerpts.join("…")}…`);
 }
 
 /** Shortens a long value in the middle, because its start and end are the most informative. */

@@ -33,18 +33,19 @@ test("two walks reach the same node if and only if they spell the same prefix of
   );
 });
 
-test("mayHold accepts substrings of an answer and rejects most other strings", () => {
+test("mayContain accepts substrings of an answer and rejects most other strings", () => {
   const answers = new Answers(["x 1 100 yx 2 200 y", "x 1 100 yx 3 300 y"]);
-  for (const held of ["x 1 100 y", "x 3 300 y", "yx 2", "x", "", "00 yx 3 3"]) expect(answers.mayHold(held)).toBe(true);
-  for (const other of ["x 4 400 y", "z", "33", "y 10", "x 1 100 y "]) expect(answers.mayHold(other)).toBe(false);
+  for (const held of ["x 1 100 y", "x 3 300 y", "yx 2", "x", "", "00 yx 3 3"])
+    expect(answers.mayContain(held)).toBe(true);
+  for (const other of ["x 4 400 y", "z", "33", "y 10", "x 1 100 y "]) expect(answers.mayContain(other)).toBe(false);
 });
 
 test("the n-gram filter has no false negatives and few false positives", () => {
   const texts = Array.from({ length: 500 }, (_, i) => `x ${i} ${i * 7} y`);
   const grams = new Grams(texts);
-  expect(texts.filter((each) => [...each].some((_, i) => !grams.mayHold(each.slice(i))))).toEqual([]);
+  expect(texts.filter((each) => [...each].some((_, i) => !grams.mayContain(each.slice(i))))).toEqual([]);
   const others = Array.from({ length: 500 }, (_, i) => `z ${i} ${i * 11} w`);
-  expect(others.filter((each) => grams.mayHold(each)).length).toBeLessThan(50);
+  expect(others.filter((each) => grams.mayContain(each)).length).toBeLessThan(50);
 });
 
 test("answers that extend one another use linear memory", () => {
@@ -60,6 +61,6 @@ test("the filter takes 16 bits for each character and each n-gram length in use"
   const answers = new Answers(["x".repeat(64), "x".repeat(128)]);
   const { bytes } = answers;
   expect(bytes).toBeGreaterThan(0);
-  expect(["y", "x", "xx"].map((each) => answers.mayHold(each))).toEqual([false, true, true]);
+  expect(["y", "x", "xx"].map((each) => answers.mayContain(each))).toEqual([false, true, true]);
   expect(answers.bytes - bytes).toBe(2 * 128 * 2);
 });

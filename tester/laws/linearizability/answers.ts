@@ -58,9 +58,9 @@ export class Answers {
   }
 
   /** Returns false only if no answer contains the text. */
-  mayHold(text: string): boolean {
+  mayContain(text: string): boolean {
     this.grams ??= new Grams(this.longest);
-    return this.grams.mayHold(text);
+    return this.grams.mayContain(text);
   }
 
   /** Whether `answer` starts with the prefix that `node` stands for. */

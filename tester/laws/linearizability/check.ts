@@ -9,7 +9,7 @@ import type { Operation } from "./operation";
 import { narrowToWindow } from "./narrow";
 import { Part } from "./part";
 import { OrderFinder, type OrderSearchResult } from "./search";
-import { smallestOf } from "./smallest";
+import { minimizeViolation } from "./smallest";
 
 /** One part of a linearizable history, with a valid order. The order may omit operations that never returned. */
 interface OrderedPart<Input, Output> {
@@ -50,40 +50,40 @@ export function check<Input, Output, State extends string | number>(
 ): HistoryVerdict<Input, Output> {
   const parts: OrderedPart<Input, Output>[] = [];
   let unknown: HistoryVerdict<Input, Output> | undefined;
-  for (const [name, some] of partsOf(model, operations)) {
-    const part = new Part(model, hints, some);
+  for (const [name, partOperations] of groupByPart(model, operations)) {
+    const part = new Part(model, hints, partOperations);
     const search = new OrderFinder(part as never);
     const found = search.run(budget);
     spent.steps += search.steps;
-    if (found === "none") return violation(name, part, search, budget, spent);
+    if (found === "none") return buildViolation(name, part, search, budget, spent);
     if (found === "order") parts.push({ part: name, order: search.getOrder().map((i) => part.operations[i]) });
-    else unknown ??= { kind: "unknown", part: name, why: noVerdictReason(found, budget) };
+    else unknown ??= { kind: "unknown", part: name, why: describeNoVerdict(found, budget) };
   }
   return unknown ?? { kind: "linearizable", parts };
 }
 
 /** Groups operations by part (such as a key), in order of first appearance. */
-function partsOf<Input, Output>(
+function groupByPart<Input, Output>(
   model: Pick<Model<Input, Output, never>, "partOf">,
   operations: readonly Operation<Input, Output>[],
 ): Map<string, Operation<Input, Output>[]> {
   const parts = new Map<string, Operation<Input, Output>[]>();
   for (const each of operations) {
     const part = model.partOf(each.input);
-    const some = parts.get(part);
-    if (some === undefined) parts.set(part, [each]);
-    else some.push(each);
+    const partOperations = parts.get(part);
+    if (partOperations === undefined) parts.set(part, [each]);
+    else partOperations.push(each);
   }
   return parts;
 }
 
-function noVerdictReason(found: OrderSearchResult, { steps, memoryBytes }: CheckBudget): string {
+function describeNoVerdict(found: OrderSearchResult, { steps, memoryBytes }: CheckBudget): string {
   const unit = steps === 1 ? "step" : "steps";
   if (found === "out of steps") return `no verdict after ${steps.toLocaleString("en-US")} ${unit} of the search`;
   return `no verdict within ${Math.round(memoryBytes / 1024 / 1024)} MiB of memory`;
 }
 
-function violation<Input, Output, State extends string | number>(
+function buildViolation<Input, Output, State extends string | number>(
   name: string,
   part: Part<Input, Output, State>,
   search: OrderFinder,
@@ -93,7 +93,7 @@ function violation<Input, Output, State extends string | number>(
   const { operations } = part;
   const { prefix, stuck } = search.findDeadEnd();
   const narrow = narrowToWindow(part as never, search, budget, spent);
-  const smallest = smallestOf(narrow.part, budget, spent).map(
+  const smallest = minimizeViolation(narrow.part, budget, spent).map(
     (i) => narrow.originalOf(narrow.part.operations[i]) as Operation<Input, Output>,
   );
   return {

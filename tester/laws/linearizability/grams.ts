@@ -19,7 +19,7 @@ export class Grams {
   }
 
   /** Returns false only if none of the texts contains `text`. */
-  mayHold(text: string): boolean {
+  mayContain(text: string): boolean {
     const size = SIZES.find((each) => each <= text.length);
     if (size === undefined) return true;
     let filter = this.filters.get(size);
@@ -27,7 +27,7 @@ export class Grams {
       filter = new BloomFilter(size, this.texts);
       this.filters.set(size, filter);
     }
-    return filter.mayHold(text);
+    return filter.mayContain(text);
   }
 }
 
@@ -42,23 +42,23 @@ class BloomFilter {
     texts: readonly string[],
   ) {
     this.leaving = Array.from({ length: size }).reduce<number>((product) => imul(product, FACTOR), 1);
-    const signs = texts.reduce((sum, text) => sum + text.length, 0);
+    const totalChars = texts.reduce((sum, text) => sum + text.length, 0);
     let bits = BITS_MIN;
-    while (bits < signs * BITS_PER_CHAR && bits < BITS_MAX) bits *= 2;
+    while (bits < totalChars * BITS_PER_CHAR && bits < BITS_MAX) bits *= 2;
     this.bits = new Int32Array(bits >> 5);
-    for (const text of texts) this.hasAll(text, true);
+    for (const text of texts) this.testOrSetBits(text, true);
   }
 
   get bytes(): number {
     return this.bits.byteLength;
   }
 
-  mayHold(text: string): boolean {
-    return this.hasAll(text, false);
+  mayContain(text: string): boolean {
+    return this.testOrSetBits(text, false);
   }
 
   /** Checks whether the bits for all n-grams of a text are set. With `shouldSet`, it sets them instead. */
-  private hasAll(text: string, isToSet: boolean): boolean {
+  private testOrSetBits(text: string, shouldSet: boolean): boolean {
     const { size, bits, leaving } = this;
     let hash = 0;
     for (let i = 0; i < text.length; i++) {
@@ -66,7 +66,7 @@ class BloomFilter {
       if (i >= size) hash = (hash - imul(text.charCodeAt(i - size), leaving)) | 0;
       if (i < size - 1) continue;
       const bit = scramble(hash) & (bits.length * 32 - 1);
-      if (isToSet) bits[bit >>> 5] |= 1 << (bit & 31);
+      if (shouldSet) bits[bit >>> 5] |= 1 << (bit & 31);
       else if ((bits[bit >>> 5] & (1 << (bit & 31))) === 0) return false;
     }
     return true;

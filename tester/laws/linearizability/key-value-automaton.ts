@@ -64,7 +64,7 @@ export class KeyValueAutomaton implements Automaton {
 
   mayHelp(operation: number): boolean {
     const { op, value } = this.operations[operation].input;
-    if (op === "append") return this.answers.mayHold(value);
+    if (op === "append") return this.answers.mayContain(value);
     // If some values aren't strings, any put could be needed to make a later append valid.
     return op === "put" && (!this.hasOnlyTexts || this.put(operation) >= 0);
   }

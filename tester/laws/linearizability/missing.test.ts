@@ -1,10 +1,10 @@
 import { shareOf } from "../../dev/sample.fixture";
-import { firstMissing } from "./missing";
+import { findFirstMissedWrite } from "./missing";
 import { Writers, type KeyValueOperation, type Reading } from "./reading";
 import { keyValueWorkload, simulate } from "./simulated.fixture";
 
 /**
- * A slow, obvious version of `firstMissing`, which compares every write with every get.
+ * A slow, obvious version of `findFirstMissedWrite`, which compares every write with every get.
  *
  * @returns the first get that misses a write, and all writes that it misses
  */
@@ -43,7 +43,7 @@ test("agrees with the naive version on the get, and picks a missed write that wa
       }
     }
     readings.sort((a, b) => a.get.returnedAt! - b.get.returnedAt!);
-    const missing = firstMissing(readings, writes);
+    const missing = findFirstMissedWrite(readings, writes);
     const twin = slowly(readings, writes);
     expect([seed, missing?.get]).toEqual([seed, twin.get]);
     if (missing === undefined) continue;

@@ -1,5 +1,5 @@
 /** Finds a get that misses a write that it must have seen, which is a lost write or a stale read (anomalies.ts). */
-import { firstFrom } from "../../base/first-from";
+import { lowerBound } from "../../base/first-from";
 import type { KeyValueOperation, Reading } from "./reading";
 
 /** A write that a get should have seen, but didn't. */
@@ -19,21 +19,21 @@ export interface MissedWrite {
  * A write precedes a get if it had already returned, or if another get had already seen it. For speed, the first pass
  * only counts how many writes each get must see and how many it does see.
  */
-export function firstMissing(
+export function findFirstMissedWrite(
   readings: readonly Reading[],
   writes: readonly KeyValueOperation[],
 ): MissedWrite | undefined {
-  const shown = new SeenWrites(readings, writes);
-  const due = shown.countDue();
-  const first = readings.find((reading, i) => due[i] > shown.countDueIn(reading));
+  const seenWrites = new SeenWrites(readings, writes);
+  const due = seenWrites.countDue();
+  const first = readings.find((reading, i) => due[i] > seenWrites.countDueIn(reading));
   if (first === undefined) return undefined;
-  const isShown = new Set(first.shows);
-  const missed = writes.filter((each) => !isShown.has(each) && shown.isDue(each, first));
+  const seenByGet = new Set(first.shows);
+  const missed = writes.filter((each) => !seenByGet.has(each) && seenWrites.isDue(each, first));
   // If the get missed any puts, the last of them overwrote all earlier writes, so don't report one of those earlier
   // writes.
   const puts = missed.filter(({ input }) => input.op === "put");
   const lastPut = puts.reduce((latest, { invokedAt }) => Math.max(latest, invokedAt), 0);
-  const write = missed.find((each) => shown.dueAt.get(each)! >= lastPut)!;
+  const write = missed.find((each) => seenWrites.dueAt.get(each)! >= lastPut)!;
   const mayBeHidden = writes.some(
     (each) =>
       each !== write && each.input.op === "put" && each.invokedAt < first.get.returnedAt! && !isAfter(write, each),
@@ -56,7 +56,7 @@ class SeenWrites {
     for (const write of writes) this.dueAt.set(write, write.returnedAt ?? Infinity);
     for (const { get, shows, base } of readings) {
       for (const write of shows) this.dueAt.set(write, Math.min(this.dueAt.get(write)!, get.returnedAt!));
-      if (base !== undefined) this.note(base, shows);
+      if (base !== undefined) this.recordSeenAfter(base, shows);
     }
   }
 
@@ -76,7 +76,7 @@ class SeenWrites {
   countDue(): number[] {
     const due = this.writes.map((write) => ({ write, at: this.dueAt.get(write)! })).sort((a, b) => a.at - b.at);
     const byInvocation = new FenwickTree(this.writes.map(({ invokedAt }) => invokedAt));
-    const behind = this.tallyBehind();
+    const behind = this.sortDueTimesByPut();
     const counts = new Array<number>(this.readings.length);
     let next = 0;
     const inOrder = this.readings
@@ -87,7 +87,7 @@ class SeenWrites {
       while (next < due.length && due[next].at < get.invokedAt) byInvocation.add(due[next++].write.invokedAt);
       if (base === undefined) counts[i] = next;
       else
-        counts[i] = byInvocation.countAfter(base.returnedAt ?? Infinity) + firstFrom(behind.get(base)!, get.invokedAt);
+        counts[i] = byInvocation.countAfter(base.returnedAt ?? Infinity) + lowerBound(behind.get(base)!, get.invokedAt);
     }
     return counts;
   }
@@ -96,7 +96,7 @@ class SeenWrites {
    * For each put, returns the sorted `dueAt` times of the writes seen after it. Omits writes invoked after the put
    * returned.
    */
-  private tallyBehind(): Map<KeyValueOperation, Float64Array> {
+  private sortDueTimesByPut(): Map<KeyValueOperation, Float64Array> {
     const found = new Map<KeyValueOperation, Float64Array>();
     for (const [base, writes] of this.behind) {
       const others = [...writes].filter((write) => !isAfter(write, base));
@@ -105,7 +105,7 @@ class SeenWrites {
     return found;
   }
 
-  private note(base: KeyValueOperation, shows: readonly KeyValueOperation[]): void {
+  private recordSeenAfter(base: KeyValueOperation, shows: readonly KeyValueOperation[]): void {
     const behind = this.behind.get(base) ?? new Set();
     for (const write of shows) behind.add(write);
     this.behind.set(base, behind);
@@ -129,13 +129,13 @@ class FenwickTree {
 
   add(instant: number): void {
     this.total++;
-    for (let i = firstFrom(this.instants, instant) + 1; i < this.sums.length; i += i & -i) this.sums[i]++;
+    for (let i = lowerBound(this.instants, instant) + 1; i < this.sums.length; i += i & -i) this.sums[i]++;
   }
 
   /** Counts the added times that are later than `instant`, which must not be one of them. */
   countAfter(instant: number): number {
     let before = 0;
-    for (let i = firstFrom(this.instants, instant); i > 0; i -= i & -i) before += this.sums[i];
+    for (let i = lowerBound(this.instants, instant); i > 0; i -= i & -i) before += this.sums[i];
     return this.total - before;
   }
 }

@@ -2,7 +2,7 @@ import { BUDGET } from "./budget";
 import { check } from "./check";
 import type { SearchHints } from "./search-hints";
 import { keyValueHints } from "./key-value";
-import { Cut } from "./narrow";
+import { HistoryWindow } from "./narrow";
 import type { Operation } from "./operation";
 import { Part } from "./part";
 import { registerHints } from "./register";
@@ -23,7 +23,7 @@ function cuts<Input, Output>(
     for (let first = 0; first < part.returned; first++) {
       if (!part.forgets(first)) continue;
       for (let last = first + 1; last < part.returned; last += 4) {
-        const cut = new Cut(part as never, part.returnedAt[last], first);
+        const cut = new HistoryWindow(part as never, part.returnedAt[last], first);
         const kept = cut.kept as Operation<Input, Output>[];
         expect([seed, first, last, check(model, kept, BUDGET, hints).kind]).toEqual([
           seed,

@@ -1,5 +1,5 @@
 import { BUDGET } from "./budget";
-import { Cut, narrowToWindow } from "./narrow";
+import { HistoryWindow, narrowToWindow } from "./narrow";
 import { makeOperation, partOf, times, type SampleOperation } from "./operations.fixture";
 import { Part } from "./part";
 import { keyValueStore, keyValueStoreHints } from "./key-value";
@@ -17,7 +17,7 @@ test("a window drops what lies outside it, and checks no result that overlaps it
     makeOperation("put", "e", 31, 32),
   ];
   const part = new Part(keyValueStore("$"), keyValueStoreHints("$", false), [first, beside, inside, ...others]);
-  expect(new Cut(part, 30, 1).kept).toEqual([
+  expect(new HistoryWindow(part, 30, 1).kept).toEqual([
     first,
     beside,
     makeOperation("append", "c", 15),
@@ -33,7 +33,7 @@ test("a window's sources are the latest earlier writes of each value that it ret
     makeOperation("get", "c", 12, 13),
     makeOperation("put", "d", 14, 30),
   ];
-  const { part, originalOf } = new Cut(partOf([...puts, ...rest]), 20, 3).withSources();
+  const { part, originalOf } = new HistoryWindow(partOf([...puts, ...rest]), 20, 3).withSources();
   expect(part.operations.map(originalOf)).toEqual([puts[1], puts[3], ...rest]);
 });
 
@@ -82,5 +82,5 @@ test("a long history stays whole if its model gives no hints, and the very first
   );
   expect(narrowToWindow(whole, { horizon: 99 } as OrderFinder, BUDGET, { steps: 0 }).part).toBe(whole);
   const history = [makeOperation("put", "a", 0, 1), makeOperation("put", "b", 2, 3), makeOperation("get", "a", 4, 5)];
-  expect(new Cut(partOf(history), 5, 1).withSources().part.operations).toEqual(history);
+  expect(new HistoryWindow(partOf(history), 5, 1).withSources().part.operations).toEqual(history);
 });

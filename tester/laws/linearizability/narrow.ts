@@ -41,8 +41,8 @@ export function narrowToWindow(
   let end = part.returned;
   while (end > 0 && part.invokedAt[end - 1] > until) end--;
   let stepsLeft = budget.steps;
-  const isWrong = (cut: Cut): boolean => {
-    const again = new OrderFinder(part.of(cut.kept));
+  const isViolation = (candidate: HistoryWindow): boolean => {
+    const again = new OrderFinder(part.of(candidate.kept));
     const found = again.run({ ...budget, steps: stepsLeft });
     stepsLeft -= again.steps;
     spent.steps += again.steps;
@@ -51,8 +51,8 @@ export function narrowToWindow(
   for (let back = FIRST_TRY; back < end && stepsLeft > 0; back *= 2) {
     const first = lastOverwrite(part, end - back);
     if (first === undefined) break;
-    const cut = new Cut(part, until, first);
-    if (isWrong(cut)) return cut.withSources();
+    const candidate = new HistoryWindow(part, until, first);
+    if (isViolation(candidate)) return candidate.withSources();
   }
   return whole;
 }
@@ -67,7 +67,7 @@ function lastOverwrite(part: AnyPart, from: number): number | undefined {
  * after the window counts as pending. One that returned before the first write is dropped, because it was overwritten.
  * One that overlaps the first write may have come before it, so its result isn't checked.
  */
-export class Cut {
+export class HistoryWindow {
   readonly kept: UntypedOperation[] = [];
   private readonly originals = new Map<UntypedOperation, UntypedOperation>();
 
@@ -79,9 +79,9 @@ export class Cut {
     const { operations, invokedAt, returnedAt, isAnswer, hints } = part;
     for (const [i, operation] of operations.entries()) {
       if (invokedAt[i] > until || returnedAt[i] < invokedAt[first]) continue;
-      const isBeside = i !== first && invokedAt[i] < returnedAt[first];
-      if (isBeside && hints!.observes(operation.input, operation.output)) continue;
-      const isOpen = returnedAt[i] > until || (isBeside && isAnswer[i] === 1);
+      const overlapsFirst = i !== first && invokedAt[i] < returnedAt[first];
+      if (overlapsFirst && hints!.observes(operation.input, operation.output)) continue;
+      const isOpen = returnedAt[i] > until || (overlapsFirst && isAnswer[i] === 1);
       this.keep(operation, isOpen ? { ...operation, output: undefined, returnedAt: undefined } : operation);
     }
   }
@@ -98,15 +98,15 @@ export class Cut {
       const { input } = operations[i];
       if (returnedAt[i] > invokedAt[this.first] || !hints!.isAlwaysRight(input)) continue;
       if (!answers.some((each) => hints!.mayMatter(input, each.input, each.output))) continue;
-      const does = JSON.stringify(input);
-      if (!seen.has(does)) this.keep(operations[i], operations[i]);
-      seen.add(does);
+      const inputKey = JSON.stringify(input);
+      if (!seen.has(inputKey)) this.keep(operations[i], operations[i]);
+      seen.add(inputKey);
     }
-    return { part: this.part.of(this.kept), originalOf: (made) => this.originals.get(made)! };
+    return { part: this.part.of(this.kept), originalOf: (copy) => this.originals.get(copy)! };
   }
 
-  private keep(operation: UntypedOperation, made: UntypedOperation): void {
-    this.originals.set(made, operation);
-    this.kept.push(made);
+  private keep(operation: UntypedOperation, copy: UntypedOperation): void {
+    this.originals.set(copy, operation);
+    this.kept.push(copy);
   }
 }

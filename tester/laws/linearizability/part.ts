@@ -84,7 +84,7 @@ export class Part<Input, Output, State extends string | number> {
   /** Whether the operation is valid in every state, and affects only results that are already marked in `done`. */
   isIdle(operation: number, done: Uint8Array): boolean {
     this.relevance ??= new Relevance(this as never);
-    const answers = this.relevance.answersThat(operation);
+    const answers = this.relevance.resultsAffectedBy(operation);
     return answers !== undefined && answers.every((i) => done[i] === 1);
   }
 
@@ -95,9 +95,9 @@ export class Part<Input, Output, State extends string | number> {
       const { input } = operations[i];
       // A read that never returned provides no information.
       if (hints?.observes(input, undefined) === true || automaton.mayHelp?.(i) === false) continue;
-      const does = JSON.stringify(input);
-      const group = groups.get(does);
-      if (group === undefined) groups.set(does, [i]);
+      const inputKey = JSON.stringify(input);
+      const group = groups.get(inputKey);
+      if (group === undefined) groups.set(inputKey, [i]);
       else group.push(i);
     }
     return [...groups.values()];

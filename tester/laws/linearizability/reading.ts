@@ -28,10 +28,10 @@ export class Writers {
    */
   static of(writes: readonly KeyValueOperation[]): Writers | undefined {
     const sorted = [...writes].sort((a, b) => (a.input.value < b.input.value ? -1 : 1));
-    const isTelling = sorted.every(({ input: { value } }, i) => {
+    const areDistinct = sorted.every(({ input: { value } }, i) => {
       return value !== "" && sorted[i + 1]?.input.value.startsWith(value) !== true;
     });
-    return isTelling ? new Writers(sorted) : undefined;
+    return areDistinct ? new Writers(sorted) : undefined;
   }
 
   /** Returns the writes that make up a result, or the remainder that matches no write. */
@@ -54,7 +54,7 @@ export class Writers {
     let high = this.sorted.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (isBehind(this.sorted[middle].input.value, answer, at)) high = middle;
+      if (sortsAfter(this.sorted[middle].input.value, answer, at)) high = middle;
       else low = middle + 1;
     }
     const write = this.sorted[low - 1] as KeyValueOperation | undefined;
@@ -63,7 +63,7 @@ export class Writers {
 }
 
 /** Whether `text` sorts after the remainder of `answer`, by character code. */
-function isBehind(text: string, answer: string, at: number): boolean {
+function sortsAfter(text: string, answer: string, at: number): boolean {
   for (let i = 0; i < text.length; i++) {
     if (at + i === answer.length) return true;
     const difference = text.charCodeAt(i) - answer.charCodeAt(at + i);

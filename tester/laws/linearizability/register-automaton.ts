@@ -11,7 +11,7 @@ const enum Op {
 }
 
 /** Marks an unknown result, which is always valid. */
-const UNSEEN = -2;
+const UNKNOWN_RESULT = -2;
 const BYTES_PER_OPERATION = 16;
 
 /**
@@ -35,27 +35,27 @@ export class RegisterAutomaton implements Automaton {
   constructor(initial: string, operations: readonly Operation<RegisterInput, RegisterOutput>[]) {
     this.ids.set(initial, 0);
     for (const { input, output } of operations) {
-      if (input.op === "read" && output !== undefined) this.name(output as string);
-      if (input.op === "cas") this.name(input.from);
+      if (input.op === "read" && output !== undefined) this.assignId(output as string);
+      if (input.op === "cas") this.assignId(input.from);
       if (input.op === "cas" && output === false) this.hasFailedCas = true;
     }
     this.other = this.ids.size;
     this.ops = new Uint8Array(operations.length);
-    [this.from, this.to, this.found] = [0, 1, 2].map(() => new Int32Array(operations.length).fill(UNSEEN));
-    operations.forEach((operation, i) => this.put(i, operation));
+    [this.from, this.to, this.found] = [0, 1, 2].map(() => new Int32Array(operations.length).fill(UNKNOWN_RESULT));
+    operations.forEach((operation, i) => this.compileOperation(i, operation));
     this.bytes = operations.length * BYTES_PER_OPERATION;
   }
 
   next(state: number, operation: number): number {
     switch (this.ops[operation]) {
       case Op.read:
-        return this.from[operation] === UNSEEN || this.from[operation] === state ? state : WRONG;
+        return this.from[operation] === UNKNOWN_RESULT || this.from[operation] === state ? state : WRONG;
       case Op.write:
         return this.to[operation];
       default: {
         const isFound = state === this.from[operation];
         const found = this.found[operation];
-        if (found !== UNSEEN && found !== (isFound ? 1 : 0)) return WRONG;
+        if (found !== UNKNOWN_RESULT && found !== (isFound ? 1 : 0)) return WRONG;
         return isFound ? this.to[operation] : state;
       }
     }
@@ -70,11 +70,11 @@ export class RegisterAutomaton implements Automaton {
     return this.hasFailedCas || this.to[operation] !== this.other;
   }
 
-  private name(value: string): void {
+  private assignId(value: string): void {
     if (!this.ids.has(value)) this.ids.set(value, this.ids.size);
   }
 
-  private put(i: number, { input, output }: Operation<RegisterInput, RegisterOutput>): void {
+  private compileOperation(i: number, { input, output }: Operation<RegisterInput, RegisterOutput>): void {
     const idOf = (value: string): number => this.ids.get(value) ?? this.other;
     if (input.op === "read") {
       this.ops[i] = Op.read;

@@ -23,7 +23,7 @@ test("a write affects the gets that contain its value, unless they ended before 
     const expected = all.map((write) =>
       write.input.op === "get" ? undefined : [...all.keys()].filter((i) => affects(write, all[i])).reverse(),
     );
-    expect(all.map((_, i) => relevance.answersThat(i))).toEqual(expected);
+    expect(all.map((_, i) => relevance.resultsAffectedBy(i))).toEqual(expected);
   }
 });
 
@@ -35,7 +35,7 @@ test("a pending append that needs a string may need any put that isn't overwritt
     makeOperation("append", "c", 4),
   ];
   const relevance = new Relevance(new Part(keyValueStore("$"), keyValueStoreHints("$", false), operations));
-  expect([0, 1].map((i) => relevance.answersThat(i))).toEqual([[], undefined]);
+  expect([0, 1].map((i) => relevance.resultsAffectedBy(i))).toEqual([[], undefined]);
 });
 
 test("gives up on a write with a thousand operations to examine", () => {
@@ -47,7 +47,7 @@ test("gives up on a write with a thousand operations to examine", () => {
       makeOperation("put", "c", 2_000, 2_001),
     ]),
   );
-  expect([0, 1, 1_003].map((i) => relevance.answersThat(i))).toEqual([[], undefined, undefined]);
+  expect([0, 1, 1_003].map((i) => relevance.resultsAffectedBy(i))).toEqual([[], undefined, undefined]);
 });
 
 test("a write is idle once every get that it affects is done", () => {

@@ -41,19 +41,19 @@ export class Relevance {
     this.answers = Array.from({ length: part.operations.length });
     const firsts = part.groups.map(([first]) => first);
     this.open = firsts.filter((first) => !part.hints!.isAlwaysRight(part.operations[first].input));
-    this.findForgetting();
-    this.look();
+    this.indexOverwrites();
+    this.computeAll();
   }
 
   /**
    * Returns the results that a write can affect, if known. The latest come first, since they stay unexplained the
    * longest.
    */
-  answersThat(write: number): AffectedOperations | undefined {
+  resultsAffectedBy(write: number): AffectedOperations | undefined {
     return this.answers[write];
   }
 
-  private findForgetting(): void {
+  private indexOverwrites(): void {
     const { part, invocations, firstReturns } = this;
     for (let i = 0; i < part.returned; i++) {
       if (!part.forgets(i)) continue;
@@ -64,7 +64,7 @@ export class Relevance {
   }
 
   /** Returns the time by which a write that returned at `returnedAt` has certainly been overwritten. */
-  private forgottenAt(returnedAt: number): number {
+  private overwrittenAt(returnedAt: number): number {
     let low = 0;
     let high = this.invocations.length;
     while (low < high) {
@@ -78,27 +78,28 @@ export class Relevance {
   /**
    * Walks through the events, and computes each write's relevance when it is invoked, given the operations in progress.
    */
-  private look(): void {
+  private computeAll(): void {
     const { part } = this;
     const count = part.operations.length;
-    const underWay = new Set<number>();
+    const inProgress = new Set<number>();
     for (const event of part.events) {
-      if (event >= count) underWay.delete(event - count);
+      if (event >= count) inProgress.delete(event - count);
       else {
-        if (part.hints!.isAlwaysRight(part.operations[event].input)) this.answers[event] = this.find(event, underWay);
-        underWay.add(event);
+        if (part.hints!.isAlwaysRight(part.operations[event].input))
+          this.answers[event] = this.findAffected(event, inProgress);
+        inProgress.add(event);
       }
     }
   }
 
-  private find(write: number, underWay: ReadonlySet<number>): AffectedOperations | undefined {
+  private findAffected(write: number, inProgress: ReadonlySet<number>): AffectedOperations | undefined {
     const { part } = this;
-    const until = this.forgottenAt(part.returnedAt[write]);
+    const until = this.overwrittenAt(part.returnedAt[write]);
     if (this.open.some((other) => part.invokedAt[other] < until && this.mayMatter(write, other))) return undefined;
     const found: number[] = [];
     const last = write + EXAMINED_MAX;
-    if (underWay.size > EXAMINED_MAX || (last < part.returned && part.invokedAt[last] < until)) return undefined;
-    for (const other of underWay) if (this.mayMatter(write, other)) found.push(other);
+    if (inProgress.size > EXAMINED_MAX || (last < part.returned && part.invokedAt[last] < until)) return undefined;
+    for (const other of inProgress) if (this.mayMatter(write, other)) found.push(other);
     for (let other = write + 1; other < part.returned && part.invokedAt[other] < until; other++) {
       if (this.mayMatter(write, other)) found.push(other);
     }

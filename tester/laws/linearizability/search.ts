@@ -63,7 +63,7 @@ export class OrderFinder {
   private readonly groupOf: Int32Array;
   private readonly done: Uint8Array;
   /** The number of results that are still unexplained. */
-  private left = 0;
+  private unexplained = 0;
   /** The remaining operation that returns first. */
   private barrier = -1;
   /** For each observer, a write that is known to make its result reachable again, or −1. */
@@ -95,7 +95,7 @@ export class OrderFinder {
     this.isWrite = new Uint8Array(count);
     this.done = new Uint8Array(count);
     this.reopener = new Int32Array(count).fill(-1);
-    for (const isAnswer of part.isAnswer) this.left += isAnswer;
+    for (const isAnswer of part.isAnswer) this.unexplained += isAnswer;
     this.linkAll();
   }
 
@@ -104,8 +104,8 @@ export class OrderFinder {
     const end = new Int32Array(this.count + 1);
     const lengthAt = new Int32Array(this.count + 1);
     let depth = 0;
-    this.settle(0);
-    if (this.left === 0) return "order";
+    this.expandState(0);
+    if (this.unexplained === 0) return "order";
     end[0] = this.top;
     lengthAt[0] = this.length;
     for (;;) {
@@ -119,12 +119,12 @@ export class OrderFinder {
       if (this.bytes > budget.memoryBytes) return "out of memory";
       const tried = cursor[depth]++;
       const state = this.after[tried];
-      this.sweep(depth === 0 ? 0 : end[depth - 1], end[depth], tried);
+      this.takeIrrelevantWrites(depth === 0 ? 0 : end[depth - 1], end[depth], tried);
       this.take(this.candidates[tried]);
       this.top = end[depth];
-      this.settle(state);
-      if (this.left === 0) return "order";
-      if (this.isDeadEnd(state) || !this.isNew(state)) {
+      this.expandState(state);
+      if (this.unexplained === 0) return "order";
+      if (this.isDeadEnd(state) || !this.markVisited(state)) {
         this.noteLongest();
         this.undoTo(lengthAt[depth]);
         continue;
@@ -158,7 +158,7 @@ export class OrderFinder {
       this.take(operation);
     }
     for (;;) {
-      const canBeNext = this.underWay().sort((a, b) => returnedAt[a] - returnedAt[b]);
+      const canBeNext = this.listInProgress().sort((a, b) => returnedAt[a] - returnedAt[b]);
       const next = canBeNext.find((i) => automaton.next(state, i) !== WRONG);
       if (next === undefined) return { prefix: Array.from(this.order.subarray(0, this.length)), stuck: canBeNext };
       state = automaton.next(state, next);
@@ -171,7 +171,7 @@ export class OrderFinder {
   }
 
   /** Returns the remaining operations that were invoked before the earliest remaining return. */
-  private underWay(): number[] {
+  private listInProgress(): number[] {
     const { count, next } = this;
     const found: number[] = [];
     for (let event = next[2 * count]; event < count; event = next[event]) found.push(event);
@@ -194,7 +194,7 @@ export class OrderFinder {
    * If the chosen operation overwrites the state, first appends every other candidate that affects no remaining result.
    * This loses no solution, because moving such a candidate here keeps any valid order valid.
    */
-  private sweep(from: number, to: number, tried: number): void {
+  private takeIrrelevantWrites(from: number, to: number, tried: number): void {
     const { part, candidates } = this;
     if (!part.forgets(candidates[tried])) return;
     for (let i = from; i < to; i++) {
@@ -207,7 +207,7 @@ export class OrderFinder {
    * Appends all observers that are valid in `state` to the order, then collects the other candidates for the next
    * operation.
    */
-  private settle(state: number): void {
+  private expandState(state: number): void {
     const { count, next } = this;
     const { automaton } = this.part;
     let event = next[2 * count];
@@ -218,17 +218,17 @@ export class OrderFinder {
         // `take` unlinks the operation's return before its invocation, so `next[event]` stays valid and the loop can go
         // on.
         this.take(event);
-      } else if (after !== WRONG) this.gather(event, after);
+      } else if (after !== WRONG) this.pushCandidate(event, after);
       event = next[event];
     }
-    if (this.left === 0) return;
+    if (this.unexplained === 0) return;
     this.barrier = event - count;
     this.horizon = Math.max(this.horizon, this.part.returnedAt[this.barrier]);
-    this.gatherOpen(state);
+    this.pushPendingCandidates(state);
   }
 
   /** Collects the first remaining operation of each group, if it was invoked early enough. */
-  private gatherOpen(state: number): void {
+  private pushPendingCandidates(state: number): void {
     const { groups, invokedAt, returnedAt, automaton } = this.part;
     const until = returnedAt[this.barrier];
     for (let group = this.nextGroup[groups.length]; group < groups.length; group = this.nextGroup[group]) {
@@ -237,11 +237,11 @@ export class OrderFinder {
       if (invokedAt[operation] > until) continue;
       this.steps++;
       const after = automaton.next(state, operation);
-      if (after !== state && after !== WRONG) this.gather(operation, after);
+      if (after !== state && after !== WRONG) this.pushCandidate(operation, after);
     }
   }
 
-  private gather(operation: number, after: number): void {
+  private pushCandidate(operation: number, after: number): void {
     if (this.top === this.candidates.length) {
       this.candidates = twice(this.candidates);
       this.after = twice(this.after);
@@ -292,7 +292,7 @@ export class OrderFinder {
    * operations in progress, because every other operation is done if and only if it was invoked before the earliest
    * remaining return. For pending operations, the key holds the progress of each unfinished group.
    */
-  private isNew(state: number): boolean {
+  private markVisited(state: number): boolean {
     const { count, next } = this;
     const { groups, invokedAt, returnedAt } = this.part;
     let length = 0;
@@ -317,7 +317,7 @@ export class OrderFinder {
     if (operation < this.part.returned) {
       unlink(this.next, this.previous, operation + this.count);
       unlink(this.next, this.previous, operation);
-      this.left -= this.part.isAnswer[operation];
+      this.unexplained -= this.part.isAnswer[operation];
       if (this.isObserver[operation] === 1) unlink(this.nextObserver, this.previousObserver, operation);
       if (this.isWrite[operation] === 1) unlink(this.nextWrite, this.previousWrite, operation);
     } else {
@@ -336,7 +336,7 @@ export class OrderFinder {
       if (operation < this.part.returned) {
         if (this.isWrite[operation] === 1) relink(this.nextWrite, this.previousWrite, operation);
         if (this.isObserver[operation] === 1) relink(this.nextObserver, this.previousObserver, operation);
-        this.left += this.part.isAnswer[operation];
+        this.unexplained += this.part.isAnswer[operation];
         relink(this.next, this.previous, operation);
         relink(this.next, this.previous, operation + this.count);
       } else {

@@ -3,7 +3,7 @@ import { Part } from "./part";
 import { registerHints } from "./register";
 import { OrderFinder } from "./search";
 import { keyValueWorkload, registerWorkload, simulate } from "./simulated.fixture";
-import { smallestOf } from "./smallest";
+import { minimizeViolation } from "./smallest";
 import { isLinearizable } from "./twin.fixture";
 
 const BUDGET = { steps: 100_000, memoryBytes: 1e8 };
@@ -18,7 +18,7 @@ function expectLeast<Input, Output>(
   part: Part<Input, Output, string>,
   model: Parameters<typeof isLinearizable>[0],
 ): number {
-  const small = smallestOf(part as never, BUDGET).map((i) => part.operations[i]);
+  const small = minimizeViolation(part as never, BUDGET).map((i) => part.operations[i]);
   expect(isLinearizable(model, small)).toBe(false);
   const { observes, mayMatter } = part.hints!;
   for (const each of small) {

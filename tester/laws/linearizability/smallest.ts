@@ -11,7 +11,7 @@ import { OrderFinder } from "./search";
  * @param budget the limit for all searches together. If it runs out, the set may not be minimal.
  * @param spent accumulates the steps of these searches
  */
-export function smallestOf(
+export function minimizeViolation(
   part: Part<unknown, unknown, string | number>,
   budget: CheckBudget,
   spent = { steps: 0 },
@@ -19,43 +19,43 @@ export function smallestOf(
   const { hints, operations } = part;
   const all = [...operations.keys()];
   if (hints === undefined) return all;
-  const isIn = new Uint8Array(operations.length).fill(1);
+  const isIncluded = new Uint8Array(operations.length).fill(1);
   let stepsLeft = budget.steps;
 
   const observes = (i: number): boolean => hints.observes(operations[i].input, operations[i].output);
   const isStillWrong = (): boolean => {
-    const search = new OrderFinder(part.of(operations.filter((_, i) => isIn[i] === 1)));
+    const search = new OrderFinder(part.of(operations.filter((_, i) => isIncluded[i] === 1)));
     const found = search.run({ ...budget, steps: stepsLeft });
     stepsLeft -= search.steps;
     return found === "none";
   };
   /** Removes as many of these operations as possible: all at once, or else each half recursively. */
-  const takeAway = (some: readonly number[]): void => {
-    if (some.length === 0 || stepsLeft <= 0) return;
-    for (const i of some) isIn[i] = 0;
+  const tryRemoving = (candidates: readonly number[]): void => {
+    if (candidates.length === 0 || stepsLeft <= 0) return;
+    for (const i of candidates) isIncluded[i] = 0;
     if (isStillWrong()) return;
-    for (const i of some) isIn[i] = 1;
-    if (some.length === 1) return;
-    const half = some.length >> 1;
-    takeAway(some.slice(half));
-    takeAway(some.slice(0, half));
+    for (const i of candidates) isIncluded[i] = 1;
+    if (candidates.length === 1) return;
+    const half = candidates.length >> 1;
+    tryRemoving(candidates.slice(half));
+    tryRemoving(candidates.slice(0, half));
   };
 
   // One pass is enough, because removing writes later never makes a needed observer unnecessary.
-  takeAway(all.filter(observes));
+  tryRemoving(all.filter(observes));
   // Repeat, because removing one write may make another removable.
-  for (let before = -1, left = all; left.length !== before;) {
-    before = left.length;
-    const answers = left.filter((i) => !hints.isAlwaysRight(operations[i].input));
+  for (let before = -1, remaining = all; remaining.length !== before;) {
+    before = remaining.length;
+    const answers = remaining.filter((i) => !hints.isAlwaysRight(operations[i].input));
     const matters = (write: number): boolean =>
       answers.some((i) => {
         stepsLeft--;
         const { input, output } = operations[i];
         return i !== write && hints.mayMatter(operations[write].input, input, output);
       });
-    takeAway(left.filter((i) => !observes(i) && !matters(i)));
-    left = all.filter((i) => isIn[i] === 1);
+    tryRemoving(remaining.filter((i) => !observes(i) && !matters(i)));
+    remaining = all.filter((i) => isIncluded[i] === 1);
   }
   spent.steps += budget.steps - stepsLeft;
-  return all.filter((i) => isIn[i] === 1);
+  return all.filter((i) => isIncluded[i] === 1);
 }

@@ -35,7 +35,7 @@ export class Transitions<Input, Output, State extends string | number> implement
     if (this.keys[slot] === key) return this.values[slot];
     const { input, output } = this.operations[operation];
     const after = this.model.step(this.states[state], input, output);
-    return this.keep(slot, key, after === undefined ? WRONG : after === this.states[state] ? state : this.idOf(after));
+    return this.store(slot, key, after === undefined ? WRONG : after === this.states[state] ? state : this.idOf(after));
   }
 
   canReach(state: number, operation: number): boolean {
@@ -43,7 +43,7 @@ export class Transitions<Input, Output, State extends string | number> implement
     const slot = this.slotOf(key);
     if (this.keys[slot] === key) return this.values[slot] === 1;
     const { input, output } = this.operations[operation];
-    return this.keep(slot, key, this.hints!.canReach(this.states[state], input, output!) ? 1 : 0) === 1;
+    return this.store(slot, key, this.hints!.canReach(this.states[state], input, output!) ? 1 : 0) === 1;
   }
 
   private idOf(state: State): number {
@@ -65,7 +65,7 @@ export class Transitions<Input, Output, State extends string | number> implement
     return slot;
   }
 
-  private keep(slot: number, key: number, value: number): number {
+  private store(slot: number, key: number, value: number): number {
     this.keys[slot] = key;
     this.values[slot] = value;
     if (++this.count * 2 > this.keys.length) this.grow();

@@ -7,14 +7,14 @@ import "../../load-course";
 import { readFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
-import { chooseStackWriters } from "../../base/platform/stack-writer";
-import { machineSentence } from "../../base/machine-error";
+import { enableStackWriters } from "../../base/platform/stack-writer";
+import { describeMachineError } from "../../base/machine-error";
 import { endIfOrphaned } from "../../engine/runtime/orphan";
 import { LoadedProgram } from "../../engine/runtime/realm";
 import type { Program } from "../../engine/runtime/program";
 import type { NodeId } from "../../engine/trace/event";
-import { SECRET, withGaps, type FromNode, type Hello, type ToNode } from "../node-messages";
-import { RecordWriter, startedWith } from "../record/record";
+import { SECRET, restoreUndefined, type FromNode, type Hello, type ToNode } from "../node-messages";
+import { RecordWriter, readRunSettings } from "../record/record";
 import { onJson, sendJson } from "../sockets";
 import { LossyStore, realStore, type FileStore } from "./file-store";
 import { LawWatch, type CheckRequest } from "../record/law-watch";
@@ -39,14 +39,14 @@ class NodeProcess {
     private readonly socket: Socket,
   ) {}
 
-  hear(message: ToNode): void {
+  handleMessage(message: ToNode): void {
     if (message.kind === "boot") return this.boot(message);
-    if (message.kind === "mark") return this.queue(() => this.tellMark());
+    if (message.kind === "mark") return this.queue(() => this.sendProgressMark());
     if (message.kind === "pause" || message.kind === "resume") return this.setPaused(message.kind === "pause");
     if (message.kind === "trap") return this.nodes.get(message.node)?.trap(message.trap);
     const { node, event, sentAtUs, call } = message;
     if (sentAtUs !== undefined) this.clock.see(sentAtUs);
-    this.queue(() => this.nodes.get(node)!.turn(withGaps(event), { call }));
+    this.queue(() => this.nodes.get(node)!.turn(restoreUndefined(event), { call }));
   }
 
   private boot({ node, incarnation, setup }: ToNode & { kind: "boot" }): void {
@@ -54,9 +54,9 @@ class NodeProcess {
     const disk = setup.role === "clerk" ? undefined : new SavedFile(this.folder, this.store);
     const { clock } = this;
     const record = (this.record ??= new RecordWriter(join(this.folder, "record.jsonl")));
-    const tell = (output: FromNode): void => sendJson(this.socket, output);
+    const sendOutput = (output: FromNode): void => sendJson(this.socket, output);
     const later = (work: () => Promise<void>): void => this.queue(work);
-    const booting = new LiveNode(node, this.program.realm(), { clock, record, disk, tell, later });
+    const booting = new LiveNode(node, this.program.realm(), { clock, record, disk, sendOutput, later });
     this.nodes.set(node, booting);
     const boot = { ...setup, state: disk?.state, snapshot: disk?.snapshot };
     this.queue(() => booting.turn(["boot", JSON.stringify(boot)], { incarnation }));
@@ -72,7 +72,7 @@ class NodeProcess {
     void this.work();
   }
 
-  private tellMark(): void {
+  private sendProgressMark(): void {
     const [node] = this.nodes.keys();
     if (node !== undefined) sendJson(this.socket, { node, atUs: this.clock.nowUs, effects: [] } satisfies FromNode);
   }
@@ -89,7 +89,7 @@ function serve([data, name, launchId, port, originUs, disk]: readonly string[]):
   const program = JSON.parse(readFileSync(join(data, "program.json"), "utf8")) as Program;
   const socket = connect({ port: Number(port), host: "127.0.0.1", noDelay: true });
   const store = disk === "lossy" ? new LossyStore() : realStore;
-  const own = new NodeProcess(
+  const nodeProcess = new NodeProcess(
     new LoadedProgram(program),
     join(data, name),
     store,
@@ -98,25 +98,26 @@ function serve([data, name, launchId, port, originUs, disk]: readonly string[]):
   );
   const hello: Hello = { launchId, secret: process.env[SECRET]! };
   sendJson(socket, hello);
-  onJson<ToNode>(socket, own.hear.bind(own), () => process.exit(1));
+  onJson<ToNode>(socket, nodeProcess.handleMessage.bind(nodeProcess), () => process.exit(1));
   // Without the switchboard, a server can't reach anything, so it exits.
   socket.on("close", () => process.exit());
 }
 
 /** Replies to each {@link CheckRequest} on standard input with a {@link CheckResult} on standard output. */
 function watch(data: string): void {
-  const law = new LawWatch(startedWith(data));
-  const look = ({ records, nowUs }: CheckRequest): void => sendJson(process.stdout, law.look(records, nowUs));
-  onJson(process.stdin, look, () => process.exit(1));
+  const lawWatch = new LawWatch(readRunSettings(data));
+  const check = ({ records, nowUs }: CheckRequest): void =>
+    sendJson(process.stdout, lawWatch.checkNewLines(records, nowUs));
+  onJson(process.stdin, check, () => process.exit(1));
 }
 
 endIfOrphaned();
 // A system error, such as a full disk, ends the process. The parent reports this message as the reason.
 process.on("uncaughtException", (error) => {
-  process.stderr.write(machineSentence(error) ?? error.stack ?? error.message);
+  process.stderr.write(describeMachineError(error) ?? error.stack ?? error.message);
   process.exit(1);
 });
-chooseStackWriters();
+enableStackWriters();
 process.on("SIGINT", () => undefined);
 const [, , mode, ...args] = process.argv;
 if (mode === "serve") serve(args);

@@ -35,28 +35,28 @@ export const realStore: FileStore = {
  * is renamed before it is synced, half of its contents are lost.
  */
 export class LossyStore implements FileStore {
-  private readonly texts = new Map<string, string>();
-  private readonly names: [from: string, to: string][] = [];
+  private readonly unsyncedTexts = new Map<string, string>();
+  private readonly unsyncedRenames: [from: string, to: string][] = [];
 
   write(file: string, text: string): void {
-    this.texts.set(file, text);
+    this.unsyncedTexts.set(file, text);
   }
 
   sync(file: string): void {
-    const text = this.texts.get(file);
+    const text = this.unsyncedTexts.get(file);
     if (text !== undefined) realStore.write(file, text);
-    this.texts.delete(file);
+    this.unsyncedTexts.delete(file);
   }
 
   rename(from: string, to: string): void {
-    this.names.push([from, to]);
+    this.unsyncedRenames.push([from, to]);
   }
 
   syncFolder(): void {
-    for (const [from, to] of this.names.splice(0)) {
-      const text = this.texts.get(from);
+    for (const [from, to] of this.unsyncedRenames.splice(0)) {
+      const text = this.unsyncedTexts.get(from);
       if (text !== undefined) realStore.write(from, text.slice(0, text.length / 2));
-      this.texts.delete(from);
+      this.unsyncedTexts.delete(from);
       realStore.rename(from, to);
     }
   }

@@ -27,7 +27,7 @@ async function runLive(file: string): Promise<string[]> {
     record,
     disk: undefined,
     later: (work) => void (queue = queue.then(work)),
-    tell: ({ effects }) => {
+    sendOutput: ({ effects }) => {
       for (const effect of effects) if (effect[0] === "log") printed.push(effect[2]);
       if (printed.length === 4) clock.stop();
     },

@@ -17,7 +17,7 @@ export interface NodeServices {
   /** Undefined for a clerk. */
   disk: SavedFile | undefined;
   /** Sends effects to the switchboard immediately, without queuing them. */
-  tell: (output: FromNode) => void;
+  sendOutput: (output: FromNode) => void;
   /** Queues work behind the events that are waiting. */
   later: (work: () => Promise<void>) => void;
 }
@@ -30,21 +30,21 @@ export class LiveNode {
   private readonly timerClock: LoopClock;
   private readonly loop: EventLoop;
   private readonly delaysUs = new Map<number, number>();
-  private trapped: KillTrap | undefined;
+  private killTrap: KillTrap | undefined;
 
   constructor(
     private readonly id: NodeId,
     private readonly realm: Mailbox,
-    private readonly around: NodeServices,
+    private readonly services: NodeServices,
   ) {
-    const { clock, later } = around;
+    const { clock, later } = services;
     this.timerClock = { nowUs: clock.nowUs, at: clock.at.bind(clock), cancel: clock.cancel.bind(clock) };
     this.loop = new EventLoop(this.timerClock, () => later(() => this.runRound()));
   }
 
   /** Makes the process kill itself right after the RPC reply that `trap` selects. */
   trap(trap: KillTrap): void {
-    this.trapped = trap;
+    this.killTrap = trap;
   }
 
   /**
@@ -52,7 +52,7 @@ export class LiveNode {
    * the record lacks.
    */
   async turn(event: EventIn, more: Pick<RecordedTurn, "call" | "incarnation"> = {}): Promise<void> {
-    const { clock, record, disk } = this.around;
+    const { clock, record, disk } = this.services;
     if (event[0] === "fire") this.delaysUs.delete(event[1]);
     else this.loop.beforeInput();
     const atUs = clock.nowUs;
@@ -72,30 +72,31 @@ export class LiveNode {
       if (timer === undefined) return;
       await this.turn(["fire", timer]);
     } while (this.loop.isAmidRound);
-    this.around.later(() => this.runRound());
+    this.services.later(() => this.runRound());
   }
 
   /** Performs effects in order. A message that comes after a save isn't sent until the state is on disk. */
   private perform(atUs: number, effects: readonly Effect[]): void {
-    let seen: Effect[] = [];
+    let outgoing: Effect[] = [];
     const saves = effects.some(([kind]) => kind === "save");
-    const isCaught = this.trapped === "answer" || (this.trapped !== undefined && saves);
-    const tell = (): void => {
-      if (seen.length > 0) this.around.tell({ node: this.id, atUs, effects: seen, timers: [...this.delaysUs] });
-      if (isCaught && seen.some(([kind]) => kind === "answer")) process.kill(process.pid, "SIGKILL");
-      seen = [];
+    const shouldKillAfterAnswer = this.killTrap === "answer" || (this.killTrap !== undefined && saves);
+    const flush = (): void => {
+      if (outgoing.length > 0)
+        this.services.sendOutput({ node: this.id, atUs, effects: outgoing, timers: [...this.delaysUs] });
+      if (shouldKillAfterAnswer && outgoing.some(([kind]) => kind === "answer")) process.kill(process.pid, "SIGKILL");
+      outgoing = [];
     };
-    this.timerClock.nowUs = this.around.clock.nowUs;
+    this.timerClock.nowUs = this.services.clock.nowUs;
     for (const effect of effects) {
       if (effect[0] === "arm") this.arm(effect[1], effect[2]);
       else if (effect[0] === "disarm") this.disarm(effect[1]);
       else if (effect[0] === "save") {
-        tell();
-        this.around.disk?.save(effect[1], effect[2]);
-        this.timerClock.nowUs = this.around.clock.nowUs;
-      } else seen.push(effect);
+        flush();
+        this.services.disk?.save(effect[1], effect[2]);
+        this.timerClock.nowUs = this.services.clock.nowUs;
+      } else outgoing.push(effect);
     }
-    tell();
+    flush();
   }
 
   private arm(timer: number, delayUs: number): void {

@@ -74,10 +74,10 @@ export class WallClock implements RunClock {
         scheduled,
         setTimeout(() => this.wait(scheduled), Math.ceil(leftUs / 1_000)),
       );
-    else queueMicrotask(() => this.happen(scheduled));
+    else queueMicrotask(() => this.fire(scheduled));
   }
 
-  private happen(scheduled: Scheduled): void {
+  private fire(scheduled: Scheduled): void {
     const { action } = scheduled;
     this.cancel(scheduled);
     void action?.();

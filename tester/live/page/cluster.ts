@@ -20,7 +20,7 @@ export class LiveView {
   constructor(
     host: HTMLElement,
     private status: ClusterStatus,
-    private readonly command: (...words: string[]) => void,
+    private readonly command: (...args: string[]) => void,
     onDraw: (moment: Moment) => void,
   ) {
     const animation = new RunAnimation(status.protocol, status.servers.length);
@@ -60,13 +60,13 @@ export class LiveView {
    */
   private actionsOf(target: SpriteTarget): MenuAction[] {
     const { servers, cut } = this.status;
-    const action = (label: string, ...words: string[]): MenuAction => ({ label, run: () => this.command(...words) });
+    const action = (label: string, ...args: string[]): MenuAction => ({ label, run: () => this.command(...args) });
     const heal = cut.length === 0 ? [] : [action("Heal all links", "heal")];
     if (target.kind === "server") {
       const { name, isUp, isPaused } = servers[target.id];
       if (!isUp) return [action("Restart", "restart", name)];
-      const pace = isPaused ? action("Resume", "resume", name) : action("Pause", "pause", name);
-      return [action("Kill", "kill", name), pace, action("Cut off", "cut", name), ...heal];
+      const pauseOrResume = isPaused ? action("Resume", "resume", name) : action("Pause", "pause", name);
+      return [action("Kill", "kill", name), pauseOrResume, action("Cut off", "cut", name), ...heal];
     }
     if (target.kind !== "link") return [];
     const [a, b] = target.between.map((id) => servers[id].name);

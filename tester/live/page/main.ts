@@ -2,30 +2,30 @@
 import { button, element, find } from "../../report/element";
 import { shownLines } from "../../base/text/shown";
 import { pictureOf } from "../../explain/pictures";
-import type { ServerLook } from "../../report/cluster-view/moment";
+import type { ServerAppearance } from "../../report/cluster-view/moment";
 import type { ClusterStatus } from "../cluster-status";
 import { fillClientForm } from "./client-form";
 import { LiveView } from "./cluster";
 import { Strip } from "./strip";
 
-const NEWS_MAX = 200;
-const GONE = "The cluster has stopped or is unreachable.";
+const MESSAGES_MAX = 200;
+const UNREACHABLE_MESSAGE = "The cluster has stopped or is unreachable.";
 const secret = new URLSearchParams(location.search).get("secret") ?? "";
 
-function addNews(text: string): void {
+function addMessage(text: string): void {
   const list = find("news");
   list.prepend(element("li", "", text));
-  while (list.childElementCount > NEWS_MAX) list.lastElementChild!.remove();
+  while (list.childElementCount > MESSAGES_MAX) list.lastElementChild!.remove();
 }
 
-async function command(...words: string[]): Promise<void> {
-  const path = ["control", ...words].map(encodeURIComponent).join("/");
+async function sendCommand(...args: string[]): Promise<void> {
+  const path = ["control", ...args].map(encodeURIComponent).join("/");
   const response = await fetch(`/${path}`, { method: "POST", headers: { "x-secret": secret } }).catch(() => undefined);
-  addNews((await response?.text()) ?? GONE);
+  addMessage((await response?.text()) ?? UNREACHABLE_MESSAGE);
 }
 
-function commandButton(text: string, words: () => string[]): HTMLButtonElement {
-  return button(text, () => void command(...words()));
+function commandButton(text: string, args: () => string[]): HTMLButtonElement {
+  return button(text, () => void sendCommand(...args()));
 }
 
 type ServerStatus = ClusterStatus["servers"][number];
@@ -36,15 +36,15 @@ class ServerLane {
   private readonly role = element("span", "role");
   private readonly process = element("small", "process");
   readonly strip = new Strip();
-  private readonly life: HTMLElement;
-  private readonly pace: HTMLButtonElement;
+  private readonly killButton: HTMLElement;
+  private readonly pauseButton: HTMLButtonElement;
 
   constructor(private now: ServerStatus) {
     const { name } = now;
-    this.life = commandButton("", () => [this.now.isUp ? "kill" : "restart", name]);
-    this.pace = commandButton("", () => [this.now.isPaused ? "resume" : "pause", name]);
+    this.killButton = commandButton("", () => [this.now.isUp ? "kill" : "restart", name]);
+    this.pauseButton = commandButton("", () => [this.now.isPaused ? "resume" : "pause", name]);
     const cut = commandButton("Cut off", () => ["cut", name]);
-    const buttons = element("span", "buttons", this.life, this.pace, cut);
+    const buttons = element("span", "buttons", this.killButton, this.pauseButton, cut);
     this.lane.append(element("h3", "", name), this.role, this.process, this.strip.element, buttons);
     find("lanes").append(this.lane);
   }
@@ -53,7 +53,7 @@ class ServerLane {
    * Shows the server's role at the moment that the cluster's picture shows, which may be an earlier time. The buttons
    * act on the server as it is now.
    */
-  describe({ isUp, isPaused, reach, role, title, term, note }: ServerLook, termWord: string): void {
+  describe({ isUp, isPaused, reach, role, title, term, note }: ServerAppearance, termWord: string): void {
     const trouble = isPaused || reach === "cut off" ? `, ${note}` : "";
     const text = isUp && term !== undefined ? `${title}, ${termWord} ${term}${trouble}` : title;
     if (this.role.textContent !== text) this.role.textContent = text;
@@ -63,25 +63,25 @@ class ServerLane {
   show(server: ServerStatus, atUs: number): void {
     this.now = server;
     this.process.textContent = server.isUp ? `process ${server.pid ?? ""}` : "";
-    this.life.textContent = server.isUp ? "Kill" : "Restart";
-    this.pace.textContent = server.isPaused ? "Resume" : "Pause";
-    this.pace.disabled = !server.isUp;
+    this.killButton.textContent = server.isUp ? "Kill" : "Restart";
+    this.pauseButton.textContent = server.isPaused ? "Resume" : "Pause";
+    this.pauseButton.disabled = !server.isUp;
     this.strip.draw(atUs);
   }
 }
 
 const lanes: ServerLane[] = [];
-let before: ClusterStatus | undefined;
+let previousStatus: ClusterStatus | undefined;
 let view: LiveView | undefined;
 
 function show(status: ClusterStatus): void {
-  const { atUs, requests, servers, laws, moments, cut, news } = status;
+  const { atUs, requests, servers, laws, moments, cut, notices } = status;
   if (view === undefined) fillClientForm(find("client"), status.role);
   const termWord = pictureOf(status.protocol).numbers?.term ?? "term";
   view ??= new LiveView(
     find("cluster"),
     status,
-    (...words) => void command(...words),
+    (...args) => void sendCommand(...args),
     (moment) => lanes.forEach((lane, id) => lane.describe(moment.servers[id], termWord)),
   );
   view.setEnlarged(document.body.classList.contains("enlarged"));
@@ -89,14 +89,15 @@ function show(status: ClusterStatus): void {
   for (const server of servers) lanes[server.id] ??= new ServerLane(server);
   for (const moment of moments) lanes.forEach(({ strip }, i) => strip.add(moment.atUs, moment.conditions[i]));
   for (const server of servers) lanes[server.id].show(server, atUs);
-  const seconds = (atUs - (before?.atUs ?? 0)) / 1_000_000;
-  const pace = Math.round((requests - (before?.requests ?? 0)) / seconds);
-  find("pace").textContent = `${(atUs / 1_000_000).toFixed(0)} s, ${pace} RPCs per second, including heartbeats`;
+  const seconds = (atUs - (previousStatus?.atUs ?? 0)) / 1_000_000;
+  const rpcsPerSecond = Math.round((requests - (previousStatus?.requests ?? 0)) / seconds);
+  find("pace").textContent =
+    `${(atUs / 1_000_000).toFixed(0)} s, ${rpcsPerSecond} RPCs per second, including heartbeats`;
   find("cut").textContent = cut.length === 0 ? "All links are open." : `Cut: ${cut.join(", ")}`;
   find("laws").textContent = shownLines(laws.text);
   find("laws").classList.toggle("broken", laws.isBroken);
-  for (const text of news) addNews(text);
-  before = status;
+  for (const text of notices) addMessage(text);
+  previousStatus = status;
 }
 
 find("network").append(
@@ -104,13 +105,13 @@ find("network").append(
   commandButton("Drop 10% of messages", () => ["loss", "10"]),
   commandButton("Drop no messages", () => ["loss", "0"]),
 );
-const size = button("Larger", () => {
-  size.textContent = document.body.classList.toggle("enlarged") ? "Smaller" : "Larger";
+const sizeButton = button("Larger", () => {
+  sizeButton.textContent = document.body.classList.toggle("enlarged") ? "Smaller" : "Larger";
 });
-const picture = element("a", "", "Open the timeline so far");
-picture.href = `/run?secret=${encodeURIComponent(secret)}`;
-picture.target = "_blank";
-find("tools").append(size, picture);
+const timelineLink = element("a", "", "Open the timeline so far");
+timelineLink.href = `/run?secret=${encodeURIComponent(secret)}`;
+timelineLink.target = "_blank";
+find("tools").append(sizeButton, timelineLink);
 const source = new EventSource(`/sight?secret=${encodeURIComponent(secret)}`);
 source.addEventListener("message", ({ data }) => show(JSON.parse(data as string) as ClusterStatus));
-source.addEventListener("error", () => (find("pace").textContent = GONE));
+source.addEventListener("error", () => (find("pace").textContent = UNREACHABLE_MESSAGE));

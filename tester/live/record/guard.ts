@@ -21,9 +21,9 @@ const REST_FACTOR = 3;
 
 export class Guard {
   /** The result of the latest check, or undefined once the run has become too long to check. */
-  looked: CheckResult | undefined = { events: 0, breach: undefined };
+  lastCheck: CheckResult | undefined = { events: 0, breach: undefined };
   private readonly group: ProcessGroup;
-  private answered: ((looked: CheckResult) => void) | undefined;
+  private onResult: ((lastCheck: CheckResult) => void) | undefined;
   private isOver = false;
 
   constructor(
@@ -32,8 +32,8 @@ export class Guard {
   ) {
     this.group = new ProcessGroup(childLaunch(["watch", resolve(data)]), ["pipe", "pipe", "ignore"]);
     if (!this.group.isStarted) return;
-    const hear = (looked: CheckResult): void => this.answered?.(looked);
-    onJson(this.group.pipe<Readable>(1), hear, () => this.group.kill());
+    const handleResult = (lastCheck: CheckResult): void => this.onResult?.(lastCheck);
+    onJson(this.group.pipe<Readable>(1), handleResult, () => this.group.kill());
     this.group.pipe<Duplex>(0).on("error", () => undefined);
   }
 
@@ -43,14 +43,14 @@ export class Guard {
       await sleep(restMs);
       const beganAtMs = performance.now();
       const { records, clock } = this.cluster;
-      const looked = await this.look({ records, nowUs: clock.nowUs });
+      const lastCheck = await this.requestCheck({ records, nowUs: clock.nowUs });
       if (this.isOver) break;
-      this.looked = looked;
-      if (looked === undefined || looked.breach !== undefined) break;
+      this.lastCheck = lastCheck;
+      if (lastCheck === undefined || lastCheck.breach !== undefined) break;
       restMs = Math.max(REST_MS, REST_FACTOR * (performance.now() - beganAtMs));
     }
     this.end();
-    return this.looked?.breach;
+    return this.lastCheck?.breach;
   }
 
   end(): void {
@@ -61,9 +61,9 @@ export class Guard {
   /**
    * Requests a check. Calls must not overlap. Resolves with undefined if the child has exited (as in a very long run).
    */
-  private look(request: CheckRequest): Promise<CheckResult | undefined> {
-    const looked = new Promise<CheckResult>((done) => (this.answered = done));
+  private requestCheck(request: CheckRequest): Promise<CheckResult | undefined> {
+    const lastCheck = new Promise<CheckResult>((done) => (this.onResult = done));
     if (this.group.isStarted) sendJson(this.group.pipe<Duplex>(0), request);
-    return Promise.race([looked, this.group.ended.then(() => undefined)]);
+    return Promise.race([lastCheck, this.group.ended.then(() => undefined)]);
   }
 }

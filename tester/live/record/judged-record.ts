@@ -7,8 +7,8 @@ import { protocolOf } from "../../protocols/protocols";
 import { showsItsPoint } from "../../laws/shows-its-point";
 import type { LawResult } from "../../laws/violation";
 import { reliable } from "../../engine/net/profile";
-import { firstEvent } from "../../run/simulation";
-import { printedBefore, describeLastEvents } from "../../run/last-events";
+import { buildFirstEvent } from "../../run/simulation";
+import { formatLastPrints, describeLastEvents } from "../../run/last-events";
 import { verdictOfLawResult } from "../../run/verdict";
 import type { DeliveredEvent } from "../../run/debugger/deliveries";
 import type { RunOutcome } from "../../run/outcome";
@@ -18,18 +18,18 @@ import type { Scenario } from "../../course/scenario";
 import { Trace } from "../../engine/trace/trace";
 import type { EventData, EventOf } from "../../engine/trace/event";
 import { TimerLateness } from "../lateness";
-import { headOf, readRecord, type LiveFacts, type RecordedHead } from "./record";
+import { readHead, readRecord, type LiveFacts, type RecordedHead } from "./record";
 import { TraceConverter } from "./trace-converter";
 
 type RunHead = Pick<RecordedHead, "facts" | "program">;
 
 /** Returns a stand-in scenario for a run of `raftlab live`, which follows no test. */
 function placeholderScenario({ lab, maxRaftState }: LiveFacts): ScenarioInfo {
-  const card = { title: "real processes", points: 0, ...inheritedFields(lab, "live") };
-  return { ...card, shows: [], maxRaftState: maxRaftState < 0 ? undefined : maxRaftState };
+  const fields = { title: "real processes", points: 0, ...inheritedFields(lab, "live") };
+  return { ...fields, shows: [], maxRaftState: maxRaftState < 0 ? undefined : maxRaftState };
 }
 
-type ScenarioInfo = Parameters<typeof firstEvent>[0] &
+type ScenarioInfo = Parameters<typeof buildFirstEvent>[0] &
   Pick<Scenario, "title" | "points" | "laws"> &
   Partial<Pick<Scenario, "network">>;
 
@@ -39,22 +39,22 @@ function scenarioOf(facts: LiveFacts): ScenarioInfo {
 
 function headEvent({ facts, program }: RunHead): EventData {
   const { seed, servers } = facts;
-  return firstEvent(scenarioOf(facts), { seed, edits: "", servers }, program);
+  return buildFirstEvent(scenarioOf(facts), { seed, edits: "", servers }, program);
 }
 
 /** Returns a checker for the run's laws. Call it with each event in order; it returns a violation if it finds one. */
-export function lawsFor(head: RunHead): ReturnType<typeof judgeRun> {
+export function createLawChecker(head: RunHead): ReturnType<typeof judgeRun> {
   const run = { n: 0, atUs: 0, ...headEvent(head) } as EventOf<"run">;
   return judgeRun(protocolOf(head.program.protocol), scenarioOf(head.facts).laws ?? [], run);
 }
 
-function* eventsOf(file: string): Generator<{ atUs: number; data: EventData }> {
+function* readEvents(file: string): Generator<{ atUs: number; data: EventData }> {
   const converter = new TraceConverter();
   let atUs = 0;
   for (const line of readRecord(file)) {
     if (line.kind === "head") yield { atUs, data: headEvent(line) };
     else {
-      for (const data of converter.tell(line)) {
+      for (const data of converter.convert(line)) {
         atUs = line.atUs;
         yield { atUs, data };
       }
@@ -63,9 +63,9 @@ function* eventsOf(file: string): Generator<{ atUs: number; data: EventData }> {
   yield { atUs, data: { kind: "end" } };
 }
 
-export function traceOfRecord(file: string, last = Infinity): Trace {
+export function readTrace(file: string, last = Infinity): Trace {
   const trace = new Trace();
-  for (const { atUs, data } of eventsOf(file)) {
+  for (const { atUs, data } of readEvents(file)) {
     trace.record(atUs, data);
     if (trace.events.length >= last) break;
   }
@@ -73,12 +73,12 @@ export function traceOfRecord(file: string, last = Infinity): Trace {
 }
 
 /** Returns the events that the nodes handled, numbered from 1, each with its position in the trace. */
-export function turnsOfRecord(file: string): DeliveredEvent[] {
+export function readTurns(file: string): DeliveredEvent[] {
   const converter = new TraceConverter();
   const turns: DeliveredEvent[] = [];
   let n = 0;
   for (const line of readRecord(file)) {
-    const eventCount = line.kind === "head" ? 1 : [...converter.tell(line)].length;
+    const eventCount = line.kind === "head" ? 1 : [...converter.convert(line)].length;
     if (line.kind === "turn")
       turns.push({ number: turns.length + 1, node: line.node, atUs: line.atUs, cause: n, from: n + 1 });
     n += eventCount;
@@ -118,10 +118,10 @@ function excuseIfBusy(breach: LawResult, data: EventData, lateUs: number): LawRe
 
 /** Checks a record against all laws. It streams the file, so the record can have any length. */
 export function judgeRecord(file: string): RecordVerdict {
-  const head = headOf(file);
-  const law = lawsFor(head);
+  const head = readHead(file);
+  const checkLaws = createLawChecker(head);
   const lateness = new TimerLateness(scenarioOf(head.facts).network ?? reliable);
-  const judged: RecordVerdict = {
+  const summary: RecordVerdict = {
     breach: undefined,
     events: 0,
     answered: 0,
@@ -131,25 +131,25 @@ export function judgeRecord(file: string): RecordVerdict {
     rpcs: 0,
     commits: 0,
   };
-  for (const { atUs, data } of eventsOf(file)) {
-    const event = { n: judged.events++, atUs, ...data };
-    judged.virtualUs = atUs;
-    count(judged, data);
+  for (const { atUs, data } of readEvents(file)) {
+    const event = { n: summary.events++, atUs, ...data };
+    summary.virtualUs = atUs;
+    countEvent(summary, data);
     lateness.see(atUs, data);
-    const breach = law(event);
+    const breach = checkLaws(event);
     if (breach === undefined) continue;
-    judged.breach = excuseIfBusy(breach, data, lateness.worstUs);
+    summary.breach = excuseIfBusy(breach, data, lateness.worstUs);
     break;
   }
-  return judged;
+  return summary;
 }
 
-function count(judged: RecordVerdict, data: EventData): void {
-  if (data.kind === "ok") judged.answered++;
-  else if (data.kind === "invoke") judged.asked++;
-  else if (data.kind === "crash") judged.crashes++;
-  else if (data.kind === "send") judged.rpcs++;
-  else if (data.kind === "apply") judged.commits = Math.max(judged.commits, data.index);
+function countEvent(summary: RecordVerdict, data: EventData): void {
+  if (data.kind === "ok") summary.answered++;
+  else if (data.kind === "invoke") summary.asked++;
+  else if (data.kind === "crash") summary.crashes++;
+  else if (data.kind === "send") summary.rpcs++;
+  else if (data.kind === "apply") summary.commits = Math.max(summary.commits, data.index);
 }
 
 /** The maximum number of events in a run that can be displayed. A longer trace doesn't fit in memory. */
@@ -158,13 +158,13 @@ const SHOWN_MAX = 1_000_000;
 /**
  * Wraps a judged record as a test result, so that the usual reports can show it. The file's path serves as its token.
  */
-export function resultOfRecord(file: string, judged: RecordVerdict): ScenarioResult {
-  const { facts } = headOf(file);
-  const { breach, events, virtualUs, rpcs, commits } = judged;
+export function resultOfRecord(file: string, summary: RecordVerdict): ScenarioResult {
+  const { facts } = readHead(file);
+  const { breach, events, virtualUs, rpcs, commits } = summary;
   const { seed, servers } = facts;
   const { lab, name: scenario, title, points } = scenarioOf(facts);
   const isShown = events <= SHOWN_MAX;
-  const trace = isShown ? traceOfRecord(file, events) : new Trace();
+  const trace = isShown ? readTrace(file, events) : new Trace();
   const violation = breach?.unknown === undefined ? breach : undefined;
   const verdict = verdictOfLawResult(breach);
   const outcome: RunOutcome = {
@@ -177,7 +177,7 @@ export function resultOfRecord(file: string, judged: RecordVerdict): ScenarioRes
     violation,
     reason: breach?.unknown,
     story: violation === undefined ? [] : describeLastEvents(trace, violation, servers),
-    logs: violation === undefined ? [] : printedBefore(trace, servers),
+    logs: violation === undefined ? [] : formatLastPrints(trace, servers),
     stats: { virtualUs, servers, rpcs, bytes: 0, commits, events },
     traceHash: trace.hash(),
     cpuMs: 0,

@@ -23,7 +23,7 @@ test("two leaders in one term are reported as soon as no earlier event can arriv
     writers[node].append({ kind: "turn", atUs, node, event, effects, incarnation: isBoot ? 1 : undefined });
   };
   const look = (...doneUs: number[]): string | undefined =>
-    watch.look(
+    watch.checkNewLines(
       files.map((file, node) => ({ file, doneUs: doneUs[node] })),
       1_000,
     ).breach?.law;

@@ -3,7 +3,7 @@
  * their records. guard.ts runs it in a child process.
  */
 import type { LawResult } from "../../laws/violation";
-import { lawsFor } from "./judged-record";
+import { createLawChecker } from "./judged-record";
 import { RecordReader, type Recorded, type RecordedHead } from "./record";
 import { TraceConverter } from "./trace-converter";
 
@@ -32,15 +32,15 @@ export interface CheckResult {
 export class LawWatch {
   private readonly sources = new Map<string, RecordTail>();
   private readonly converter = new TraceConverter();
-  private readonly law: ReturnType<typeof lawsFor>;
+  private readonly checkLaws: ReturnType<typeof createLawChecker>;
   private events = 1;
 
   constructor(head: Pick<RecordedHead, "facts" | "program">) {
-    this.law = lawsFor(head);
+    this.checkLaws = createLawChecker(head);
   }
 
   /** Checks new lines, up to the point in time at which all processes' records are complete. */
-  look(records: readonly WatchedRecord[], nowUs: number): CheckResult {
+  checkNewLines(records: readonly WatchedRecord[], nowUs: number): CheckResult {
     let untilUs = nowUs;
     for (const { file, doneUs = Infinity } of records) {
       const { reader, lines } = this.sourceOf(file);
@@ -53,14 +53,14 @@ export class LawWatch {
       const last = reader.takeLast();
       if (last !== undefined) lines.push(last as Recorded);
     }
-    for (const line of this.before(untilUs)) {
-      for (const event of this.converter.tell(line)) {
-        const breach = this.law({ n: this.events++, atUs: line.atUs, ...event });
+    for (const line of this.takeLinesBefore(untilUs)) {
+      for (const event of this.converter.convert(line)) {
+        const breach = this.checkLaws({ n: this.events++, atUs: line.atUs, ...event });
         if (breach !== undefined) return { events: this.events, breach };
       }
     }
     // Check the clients' history as if the run ended here. An undecided result is left for the final check to report.
-    const breach = this.law({ n: this.events, atUs: untilUs, kind: "end" });
+    const breach = this.checkLaws({ n: this.events, atUs: untilUs, kind: "end" });
     return { events: this.events, breach: breach?.unknown === undefined ? breach : undefined };
   }
 
@@ -71,7 +71,7 @@ export class LawWatch {
   }
 
   /** Removes the lines before `untilUs` from all sources, and returns them in time order. */
-  private before(untilUs: number): Recorded[] {
+  private takeLinesBefore(untilUs: number): Recorded[] {
     const taken = [...this.sources.values()].flatMap(({ lines }) => {
       const end = lines.findIndex(({ atUs }) => atUs >= untilUs);
       return lines.splice(0, end < 0 ? lines.length : end);

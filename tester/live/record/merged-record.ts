@@ -7,7 +7,7 @@
 import { existsSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { copiedUntil } from "../remote/remote-process";
-import { lastInstantOf, readRecord, RecordWriter, startedWith, type Recorded, type RecordedHead } from "./record";
+import { readLastTime, readRecord, RecordWriter, readRunSettings, type Recorded, type RecordedHead } from "./record";
 
 interface RecordCursor {
   lines: Generator<Recorded | RecordedHead>;
@@ -42,13 +42,13 @@ function* mergedLines(files: readonly string[]): Generator<Recorded | RecordedHe
 export function mergeRecords(data: string, file: string): number {
   rmSync(file, { force: true });
   const writer = new RecordWriter(file);
-  writer.append({ kind: "head", atUs: 0, format: "raftlab/live/1", ...startedWith(data) });
+  writer.append({ kind: "head", atUs: 0, format: "raftlab/live/1", ...readRunSettings(data) });
   let events = 0;
   const files = recordsIn(data);
   // The cluster may still be running, so stop at the latest time recorded so far, or earlier if a remote copy lags. An
   // event's causes are recorded before the event, so no cause is missing.
   const copiedUs = files.map((each) => copiedUntil(dirname(each)) ?? Infinity);
-  const untilUs = Math.min(Math.max(0, ...files.map(lastInstantOf)), ...copiedUs);
+  const untilUs = Math.min(Math.max(0, ...files.map(readLastTime)), ...copiedUs);
   for (const line of mergedLines(files)) {
     if (line.atUs > untilUs) break;
     if (line.kind === "head") continue;

@@ -11,14 +11,14 @@ const CODES: readonly { how: ThrownHow; start: string; code: ThrownHow }[] = [
   { how: "contract", start: "start's index ", code: "start-index" },
 ];
 
-export function upgradedEffect(effect: Effect): Effect {
+export function upgradeEffect(effect: Effect): Effect {
   if (effect[0] !== "throw") return effect;
   const [kind, how, text, ...rest] = effect;
   const found = CODES.find((each) => each.how === how && text.startsWith(each.start));
   return [kind, found?.code ?? how, text, ...rest];
 }
 
-export function upgradedAction(action: EventData): EventData {
+export function upgradeAction(action: EventData): EventData {
   if (action.kind === "step" && /^the test ends early(:| after it missed)/.test(action.text))
     return { ...action, endsEarly: true };
   if (action.kind === "unmet" && /(^a leader of|"by) half of the cluster/.test(action.expected))

@@ -12,10 +12,10 @@ import { sha256 } from "../../base/platform/sha256";
 import { withFile } from "../../base/machine-error";
 import type { Effect, EventIn } from "../../engine/runtime/mailbox";
 import type { Program } from "../../engine/runtime/program";
-import { withFault } from "../../engine/trace/fault-text";
+import { restoreFaultFields } from "../../engine/trace/fault-text";
 import type { EventData, NodeId } from "../../engine/trace/event";
-import { withGaps } from "../node-messages";
-import { upgradedAction, upgradedEffect } from "./older-records";
+import { restoreUndefined } from "../node-messages";
+import { upgradeAction, upgradeEffect } from "./older-records";
 import { TextChanges } from "./text-changes";
 
 /** One event that a server or clerk handled, with all its effects. */
@@ -90,13 +90,13 @@ function nextHash(before: string, json: string): string {
   return sha256([before, json]).slice(0, HASH_DIGITS);
 }
 
-const PIECE_BYTES = 1_048_576;
+const CHUNK_BYTES = 1_048_576;
 const NEW_LINE = 10;
 
 /** Returns the last complete line, and the offset at which it ends. */
 function lastLine(descriptor: number): { text: string; end: number } {
   const { size } = fstatSync(descriptor);
-  for (let length = PIECE_BYTES; ; length *= 4) {
+  for (let length = CHUNK_BYTES; ; length *= 4) {
     const from = Math.max(0, size - length);
     const tail = readAt(descriptor, from, size - from);
     const end = tail.lastIndexOf(NEW_LINE);
@@ -107,7 +107,7 @@ function lastLine(descriptor: number): { text: string; end: number } {
 }
 
 /** Returns the time of a record's last line, or 0 if it has none. The record may still be growing. */
-export function lastInstantOf(file: string): number {
+export function readLastTime(file: string): number {
   const descriptor = openSync(file, "r");
   const { text } = lastLine(descriptor);
   closeSync(descriptor);
@@ -192,7 +192,7 @@ export class RecordReader {
 
   /** Yields the lines added since the last call, except for the very last one. @throws DamagedRecord */
   *read(): Generator<Recorded | RecordedHead> {
-    for (const bytes of linesIn(this.file, this.offset)) {
+    for (const bytes of readLines(this.file, this.offset)) {
       this.offset += bytes.length + 1;
       const line = this.parse(bytes.toString("utf8"));
       if (line.kind === "cut") {
@@ -220,10 +220,10 @@ export class RecordReader {
     if (line.kind === "head") this.servers = line.facts.servers;
     // Earlier versions recorded only a fault's description, so parse its fields from that text.
     if (line.kind === "deed" && this.servers !== undefined)
-      return { ...line, happening: upgradedAction(withFault(line.happening, this.servers) ?? line.happening) };
+      return { ...line, happening: upgradeAction(restoreFaultFields(line.happening, this.servers) ?? line.happening) };
     if (line.kind !== "turn") return line;
-    const effects = this.texts.of(line).unpack(line.effects).map(withGaps).map(upgradedEffect);
-    return { ...line, event: withGaps(line.event), effects };
+    const effects = this.texts.of(line).unpack(line.effects).map(restoreUndefined).map(upgradeEffect);
+    return { ...line, event: restoreUndefined(line.event), effects };
   }
 }
 
@@ -237,32 +237,32 @@ export function* readRecord(file: string): Generator<Recorded | RecordedHead> {
 
 const HEAD = '{"kind":"head"';
 
-export function isWholeRun(file: string): boolean {
+export function isMergedRecord(file: string): boolean {
   return readPart(file, HASH_DIGITS, HEAD.length).toString("latin1") === HEAD;
 }
 
-export function startedWith(data: string): Pick<RecordedHead, "facts" | "program"> {
+export function readRunSettings(data: string): Pick<RecordedHead, "facts" | "program"> {
   const read = (name: string): unknown => JSON.parse(readFileSync(join(data, name), "utf8"));
   return { facts: read("facts.json") as LiveFacts, program: read("program.json") as Program };
 }
 
-export function headOf(file: string): RecordedHead {
+export function readHead(file: string): RecordedHead {
   return readRecord(file).next().value as RecordedHead;
 }
 
 /** Yields a file's complete lines from offset `from`. It reads in chunks, because the file may not fit in memory. */
-function* linesIn(file: string, from: number): Generator<Buffer> {
+function* readLines(file: string, from: number): Generator<Buffer> {
   let parts: Buffer[] = [];
   for (let at = from; ;) {
-    const piece = withFile(file, () => readPart(file, at, PIECE_BYTES));
-    if (piece.length === 0) return;
-    at += piece.length;
+    const chunk = withFile(file, () => readPart(file, at, CHUNK_BYTES));
+    if (chunk.length === 0) return;
+    at += chunk.length;
     let begin = 0;
-    for (let end = piece.indexOf(NEW_LINE); end >= 0; end = piece.indexOf(NEW_LINE, begin)) {
-      yield Buffer.concat([...parts, piece.subarray(begin, end)]);
+    for (let end = chunk.indexOf(NEW_LINE); end >= 0; end = chunk.indexOf(NEW_LINE, begin)) {
+      yield Buffer.concat([...parts, chunk.subarray(begin, end)]);
       parts = [];
       begin = end + 1;
     }
-    parts.push(piece.subarray(begin));
+    parts.push(chunk.subarray(begin));
   }
 }

@@ -11,7 +11,7 @@ import type { NodeId } from "../../engine/trace/event";
 import { DamagedRecord, readRecord, type RecordedTurn } from "./record";
 import { roleInterface } from "../../course/roles";
 
-export interface Replayed {
+export interface ReplayResult {
   /** The number of events replayed. `effects` counts the effects that were compared. */
   events: number;
   effects: number;
@@ -31,40 +31,40 @@ interface ReplayDifference {
 }
 
 /** Hooks for a debugger: a debug build of the program, and callbacks before and after each event, numbered from 1. */
-export interface Debugged {
+export interface DebugHooks {
   program: Program;
   begins: (event: number) => void;
   ends: (event: number) => void;
 }
 
-export async function replayRecord(file: string, debugged?: Debugged): Promise<Replayed> {
-  const replayed: Replayed = { events: 0, effects: 0 };
+export async function replayRecord(file: string, hooks?: DebugHooks): Promise<ReplayResult> {
+  const result: ReplayResult = { events: 0, effects: 0 };
   try {
-    await replay(file, replayed, debugged);
+    await replay(file, result, hooks);
   } catch (error) {
     if (!(error instanceof DamagedRecord)) throw error;
-    replayed.damage = error.message;
+    result.damage = error.message;
   }
-  return replayed;
+  return result;
 }
 
-async function replay(file: string, replayed: Replayed, debugged?: Debugged): Promise<void> {
+async function replay(file: string, result: ReplayResult, hooks?: DebugHooks): Promise<void> {
   const realms = new Map<NodeId, Realm>();
   let program: LoadedProgram | undefined;
   for (const line of readRecord(file)) {
-    if (line.kind === "head") program = new LoadedProgram(debugged?.program ?? withService(line.program));
+    if (line.kind === "head") program = new LoadedProgram(hooks?.program ?? withService(line.program));
     if (line.kind !== "turn") continue;
     if (line.event[0] === "boot") realms.set(line.node, program!.realm());
-    const number = replayed.events + 1;
-    debugged?.begins(number);
+    const number = result.events + 1;
+    hooks?.begins(number);
     const realm = realms.get(line.node)!;
     realm.deliver(line.atUs, line.event);
     await endOfEvent();
-    debugged?.ends(number);
-    replayed.difference = difference(line, realm.collect());
-    if (replayed.difference !== undefined) return;
-    replayed.events++;
-    replayed.effects += line.effects.length;
+    hooks?.ends(number);
+    result.difference = difference(line, realm.collect());
+    if (result.difference !== undefined) return;
+    result.events++;
+    result.effects += line.effects.length;
   }
 }
 

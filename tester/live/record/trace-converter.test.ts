@@ -4,7 +4,7 @@ import { TraceConverter } from "./trace-converter";
 
 function convertLines(...lines: Recorded[]): EventData[] {
   const converter = new TraceConverter();
-  return lines.flatMap((line) => [...converter.tell(line)]);
+  return lines.flatMap((line) => [...converter.convert(line)]);
 }
 
 const turn = (node: number, event: RecordedTurn["event"], more: Partial<RecordedTurn> = {}): Recorded => {

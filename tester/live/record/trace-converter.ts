@@ -1,9 +1,9 @@
 /** Converts the record of a real run to the events of a simulator trace. */
 import { utf8Bytes } from "../../base/platform/utf8";
-import { answerOf } from "../../engine/cluster/clerk";
-import { thrownOf } from "../../engine/runtime/thrown";
+import { encodeAnswer } from "../../engine/cluster/clerk";
+import { toThrown } from "../../engine/runtime/thrown";
 import type { Effect } from "../../engine/runtime/mailbox";
-import { recordOf } from "../../engine/trace/method-calls";
+import { buildCallEvent } from "../../engine/trace/method-calls";
 import type { ClerkRequest } from "../../engine/trace/operations";
 import type { EventData, NodeId } from "../../engine/trace/event";
 import type { Recorded, RecordedAction, RecordedTurn } from "./record";
@@ -34,20 +34,20 @@ export class TraceConverter {
   private readonly operations = new Map<string, { operation: number; isInJson: boolean }>();
   private readonly nodes = new Map<NodeId, RunningNode>();
 
-  *tell(line: Recorded): Iterable<EventData> {
+  *convert(line: Recorded): Iterable<EventData> {
     if (line.kind === "deed") {
-      const converted = this.action(line);
+      const converted = this.convertAction(line);
       if (converted !== undefined) yield converted;
       return;
     }
     const { node, effects, kept = effects.length } = line;
-    yield this.trigger(line);
+    yield this.convertTrigger(line);
     for (const effect of effects.slice(0, kept)) yield this.effect(node, effect);
     const cut = effects.length - kept;
     this.nodes.get(node)!.cutOff = cut === 0 ? undefined : { kept, cut };
   }
 
-  private action({ happening, call: key }: RecordedAction): EventData | undefined {
+  private convertAction({ happening, call: key }: RecordedAction): EventData | undefined {
     if (happening.kind === "lose") {
       const call = this.calls.get(key!);
       return call && { ...happening, call: call.number };
@@ -56,7 +56,7 @@ export class TraceConverter {
     return { ...happening, ...this.nodes.get(happening.server)?.cutOff };
   }
 
-  private trigger({ node: server, event, call: key, incarnation }: RecordedTurn): EventData {
+  private convertTrigger({ node: server, event, call: key, incarnation }: RecordedTurn): EventData {
     switch (event[0]) {
       case "boot":
         this.nodes.set(server, { incarnation: incarnation!, requests: new Map() });
@@ -84,22 +84,22 @@ export class TraceConverter {
       case "unstall":
         throw new Error("only the simulator can slow a service down or stall a thread");
       default:
-        return recordOf(server, event);
+        return buildCallEvent(server, event);
     }
   }
 
-  private invoke(server: NodeId, own: number, request: ClerkRequest): EventData {
+  private invoke(server: NodeId, localNumber: number, request: ClerkRequest): EventData {
     const operation = this.operations.size + 1;
-    this.operations.set(this.keyOf(server, own), { operation, isInJson: request.args !== undefined });
+    this.operations.set(this.keyOf(server, localNumber), { operation, isInJson: request.args !== undefined });
     return { kind: "invoke", server, operation, ...request };
   }
 
   private effect(server: NodeId, effect: Effect): EventData {
     switch (effect[0]) {
       case "send": {
-        const [, own, to, method, args] = effect;
+        const [, localNumber, to, method, args] = effect;
         const call: RecordedCall = { number: this.calls.size + 1, from: server, to, arrived: 0 };
-        this.calls.set(this.keyOf(server, own), call);
+        this.calls.set(this.keyOf(server, localNumber), call);
         return { kind: "send", server, to, call: call.number, method, args };
       }
       case "answer": {
@@ -113,7 +113,7 @@ export class TraceConverter {
       case "disarm":
         return { kind: "disarm", server, timer: effect[1] };
       case "save":
-        return savedBy(server, effect);
+        return toSaveEvent(server, effect);
       case "apply":
         return { kind: "apply", server, index: effect[1], command: effect[2] };
       case "applySnapshot":
@@ -125,24 +125,24 @@ export class TraceConverter {
       case "log":
         return { kind: "log", server, level: effect[1], text: effect[2] };
       case "throw":
-        return { kind: "throw", server, error: thrownOf(effect) };
+        return { kind: "throw", server, error: toThrown(effect) };
       case "done": {
         const { operation, isInJson } = this.operations.get(this.keyOf(server, effect[1]))!;
-        return { kind: "ok", server, operation, ...answerOf(isInJson, effect[2]) };
+        return { kind: "ok", server, operation, ...encodeAnswer(isInJson, effect[2]) };
       }
     }
   }
 
-  private keyOf(node: NodeId, own: number): string {
-    return `${node}.${this.nodes.get(node)!.incarnation}.${own}`;
+  private keyOf(node: NodeId, localNumber: number): string {
+    return `${node}.${this.nodes.get(node)!.incarnation}.${localNumber}`;
   }
 
-  private ownCall(node: NodeId, own: number): RecordedCall {
-    return this.calls.get(this.keyOf(node, own))!;
+  private ownCall(node: NodeId, localNumber: number): RecordedCall {
+    return this.calls.get(this.keyOf(node, localNumber))!;
   }
 }
 
-function savedBy(server: NodeId, [, state, snapshot]: Extract<Effect, ["save", ...unknown[]]>): EventData {
+function toSaveEvent(server: NodeId, [, state, snapshot]: Extract<Effect, ["save", ...unknown[]]>): EventData {
   const snapshotBytes = snapshot === undefined ? undefined : utf8Bytes(snapshot);
   return { kind: "save", server, state, sizeBytes: utf8Bytes(state), snapshot, snapshotBytes };
 }

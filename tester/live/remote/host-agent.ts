@@ -29,14 +29,14 @@ interface HostAgentOptions {
 /** Listens for clusters, and returns the port. @throws Error if the system refuses the address or port */
 export async function serveHost(options: HostAgentOptions): Promise<number> {
   mkdirSync(options.data, { recursive: true });
-  const busy = new Map<string, Promise<void>>();
-  const server = createServer({ noDelay: true }, (socket) => void new Connection(socket, options, busy));
+  const foldersInUse = new Map<string, Promise<void>>();
+  const server = createServer({ noDelay: true }, (socket) => void new Connection(socket, options, foldersInUse));
   return listen(server, options.port, options.address);
 }
 
 /** One connection, which controls one server of a cluster. */
 class Connection {
-  private isKnown = false;
+  private isAuthenticated = false;
   private data = "";
   private name = "";
   private sentBytes = 0;
@@ -46,13 +46,13 @@ class Connection {
     private readonly socket: Socket,
     private readonly options: HostAgentOptions,
     /** For each folder in use, a promise that resolves when its process has exited. */
-    private readonly busy: Map<string, Promise<void>>,
+    private readonly foldersInUse: Map<string, Promise<void>>,
   ) {
     let bytes = 0;
-    onJson(socket, (message: ToHost | undefined) => this.take(message));
+    onJson(socket, (message: ToHost | undefined) => this.handleMessage(message));
     socket.on("data", (chunk: Buffer) => {
       bytes += chunk.length;
-      if (!this.isKnown && bytes > UNAUTHENTICATED_BYTES_MAX) socket.destroy();
+      if (!this.isAuthenticated && bytes > UNAUTHENTICATED_BYTES_MAX) socket.destroy();
     });
     socket.on("close", () => this.process?.kill());
   }
@@ -65,22 +65,22 @@ class Connection {
     return join(this.folder, "record.jsonl");
   }
 
-  private take(message: ToHost | undefined): void {
-    if (!this.isKnown) return this.greet(message);
+  private handleMessage(message: ToHost | undefined): void {
+    if (!this.isAuthenticated) return this.authenticate(message);
     if (message?.kind === "about") void this.prepare(message);
     else if (message?.kind === "begin") void this.begin(message);
     else if (message?.kind === "write") this.process?.write(message.message);
     else if (message?.kind === "signal") this.process?.[message.signal]();
   }
 
-  private greet(message: ToHost | undefined): void {
+  private authenticate(message: ToHost | undefined): void {
     if (message?.kind !== "hello") {
       this.socket.destroy();
       return;
     }
     if (message.secret !== this.options.secret) return this.refuse("that host uses a different secret.");
     if (message.kit !== kitIdentity().hash) return this.refuse("that host runs a different version of raftlab.");
-    this.isKnown = true;
+    this.isAuthenticated = true;
   }
 
   private refuse(why: string): void {
@@ -100,8 +100,8 @@ class Connection {
     }
     this.data = join(this.options.data, cluster);
     this.name = name;
-    await this.busy.get(this.folder);
-    this.forgetOthers(cluster);
+    await this.foldersInUse.get(this.folder);
+    this.deleteOtherClusters(cluster);
     mkdirSync(this.folder, { recursive: true });
     writeFileSync(join(this.data, "program.json"), JSON.stringify(program));
     completeRecord(this.record, new SavedFile(this.folder).number);
@@ -109,15 +109,15 @@ class Connection {
     if (bytes < knownBytes)
       return this.refuse(`the files of ${name} are missing. Use --fresh to start with empty disks.`);
     this.sentBytes = knownBytes;
-    this.copy();
+    this.sendNewRecordLines();
     this.send({ kind: "ready" });
   }
 
   /**
    * Deletes the folders of clusters that are no longer running. Any other file belongs to the user and is left alone.
    */
-  private forgetOthers(cluster: string): void {
-    const inUse = [...this.busy.keys()];
+  private deleteOtherClusters(cluster: string): void {
+    const inUse = [...this.foldersInUse.keys()];
     for (const name of readdirSync(this.options.data).filter(isClusterId)) {
       const folder = join(this.options.data, name);
       if (name !== cluster && !inUse.some((each) => each.startsWith(folder))) rmSync(folder, { recursive: true });
@@ -130,30 +130,30 @@ class Connection {
     const launcher = new Launcher(joinOptions, (output) => {
       // A progress marker (a message without effects) implies that the record is complete so far, so send the record
       // first.
-      if (output.effects.length === 0) this.copy();
+      if (output.effects.length === 0) this.sendNewRecordLines();
       this.send({ kind: "output", output });
     });
     await launcher.open();
     const process = await launcher.start(name, false);
     this.process = process;
-    const copying = setInterval(() => this.copy(), COPY_EVERY_MS);
+    const copying = setInterval(() => this.sendNewRecordLines(), COPY_EVERY_MS);
     const ended = process.gone.then(async (how) => {
       clearInterval(copying);
       completeRecord(this.record, new SavedFile(folder).number);
-      this.copy();
+      this.sendNewRecordLines();
       this.send({ kind: "gone", how });
       this.options.log(`${name} exited (${how})`);
       await launcher.close();
-      this.busy.delete(folder);
+      this.foldersInUse.delete(folder);
     });
-    this.busy.set(folder, ended);
+    this.foldersInUse.set(folder, ended);
     if (this.socket.destroyed) return process.kill();
     this.options.log(`${name} is running (process ${process.pid ?? 0})`);
     this.send({ kind: "up", pid: process.pid });
   }
 
   /** Sends the complete lines that were added to the record since the last call. */
-  private copy(): void {
+  private sendNewRecordLines(): void {
     if (!existsSync(this.record)) return;
     const fresh = readPart(this.record, this.sentBytes);
     const whole = fresh.subarray(0, fresh.lastIndexOf("\n") + 1);

@@ -11,8 +11,8 @@ import type { FromHost, ToHost } from "./host-messages";
 import type { FromNode, ToNode } from "../node-messages";
 import type { DiskKind, ServerProcess } from "../live-process";
 
-const ANSWER_MS = 5_000;
-const PORT = 7110;
+const REPLY_TIMEOUT_MS = 5_000;
+const DEFAULT_PORT = 7110;
 
 export interface RemoteServer {
   /** The host and port: `alice:7110`. */
@@ -40,19 +40,19 @@ export class RemoteProcess implements ServerProcess {
   readonly gone = this.ending.promise;
   private readonly folder: string;
   private readonly socket: Socket;
-  private waiting: ((refused?: string) => void) | undefined;
+  private onReply: ((refused?: string) => void) | undefined;
 
   constructor(
     private readonly remote: RemoteServer,
-    private readonly hear: (output: FromNode) => void,
+    private readonly onOutput: (output: FromNode) => void,
   ) {
     this.folder = join(remote.data, remote.name);
     mkdirSync(this.folder, { recursive: true });
     const { hostname, port } = new URL(`tcp://${remote.address}`);
-    this.socket = connect({ host: hostname, port: Number(port) || PORT, noDelay: true });
-    onJson(this.socket, (message: FromHost | undefined) => this.take(message));
+    this.socket = connect({ host: hostname, port: Number(port) || DEFAULT_PORT, noDelay: true });
+    onJson(this.socket, (message: FromHost | undefined) => this.handleMessage(message));
     this.socket.on("close", () => {
-      this.waiting?.(`${remote.address} doesn't respond. Run raftlab live host on that machine first.`);
+      this.onReply?.(`${remote.address} doesn't respond. Run raftlab live host on that machine first.`);
       this.ending.resolve(`${remote.address} can't be reached`);
     });
   }
@@ -64,7 +64,7 @@ export class RemoteProcess implements ServerProcess {
    */
   static async copyRecord(remote: RemoteServer, program: Program): Promise<void> {
     const process = new RemoteProcess(remote, () => undefined);
-    await process.greet(program);
+    await process.handshake(program);
     process.socket.destroy();
   }
 
@@ -72,13 +72,13 @@ export class RemoteProcess implements ServerProcess {
   static async start(
     remote: RemoteServer,
     { program, disk, nowUs }: { program: Program; disk: DiskKind; nowUs: () => number },
-    hear: (output: FromNode) => void,
+    onOutput: (output: FromNode) => void,
   ): Promise<RemoteProcess> {
-    const process = new RemoteProcess(remote, hear);
-    await process.greet(program);
+    const process = new RemoteProcess(remote, onOutput);
+    await process.handshake(program);
     const atUs = nowUs();
-    process.noteCopied(atUs);
-    await process.ask({ kind: "begin", atUs, disk });
+    process.saveCopiedUntil(atUs);
+    await process.request({ kind: "begin", atUs, disk });
     return process;
   }
 
@@ -89,7 +89,7 @@ export class RemoteProcess implements ServerProcess {
   kill(): void {
     this.send({ kind: "signal", signal: "kill" });
     // The signal may never reach the other machine, so don't wait forever for a reply.
-    setTimeout(() => this.socket.destroy(), ANSWER_MS).unref();
+    setTimeout(() => this.socket.destroy(), REPLY_TIMEOUT_MS).unref();
   }
 
   pause(): void {
@@ -100,21 +100,21 @@ export class RemoteProcess implements ServerProcess {
     this.send({ kind: "signal", signal: "resume" });
   }
 
-  private async greet(program: Program): Promise<void> {
+  private async handshake(program: Program): Promise<void> {
     const { secret, cluster, name } = this.remote;
     const record = join(this.folder, "record.jsonl");
     const knownBytes = existsSync(record) ? statSync(record).size : 0;
     this.send({ kind: "hello", secret, kit: kitIdentity().hash });
-    await this.ask({ kind: "about", cluster, name, program, knownBytes });
+    await this.request({ kind: "about", cluster, name, program, knownBytes });
     rmSync(join(this.folder, "copied-until"), { force: true });
   }
 
-  private ask(question: ToHost): Promise<void> {
+  private request(question: ToHost): Promise<void> {
     return new Promise((resolve, reject) => {
-      const timer = setTimeout(() => this.socket.destroy(), ANSWER_MS);
-      this.waiting = (refused) => {
+      const timer = setTimeout(() => this.socket.destroy(), REPLY_TIMEOUT_MS);
+      this.onReply = (refused) => {
         clearTimeout(timer);
-        this.waiting = undefined;
+        this.onReply = undefined;
         if (refused === undefined) resolve();
         else reject(new UsageError(refused));
       };
@@ -126,27 +126,27 @@ export class RemoteProcess implements ServerProcess {
     sendJson(this.socket, message);
   }
 
-  private take(message: FromHost | undefined): void {
+  private handleMessage(message: FromHost | undefined): void {
     switch (message?.kind) {
       case undefined:
         // The reply isn't JSON, so some other service is listening on this port.
         this.socket.destroy();
         return;
       case "refused":
-        this.waiting?.(`${this.remote.address}: ${message.why}`);
+        this.onReply?.(`${this.remote.address}: ${message.why}`);
         this.socket.destroy();
         return;
       case "record":
         return appendFileSync(join(this.folder, "record.jsonl"), message.text);
       case "ready":
-        return this.waiting?.();
+        return this.onReply?.();
       case "up":
         this.pid = message.pid;
-        return this.waiting?.();
+        return this.onReply?.();
       case "output":
         // A message without effects is a progress marker: all record lines before its time have already arrived.
-        if (message.output.effects.length === 0) this.noteCopied(message.output.atUs);
-        return this.hear(message.output);
+        if (message.output.effects.length === 0) this.saveCopiedUntil(message.output.atUs);
+        return this.onOutput(message.output);
       case "gone":
         rmSync(join(this.folder, "copied-until"), { force: true });
         this.ending.resolve(message.how);
@@ -155,7 +155,7 @@ export class RemoteProcess implements ServerProcess {
     }
   }
 
-  private noteCopied(atUs: number): void {
+  private saveCopiedUntil(atUs: number): void {
     writeFileSync(join(this.folder, "copied-until"), String(atUs));
   }
 }

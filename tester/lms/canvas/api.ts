@@ -3,7 +3,7 @@
  * and its three steps to upload a file.
  */
 import * as z from "zod";
-import { parsedJson } from "../../base/text/json";
+import { tryParseJson } from "../../base/text/json";
 import { idSchema, Outage, Refusal, Unauthorized } from "../connection";
 import type { Attachment, Connection, Reply, Request } from "../connection";
 import type { RemoteFile } from "../service";
@@ -60,9 +60,9 @@ export class CanvasApi {
   /** Stores a page, and returns its id. Nobody sees it until a comment has it, so another try does no harm. */
   upload(path: string, file: Attachment): Promise<string> {
     const fileBytes = Buffer.byteLength(file.content);
-    const about = Object.entries({ name: file.name, size: String(fileBytes), content_type: "text/html" });
+    const fileFields = Object.entries({ name: file.name, size: String(fileBytes), content_type: "text/html" });
     return this.connection.retry(async () => {
-      const announced = await this.send({ url: this.urlOf(path), method: "POST", fields: about });
+      const announced = await this.send({ url: this.urlOf(path), method: "POST", fields: fileFields });
       const { upload_url, upload_params } = this.connection.parse(announced, uploadTicketSchema);
       const signed = Object.entries(upload_params).map(([name, value]) => [name, textOf(value)] as const);
       const url = new URL(upload_url);
@@ -100,5 +100,5 @@ function textOf(value: unknown): string {
 /** Canvas has several forms of error. Each has its text under `message` or `error`. */
 function reasonIn(body: string): string {
   const [, quoted] = /"(?:message|error)"\s*:\s*("(?:[^"\\]|\\.)*")/.exec(body) ?? [];
-  return quoted === undefined ? "no reason given" : String(parsedJson(quoted));
+  return quoted === undefined ? "no reason given" : String(tryParseJson(quoted));
 }

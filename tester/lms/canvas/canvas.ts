@@ -14,7 +14,7 @@ import { CanvasApi, NotFound } from "./api";
 
 const time = z.iso.datetime({ offset: true }).transform(Date.parse).nullish();
 const flag = z.boolean().nullish();
-const named = z.object({ id: idSchema, name: z.string() });
+const idAndNameSchema = z.object({ id: idSchema, name: z.string() });
 
 const settingsSchema = z.object({
   name: z.string(),
@@ -31,7 +31,7 @@ const settingsSchema = z.object({
 
 const latePolicySchema = z.object({ late_policy: z.object({ late_submission_deduction_enabled: flag }) });
 
-const userSchema = named.extend({
+const userSchema = idAndNameSchema.extend({
   sis_user_id: z.string().nullish(),
   login_id: z.string().nullish(),
   enrollments: z.array(z.object({ course_section_id: idSchema })).default([]),
@@ -61,7 +61,7 @@ const submissionSchema = z.object({
 
 type Settings = z.infer<typeof settingsSchema>;
 type User = z.infer<typeof userSchema>;
-type Group = z.infer<typeof named>;
+type Group = z.infer<typeof idAndNameSchema>;
 type Submission = z.infer<typeof submissionSchema>;
 
 export const canvas: WebPlatform = {
@@ -127,19 +127,19 @@ class CanvasService implements Service {
 
   async listParticipants(onProgress: OnProgress): Promise<Participant[]> {
     const submissions = await this.listSubmissions("", onProgress);
-    const sections = await this.api.list(`${this.paths.course}/sections`, named);
+    const sections = await this.api.list(`${this.paths.course}/sections`, idAndNameSchema);
     const byGroup = groupBy(submissions, ({ user_id }) => this.groups.get(user_id)?.id);
     return submissions.map((submission) => {
       const user = this.users.get(submission.user_id)!;
       const group = this.groups.get(user.id);
       const shared = group && sharedWork(group, byGroup.get(group.id)!);
-      const own = sections.filter(({ id }) => user.enrollments.some((each) => each.course_section_id === id));
+      const ownSections = sections.filter(({ id }) => user.enrollments.some((each) => each.course_section_id === id));
       return {
         user: user.id,
         name: user.name,
         id: user.sis_user_id ?? "",
         login: user.login_id ?? "",
-        section: own.map(({ name }) => name).join(", "),
+        section: ownSections.map(({ name }) => name).join(", "),
         team: shared ? group.name : "",
         dueMs: submission.cached_due_date ?? undefined,
         version: versionOf(submission),
@@ -153,11 +153,13 @@ class CanvasService implements Service {
   }
 
   async listCells(onProgress: OnProgress): Promise<Cell[]> {
-    return (await this.listSubmissions("?include[]=submission_comments", onProgress)).map((each) => this.keep(each));
+    return (await this.listSubmissions("?include[]=submission_comments", onProgress)).map((each) =>
+      this.cacheAsCell(each),
+    );
   }
 
   async readCell(user: string): Promise<Cell> {
-    return this.keep(await this.api.get(`${this.pathOf(user)}?include[]=submission_comments`, submissionSchema));
+    return this.cacheAsCell(await this.api.get(`${this.pathOf(user)}?include[]=submission_comments`, submissionSchema));
   }
 
   async save(user: string, { points, isFinal, page, comment }: Mark): Promise<void> {
@@ -196,8 +198,12 @@ class CanvasService implements Service {
   /** Returns each student's present group, which is the one that Canvas grades. */
   private async listGroups(onProgress: OnProgress): Promise<Map<string, Group>> {
     const { group_category_id: category } = this.settings;
-    const groups = category ? await this.api.list(`group_categories/${category}/groups`, named) : [];
-    const members = await mapInParallel(groups, ({ id }) => this.api.list(`groups/${id}/users`, named), onProgress);
+    const groups = category ? await this.api.list(`group_categories/${category}/groups`, idAndNameSchema) : [];
+    const members = await mapInParallel(
+      groups,
+      ({ id }) => this.api.list(`groups/${id}/users`, idAndNameSchema),
+      onProgress,
+    );
     return new Map(groups.flatMap((group, i) => members[i].map(({ id }) => [id, group] as const)));
   }
 
@@ -216,7 +222,7 @@ class CanvasService implements Service {
     return this.assignment.deductsForLateness && late === true;
   }
 
-  private keep(submission: Submission): Cell {
+  private cacheAsCell(submission: Submission): Cell {
     const user = submission.user_id;
     const { name, login_id } = this.users.get(user)!;
     this.submissions.set(user, submission);

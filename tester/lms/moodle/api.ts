@@ -3,7 +3,7 @@
  * out of addresses and the server's log.
  */
 import * as z from "zod";
-import { parsedJson } from "../../base/text/json";
+import { tryParseJson } from "../../base/text/json";
 import { Outage, Refusal, Unauthorized } from "../connection";
 import type { Attachment, Connection, Reply, Request } from "../connection";
 import type { RemoteFile } from "../service";
@@ -23,7 +23,7 @@ const errorSchema = z.object({ errorcode: z.string(), message: z.string().option
 const storedSchema = z.tuple([z.object({ itemid: z.number().optional(), error: z.string().optional() })]);
 
 const TOKEN_ERRORS = /^(invalidtoken|invalidtimedtoken|invalidiptoken|accessexception|servicenotavailable)$/;
-const PASSING_ERRORS = /^(sitemaintenance|dbconnectionfailed|dml(read|write|transaction)exception|locktimeout)$/;
+const TEMPORARY_ERRORS = /^(sitemaintenance|dbconnectionfailed|dml(read|write|transaction)exception|locktimeout)$/;
 
 /** Asks for texts as they are stored, so that a grader's comment can be sent back unchanged. */
 const SETTINGS = { moodlewsrestformat: "json", moodlewssettingraw: 1, moodlewssettingfileurl: 0 };
@@ -90,13 +90,13 @@ export class MoodleApi {
   }
 
   private check({ status, body }: Reply): void {
-    const { data } = errorSchema.safeParse(parsedJson(body.toString()));
+    const { data } = errorSchema.safeParse(tryParseJson(body.toString()));
     if (data === undefined && status === 403) throw new Refusal("Moodle forbids it: its web service may be off");
     if (data === undefined && status !== 200) throw new Refusal(`Moodle answered with status ${status}`);
     if (data === undefined) return;
     const reason = this.connection.quote(data.message ?? data.error ?? data.errorcode);
     if (TOKEN_ERRORS.test(data.errorcode)) throw new Unauthorized(reason);
-    if (PASSING_ERRORS.test(data.errorcode)) throw new Outage(`Moodle answered ${reason}`);
+    if (TEMPORARY_ERRORS.test(data.errorcode)) throw new Outage(`Moodle answered ${reason}`);
     if (data.errorcode === "userisfilteredout")
       throw new Refusal("your filter on the assignment's Submissions page hides students, so clear it");
     throw new MoodleError(`Moodle answered ${reason}`, data.errorcode);

@@ -71,7 +71,7 @@ export interface Attempt {
 }
 
 /** Returns at least one attempt, oldest first. A team's member also has an empty submission of her own. */
-export function attemptsIn({ lastattempt, feedback, previousattempts }: Status, isTeam: boolean): Attempt[] {
+export function parseAttempts({ lastattempt, feedback, previousattempts }: Status, isTeam: boolean): Attempt[] {
   const submission = (isTeam ? lastattempt?.teamsubmission : lastattempt?.submission) ?? NO_SUBMISSION;
   const isGraded = feedback?.grade?.attemptnumber === submission.attemptnumber;
   const last = {
@@ -108,18 +108,18 @@ function filesIn(plugins: Plugins): MoodleFile[] {
 }
 
 /** Returns the newest attempt that she has made, even a draft. A reopened one may have copies of older files. */
-export function workIn(attempts: readonly Attempt[], owner: string): Work | undefined {
-  const made = attempts.findLast(
+export function latestWork(attempts: readonly Attempt[], owner: string): Work | undefined {
+  const latest = attempts.findLast(
     ({ status, files }) => status === "submitted" || (status === "draft" && files.length > 0),
   );
-  if (made === undefined) return undefined;
-  const facts = made.files.map(
+  if (latest === undefined) return undefined;
+  const fileStamps = latest.files.map(
     ({ folder, name, sizeBytes, changedAtS }) => `${folder}${name} ${sizeBytes} ${changedAtS}\n`,
   );
   return {
     owner,
-    version: `${made.number} ${made.changedAtMs} ${sha256(facts.sort()).slice(0, 8)}`,
-    submittedAtMs: made.changedAtMs,
-    files: made.files.map(({ folder, name, url, sizeBytes }) => ({ name: (folder + name).slice(1), url, sizeBytes })),
+    version: `${latest.number} ${latest.changedAtMs} ${sha256(fileStamps.sort()).slice(0, 8)}`,
+    submittedAtMs: latest.changedAtMs,
+    files: latest.files.map(({ folder, name, url, sizeBytes }) => ({ name: (folder + name).slice(1), url, sizeBytes })),
   };
 }

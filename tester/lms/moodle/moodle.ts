@@ -9,7 +9,7 @@ import { isPageName } from "../page-name";
 import type { Assignment, Cell, Mark, OnProgress, Participant, RemoteFile, Service, WebPlatform } from "../service";
 import { labelOf } from "../service";
 import { MoodleApi, MoodleError } from "./api";
-import { attemptsIn, pointsSchema, statusSchema, workIn, type Attempt } from "./attempts";
+import { parseAttempts, pointsSchema, statusSchema, latestWork, type Attempt } from "./attempts";
 import { describeAssignment, GRANT_MANUALLY, isBlind, readSettings, reopensAttempts } from "./settings";
 import { withoutEntities, type Settings } from "./settings";
 
@@ -93,7 +93,7 @@ class MoodleService implements Service {
     return {
       user,
       name: labelOf(fullname, username ?? email),
-      version: workIn(attempts, user)?.version ?? "",
+      version: latestWork(attempts, user)?.version ?? "",
       points: isFixed ? counted : await this.findPoints(user, attempts, counted),
       counted,
       pages: pages.slice(-1),
@@ -147,7 +147,7 @@ class MoodleService implements Service {
     const { duedate } = await this.api.read("mod_assign_get_participant", args, z.object({ duedate: z.number() }));
     // All students without a team share the submission of the "Default group".
     const group = this.settings.teamsubmission === 1 ? (user.groupid ?? 0) : undefined;
-    const work = workIn(attempts, group === undefined ? `user ${user.id}` : `group ${group}`);
+    const work = latestWork(attempts, group === undefined ? `user ${user.id}` : `group ${group}`);
     const isUnclaimed = group === 0 && [...this.users.values()].filter(({ groupid }) => !groupid).length > 1;
     const sections = user.groups.filter(({ id }) => id !== group).map(({ name }) => withoutEntities(name));
     return {
@@ -166,7 +166,7 @@ class MoodleService implements Service {
   private async readStatus(userid: string): Promise<{ attempts: Attempt[]; extensionS: number }> {
     const args = { assignid: this.settings.id, userid };
     const status = await this.api.read("mod_assign_get_submission_status", args, statusSchema);
-    const attempts = attemptsIn(status, this.settings.teamsubmission === 1);
+    const attempts = parseAttempts(status, this.settings.teamsubmission === 1);
     return { attempts, extensionS: status.lastattempt?.extensionduedate ?? 0 };
   }
 

@@ -58,7 +58,7 @@ export class Drive {
   }
 
   /** Returns a copy whose run lasts at least until `untilUs`, capped at the maximum length of a run. */
-  lasting(untilUs: number): Drive {
+  extendedTo(untilUs: number): Drive {
     const moreUs = Math.ceil(Math.max(0, untilUs - this.endUs) / AFTERWARDS_US) * AFTERWARDS_US;
     return new Drive(this.timed, Math.min(BY_HAND_MAX_US, this.endUs + moreUs));
   }
@@ -69,7 +69,7 @@ export class Drive {
    *
    * @param place the index of the last event shown
    */
-  instantAt(events: readonly TraceEvent[], place: number, cursorUs: number): number {
+  timeForMove(events: readonly TraceEvent[], place: number, cursorUs: number): number {
     const last = this.upTo(cursorUs).at(-1);
     if (last?.atUs === cursorUs && !DEFERRED.includes(last.move.kind)) return cursorUs;
     const shownUs = events[place].atUs;
@@ -81,13 +81,13 @@ export class Drive {
 }
 
 /** Returns the index of the last event at or before `atUs`. */
-export function placeAt(events: readonly TraceEvent[], atUs: number): number {
+export function eventIndexAt(events: readonly TraceEvent[], atUs: number): number {
   return events.findLastIndex((event) => event.atUs <= atUs);
 }
 
 /** Returns the player's cursor for a virtual time, which may fall between two events. */
 export function cursorAt({ events, pace }: RunAnimation, atUs: number): Cursor {
-  const place = placeAt(events, atUs);
+  const place = eventIndexAt(events, atUs);
   if (place === events.length - 1) return { place, ms: pace.ms[place] };
   const part = (atUs - events[place].atUs) / (events[place + 1].atUs - events[place].atUs);
   return { place, ms: pace.ms[place] + part * (pace.ms[place + 1] - pace.ms[place]) };

@@ -7,7 +7,7 @@
  * (`BY_HAND_MAX_US`).
  */
 import { allowedMoves, byHandName } from "../../course/hand-rules";
-import { byHandIn, handRulesOf, handSetupOf } from "../../course/by-hand";
+import { findByHandScenario, handRulesOf, handSetupOf } from "../../course/by-hand";
 import { inheritedFields, labPart, protocolOfLab } from "../../course/registry";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
 import { QuickJSProgram } from "../../engine/runtime/quickjs";
@@ -18,10 +18,10 @@ import { DEFAULT_IMPL } from "../../report/run-commands";
 import { compile } from "../../run/gate/compile";
 import { runOnce } from "../../run/run-once";
 import { MemoryTree } from "../../submission/memory-tree";
-import { showProblem } from "../../submission/compiler/problem";
+import { formatProblem } from "../../submission/compiler/problem";
 import type { Assets, DriveResult, DriveRequest } from "../messages";
-import { testFile } from "./test-file";
-import { nameFor } from "./test-name";
+import { generateTestFile } from "./test-file";
+import { testNameFor } from "./test-name";
 
 /** The latest submission, with its compiled program or its compile error. */
 let latest: { key: string; loaded: QuickJSProgram | string } | undefined;
@@ -30,7 +30,7 @@ async function load({ files, lab }: DriveRequest, { kit, quickjs }: Assets): Pro
   const compiled = await compile(new MemoryTree(files), labPart(lab).role, protocolOfLab(lab));
   if (compiled.ok) return QuickJSProgram.load(compiled.program, kit["/.raftlab/inside.js"], quickjs);
   const [first] = compiled.problems;
-  return `Your code doesn't compile. ${showProblem({ ...first, file: first.file && `${DEFAULT_IMPL}/${first.file}` })}`;
+  return `Your code doesn't compile. ${formatProblem({ ...first, file: first.file && `${DEFAULT_IMPL}/${first.file}` })}`;
 }
 
 /**
@@ -39,14 +39,14 @@ async function load({ files, lab }: DriveRequest, { kit, quickjs }: Assets): Pro
 export async function drive(
   request: DriveRequest,
   assets: Assets,
-  answer: (result: DriveResult) => void,
+  onResult: (result: DriveResult) => void,
 ): Promise<void> {
   const key = JSON.stringify([request.lab, request.files]);
   if (latest?.key !== key) latest = { key, loaded: await load(request, assets) };
   const { loaded } = latest;
-  if (typeof loaded === "string") return answer({ problem: loaded });
+  if (typeof loaded === "string") return onResult({ problem: loaded });
   try {
-    answer(await run(loaded, request));
+    onResult(await run(loaded, request));
   } finally {
     loaded.end();
   }
@@ -62,8 +62,8 @@ async function run(
 ): Promise<DriveResult> {
   const part = labPart(lab);
   const moves = allowedMoves(given, handRulesOf(part), servers);
-  const definition = byHandIn(part, byHandName(servers), moves)!;
-  const name = title === undefined ? byHandName(servers) : `${OWN_PREFIX}${nameFor(title)}`;
+  const definition = findByHandScenario(part, byHandName(servers), moves)!;
+  const name = title === undefined ? byHandName(servers) : `${OWN_PREFIX}${testNameFor(title)}`;
   const edits = title === undefined && moves.length > 0 ? printEdits([{ kind: "moves", moves }]) : "";
   const states: Inspected[] = [];
   const { outcome, trace } = await runOnce(loaded, { ...definition, ...inheritedFields(lab, name) }, seed, edits, {
@@ -71,11 +71,11 @@ async function run(
   });
   if (title === undefined) return { outcome, events: trace.events, states };
   const forgets = protocolOf(protocolOfLab(lab)).differences?.forgets !== undefined;
-  const test = { lab, name: nameFor(title), title, seed, setting: handSetupOf(part, servers), moves, forgets };
+  const test = { lab, name: testNameFor(title), title, seed, setting: handSetupOf(part, servers), moves, forgets };
   return {
     outcome,
     events: [],
     states: [],
-    file: { path: `${OWN_FOLDER}/${lab}/${test.name}.ts`, text: testFile(test) },
+    file: { path: `${OWN_FOLDER}/${lab}/${test.name}.ts`, text: generateTestFile(test) },
   };
 }

@@ -2,7 +2,7 @@
 import type { NodeId } from "../../engine/trace/event";
 import type { TimedMove } from "./drive";
 
-export function wordsOf(move: TimedMove["move"], name: (node: NodeId) => string): string {
+export function describeMove(move: TimedMove["move"], name: (node: NodeId) => string): string {
   switch (move.kind) {
     case "timeOut":
       return `fire ${name(move.node)}'s timer`;

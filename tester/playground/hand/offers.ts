@@ -5,9 +5,9 @@
 import { mayRestart, type HandRules } from "../../course/hand-rules";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { RunAnimation } from "../../report/cluster-view/run-animation";
-import type { Moment, ServerLook } from "../../report/cluster-view/moment";
+import type { Moment, ServerAppearance } from "../../report/cluster-view/moment";
 import type { SpriteTarget } from "../../report/cluster-view/sprite";
-import { placeAt, type Drive, type TimedMove } from "./drive";
+import { eventIndexAt, type Drive, type TimedMove } from "./drive";
 
 /** One menu item. Its move is computed only if the user chooses it. */
 export interface Offer {
@@ -37,28 +37,28 @@ export class Offers {
     private readonly animation: RunAnimation,
   ) {
     // The trace has exactly one "hold" fault for each move that holds or drops a message, in the same order.
-    const begun = animation.events.filter((event) => event.kind === "fault" && event.verb === "hold");
+    const holdFaults = animation.events.filter((event) => event.kind === "fault" && event.verb === "hold");
     let holds = 0;
     this.claims = drive.timed
       .flatMap(({ atUs, move }) => ("newer" in move ? [{ atUs, move }] : []))
       .map(({ atUs, move }, i) => ({
         atUs,
-        sent: this.sentOn(move, begun[i]?.n ?? 0).at(-1 - move.newer)?.n,
+        sent: this.sentOn(move, holdFaults[i]?.n ?? 0).at(-1 - move.newer)?.n,
         hold: move.kind === "hold" ? holds++ : undefined,
       }));
   }
 
   at(target: SpriteTarget, moment: Moment): Offer[] {
-    const made = this.drive.upTo(moment.atUs).map(({ move }) => move);
+    const earlierMoves = this.drive.upTo(moment.atUs).map(({ move }) => move);
     switch (target.kind) {
       case "server":
-        return [...this.atServer(moment.servers[target.id]), connectionOf(target.id, made)];
+        return [...this.atServer(moment.servers[target.id]), connectionOffer(target.id, earlierMoves)];
       case "clerk":
-        return [connectionOf(target.id, made)];
+        return [connectionOffer(target.id, earlierMoves)];
       case "link":
-        return this.atLink(target.between, made);
+        return this.atLink(target.between, earlierMoves);
       case "message":
-        return this.atMessage(target, moment.atUs, made);
+        return this.atMessage(target, moment.atUs, earlierMoves);
       case "timer": {
         const node = target.timer.server;
         return moment.servers[node].isPaused ? [] : [offer("Fire the timer now", { kind: "timeOut", node })];
@@ -66,7 +66,7 @@ export class Offers {
     }
   }
 
-  private atServer({ id: node, isUp, isPaused }: ServerLook): Offer[] {
+  private atServer({ id: node, isUp, isPaused }: ServerAppearance): Offer[] {
     const { mayStart, maySnapshot } = this.rules;
     if (!isUp)
       return mayRestart(this.rules, this.animation.servers, node) ? [offer("Restart", { kind: "restart", node })] : [];
@@ -81,16 +81,16 @@ export class Offers {
     ];
   }
 
-  private atLink([from, to]: [NodeId, NodeId], made: readonly TimedMove["move"][]): Offer[] {
+  private atLink([from, to]: [NodeId, NodeId], earlierMoves: readonly TimedMove["move"][]): Offer[] {
     const { name } = this.animation;
     const directions = [
       { from, to },
       { from: to, to: from },
     ];
-    const open = directions.filter((link) => !isCut(link, made));
-    const mend = offer("Restore the link", { kind: "mend", from, to });
+    const open = directions.filter((link) => !isCut(link, earlierMoves));
+    const restore = offer("Restore the link", { kind: "mend", from, to });
     const cut = offer("Cut the link", { kind: "cut", from, to });
-    if (open.length < 2) return open.length === 0 ? [mend] : [mend, cut];
+    if (open.length < 2) return open.length === 0 ? [restore] : [restore, cut];
     const oneWay = (link: LinkDirection): Offer =>
       offer(`Cut only ${name(link.from)} → ${name(link.to)}`, { kind: "cutOneWay", ...link });
     return [cut, ...open.map(oneWay)];
@@ -99,12 +99,12 @@ export class Offers {
   private atMessage(
     { message, isHeld }: Extract<SpriteTarget, { kind: "message" }>,
     nowUs: number,
-    made: readonly TimedMove["move"][],
+    earlierMoves: readonly TimedMove["move"][],
   ): Offer[] {
     const { from, to } = message;
     if (from === to) return [];
     const claim = this.claims.findLast(({ atUs, sent }) => sent === message.sent && atUs <= nowUs);
-    if (claim !== undefined && !made.some((move) => "hold" in move && move.hold === claim.hold)) {
+    if (claim !== undefined && !earlierMoves.some((move) => "hold" in move && move.hold === claim.hold)) {
       const { hold } = claim;
       if (hold === undefined || !isHeld) return [];
       return [
@@ -113,7 +113,7 @@ export class Offers {
       ];
     }
     const newer = (): number =>
-      this.sentOn(message, placeAt(this.animation.events, nowUs)).filter(({ n }) => n > message.sent).length;
+      this.sentOn(message, eventIndexAt(this.animation.events, nowUs)).filter(({ n }) => n > message.sent).length;
     return [
       { label: "Hold the message", move: () => ({ kind: "hold", from, to, newer: newer() }) },
       { label: "Drop the message", move: () => ({ kind: "drop", from, to, newer: newer() }) },
@@ -128,16 +128,16 @@ export class Offers {
   }
 }
 
-function connectionOf(node: NodeId, made: readonly TimedMove["move"][]): Offer {
-  const last = made.findLast(
+function connectionOffer(node: NodeId, earlierMoves: readonly TimedMove["move"][]): Offer {
+  const last = earlierMoves.findLast(
     (move) => move.kind === "heal" || (/connect$/.test(move.kind) && "node" in move && move.node === node),
   );
   if (last?.kind === "disconnect") return offer("Reconnect", { kind: "reconnect", node });
   return offer("Disconnect", { kind: "disconnect", node });
 }
 
-function isCut({ from, to }: LinkDirection, made: readonly TimedMove["move"][]): boolean {
-  const last = made.findLast((move) => {
+function isCut({ from, to }: LinkDirection, earlierMoves: readonly TimedMove["move"][]): boolean {
+  const last = earlierMoves.findLast((move) => {
     if (!("from" in move) || "newer" in move) return move.kind === "heal";
     return (
       (move.from === from && move.to === to) || (move.kind !== "cutOneWay" && move.from === to && move.to === from)

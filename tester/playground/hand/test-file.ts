@@ -28,14 +28,14 @@ export interface SavedTest {
   forgets: boolean;
 }
 
-export function testFile(test: SavedTest): string {
+export function generateTestFile(test: SavedTest): string {
   const { lab, name, title, seed, setting, moves } = test;
   const writer = new Writer(test);
   // A blank line follows each wait, so that moves made at the same time form a paragraph.
   const lines = moves.flatMap((move, i) => [...writer.linesOf(move), ...(endsParagraph(moves, i) ? [""] : [])]);
   const settings = Object.entries({ ...setting, seeds: [seed] })
     .filter(([, value]) => value !== undefined)
-    .map(([field, value]) => `${field}: ${field === "network" ? setting.network.name : literal(value)}`);
+    .map(([field, value]) => `${field}: ${field === "network" ? setting.network.name : formatLiteral(value)}`);
   const imported = [...writer.imports, "myScenario", setting.network.name].sort();
   return [
     `// Put this file in ${OWN_FOLDER}/${lab}/, and run \`make test-mine\`. Its token is ${lab}/${OWN_PREFIX}${name}/${seed}.`,
@@ -57,15 +57,15 @@ function endsParagraph(moves: readonly Move[], i: number): boolean {
   return moves[i].kind === "wait" && i > 0 && i < moves.length - 1;
 }
 
-function literal(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(literal).join(", ")}]`;
+function formatLiteral(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(formatLiteral).join(", ")}]`;
   if (typeof value !== "object" || value === null) return JSON.stringify(value);
   const fields = Object.entries(value).filter(([, each]) => each !== undefined);
   // Write unusual keys in brackets, because a plain `__proto__` key would set the object's prototype.
   const keyOf = (key: string): string => (/^[a-z]\w*$/i.test(key) ? key : `[${JSON.stringify(key)}]`);
   return fields.length === 0
     ? "{}"
-    : `{ ${fields.map(([key, each]) => `${keyOf(key)}: ${literal(each)}`).join(", ")} }`;
+    : `{ ${fields.map(([key, each]) => `${keyOf(key)}: ${formatLiteral(each)}`).join(", ")} }`;
 }
 
 class Writer {
@@ -89,11 +89,11 @@ class Writer {
       case "clerk":
         this.uses.add("clients");
         return [
-          `const c${this.clerks++} = await clients.${move.client === "" ? "clerk()" : `other(${literal(move.client)})`};`,
+          `const c${this.clerks++} = await clients.${move.client === "" ? "clerk()" : `other(${formatLiteral(move.client)})`};`,
         ];
       case "ask": {
         const clerk = `c${move.node - this.test.setting.servers}`;
-        return [`if (!${clerk}.open) void ${clerk}.ask(${[move.op, ...move.args].map(literal).join(", ")});`];
+        return [`if (!${clerk}.open) void ${clerk}.ask(${[move.op, ...move.args].map(formatLiteral).join(", ")});`];
       }
       case "release":
         return [`cluster.release(held${move.hold + 1});`];

@@ -4,7 +4,7 @@
  * Returns the file name for a title: `figure-8` for "Figure 8". The name is empty if the title has no ASCII letter or
  * digit.
  */
-export function nameFor(title: string): string {
+export function testNameFor(title: string): string {
   const words =
     title
       .normalize("NFKD")

@@ -13,7 +13,7 @@ const list = find("found");
 let index: MiniSearch<FoundSection> | undefined;
 
 /** Builds the search index on first use, since most visitors never search. */
-function sections(): MiniSearch<FoundSection> {
+function searchIndex(): MiniSearch<FoundSection> {
   if (index !== undefined) return index;
   const fields = ["heading", "page", "text"];
   index = new MiniSearch<FoundSection>({ idField: "link", fields, storeFields: ["link", "page", "heading"] });
@@ -21,7 +21,7 @@ function sections(): MiniSearch<FoundSection> {
   return index;
 }
 
-function itemFor({ link, page, heading }: FoundSection): HTMLLIElement {
+function renderResult({ link, page, heading }: FoundSection): HTMLLIElement {
   const anchor = element("a", "", heading);
   anchor.href = `${document.documentElement.dataset["up"]}${link}`;
   return element("li", "", anchor, heading === page ? "" : ` ${page}`);
@@ -29,8 +29,8 @@ function itemFor({ link, page, heading }: FoundSection): HTMLLIElement {
 
 function search(): void {
   const options = { prefix: true, fuzzy: 0.2, boost: { heading: 3, page: 2 }, combineWith: "AND" } as const;
-  const found = sections().search(input.value, options).slice(0, SHOWN_MAX);
-  list.replaceChildren(...found.map((each) => itemFor(each as unknown as FoundSection)));
+  const found = searchIndex().search(input.value, options).slice(0, SHOWN_MAX);
+  list.replaceChildren(...found.map((each) => renderResult(each as unknown as FoundSection)));
   if (found.length === 0) list.append(element("li", "", "No results."));
   list.hidden = input.value.trim() === "";
 }

@@ -12,4 +12,4 @@ export interface Declarations {
 }
 
 /** The folder of the standard library's declaration files. */
-export const LANGUAGE = "/lib";
+export const LIB_FOLDER = "/lib";

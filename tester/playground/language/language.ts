@@ -8,7 +8,7 @@ import { entriesOf, type ReplicaClass } from "../../engine/runtime/entries";
 import { engineLint } from "../../submission/compiler/engine-lint";
 import { findTypeErrors, optionsFor } from "../../submission/type-check/type-errors";
 import { MemoryTree } from "../../submission/memory-tree";
-import { OWN_FOLDER, resolverFor } from "../../submission/type-check/type-host";
+import { OWN_FOLDER, createResolver } from "../../submission/type-check/type-host";
 import { Sources } from "../../submission/sources";
 import type { Problem } from "../../submission/compiler/problem";
 import type { Role } from "../../submission/compiler/compile";
@@ -68,7 +68,7 @@ export class EditorLanguage {
       getCurrentDirectory: system.getCurrentDirectory,
       fileExists: system.fileExists,
       readFile: system.readFile,
-      resolveModuleNameLiterals: resolverFor(system, options, {
+      resolveModuleNameLiterals: createResolver(system, options, {
         resolveImport: (...asked) => this.sources.resolveImport(...asked),
       }),
     });
@@ -98,7 +98,7 @@ export class EditorLanguage {
 
   /** Returns the signature and the doc comment of one completion. */
   meaningOfOffer(file: string, at: number, name: string): SymbolInfo | undefined {
-    return meaningOf(
+    return toSymbolInfo(
       this.service.getCompletionEntryDetails(pathOf(file), at, name, undefined, undefined, undefined, undefined),
     );
   }
@@ -106,7 +106,7 @@ export class EditorLanguage {
   /** Returns the signature and the doc comment of the symbol at a position, for a hover tooltip. */
   meaning(file: string, at: number): (SymbolInfo & { from: number; to: number }) | undefined {
     const found = this.service.getQuickInfoAtPosition(pathOf(file), at);
-    const meaning = meaningOf(found);
+    const meaning = toSymbolInfo(found);
     if (found === undefined || meaning === undefined) return undefined;
     const { start, length } = found.textSpan;
     return { ...meaning, from: start, to: start + length };
@@ -114,8 +114,8 @@ export class EditorLanguage {
 
   /** Returns the errors that would stop the grader from running the submission as `role`, and the warnings. */
   check(role: Role): { errors: Problem[]; warnings: readonly Problem[] } {
-    const demanded = this.declarations.services.find(({ name }) => name === role) ?? "raft";
-    const { diagnostics, contract, warnings } = findTypeErrors(this.sources, demanded, this.replica, "/");
+    const service = this.declarations.services.find(({ name }) => name === role) ?? "raft";
+    const { diagnostics, contract, warnings } = findTypeErrors(this.sources, service, this.replica, "/");
     return { errors: [...diagnostics, ...contract], warnings };
   }
 
@@ -133,7 +133,7 @@ export class EditorLanguage {
 
 const pathOf = (name: string): string => OWN_FOLDER + name;
 
-function meaningOf(found: ts.QuickInfo | ts.CompletionEntryDetails | undefined): SymbolInfo | undefined {
+function toSymbolInfo(found: ts.QuickInfo | ts.CompletionEntryDetails | undefined): SymbolInfo | undefined {
   if (found?.displayParts === undefined) return undefined;
   return {
     signature: ts.displayPartsToString(found.displayParts),

@@ -3,18 +3,18 @@ import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import * as ts from "typescript";
 import { isFile } from "../../base/disk";
-import { LANGUAGE } from "./declarations";
+import { LIB_FOLDER } from "./declarations";
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 const system: ts.System = {
   args: [],
   newLine: "\n",
   useCaseSensitiveFileNames: true,
-  write: nothing,
-  writeFile: nothing,
-  createDirectory: nothing,
-  exit: nothing,
+  write: noop,
+  writeFile: noop,
+  createDirectory: noop,
+  exit: noop,
   fileExists: isFile,
   directoryExists: existsSync,
   getDirectories: () => [],
@@ -23,7 +23,7 @@ const system: ts.System = {
   resolvePath: (path) => resolve(path),
   getCurrentDirectory: () => "/",
   // The compiler looks for the standard library's declarations next to this path.
-  getExecutingFilePath: () => `${LANGUAGE}/typescript.js`,
+  getExecutingFilePath: () => `${LIB_FOLDER}/typescript.js`,
 };
 
 /** Makes the compiler read files from memory. `setSys` exists, but TypeScript's public types omit it. */

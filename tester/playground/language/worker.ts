@@ -12,8 +12,8 @@ addEventListener("message", ({ data }: MessageEvent<ToLanguage>) => {
   const { written, method, given } = data;
   try {
     language!.take(written);
-    const answers = language![method] as (...given: Arguments<LanguageMethod>) => MethodResult<LanguageMethod>;
-    postMessage({ answer: answers.apply(language, given) } satisfies FromLanguage);
+    const handler = language![method] as (...given: Arguments<LanguageMethod>) => MethodResult<LanguageMethod>;
+    postMessage({ answer: handler.apply(language, given) } satisfies FromLanguage);
   } catch (error) {
     postMessage({ error: String(error) } satisfies FromLanguage);
   }

@@ -12,7 +12,7 @@ function filesIn(folder: string): string[] {
   return [...files.keys()].filter((name) => name.startsWith(`${normalizeSlashes(folder)}/`));
 }
 
-function missing(path: string): Error {
+function notFoundError(path: string): Error {
   return Object.assign(new Error(`no such file or folder: ${path}`), { code: "ENOENT" });
 }
 
@@ -23,7 +23,7 @@ export function existsSync(path: string): boolean {
 /** As in Node, this returns bytes unless the caller names an encoding. */
 export function readFileSync(path: string, encoding?: "utf8"): string | Uint8Array {
   const text = files.get(normalizeSlashes(path));
-  if (text === undefined) throw missing(path);
+  if (text === undefined) throw notFoundError(path);
   return encoding === undefined ? new TextEncoder().encode(text) : text;
 }
 
@@ -32,7 +32,7 @@ export function writeFileSync(path: string, text: string): void {
 }
 
 export function statSync(path: string): { isFile: () => boolean } {
-  if (!existsSync(path)) throw missing(path);
+  if (!existsSync(path)) throw notFoundError(path);
   return { isFile: () => files.has(normalizeSlashes(path)) };
 }
 

@@ -3,14 +3,14 @@
 export const sep = "/";
 
 function normalizePath(path: string): string {
-  const steps: string[] = [];
-  for (const step of path.split("/")) {
-    if (step === "..") {
-      if (steps.length > 0 && steps.at(-1) !== "..") steps.pop();
-      else if (!path.startsWith("/")) steps.push(step);
-    } else if (step !== "" && step !== ".") steps.push(step);
+  const segments: string[] = [];
+  for (const segment of path.split("/")) {
+    if (segment === "..") {
+      if (segments.length > 0 && segments.at(-1) !== "..") segments.pop();
+      else if (!path.startsWith("/")) segments.push(segment);
+    } else if (segment !== "" && segment !== ".") segments.push(segment);
   }
-  return (path.startsWith("/") ? "/" : "") + steps.join("/") || ".";
+  return (path.startsWith("/") ? "/" : "") + segments.join("/") || ".";
 }
 
 export const join = (...parts: string[]): string => normalizePath(parts.filter((part) => part !== "").join("/"));
@@ -29,7 +29,7 @@ export function dirname(path: string): string {
 
 export function relative(from: string, to: string): string {
   const [here, there] = [from, to].map((path) => resolve(path).split("/").filter(Boolean));
-  const shared = here.findIndex((step, i) => step !== there[i]);
+  const shared = here.findIndex((segment, i) => segment !== there[i]);
   const common = shared < 0 ? here.length : shared;
   return [...here.slice(common).map(() => ".."), ...there.slice(common)].join("/");
 }

@@ -1,8 +1,8 @@
 /** A browser replacement for `deflateRawSync` of `node:zlib`. */
 import { deflateSync, strToU8 } from "fflate";
-import { base64Of } from "../../base/text/base64";
+import { encodeBase64 } from "../../base/text/base64";
 
 export function deflateRawSync(text: string): { toString(as: "base64"): string } {
   const bytes = deflateSync(strToU8(text), { level: 6 });
-  return { toString: () => base64Of(bytes) };
+  return { toString: () => encodeBase64(bytes) };
 }

@@ -1,10 +1,10 @@
 /** The playground's form that selects the lab part, test and seeds. The browser remembers the selection. */
 import { find } from "../../report/element";
 import { SEED_FORMS } from "../../course/tiers";
-import { serversByHand } from "../../course/hand-rules";
+import { parseByHandSize } from "../../course/hand-rules";
 import type { Kit, ListedLab } from "../kit";
 import type { TestRequest } from "../messages";
-import { seedsIn } from "../seeds";
+import { parseSeedsField } from "../seeds";
 import { keep, loadGroup } from "./storage";
 
 export class TestChoice {
@@ -17,7 +17,7 @@ export class TestChoice {
   /** @param onLabChange is called with the initial lab part, and again whenever the lab part changes */
   constructor(
     private readonly labs: Kit["labs"],
-    private readonly changed: (lab: ListedLab) => void,
+    private readonly onLabChange: (lab: ListedLab) => void,
   ) {
     this.lab.replaceChildren(...labs.map(({ lab, title }) => new Option(`${lab.toUpperCase()}: ${title}`, lab)));
     const { lab, test, seeds = "quick" } = loadGroup("choice");
@@ -36,8 +36,8 @@ export class TestChoice {
 
   /** Returns the selection. If the seeds are invalid, it shows an error in the form and returns undefined. */
   read(): Omit<TestRequest, "files" | "columns"> | undefined {
-    this.takeToken(this.seeds.value.trim());
-    const seeds = seedsIn(this.seeds.value.trim());
+    this.selectToken(this.seeds.value.trim());
+    const seeds = parseSeedsField(this.seeds.value.trim());
     this.seeds.setCustomValidity(seeds === undefined ? `Enter a failure's token, ${SEED_FORMS}.` : "");
     this.seeds.reportValidity();
     return seeds && { lab: this.lab.value, test: this.test.value, ...seeds };
@@ -47,7 +47,7 @@ export class TestChoice {
    * Selects the run that a token names, such as `2a/initial-election/7`. Returns false if the page doesn't have that
    * test.
    */
-  takeToken(token: string): boolean {
+  selectToken(token: string): boolean {
     const [, lab, test, seed = ""] = /^([^/]+)\/([^/]+)\/(.+)$/.exec(token) ?? [];
     return this.set(lab, test, seed.includes("+") ? seed : `${seed}..${seed}`);
   }
@@ -55,7 +55,7 @@ export class TestChoice {
   private set(lab: string | undefined, test: string | undefined, seeds: string): boolean {
     const part = this.labs.find((each) => each.lab === lab);
     if (part === undefined) return false;
-    const isByHand = part.hand.sizes.includes(serversByHand(test ?? "") ?? 0);
+    const isByHand = part.hand.sizes.includes(parseByHandSize(test ?? "") ?? 0);
     const tests = [{ name: "", title: "all tests" }, ...part.tests];
     if (isByHand) tests.push({ name: test!, title: "driven by hand" });
     if (tests.every(({ name }) => name !== test)) return false;
@@ -66,7 +66,7 @@ export class TestChoice {
     if (part === this.part) return true;
     this.part = part;
     find("readme").innerHTML = part.readme;
-    this.changed(part);
+    this.onLabChange(part);
     return true;
   }
 }

@@ -6,13 +6,13 @@ import { EditorState, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, keymap } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import { basicSetup, EditorView } from "codemirror";
-import { languageHelp, type Ask } from "./language-help";
+import { languageHelp, type AskLanguage } from "./language-help";
 
 /**
  * Scrolls an unfocused editor without moving the page. CodeMirror would scroll both, which hides the cluster on a
  * phone.
  */
-function scrollsInside(view: EditorView, { head }: { head: number }): boolean {
+function scrollWithoutPage(view: EditorView, { head }: { head: number }): boolean {
   if (view.hasFocus) return false;
   view.scrollDOM.scrollTop = view.lineBlockAt(head).top - view.scrollDOM.clientHeight / 2;
   return true;
@@ -54,8 +54,8 @@ export class Editor {
    */
   constructor(
     parent: HTMLElement,
-    private readonly ask: Ask,
-    private readonly changed: (name: string, text: string) => void,
+    private readonly ask: AskLanguage,
+    private readonly onChange: (name: string, text: string) => void,
   ) {
     this.view = new EditorView({ parent });
   }
@@ -105,7 +105,7 @@ export class Editor {
 
   private newState(name: string, doc: string): EditorState {
     const listener = EditorView.updateListener.of((update) => {
-      if (update.docChanged) this.changed(name, update.state.doc.toString());
+      if (update.docChanged) this.onChange(name, update.state.doc.toString());
     });
     const label = EditorView.contentAttributes.of({ "aria-label": `Code in ${name}`, tabindex: "0" });
     const language = [javascript({ typescript: true }), syntaxHighlighting(classHighlighter)];
@@ -116,7 +116,7 @@ export class Editor {
       extensions: [
         basicSetup,
         EditorView.lineWrapping,
-        EditorView.scrollHandler.of(scrollsInside),
+        EditorView.scrollHandler.of(scrollWithoutPage),
         markedLine,
         keys,
         language,

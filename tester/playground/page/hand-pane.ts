@@ -2,10 +2,10 @@
  * The playground's Cluster tab, an animated picture of a cluster. It plays a recorded demo (a scene), or lets the user
  * drive their own servers by hand: each move, such as a crash or a cut link, reruns their code with all moves so far.
  */
-import { allowedMoves, serversByHand } from "../../course/hand-rules";
-import { BY_HAND_MAX_US, movesIn } from "../../engine/trace/moves";
+import { allowedMoves, parseByHandSize } from "../../course/hand-rules";
+import { BY_HAND_MAX_US, parseMoves } from "../../engine/trace/moves";
 import { RunAnimation } from "../../report/cluster-view/run-animation";
-import { momentOf, type Moment } from "../../report/cluster-view/moment";
+import { computeMoment, type Moment } from "../../report/cluster-view/moment";
 import type { SpriteTarget } from "../../report/cluster-view/sprite";
 import { button, find, onClick } from "../../report/element";
 import { ClusterViewer } from "../../report/cluster-view/page/cluster-view";
@@ -13,7 +13,7 @@ import type { MenuAction } from "../../report/cluster-view/page/menu";
 import type { RunOutcome } from "../../run/outcome";
 import { AFTERWARDS_US, cursorAt, Drive, type TimedMove } from "../hand/drive";
 import { Offers } from "../hand/offers";
-import { nameFor } from "../hand/test-name";
+import { testNameFor } from "../hand/test-name";
 import type { ListedLab } from "../kit";
 import type { DriveRequest, DriveResult } from "../messages";
 import type { DemoScene } from "../scenes/scene";
@@ -48,15 +48,15 @@ export class HandPane {
   private readonly view: ClusterViewer;
   private readonly record = new HandRecord(
     (atUs) => this.seek(atUs),
-    (place) => this.around.openPlace(place),
+    (place) => this.services.openPlace(place),
   );
-  private readonly form = new OperationForm((operation) => this.ask(operation));
+  private readonly form = new OperationForm((operation) => this.sendOperation(operation));
   private readonly servers = find<HTMLSelectElement>("servers");
   private readonly seed = find<HTMLInputElement>("seed");
   private lab!: ListedLab;
   /** The hand-driven run on the screen. It is undefined while a recorded scene is shown. */
   private current: CurrentRun | undefined;
-  private readonly undone: { drive: Drive; atUs: number }[] = [];
+  private readonly undoStack: { drive: Drive; atUs: number }[] = [];
   /**
    * The task queue. Each task starts after the previous one finishes, so it sees the run that the previous task
    * produced.
@@ -68,7 +68,7 @@ export class HandPane {
 
   constructor(
     private readonly scenes: readonly DemoScene[],
-    private readonly around: PageServices,
+    private readonly services: PageServices,
   ) {
     this.view = new ClusterViewer(find("picture"), RunAnimation.of(scenes[0].events), {
       actionsOf: (target, moment) => this.actionsOf(target, moment),
@@ -79,7 +79,7 @@ export class HandPane {
       onEnd: (how) => this.handleEnd(how),
     });
     find("scenes").append(...scenes.map((scene) => button(scene.title, () => this.playScene(scene))));
-    this.listen();
+    this.addListeners();
     this.showScene();
   }
 
@@ -98,8 +98,8 @@ export class HandPane {
   /** Shows the run that a token names. Returns false unless it is a hand-driven run whose only edits are its moves. */
   open(token: string): boolean {
     const [, lab, name = "", seed, text] = /^([^/]+)\/([^/]+)\/(\d+)\+u([^,]+)$/.exec(token) ?? [];
-    const servers = serversByHand(name) ?? 0;
-    const moves = text === undefined ? undefined : movesIn(text);
+    const servers = parseByHandSize(name) ?? 0;
+    const moves = text === undefined ? undefined : parseMoves(text);
     if (moves === undefined || lab !== this.lab.lab || !this.lab.hand.sizes.includes(servers)) return false;
     this.servers.value = String(servers);
     this.seed.value = seed;
@@ -109,9 +109,9 @@ export class HandPane {
 
   /** Clears the messages about an earlier version of the code. The picture of an outdated run stays. */
   codeChanged(): void {
-    const { current, around } = this;
-    if (current === undefined) return this.record.updateGaps(around.files());
-    const isOutdated = !isSameCode(current.request.files, around.files());
+    const { current, services } = this;
+    if (current === undefined) return this.record.updateGaps(services.files());
+    const isOutdated = !isSameCode(current.request.files, services.files());
     find("cluster").dataset["mode"] = isOutdated ? "outdated" : "hand";
     if (isOutdated) this.view.pause();
     if (isOutdated) this.record.say("Your code has changed since this run.");
@@ -122,20 +122,20 @@ export class HandPane {
     this.view.pause();
   }
 
-  private listen(): void {
+  private addListeners(): void {
     onClick("drive", () => this.begin(new Drive()));
     onClick("afresh", () => this.begin(new Drive()));
     onClick("recording", () =>
       this.enqueue(async () => {
-        this.around.remember(undefined);
+        this.services.remember(undefined);
         this.showScene();
       }),
     );
-    onClick("heal", () => this.make(() => [{ kind: "heal" }]));
+    onClick("heal", () => this.makeMoves(() => [{ kind: "heal" }]));
     onClick("undo", () => this.undo());
-    onClick("repeat", () => this.queue(({ drive }) => this.runTo(drive, this.now.atUs)));
+    onClick("repeat", () => this.enqueueForRun(({ drive }) => this.runTo(drive, this.now.atUs)));
     onClick("violation", () => this.view.seek(this.animation.last));
-    onClick("explain", () => this.around.explain(this.current!.outcome.token));
+    onClick("explain", () => this.services.explain(this.current!.outcome.token));
     for (const button of find("cluster").querySelectorAll<HTMLElement>("[data-ms]"))
       button.addEventListener("click", () => this.advance(Number(button.dataset["ms"]) * 1_000));
     for (const field of [this.servers, this.seed]) field.addEventListener("change", () => this.begin(new Drive()));
@@ -148,11 +148,11 @@ export class HandPane {
     find("save").addEventListener("submit", (event) => {
       event.preventDefault();
       title.setCustomValidity(
-        nameFor(title.value) === ""
+        testNameFor(title.value) === ""
           ? "The title needs a letter (a to z) or a digit, because it becomes the file name."
           : "",
       );
-      if (title.reportValidity()) this.queue((current) => this.save(current, title.value.trim()));
+      if (title.reportValidity()) this.enqueueForRun((current) => this.save(current, title.value.trim()));
     });
   }
 
@@ -161,7 +161,7 @@ export class HandPane {
   }
 
   private get now(): Moment {
-    const moment = momentOf(this.animation, this.view.player.cursor);
+    const moment = computeMoment(this.animation, this.view.player.cursor);
     return { ...moment, atUs: Math.round(moment.atUs) };
   }
 
@@ -173,7 +173,7 @@ export class HandPane {
   }
 
   /** True if no move is possible, because a recorded scene is shown or the cursor is at the end of a failed run. */
-  private get isOver(): boolean {
+  private get cannotMove(): boolean {
     const { current, animation } = this;
     return (
       current === undefined || (current.outcome.verdict !== "pass" && this.view.player.cursor.place === animation.last)
@@ -204,10 +204,10 @@ export class HandPane {
   }
 
   private actionsOf(target: SpriteTarget, moment: Moment): MenuAction[] {
-    if (this.isOver) return [];
+    if (this.cannotMove) return [];
     return this.current!.offers.at(target, moment).map(({ label, move }) => ({
       label,
-      run: () => this.make(() => [move()]),
+      run: () => this.makeMoves(() => [move()]),
     }));
   }
 
@@ -220,7 +220,7 @@ export class HandPane {
   }
 
   /** Queues a task that runs only if a hand-driven run is on the screen when the task starts. */
-  private queue(task: (current: CurrentRun) => Promise<unknown>): void {
+  private enqueueForRun(task: (current: CurrentRun) => Promise<unknown>): void {
     this.enqueue(async () => this.current && task(this.current));
   }
 
@@ -232,7 +232,7 @@ export class HandPane {
     this.enqueue(async () => {
       const setting = { lab: this.lab.lab, servers: Number(this.servers.value), seed: Number(this.seed.value) };
       if (!(await this.runTo(drive, drive.timed.at(-1)?.atUs ?? 0, setting))) return;
-      this.undone.length = 0;
+      this.undoStack.length = 0;
       find("undo").ariaDisabled = "true";
       if (plays && !reducedMotion.matches) this.view.play();
     });
@@ -244,8 +244,8 @@ export class HandPane {
     atUs: number,
     setting: Pick<DriveRequest, "lab" | "servers" | "seed"> = this.current!.request,
   ): Promise<boolean> {
-    const request = { ...setting, files: this.around.files(), moves: drive.moves };
-    const result = await this.around.run(request);
+    const request = { ...setting, files: this.services.files(), moves: drive.moves };
+    const result = await this.services.run(request);
     if (request.lab !== this.lab.lab) return false;
     if ("problem" in result) {
       this.record.say(result.problem, "problem");
@@ -255,12 +255,12 @@ export class HandPane {
     const { violation } = outcome;
     if (violation?.todo !== undefined && drive.timed.length === 0) {
       if (this.current !== undefined) this.showScene();
-      this.record.showGaps(violation.todo, this.around.files());
+      this.record.showGaps(violation.todo, this.services.files());
       return false;
     }
     const animation = RunAnimation.of(events, states);
     this.current = { request, drive, outcome, offers: new Offers(this.lab.hand, drive, animation) };
-    this.around.remember(drive.timed.length === 0 ? undefined : outcome.token);
+    this.services.remember(drive.timed.length === 0 ? undefined : outcome.token);
     this.record.show(drive, outcome, request.files, animation.name);
     // Reaching a `todo` isn't a violation, so the picture doesn't mark it as one.
     const violations = violation === undefined || violation.todo !== undefined ? [] : [violation];
@@ -275,24 +275,24 @@ export class HandPane {
   }
 
   /** Makes moves at the cursor. They replace all later moves. */
-  private make(movesAt: (atUs: number, current: CurrentRun) => TimedMove["move"][]): void {
+  private makeMoves(movesAt: (atUs: number, current: CurrentRun) => TimedMove["move"][]): void {
     this.view.pause();
-    this.queue(async (current) => {
-      if (this.isOver) return;
+    this.enqueueForRun(async (current) => {
+      if (this.cannotMove) return;
       const { drive } = current;
       const before = { drive, atUs: this.now.atUs };
-      const atUs = drive.instantAt(this.animation.events, this.view.player.cursor.place, before.atUs);
+      const atUs = drive.timeForMove(this.animation.events, this.view.player.cursor.place, before.atUs);
       if (!(await this.runTo(drive.with(atUs, movesAt(atUs, current)), atUs))) return;
-      this.undone.push(before);
+      this.undoStack.push(before);
       find("undo").ariaDisabled = "false";
     });
   }
 
   private undo(): void {
-    this.queue(async () => {
-      const before = this.undone.at(-1);
-      if (before !== undefined && (await this.runTo(before.drive, before.atUs))) this.undone.pop();
-      find("undo").ariaDisabled = String(this.undone.length === 0);
+    this.enqueueForRun(async () => {
+      const before = this.undoStack.at(-1);
+      if (before !== undefined && (await this.runTo(before.drive, before.atUs))) this.undoStack.pop();
+      find("undo").ariaDisabled = String(this.undoStack.length === 0);
     });
   }
 
@@ -300,8 +300,8 @@ export class HandPane {
    * A clerk runs one operation at a time. The operation goes to the first idle clerk of its class, or else to a new
    * clerk.
    */
-  private ask({ client, op, args }: TypedOperation): void {
-    this.make((atUs, { drive, request }) => {
+  private sendOperation({ client, op, args }: TypedOperation): void {
+    this.makeMoves((atUs, { drive, request }) => {
       const classes = drive.upTo(atUs).flatMap(({ move }) => (move.kind === "clerk" ? [move.client] : []));
       const busy = this.now.clerks
         .filter(({ call, result }) => call !== "" && result === undefined)
@@ -314,9 +314,9 @@ export class HandPane {
 
   private advance(us: number): void {
     this.view.pause();
-    this.queue(async ({ drive, outcome }) => {
+    this.enqueueForRun(async ({ drive, outcome }) => {
       const untilUs = this.now.atUs + us;
-      if (untilUs > drive.endUs && outcome.verdict === "pass") await this.runTo(drive.lasting(untilUs), untilUs);
+      if (untilUs > drive.endUs && outcome.verdict === "pass") await this.runTo(drive.extendedTo(untilUs), untilUs);
       this.seek(untilUs);
     });
   }
@@ -332,12 +332,12 @@ export class HandPane {
     if (current === undefined && isRequested && how === "play") view.seek(0);
     if (current === undefined) return isRequested && how === "play";
     const { drive, outcome } = current;
-    // `news` lists the events that change the picture. Its last entry is always the end of the run, so skip that one.
-    const isChanging = animation.events[animation.news.at(-2) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
+    // `notablePlaces` lists the events that change the picture. Its last entry is always the end of the run, so skip that one.
+    const isChanging = animation.events[animation.notablePlaces.at(-2) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
     if (outcome.verdict !== "pass" || drive.endUs >= BY_HAND_MAX_US || !(isRequested || isChanging)) return false;
-    this.queue(async () => {
+    this.enqueueForRun(async () => {
       const { player } = view;
-      if (!(await this.runTo(drive.lasting(drive.endUs + 1), this.now.atUs))) return view.pause();
+      if (!(await this.runTo(drive.extendedTo(drive.endUs + 1), this.now.atUs))) return view.pause();
       if (this.isAtEnd) return;
       if (player.mode === "run") view.play();
       else if (how === "step") view.stepTurn(1);
@@ -346,7 +346,7 @@ export class HandPane {
   }
 
   private async save({ request }: CurrentRun, title: string): Promise<void> {
-    const result = await this.around.run({ ...request, title });
+    const result = await this.services.run({ ...request, title });
     if ("problem" in result) return this.record.say(result.problem, "problem");
     const { path, text } = result.file!;
     saveAs(path.slice(path.lastIndexOf("/") + 1), new Blob([text], { type: "application/octet-stream" }));

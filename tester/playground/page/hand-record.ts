@@ -3,13 +3,13 @@
  * the run, and a shareable link.
  */
 import { shownLines } from "../../base/text/shown";
-import { secondsOf, type NodeId } from "../../engine/trace/event";
+import { formatSeconds, type NodeId } from "../../engine/trace/event";
 import { button, element, find } from "../../report/element";
 import type { RunOutcome } from "../../run/outcome";
 import { gapsIn } from "../gaps";
 import type { Drive } from "../hand/drive";
-import { wordsOf } from "../hand/move-words";
-import { fragmentOf } from "../link";
+import { describeMove } from "../hand/move-words";
+import { encodeFragment } from "../link";
 import type { EditorFiles } from "./zip";
 
 export class HandRecord {
@@ -54,7 +54,7 @@ export class HandRecord {
   }
 
   showVerdict(outcome: RunOutcome): void {
-    this.say(verdictOf(outcome), outcome.verdict);
+    this.say(describeVerdict(outcome), outcome.verdict);
   }
 
   show(drive: Drive, outcome: RunOutcome, files: EditorFiles, name: (node: NodeId) => string): void {
@@ -62,10 +62,10 @@ export class HandRecord {
     this.showVerdict(outcome);
     find("token").textContent = token;
     find("hash").textContent = traceHash;
-    find<HTMLAnchorElement>("hand-link").href = fragmentOf({ token, files });
+    find<HTMLAnchorElement>("hand-link").href = encodeFragment({ token, files });
     find("saved").replaceChildren();
     this.items = drive.timed.map(({ atUs, move }) => {
-      const link = button(`${secondsOf(atUs)}  ${wordsOf(move, name)}`, () => this.goTo(atUs));
+      const link = button(`${formatSeconds(atUs)}  ${describeMove(move, name)}`, () => this.goTo(atUs));
       return { atUs, item: element("li", "", link) };
     });
     find("moves").replaceChildren(...this.items.map(({ item }) => item));
@@ -96,9 +96,10 @@ export class HandRecord {
   }
 }
 
-function verdictOf({ violation, reason, stats }: RunOutcome): string {
-  if (violation === undefined) return reason ?? `Your servers break no law in the first ${secondsOf(stats.virtualUs)}.`;
+function describeVerdict({ violation, reason, stats }: RunOutcome): string {
+  if (violation === undefined)
+    return reason ?? `Your servers break no law in the first ${formatSeconds(stats.virtualUs)}.`;
   if (violation.todo !== undefined)
-    return `You still have to write ${violation.todo.what}, so the run stops at ${secondsOf(violation.atUs)}.`;
-  return `At ${secondsOf(violation.atUs)}, your servers break the law "${violation.title}".`;
+    return `You still have to write ${violation.todo.what}, so the run stops at ${formatSeconds(violation.atUs)}.`;
+  return `At ${formatSeconds(violation.atUs)}, your servers break the law "${violation.title}".`;
 }

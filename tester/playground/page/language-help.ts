@@ -14,7 +14,7 @@ import type { MethodResult, Arguments, LanguageMethod } from "../language/messag
 import { element } from "../../report/element";
 
 /** Calls a method of the TypeScript service in its worker. */
-export type Ask = <M extends LanguageMethod>(method: M, ...given: Arguments<M>) => Promise<MethodResult<M>>;
+export type AskLanguage = <M extends LanguageMethod>(method: M, ...args: Arguments<M>) => Promise<MethodResult<M>>;
 
 /** The editor checks for errors after the user has stopped typing for this long. */
 const PAUSE_MS = 500;
@@ -34,8 +34,8 @@ const ICONS: Readonly<Record<string, string>> = {
   string: "text",
 };
 
-export function languageHelp(file: string, ask: Ask): Extension {
-  const offer = (context: CompletionContext): Promise<CompletionResult | null> => offersFor(context, file, ask);
+export function languageHelp(file: string, ask: AskLanguage): Extension {
+  const offer = (context: CompletionContext): Promise<CompletionResult | null> => fetchCompletions(context, file, ask);
   return [
     autocompletion({ override: [offer] }),
     hoverTooltip(async (_, at) => {
@@ -50,7 +50,11 @@ export function languageHelp(file: string, ask: Ask): Extension {
   ];
 }
 
-async function offersFor(context: CompletionContext, file: string, ask: Ask): Promise<CompletionResult | null> {
+async function fetchCompletions(
+  context: CompletionContext,
+  file: string,
+  ask: AskLanguage,
+): Promise<CompletionResult | null> {
   const { pos, explicit } = context;
   // Offer completions within a word, after a dot (for members), and after a quote (for RPC method names).
   if (!explicit && context.matchBefore(/[\w$."']$/) === null) return null;

@@ -21,8 +21,8 @@ export class LanguageWorker {
     ...given: Arguments<M>
   ): Promise<MethodResult<M>> {
     return new Promise((resolve, reject) => {
-      this.waiting.push((heard) =>
-        "error" in heard ? reject(new Error(heard.error)) : resolve(heard.answer as MethodResult<M>),
+      this.waiting.push((reply) =>
+        "error" in reply ? reject(new Error(reply.error)) : resolve(reply.answer as MethodResult<M>),
       );
       this.worker.postMessage({ kind: "ask", written, method, given } satisfies ToLanguage);
     });

@@ -2,16 +2,16 @@
  * The entry point of the playground, a web page on which a student edits a submission, runs its tests, drives its
  * servers by hand, and views timelines. Nothing leaves the browser.
  */
-import { showProblem, type Problem } from "../../submission/compiler/problem";
+import { formatProblem, type Problem } from "../../submission/compiler/problem";
 import type { Role } from "../../submission/compiler/compile";
 import { find, onClick } from "../../report/element";
 import type { Kit } from "../kit";
 import type { EditedSubmission } from "../language/language";
-import { linkedIn, type Linked } from "../link";
+import { parseFragment, type LinkedRun } from "../link";
 import type { TestRequest, Assets, FromSuite } from "../messages";
 import { TestChoice } from "./choice";
 import { HandPane } from "./hand-pane";
-import type { Ask } from "./language-help";
+import type { AskLanguage } from "./language-help";
 import type { LanguageWorker } from "./language-worker";
 import { ResultsPane } from "./results";
 import { SidePane } from "./side-pane";
@@ -47,10 +47,10 @@ class Playground {
    */
   constructor(
     kit: Kit,
-    private readonly linked: Linked | undefined,
+    private readonly linked: LinkedRun | undefined,
     private readonly language: Promise<LanguageWorker>,
   ) {
-    const ask: Ask = async (method, ...args) =>
+    const ask: AskLanguage = async (method, ...args) =>
       (await language).ask(this.toSubmission(this.workspace.files), method, ...args);
     this.workspace = new Workspace(kit, linked?.files, ask, () => this.codeChanged());
     this.hand = new HandPane(kit.scenes, {
@@ -68,7 +68,7 @@ class Playground {
     find("choice").addEventListener("submit", (event) => {
       event.preventDefault();
       const typed = find<HTMLInputElement>("seeds").value.trim();
-      if (!this.drive(typed)) this.begin();
+      if (!this.drive(typed)) this.runTests();
     });
     addEventListener("keydown", (event) => this.handleKey(event), { capture: true });
     onClick("stop", () => {
@@ -80,7 +80,7 @@ class Playground {
   }
 
   start(assets: Assets): void {
-    this.suite = new SuiteWorker(assets, (message) => this.hear(message));
+    this.suite = new SuiteWorker(assets, (message) => this.handleMessage(message));
     this.setRunning(false, "Ready");
     document.body.dataset["ready"] = "true";
     find<HTMLButtonElement>("drive").disabled = false;
@@ -90,7 +90,7 @@ class Playground {
 
   /** Opens a hand-driven run in the Cluster tab, where the user can continue it. Returns false for any other token. */
   private drive(token: string): boolean {
-    if (!this.choice.takeToken(token) || !this.hand.open(token)) return false;
+    if (!this.choice.selectToken(token) || !this.hand.open(token)) return false;
     this.side.show("Cluster");
     return true;
   }
@@ -109,11 +109,11 @@ class Playground {
 
   private replay(token: string): void {
     this.stop.click();
-    if (this.choice.takeToken(token)) this.begin();
-    else say(`The playground doesn't have the test for ${token}. Replay it on the command line.`);
+    if (this.choice.selectToken(token)) this.runTests();
+    else showStatus(`The playground doesn't have the test for ${token}. Replay it on the command line.`);
   }
 
-  private begin(): void {
+  private runTests(): void {
     const chosen = this.choice.read();
     if (chosen === undefined) return;
     this.discardResults();
@@ -133,7 +133,7 @@ class Playground {
     this.workspace.mark(undefined);
     find("outdated").hidden = true;
     find("results").hidden = true;
-    say("Ready");
+    showStatus("Ready");
   }
 
   /** Leaves the results on the screen while the user edits the code, but marks them as outdated. */
@@ -142,13 +142,13 @@ class Playground {
     find("outdated").hidden = this.request === undefined || isSameCode(this.request.files, this.workspace.files);
   }
 
-  private hear(message: FromSuite): void {
+  private handleMessage(message: FromSuite): void {
     if (message.kind === "text") return this.results.notes.add(message.text);
     if (message.kind === "warnings") return this.results.warnings.add(`${message.text}\n`);
     if (message.kind === "tests") return this.results.expect(message.tests);
     if (message.kind === "result") return this.results.show(message.row);
     if (message.kind === "first") return this.results.putFirst(message.name);
-    if (message.kind === "progress") return say(`${message.done} of ${message.total} runs done`);
+    if (message.kind === "progress") return showStatus(`${message.done} of ${message.total} runs done`);
     if (message.kind === "page") return this.showPage(message);
     const { ran } = message;
     const state = ran?.status ?? "No tests ran.";
@@ -179,13 +179,13 @@ class Playground {
   private async showTypeCheck(request: TestRequest, role: Role): Promise<void> {
     const { errors, warnings } = await (await this.language).ask(this.toSubmission(request.files), "check", role);
     if (request !== this.request) return;
-    const lineOf = (each: Problem): string => showProblem({ ...each, file: each.file && `starter/${each.file}` });
+    const lineOf = (each: Problem): string => formatProblem({ ...each, file: each.file && `starter/${each.file}` });
     for (const each of warnings) this.results.warnings.add(`${lineOf(each)}\n`);
     if (errors.length === 0) return;
     this.results.errors.add(
       ["The grader awards no points until you fix these type errors:", ...errors.map(lineOf)].join("\n"),
     );
-    say("Type errors");
+    showStatus("Type errors");
   }
 
   private setRunning(isRunning: boolean, state: string): void {
@@ -193,7 +193,7 @@ class Playground {
     on.disabled = false;
     if (document.activeElement === off) on.focus();
     off.disabled = true;
-    say(state);
+    showStatus(state);
   }
 
   /** Follows a link in a report: a source location or a token. */
@@ -209,17 +209,17 @@ class Playground {
   }
 }
 
-function say(text: string): void {
+function showStatus(text: string): void {
   find("state").textContent = text;
 }
 
 async function begin(): Promise<void> {
   if (location.protocol === "file:")
-    return say("The playground needs a web server, and can't run from a file. Open it at its http:// address.");
+    return showStatus("The playground needs a web server, and can't run from a file. Open it at its http:// address.");
   // Start with the largest download.
   const esbuild = loadWasm("esbuild.wasm");
   const kit = await loadKit();
-  const linked = linkedIn(location.hash);
+  const linked = parseFragment(location.hash);
   if (linked === undefined && location.hash.startsWith("#run=")) throw new Error("the link is incomplete");
   // Opening another playground link in this tab changes only the URL's fragment, so the browser wouldn't reload the
   // page.
@@ -230,5 +230,5 @@ async function begin(): Promise<void> {
 }
 
 begin().catch((error: unknown) => {
-  say(`The playground can't start: ${String(error)}`);
+  showStatus(`The playground can't start: ${String(error)}`);
 });

@@ -2,12 +2,12 @@
  * The playground's form that makes a clerk (a client) send an operation to the lab part's service, in a hand-driven
  * run.
  */
-import { parsedJson } from "../../base/text/json";
+import { tryParseJson } from "../../base/text/json";
 import type { Json } from "../../engine/trace/json-value";
 import type { HandRules } from "../../course/hand-rules";
 import { element, find } from "../../report/element";
 
-const SIMPLE = ["string", "number", "boolean"];
+const PRIMITIVE_TYPES = ["string", "number", "boolean"];
 
 export interface TypedOperation {
   /** The client class that has this operation, or "" for the service's own clerk. */
@@ -22,13 +22,13 @@ export class OperationForm {
   private offered: { client: string; op: string; takes: [name: string, type: string][] }[] = [];
   private inputs: HTMLInputElement[] = [];
 
-  constructor(ask: (operation: TypedOperation) => void) {
+  constructor(onSubmit: (operation: TypedOperation) => void) {
     this.choice.addEventListener("change", () => this.showArguments());
     this.form.addEventListener("submit", (event) => {
       event.preventDefault();
       const { client, op, takes } = this.offered[this.choice.selectedIndex];
-      const args = takes.map(([, type], i) => read(this.inputs[i], type));
-      if (this.form.reportValidity()) ask({ client, op, args: args as Json[] });
+      const args = takes.map(([, type], i) => parseField(this.inputs[i], type));
+      if (this.form.reportValidity()) onSubmit({ client, op, args: args as Json[] });
     });
   }
 
@@ -48,7 +48,7 @@ export class OperationForm {
     const before = new Map(this.inputs.map(({ name, value }) => [name, value]));
     this.inputs = this.offered[this.choice.selectedIndex].takes.map(([name, type], i) => {
       const value = before.get(name) ?? (type === "number" ? "0" : type !== "string" ? "" : i === 0 ? "x" : "1");
-      const size = SIMPLE.includes(type) ? 5 : 28;
+      const size = PRIMITIVE_TYPES.includes(type) ? 5 : 28;
       const input = Object.assign(element("input"), {
         name,
         value,
@@ -68,10 +68,10 @@ export class OperationForm {
  * Parses a field: a string as typed, any other type as JSON. If it is invalid, sets the field's error and returns
  * undefined.
  */
-function read(input: HTMLInputElement, type: string): Json | undefined {
+function parseField(input: HTMLInputElement, type: string): Json | undefined {
   if (type === "string") return input.value;
-  const isSimple = SIMPLE.includes(type);
-  const value = parsedJson(input.value) as Json | undefined;
+  const isSimple = PRIMITIVE_TYPES.includes(type);
+  const value = tryParseJson(input.value) as Json | undefined;
   if (isSimple ? typeof value === type : value !== undefined) return value;
   input.setCustomValidity(isSimple ? `Enter a ${type}.` : `Enter JSON of type ${type}.`);
   return undefined;

@@ -11,7 +11,7 @@ const COLOUR = /\x1b\[(\d+)m/;
 const LINK = /(starter\/[\w./-]+\.m?ts:\d+(?::\d+)?|(?<![\w/.:-])[a-z\d-]*[a-z][a-z\d-]*\/[a-z\d-]+\/\d+(?:\+\S*\w)?)/;
 
 /** Maps each reset code to the codes that it turns off. */
-const ENDS: Readonly<Record<string, RegExp>> = { "22": /^[12]$/, "39": /^(3|9)\d$/ };
+const RESETS: Readonly<Record<string, RegExp>> = { "22": /^[12]$/, "39": /^(3|9)\d$/ };
 
 export class ReportView {
   private colours: string[] = [];
@@ -19,7 +19,7 @@ export class ReportView {
   /** @param onLinkClick is called with the source location or token that the user clicks */
   constructor(
     private readonly host: HTMLElement,
-    private readonly follow: (link: string) => void,
+    private readonly onLinkClick: (link: string) => void,
   ) {}
 
   /** The number of characters that fit on a line. The element must be visible. */
@@ -37,22 +37,22 @@ export class ReportView {
   }
 
   add(text: string): void {
-    text.split(COLOUR).forEach((piece, i) => (i % 2 === 0 ? this.put(piece) : this.paint(piece)));
+    text.split(COLOUR).forEach((piece, i) => (i % 2 === 0 ? this.appendText(piece) : this.applyColourCode(piece)));
   }
 
-  private paint(code: string): void {
-    const ends = ENDS[code];
+  private applyColourCode(code: string): void {
+    const ends = RESETS[code];
     if (ends === undefined) this.colours.push(code);
     else this.colours = this.colours.filter((each) => !ends.test(each));
   }
 
-  private put(text: string): void {
+  private appendText(text: string): void {
     text.split(LINK).forEach((piece, i) => {
       if (piece === "") return;
       const made = element(i % 2 === 0 ? "span" : "button");
       made.textContent = piece;
       made.className = this.colours.map((code) => `colour-${code}`).join(" ");
-      if (i % 2 === 1) made.addEventListener("click", () => this.follow(piece));
+      if (i % 2 === 1) made.addEventListener("click", () => this.onLinkClick(piece));
       this.host.append(made);
     });
   }

@@ -34,7 +34,7 @@ class Group {
     label.addEventListener("click", () => this.heading.querySelector("button")?.click());
     this.item.dataset["verdict"] = verdict;
     this.item.append(label, element("div", "", this.heading, this.details), this.report);
-    this.lead(first);
+    this.setRepresentative(first);
   }
 
   /** @param isExtraRun true if the test itself has passed, and this row is for an extra run of it with more faults */
@@ -49,7 +49,7 @@ class Group {
     this.count.textContent = count === 1 ? `${row.title} ${row.note}` : counts.join(" and ");
   }
 
-  lead(row: TestRow): void {
+  setRepresentative(row: TestRow): void {
     this.heading.replaceChildren(this.link(row, row.cause));
     const report = new ReportView(this.report, this.actions.follow);
     report.clear();
@@ -105,7 +105,7 @@ export class ResultsPane {
   /** Moves a test's group to the top, and makes that test its representative. */
   putFirst(name: string): void {
     const { row, group } = this.rows.get(name)!;
-    group.lead(row);
+    group.setRepresentative(row);
     find("tests").prepend(group.item);
   }
 

@@ -1,6 +1,6 @@
 /** The pane beside the code. It shows the cluster, the README or a run's timeline. */
 import { element, find, onClick } from "../../report/element";
-import { fragmentOf, type Linked } from "../link";
+import { encodeFragment, type LinkedRun } from "../link";
 import { Tabs } from "./tabs";
 
 export class SidePane {
@@ -14,11 +14,11 @@ export class SidePane {
    * @param onClusterHidden is called when another tab covers the cluster
    */
   constructor(
-    follow: (place: string) => void,
-    private readonly clusterHidden: () => void,
+    onPlaceClick: (place: string) => void,
+    private readonly onClusterHidden: () => void,
   ) {
     addEventListener("message", ({ source, data }) => {
-      if (source === this.iframe?.contentWindow) follow(String(data));
+      if (source === this.iframe?.contentWindow) onPlaceClick(String(data));
     });
     find("enlarge").hidden = !document.fullscreenEnabled;
     onClick("enlarge", () => void this.iframe?.requestFullscreen());
@@ -28,18 +28,18 @@ export class SidePane {
   show(name: string): void {
     this.currentTab = name;
     this.tabs.show(["Cluster", "README", ...(this.iframe === undefined ? [] : ["Timeline"])], name);
-    if (name !== "Cluster") this.clusterHidden();
+    if (name !== "Cluster") this.onClusterHidden();
     // Don't use `hidden`: Chromium leaves an iframe blank after it has been hidden.
     find("side").dataset["shows"] = name;
   }
 
-  draw(page: string, run: Linked): void {
+  draw(page: string, run: LinkedRun): void {
     this.iframe = element("iframe");
     this.iframe.title = "Timeline of the run";
     this.iframe.sandbox.add("allow-scripts");
     this.iframe.srcdoc = page;
     find("timeline").replaceChildren(this.iframe);
-    Object.assign(find("link"), { href: fragmentOf(run), textContent: `Link with your code: ${run.token}` });
+    Object.assign(find("link"), { href: encodeFragment(run), textContent: `Link with your code: ${run.token}` });
     this.show("Timeline");
   }
 

@@ -5,11 +5,11 @@ import { startWorker } from "../start-worker";
 export class SuiteWorker {
   private worker: Worker;
   /** The callbacks of the hand-driven runs that are waiting for a reply, oldest first. */
-  private readonly driving: ((result: DriveResult) => void)[] = [];
+  private readonly pendingDrives: ((result: DriveResult) => void)[] = [];
 
   constructor(
     private readonly assets: Assets,
-    private readonly hear: (message: FromSuite) => void,
+    private readonly onMessage: (message: FromSuite) => void,
   ) {
     this.worker = this.start();
   }
@@ -25,20 +25,20 @@ export class SuiteWorker {
 
   drive(asked: DriveRequest): Promise<DriveResult> {
     this.worker.postMessage({ kind: "drive", asked } satisfies ToSuite);
-    return new Promise((resolve) => this.driving.push(resolve));
+    return new Promise((resolve) => this.pendingDrives.push(resolve));
   }
 
   /** Kills the worker and its runners, and starts a new worker. */
   stop(): void {
     this.worker.terminate();
-    for (const answer of this.driving.splice(0)) answer({ problem: "Stopped." });
+    for (const answer of this.pendingDrives.splice(0)) answer({ problem: "Stopped." });
     this.worker = this.start();
   }
 
   private start(): Worker {
     const worker = startWorker(this.assets.worker, "suite");
     worker.addEventListener("message", ({ data }: MessageEvent<FromSuite | FromDriver>) =>
-      data.kind === "driven" ? this.driving.shift()?.(data.driven) : this.hear(data),
+      data.kind === "driven" ? this.pendingDrives.shift()?.(data.driven) : this.onMessage(data),
     );
     worker.postMessage({ kind: "assets", assets: this.assets } satisfies ToSuite);
     return worker;

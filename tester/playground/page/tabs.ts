@@ -5,20 +5,20 @@ import { button } from "../../report/element";
 export class Tabs {
   constructor(
     private readonly list: HTMLElement,
-    private readonly choose: (name: string) => void,
+    private readonly onChoose: (name: string) => void,
   ) {}
 
   /** Redraws the tabs. If one of them had the focus, the chosen tab gets it. */
   show(names: readonly string[], chosen: string): void {
     const hasFocus = this.list.contains(document.activeElement);
     const tabs = names.map((name, i) => {
-      const tab = button(name, () => this.choose(name));
+      const tab = button(name, () => this.onChoose(name));
       tab.tabIndex = name === chosen ? 0 : -1;
       tab.setAttribute("role", "tab");
       tab.setAttribute("aria-selected", String(name === chosen));
       tab.addEventListener("keydown", ({ key }) => {
         const step = { ArrowLeft: -1, ArrowRight: 1 }[key];
-        if (step !== undefined) this.choose(names.at((i + step) % names.length)!);
+        if (step !== undefined) this.onChoose(names.at((i + step) % names.length)!);
       });
       return tab;
     });

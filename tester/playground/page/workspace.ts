@@ -4,13 +4,13 @@
  */
 import { find, onClick } from "../../report/element";
 import { foldName } from "../../submission/file-name";
-import { whyNotName } from "../../submission/take";
-import { filesIn } from "../chosen-files";
+import { whyInvalidName } from "../../submission/take";
+import { readChosenFiles } from "../chosen-files";
 import { gapsIn } from "../gaps";
 import type { Kit, ListedLab } from "../kit";
 import type { MarkedLine } from "../messages";
 import { Editor } from "./editor";
-import type { Ask } from "./language-help";
+import type { AskLanguage } from "./language-help";
 import { keep, loadGroup, type StorageGroup } from "./storage";
 import { Tabs } from "./tabs";
 import { download, type EditorFiles } from "./zip";
@@ -20,7 +20,7 @@ export class Workspace {
   lab!: ListedLab;
   private readonly editor: Editor;
   /** The files that the browser refused to store. */
-  private readonly unkept = new Map<StorageGroup, EditorFiles>();
+  private readonly unsaved = new Map<StorageGroup, EditorFiles>();
   private readonly tabs = new Tabs(find("files"), (name) => this.open(name));
   private readonly example = find<HTMLSelectElement>("example");
 
@@ -31,22 +31,22 @@ export class Workspace {
   constructor(
     private readonly kit: Kit,
     private readonly linked: EditorFiles | undefined,
-    ask: Ask,
-    private readonly changed: () => void,
+    ask: AskLanguage,
+    private readonly onChange: () => void,
   ) {
     this.editor = new Editor(find("editor"), ask, (name, text) => this.change({ [name]: text }));
     this.example.append(...Object.keys(kit.examples).map((name) => new Option(name)));
     find("examples").hidden = this.example.length === 1 || linked !== undefined;
     find("linked").hidden = linked === undefined;
-    this.listen();
+    this.addListeners();
   }
 
   /** Opens a lab part's submission at the part's first `todo`. Each protocol has a separate submission. */
   setLab(lab: ListedLab): void {
-    const isOther = lab.starter !== this.lab?.starter;
+    const isOtherStarter = lab.starter !== this.lab?.starter;
     this.lab = lab;
-    if (isOther) this.editor.forget();
-    if (isOther) this.load();
+    if (isOtherStarter) this.editor.forget();
+    if (isOtherStarter) this.load();
     const name = lab.files.find((each) => each in this.files) ?? this.editor.name;
     this.open(name);
     const [gap] = gapsIn({ [name]: this.files[name] }, lab.lab);
@@ -82,14 +82,17 @@ export class Workspace {
    * The code from a link or an example, if the editor is showing either. This code never overwrites the user's stored
    * code.
    */
-  private get foreign(): EditorFiles | undefined {
+  private get externalFiles(): EditorFiles | undefined {
     return this.linked ?? this.kit.examples[this.example.value];
   }
 
-  private listen(): void {
+  private addListeners(): void {
     const upload = find<HTMLInputElement>("upload");
     onClick("open", () => upload.click());
-    upload.addEventListener("change", () => void this.take([...upload.files!]).finally(() => (upload.value = "")));
+    upload.addEventListener(
+      "change",
+      () => void this.openUploads([...upload.files!]).finally(() => (upload.value = "")),
+    );
     onClick("download", () => download(this.files));
     onClick("restart", () => this.startOver());
     onClick("add", () => this.add());
@@ -103,14 +106,14 @@ export class Workspace {
     // Reload the files when another tab changes them, or when the user navigates back to this page.
     for (const event of ["storage", "pageshow"])
       addEventListener(event, () => {
-        if (this.foreign === undefined && find("unkept").hidden) this.load();
+        if (this.externalFiles === undefined && find("unkept").hidden) this.load();
       });
   }
 
   private load(): void {
-    this.files = this.foreign ?? { ...this.starter, ...loadGroup(this.group), ...this.unkept.get(this.group) };
+    this.files = this.externalFiles ?? { ...this.starter, ...loadGroup(this.group), ...this.unsaved.get(this.group) };
     this.show();
-    this.changed();
+    this.onChange();
   }
 
   private show(): void {
@@ -121,12 +124,12 @@ export class Workspace {
   private change(changes: Partial<EditorFiles>): void {
     const texts = Object.entries({ ...this.files, ...changes }).filter(([, text]) => text !== undefined);
     this.files = Object.fromEntries(texts) as EditorFiles;
-    if (this.foreign === undefined && !keep(this.group, changes)) this.keepHere();
-    this.changed();
+    if (this.externalFiles === undefined && !keep(this.group, changes)) this.rememberUnsaved();
+    this.onChange();
   }
 
-  private keepHere(): void {
-    this.unkept.set(this.group, this.files);
+  private rememberUnsaved(): void {
+    this.unsaved.set(this.group, this.files);
     find("unkept").hidden = false;
   }
 
@@ -136,23 +139,23 @@ export class Workspace {
   }
 
   private startOver(): void {
-    const first = this.foreign ?? this.starter;
-    if (this.foreign !== undefined || confirm(`Replace your ${namesOf(first)} with the starter code?`))
+    const first = this.externalFiles ?? this.starter;
+    if (this.externalFiles !== undefined || confirm(`Replace your ${namesOf(first)} with the starter code?`))
       this.replace(first);
   }
 
   private add(): void {
     const name = prompt("Name of the new file, such as log.ts or util/log.ts:")?.trim();
     if (name === undefined) return;
-    const why = whyNotName(name);
+    const why = whyInvalidName(name);
     if (why !== undefined) return alert(`Can't create ${name}: ${why}.`);
     this.change({ [name]: this.files[name] ?? "" });
     this.open(name, 1);
   }
 
-  private async take(chosen: readonly File[]): Promise<void> {
+  private async openUploads(chosen: readonly File[]): Promise<void> {
     const read = chosen.map(async (file) => ({ name: file.name, bytes: new Uint8Array(await file.arrayBuffer()) }));
-    const { files, notes } = filesIn(await Promise.all(read), this.lab);
+    const { files, notes } = readChosenFiles(await Promise.all(read), this.lab);
     const question = `Open ${namesOf(files)}? This replaces any files with the same names.`;
     if (namesOf(files) === "") alert(notes.join("\n"));
     else if (confirm([...notes, question].join("\n"))) this.replace(this.withKnownNames(files));

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { RunAnimation } from "../../report/cluster-view/run-animation";
-import { momentOf } from "../../report/cluster-view/moment";
+import { computeMoment } from "../../report/cluster-view/moment";
 import { SCENES, type DemoScene } from "./scene";
 
 const text = readFileSync(join(kitRoot(), SCENES), "utf8");
@@ -17,7 +17,7 @@ function picturesOf(title: string): string[] {
   const animation = RunAnimation.of(events);
   return story.map((step) => {
     const place = animation.turnEnd(step.place);
-    const servers = momentOf(animation, { place, ms: animation.pace.ms[place] }).servers.map(
+    const servers = computeMoment(animation, { place, ms: animation.pace.ms[place] }).servers.map(
       ({ title: role, term, log }) => {
         const entryAt = (index: number): string => `${log.knownAt(index)!.term}${index === log.committed ? "*" : ""}`;
         return `${role[0].toUpperCase()}${term}:${Array.from({ length: log.last }, (_, i) => entryAt(i + 1)).join("")}`;

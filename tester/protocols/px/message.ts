@@ -1,6 +1,6 @@
 /** Parses Multi-Paxos messages, as the starter declares them. Messages of any other shape are ignored. */
 import { canonicalOf } from "../../engine/trace/canonical";
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import type { EventOf, JsonText } from "../../engine/trace/event";
 
 export interface SlotCommand {
@@ -30,51 +30,51 @@ type PaxosFields = { [name: string]: unknown };
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
-function fieldsIn(value: unknown): PaxosFields {
+function asFields(value: unknown): PaxosFields {
   return typeof value === "object" && value !== null ? (value as PaxosFields) : {};
 }
 
 /** Returns undefined if `read` rejects any element. */
 function readEach<T>(value: unknown, read: (fields: PaxosFields) => T | undefined): T[] | undefined {
   if (!Array.isArray(value)) return undefined;
-  const items = value.map((each) => read(fieldsIn(each)));
+  const items = value.map((each) => read(asFields(each)));
   return items.includes(undefined) ? undefined : (items as T[]);
 }
 
-function slotCommandOf({ slot, command }: PaxosFields): SlotCommand | undefined {
+function parseSlotCommand({ slot, command }: PaxosFields): SlotCommand | undefined {
   return isCount(slot) && command !== undefined ? { slot, command: canonicalOf(command) } : undefined;
 }
 
-function decisionsOf(value: unknown): { decided: SlotCommand[]; snapshot: number } | undefined {
-  const { from, commands, snapshot } = fieldsIn(value);
+function parseDecisions(value: unknown): { decided: SlotCommand[]; snapshot: number } | undefined {
+  const { from, commands, snapshot } = asFields(value);
   if (!isCount(from) || !Array.isArray(commands)) return undefined;
-  const { slot } = fieldsIn(snapshot);
+  const { slot } = asFields(snapshot);
   const decided = commands.map((command, i) => ({ slot: from + i, command: canonicalOf(command) }));
   return { decided, snapshot: isCount(slot) ? slot : 0 };
 }
 
 /** Parses a request between replicas. Returns undefined for an unknown method or invalid arguments. */
-export function requestOf({ method, args }: EventOf<"send">): PaxosRequest | undefined {
+export function parseRequest({ method, args }: EventOf<"send">): PaxosRequest | undefined {
   if (!method.startsWith("Replica.")) return undefined;
-  const { ballot, from, proposals, decisions, decided } = fieldsOf(args);
+  const { ballot, from, proposals, decisions, decided } = parseFields(args);
   if (!isCount(ballot)) return undefined;
   if (method === "Replica.prepare") return isCount(from) ? { kind: "prepare", ballot, from } : undefined;
   if (method === "Replica.accept") {
-    const read = readEach(proposals, slotCommandOf);
+    const read = readEach(proposals, parseSlotCommand);
     return read && { kind: "accept", ballot, proposals: read, decided: isCount(decided) ? decided : undefined };
   }
-  const read = method === "Replica.decide" ? decisionsOf(decisions) : undefined;
+  const read = method === "Replica.decide" ? parseDecisions(decisions) : undefined;
   return read && { kind: "decide", ballot, ...read };
 }
 
-export function replyOf(json: JsonText): PaxosReply | undefined {
-  const { promised, promise } = fieldsOf(json);
+export function parseReply(json: JsonText): PaxosReply | undefined {
+  const { promised, promise } = parseFields(json);
   if (!isCount(promised)) return undefined;
   if (promise === undefined) return { promised };
-  const { accepted, decisions } = fieldsIn(promise);
-  const decided = decisionsOf(decisions);
+  const { accepted, decisions } = asFields(promise);
+  const decided = parseDecisions(decisions);
   const read = readEach(accepted, (fields) => {
-    const each = slotCommandOf(fields);
+    const each = parseSlotCommand(fields);
     return each !== undefined && isCount(fields.ballot) ? { ...each, ballot: fields.ballot } : undefined;
   });
   return read && decided && { promised, promise: { accepted: read, ...decided } };

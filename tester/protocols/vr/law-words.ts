@@ -1,7 +1,7 @@
 /** The titles and sources of the general laws and demands for Viewstamped Replication. */
-import type { WordsOfLaws } from "../protocol";
+import type { LawWording } from "../protocol";
 
-export const lawWords: WordsOfLaws = {
+export const lawWords: LawWording = {
   "one-leader-a-term": {
     title: "At most one primary in each view",
     source: "VR §4",

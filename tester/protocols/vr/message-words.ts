@@ -1,6 +1,6 @@
 /** Describes Viewstamped Replication messages for a failure's list of events. */
 import type { MessageWords } from "../../engine/trace/event-describer";
-import { messageOf, replyOf } from "./message";
+import { parseRequest, parseReply } from "./message";
 import { numbers } from "./numbers";
 
 export const messageWords: MessageWords = {
@@ -8,7 +8,7 @@ export const messageWords: MessageWords = {
   state: ({ term, isLeader }, who) => `${who} is ${isLeader ? "primary of" : "in"} view ${term}`,
 
   request({ method, args }, who, whom) {
-    const { name, view, opNumber, lastNormalView } = messageOf(method, args) ?? {};
+    const { name, view, opNumber, lastNormalView } = parseRequest(method, args) ?? {};
     switch (name) {
       case "prepare":
         return `${who}, primary of view ${view}, sends ${whom} operation ${opNumber}`;
@@ -28,12 +28,12 @@ export const messageWords: MessageWords = {
   },
 
   reply({ reply }, send, who, whom) {
-    const { name } = (send && messageOf(send.method, send.args)) ?? {};
-    const said = replyOf(reply);
+    const { name } = (send && parseRequest(send.method, send.args)) ?? {};
+    const parsedReply = parseReply(reply);
     if (name === undefined || name === "startViewChange" || name === "doViewChange") return undefined;
-    if (said === undefined) return `${who} doesn't reply to ${whom}`;
-    if (name === "recovery") return `${who}, in view ${said.view}, answers ${whom}'s Recovery`;
+    if (parsedReply === undefined) return `${who} doesn't reply to ${whom}`;
+    if (name === "recovery") return `${who}, in view ${parsedReply.view}, answers ${whom}'s Recovery`;
     if (name === "other") return undefined;
-    return `${who} replies to ${whom} in view ${said.view}: it has all operations up to ${said.opNumber}`;
+    return `${who} replies to ${whom} in view ${parsedReply.view}: it has all operations up to ${parsedReply.opNumber}`;
   },
 };

@@ -1,5 +1,5 @@
 /** Parses Viewstamped Replication messages, as the starter declares them. Messages of any other shape are ignored. */
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import type { JsonText } from "../../engine/trace/event";
 
 /** A request between replicas. A field is undefined if it is missing or invalid. */
@@ -13,20 +13,20 @@ export interface VrMessage {
 
 const NAMES: readonly string[] = ["prepare", "commit", "startViewChange", "doViewChange", "startView", "recovery"];
 
-const count = (value: unknown): number | undefined =>
+const asCount = (value: unknown): number | undefined =>
   Number.isSafeInteger(value) && (value as number) >= 0 ? (value as number) : undefined;
 
 /** Parses a request. Returns undefined if it isn't addressed to a replica. */
-export function messageOf(method: string, args: JsonText): VrMessage | undefined {
+export function parseRequest(method: string, args: JsonText): VrMessage | undefined {
   if (!method.startsWith("Replica.")) return undefined;
   const name = method.slice("Replica.".length);
-  const { view, opNumber, lastNormalView, commitNumber } = fieldsOf(args);
+  const { view, opNumber, lastNormalView, commitNumber } = parseFields(args);
   return {
     name: NAMES.includes(name) ? (name as VrMessage["name"]) : "other",
-    view: count(view),
-    opNumber: count(opNumber),
-    lastNormalView: count(lastNormalView),
-    commitNumber: count(commitNumber),
+    view: asCount(view),
+    opNumber: asCount(opNumber),
+    lastNormalView: asCount(lastNormalView),
+    commitNumber: asCount(commitNumber),
   };
 }
 
@@ -35,14 +35,14 @@ export interface VrReply {
   opNumber?: number | undefined;
 }
 
-export function replyOf(json: JsonText): VrReply | undefined {
+export function parseReply(json: JsonText): VrReply | undefined {
   if (json === "null") return undefined;
-  const { view, opNumber } = fieldsOf(json);
-  return { view: count(view), opNumber: count(opNumber) };
+  const { view, opNumber } = parseFields(json);
+  return { view: asCount(view), opNumber: asCount(opNumber) };
 }
 
 /** Returns the highest `commitNumber` at any depth of a JSON text, or −1. */
-export function commitNumberIn(text: JsonText): number {
+export function findHighestCommitNumber(text: JsonText): number {
   const found = [...text.matchAll(/"commitNumber":(\d+)/g)].map(([, number]) => Number(number));
   return Math.max(-1, ...found);
 }

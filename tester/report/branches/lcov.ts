@@ -3,18 +3,18 @@ import { groupBy } from "../../base/group-by";
 import type { SourceBranch } from "./source-branches";
 
 /** @param pathOf maps a file of the submission to the path that an editor uses for it */
-export function lcovOf(branches: readonly SourceBranch[], pathOf: (file: string) => string): string {
+export function formatLcov(branches: readonly SourceBranch[], pathOf: (file: string) => string): string {
   const files = groupBy(branches, ({ file }) => file);
   const records = [...files.keys()].sort().flatMap((file) => {
-    const own = files.get(file)!;
-    const functions = functionRecords(own.filter(({ kind }) => kind === "function"));
-    const others = branchRecords(own.filter(({ kind }) => kind !== "function" && kind !== "rest"));
-    return ["TN:", `SF:${pathOf(file)}`, ...functions, ...others, ...lineRecords(own), "end_of_record"];
+    const inFile = files.get(file)!;
+    const functions = functionRecords(inFile.filter(({ kind }) => kind === "function"));
+    const others = branchRecords(inFile.filter(({ kind }) => kind !== "function" && kind !== "rest"));
+    return ["TN:", `SF:${pathOf(file)}`, ...functions, ...others, ...lineRecords(inFile), "end_of_record"];
   });
   return records.map((record) => `${record}\n`).join("");
 }
 
-function totals(found: string, hit: string, counts: readonly number[]): string[] {
+function formatTotals(found: string, hit: string, counts: readonly number[]): string[] {
   return [`${found}:${counts.length}`, `${hit}:${counts.filter((count) => count > 0).length}`];
 }
 
@@ -23,7 +23,7 @@ function functionRecords(functions: readonly SourceBranch[]): string[] {
   return [
     ...functions.map(({ line }, i) => `FN:${line},(function_${i})`),
     ...counts.map((count, i) => `FNDA:${count},(function_${i})`),
-    ...totals("FNF", "FNH", counts),
+    ...formatTotals("FNF", "FNH", counts),
   ];
 }
 
@@ -36,7 +36,7 @@ function branchRecords(branches: readonly SourceBranch[]): string[] {
     number = sorted[i - 1]?.decidedAt === decidedAt ? number + 1 : 0;
     return `BRDA:${decidedAt},0,${number},${count === 0 && within?.count === 0 ? "-" : count}`;
   });
-  return [...records, ...totals("BRF", "BRH", counts)];
+  return [...records, ...formatTotals("BRF", "BRH", counts)];
 }
 
 /** Returns the DA records. A line's count is the highest count of any branch with a statement on that line. */
@@ -45,5 +45,5 @@ function lineRecords(branches: readonly SourceBranch[]): string[] {
   for (const { lines, count } of branches)
     for (const line of lines) counts.set(line, Math.max(count, counts.get(line) ?? 0));
   const records = [...counts].sort(([a], [b]) => a - b).map(([line, count]) => `DA:${line},${count}`);
-  return [...records, ...totals("LF", "LH", [...counts.values()])];
+  return [...records, ...formatTotals("LF", "LH", [...counts.values()])];
 }

@@ -12,19 +12,19 @@ export interface SourceBranch extends Omit<Branch, "within"> {
 }
 
 /** Returns the merged branches. An outer branch comes before the branches inside it. */
-export function sourceBranches(programs: readonly Coverage[]): SourceBranch[] {
+export function mergeBranches(programs: readonly Coverage[]): SourceBranch[] {
   const all = new Map<string, SourceBranch>();
   for (const { branches, counts } of programs) {
-    const inLine = new Map<string, number>();
-    const own: SourceBranch[] = [];
+    const countsByLine = new Map<string, number>();
+    const programBranches: SourceBranch[] = [];
     for (const [i, branch] of branches.entries()) {
-      const place = `${branch.line} ${branch.file}`;
-      inLine.set(place, (inLine.get(place) ?? 0) + 1);
-      const key = `${inLine.get(place)} ${place}`;
-      const within = branch.within === undefined ? undefined : own[branch.within];
-      own[i] = all.get(key) ?? { ...branch, count: 0, within };
-      own[i].count += counts[i];
-      all.set(key, own[i]);
+      const location = `${branch.line} ${branch.file}`;
+      countsByLine.set(location, (countsByLine.get(location) ?? 0) + 1);
+      const key = `${countsByLine.get(location)} ${location}`;
+      const within = branch.within === undefined ? undefined : programBranches[branch.within];
+      programBranches[i] = all.get(key) ?? { ...branch, count: 0, within };
+      programBranches[i].count += counts[i];
+      all.set(key, programBranches[i]);
     }
   }
   return [...all.values()];

@@ -21,25 +21,26 @@ export interface UnrunOptions {
   /**
    * The last lab part that the code implements, if that part's tests haven't run. They would cover many more branches.
    */
-  waitsFor: string | undefined;
+  untestedPart: string | undefined;
   /** Whether the tests of every lab part have run. If so, no uncovered function can belong to another part. */
-  isWhole: boolean;
+  hasRunAllParts: boolean;
 }
 
-export function unrunText(branches: readonly SourceBranch[], options: UnrunOptions): Shown {
-  const { width, waitsFor, isWhole } = options;
+export function describeUnrunBranches(branches: readonly SourceBranch[], options: UnrunOptions): Shown {
+  const { width, untestedPart, hasRunAllParts } = options;
   const counted = branches.filter(({ kind }) => kind !== "function" && kind !== "rest");
   const ran = counted.filter(({ count }) => count > 0).length;
   const head = line`The tests ran ${ran} of your ${counted.length} branches.`;
-  if (waitsFor !== undefined) return fitToWidth(line`${head} Lab ${labName(waitsFor)}'s tests cover more.`, width);
-  const unrun = worthListing(branches, options);
+  if (untestedPart !== undefined)
+    return fitToWidth(line`${head} Lab ${labName(untestedPart)}'s tests cover more.`, width);
+  const unrun = findUnrunBlocks(branches, options);
   if (unrun.length === 0) return fitToWidth(head, width);
   const listed = unrun.slice(0, LISTED_MAX).sort((a, b) => a.file.localeCompare(b.file, "en") || a.line - b.line);
-  const why = isWhole ? line`untested or unnecessary` : line`untested, unnecessary, or for another lab part`;
+  const why = hasRunAllParts ? line`untested or unnecessary` : line`untested, unnecessary, or for another lab part`;
   return paragraph([
     fitToWidth(head, width),
     fitToWidth(line`This code never ran, so it is ${why}:`, width),
-    ...listed.map((branch) => placeLine(branch, options)),
+    ...listed.map((branch) => formatBranchLine(branch, options)),
     ...(unrun.length > listed.length ? [line`  and ${unrun.length - listed.length} more`] : []),
   ]);
 }
@@ -49,22 +50,22 @@ function isWorthListing(text: string): boolean {
 }
 
 /** Returns the outermost blocks that never ran, largest first. */
-function worthListing(branches: readonly SourceBranch[], { textAt, isWhole }: UnrunOptions): SourceBranch[] {
+function findUnrunBlocks(branches: readonly SourceBranch[], { textAt, hasRunAllParts }: UnrunOptions): SourceBranch[] {
   const linesIn = new Map<SourceBranch, number[]>();
   for (const branch of branches) {
     let outermost = branch;
     while (outermost.within?.count === 0) outermost = outermost.within;
     const { kind, count } = outermost;
-    if (count > 0 || !(kind === "block" || (kind === "function" && isWhole))) continue;
+    if (count > 0 || !(kind === "block" || (kind === "function" && hasRunAllParts))) continue;
     // A stub belongs to a lab part that the student may not have yet.
     if (branch.lines.some((number) => STUB.test(textAt(branch.file, number)))) continue;
-    const meant = branch.lines.filter((number) => isWorthListing(textAt(branch.file, number)));
-    if (meant.length > 0) linesIn.set(outermost, [...(linesIn.get(outermost) ?? []), ...meant]);
+    const relevantLines = branch.lines.filter((number) => isWorthListing(textAt(branch.file, number)));
+    if (relevantLines.length > 0) linesIn.set(outermost, [...(linesIn.get(outermost) ?? []), ...relevantLines]);
   }
   return [...linesIn].sort(([, a], [, b]) => b.length - a.length).map(([branch]) => branch);
 }
 
-function placeLine({ file, line: number }: SourceBranch, { impl, width, textAt }: UnrunOptions): Shown {
+function formatBranchLine({ file, line: number }: SourceBranch, { impl, width, textAt }: UnrunOptions): Shown {
   const place = line`  ${pathIn(impl, file)}:${number}  `;
   const quoted = cutShown(shownLine(textAt(file, number).trim()), Math.max(QUOTED_MIN, width - place.length - 1));
   return line`${place}${quoted}`;

@@ -4,15 +4,15 @@
  *
  * Its colors are CSS variables, so a viewer that ignores those can't draw it.
  */
-import { secondsOf } from "../../engine/trace/event";
+import { formatSeconds } from "../../engine/trace/event";
 import { SvgWriter, escapeXml, PICTURE_MS } from "./svg-writer";
-import { headingOf, latestNews } from "./captions";
+import { headingOf, describeLatestChange } from "./captions";
 import type { RunAnimation } from "./run-animation";
-import { legendOf } from "./legend";
-import { momentOf } from "./moment";
+import { buildLegend } from "./legend";
+import { computeMoment } from "./moment";
 import { Player, type PlayerStep } from "./player";
-import { emphasisOf, featuredNodes, sceneOf } from "./scene";
-import { box, clipText, text, widthOf, type Shape, type Sprite } from "./sprite";
+import { chooseEmphasis, featuredNodes, buildScene } from "./scene";
+import { box, clipText, text, estimateTextWidth, type Shape, type Sprite } from "./sprite";
 import { STYLE } from "./style";
 
 interface SvgOptions {
@@ -33,7 +33,7 @@ const WIDTH_PX = 600;
 const MARGIN_PX = 16;
 const CAPTION = { sizePx: 15, linePx: 20, lines: 4 };
 
-const OWN_STYLE = `.cv .ground{fill:var(--paper)}
+const FILE_STYLE = `.cv .ground{fill:var(--paper)}
 .cv .panel{fill:var(--panel)}
 .cv :is(.caption,.legend) text{text-anchor:start;fill:var(--faint)}
 .cv .caption .sentence{font-size:${CAPTION.sizePx}px;fill:var(--ink)}
@@ -53,57 +53,63 @@ function recordAnimation(
   const { animation, keyEvents } = player;
   const hasKeyEvents = keyEvents.length > 0;
   const writer = new SvgWriter();
-  const said = new Set<string>();
+  const captions = new Set<string>();
   let height = 0;
   let still: number | undefined;
   for (let restMs = 0; restMs < REST_MS;) {
-    const emphasis = hasKeyEvents ? emphasisOf(player) : undefined;
-    const scene = sceneOf(
+    const emphasis = hasKeyEvents ? chooseEmphasis(player) : undefined;
+    const scene = buildScene(
       animation,
-      momentOf(animation, player.cursor),
+      computeMoment(animation, player.cursor),
       WIDTH_PX,
       emphasis,
       featuredNodes(animation, keyEvents),
     );
-    const sentence = player.shownStep?.text ?? latestNews(animation, player.cursor.place);
-    said.add(sentence);
+    const sentence = player.shownStep?.text ?? describeLatestChange(animation, player.cursor.place);
+    captions.add(sentence);
     height = Math.max(height, scene.height);
     if (hasKeyEvents && player.isStill && player.step === stillStep) still ??= writer.pictures;
     // Update the displayed clock only at events. Otherwise every picture would need its own text element.
     const { atUs } = animation.events[player.cursor.place];
-    writer.add([...scene.layers, captionOf(player, wrapCaption(sentence).slice(0, caption.lines), atUs, caption.y)]);
+    writer.add([
+      ...scene.layers,
+      captionSprites(player, wrapCaption(sentence).slice(0, caption.lines), atUs, caption.y),
+    ]);
     if (player.mode === "paused") restMs += PICTURE_MS;
     player.advance(PICTURE_MS);
     const isOver = player.cursor.place >= until || writer.pictures * PICTURE_MS >= LENGTH_MAX_MS;
     if (!hasKeyEvents && isOver) player.goTo(Math.min(until, player.cursor.place));
   }
-  return { ...writer.render(still ?? writer.pictures - 1), said, height };
+  return { ...writer.render(still ?? writer.pictures - 1), said: captions, height };
 }
 
 /** Returns the file's text, and the index of the last event that it shows. */
-export function animatedSvg(animation: RunAnimation, options: SvgOptions): { svg: string; reached: number } {
+export function renderAnimatedSvg(animation: RunAnimation, options: SvgOptions): { svg: string; reached: number } {
   const { title, keyEvents = [], from = 0, until = animation.last, still } = options;
   const player = new Player(animation, keyEvents);
   player.goTo(from);
   player.play(keyEvents.length > 0 ? "key events" : "run");
   const lines = Math.max(1, ...keyEvents.map((step) => wrapCaption(step.text).length));
   const headPx = 36 + lines * CAPTION.linePx;
-  const { elements, css, said, height } = recordAnimation(player, until, still, { lines, y: -headPx - 8 });
+  const { elements, css, said: captions, height } = recordAnimation(player, until, still, { lines, y: -headPx - 8 });
   const legend = legendSprites(animation, height + 22);
   const top = -headPx - 8 - MARGIN_PX;
   const bottom = Math.ceil(legend[legend.length - 1].y) + 10 + MARGIN_PX;
-  const wide = WIDTH_PX + 2 * MARGIN_PX;
-  const high = bottom - top;
+  const totalWidth = WIDTH_PX + 2 * MARGIN_PX;
+  const totalHeight = bottom - top;
   const backdrop = new SvgWriter();
-  const ground = [box("ground", -MARGIN_PX, top, wide, high, 10), box("panel", 0, -headPx - 8, WIDTH_PX, headPx, 6)];
-  backdrop.add([[{ key: "ground", x: 0, y: 0, className: "frame", shapes: ground }], legend]);
-  const description = [...said].slice(0, 30).map((each) => each.replace(/\.?$/, "."));
-  const svg = `<svg xmlns="http://www.w3.org/2000/svg" class="cv" width="${wide}" height="${high}" viewBox="${-MARGIN_PX} ${top} ${wide} ${high}" role="img" aria-labelledby="title desc">
+  const backgroundShapes = [
+    box("ground", -MARGIN_PX, top, totalWidth, totalHeight, 10),
+    box("panel", 0, -headPx - 8, WIDTH_PX, headPx, 6),
+  ];
+  backdrop.add([[{ key: "ground", x: 0, y: 0, className: "frame", shapes: backgroundShapes }], legend]);
+  const description = [...captions].slice(0, 30).map((each) => each.replace(/\.?$/, "."));
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" class="cv" width="${totalWidth}" height="${totalHeight}" viewBox="${-MARGIN_PX} ${top} ${totalWidth} ${totalHeight}" role="img" aria-labelledby="title desc">
 <title id="title">${escapeXml(title)}</title>
 <desc id="desc">${escapeXml(description.join(" "))}</desc>
 <style>
 ${STYLE}
-${OWN_STYLE}
+${FILE_STYLE}
 @media (prefers-reduced-motion:no-preference){
 ${css}
 }
@@ -119,14 +125,14 @@ function wrapCaption(sentence: string): string[] {
   const lines = [""];
   for (const word of sentence.split(/\s+/)) {
     const longer = `${lines[lines.length - 1]} ${word}`.trimStart();
-    const fits = widthOf(longer, CAPTION.sizePx) <= WIDTH_PX - 24;
+    const fits = estimateTextWidth(longer, CAPTION.sizePx) <= WIDTH_PX - 24;
     if (fits || lines.length === CAPTION.lines) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines.map((line) => clipText(line, CAPTION.sizePx, WIDTH_PX - 20));
 }
 
-function captionOf(player: Player, lines: readonly string[], atUs: number, y: number): Sprite[] {
+function captionSprites(player: Player, lines: readonly string[], atUs: number, y: number): Sprite[] {
   const isBad = (player.shownStep?.kind ?? "event") !== "event";
   const shapes = [
     text("heading", 12, 17, headingOf(player)),
@@ -134,15 +140,15 @@ function captionOf(player: Player, lines: readonly string[], atUs: number, y: nu
   ];
   return [
     { key: "caption", x: 0, y, className: isBad ? "caption bad" : "caption", shapes },
-    { key: "clock", x: 0, y, className: "clock", shapes: [text("", WIDTH_PX - 12, 17, secondsOf(atUs))] },
+    { key: "clock", x: 0, y, className: "clock", shapes: [text("", WIDTH_PX - 12, 17, formatSeconds(atUs))] },
   ];
 }
 
 function legendSprites(animation: RunAnimation, top: number): Sprite[] {
   let x = 11;
   let y = top;
-  return legendOf(animation).map(([sign, meaning]): Sprite => {
-    const width = 34 + widthOf(meaning, 11);
+  return buildLegend(animation).map(([sign, meaning]): Sprite => {
+    const width = 34 + estimateTextWidth(meaning, 11);
     if (x + width > WIDTH_PX + 20) {
       x = 11;
       y = y + 22;

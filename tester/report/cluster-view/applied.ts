@@ -22,7 +22,7 @@ export interface Applied {
 export class AppliedLogs {
   private readonly logs: Changes<Applied>[];
   /** The last command that was passed to each server's `start`. */
-  private readonly offered = new Map<NodeId, JsonText>();
+  private readonly lastStarted = new Map<NodeId, JsonText>();
   /** The term in which a leader accepted a command, by index and command. */
   private readonly terms = new Map<string, number>();
   /** The term of the newest leader, and the term in which each index was first applied. */
@@ -39,10 +39,10 @@ export class AppliedLogs {
     const { last: before } = log;
     switch (event.kind) {
       case "start":
-        this.offered.set(event.server, event.command);
+        this.lastStarted.set(event.server, event.command);
         return;
       case "started":
-        if (event.isLeader) this.terms.set(`${event.index} ${this.offered.get(event.server)}`, event.term);
+        if (event.isLeader) this.terms.set(`${event.index} ${this.lastStarted.get(event.server)}`, event.term);
         return;
       case "state":
         if (event.isLeader) this.leaderTerm = Math.max(event.term, this.leaderTerm ?? 0);

@@ -3,16 +3,16 @@
  * "S1 receives the command 7". A `place` is an index into the animation's events.
  */
 import { abridge } from "../../base/text/abridge";
-import { firstFrom } from "../../base/first-from";
+import { lowerBound } from "../../base/first-from";
 import { brief } from "../../engine/trace/brief";
-import { EventDescriber, faultText, isIdle } from "../../engine/trace/event-describer";
+import { EventDescriber, describeFaultEvent, isIdle } from "../../engine/trace/event-describer";
 import { formatCall } from "../../engine/trace/operations";
-import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { formatSeconds, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { RunAnimation, AnimatedGroup } from "./run-animation";
-import { titleOf } from "./moment";
+import { roleTitleOf } from "./moment";
 import type { Player, PlayerStep } from "./player";
 
-const LOSSES = {
+const LOSS_PHRASES = {
   lost: "is lost",
   cut: "is lost because the link is cut",
   down: "is lost because the receiver is down",
@@ -25,7 +25,7 @@ const COMMAND_MAX = 30;
 const CALL_MAX = 60;
 
 /** Describes an action of the tester from the cluster's point of view. Returns undefined for other events. */
-export function actionOf(event: TraceEvent, name: RunAnimation["name"]): string | undefined {
+export function describeTesterAction(event: TraceEvent, name: RunAnimation["name"]): string | undefined {
   switch (event.kind) {
     case "crash":
       return `${name(event.server)} crashes${event.cut === 0 ? "" : " in the middle of an event"}`;
@@ -38,9 +38,9 @@ export function actionOf(event: TraceEvent, name: RunAnimation["name"]): string 
     case "start":
       return `${name(event.server)} receives the command ${brief(event.command, 40)}`;
     case "invoke":
-      return `${name(event.server)} calls ${callOf(event)}`;
+      return `${name(event.server)} calls ${formatShortCall(event)}`;
     case "fault":
-      return faultOf(event, name);
+      return describeFault(event, name);
     case "step":
       return `Test step: ${event.text}`;
     default:
@@ -48,11 +48,11 @@ export function actionOf(event: TraceEvent, name: RunAnimation["name"]): string 
   }
 }
 
-function callOf(request: EventOf<"invoke">): string {
+function formatShortCall(request: EventOf<"invoke">): string {
   return abridge(formatCall(request), ({ length }) => length <= CALL_MAX);
 }
 
-function faultOf(fault: EventOf<"fault">, name: RunAnimation["name"]): string {
+function describeFault(fault: EventOf<"fault">, name: RunAnimation["name"]): string {
   const names = (nodes: readonly NodeId[]): string => nodes.map(name).join(", ");
   switch (fault.verb) {
     case "disconnect":
@@ -76,14 +76,14 @@ function faultOf(fault: EventOf<"fault">, name: RunAnimation["name"]): string {
       return `The network ${fault.isAbandoned ? "drops" : "releases"} ${fault.count} ${fault.messages}`;
     default:
   }
-  return `Test step: ${faultText(fault)}`;
+  return `Test step: ${describeFaultEvent(fault)}`;
 }
 
-function newsOf(animation: RunAnimation, place: number): string | undefined {
+function describeChange(animation: RunAnimation, place: number): string | undefined {
   const event = animation.events[place];
   const describer = new EventDescriber([], animation.servers, animation.picture);
   const { term, index } = describer.numbers;
-  const action = actionOf(event, animation.name);
+  const action = describeTesterAction(event, animation.name);
   if (action !== undefined || !("server" in event)) return action;
   const who = animation.name(event.server);
   if (event.kind === "throw" || event.kind === "overrun") return `${who} ${describer.label(event)!.slice(2)}`;
@@ -93,10 +93,10 @@ function newsOf(animation: RunAnimation, place: number): string | undefined {
     const state = animation.states.at(animation.turnEnd(place))[event.server];
     return event.term === 0 && !event.isLeader
       ? undefined
-      : `${who} is ${titleOf(animation, state)} in ${term} ${event.term}${groupNote(animation.groups.last, event.server)}`;
+      : `${who} is ${roleTitleOf(animation, state)} in ${term} ${event.term}${groupNote(animation.groups.last, event.server)}`;
   }
   const isMessage = event.kind === "send" || event.kind === "answer";
-  return (isMessage ? undefined : describer.sentence(event)) ?? logNews(animation, place, index);
+  return (isMessage ? undefined : describer.sentence(event)) ?? describeLogChange(animation, place, index);
 }
 
 /** Returns ` (G1)` for a server in a group, and "" otherwise. Each group counts its own terms. */
@@ -105,52 +105,52 @@ export function groupNote(groups: readonly AnimatedGroup[], server: NodeId): str
   return name === "" ? "" : ` (${name})`;
 }
 
-function logNews(animation: RunAnimation, place: number, index: string): string | undefined {
+function describeLogChange(animation: RunAnimation, place: number, index: string): string | undefined {
   const event = animation.events[place];
   if (!("server" in event) || event.server >= animation.servers) return undefined;
   const [before, after] = [place - 1, place].map((at) => animation.states.at(at)[event.server].log.value);
   if (before === undefined || after === undefined) return undefined;
-  const [was, is] = [before, after].map(({ first, length }) => first + length - 1);
-  return was === is ? undefined : `${animation.name(event.server)}'s log now ends at ${index} ${is}`;
+  const [endBefore, endAfter] = [before, after].map(({ first, length }) => first + length - 1);
+  return endBefore === endAfter ? undefined : `${animation.name(event.server)}'s log now ends at ${index} ${endAfter}`;
 }
 
 /** Describes the latest change at or before event index `place`. */
-export function latestNews(animation: RunAnimation, place: number): string {
-  const last = firstFrom(animation.news, place + 1) - 1;
+export function describeLatestChange(animation: RunAnimation, place: number): string {
+  const last = lowerBound(animation.notablePlaces, place + 1) - 1;
   for (let i = last; i >= 0 && i > last - SEARCHED_MAX; i--) {
-    const text = newsOf(animation, animation.news[i]);
+    const text = describeChange(animation, animation.notablePlaces[i]);
     if (text !== undefined) return animation.kinds.addKinds(text);
   }
   return "The run starts";
 }
 
 /** Describes the turn that contains event index `place`: its trigger, and the change that it made. */
-export function turnCaption(animation: RunAnimation, place: number): string {
+export function describeTurn(animation: RunAnimation, place: number): string {
   const first = animation.turnStart(place);
   const last = animation.turnEnd(place);
-  const opening = openingOf(animation, first);
-  const news = animation.news
-    .slice(firstFrom(animation.news, first + 1), firstFrom(animation.news, last + 1))
+  const trigger = describeTrigger(animation, first);
+  const notable = animation.notablePlaces
+    .slice(lowerBound(animation.notablePlaces, first + 1), lowerBound(animation.notablePlaces, last + 1))
     .slice(-SEARCHED_MAX);
-  const change = news.map((at) => newsOf(animation, at)).filter((text) => text !== undefined);
-  const sentences = [opening, change.at(-1)].filter((text) => text !== undefined);
-  return animation.kinds.addKinds(sentences.join(". ")) || latestNews(animation, last);
+  const change = notable.map((at) => describeChange(animation, at)).filter((text) => text !== undefined);
+  const sentences = [trigger, change.at(-1)].filter((text) => text !== undefined);
+  return animation.kinds.addKinds(sentences.join(". ")) || describeLatestChange(animation, last);
 }
 
-function openingOf(animation: RunAnimation, place: number): string | undefined {
+function describeTrigger(animation: RunAnimation, place: number): string | undefined {
   const event = animation.events[place];
   if (event.kind === "fire") return `${animation.name(event.server)}'s timer fires`;
   if (event.kind === "noreply") return `${animation.name(event.server)} gets no reply from ${animation.name(event.to)}`;
   const flight = animation.flightAt(place);
-  if (flight === undefined) return newsOf(animation, place);
+  if (flight === undefined) return describeChange(animation, place);
   const [from, to] = [flight.message.from, flight.message.to].map(animation.name);
-  const what = `“${animation.wordsOf(flight).label}”`;
-  if (event.kind === "lose") return `${what} from ${from} to ${to} ${LOSSES[event.why]}`;
+  const what = `“${animation.descriptionOf(flight).label}”`;
+  if (event.kind === "lose") return `${what} from ${from} to ${to} ${LOSS_PHRASES[event.why]}`;
   if (event.kind === "held") return `${what} from ${from} to ${to} is held back`;
   return flight.until === place ? `${to} receives ${what} from ${from}` : `${from} sends ${what} to ${to}`;
 }
 
-export const STEP_NAMES: Readonly<Record<PlayerStep["kind"], string>> = {
+export const STEP_HEADINGS: Readonly<Record<PlayerStep["kind"], string>> = {
   event: "",
   cause: "▲ Cause",
   suspect: "▲ Likely cause",
@@ -162,9 +162,10 @@ const SKIPPED_MIN_US = 50_000;
 
 /** Returns the heading above a caption: the current step, and the time that was skipped. */
 export function headingOf({ keyEvents, step, skippedUs, mode }: Player): string {
-  const skipped = skippedUs < SKIPPED_MIN_US ? "" : `${secondsOf(skippedUs)} later`;
+  const skipped = skippedUs < SKIPPED_MIN_US ? "" : `${formatSeconds(skippedUs)} later`;
   if (step === undefined) return mode === "live" ? "Live" : skipped && `${skipped} (nothing changed in between)`;
   return (
-    STEP_NAMES[keyEvents[step].kind] || [`Step ${step + 1} of ${keyEvents.length}`, skipped].filter(Boolean).join(", ")
+    STEP_HEADINGS[keyEvents[step].kind] ||
+    [`Step ${step + 1} of ${keyEvents.length}`, skipped].filter(Boolean).join(", ")
   );
 }

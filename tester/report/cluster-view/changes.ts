@@ -2,7 +2,7 @@
  * The history of one value during a run, so that the cluster view can look up its value at any `place` (an index into
  * the run's events).
  */
-import { firstFrom } from "../../base/first-from";
+import { lowerBound } from "../../base/first-from";
 
 export class Changes<T> {
   /** The event indices at which the value changes, in ascending order. `values` has the new value for each. */
@@ -25,7 +25,7 @@ export class Changes<T> {
 
   /** Returns the position in `places` of the last change at or before `place`. */
   indexAt(place: number): number {
-    return Math.max(0, firstFrom(this.places, place + 1) - 1);
+    return Math.max(0, lowerBound(this.places, place + 1) - 1);
   }
 
   at(place: number): T {

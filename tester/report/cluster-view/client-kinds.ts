@@ -7,7 +7,7 @@ import { nameOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 /**
  * Matches a client's name such as `C4` and the word before it. It also matches JSON strings, which must stay unchanged.
  */
-const NAME = /"(?:[^"\\]|\\.)*"|(\w+ )?\bC(\d+)\b/g;
+const CLIENT_NAME = /"(?:[^"\\]|\\.)*"|(\w+ )?\bC(\d+)\b/g;
 
 export class ClientKinds {
   private readonly kinds = new Map<NodeId, string>();
@@ -31,7 +31,7 @@ export class ClientKinds {
 
   /** Returns the sentence with each non-clerk client's kind inserted before its name: `Auditor C0 crashes`. */
   addKinds(sentence: string): string {
-    return sentence.replace(NAME, (text, before: string = "", number: string | undefined, at: number) => {
+    return sentence.replace(CLIENT_NAME, (text, before: string = "", number: string | undefined, at: number) => {
       const node = this.servers + Number(number);
       const kind = this.of(node);
       if (kind === undefined || before.toLowerCase() === `${kind.toLowerCase()} `) return text;

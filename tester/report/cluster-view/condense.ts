@@ -5,7 +5,7 @@
 import type { TraceEvent } from "../../engine/trace/event";
 
 /** For each kind of event, how many old events to keep per node. Kinds that aren't listed have no lasting effect. */
-const LASTING: { readonly [K in TraceEvent["kind"]]?: number } = {
+const RETAINED_PER_NODE: { readonly [K in TraceEvent["kind"]]?: number } = {
   boot: 1,
   crash: 1,
   pause: 1,
@@ -20,16 +20,16 @@ const LASTING: { readonly [K in TraceEvent["kind"]]?: number } = {
 };
 
 /** Returns the last `recentCount` events, preceded by the older events that may still have an effect. */
-export function condense(events: readonly TraceEvent[], whole: number): TraceEvent[] {
-  const border = Math.max(0, events.length - whole);
+export function condense(events: readonly TraceEvent[], recentCount: number): TraceEvent[] {
+  const firstRecent = Math.max(0, events.length - recentCount);
   const counts = new Map<string, number>();
-  const lasting: TraceEvent[] = [];
-  for (const event of events.slice(0, border).reverse()) {
+  const retained: TraceEvent[] = [];
+  for (const event of events.slice(0, firstRecent).reverse()) {
     const key = "server" in event ? `${event.kind} ${event.server}` : event.kind;
     const count = counts.get(key) ?? 0;
-    if (count >= (LASTING[event.kind] ?? 0)) continue;
-    lasting.push(event);
+    if (count >= (RETAINED_PER_NODE[event.kind] ?? 0)) continue;
+    retained.push(event);
     counts.set(key, event.kind === "fault" && event.verb === "heal" ? Infinity : count + 1);
   }
-  return [...lasting.reverse(), ...events.slice(border)];
+  return [...retained.reverse(), ...events.slice(firstRecent)];
 }

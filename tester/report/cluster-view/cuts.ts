@@ -12,7 +12,7 @@ export type IsOpen = (from: NodeId, to: NodeId) => boolean;
 /** Whether a server can exchange messages with a majority of its group, with a minority, or with nobody. */
 export type Reach = "majority" | "in a minority" | "cut off";
 
-export function isApart(reach: Reach): boolean {
+export function isSeparated(reach: Reach): boolean {
   return reach === "in a minority" || reach === "cut off";
 }
 
@@ -45,14 +45,14 @@ export class Cuts {
 }
 
 /** Returns the connected components of the nodes. */
-export function sidesOf(nodes: readonly NodeId[], areLinked: (a: NodeId, b: NodeId) => boolean): NodeId[][] {
-  const left = new Set(nodes);
+export function findConnectedSides(nodes: readonly NodeId[], areLinked: (a: NodeId, b: NodeId) => boolean): NodeId[][] {
+  const unvisited = new Set(nodes);
   const sides: NodeId[][] = [];
-  for (const first of left) {
+  for (const first of unvisited) {
     const side = [first];
-    left.delete(first);
+    unvisited.delete(first);
     for (const node of side)
-      for (const other of left) if (areLinked(node, other) && left.delete(other)) side.push(other);
+      for (const other of unvisited) if (areLinked(node, other) && unvisited.delete(other)) side.push(other);
     sides.push(side.sort((a, b) => a - b));
   }
   return sides;

@@ -14,7 +14,7 @@ export function boxAround({ x, y }: { x: number; y: number }, width: number, hei
   return { x: x - width / 2, y: y - height / 2, width, height };
 }
 
-function overlap(a: Box, b: Box): boolean {
+function isOverlapping(a: Box, b: Box): boolean {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
@@ -24,7 +24,7 @@ export class FreeSpace {
 
   /** Occupies and returns the first candidate that is free. Returns undefined if none is. */
   claim<T extends Box>(...candidates: T[]): T | undefined {
-    const found = candidates.find((box) => !this.taken.some((other) => overlap(box, other)));
+    const found = candidates.find((box) => !this.taken.some((other) => isOverlapping(box, other)));
     if (found !== undefined) this.taken.push(found);
     return found;
   }

@@ -2,20 +2,20 @@
  * Draws a box around each replica group in the cluster view, with the group's name and the items (usually shards) that
  * it owns.
  */
-import { rangesOf } from "../../engine/trace/ranges";
+import { groupIntoRanges } from "../../engine/trace/ranges";
 import type { AnimatedGroup } from "./run-animation";
 import type { GroupBox } from "./layout";
-import { box, clipText, text, widthOf, type Shape, type Sprite } from "./sprite";
+import { box, clipText, text, estimateTextWidth, type Shape, type Sprite } from "./sprite";
 
 const PADDING_PX = 8;
 const ITEM = { topPx: 25, heightPx: 16, widthMinPx: 6, widthMaxPx: 24, sizePx: 11, spareMinPx: 4 };
 
 /** Returns a group's heading. If the group's items are numbered, it calls them shards: `G1 owns shards 0-3, 7`. */
-export function captionOf({ name, owns }: AnimatedGroup): string {
+export function describeGroup({ name, owns }: AnimatedGroup): string {
   if (owns === undefined) return name;
   if (owns.length === 0) return `${name} owns nothing`;
   if (!owns.every((each) => /^\d+$/.test(each))) return `${name} owns ${owns.join(", ")}`;
-  const ranges = rangesOf(owns.map(Number)).map((range) => range.join("-"));
+  const ranges = groupIntoRanges(owns.map(Number)).map((range) => range.join("-"));
   return `${name} owns ${owns.length === 1 ? "shard" : "shards"} ${ranges.join(", ")}`;
 }
 
@@ -23,7 +23,7 @@ export function groupBoxSprites(boxes: readonly GroupBox[]): Sprite[] {
   const owned = boxes.flatMap(({ group }) => group.owns ?? []);
   const items = [...new Set(owned)].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
   return boxes.map(({ group, x, y, width, height }) => {
-    const label = captionOf(group);
+    const label = describeGroup(group);
     const innerPx = width - 2 * PADDING_PX;
     const shapes = [
       box("border", 0, 0, width, height, 8),
@@ -39,15 +39,15 @@ export function groupBoxSprites(boxes: readonly GroupBox[]): Sprite[] {
 function itemShapes(items: readonly string[], owns: AnimatedGroup["owns"], width: number): Shape[] {
   const cellPx = Math.min(ITEM.widthMaxPx, width / items.length);
   if (owns === undefined || cellPx < ITEM.widthMinPx) return [];
-  const sparePx = cellPx - widthOf(items.join(""), ITEM.sizePx) / items.length;
+  const sparePx = cellPx - estimateTextWidth(items.join(""), ITEM.sizePx) / items.length;
   const hasLabels = sparePx >= ITEM.spareMinPx;
   let right = PADDING_PX;
   return items.flatMap((item) => {
     const className = owns.includes(item) ? "item owned" : "item";
     const left = right;
-    const ownPx = hasLabels ? widthOf(item, ITEM.sizePx) + sparePx : cellPx;
-    right += ownPx;
-    const cell = box(className, left, ITEM.topPx, ownPx - 1, ITEM.heightPx, 2);
-    return hasLabels ? [cell, text(className, left + (ownPx - 1) / 2, ITEM.topPx + ITEM.heightPx / 2, item)] : [cell];
+    const itemPx = hasLabels ? estimateTextWidth(item, ITEM.sizePx) + sparePx : cellPx;
+    right += itemPx;
+    const cell = box(className, left, ITEM.topPx, itemPx - 1, ITEM.heightPx, 2);
+    return hasLabels ? [cell, text(className, left + (itemPx - 1) / 2, ITEM.topPx + ITEM.heightPx / 2, item)] : [cell];
   });
 }

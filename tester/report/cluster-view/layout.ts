@@ -12,13 +12,13 @@ const LABEL_PX = 44;
 const BESIDE_MIN_PX = 610;
 /** The width of a ring that has the logs beside it. A ring of up to three servers needs less. */
 const RING_PX = { few: 290, least: 340, most: 440 };
-const BOX = { minPx: 176, gapPx: 8, headPx: 42 };
+const GROUP_BOX = { minPx: 176, gapPx: 8, headPx: 42 };
 /** The box size for a group that is one server and runs no replica. This box shares a row with the clients. */
 const SMALL_BOX = { width: 88, height: 112 };
-export const CLERK = { heightPx: 38, minPx: 128, maxPx: 240, gapPx: 8 };
+export const CLERK_BOX = { heightPx: 38, minPx: 128, maxPx: 240, gapPx: 8 };
 
 /** A server's center and radius, and where its label goes: -1 above, 1 below. */
-export interface Seat extends Point {
+export interface ServerPosition extends Point {
   r: number;
   side: 1 | -1;
   /** How far the server's label is shifted away from the center of the ring. */
@@ -44,12 +44,12 @@ export interface LayoutContents {
 }
 
 export class Layout {
-  readonly seats = new Map<NodeId, Seat>();
+  readonly serverPositions = new Map<NodeId, ServerPosition>();
   readonly boxes: GroupBox[] = [];
   readonly logs = new Map<AnimatedGroup, Area>();
   /** The centers of the clients' boxes. There may be fewer boxes than clients. */
-  readonly desks: Point[] = [];
-  deskPx = 0;
+  readonly clientPositions: Point[] = [];
+  clientWidthPx = 0;
   /** The position of the note that counts the clients without a box. */
   more: Point | undefined;
   /**
@@ -75,8 +75,8 @@ export class Layout {
     const leastPx = group.servers.length <= 3 ? RING_PX.few : RING_PX.least;
     const ringPx = isBeside ? Math.max(leastPx, Math.min(RING_PX.most, 0.45 * width)) : width;
     const ringEnd = this.placeRing(group.servers, { x: 0, y: 0, width: ringPx }, "large");
-    const desksTop = isBeside ? Math.max(ringEnd, LABEL_PX + logsPx) : ringEnd;
-    const end = this.placeDesks({ x: 0, y: desksTop + 4, width }, 2);
+    const clientsTop = isBeside ? Math.max(ringEnd, LABEL_PX + logsPx) : ringEnd;
+    const end = this.placeClients({ x: 0, y: clientsTop + 4, width }, 2);
     this.hub = { x: ringPx / 2, y: 0 };
     if (logsPx === 0) return end;
     this.logs.set(group, isBeside ? { x: ringPx, y: LABEL_PX, width: width - ringPx } : { x: 0, y: end, width });
@@ -89,33 +89,35 @@ export class Layout {
     const { groups, featured } = this.contents;
     const small = groups.find(({ isPlain, servers }) => isPlain && servers.length === 1 && groups.length > 1);
     const left = small === undefined ? 0 : this.placeSmall(small);
-    const desksEnd = this.placeDesks({ x: left, y: 1, width: width - left }, 3);
-    let top = Math.max(desksEnd, small === undefined ? 0 : SMALL_BOX.height) + 2 * BOX.gapPx;
+    const clientsEnd = this.placeClients({ x: left, y: 1, width: width - left }, 3);
+    let top = Math.max(clientsEnd, small === undefined ? 0 : SMALL_BOX.height) + 2 * GROUP_BOX.gapPx;
     this.hub = { x: width / 2, y: top };
     const rest = groups.filter((group) => group !== small);
-    const rows = Math.ceil(rest.length / Math.max(1, Math.floor((width + BOX.gapPx) / (BOX.minPx + BOX.gapPx))));
+    const rows = Math.ceil(
+      rest.length / Math.max(1, Math.floor((width + GROUP_BOX.gapPx) / (GROUP_BOX.minPx + GROUP_BOX.gapPx))),
+    );
     const columns = Math.ceil(rest.length / rows);
     const isFeatured = ({ servers }: AnimatedGroup): number => Number(servers.some((id) => featured.includes(id)));
     if (rows > 1) rest.sort((a, b) => isFeatured(b) - isFeatured(a));
-    const cell = (width + BOX.gapPx) / columns;
+    const cell = (width + GROUP_BOX.gapPx) / columns;
     for (let first = 0; first < rest.length; first += columns) {
       const row = rest.slice(first, first + columns);
-      const ends = row.map((group, i) => this.placeBox(group, { x: i * cell, y: top, width: cell - BOX.gapPx }));
-      top = Math.max(...ends) + BOX.gapPx;
+      const ends = row.map((group, i) => this.placeBox(group, { x: i * cell, y: top, width: cell - GROUP_BOX.gapPx }));
+      top = Math.max(...ends) + GROUP_BOX.gapPx;
     }
-    return top - BOX.gapPx;
+    return top - GROUP_BOX.gapPx;
   }
 
   /** Places a single server in the top left corner. Returns the width that it occupies. */
   private placeSmall(group: AnimatedGroup): number {
     this.boxes.push({ group, x: 0, y: 0, ...SMALL_BOX });
-    this.seats.set(group.servers[0], { x: SMALL_BOX.width / 2, y: 48, r: 20, side: 1, shift: 0 });
-    return SMALL_BOX.width + BOX.gapPx;
+    this.serverPositions.set(group.servers[0], { x: SMALL_BOX.width / 2, y: 48, r: 20, side: 1, shift: 0 });
+    return SMALL_BOX.width + GROUP_BOX.gapPx;
   }
 
   /** Places a group's ring and logs in a box. Returns the y coordinate of the box's bottom edge. */
   private placeBox(group: AnimatedGroup, area: Area): number {
-    const ringEnd = this.placeRing(group.servers, { ...area, y: area.y + BOX.headPx }, "small");
+    const ringEnd = this.placeRing(group.servers, { ...area, y: area.y + GROUP_BOX.headPx }, "small");
     const logsPx = this.contents.logsPx(group);
     if (logsPx > 0) this.logs.set(group, { x: area.x + 4, y: ringEnd - 4, width: area.width - 6 });
     this.boxes.push({ group, ...area, height: ringEnd + logsPx - area.y });
@@ -140,25 +142,28 @@ export class Layout {
       const shift = isSmall || Math.abs(sin) < 0.7 || count < 4 ? 0 : Math.sign(sin) * 14;
       const x = area.x + area.width / 2 + rx * sin;
       const y = middle - ry * cos;
-      this.seats.set(id, { x, y, r, side: cos > -0.01 ? -1 : 1, shift });
+      this.serverPositions.set(id, { x, y, r, side: cos > -0.01 ? -1 : 1, shift });
     });
     return middle - Math.min(...angles.map(Math.cos)) * ry + r + (count > 2 ? LABEL_PX + 2 : 14);
   }
 
   /** Places as many clients as fit in `rows` rows. Returns the y coordinate of their bottom edge. */
-  private placeDesks({ x, y, width }: Area, rows: number): number {
+  private placeClients({ x, y, width }: Area, rows: number): number {
     const { clerks } = this.contents;
     if (clerks === 0) return y;
-    const { heightPx, minPx, maxPx, gapPx } = CLERK;
-    const most = Math.max(1, Math.floor(width / (minPx + gapPx)));
+    const { heightPx, minPx, maxPx, gapPx } = CLERK_BOX;
+    const maxColumns = Math.max(1, Math.floor(width / (minPx + gapPx)));
     // Two rows of wide boxes show more of an operation than one row of narrow boxes.
-    const columns = Math.min(most, clerks <= 2 ? clerks : Math.ceil(clerks / 2));
+    const columns = Math.min(maxColumns, clerks <= 2 ? clerks : Math.ceil(clerks / 2));
     const cell = Math.min(maxPx + gapPx, width / columns);
     const count = Math.min(clerks, rows * columns);
-    this.deskPx = cell - gapPx;
+    this.clientWidthPx = cell - gapPx;
     for (let i = 0; i < count; i++) {
       const top = y + Math.floor(i / columns) * (heightPx + gapPx);
-      this.desks.push({ x: x + width / 2 + ((i % columns) - (columns - 1) / 2) * cell, y: top + heightPx / 2 });
+      this.clientPositions.push({
+        x: x + width / 2 + ((i % columns) - (columns - 1) / 2) * cell,
+        y: top + heightPx / 2,
+      });
     }
     const end = y + Math.ceil(count / columns) * (heightPx + gapPx) - 4;
     if (count === clerks) return end;

@@ -6,7 +6,7 @@ import type { NodeId } from "../../engine/trace/event";
 import type { PeerProgress } from "../../explain/picture";
 import type { RunAnimation } from "./run-animation";
 import type { Area } from "./layout";
-import type { LogRow, ServerLook } from "./moment";
+import type { LogRow, ServerAppearance } from "./moment";
 import { box, toHueClass, path, text, type DiskLog, type Emphasis, type Shape, type Sprite } from "./sprite";
 
 const NAME_PX = 46;
@@ -14,7 +14,7 @@ const ROW_PX = 29;
 const CELL = { widthPx: 29, heightPx: 23 };
 const HEAD_PX = 22;
 /** The search for the first conflict starts this many entries before the end of the shortest log. */
-const CONFLICT_MAX = 500;
+const CONFLICT_LOOKBACK = 500;
 
 /** Returns the protocol's words for a term, an index, a snapshot and a committed entry. Raft's are the default. */
 export function logWordsOf({ picture }: RunAnimation) {
@@ -27,10 +27,10 @@ export function logWordsOf({ picture }: RunAnimation) {
 }
 
 /** Returns the first index at which two logs have entries with different terms. */
-function firstConflict(logs: readonly LogRow[]): number | undefined {
+function findFirstConflict(logs: readonly LogRow[]): number | undefined {
   const ends = logs.map(({ last }) => last);
-  const from = Math.max(1, Math.min(...ends) - CONFLICT_MAX);
-  for (let index = from; index <= Math.min(Math.max(...ends), from + 2 * CONFLICT_MAX); index++) {
+  const from = Math.max(1, Math.min(...ends) - CONFLICT_LOOKBACK);
+  for (let index = from; index <= Math.min(Math.max(...ends), from + 2 * CONFLICT_LOOKBACK); index++) {
     const terms = logs.flatMap((log) => (index > log.last ? [] : (log.knownAt(index)?.term ?? [])));
     if (terms.some((term) => term !== terms[0])) return index;
   }
@@ -43,26 +43,33 @@ function firstConflict(logs: readonly LogRow[]): number | undefined {
  *
  * @param others further indices to show, which take priority over the ends of the shorter logs
  */
-export function columnsOf(
+export function chooseColumns(
   logs: readonly LogRow[],
-  most: number,
-  meant?: number,
+  maxColumns: number,
+  focusIndex?: number,
   others: readonly number[] = [],
 ): number[] {
   // One extra column shows where the longest log ends.
-  const last = Math.max(meant ?? 0, ...logs.map((log) => log.last + 1));
-  if (last <= most) return Array.from({ length: most }, (_, i) => i + 1);
+  const last = Math.max(focusIndex ?? 0, ...logs.map((log) => log.last + 1));
+  if (last <= maxColumns) return Array.from({ length: maxColumns }, (_, i) => i + 1);
   const ends = logs.flatMap((log) => [log.last, Math.min(log.last, log.committed)]);
-  const anchors = [meant ?? last, last, firstConflict(logs) ?? last, ...others, ...ends].filter((index) => index > 0);
+  const anchors = [focusIndex ?? last, last, findFirstConflict(logs) ?? last, ...others, ...ends].filter(
+    (index) => index > 0,
+  );
   const withGaps = (indices: Iterable<number>): number[] =>
     [...indices].sort((a, b) => a - b).flatMap((at, i, all) => (at > (all[i - 1] ?? 0) + 1 ? [0, at] : [at]));
   const chosen = new Set<number>();
-  for (let distance = 0; distance < most; distance++) {
+  for (let distance = 0; distance < maxColumns; distance++) {
     for (const index of anchors.flatMap((anchor) => [anchor - distance, anchor + distance])) {
-      if (index >= 1 && index <= last && !chosen.has(index) && withGaps(new Set([...chosen, index])).length <= most)
+      if (
+        index >= 1 &&
+        index <= last &&
+        !chosen.has(index) &&
+        withGaps(new Set([...chosen, index])).length <= maxColumns
+      )
         chosen.add(index);
     }
-    if (withGaps(chosen).length === most) break;
+    if (withGaps(chosen).length === maxColumns) break;
   }
   return withGaps(chosen);
 }
@@ -72,19 +79,19 @@ export function columnsOf(
  */
 export class GroupLogs {
   private readonly disk: { server: NodeId; log: LogRow; unsaved: number } | undefined;
-  private readonly meant: number | undefined;
+  private readonly focusIndex: number | undefined;
   private readonly overdue: readonly number[];
 
   constructor(
     private readonly animation: RunAnimation,
-    private readonly servers: readonly ServerLook[],
+    private readonly servers: readonly ServerAppearance[],
     private readonly emphasis: Emphasis | undefined,
   ) {
     const owner = servers.find(({ id }) => id === emphasis?.disk?.server);
-    this.disk = owner && diskRowOf(owner.log, emphasis!.disk!);
-    const isMeant = servers.some(({ id }) => emphasis?.nodes.includes(id));
+    this.disk = owner && buildDiskRow(owner.log, emphasis!.disk!);
+    const isHighlighted = servers.some(({ id }) => emphasis?.nodes.includes(id));
     this.overdue = servers.flatMap(({ id }) => emphasis?.overdue?.get(id) ?? []).sort((a, b) => a - b);
-    this.meant = this.disk?.unsaved ?? this.overdue.at(0) ?? (isMeant ? emphasis?.index : undefined);
+    this.focusIndex = this.disk?.unsaved ?? this.overdue.at(0) ?? (isHighlighted ? emphasis?.index : undefined);
   }
 
   get height(): number {
@@ -92,15 +99,15 @@ export class GroupLogs {
   }
 
   sprites({ x: left, y, width }: Area): Sprite[] {
-    const { servers, meant, disk } = this;
-    const most = Math.max(3, Math.floor((width - NAME_PX) / CELL.widthPx));
+    const { servers, focusIndex, disk } = this;
+    const maxColumns = Math.max(3, Math.floor((width - NAME_PX) / CELL.widthPx));
     const logs = servers.map(({ log }) => log);
     // Also show the entry before each nextIndex, because the leader's consistency check compares it.
     const compared = servers.flatMap(({ progress }) => (progress?.next === undefined ? [] : progress.next - 1));
-    const columns = columnsOf(logs, most, meant, [...this.overdue, ...compared]);
-    const x = left + (width - NAME_PX - most * CELL.widthPx) / 2;
+    const columns = chooseColumns(logs, maxColumns, focusIndex, [...this.overdue, ...compared]);
+    const x = left + (width - NAME_PX - maxColumns * CELL.widthPx) / 2;
     const head = columns.map((index, i) => {
-      const className = index === meant ? "index meant" : "index";
+      const className = index === focusIndex ? "index meant" : "index";
       // Two numbers of four digits would touch.
       const isShortened = index > (columns[i - 1] ? 1_000 : 9_999);
       return text(
@@ -122,29 +129,29 @@ export class GroupLogs {
     ];
   }
 
-  private row({ id, isUp, role, log, progress }: ServerLook, columns: readonly number[]): UnplacedSprite {
+  private row({ id, isUp, role, log, progress }: ServerAppearance, columns: readonly number[]): UnplacedSprite {
     const { animation } = this;
     const name = isUp && role === "leader" ? `${animation.name(id)} ★` : animation.name(id);
     const shapes = [
       text("name row", 0, CELL.heightPx / 2, name),
-      ...cellsOf(log, columns, logWordsOf(animation).snapshot),
+      ...cellShapes(log, columns, logWordsOf(animation).snapshot),
     ];
-    if (progress !== undefined) shapes.push(...progressOf(progress, columns));
-    const meant = this.meantOf(id);
-    if (meant !== undefined && columns.includes(meant)) shapes.push(this.halo(columns, meant));
+    if (progress !== undefined) shapes.push(...progressShapes(progress, columns));
+    const focusIndex = this.focusIndexOf(id);
+    if (focusIndex !== undefined && columns.includes(focusIndex)) shapes.push(this.halo(columns, focusIndex));
     return {
       key: `log ${id}`,
       className: isUp ? "entries" : "entries down",
       shapes,
-      label: rowLabel(animation, id, log),
+      label: describeRow(animation, id, log),
     };
   }
 
   /** Returns the index to highlight in a server's row. */
-  private meantOf(id: NodeId): number | undefined {
-    const { emphasis, disk, meant } = this;
+  private focusIndexOf(id: NodeId): number | undefined {
+    const { emphasis, disk, focusIndex } = this;
     if (emphasis?.overdue !== undefined) return emphasis.overdue.get(id);
-    return (disk === undefined ? emphasis?.nodes.includes(id) : id === disk.server) ? meant : undefined;
+    return (disk === undefined ? emphasis?.nodes.includes(id) : id === disk.server) ? focusIndex : undefined;
   }
 
   private diskRow(columns: readonly number[]): UnplacedSprite {
@@ -153,7 +160,7 @@ export class GroupLogs {
     const middle = CELL.heightPx / 2;
     const shapes = [
       text("row disk", 0, middle, "on disk"),
-      ...cellsOf(log, columns, words.snapshot),
+      ...cellShapes(log, columns, words.snapshot),
       this.halo(columns, unsaved),
     ];
     if (unsaved > log.last)
@@ -173,12 +180,12 @@ type UnplacedSprite = Omit<Sprite, "x" | "y">;
 /**
  * Returns the row for a server's disk and the first index that the disk lacks, or undefined if it has the whole log.
  */
-function diskRowOf(inMemory: LogRow, { server, first, terms }: DiskLog) {
+function buildDiskRow(inMemory: LogRow, { server, first, terms }: DiskLog) {
   const last = first + terms.length - 1;
   const isSaved = (index: number): boolean => {
-    const own = inMemory.knownAt(index)?.term;
+    const inMemoryTerm = inMemory.knownAt(index)?.term;
     const saved = terms[index - first];
-    return index <= last && (own === undefined || saved === undefined || own === saved);
+    return index <= last && (inMemoryTerm === undefined || saved === undefined || inMemoryTerm === saved);
   };
   let unsaved = Math.max(first, inMemory.snapshot + 1);
   while (unsaved <= inMemory.last && isSaved(unsaved)) unsaved++;
@@ -192,7 +199,7 @@ function diskRowOf(inMemory: LogRow, { server, first, terms }: DiskLog) {
  * Draws the leader's nextIndex for a server as a triangle below that entry, and its matchIndex as a dot after the
  * entry.
  */
-function progressOf({ next, match }: PeerProgress, columns: readonly number[]): Shape[] {
+function progressShapes({ next, match }: PeerProgress, columns: readonly number[]): Shape[] {
   const [nextAt, matchAt] = [next, match].map((index) => (index ? columns.indexOf(index) : -1));
   return [
     ...(nextAt < 0 ? [] : [nextSign(middleOf(nextAt), CELL.heightPx)]),
@@ -216,7 +223,7 @@ function middleOf(column: number): number {
   return NAME_PX + (column + 0.5) * CELL.widthPx;
 }
 
-function cellsOf(log: LogRow, columns: readonly number[], snapshotWord: string): Shape[] {
+function cellShapes(log: LogRow, columns: readonly number[], snapshotWord: string): Shape[] {
   const { widthPx, heightPx } = CELL;
   const middle = heightPx / 2;
   const covered = columns.filter((index, i) => (index || columns[i + 1] - 1) <= log.snapshot).length;
@@ -247,7 +254,7 @@ function cellsOf(log: LogRow, columns: readonly number[], snapshotWord: string):
   return shapes;
 }
 
-function rowLabel(animation: RunAnimation, id: number, log: LogRow): string {
+function describeRow(animation: RunAnimation, id: number, log: LogRow): string {
   const { index, snapshot, committed } = logWordsOf(animation);
   const { isApplied, last } = log;
   if (last === 0) return `${animation.name(id)} has ${isApplied ? "applied nothing" : "an empty log"}`;

@@ -7,7 +7,7 @@ function trackMessages(events: EventData[]): DrawnMessage[] {
   for (const event of events) trace.record(trace.events.length, event);
   const tracker = new MessageTracker();
   for (const event of trace.events) tracker.see(event);
-  return tracker.found.sort((a, b) => a.sent - b.sent);
+  return tracker.messages.sort((a, b) => a.sent - b.sent);
 }
 
 const SEND = { kind: "send", server: 0, to: 1, call: 5, method: "Raft.requestVote", args: '{"term":3}' } as const;

@@ -37,7 +37,7 @@ interface DrawnCall {
  * Pairs events into messages, one event at a time. An RPC is ignored if the tracker never saw its request being sent.
  */
 export class MessageTracker {
-  readonly found: DrawnMessage[] = [];
+  readonly messages: DrawnMessage[] = [];
   private readonly calls = new Map<number, DrawnCall>();
 
   /** Processes the next event, and returns the message that it sends, holds, delivers or loses. */
@@ -57,7 +57,7 @@ export class MessageTracker {
 
   private send({ n, server, to, call, method, args }: EventOf<"send">): DrawnMessage {
     const sent: DrawnMessage = { call, part: "request", copy: 0, from: server, to, method, json: args, args, sent: n };
-    this.found.push(sent);
+    this.messages.push(sent);
     this.calls.set(call, { request: sent, replies: [] });
     return sent;
   }
@@ -65,7 +65,7 @@ export class MessageTracker {
   private answer({ request, replies }: DrawnCall, { n, server, to, call, reply }: EventOf<"answer">): DrawnMessage {
     const { method, args } = request;
     const sent: DrawnMessage = { call, part: "reply", copy: 0, from: server, to, method, json: reply, args, sent: n };
-    this.found.push(sent);
+    this.messages.push(sent);
     replies.push(sent);
     return sent;
   }
@@ -90,8 +90,8 @@ export class MessageTracker {
     }
     const { held: _, end: __, lost: ___, ...same } = request;
     // The trace doesn't say which duplicate was lost, so assume the first.
-    const repeated = { ...same, copy: copy ?? 1 };
-    this.found.push(repeated);
-    return repeated;
+    const duplicate = { ...same, copy: copy ?? 1 };
+    this.messages.push(duplicate);
+    return duplicate;
   }
 }

@@ -3,14 +3,14 @@ import { withSavedLogs } from "../../explain/raft/saved-logs";
 import { longRun } from "../timeline/long-run.fixture";
 import { condense } from "./condense";
 import { RunAnimation } from "./run-animation";
-import { captionOf } from "./group-boxes";
-import { columnsOf } from "./logs";
-import { momentOf, type LogRow, type Moment } from "./moment";
+import { describeGroup } from "./group-boxes";
+import { chooseColumns } from "./logs";
+import { computeMoment, type LogRow, type Moment } from "./moment";
 import { RunBuilder } from "./run.fixture";
-import { sceneOf } from "./scene";
+import { buildScene } from "./scene";
 
 const at = (animation: RunAnimation, place = animation.last, laterMs = 0): Moment =>
-  momentOf(animation, { place, ms: animation.pace.ms[place] + laterMs });
+  computeMoment(animation, { place, ms: animation.pace.ms[place] + laterMs });
 const endOf = (run: RunBuilder): Moment => at(RunAnimation.of(run.events));
 const termsOf = ({ last, knownAt }: LogRow) => Array.from({ length: last }, (_, i) => knownAt(i + 1)?.term);
 
@@ -93,7 +93,7 @@ test.each([
   ["px", ["leader", "acceptor"], "ballot 1"],
 ])("%s is labeled with its own terminology", (protocol, roles, term) => {
   const animation = RunAnimation.of(new RunBuilder(2, protocol).events);
-  const labels = sceneOf(animation, at(animation), 400)
+  const labels = buildScene(animation, at(animation), 400)
     .layers.flat()
     .filter(({ target }) => target?.kind === "server");
   expect(labels.map(({ label }) => label)).toEqual(roles.map((role, id) => `S${id}, ${role}, ${term}`));
@@ -124,11 +124,11 @@ test("each group has a ring of its own, its own majority, and a caption with wha
   ];
   const animation = RunAnimation.of([{ ...run.events[0], facts: { groups } } as TraceEvent, ...run.events.slice(1)]);
   const moment = at(animation);
-  expect(moment.groups.map(captionOf)).toEqual(["store", "G1 owns shards 0-2, 5", "G2 owns nothing"]);
+  expect(moment.groups.map(describeGroup)).toEqual(["store", "G1 owns shards 0-2, 5", "G2 owns nothing"]);
   expect(moment.servers[0]).toMatchObject({ title: "server", term: undefined });
   expect(moment.servers.filter(({ reach }) => reach !== "majority")).toEqual([]);
   expect(
-    sceneOf(animation, moment, 540)
+    buildScene(animation, moment, 540)
       .layers.flat()
       .filter(({ target }) => target?.kind === "link"),
   ).toHaveLength(6);
@@ -139,7 +139,7 @@ describe("logs", () => {
     const run = new RunBuilder(5);
     run.add({ kind: "apply", server: 0, index: 1, command: '"a"' });
     const animation = RunAnimation.of(run.events);
-    const [wide, narrow] = [660, 376].map((width) => sceneOf(animation, at(animation), width));
+    const [wide, narrow] = [660, 376].map((width) => buildScene(animation, at(animation), width));
     const spriteOf = ({ layers }: typeof wide, name: string) => layers.flat().find(({ key }) => key === name)!;
     expect(spriteOf(wide, "log 4").x).toBeGreaterThan(spriteOf(wide, "server 1").x + 50);
     expect(wide.height).toBeLessThan(400);
@@ -190,7 +190,7 @@ describe("logs", () => {
       const knownAt = (index: number) => ({ term: index < newFrom ? 1 : 2, command: "" });
       return { isApplied: false, snapshot: 0, committed: last, last, knownAt };
     };
-    const columns = columnsOf([log(200, 50), log(90, 999)], 12);
+    const columns = chooseColumns([log(200, 50), log(90, 999)], 12);
     expect(columns).toEqual(expect.arrayContaining([50, 90, 200]));
     expect(columns.length).toBeLessThanOrEqual(12);
   });
@@ -210,7 +210,9 @@ describe("an animation built incrementally", () => {
         states.filter(({ n }) => n === event.n),
       );
     for (const place of [5, 333, 4_097, whole.last]) {
-      const [a, b] = [whole, grown].map((animation) => JSON.stringify(sceneOf(animation, at(animation, place), 500)));
+      const [a, b] = [whole, grown].map((animation) =>
+        JSON.stringify(buildScene(animation, at(animation, place), 500)),
+      );
       expect(a).toBe(b);
     }
   });
@@ -225,7 +227,7 @@ describe("an animation built incrementally", () => {
 
 test.each([1, 2, 3, 4, 5, 7, 9])("%i servers fit into 376 px without touching", (count) => {
   const animation = RunAnimation.of(new RunBuilder(count).events);
-  const scene = sceneOf(animation, at(animation), 376);
+  const scene = buildScene(animation, at(animation), 376);
   const seats = scene.layers.flat().filter(({ target }) => target?.kind === "server");
   for (const [i, { x, y }] of seats.entries()) {
     expect(Math.min(x, 376 - x, y, scene.height - y)).toBeGreaterThan(35);

@@ -7,7 +7,7 @@ import type { EventOf, NodeId } from "../../engine/trace/event";
 import { roleWord, type PeerProgress } from "../../explain/picture";
 import type { ObservedEntry, ObservedState, ServerRole } from "../../explain/server-state";
 import type { Applied } from "./applied";
-import { isApart, type IsOpen, type Reach } from "./cuts";
+import { isSeparated, type IsOpen, type Reach } from "./cuts";
 import type { RunAnimation, Flight, AnimatedGroup, AnimatedTimer } from "./run-animation";
 import { FLIGHT_MS } from "./pace";
 
@@ -27,7 +27,7 @@ export interface LogRow {
   knownAt(index: number): ObservedEntry | undefined;
 }
 
-export interface ServerLook {
+export interface ServerAppearance {
   id: NodeId;
   isUp: boolean;
   isPaused: boolean;
@@ -44,7 +44,7 @@ export interface ServerLook {
   progress: PeerProgress | undefined;
 }
 
-export interface ClerkLook {
+export interface ClerkAppearance {
   id: NodeId;
   /** The clerk's latest operation, such as `get("x")`, or "". */
   call: string;
@@ -54,7 +54,7 @@ export interface ClerkLook {
   place: number;
 }
 
-export interface MessageLook {
+export interface MessageAppearance {
   flight: Flight;
   /** The fraction of its path that the message has covered. */
   part: number;
@@ -63,9 +63,9 @@ export interface MessageLook {
 
 export interface Moment {
   atUs: number;
-  servers: ServerLook[];
-  clerks: ClerkLook[];
-  messages: MessageLook[];
+  servers: ServerAppearance[];
+  clerks: ClerkAppearance[];
+  messages: MessageAppearance[];
   groups: readonly AnimatedGroup[];
   isOpen: IsOpen;
 }
@@ -76,27 +76,27 @@ const TIMER_MIN_US = 25_000;
  * A held message waits at this fraction of its path. A message that is still in flight when the animation ends stops
  * halfway.
  */
-const HELD_PART = 0.25;
+const HELD_FRACTION = 0.25;
 /** The maximum number of events to search for a candidate's votes. */
-const ELECTION_MAX = 600;
+const ELECTION_LOOKBACK = 600;
 
 /** The placeholder for the result of a clerk that has crashed. It can't be confused with JSON. */
 export const CRASHED = "✕ crashed";
 
-export function momentOf(animation: RunAnimation, cursor: Cursor): Moment {
+export function computeMoment(animation: RunAnimation, cursor: Cursor): Moment {
   const { place } = cursor;
-  const atUs = instantOf(animation, cursor);
+  const atUs = virtualTimeAt(animation, cursor);
   const groups = animation.groups.at(place);
   const isOpen = animation.cuts.at(place);
   const timers = animation.timers.at(place).sort((a, b) => a.dueUs - b.dueUs);
   const isWrong = isInferenceWrong(animation, place);
   const states = animation.states.at(place);
-  const servers = states.map((state, id): ServerLook => {
+  const servers = states.map((state, id): ServerAppearance => {
     const { servers: group = [id], isPlain } = groups.find((each) => each.servers.includes(id)) ?? {};
     const voters = animation.votersAt(place, group);
     const reach = animation.cuts.reachOf(id, group, place, voters);
     const removal = voters.majorities[0].voters.includes(id) ? "" : "not a voter";
-    const own = timers.filter(({ server }) => server === id);
+    const serverTimers = timers.filter(({ server }) => server === id);
     const { isUp, isPaused } = state;
     const leaders = group.map((other) => states[other]).filter((each) => each.isUp && each.role.value === "leader");
     const [leader] = leaders.sort((a, b) => (b.term.value ?? 0) - (a.term.value ?? 0));
@@ -107,41 +107,47 @@ export function momentOf(animation: RunAnimation, cursor: Cursor): Moment {
       isPaused,
       reach,
       role,
-      title: isPlain ? (isUp ? "server" : "down") : titleOf(animation, state),
-      note: (isPaused ? "" : removal) || troubleOf(isPaused, reach) || noteOf(animation, id, group, place),
+      title: isPlain ? (isUp ? "server" : "down") : roleTitleOf(animation, state),
+      note:
+        (isPaused ? "" : removal) ||
+        describeTrouble(isPaused, reach) ||
+        describeServerNote(animation, id, group, place),
       term: isPlain ? undefined : state.term.value,
-      countdown: countdownOf(own, role, atUs),
-      log: logOf(animation, animation.applied.at(id, place), state, isWrong),
+      countdown: chooseCountdown(serverTimers, role, atUs),
+      log: buildLogRow(animation, animation.applied.at(id, place), state, isWrong),
       progress: leader && leader !== state ? animation.picture.progressOf?.(leader, group.indexOf(id)) : undefined,
     };
   });
-  const messages = animation.flights.at(place).map((flight) => messageOf(animation, flight, cursor));
-  return { atUs, servers, clerks: clerksOf(animation, place), messages, groups, isOpen };
+  const messages = animation.flights.at(place).map((flight) => locateMessage(animation, flight, cursor));
+  return { atUs, servers, clerks: collectClerks(animation, place), messages, groups, isOpen };
 }
 
 /** Returns the note for a server that is paused or can't reach a majority, or "". */
-export function troubleOf(isPaused: boolean, reach: Reach): string {
+export function describeTrouble(isPaused: boolean, reach: Reach): string {
   if (isPaused) return reach === "cut off" ? "paused, cut off" : "paused";
-  return isApart(reach) ? reach : "";
+  return isSeparated(reach) ? reach : "";
 }
 
-function noteOf(animation: RunAnimation, id: NodeId, group: readonly NodeId[], place: number): string {
+function describeServerNote(animation: RunAnimation, id: NodeId, group: readonly NodeId[], place: number): string {
   const state = animation.states.at(place)[id];
   if (!state.isUp) return "";
-  if (state.role.value === "candidate" && animation.votersAt(place, group).ofAll({ servers: group.length }))
-    return `${votesOf(animation, id, place)} of ${group.length} votes`;
+  if (
+    state.role.value === "candidate" &&
+    animation.votersAt(place, group).wholeClusterMajority({ servers: group.length })
+  )
+    return `${countVotes(animation, id, place)} of ${group.length} votes`;
   // A replica identifies a peer by its position in the group, not by its node number.
   return animation.picture.noteOf?.(state, (peer) => animation.name(group[peer] ?? peer)) ?? "";
 }
 
-function instantOf({ events, pace }: RunAnimation, { place, ms }: Cursor): number {
+function virtualTimeAt({ events, pace }: RunAnimation, { place, ms }: Cursor): number {
   const { atUs } = events[place];
   const next = events[place + 1];
   const spanMs = next === undefined ? 0 : pace.ms[place + 1] - pace.ms[place];
   return spanMs === 0 ? atUs : atUs + ((next.atUs - atUs) * (ms - pace.ms[place])) / spanMs;
 }
 
-export function titleOf({ picture }: RunAnimation, state: ObservedState): string {
+export function roleTitleOf({ picture }: RunAnimation, state: ObservedState): string {
   if (!state.isUp) return state.term.value === undefined ? "not started" : "down";
   return roleWord(picture, state.role.value ?? "follower");
 }
@@ -150,23 +156,28 @@ export function titleOf({ picture }: RunAnimation, state: ObservedState): string
  * Picks the timer to draw. A leader shows the timer that is due first. Any other server shows the timer that is due
  * last, because it may have left stale election timers running.
  */
-function countdownOf(timers: readonly AnimatedTimer[], role: ServerRole, atUs: number): ServerLook["countdown"] {
+function chooseCountdown(
+  timers: readonly AnimatedTimer[],
+  role: ServerRole,
+  atUs: number,
+): ServerAppearance["countdown"] {
   const timer = timers.filter(({ delayUs }) => delayUs >= TIMER_MIN_US).at(role === "leader" ? 0 : -1);
   return timer && { timer, left: Math.max(0, Math.min(1, (timer.dueUs - atUs) / timer.delayUs)) };
 }
 
 /** Counts a candidate's own vote, and the votes that it has received in its latest election. */
-function votesOf(animation: RunAnimation, id: NodeId, place: number): number {
-  const yeses = new Set<number>();
+function countVotes(animation: RunAnimation, id: NodeId, place: number): number {
+  const grantedCalls = new Set<number>();
   const voters = new Set([id]);
-  let first = Math.max(0, place - ELECTION_MAX);
+  let first = Math.max(0, place - ELECTION_LOOKBACK);
   for (let at = place; at >= first; at--) {
     const event = animation.events[at];
     if (!("server" in event) || event.server !== id) continue;
     const flight = animation.flightAt(at);
     if (event.kind === "state") first = Math.max(first, animation.turnStart(at));
-    if (event.kind === "return" && flight && animation.wordsOf(flight).gist === "yes") yeses.add(event.call);
-    if (event.kind === "send" && yeses.has(event.call)) voters.add(event.to);
+    if (event.kind === "return" && flight && animation.descriptionOf(flight).gist === "yes")
+      grantedCalls.add(event.call);
+    if (event.kind === "send" && grantedCalls.has(event.call)) voters.add(event.to);
   }
   return voters.size;
 }
@@ -179,7 +190,12 @@ function isInferenceWrong(animation: RunAnimation, place: number): boolean {
   });
 }
 
-function logOf(animation: RunAnimation, applied: Applied, state: ObservedState, isInferenceWrong: boolean): LogRow {
+function buildLogRow(
+  animation: RunAnimation,
+  applied: Applied,
+  state: ObservedState,
+  isInferenceWrong: boolean,
+): LogRow {
   const committed = Math.max(state.commitIndex.value ?? 0, applied.last);
   const appliedAt = (index: number) => (index <= applied.last ? applied.entries.get(index) : undefined);
   const { value: log, isInferred } = state.log;
@@ -196,21 +212,21 @@ function logOf(animation: RunAnimation, applied: Applied, state: ObservedState, 
   return { isApplied: false, snapshot, committed, last, knownAt: (at) => entries[at - first] ?? appliedAt(at) };
 }
 
-function messageOf({ pace }: RunAnimation, flight: Flight, { place, ms }: Cursor): MessageLook {
+function locateMessage({ pace }: RunAnimation, flight: Flight, { place, ms }: Cursor): MessageAppearance {
   const { from, until, message } = flight;
   const endMs = until === undefined ? Infinity : pace.ms[until];
-  const setOut = (most: number): number => Math.min(most, 0.1 + (ms - pace.ms[from]) / FLIGHT_MS);
+  const outboundFraction = (most: number): number => Math.min(most, 0.1 + (ms - pace.ms[from]) / FLIGHT_MS);
   if (message.held !== undefined) {
     const released = Math.max(0, 1 - (endMs - ms) / FLIGHT_MS);
-    const isHeld = place >= message.held && released < HELD_PART;
-    return { flight, part: Math.max(setOut(HELD_PART), released), isHeld };
+    const isHeld = place >= message.held && released < HELD_FRACTION;
+    return { flight, part: Math.max(outboundFraction(HELD_FRACTION), released), isHeld };
   }
-  const part = until === undefined ? setOut(0.5) : (ms - pace.ms[from]) / (endMs - pace.ms[from]);
+  const part = until === undefined ? outboundFraction(0.5) : (ms - pace.ms[from]) / (endMs - pace.ms[from]);
   return { flight, part, isHeld: false };
 }
 
-function clerksOf({ clerks, events }: RunAnimation, place: number): ClerkLook[] {
-  const looks = [...clerks].map(([id, operations]): ClerkLook => {
+function collectClerks({ clerks, events }: RunAnimation, place: number): ClerkAppearance[] {
+  const appearances = [...clerks].map(([id, operations]): ClerkAppearance => {
     const operation = operations.at(place);
     if (operation === undefined) return { id, call: "", result: "", place: -1 };
     const { invoked, returned } = operation;
@@ -218,5 +234,5 @@ function clerksOf({ clerks, events }: RunAnimation, place: number): ClerkLook[] 
     const result = end && (end.kind === "ok" ? (formatResult(end) ?? "ok") : CRASHED);
     return { id, call: formatCall(events[invoked] as EventOf<"invoke">), result, place: returned ?? invoked };
   });
-  return looks.sort((a, b) => a.id - b.id);
+  return appearances.sort((a, b) => a.id - b.id);
 }

@@ -3,7 +3,7 @@
  * timeout takes hundreds, so no single speed suits both. Every message gets enough time to be seen, while idle time is
  * slowed down only a little.
  */
-import { firstFrom } from "../../base/first-from";
+import { lowerBound } from "../../base/first-from";
 
 /** The minimum time that a message takes to cross the screen. */
 export const FLIGHT_MS = 700;
@@ -17,16 +17,16 @@ const IDLE_SHOWN_MS = 2_000;
 export class Pace {
   readonly ms: number[] = [];
   /** The screen times at which something changed, and the screen times at which no message was in flight. */
-  private readonly news: number[] = [0];
-  private readonly rests: number[] = [];
+  private readonly changeTimes: number[] = [0];
+  private readonly quietTimes: number[] = [];
   private lastUs: number | undefined;
 
   get endMs(): number {
     return this.ms.at(-1) ?? 0;
   }
 
-  get lastNewsMs(): number {
-    return this.news[this.news.length - 1];
+  get lastChangeMs(): number {
+    return this.changeTimes[this.changeTimes.length - 1];
   }
 
   /** Gives the next event, which happened at virtual time `atUs`, a screen time no earlier than `earliestMs`. */
@@ -36,26 +36,26 @@ export class Pace {
     this.lastUs = atUs;
   }
 
-  markNews(): void {
-    if (this.news.at(-1) !== this.endMs) this.news.push(this.endMs);
+  markChange(): void {
+    if (this.changeTimes.at(-1) !== this.endMs) this.changeTimes.push(this.endMs);
   }
 
   /** Records that no message is in flight after the last event. */
-  markRest(): void {
-    if (this.rests.at(-1) !== this.endMs) this.rests.push(this.endMs);
+  markQuiet(): void {
+    if (this.quietTimes.at(-1) !== this.endMs) this.quietTimes.push(this.endMs);
   }
 
   /** Returns the index of the last event at or before screen time `ms`. */
   placeAt(ms: number): number {
-    return Math.max(0, firstFrom(this.ms, ms + 1e-6) - 1);
+    return Math.max(0, lowerBound(this.ms, ms + 1e-6) - 1);
   }
 
   /** Returns the screen time at which to continue playing. It is later than `ms` if `ms` is in an idle period. */
-  pastIdle(ms: number): number {
-    const next = firstFrom(this.news, ms);
+  skipIdle(ms: number): number {
+    const next = lowerBound(this.changeTimes, ms);
     if (next === 0) return ms;
-    const leaveMs = this.restNear(this.news[next - 1] + IDLE_SHOWN_MS, 0);
-    const landMs = this.restNear((this.news[next] ?? this.endMs) - IDLE_SHOWN_MS, -1);
+    const leaveMs = this.findQuietTimeNear(this.changeTimes[next - 1] + IDLE_SHOWN_MS, 0);
+    const landMs = this.findQuietTimeNear((this.changeTimes[next] ?? this.endMs) - IDLE_SHOWN_MS, -1);
     return ms >= leaveMs && landMs - ms > IDLE_SHOWN_MS ? landMs : ms;
   }
 
@@ -63,8 +63,8 @@ export class Pace {
    * Returns a nearby time with no message in flight, to make a jump look smooth. `side` is 0 to search forward, -1
    * backward.
    */
-  private restNear(ms: number, side: 0 | -1): number {
-    const restMs = this.rests[firstFrom(this.rests, ms) + side] ?? ms;
-    return Math.abs(restMs - ms) <= IDLE_SHOWN_MS ? restMs : ms;
+  private findQuietTimeNear(ms: number, side: 0 | -1): number {
+    const quietMs = this.quietTimes[lowerBound(this.quietTimes, ms) + side] ?? ms;
+    return Math.abs(quietMs - ms) <= IDLE_SHOWN_MS ? quietMs : ms;
   }
 }

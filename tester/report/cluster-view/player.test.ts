@@ -1,7 +1,7 @@
 import { DOMParser } from "@xmldom/xmldom";
 import { NASTY, findControlSequences } from "../../base/text/nasty.fixture";
-import { animatedSvg } from "./animated-svg";
-import { turnCaption } from "./captions";
+import { renderAnimatedSvg } from "./animated-svg";
+import { describeTurn } from "./captions";
 import { RunAnimation } from "./run-animation";
 import { Player, type PlayerStep } from "./player";
 import { RunBuilder } from "./run.fixture";
@@ -81,7 +81,7 @@ test("a step back undoes a step forward, and each has a caption", () => {
   player.goTo(7);
   const captions = [1, 1, -1].map((direction) => {
     player.stepTurn(direction as 1 | -1);
-    return turnCaption(animation, player.cursor.place);
+    return describeTurn(animation, player.cursor.place);
   });
   const arrival = "S1 receives “heartbeat t1” from S0";
   expect(captions).toEqual([arrival, "S0 receives “success t1” from S1", arrival]);
@@ -96,7 +96,7 @@ describe("an animated SVG", () => {
   };
 
   test("respects prefers-reduced-motion by showing the chosen step as a still image", () => {
-    const { svg } = animatedSvg(animation, { title: "A run", keyEvents, still: 0 });
+    const { svg } = renderAnimatedSvg(animation, { title: "A run", keyEvents, still: 0 });
     const [still, moving] = svg.split("@media (prefers-reduced-motion:no-preference)");
     expect(still).not.toContain("animation");
     expect(moving).toMatch(/@keyframes m\d+\{[\d.]+%\{transform:translate/);
@@ -107,7 +107,9 @@ describe("an animated SVG", () => {
   });
 
   test("ends at the requested event", () => {
-    expect(animatedSvg(animation, { title: "A run", until: keyEvents[0].place }).reached).toBe(keyEvents[0].place);
+    expect(renderAnimatedSvg(animation, { title: "A run", until: keyEvents[0].place }).reached).toBe(
+      keyEvents[0].place,
+    );
   });
 
   test.each([NASTY.join(" "), "<a>&\u001b", "\ud800\uffff"])("escapes special characters (case %#)", (text) => {
@@ -116,7 +118,7 @@ describe("an animated SVG", () => {
     run.call(0, 1, text, text, text);
     const place = run.add({ kind: "apply", server: 0, index: 1, command: text });
     const document = parsed(
-      animatedSvg(RunAnimation.of(run.events), { title: text, keyEvents: [{ place, text, kind: "cause" }] }).svg,
+      renderAnimatedSvg(RunAnimation.of(run.events), { title: text, keyEvents: [{ place, text, kind: "cause" }] }).svg,
     );
     const elements = [...document.getElementsByTagName("*")];
     const known = ["svg", "title", "desc", "style", "g", "rect", "circle", "path", "text"];

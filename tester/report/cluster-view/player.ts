@@ -22,7 +22,7 @@ export interface PlayerStep {
 }
 
 /** Returns the index of a failure's first known or suspected cause, or of its violation if it has none. */
-export function causeOf(keyEvents: readonly PlayerStep[]): number {
+export function findCauseIndex(keyEvents: readonly PlayerStep[]): number {
   return keyEvents.findIndex(({ kind }) => kind !== "event");
 }
 
@@ -44,7 +44,7 @@ export class Player {
   /** The virtual time that the latest jump skipped. It is reset to 0 after `JUMP_NOTICE_MS`. */
   skippedUs = 0;
   /** The step at which the key events were paused. If it is undefined, they play from the start. */
-  private interrupted: number | undefined;
+  private pausedStep: number | undefined;
   private holdMs = 0;
   private noticeMs = 0;
 
@@ -66,7 +66,7 @@ export class Player {
   goTo(place: number): void {
     const { animation, keyEvents } = this;
     this.pause();
-    this.interrupted = undefined;
+    this.pausedStep = undefined;
     this.restAt(Math.max(0, Math.min(place, animation.last)));
     const exact = keyEvents.findIndex((step) => step.place === place);
     const found =
@@ -79,7 +79,7 @@ export class Player {
     this.step = step;
   }
 
-  stepBeside(direction: 1 | -1): number | undefined {
+  adjacentStep(direction: 1 | -1): number | undefined {
     const { keyEvents, step, cursor } = this;
     const passed = keyEvents.filter(({ place }) => place <= cursor.place).length;
     const found = step === undefined ? passed - (direction === 1 ? 0 : 1) : step + direction;
@@ -92,14 +92,14 @@ export class Player {
     let { place } = this.cursor;
     do
       place = direction === 1 ? animation.turnEnd(Math.min(animation.last, place + 1)) : animation.turnStart(place) - 1;
-    while (place > 0 && place < animation.last && this.isDull(place));
+    while (place > 0 && place < animation.last && this.isTimerOnlyTurn(place));
     this.goTo(place);
   }
 
   play(mode: "run" | "key events" | "live"): void {
     const { animation } = this;
     if (mode === "key events") {
-      this.approach(this.interrupted ?? 0, 0);
+      this.approach(this.pausedStep ?? 0, 0);
     } else {
       if (mode === "run" && this.cursor.place === animation.last) this.goTo(0);
       this.step = undefined;
@@ -116,7 +116,7 @@ export class Player {
   }
 
   pause(): void {
-    this.interrupted = this.mode === "key events" ? this.step : undefined;
+    this.pausedStep = this.mode === "key events" ? this.step : undefined;
     const isOnTheWay = this.mode === "key events" && this.holdMs === 0;
     if (isOnTheWay) this.step = undefined;
     this.mode = "paused";
@@ -134,9 +134,9 @@ export class Player {
   private advanceRun(ms: number): void {
     const { pace } = this.animation;
     const isLive = this.mode === "live";
-    if (!isLive || this.mayCatchUp()) this.jumpTo(pace.pastIdle(this.cursor.ms));
-    const haste = isLive ? Math.max(1, (pace.lastNewsMs - this.cursor.ms) / LAG_MS) ** 2 : 1;
-    this.moveTo(Math.min(pace.endMs, this.cursor.ms + ms * haste));
+    if (!isLive || this.canCatchUp()) this.jumpTo(pace.skipIdle(this.cursor.ms));
+    const speedup = isLive ? Math.max(1, (pace.lastChangeMs - this.cursor.ms) / LAG_MS) ** 2 : 1;
+    this.moveTo(Math.min(pace.endMs, this.cursor.ms + ms * speedup));
     if (isLive) this.skippedUs = 0;
     else if (this.cursor.ms === pace.endMs) this.goTo(this.animation.last);
   }
@@ -145,9 +145,9 @@ export class Player {
    * Whether live playback may skip ahead. Even an idle cluster outruns the playback, so skipping is unavoidable. But a
    * full round of messages is shown between two skips.
    */
-  private mayCatchUp(): boolean {
+  private canCatchUp(): boolean {
     const { animation, cursor, noticeMs } = this;
-    if (animation.pace.lastNewsMs > cursor.ms || noticeMs < -LAG_MS) return true;
+    if (animation.pace.lastChangeMs > cursor.ms || noticeMs < -LAG_MS) return true;
     return noticeMs <= 0 && animation.flights.at(cursor.place).length === 0;
   }
 
@@ -192,7 +192,7 @@ export class Player {
     this.cursor = { place: end, ms: this.animation.pace.ms[end] ?? 0 };
   }
 
-  private isDull(place: number): boolean {
+  private isTimerOnlyTurn(place: number): boolean {
     const turn = this.animation.events.slice(this.animation.turnStart(place), place + 1);
     return turn.every((event) => "timer" in event);
   }

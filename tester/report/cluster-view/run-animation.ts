@@ -18,17 +18,17 @@ import { Cuts } from "./cuts";
 import { MessageTracker, type DrawnMessage } from "./messages";
 import { FLIGHT_MS, Pace } from "./pace";
 import { StatesOverTime } from "./states";
-import { Stretches, type Stretch } from "./stretches";
+import { IntervalIndex, type EventInterval } from "./stretches";
 
 /** A message in flight. The event numbers in `message` are indices into the animation's events. */
-export interface Flight extends Stretch {
+export interface Flight extends EventInterval {
   key: number;
   message: DrawnMessage;
   /** The protocol's description of the message, cached on first use. */
   words?: { label: string; gist: Gist | undefined };
 }
 
-export interface AnimatedTimer extends Stretch {
+export interface AnimatedTimer extends EventInterval {
   server: NodeId;
   /** The timer's number in the trace. */
   timer: number;
@@ -53,13 +53,13 @@ export interface AnimatedGroup {
 }
 
 /** The events that don't change the picture by themselves. A period with only such events is idle. */
-const ROUTINE = new Set("send deliver answer return noreply lose arm disarm fire save log".split(" "));
+const ROUTINE_KINDS = new Set("send deliver answer return noreply lose arm disarm fire save log".split(" "));
 /** The tester's actions. Each gets `ACTION_MS` of screen time, so that the reader can see it. */
-const ACTIONS = new Set("fault crash pause resume start invoke".split(" "));
+const ACTION_KINDS = new Set("fault crash pause resume start invoke".split(" "));
 const ACTION_MS = 300;
 /** The events that start or end a clerk's operation, and the events that show that some log has an entry. */
-const OF_OPERATIONS = new Set(["invoke", "ok", "crash"]);
-const OF_ENTRIES = new Set(["start", "invoke", "apply"]);
+const OPERATION_KINDS = new Set(["invoke", "ok", "crash"]);
+const ENTRY_KINDS = new Set(["start", "invoke", "apply"]);
 
 /**
  * A run that the cluster view can play. A "place" is an index into its events, and equals the event's number unless
@@ -70,8 +70,8 @@ export class RunAnimation {
   readonly events: TraceEvent[] = [];
   readonly pace = new Pace();
   readonly states: StatesOverTime;
-  readonly flights = new Stretches<Flight>();
-  readonly timers = new Stretches<AnimatedTimer>();
+  readonly flights = new IntervalIndex<Flight>();
+  readonly timers = new IntervalIndex<AnimatedTimer>();
   readonly cuts = new Cuts();
   readonly applied: AppliedLogs;
   readonly kinds: ClientKinds;
@@ -79,7 +79,7 @@ export class RunAnimation {
   /** The clerks that have started an operation. */
   readonly clerks = new Map<NodeId, Changes<LatestOperation | undefined>>();
   /** The indices of the events that aren't routine, in ascending order. */
-  readonly news: number[] = [];
+  readonly notablePlaces: number[] = [];
   /** Whether any log has had an entry. Until then, the view hides the logs. */
   hasEntries = false;
   /** Whether any leader's nextIndex is known. */
@@ -88,10 +88,10 @@ export class RunAnimation {
   private voters: Voters | undefined;
   private readonly configurations = new Changes<Configurations | undefined>(undefined);
   readonly tracker = new MessageTracker();
-  private readonly flightOf = new Map<DrawnMessage, Flight>();
-  private readonly flightsAt = new Map<number, Flight>();
+  private readonly flightsByMessage = new Map<DrawnMessage, Flight>();
+  private readonly flightsByPlace = new Map<number, Flight>();
   private readonly travelling = new Set<Flight>();
-  private readonly running: Map<number, AnimatedTimer>[];
+  private readonly runningTimers: Map<number, AnimatedTimer>[];
 
   constructor(
     protocol: string,
@@ -103,7 +103,7 @@ export class RunAnimation {
     this.applied = new AppliedLogs(servers);
     this.kinds = new ClientKinds(servers);
     this.groups = new Changes<readonly AnimatedGroup[]>([{ servers: all, name: "" }]);
-    this.running = all.map(() => new Map<number, AnimatedTimer>());
+    this.runningTimers = all.map(() => new Map<number, AnimatedTimer>());
   }
 
   static of(events: readonly TraceEvent[], states: readonly Inspected[] = []): RunAnimation {
@@ -119,7 +119,7 @@ export class RunAnimation {
       while (next < states.length && states[next].n <= event.n) next++;
       // Clerks are inspected too, but only servers have a state in the picture.
       const inspected = states.slice(first, next).filter(({ server }) => server < this.servers);
-      this.take(event, inspected);
+      this.record(event, inspected);
     }
     return this;
   }
@@ -132,10 +132,10 @@ export class RunAnimation {
 
   /** Returns the message that the event at index `place` sends, holds, delivers or loses. */
   flightAt(place: number): Flight | undefined {
-    return this.flightsAt.get(place);
+    return this.flightsByPlace.get(place);
   }
 
-  wordsOf(flight: Flight): NonNullable<Flight["words"]> {
+  descriptionOf(flight: Flight): NonNullable<Flight["words"]> {
     const { picture } = this;
     return (flight.words ??= { label: picture.labelOf(flight.message), gist: picture.gistOf?.(flight.message) });
   }
@@ -165,21 +165,21 @@ export class RunAnimation {
     return isSameNode && partOf(event) === "effect";
   }
 
-  private take(event: TraceEvent, inspected: readonly Inspected[]): void {
+  private record(event: TraceEvent, inspected: readonly Inspected[]): void {
     const place = this.events.push(event) - 1;
-    this.setPace(event, "call" in event ? this.takeMessage(event, place) : undefined);
+    this.setPace(event, "call" in event ? this.recordMessage(event, place) : undefined);
     this.kinds.take(event);
-    this.takeVoters(event, place);
+    this.recordVoters(event, place);
     if (event.kind === "fault") this.cuts.take(event, place);
     else if (event.kind === "run") this.setGroups(groupsIn(event), place);
     else if (event.kind === "step" && event.owns !== undefined) this.setGroups(this.groups.last, place, event.owns);
-    else if ("server" in event && event.server < this.servers) this.takeOfServer(event, place);
-    else if ("server" in event && OF_OPERATIONS.has(event.kind)) this.takeOfClerk(event, place);
-    if (this.states.take(event, inspected) || !ROUTINE.has(event.kind)) {
-      this.news.push(place);
-      this.pace.markNews();
+    else if ("server" in event && event.server < this.servers) this.recordServerEvent(event, place);
+    else if ("server" in event && OPERATION_KINDS.has(event.kind)) this.recordClerkEvent(event, place);
+    if (this.states.take(event, inspected) || !ROUTINE_KINDS.has(event.kind)) {
+      this.notablePlaces.push(place);
+      this.pace.markChange();
     }
-    this.hasEntries ||= OF_ENTRIES.has(event.kind);
+    this.hasEntries ||= ENTRY_KINDS.has(event.kind);
     this.hasProgress ||= inspected.some(
       ({ server }) => this.picture.progressOf?.(this.states.at(place)[server], 0) !== undefined,
     );
@@ -190,7 +190,7 @@ export class RunAnimation {
     return this.configurations.at(place) ?? new Configurations([new Majority(group)]);
   }
 
-  private takeVoters(event: TraceEvent, place: number): void {
+  private recordVoters(event: TraceEvent, place: number): void {
     if (event.kind === "run") this.voters = votersOf(event);
     const before = this.voters?.possible;
     this.voters?.see(event);
@@ -200,9 +200,9 @@ export class RunAnimation {
   /** Assigns the latest event its screen time. `flight` is that event's message, if it has one. */
   private setPace({ kind, atUs }: TraceEvent, flight: Flight | undefined): void {
     const { pace } = this;
-    if (flight?.until !== this.last) return pace.add(atUs, ACTIONS.has(kind) ? pace.endMs + ACTION_MS : 0);
+    if (flight?.until !== this.last) return pace.add(atUs, ACTION_KINDS.has(kind) ? pace.endMs + ACTION_MS : 0);
     pace.add(atUs, (pace.ms[flight.from] ?? pace.endMs) + FLIGHT_MS);
-    if (this.travelling.size === 0 && flight.message.part === "reply") pace.markRest();
+    if (this.travelling.size === 0 && flight.message.part === "reply") pace.markQuiet();
   }
 
   private setGroups(groups: readonly AnimatedGroup[], place: number, owns?: EventOf<"step">["owns"]): void {
@@ -214,42 +214,42 @@ export class RunAnimation {
     );
   }
 
-  private takeMessage(event: TraceEvent, place: number): Flight | undefined {
+  private recordMessage(event: TraceEvent, place: number): Flight | undefined {
     const message = this.tracker.see({ ...event, n: place });
     if (message === undefined) return undefined;
-    let flight = this.flightOf.get(message);
+    let flight = this.flightsByMessage.get(message);
     if (flight === undefined) {
       // A duplicate first appears in the trace when it arrives or is lost, so backdate the start of its flight.
       const from = message.end === undefined ? place : this.pace.placeAt(this.pace.endMs - FLIGHT_MS);
       flight = { key: place, message, from: Math.max(from, message.sent) };
       this.flights.add(flight, place);
-      this.flightOf.set(message, flight);
+      this.flightsByMessage.set(message, flight);
       this.travelling.add(flight);
     }
     flight.until = message.end;
     if ((message.end ?? message.held) !== undefined) this.travelling.delete(flight);
-    this.flightsAt.set(place, flight);
+    this.flightsByPlace.set(place, flight);
     return flight;
   }
 
-  private takeOfServer(event: TraceEvent & { server: NodeId }, place: number): void {
+  private recordServerEvent(event: TraceEvent & { server: NodeId }, place: number): void {
     this.applied.take(event, place);
-    const running = this.running[event.server];
+    const runningTimers = this.runningTimers[event.server];
     const stop = (timer: number): void => {
-      const found = running.get(timer);
+      const found = runningTimers.get(timer);
       if (found !== undefined) found.until = place;
-      running.delete(timer);
+      runningTimers.delete(timer);
     };
-    if (event.kind === "crash" || event.kind === "boot") [...running.keys()].forEach(stop);
+    if (event.kind === "crash" || event.kind === "boot") [...runningTimers.keys()].forEach(stop);
     if ("timer" in event) stop(event.timer);
     if (event.kind !== "arm") return;
     const { server, timer, delayUs, atUs } = event;
-    const made: AnimatedTimer = { server, timer, delayUs, dueUs: atUs + delayUs, from: place };
-    running.set(timer, made);
-    this.timers.add(made);
+    const armed: AnimatedTimer = { server, timer, delayUs, dueUs: atUs + delayUs, from: place };
+    runningTimers.set(timer, armed);
+    this.timers.add(armed);
   }
 
-  private takeOfClerk({ kind, server }: TraceEvent & { server: NodeId }, place: number): void {
+  private recordClerkEvent({ kind, server }: TraceEvent & { server: NodeId }, place: number): void {
     const operations = this.clerks.get(server) ?? new Changes<LatestOperation | undefined>(undefined);
     this.clerks.set(server, operations);
     if (kind === "invoke") operations.set(place, { invoked: place });

@@ -1,6 +1,6 @@
 /** Builds short runs for tests, event by event. */
 import type { Fault, EventData, TraceEvent } from "../../engine/trace/event";
-import { recordedFault } from "../../engine/trace/fault-text";
+import { buildFaultEvent } from "../../engine/trace/fault-text";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 
@@ -36,7 +36,7 @@ export class RunBuilder {
   }
 
   fault(fault: Fault): number {
-    return this.add(recordedFault(fault, 1, this.servers));
+    return this.add(buildFaultEvent(fault, 1, this.servers));
   }
 
   /** Sends a request, and returns the number of the RPC. */

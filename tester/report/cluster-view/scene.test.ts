@@ -1,13 +1,13 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { lanesToHide } from "../timeline/lanes";
-import { turnCaption } from "./captions";
+import { describeTurn } from "./captions";
 import { ClientKinds } from "./client-kinds";
 import { RunAnimation } from "./run-animation";
-import { momentOf } from "./moment";
+import { computeMoment } from "./moment";
 import { Player, type PlayerStep } from "./player";
 import { along } from "./ring";
 import { RunBuilder } from "./run.fixture";
-import { emphasisOf, featuredNodes, sceneOf } from "./scene";
+import { chooseEmphasis, featuredNodes, buildScene } from "./scene";
 import type { Sprite } from "./sprite";
 import { STYLE } from "./style";
 
@@ -19,11 +19,11 @@ function drawSprites(
 ) {
   const player = new Player(animation, [step]);
   player.goToStep(0);
-  const scene = sceneOf(
+  const scene = buildScene(
     animation,
-    momentOf(animation, player.cursor),
+    computeMoment(animation, player.cursor),
     width,
-    emphasisOf(player),
+    chooseEmphasis(player),
     featuredNodes(animation, [step]),
   );
   return new Map(scene.layers.flat().map((sprite) => [sprite.key, sprite]));
@@ -110,13 +110,13 @@ describe("a run with groups", () => {
   });
 
   test("a leader's caption names its group", () => {
-    expect(turnCaption(animation, elected)).toContain("S4 is leader in term 1 (B)");
+    expect(describeTurn(animation, elected)).toContain("S4 is leader in term 1 (B)");
   });
 
   test("a non-clerk client is labeled by kind, and its operation is shortened at word boundaries", () => {
     const sprite = drawSprites(animation, 630).get("clerk 10")!;
     expect(textsOf(sprite)).toEqual(["C0 auditor", "waiting", 'inspect({"round":2,"names":[…]})']);
-    expect(turnCaption(animation, invoked)).toMatch(/^Auditor C0 calls inspect/);
+    expect(describeTurn(animation, invoked)).toMatch(/^Auditor C0 calls inspect/);
     const named = new ClientKinds(10, animation.events).addKinds('the auditor C0 sends "C0" to C1, and C0 waits');
     expect(named).toBe('the auditor C0 sends "C0" to C1, and auditor C0 waits');
   });

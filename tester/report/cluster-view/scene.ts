@@ -8,7 +8,7 @@
 import type { NodeId } from "../../engine/trace/event";
 import type { RunAnimation, AnimatedGroup, Flight } from "./run-animation";
 import { groupBoxSprites } from "./group-boxes";
-import { CLERK, Layout } from "./layout";
+import { CLERK_BOX, Layout } from "./layout";
 import { GroupLogs } from "./logs";
 import type { Moment } from "./moment";
 import type { Player, PlayerStep } from "./player";
@@ -18,7 +18,7 @@ import {
   countdownSprite,
   haloSprite,
   linkSprites,
-  seatedClerks,
+  chooseVisibleClerks,
   serverSprite,
 } from "./ring";
 import { text, type Emphasis, type Sprite } from "./sprite";
@@ -32,7 +32,7 @@ export interface SpriteScene {
 }
 
 /** @param featured the nodes to keep in view if there is too little room for all */
-export function sceneOf(
+export function buildScene(
   animation: RunAnimation,
   moment: Moment,
   width: number,
@@ -53,38 +53,45 @@ export function sceneOf(
   );
   const logsPx = (group: AnimatedGroup): number => logs.get(group)?.height ?? 0;
   const layout = new Layout({ groups, clerks: moment.clerks.length, logsPx, featured }, width);
-  const { seats, desks, deskPx, more } = layout;
-  const clerks = seatedClerks(moment, layout, [...(emphasis?.nodes ?? []), ...featured]);
-  const seated = servers.filter(({ id }) => seats.has(id));
+  const { serverPositions, clientPositions, clientWidthPx, more } = layout;
+  const clerks = chooseVisibleClerks(moment, layout, [...(emphasis?.nodes ?? []), ...featured]);
+  const placedServers = servers.filter(({ id }) => serverPositions.has(id));
   const below = [...layout.logs].flatMap(([group, area]) => logs.get(group)!.sprites(area));
-  below.push(...clerks.map((clerk, i) => clerkSprite(animation, clerk, { ...desks[i], width: deskPx }, emphasis)));
+  below.push(
+    ...clerks.map((clerk, i) =>
+      clerkSprite(animation, clerk, { ...clientPositions[i], width: clientWidthPx }, emphasis),
+    ),
+  );
   if (more !== undefined) {
-    const words = `and ${moment.clerks.length - clerks.length} more`;
-    below.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, words)] });
+    const overflowText = `and ${moment.clerks.length - clerks.length} more`;
+    below.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, overflowText)] });
   }
   const boxes = groupBoxSprites(layout.boxes);
   const layers = [
-    seated.flatMap(({ id }) => haloSprite(id, seats.get(id)!, emphasis)),
+    placedServers.flatMap(({ id }) => haloSprite(id, serverPositions.get(id)!, emphasis)),
     linkSprites(animation, moment, layout),
     below,
-    seated.flatMap((server) => countdownSprite(animation, server, seats.get(server.id)!)),
-    seated.map((server) => serverSprite(animation, server, seats.get(server.id)!)),
+    placedServers.flatMap((server) => countdownSprite(animation, server, serverPositions.get(server.id)!)),
+    placedServers.map((server) => serverSprite(animation, server, serverPositions.get(server.id)!)),
   ];
   const size = { width, height: layout.height + 2 };
-  const traffic = new Traffic(animation, spotsOf(layout, clerks), size, [...boxes, ...layers.flat()]);
+  const traffic = new Traffic(animation, locateEndpoints(layout, clerks), size, [...boxes, ...layers.flat()]);
   traffic.draw(moment.messages, emphasis);
   // Arrows pass behind shards, but in front of servers: an arrow that passed behind a server would seem to start there.
   return { ...size, layers: [...layers, traffic.routes, boxes, traffic.messages, traffic.labels] };
 }
 
 /** Returns the points at which each node's messages start and end. */
-function spotsOf({ seats, desks, deskPx, hub }: Layout, clerks: readonly { id: NodeId }[]): Map<NodeId, NodeSpot> {
+function locateEndpoints(
+  { serverPositions, clientPositions, clientWidthPx, hub }: Layout,
+  clerks: readonly { id: NodeId }[],
+): Map<NodeId, NodeSpot> {
   const spots = new Map<NodeId, NodeSpot>();
-  for (const [id, { x, y, r }] of seats) spots.set(id, { x, y, clearPx: r + COUNTDOWN_PX + 11 });
+  for (const [id, { x, y, r }] of serverPositions) spots.set(id, { x, y, clearPx: r + COUNTDOWN_PX + 11 });
   clerks.forEach(({ id }, i) => {
-    const { x, y } = desks[i];
-    const reachPx = deskPx / 2 - 14;
-    const edge = y + (Math.sign(hub.y - y) * CLERK.heightPx) / 2;
+    const { x, y } = clientPositions[i];
+    const reachPx = clientWidthPx / 2 - 14;
+    const edge = y + (Math.sign(hub.y - y) * CLERK_BOX.heightPx) / 2;
     spots.set(id, { x: Math.max(x - reachPx, Math.min(x + reachPx, hub.x)), y: edge, clearPx: 3 });
   });
   return spots;
@@ -103,18 +110,18 @@ export function nodesOf(animation: RunAnimation, { place, nodes = [] }: PlayerSt
 }
 
 /** Returns what to highlight while the player is at rest: its current step, or else the turn at its cursor. */
-export function emphasisOf(player: Player): Emphasis | undefined {
+export function chooseEmphasis(player: Player): Emphasis | undefined {
   if (!player.isStill) return undefined;
   const { animation, shownStep: step, cursor } = player;
   const place = step?.place ?? animation.turnStart(cursor.place);
   const event = animation.events[place];
-  const own = "server" in event ? [event.server] : [];
+  const eventNodes = "server" in event ? [event.server] : [];
   const isBad = step !== undefined && step.kind !== "event";
   const isSent = animation.flightAt(place) !== undefined;
   return {
     isBad,
-    nodes: [...own, ...(step?.nodes ?? [])],
-    flight: messageMeant(animation, place, step?.kind),
+    nodes: [...eventNodes, ...(step?.nodes ?? [])],
+    flight: findHighlightedMessage(animation, place, step?.kind),
     // A message that merely triggered the mistake isn't itself wrong.
     isMessageBad: isBad && (isSent || event.kind === "ok"),
     index: "index" in event && event.index > 0 ? event.index : undefined,
@@ -133,9 +140,14 @@ function overdueEntries({ animation, keyEvents, shownStep: step }: Player): Map<
 }
 
 /** Returns the message that an event sends, or else the message that triggered its turn. */
-function messageMeant(animation: RunAnimation, place: number, kind: PlayerStep["kind"] = "event"): Flight | undefined {
-  const own = animation.flightAt(place);
-  if (own !== undefined) return kind === "event" ? own : (arrivingLike(animation, place) ?? own);
+function findHighlightedMessage(
+  animation: RunAnimation,
+  place: number,
+  kind: PlayerStep["kind"] = "event",
+): Flight | undefined {
+  const ownFlight = animation.flightAt(place);
+  if (ownFlight !== undefined)
+    return kind === "event" ? ownFlight : (findDeliveredEquivalent(animation, place) ?? ownFlight);
   return kind === "violation" && animation.events[place].kind !== "ok"
     ? undefined
     : animation.flightAt(animation.turnStart(place));
@@ -145,11 +157,11 @@ function messageMeant(animation: RunAnimation, place: number, kind: PlayerStep["
  * If the request is lost, returns a matching one from the same turn that arrives, if any. Its arrow is more
  * informative.
  */
-function arrivingLike(animation: RunAnimation, place: number): Flight | undefined {
-  const { label } = animation.wordsOf(animation.flightAt(place)!);
+function findDeliveredEquivalent(animation: RunAnimation, place: number): Flight | undefined {
+  const { label } = animation.descriptionOf(animation.flightAt(place)!);
   for (let at = place; animation.events[at]?.kind === "send"; at++) {
     const flight = animation.flightAt(at)!;
-    if (flight.message.lost === undefined && animation.wordsOf(flight).label === label) return flight;
+    if (flight.message.lost === undefined && animation.descriptionOf(flight).label === label) return flight;
   }
   return undefined;
 }

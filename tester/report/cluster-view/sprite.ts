@@ -62,13 +62,13 @@ export interface DiskLog {
 /** The width of an average character, as a fraction of the font size. */
 const CHARACTER_EM = 0.56;
 
-export function widthOf(text: string, sizePx: number): number {
+export function estimateTextWidth(text: string, sizePx: number): number {
   return text.length * sizePx * CHARACTER_EM;
 }
 
 /** Returns the text on one line, shortened to roughly `widthPx`. */
 export function clipText(text: string, sizePx: number, widthPx: number): string {
-  return abridge(shownLine(text.slice(0, widthPx)), (form) => widthOf(form, sizePx) <= widthPx);
+  return abridge(shownLine(text.slice(0, widthPx)), (form) => estimateTextWidth(form, sizePx) <= widthPx);
 }
 
 export function text(className: string, x: number, y: number, content: string): Shape {
@@ -87,7 +87,7 @@ export function path(className: string, d: string): Shape {
   return ["path", { class: className, d }];
 }
 
-export function through(...points: Point[]): string {
+export function pathThrough(...points: Point[]): string {
   return `M${points.map(({ x, y }) => `${roundToTenth(x)} ${roundToTenth(y)}`).join("L")}`;
 }
 

@@ -1,6 +1,6 @@
 import { raftServers, type ObservedRaftState } from "../../explain/raft/server-tracker";
 import type { Fault, EventData } from "../../engine/trace/event";
-import { recordedFault } from "../../engine/trace/fault-text";
+import { buildFaultEvent } from "../../engine/trace/fault-text";
 import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";
 import { StatesOverTime } from "./states";
@@ -144,7 +144,7 @@ test("disconnected servers, both ends of a cut link and the smaller partition co
     { verb: "cut", link: [0, 3] },
   ];
   const at = after(
-    faults.map((fault) => recordedFault(fault, 1, 3)),
+    faults.map((fault) => buildFaultEvent(fault, 1, 3)),
     [],
     3,
   );

@@ -8,16 +8,16 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { Changes } from "./changes";
 
-function looksAlike(a: ObservedState, b: ObservedState): boolean {
+function hasSameAppearance(a: ObservedState, b: ObservedState): boolean {
   const isSame = a.role.value === b.role.value && a.term.value === b.term.value;
   return isSame && a.isUp === b.isUp && a.isPaused === b.isPaused && a.isCut === b.isCut;
 }
 
 function hasSameLog(a: ObservedState, b: ObservedState): boolean {
-  const own = a.log.value;
-  const other = b.log.value;
-  const hasSameRange = own?.first === other?.first && own?.length === other?.length;
-  const hasSameLastTerm = own?.entries[own.length - 1]?.term === other?.entries[other.length - 1]?.term;
+  const log = a.log.value;
+  const otherLog = b.log.value;
+  const hasSameRange = log?.first === otherLog?.first && log?.length === otherLog?.length;
+  const hasSameLastTerm = log?.entries[log.length - 1]?.term === otherLog?.entries[otherLog.length - 1]?.term;
   return hasSameRange && hasSameLastTerm && a.commitIndex.value === b.commitIndex.value;
 }
 
@@ -30,9 +30,9 @@ export class StatesOverTime {
   readonly spans: Changes<ObservedState>[];
   private count = 0;
 
-  constructor(private readonly all: Servers) {
-    this.changes = all.states.map(() => new Changes(all.blank));
-    this.spans = all.states.map(() => new Changes(all.blank));
+  constructor(private readonly tracker: Servers) {
+    this.changes = tracker.states.map(() => new Changes(tracker.blank));
+    this.spans = tracker.states.map(() => new Changes(tracker.blank));
   }
 
   /**
@@ -43,18 +43,18 @@ export class StatesOverTime {
     // The boot may be among the omitted events of a long run. If a server receives a message or fires a timer, it must
     // be up.
     const isActing = event.kind === "deliver" || event.kind === "fire";
-    if (isActing && this.all.states[event.server]?.isUp === false)
-      this.all.take({ ...event, kind: "boot", incarnation: 2 }, []);
-    this.all.take(event, inspected);
+    if (isActing && this.tracker.states[event.server]?.isUp === false)
+      this.tracker.take({ ...event, kind: "boot", incarnation: 2 }, []);
+    this.tracker.take(event, inspected);
     const from = this.count++;
-    return this.all.states.map((state, id) => this.note(id, from, state)).includes(true);
+    return this.tracker.states.map((state, id) => this.recordState(id, from, state)).includes(true);
   }
 
-  private note(id: NodeId, from: number, state: ObservedState): boolean {
+  private recordState(id: NodeId, from: number, state: ObservedState): boolean {
     const before = this.changes[id].last;
     if (before === state) return false;
     this.changes[id].set(from, state);
-    if (looksAlike(before, state)) return !hasSameLog(before, state);
+    if (hasSameAppearance(before, state)) return !hasSameLog(before, state);
     this.spans[id].set(from, state);
     return true;
   }
@@ -63,6 +63,6 @@ export class StatesOverTime {
    * Returns the servers' states after the event at index `place`. A negative index gives their states before the run.
    */
   at(place: number): readonly ObservedState[] {
-    return this.changes.map((changes) => (place < 0 ? this.all.blank : changes.at(place)));
+    return this.changes.map((changes) => (place < 0 ? this.tracker.blank : changes.at(place)));
   }
 }

@@ -3,32 +3,33 @@
  * the running timers.
  */
 
-const BUCKET = 64;
+const EVENTS_PER_BUCKET = 64;
 
 /** A range of event indices. It includes `from` and excludes `until`. */
-export interface Stretch {
+export interface EventInterval {
   from: number;
   until?: number | undefined;
 }
 
 /** An index of intervals. The cost of a lookup doesn't grow with the length of the run. */
-export class Stretches<T extends Stretch> {
+export class IntervalIndex<T extends EventInterval> {
   private readonly buckets: T[][] = [[]];
 
   /** Adds an interval that starts at `now` or earlier. `now` must never decrease. */
-  add(stretch: T, now = stretch.from): void {
-    const last = Math.floor(now / BUCKET);
+  add(interval: T, now = interval.from): void {
+    const last = Math.floor(now / EVENTS_PER_BUCKET);
     while (this.buckets.length <= last) {
-      const first = this.buckets.length * BUCKET;
+      const first = this.buckets.length * EVENTS_PER_BUCKET;
       this.buckets.push(this.buckets[this.buckets.length - 1].filter(({ until = Infinity }) => until > first));
     }
-    for (let bucket = Math.floor(stretch.from / BUCKET); bucket <= last; bucket++) this.buckets[bucket].push(stretch);
+    for (let bucket = Math.floor(interval.from / EVENTS_PER_BUCKET); bucket <= last; bucket++)
+      this.buckets[bucket].push(interval);
   }
 
   /** Returns the intervals that overlap the indices from `first` to `last`, inclusive. */
   at(first: number, last = first): T[] {
-    const start = Math.min(Math.floor(first / BUCKET), this.buckets.length - 1);
-    const near = new Set(this.buckets.slice(start, Math.floor(last / BUCKET) + 1).flat());
+    const start = Math.min(Math.floor(first / EVENTS_PER_BUCKET), this.buckets.length - 1);
+    const near = new Set(this.buckets.slice(start, Math.floor(last / EVENTS_PER_BUCKET) + 1).flat());
     return [...near].filter(({ from, until = Infinity }) => from <= last && first < until);
   }
 }

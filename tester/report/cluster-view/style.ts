@@ -1,7 +1,7 @@
 /** The CSS for the cluster view's picture (class `cv`), both in a page and in an exported SVG file. */
 import { DARK, LIGHT, type Palette } from "./colours";
 
-function variablesOf({ terms, ...named }: Palette): string {
+function formatCssVariables({ terms, ...named }: Palette): string {
   const all = [...Object.entries(named), ...terms.map((colour, i) => [`t${i}`, colour])];
   return `.cv{${all.map(([name, colour]) => `--${name}:${colour}`).join(";")}}`;
 }
@@ -76,5 +76,5 @@ text.pending{font-size:13px;fill:var(--c);font-weight:700}
 .snapshot{fill:var(--line)}
 ${LIGHT.terms.map((_, i) => `.t${i}{--c:var(--t${i})}`).join("\n")}`;
 
-export const STYLE = `${variablesOf(LIGHT)}
-@media (prefers-color-scheme:dark){${variablesOf(DARK)}}${RULES.replaceAll("\n", "\n.cv ")}`;
+export const STYLE = `${formatCssVariables(LIGHT)}
+@media (prefers-color-scheme:dark){${formatCssVariables(DARK)}}${RULES.replaceAll("\n", "\n.cv ")}`;

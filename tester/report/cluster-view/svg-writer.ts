@@ -21,11 +21,11 @@ export const PICTURE_MS = 50;
 const TOLERANCES: Pose = [0.5, 0.5, 0.01];
 
 export function escapeXml(text: string): string {
-  return shownLine(text).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  return shownLine(text).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
 /** Returns a shape as SVG, without the tooltips and click targets that only a page needs. */
-function markupOf([tag, attributes, text = ""]: Shape): string {
+function renderShape([tag, attributes, text = ""]: Shape): string {
   if (attributes.class === "hit" || (tag === "text" && text === "")) return "";
   const all = Object.entries(attributes).filter(([, value]) => value !== "");
   const opening = [tag, ...all.map(([name, value]) => `${name}="${escapeXml(String(value))}"`)].join(" ");
@@ -41,9 +41,9 @@ export class SvgWriter {
     layers.forEach((sprites, layer) => {
       for (const sprite of sprites) {
         const { key, className, shapes, x, y, spent = 0 } = sprite;
-        const look = JSON.stringify([key, className, shapes]);
-        const track = this.tracks.get(look) ?? { layer, sprite, poses: new Map<number, Pose>() };
-        this.tracks.set(look, track);
+        const signature = JSON.stringify([key, className, shapes]);
+        const track = this.tracks.get(signature) ?? { layer, sprite, poses: new Map<number, Pose>() };
+        this.tracks.set(signature, track);
         track.poses.set(this.pictures, [x, y, spent]);
       }
     });
@@ -57,41 +57,46 @@ export class SvgWriter {
       const [x, y, spent] = poses.get(still) ?? [...poses.values()][0];
       const countdown = sprite.spent === undefined ? "" : ` stroke-dashoffset="${spent.toFixed(2)}"`;
       const hidden = poses.has(still) ? "" : ' visibility="hidden"';
-      const place = `transform="translate(${roundToTenth(x)} ${roundToTenth(y)})"`;
-      return `<g id="g${id}" class="${sprite.className}" ${place}${countdown}${hidden}>${sprite.shapes.map(markupOf).join("")}</g>`;
+      const transform = `transform="translate(${roundToTenth(x)} ${roundToTenth(y)})"`;
+      return `<g id="g${id}" class="${sprite.className}" ${transform}${countdown}${hidden}>${sprite.shapes.map(renderShape).join("")}</g>`;
     });
-    return { elements: elements.join("\n"), css: tracks.flatMap((track, id) => this.cssOf(track, id)).join("\n") };
+    return {
+      elements: elements.join("\n"),
+      css: tracks.flatMap((track, id) => this.renderTrackCss(track, id)).join("\n"),
+    };
   }
 
-  private cssOf({ sprite, poses }: Track, id: number): string[] {
+  private renderTrackCss({ sprite, poses }: Track, id: number): string[] {
     const at = (picture: number): string => `${Number(((100 * picture) / this.pictures).toFixed(3))}%`;
     const loop = `${(this.pictures * PICTURE_MS) / 1_000}s infinite`;
-    const played: [name: string, timing: string, keyframes: string[]][] = [];
+    const animations: [name: string, timing: string, keyframes: string[]][] = [];
     if (poses.size < this.pictures) {
-      const turns = [...Array(this.pictures).keys()].filter((i) => i === 0 || poses.has(i) !== poses.has(i - 1));
-      const keyframes = turns.map((i) => `${at(i)}{visibility:${poses.has(i) ? "visible" : "hidden"}}`);
-      played.push([`v${id}`, "step-end", [...keyframes, "to{visibility:hidden}"]]);
+      const visibilityChanges = [...Array(this.pictures).keys()].filter(
+        (i) => i === 0 || poses.has(i) !== poses.has(i - 1),
+      );
+      const keyframes = visibilityChanges.map((i) => `${at(i)}{visibility:${poses.has(i) ? "visible" : "hidden"}}`);
+      animations.push([`v${id}`, "step-end", [...keyframes, "to{visibility:hidden}"]]);
     }
-    const corners = cornersOf([...poses]);
+    const corners = findCorners([...poses]);
     if (corners.some(([, pose]) => pose.some((value, i) => value !== corners[0][1][i]))) {
       const style = ([x, y, spent]: Pose): string =>
         sprite.spent === undefined
           ? `transform:translate(${roundToTenth(x)}px,${roundToTenth(y)}px)`
           : `stroke-dashoffset:${spent.toFixed(2)}px`;
       const keyframes = [...corners, [this.pictures, corners[corners.length - 1][1]] as const];
-      played.push([`m${id}`, "linear", keyframes.map(([picture, pose]) => `${at(picture)}{${style(pose)}}`)]);
+      animations.push([`m${id}`, "linear", keyframes.map(([picture, pose]) => `${at(picture)}{${style(pose)}}`)]);
     }
-    if (played.length === 0) return [];
-    const uses = played.map(([name, timing]) => `${name} ${loop} ${timing}`);
+    if (animations.length === 0) return [];
+    const uses = animations.map(([name, timing]) => `${name} ${loop} ${timing}`);
     return [
       `#g${id}{animation:${uses.join(",")}}`,
-      ...played.map(([name, , all]) => `@keyframes ${name}{${all.join("")}}`),
+      ...animations.map(([name, , all]) => `@keyframes ${name}{${all.join("")}}`),
     ];
   }
 }
 
 /** Returns the first pose, the last pose, and every pose at which the movement changes direction or speed. */
-function cornersOf(poses: readonly [picture: number, pose: Pose][]): [number, Pose][] {
+function findCorners(poses: readonly [picture: number, pose: Pose][]): [number, Pose][] {
   const corners = [poses[0]];
   for (let i = 1; i < poses.length; i++) {
     const [picture, pose] = poses[i];

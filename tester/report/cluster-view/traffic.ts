@@ -2,9 +2,9 @@
 import type { NodeId } from "../../engine/trace/event";
 import type { RunAnimation, Flight } from "./run-animation";
 import { boxAround, FreeSpace, type Box } from "./free-space";
-import type { MessageLook } from "./moment";
+import type { MessageAppearance } from "./moment";
 import { along } from "./ring";
-import { box, clipText, disc, toHueClass, path, roundToTenth, text, through, widthOf } from "./sprite";
+import { box, clipText, disc, toHueClass, path, roundToTenth, text, pathThrough, estimateTextWidth } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite } from "./sprite";
 
 /** Only the latest messages are drawn. Reconsider this for runs with hundreds of messages in flight. */
@@ -13,7 +13,7 @@ const LABELS_MAX = 6;
 /** Messages keep to the right of their link, so that a reply and a request don't overlap. */
 const ASIDE_PX = 5;
 /** The fraction of its path that a lost message covers. */
-const LOST_PART = 0.5;
+const LOST_FRACTION = 0.5;
 /** To find room for a label, these text widths and these positions along its message's path are tried in order. */
 const LABEL = { heightPx: 18, widthsPx: [170, 110, 70], parts: [0.5, 0.35, 0.65, 0.2, 0.8] };
 /**
@@ -28,7 +28,7 @@ const ARROW = { segments: 32, headPx: 11 };
 export type NodeSpot = Point & { clearPx: number };
 
 /** A message's path. Returns the point at a fraction of its length, shifted `asidePx` to the right. */
-type Way = (part: number, asidePx?: number) => Point;
+type MessagePath = (part: number, asidePx?: number) => Point;
 
 export class Traffic {
   readonly routes: Sprite[] = [];
@@ -48,18 +48,19 @@ export class Traffic {
     this.space = new FreeSpace(covered);
   }
 
-  draw(messages: readonly MessageLook[], emphasis: Emphasis | undefined): void {
-    const meant = emphasis?.flight;
-    const route = meant && this.routeOf(meant);
-    if (route !== undefined) this.pointAt(meant!, route, emphasis!.isMessageBad);
-    for (const look of messages.slice(-MESSAGES_MAX)) {
-      const way = look.flight === meant ? route : this.wayOf(look.flight);
-      if (way === undefined) continue;
-      const sprite = this.message(look, way);
-      if (meant !== undefined && meant !== look.flight && !look.isHeld) sprite.className += " aside";
+  draw(messages: readonly MessageAppearance[], emphasis: Emphasis | undefined): void {
+    const highlighted = emphasis?.flight;
+    const route = highlighted && this.findClearPath(highlighted);
+    if (route !== undefined) this.addArrow(highlighted!, route, emphasis!.isMessageBad);
+    for (const appearance of messages.slice(-MESSAGES_MAX)) {
+      const messagePath = appearance.flight === highlighted ? route : this.pathOf(appearance.flight);
+      if (messagePath === undefined) continue;
+      const sprite = this.message(appearance, messagePath);
+      if (highlighted !== undefined && highlighted !== appearance.flight && !appearance.isHeld)
+        sprite.className += " aside";
       this.messages.push(sprite);
-      if (meant === undefined && this.labels.length < LABELS_MAX && this.isWorthWords(look)) {
-        this.label(look.flight, way, "label", GAPS_PX.slice(0, 1));
+      if (highlighted === undefined && this.labels.length < LABELS_MAX && this.shouldLabel(appearance)) {
+        this.label(appearance.flight, messagePath, "label", GAPS_PX.slice(0, 1));
       }
     }
   }
@@ -68,15 +69,15 @@ export class Traffic {
    * Whether a message gets a label. Heartbeats and replies don't: the legend explains them, and they would crowd the
    * picture.
    */
-  private isWorthWords({ flight, isHeld }: MessageLook): boolean {
-    const { gist, label } = this.animation.wordsOf(flight);
+  private shouldLabel({ flight, isHeld }: MessageAppearance): boolean {
+    const { gist, label } = this.animation.descriptionOf(flight);
     if (flight.message.part === "reply" || gist === "heartbeat" || isHeld) return false;
     // Identical requests from the same turn share a label.
     const before = this.animation.flightAt(flight.message.sent - 1);
-    return before?.message.from !== flight.message.from || this.animation.wordsOf(before).label !== label;
+    return before?.message.from !== flight.message.from || this.animation.descriptionOf(before).label !== label;
   }
 
-  private wayOf({ message }: Flight, bendPx = 0): Way | undefined {
+  private pathOf({ message }: Flight, bendPx = 0): MessagePath | undefined {
     const from = this.spots.get(message.from);
     const to = this.spots.get(message.to);
     if (from === undefined || to === undefined || from === to) return undefined;
@@ -91,14 +92,14 @@ export class Traffic {
   }
 
   /** Returns the straightest path that stays in the picture and crosses no server, or else the straight path. */
-  private routeOf(flight: Flight): Way | undefined {
+  private findClearPath(flight: Flight): MessagePath | undefined {
     const others = [...this.spots].filter(([id]) => id !== flight.message.from && id !== flight.message.to);
     const isClear = ({ x, y }: Point): boolean =>
       x > 0 &&
       x < this.size.width &&
       others.every(([, spot]) => Math.hypot(spot.x - x, spot.y - y) > spot.clearPx - ASIDE_PX);
-    const ways = BENDS_PX.flatMap((bendPx) => this.wayOf(flight, bendPx) ?? []);
-    return ways.find((way) => pointsOf(way).every(isClear)) ?? ways[0];
+    const candidates = BENDS_PX.flatMap((bendPx) => this.pathOf(flight, bendPx) ?? []);
+    return candidates.find((messagePath) => samplePoints(messagePath).every(isClear)) ?? candidates[0];
   }
 
   private hueOf({ message }: Flight): string {
@@ -106,18 +107,18 @@ export class Traffic {
     return toHueClass(animation.states.at(animation.turnEnd(message.sent))[message.from]?.term.value);
   }
 
-  private message({ flight, part, isHeld }: MessageLook, way: Way): Sprite {
+  private message({ flight, part, isHeld }: MessageAppearance, messagePath: MessagePath): Sprite {
     const { message, key } = flight;
-    const { label, gist } = this.animation.wordsOf(flight);
-    const isLost = (message.lost === "lost" || message.lost === "cut") && part >= LOST_PART;
-    const from = way(part);
-    const to = way(part + 0.01);
+    const { label, gist } = this.animation.descriptionOf(flight);
+    const isLost = (message.lost === "lost" || message.lost === "cut") && part >= LOST_FRACTION;
+    const from = messagePath(part);
+    const to = messagePath(part + 0.01);
     const angle = Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
-    const shapes = isLost ? LOST : signOf(gist ?? message.part, angle);
+    const shapes = isLost ? LOST_SHAPES : messageSymbol(gist ?? message.part, angle);
     const [sender, receiver] = [message.from, message.to].map(this.animation.name);
     return {
       key: `message ${key}`,
-      ...way(isLost ? LOST_PART : part),
+      ...messagePath(isLost ? LOST_FRACTION : part),
       className: `message ${this.hueOf(flight)}`,
       shapes: [disc("hit", 12), ...shapes, ...(isHeld ? [box("hold", -12, -12, 24, 24, 6)] : [])],
       target: { kind: "message", message, isHeld },
@@ -125,27 +126,31 @@ export class Traffic {
     };
   }
 
-  private pointAt(flight: Flight, way: Way, isBad: boolean): void {
-    const to = way(1);
-    const shaft = pointsOf(way).filter(({ x, y }, i) => i === 0 || Math.hypot(to.x - x, to.y - y) > ARROW.headPx);
+  private addArrow(flight: Flight, messagePath: MessagePath, isBad: boolean): void {
+    const to = messagePath(1);
+    const shaft = samplePoints(messagePath).filter(
+      ({ x, y }, i) => i === 0 || Math.hypot(to.x - x, to.y - y) > ARROW.headPx,
+    );
     const from = shaft.at(-1)!;
     const back = 1 - ARROW.headPx / Math.hypot(to.x - from.x, to.y - from.y);
-    const head = `${through(to, along(from, to, back, 5), along(from, to, back, -5))}z`;
-    const shapes = [path("shaft", through(...shaft, along(from, to, back))), path("head", head)];
+    const head = `${pathThrough(to, along(from, to, back, 5), along(from, to, back, -5))}z`;
+    const shapes = [path("shaft", pathThrough(...shaft, along(from, to, back))), path("head", head)];
     this.routes.push({ key: "route", x: 0, y: 0, className: isBad ? "route bad" : "route", shapes });
-    this.label(flight, way, isBad ? "label meant bad" : "label meant", GAPS_PX);
+    this.label(flight, messagePath, isBad ? "label meant bad" : "label meant", GAPS_PX);
   }
 
   /** Adds a label, which stays in place while its message moves. The label is omitted if there is no room. */
-  private label(flight: Flight, way: Way, className: string, gapsPx: readonly number[]): void {
+  private label(flight: Flight, messagePath: MessagePath, className: string, gapsPx: readonly number[]): void {
     // Don't label a clerk's messages, because its box already shows the operation and the result.
     if (Math.max(flight.message.from, flight.message.to) >= this.animation.servers) return;
     const { size } = this;
-    const forms = LABEL.widthsPx.map((widthPx) => clipText(this.animation.wordsOf(flight).label, 11, widthPx));
+    const forms = LABEL.widthsPx.map((widthPx) => clipText(this.animation.descriptionOf(flight).label, 11, widthPx));
     const found = this.space.claim(
       ...forms
         .filter((words) => words !== "…")
-        .flatMap((words) => boxesAlong(way, widthOf(words, 11) + 12, gapsPx).map((area) => ({ ...area, words })))
+        .flatMap((words) =>
+          boxesAlong(messagePath, estimateTextWidth(words, 11) + 12, gapsPx).map((area) => ({ ...area, words })),
+        )
         .filter(({ x, y, width, height }) => x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height),
     );
     if (found === undefined) return;
@@ -155,15 +160,15 @@ export class Traffic {
   }
 }
 
-function pointsOf(way: Way): Point[] {
-  return Array.from({ length: ARROW.segments + 1 }, (_, i) => way(i / ARROW.segments));
+function samplePoints(messagePath: MessagePath): Point[] {
+  return Array.from({ length: ARROW.segments + 1 }, (_, i) => messagePath(i / ARROW.segments));
 }
 
 /** Returns the possible positions of a label, best first: on its message's path, and then beside it. */
-function boxesAlong(way: Way, width: number, gapsPx: readonly number[]): Box[] {
+function boxesAlong(messagePath: MessagePath, width: number, gapsPx: readonly number[]): Box[] {
   const { heightPx, parts } = LABEL;
-  const from = way(0);
-  const to = way(1);
+  const from = messagePath(0);
+  const to = messagePath(1);
   const dx = Math.abs(to.x - from.x);
   const dy = Math.abs(to.y - from.y);
   // At this distance from the path, a corner of the label just touches it.
@@ -172,18 +177,21 @@ function boxesAlong(way: Way, width: number, gapsPx: readonly number[]): Box[] {
   // If the path is short, put the label beside it, or the label would hide the whole arrow.
   const isShort = dx < width + 30 && dy < 60;
   return (isShort ? beside : [0, ...beside]).flatMap((asidePx) =>
-    parts.map((part) => boxAround(way(part, asidePx), width, heightPx)),
+    parts.map((part) => boxAround(messagePath(part, asidePx), width, heightPx)),
   );
 }
 
-export const LOST: Shape[] = [path("lost", "M-4 -4L4 4M-4 4L4 -4")];
+export const LOST_SHAPES: Shape[] = [path("lost", "M-4 -4L4 4M-4 4L4 -4")];
 
 /** Returns a message's symbol. A request is solid and points to its receiver. A reply is hollow. */
-export function signOf(kind: "request" | "entries" | "heartbeat" | "reply" | "yes" | "no", angle: number): Shape[] {
-  const turned = (d: string): Shape => ["path", { class: "solid", d, transform: `rotate(${angle})` }];
-  if (kind === "request") return [turned("M9 0L-7 7L-3 0L-7 -7z")];
-  if (kind === "entries") return [turned("M10 0L3 6H-8V-6H3z")];
-  if (kind === "heartbeat") return [turned("M6 0L-4 4.5V-4.5z")];
+export function messageSymbol(
+  kind: "request" | "entries" | "heartbeat" | "reply" | "yes" | "no",
+  angle: number,
+): Shape[] {
+  const rotated = (d: string): Shape => ["path", { class: "solid", d, transform: `rotate(${angle})` }];
+  if (kind === "request") return [rotated("M9 0L-7 7L-3 0L-7 -7z")];
+  if (kind === "entries") return [rotated("M10 0L3 6H-8V-6H3z")];
+  if (kind === "heartbeat") return [rotated("M6 0L-4 4.5V-4.5z")];
   if (kind === "reply") return [disc("hollow", 4.5)];
   return [disc("hollow", 7), path("mark", kind === "yes" ? "M-3.2 0L-1 2.6L3.2 -2.6" : "M-3.2 0H3.2")];
 }

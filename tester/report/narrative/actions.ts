@@ -5,8 +5,8 @@
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { isSpontaneous } from "../../engine/trace/timer-effects";
 import { isTrigger, isTurn } from "../../engine/trace/turns";
-import { votersIn } from "../../engine/trace/voters";
-import type { StoryRun } from "./story-run";
+import { parseVoterChange } from "../../engine/trace/voters";
+import type { NarratedRun } from "./story-run";
 
 /** An input or a fault at one node, and what the node does then. */
 export interface Action {
@@ -15,20 +15,20 @@ export interface Action {
   effects: TraceEvent[];
 }
 
-const TOLD_EFFECTS: readonly TraceEvent["kind"][] = ["state", "apply", "applySnapshot", "ok", "stall"];
+const NARRATED_EFFECTS: readonly TraceEvent["kind"][] = ["state", "apply", "applySnapshot", "ok", "stall"];
 
 /** Returns the actions that begin between two events. */
-export function actionsIn(run: StoryRun, from: number, to: number): Action[] {
+export function collectActions(run: NarratedRun, from: number, to: number): Action[] {
   const actions: Action[] = [];
   for (const action of run.items.flatMap(actionOf).filter(({ cause: { n } }) => n > from && n < to)) {
     const last = actions.at(-1);
-    if (last !== undefined && continues(last, action)) last.effects.push(action.cause, ...action.effects);
-    else if (isTold(run, action)) actions.push(action);
+    if (last !== undefined && isContinuation(last, action)) last.effects.push(action.cause, ...action.effects);
+    else if (shouldNarrate(run, action)) actions.push(action);
   }
   return actions;
 }
 
-function actionOf(item: StoryRun["items"][number]): Action | [] {
+function actionOf(item: NarratedRun["items"][number]): Action | [] {
   if (isTurn(item)) return { node: item.server, cause: item.trigger, effects: [...item.effects] };
   const node = item.kind === "step" ? item.slows : "server" in item ? item.server : undefined;
   return node === undefined || item.kind === "pause" ? [] : { node, cause: item, effects: [] };
@@ -42,26 +42,26 @@ export function isUnprompted({ cause }: Action): boolean {
  * Whether `next` should be merged into `last`. Commands come in batches, and many programs use a timer to finish their
  * work on an input.
  */
-function continues(last: Action, next: Action): boolean {
+function isContinuation(last: Action, next: Action): boolean {
   if (last.node !== next.node || last.cause.kind === "kill" || next.effects.some(({ kind }) => kind === "state"))
     return false;
   return isUnprompted(next) || (isPlainCommand(last) && isPlainCommand(next));
 }
 
 function isPlainCommand({ cause }: Action): boolean {
-  return cause.kind === "start" && votersIn(cause.command) === undefined;
+  return cause.kind === "start" && parseVoterChange(cause.command) === undefined;
 }
 
 /** Returns an action's requests that will arrive late. */
-export function delayedIn(run: StoryRun, { effects }: Action): EventOf<"send">[] {
+export function delayedRequestsOf(run: NarratedRun, { effects }: Action): EventOf<"send">[] {
   return effects
     .filter((effect) => effect.kind === "send")
-    .filter((send) => run.isLate(run.ofCall("deliver", send)[0]));
+    .filter((send) => run.isLate(run.eventsOfCall("deliver", send)[0]));
 }
 
-export function toldEffects({ effects }: Action): TraceEvent[] {
+export function narratedEffects({ effects }: Action): TraceEvent[] {
   return effects.filter((each) =>
-    each.kind === "answer" ? each.to !== each.server : TOLD_EFFECTS.includes(each.kind),
+    each.kind === "answer" ? each.to !== each.server : NARRATED_EFFECTS.includes(each.kind),
   );
 }
 
@@ -69,17 +69,18 @@ export function toldEffects({ effects }: Action): TraceEvent[] {
  * Whether the run ends with this request or save, which must then have broken a law. Other requests and saves are too
  * many to narrate.
  */
-export function endsRun(run: StoryRun, event: TraceEvent): boolean {
+export function isFinalSendOrSave(run: NarratedRun, event: TraceEvent): boolean {
   return (event.kind === "send" || event.kind === "save") && event === run.events.at(-1);
 }
 
-function isTold(run: StoryRun, action: Action): boolean {
+function shouldNarrate(run: NarratedRun, action: Action): boolean {
   const { cause, node } = action;
-  const effects = toldEffects(action);
-  if (delayedIn(run, action).length > 0 || action.effects.some((each) => endsRun(run, each))) return true;
+  const effects = narratedEffects(action);
+  if (delayedRequestsOf(run, action).length > 0 || action.effects.some((each) => isFinalSendOrSave(run, each)))
+    return true;
   if (cause.kind === "boot")
     return cause.incarnation > 1 || effects.some((effect) => effect.kind !== "state" || effect.isLeader);
   if (effects.length > 0) return true;
   if (cause.kind !== "noreply") return !isUnprompted(action);
-  return node >= run.servers || run.ofCall("lose", cause).some(({ why }) => why === "lost");
+  return node >= run.servers || run.eventsOfCall("lose", cause).some(({ why }) => why === "lost");
 }

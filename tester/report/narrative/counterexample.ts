@@ -5,49 +5,49 @@
 import { line, type Shown } from "../../base/text/shown";
 import type { ExplainedResult } from "../../explain/explain";
 import { findCode } from "../../explain/locate/find-code";
-import { bestSentences } from "../best-sentence";
-import { briefFailure } from "../brief-failure";
-import { codeContextOf } from "../code-context";
+import { chooseBestSentences } from "../best-sentence";
+import { renderBriefFailure } from "../brief-failure";
+import { buildCodeContext } from "../code-context";
 import { textSection, type FailureOptions } from "../failure";
 import { WIDTH } from "../terminal/width";
-import { storyLines } from "./story-text";
+import { renderNarrativeLines } from "./story-text";
 
 const CAUSE_AND_CODE_ROWS = 24;
 
-const FROM_ORIGINAL = line`  The explanation below is of the original run, which has other servers and times, and may fail for another reason.`;
+const ORIGINAL_RUN_NOTE = line`  The explanation below is of the original run, which has other servers and times, and may fail for another reason.`;
 
 /** The highest rating that a diagnosis can get. */
 export const BEST_EVIDENCE = 5;
 
 /** Rates a diagnosis. A proof beats an observation, which beats the bare violation. A code frame breaks a tie. */
-export function evidenceIn(result: ExplainedResult): number {
+export function rateEvidence(result: ExplainedResult): number {
   if (result.runReport?.failure === undefined) return 0;
   const { run, failure } = result.runReport;
   const found = findCode(result);
-  const { source } = bestSentences({ run, failure }, found);
+  const { source } = chooseBestSentences({ run, failure }, found);
   const isProof = failure.origin?.isCertain || failure.violation.frames.length > 0 || found.isLocked;
-  const forFrame = found.site === undefined ? 0 : 1;
-  if (isProof || source === "stalls") return 4 + forFrame;
-  return (source === "law" ? 0 : 2) + forFrame;
+  const frameBonus = found.site === undefined ? 0 : 1;
+  if (isProof || source === "stalls") return 4 + frameBonus;
+  return (source === "law" ? 0 : 2) + frameBonus;
 }
 
 /**
  * @param original the failed run that the counterexample was derived from. If it is given, the cause and the code come
- * from it.
+ *   from it.
  */
-export function counterexampleLines(
+export function renderCounterexample(
   result: ExplainedResult,
   original: ExplainedResult | undefined,
   options: FailureOptions,
 ): Shown[] {
   const { width = WIDTH } = options;
-  const { story } = codeContextOf(result);
+  const { story } = buildCodeContext(result);
   const explained = original ?? result;
   const codeContext = findCode(explained);
   return [
-    ...(story === undefined ? [] : [line``, ...storyLines(story, width)]),
-    ...textSection(original === undefined ? [] : [FROM_ORIGINAL], width),
+    ...(story === undefined ? [] : [line``, ...renderNarrativeLines(story, width)]),
+    ...textSection(original === undefined ? [] : [ORIGINAL_RUN_NOTE], width),
     line``,
-    ...briefFailure(explained.runReport!, { ...options, codeContext }, CAUSE_AND_CODE_ROWS),
+    ...renderBriefFailure(explained.runReport!, { ...options, codeContext }, CAUSE_AND_CODE_ROWS),
   ];
 }

@@ -4,9 +4,9 @@
  */
 import type { TraceEvent } from "../../engine/trace/event";
 import { isUnprompted, type Action } from "./actions";
-import { votersFor, winIn } from "./passages";
+import { findVoters, findElectionWin } from "./passages";
 import type { Arrow, Drawing, Sign } from "./step";
-import { isArrival, type StoryRun } from "./story-run";
+import { isArrival, type NarratedRun } from "./story-run";
 
 /** A step with more actions, such as a long search, shows only its last ones. */
 const ACTIONS_MAX = 4;
@@ -22,43 +22,47 @@ const SYMBOLS: Partial<Record<TraceEvent["kind"], string>> = {
 };
 
 /** @param keyEvents a request among these is drawn even if the step doesn't show its arrival */
-export function drawingOf(run: StoryRun, actions: readonly Action[], keyEvents: ReadonlySet<TraceEvent>): Drawing {
+export function buildDrawing(
+  run: NarratedRun,
+  actions: readonly Action[],
+  keyEvents: ReadonlySet<TraceEvent>,
+): Drawing {
   const last = actions.at(-1);
-  const win = last && winIn(last);
-  const voters = win === undefined || run.isLate(last!.cause) ? [] : votersFor(run, win);
+  const win = last && findElectionWin(last);
+  const voters = win === undefined || run.isLate(last!.cause) ? [] : findVoters(run, win);
   if (voters.length > 0) {
     const arrows = voters.map((from): Arrow => ({ from, to: win!.server, look: "vote" }));
-    return { arrows, signs: [{ ...signOf(run, last!, keyEvents), after: 0 }] };
+    return { arrows, signs: [{ ...chooseSign(run, last!, keyEvents), after: 0 }] };
   }
   const drawing: Drawing = { arrows: [], signs: [] };
   const returns = actions.flatMap(({ cause }) => (cause.kind === "return" ? cause.call : []));
   for (const action of actions.slice(-ACTIONS_MAX)) {
     const { node, cause, effects } = action;
-    drawing.arrows.push(...arrowTo(run, action));
-    drawing.signs.push({ ...signOf(run, action, keyEvents), after: drawing.arrows.length });
+    drawing.arrows.push(...incomingArrows(run, action));
+    drawing.signs.push({ ...chooseSign(run, action, keyEvents), after: drawing.arrows.length });
     if (cause.kind === "noreply") drawing.arrows.push({ from: node, to: cause.to, look: "cut" });
     const messages = effects.filter((each) => each.kind === "send" || each.kind === "answer");
-    const leaving = messages.find((each) =>
+    const outgoing = messages.find((each) =>
       each.kind === "send" ? keyEvents.has(each) : !returns.includes(each.call),
     );
-    if (leaving === undefined || leaving.to === node) continue;
-    const look = leaving.kind === "send" ? "request" : "reply";
-    drawing.arrows.push({ from: node, to: leaving.to, look, isOpen: true });
+    if (outgoing === undefined || outgoing.to === node) continue;
+    const look = outgoing.kind === "send" ? "request" : "reply";
+    drawing.arrows.push({ from: node, to: outgoing.to, look, isOpen: true });
   }
   return drawing;
 }
 
 /** Returns the arrow of the message that triggers an action, if another node sent one. */
-function arrowTo(run: StoryRun, { node, cause }: Action): Arrow[] {
+function incomingArrows(run: NarratedRun, { node, cause }: Action): Arrow[] {
   if (!isArrival(cause) || cause.from === node) return [];
-  const isLate = run.isLate(cause) || (cause.kind === "deliver" && run.ofCall("deliver", cause)[0] !== cause);
+  const isLate = run.isLate(cause) || (cause.kind === "deliver" && run.eventsOfCall("deliver", cause)[0] !== cause);
   const sent = isLate ? run.originOf(cause)?.n : undefined;
   return [{ from: cause.from, to: node, look: cause.kind === "return" ? "reply" : "request", sent }];
 }
 
-function signOf(run: StoryRun, action: Action, keyEvents: ReadonlySet<TraceEvent>): Omit<Sign, "after"> {
+function chooseSign(run: NarratedRun, action: Action, keyEvents: ReadonlySet<TraceEvent>): Omit<Sign, "after"> {
   const { node, cause, effects } = action;
-  const win = winIn(action);
+  const win = findElectionWin(action);
   if (win !== undefined) return { node, look: "leader", text: `★${win.term}`, term: win.term };
   const symbol = [cause, ...effects].map(({ kind }) => SYMBOLS[kind]).findLast(Boolean);
   const entries = effects.filter((each) => each.kind === "apply" || (each.kind === "started" && each.isLeader));

@@ -6,22 +6,22 @@ import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { Links } from "../../engine/net/links";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { absentServers } from "../../explain/absent-servers";
+import { describeAbsentServers } from "../../explain/absent-servers";
 import { leadersAtEnd } from "../../explain/trace-index";
 import type { Action } from "./actions";
-import { callText, Narrator } from "./narrator";
-import type { StoryRun } from "./story-run";
+import { formatBriefCall, Narrator } from "./narrator";
+import type { NarratedRun } from "./story-run";
 import { DIMENSIONS } from "../../engine/trace/dimensions";
 import { slow } from "../../engine/net/profile";
 
-export interface StoryLine {
+export interface NarrativeLine {
   text: string;
   /** What a diagram draws beside the text. */
   actions: readonly Action[];
 }
 
 /** Returns the servers that run at the end, and are not cut off. */
-function healthyIn(run: StoryRun): NodeId[] {
+function findHealthyServers(run: NarratedRun): NodeId[] {
   const links = new Links();
   const faults = run.events.slice(0, run.startOfKills).filter((event) => event.kind === "fault");
   for (const fault of faults) links.apply(fault);
@@ -33,11 +33,11 @@ function healthyIn(run: StoryRun): NodeId[] {
 }
 
 /** Returns the sentence that says which servers are up and connected once the faults have ended. */
-export function reunionText(run: StoryRun): string {
-  const healthy = healthyIn(run);
+export function describeHealedCluster(run: NarratedRun): string {
+  const healthy = findHealthyServers(run);
   if (healthy.length === 0) return "The network stops losing messages.";
   const state = healthy.length === 1 ? "is up" : "are up and connected";
-  const absent = absentServers(run.events, run.startOfKills - 1, healthy[0]) ?? "";
+  const absent = describeAbsentServers(run.events, run.startOfKills - 1, healthy[0]) ?? "";
   const isSlow = run.events.some(
     (event) => event.kind === "fault" && event.verb === "network" && event.profile === slow.name,
   );
@@ -46,11 +46,11 @@ export function reunionText(run: StoryRun): string {
 }
 
 /** Summarizes the final wait for progress. `check` is the event with which it begins. */
-export function waitLines(run: StoryRun, check: TraceEvent): StoryLine[] {
+export function summarizeWait(run: NarratedRun, check: TraceEvent): NarrativeLine[] {
   const wait = run.events.slice(check.n);
   const texts = [
-    restartsIn(run, wait) + reunionText(run),
-    [...resignationsIn(run, check), ...electionsIn(run, wait), ...workIn(run, wait)].join(" "),
+    describeRestarts(run, wait) + describeHealedCluster(run),
+    [...describeResignations(run, check), ...describeElections(run, wait), ...describePendingWork(run, wait)].join(" "),
   ];
   const spanUs = (wait.at(-1)!.atUs - check.atUs) / 2;
   const recent = wait.filter(({ atUs }) => atUs >= check.atUs + spanUs);
@@ -58,81 +58,83 @@ export function waitLines(run: StoryRun, check: TraceEvent): StoryLine[] {
   const when = `In the last ${spanUs < 1e6 ? `${Math.floor(spanUs / 1e3)} ms` : `${Math.floor(spanUs / 1e5) / 10} s`}`;
   const repeated = repeatedLines(run, sends);
   const traffic = `${when}, ${sends.length === 0 ? "no request is" : counted(sends.length, "request is", "requests are")} sent.`;
-  texts.push(repeated.length === 0 ? traffic : silenceText(run, sends, when));
-  return [...texts.filter(Boolean).map((text) => ({ text, actions: [] })), ...repeated, ...deposalLines(run)];
+  texts.push(repeated.length === 0 ? traffic : describeIdleNodes(run, sends, when));
+  return [...texts.filter(Boolean).map((text) => ({ text, actions: [] })), ...repeated, ...stepDownLines(run)];
 }
 
 /** If the run failed because a healthy leader stepped down, returns the `state` event in which it did. */
-function deposalIn({ events, states }: StoryRun): EventOf<"state"> | undefined {
+function findFatalStepDown({ events, states }: NarratedRun): EventOf<"state"> | undefined {
   const end = events.at(-1)!;
   if (end.kind !== "unmet" || end.demand !== "calm") return undefined;
-  const own = states.filter(({ server }) => server === end.servers[0]);
-  return own.at(-2)?.isLeader && !own.at(-1)!.isLeader ? own.at(-1) : undefined;
+  const leaderStates = states.filter(({ server }) => server === end.servers[0]);
+  return leaderStates.at(-2)?.isLeader && !leaderStates.at(-1)!.isLeader ? leaderStates.at(-1) : undefined;
 }
 
 /**
  * Returns the line about that step-down. The exchanges that repeat in such a run are healthy, so without this line the
  * narrative would not reach the failure.
  */
-function deposalLines(run: StoryRun): StoryLine[] {
-  const deposal = deposalIn(run);
-  if (deposal === undefined) return [];
-  const rival = deposerOf(run, deposal);
+function stepDownLines(run: NarratedRun): NarrativeLine[] {
+  const stepDown = findFatalStepDown(run);
+  if (stepDown === undefined) return [];
+  const rival = findRival(run, stepDown);
   const cause =
-    rival === undefined ? "" : `, because ${run.name(rival)} has reached ${run.numbers.term} ${deposal.term}`;
-  const { term } = run.stateBefore(deposal.server, deposal)!;
-  const leader = `${run.name(deposal.server)}, which leads ${run.numbers.term} ${term},`;
+    rival === undefined ? "" : `, because ${run.name(rival)} has reached ${run.numbers.term} ${stepDown.term}`;
+  const { term } = run.stateBefore(stepDown.server, stepDown)!;
+  const leader = `${run.name(stepDown.server)}, which leads ${run.numbers.term} ${term},`;
   return [{ text: `Then ${leader} steps down${cause}.`, actions: [] }];
 }
 
 /** Returns the server whose message brings a leader into a later term. A leader may also start that term itself. */
-function deposerOf(run: StoryRun, deposal: EventOf<"state">): NodeId | undefined {
-  const sending = run.sendingOf(run.turnOf(deposal)?.trigger);
-  const isLater = deposal.term > run.stateBefore(deposal.server, deposal)!.term;
-  return isLater && sending && run.termAsOf(sending) === deposal.term ? sending.server : undefined;
+function findRival(run: NarratedRun, stepDown: EventOf<"state">): NodeId | undefined {
+  const sending = run.sendingOf(run.turnOf(stepDown)?.trigger);
+  const isLater = stepDown.term > run.stateBefore(stepDown.server, stepDown)!.term;
+  return isLater && sending && run.termAsOf(sending) === stepDown.term ? sending.server : undefined;
 }
 
-function restartsIn(run: StoryRun, wait: readonly TraceEvent[]): string {
+function describeRestarts(run: NarratedRun, wait: readonly TraceEvent[]): string {
   const servers = wait.flatMap((event) => (event.kind === "boot" && event.incarnation > 1 ? event.server : []));
   return servers.length === 0 ? "" : `${run.names(servers)} restart${servers.length > 1 ? "" : "s"}. `;
 }
 
 /** Tells which of the leaders at the start of the wait step down. */
-function resignationsIn(run: StoryRun, check: TraceEvent): string[] {
+function describeResignations(run: NarratedRun, check: TraceEvent): string[] {
   return leadersAtEnd(run.events.slice(0, check.n)).flatMap(({ server }) => {
     const next = run.states.find((state) => state.n > check.n && state.server === server);
-    return next === undefined || next.isLeader || next === deposalIn(run) ? [] : `${run.name(server)} steps down.`;
+    return next === undefined || next.isLeader || next === findFatalStepDown(run)
+      ? []
+      : `${run.name(server)} steps down.`;
   });
 }
 
-function electionsIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {
+function describeElections(run: NarratedRun, wait: readonly TraceEvent[]): string[] {
   const wins = run.states.filter(({ n, isLeader }) => n > wait[0].n && isLeader);
   if (wins.length > 2) return [`Servers claim leadership ${wins.length} times.`];
-  const healthy = healthyIn(run);
-  const isLed = wins.length > 0 || leadersAtEnd(run.events).some(({ server }) => healthy.includes(server));
-  if (!isLed && run.states.length > 0) return ["No server becomes leader."];
+  const healthy = findHealthyServers(run);
+  const hasLeader = wins.length > 0 || leadersAtEnd(run.events).some(({ server }) => healthy.includes(server));
+  if (!hasLeader && run.states.length > 0) return ["No server becomes leader."];
   return wins.flatMap(({ n, server, term }) => {
     const hasLed = run.states.findLast((state) => state.n < n && state.server === server)?.isLeader;
     return hasLed ? [] : `${run.name(server)} ${run.phrases.words.wins} ${term}.`;
   });
 }
 
-function workIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {
-  const open = openOperation(run);
-  if (open !== undefined) return [`${run.name(open.server)}'s ${callText(open)} doesn't return.`];
+function describePendingWork(run: NarratedRun, wait: readonly TraceEvent[]): string[] {
+  const open = findOpenOperation(run);
+  if (open !== undefined) return [`${run.name(open.server)}'s ${formatBriefCall(open)} doesn't return.`];
   const started = wait.filter((event) => event.kind === "started").find(({ isLeader }) => isLeader);
   return started ? [`${run.name(started.server)} gets a command (${run.numbers.index} ${started.index}).`] : [];
 }
 
-function openOperation(run: StoryRun): EventOf<"invoke"> | undefined {
+function findOpenOperation(run: NarratedRun): EventOf<"invoke"> | undefined {
   const invokes = run.events.filter((event) => event.kind === "invoke");
   const open = invokes.filter((invoke) => run.last(invoke.server, "invoke", "ok", "crash") === invoke);
   const end = run.events.at(-1)!;
   return open.find(({ server }) => end.kind === "unmet" && end.servers.includes(server)) ?? open.at(0);
 }
 
-function silenceText(run: StoryRun, sends: readonly EventOf<"send">[], when: string): string {
-  const nodes = [...healthyIn(run), openOperation(run)?.server ?? []].flat();
+function describeIdleNodes(run: NarratedRun, sends: readonly EventOf<"send">[], when: string): string {
+  const nodes = [...findHealthyServers(run), findOpenOperation(run)?.server ?? []].flat();
   const idle = nodes.filter((id) => !sends.some(({ server, to }) => server === id || to === id));
   return idle.length === 0 ? "" : `${when}, no request is sent to or by ${run.names(idle)}.`;
 }
@@ -140,37 +142,39 @@ function silenceText(run: StoryRun, sends: readonly EventOf<"send">[], when: str
 /**
  * Describes the most informative request that keeps repeating: one among the servers, and one from the waiting clerk.
  */
-function repeatedLines(run: StoryRun, sends: readonly EventOf<"send">[]): StoryLine[] {
-  const healthy = healthyIn(run);
-  const clerk = openOperation(run)?.server;
+function repeatedLines(run: NarratedRun, sends: readonly EventOf<"send">[]): NarrativeLine[] {
+  const healthy = findHealthyServers(run);
+  const clerk = findOpenOperation(run)?.server;
   const leaders = leadersAtEnd(run.events).map(({ server }) => server);
-  const answerTo = (send: EventOf<"send">): EventOf<"answer"> | undefined => run.ofCall("answer", send).at(0);
-  const isRefused = (send: EventOf<"send">): boolean => run.reply(answerTo(send)).yes === false;
+  const answerTo = (send: EventOf<"send">): EventOf<"answer"> | undefined => run.eventsOfCall("answer", send).at(0);
+  const isRefused = (send: EventOf<"send">): boolean => run.reply(answerTo(send)).isSuccess === false;
   const kinds = groupBy(sends, (send) => [send.server, send.to, send.method, isRefused(send), !answerTo(send)].join());
   const weightOf = ([send]: EventOf<"send">[]): number =>
     (healthy.includes(send.to) ? 2 : 0) + (isRefused(send) || leaders.includes(send.to) ? 1 : 0);
   const ranked = [...kinds.values()]
     .filter((all) => all.length > 1 && all[0].server !== all[0].to)
     .sort((a, b) => weightOf(b) - weightOf(a) || b.length - a.length);
-  const ofServers = ranked.find(([send]) => healthy.includes(send.server) && (clerk === undefined || isRefused(send)));
-  const ofClerk = ranked.find(([send]) => send.server === clerk);
-  return [ofServers, ofClerk].flatMap((all) => (all === undefined ? [] : repeatedLine(run, all)));
+  const serverExchanges = ranked.find(
+    ([send]) => healthy.includes(send.server) && (clerk === undefined || isRefused(send)),
+  );
+  const clerkExchanges = ranked.find(([send]) => send.server === clerk);
+  return [serverExchanges, clerkExchanges].flatMap((all) => (all === undefined ? [] : repeatedLine(run, all)));
 }
 
-function repeatedLine(run: StoryRun, sends: readonly EventOf<"send">[]): StoryLine {
-  const { text, actions } = exchangeOf(run, sends[0]);
-  const isSame = sends.every((send) => exchangeOf(run, send).text === text);
+function repeatedLine(run: NarratedRun, sends: readonly EventOf<"send">[]): NarrativeLine {
+  const { text, actions } = describeExchange(run, sends[0]);
+  const isSame = sends.every((send) => describeExchange(run, send).text === text);
   return { actions, text: `${isSame ? "This repeats" : "Exchanges like this one repeat"}: ${text}` };
 }
 
-function exchangeOf(run: StoryRun, send: EventOf<"send">): StoryLine {
-  const cause = run.ofCall("deliver", send).at(0);
-  const effects = run.ofCall("answer", send);
+function describeExchange(run: NarratedRun, send: EventOf<"send">): NarrativeLine {
+  const cause = run.eventsOfCall("deliver", send).at(0);
+  const effects = run.eventsOfCall("answer", send);
   if (cause === undefined || effects.length === 0) {
     const text = `${run.name(send.server)} sends its ${run.request(send).text} to ${run.name(send.to)}, and gets no reply.`;
     return { text, actions: cause === undefined ? [] : [{ node: send.to, cause, effects }] };
   }
   const request = { node: send.to, cause, effects };
-  const replies = run.ofCall("return", send).map((each) => ({ node: send.server, cause: each, effects: [] }));
-  return { text: new Narrator(run, []).tell({ kind: "plain", actions: [request] }), actions: [request, ...replies] };
+  const replies = run.eventsOfCall("return", send).map((each) => ({ node: send.server, cause: each, effects: [] }));
+  return { text: new Narrator(run, []).narrate({ kind: "plain", actions: [request] }), actions: [request, ...replies] };
 }

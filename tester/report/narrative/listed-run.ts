@@ -4,12 +4,12 @@ import { line, type Shown } from "../../base/text/shown";
 import type { RunOutcome } from "../../run/outcome";
 
 /** Whether the run played a list of steps. The list may come from the run's token, or from a student's own test. */
-export function isListed({ skippedSteps }: RunOutcome): boolean {
+export function isStepListRun({ skippedSteps }: RunOutcome): boolean {
   return skippedSteps !== undefined;
 }
 
 /** Returns a warning about a pass in which steps were skipped, or nothing. */
-export function skippedNote(run: RunOutcome | undefined): Shown[] {
+export function describeSkippedSteps(run: RunOutcome | undefined): Shown[] {
   if (!run?.skippedSteps) return [];
   const steps = counted(run.skippedSteps, "step");
   return [line`  The tester skipped ${steps} that didn't apply, so this proves little.`];

@@ -10,21 +10,21 @@ import { brief, truncateToDifference } from "../../engine/trace/brief";
 import { isEndless, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { formatCall, formatResult } from "../../engine/trace/operations";
 import { THREAD } from "../../engine/trace/stalls";
-import { configurationText } from "../../engine/trace/configurations";
-import { votersIn } from "../../engine/trace/voters";
+import { formatConfiguration } from "../../engine/trace/configurations";
+import { parseVoterChange } from "../../engine/trace/voters";
 import { leadersAtEnd } from "../../explain/trace-index";
-import { delayedIn, endsRun, isUnprompted, type Action } from "./actions";
-import { votersFor, winIn, type Passage } from "./passages";
-import type { Arrival, StoryRun } from "./story-run";
+import { delayedRequestsOf, isFinalSendOrSave, isUnprompted, type Action } from "./actions";
+import { findVoters, findElectionWin, type Passage } from "./passages";
+import type { Arrival, NarratedRun } from "./story-run";
 
 const VALUE_MAX = 44;
 /** A reply that takes longer than this is described as coming "later". */
-const PROMPT_US = 50_000;
+const PROMPT_REPLY_US = 50_000;
 /** The most clauses about the effects of one action. */
 const CLAUSES_MAX = 4;
 
 /** Merges consecutive repeats of a clause. If too many clauses remain, keeps the last ones and counts the others. */
-export function condensed(clauses: readonly string[]): string[] {
+export function condenseClauses(clauses: readonly string[]): string[] {
   const starts = [...clauses.keys()].filter((i) => clauses[i] !== clauses[i - 1]);
   const all = starts.map((start, i) => {
     const times = (starts[i + 1] ?? clauses.length) - start;
@@ -35,12 +35,12 @@ export function condensed(clauses: readonly string[]): string[] {
   return [`does ${starts[all.length - lastClauses.length]} other things`, ...lastClauses];
 }
 
-export function callText(invoke: EventOf<"invoke">): string {
+export function formatBriefCall(invoke: EventOf<"invoke">): string {
   return formatCall(invoke, (text) => brief(text, 20));
 }
 
 /** Shortens JSON: removes the quotes around its keys, and then drops whole values. Only a lone string is truncated. */
-export function valueText(json: string): string {
+export function formatBriefValue(json: string): string {
   const text = json.replace(/([{,])"(\w+)":/g, "$1$2:");
   const short = abridge(text, ({ length }) => length <= VALUE_MAX);
   return /\w/.test(short) ? short : brief(text, VALUE_MAX);
@@ -48,27 +48,31 @@ export function valueText(json: string): string {
 
 export class Narrator {
   /** The number of the step that mentions each event. */
-  private readonly lines = new Map<TraceEvent | undefined, number>();
+  private readonly stepNumbers = new Map<TraceEvent | undefined, number>();
 
   /** @param keyEvents the events to describe in full, even if they are routine */
   constructor(
-    private readonly run: StoryRun,
+    private readonly run: NarratedRun,
     passages: readonly Passage[],
     private readonly keyEvents: ReadonlySet<TraceEvent> = new Set(),
   ) {
     for (const [i, { actions }] of passages.entries())
-      for (const { cause, effects } of actions) for (const event of [cause, ...effects]) this.lines.set(event, i + 1);
+      for (const { cause, effects } of actions)
+        for (const event of [cause, ...effects]) this.stepNumbers.set(event, i + 1);
   }
 
   /** Returns a passage's sentences. Each kind of passage, except `omitted`, is handled by the method with its name. */
-  tell({ kind, actions }: Passage): string {
+  narrate({ kind, actions }: Passage): string {
     if (kind === "omitted") return `(The story leaves out ${counted(actions.length, "event")} here.)`;
-    return [...this[kind](actions), ...this.delays(actions)].map((sentence) => `${sentence}.`).join(" ");
+    return [...this[kind](actions), ...this.describeDelays(actions)].map((sentence) => `${sentence}.`).join(" ");
   }
 
   private plain(actions: readonly Action[]): string[] {
     const sentences = actions
-      .map((action) => ({ node: action.node, clauses: [...this.causeOf(action), ...this.effectsOf(action)] }))
+      .map((action) => ({
+        node: action.node,
+        clauses: [...this.describeCause(action), ...this.describeEffects(action)],
+      }))
       .filter(({ clauses }) => clauses.length > 0);
     return sentences.map(
       ({ node, clauses }, i) => `${sentences[i - 1]?.node === node ? "It" : this.run.name(node)} ${listed(clauses)}`,
@@ -79,30 +83,30 @@ export class Narrator {
     const { run } = this;
     const { wins, vote } = run.phrases.words;
     const last = actions.at(-1)!;
-    const win = winIn(last)!;
-    const voters = votersFor(run, win);
+    const win = findElectionWin(last)!;
+    const voters = findVoters(run, win);
     const hasPreVote = actions.some(({ cause }) => "call" in cause && run.request(cause).election === "probe");
     const votes = `the ${vote}${voters.length > 1 ? "s" : ""} of ${run.names(voters)}`;
     return [
-      `${run.name(win.server)} ${wins} ${win.term} with ${votes}${hasPreVote ? " after a pre-vote" : ""}${this.rivalOf(win)}`,
-      ...[...this.choice(win), ...this.applies(last)].map((clause) => `It ${clause}`),
+      `${run.name(win.server)} ${wins} ${win.term} with ${votes}${hasPreVote ? " after a pre-vote" : ""}${this.rivalSuffix(win)}`,
+      ...[...this.describeChoice(win), ...this.applies(last)].map((clause) => `It ${clause}`),
     ];
   }
 
-  private choice(win: EventOf<"state">): string[] {
+  private describeChoice(win: EventOf<"state">): string[] {
     return [this.run.phrases.choice?.(win, this.run) ?? []].flat();
   }
 
   private search(actions: readonly Action[]): string[] {
     const { run } = this;
     const ends = actions.map(({ cause }) => cause).filter((each) => each.kind === "return" || each.kind === "noreply");
-    const results = groupBy(ends, (end) => run.ofCall("answer", end).at(0)?.reply);
+    const results = groupBy(ends, (end) => run.eventsOfCall("answer", end).at(0)?.reply);
     const tries = [...results].map(([reply, all]) => {
       const receivers = run.names(all.map((end) => run.sendOf(end).to));
-      return reply === undefined ? `${receivers} (no reply)` : `${receivers} (${valueText(reply)})`;
+      return reply === undefined ? `${receivers} (no reply)` : `${receivers} (${formatBriefValue(reply)})`;
     });
     const [{ cause }] = actions;
-    const call = cause.kind === "invoke" ? ` calls ${callText(cause)}. It` : "";
+    const call = cause.kind === "invoke" ? ` calls ${formatBriefCall(cause)}. It` : "";
     const more = tries.length > CLAUSES_MAX ? ["more"] : [];
     return [`${run.name(ends[0].server)}${call} tries ${listed([...tries.slice(0, CLAUSES_MAX), ...more])}`];
   }
@@ -116,16 +120,16 @@ export class Narrator {
     const peers = run.names(own.flatMap((each) => (each.cause.kind === "return" ? each.cause.from : [])));
     const [applies] = this.applies({ ...own[0], effects: own.flatMap(({ effects }) => effects) });
     const clerk = run.name(end.node);
-    const what = cause.kind === "invoke" ? `new ${callText(cause)}` : run.request(cause as Arrival).text;
+    const what = cause.kind === "invoke" ? `new ${formatBriefCall(cause)}` : run.request(cause as Arrival).text;
     return [
       `${run.name(server)} gets ${clerk}'s ${what}, hears from ${peers}, ${applies} and replies`,
-      `${clerk} ${listed(this.effectsOf(end))}`,
+      `${clerk} ${listed(this.describeEffects(end))}`,
     ];
   }
 
-  private delays(actions: readonly Action[]): string[] {
+  private describeDelays(actions: readonly Action[]): string[] {
     const { run } = this;
-    const sends = actions.flatMap((action) => delayedIn(run, action));
+    const sends = actions.flatMap((action) => delayedRequestsOf(run, action));
     return [...groupBy(sends, ({ server }) => server)].map(([server, all]) => {
       const to = run.names(all.map((send) => send.to));
       const [what, verb] = all.length > 1 ? ["Requests", "are"] : ["A request", "is"];
@@ -133,7 +137,7 @@ export class Narrator {
     });
   }
 
-  private causeOf(action: Action): string[] {
+  private describeCause(action: Action): string[] {
     const { cause } = action;
     if (isUnprompted(action)) return [];
     switch (cause.kind) {
@@ -142,11 +146,11 @@ export class Narrator {
       case "return":
         return [`gets ${this.reply(cause)}`];
       case "noreply":
-        return [this.loss(cause)];
+        return [this.describeLoss(cause)];
       case "start":
-        return [this.commands(action)];
+        return [this.describeCommands(action)];
       case "invoke":
-        return [`calls ${callText(cause)}`];
+        return [`calls ${formatBriefCall(cause)}`];
       case "snapshot":
         return [`is given a snapshot up to ${this.run.numbers.index} ${cause.index}`];
       case "boot":
@@ -155,7 +159,7 @@ export class Narrator {
         return [cause.cut > 0 ? "crashes in the middle of an event" : "crashes"];
       case "unstall": {
         const stall = this.run.eventsOf("stall").find((each) => each.stall === cause.stall);
-        return [`continues the stalled ${THREAD}${this.fromLine(stall)}`];
+        return [`continues the stalled ${THREAD}${this.stepReference(stall)}`];
       }
       case "throw":
         return [
@@ -164,22 +168,22 @@ export class Narrator {
       case "overrun":
         return [`exceeds the limit on ${cause.budget}`];
       default:
-        return [this.testersAct(cause)];
+        return [this.describeTesterAction(cause)];
     }
   }
 
-  private testersAct({ kind }: TraceEvent): string {
+  private describeTesterAction({ kind }: TraceEvent): string {
     if (kind === "step") return "has a slow service for a while";
     if (kind !== "kill") return `gets a call to ${kind}()`;
     const isCut = this.run.events[this.run.startOfKills].kind === "fault";
     return isCut ? "is killed, and what it sends is lost" : "is killed";
   }
 
-  private fromLine(origin: TraceEvent | undefined): string {
-    return this.lines.has(origin) ? ` from step ${this.lines.get(origin)}` : "";
+  private stepReference(origin: TraceEvent | undefined): string {
+    return this.stepNumbers.has(origin) ? ` from step ${this.stepNumbers.get(origin)}` : "";
   }
 
-  private termOf(arrival: Arrival): string {
+  private termSuffix(arrival: Arrival): string {
     const { term, election } = this.run.request(arrival);
     const isNamed = election !== undefined && arrival.kind === "deliver";
     const isCurrent = term === this.run.stateBefore(arrival.server, arrival)?.term;
@@ -190,73 +194,75 @@ export class Narrator {
     const { run } = this;
     const whose = `${run.name(arrival.from)}'s`;
     const { text } = run.request(arrival);
-    const [first] = run.ofCall("deliver", arrival);
-    if (first !== arrival) return `a duplicate of ${whose} ${text}${this.fromLine(first)}`;
-    const term = this.termOf(arrival);
+    const [first] = run.eventsOfCall("deliver", arrival);
+    if (first !== arrival) return `a duplicate of ${whose} ${text}${this.stepReference(first)}`;
+    const term = this.termSuffix(arrival);
     // A narrative of selected events may leave out the election that would reveal the sender's term, so name the term
     // here.
     if (!run.isLate(arrival)) return `${whose} ${text}${this.keyEvents.size > 0 && term ? ` (a request${term})` : ""}`;
-    return `${whose} late ${text}${this.fromLine(run.sendOf(arrival))}${term && ` (a request${term})`}`;
+    return `${whose} late ${text}${this.stepReference(run.sendOf(arrival))}${term && ` (a request${term})`}`;
   }
 
   private reply(arrival: EventOf<"return">): string {
-    const { run, lines } = this;
+    const { run, stepNumbers } = this;
     const answer = run.answerOf(arrival);
-    if (lines.get(answer) === lines.get(arrival)) return "the reply";
-    const { yes } = run.reply(answer);
-    const isVote = yes === true && run.request(arrival).election === "ask";
-    const noun = isVote ? run.phrases.words.vote : yes === false ? "refusal" : "reply";
-    const what = `${noun}${this.fromLine(answer)}`;
+    if (stepNumbers.get(answer) === stepNumbers.get(arrival)) return "the reply";
+    const { isSuccess } = run.reply(answer);
+    const isVote = isSuccess === true && run.request(arrival).election === "ask";
+    const noun = isVote ? run.phrases.words.vote : isSuccess === false ? "refusal" : "reply";
+    const what = `${noun}${this.stepReference(answer)}`;
     if (!run.isLate(arrival)) return `${run.name(arrival.from)}'s ${what}`;
-    const term = this.termOf(arrival);
+    const term = this.termSuffix(arrival);
     return `${run.name(arrival.from)}'s late ${what}${term && ` (to its request${term})`}`;
   }
 
-  private loss(noreply: EventOf<"noreply">): string {
-    const { run, lines } = this;
-    const lost = run.ofCall("lose", noreply).find(({ why }) => why === "lost");
-    const isNamed = run.ofCall("deliver", noreply).some((each) => lines.get(each) === lines.get(noreply));
+  private describeLoss(noreply: EventOf<"noreply">): string {
+    const { run, stepNumbers } = this;
+    const lost = run.eventsOfCall("lose", noreply).find(({ why }) => why === "lost");
+    const isNamed = run
+      .eventsOfCall("deliver", noreply)
+      .some((each) => stepNumbers.get(each) === stepNumbers.get(noreply));
     const which = isNamed ? "" : ` from ${run.name(noreply.to)} to its ${run.request(noreply).text}`;
     return `gets no reply${which}${lost === undefined ? "" : ` (the ${lost.part} is lost)`}`;
   }
 
-  private commands({ cause, effects }: Action): string {
+  private describeCommands({ cause, effects }: Action): string {
     const starts = [cause, ...effects].filter((event) => event.kind === "start");
     const results = effects.filter((event) => event.kind === "started");
     const large = starts.every(({ command }) => command.length > 1_000) ? "large " : "";
     const isKey = [cause, ...effects].some((event) => this.keyEvents.has(event));
-    const one = isKey && !large ? `the command ${valueText(starts[0].command)}` : `a ${large}command`;
-    const what = this.change(cause) ?? (starts.length === 1 ? one : `${starts.length} ${large}commands`);
+    const one = isKey && !large ? `the command ${formatBriefValue(starts[0].command)}` : `a ${large}command`;
+    const what = this.describeVoterChange(cause) ?? (starts.length === 1 ? one : `${starts.length} ${large}commands`);
     if (results.length < starts.length) return `gets ${what}`;
     const indices = results.filter(({ isLeader }) => isLeader).map(({ index }) => index);
-    return indices.length === 0 ? `refuses ${what}` : `gets ${what} (${this.range(indices)})`;
+    return indices.length === 0 ? `refuses ${what}` : `gets ${what} (${this.formatIndices(indices)})`;
   }
 
-  private change(event: TraceEvent): string | undefined {
-    const voters = event.kind === "start" ? votersIn(event.command) : undefined;
-    return voters && `a change of voters to ${configurationText(this.run.run, voters)}`;
+  private describeVoterChange(event: TraceEvent): string | undefined {
+    const voters = event.kind === "start" ? parseVoterChange(event.command) : undefined;
+    return voters && `a change of voters to ${formatConfiguration(this.run.run, voters)}`;
   }
 
-  private range(indices: readonly number[]): string {
+  private formatIndices(indices: readonly number[]): string {
     const isRange = indices.length > 1 && indices.every((index, i) => index === indices[0] + i);
     return `${this.run.numbers.index} ${isRange ? `${indices[0]} to ${indices.at(-1)}` : brief(indices.join(", "), 30)}`;
   }
 
   /** In the trace, a `stall` event comes before the effects that happened before the stall. So its clause goes last. */
-  private effectsOf(action: Action): string[] {
+  private describeEffects(action: Action): string[] {
     const firstApply = action.effects.find(({ kind }) => kind === "apply");
     const clauses = action.effects.flatMap((effect) => {
       if (effect === firstApply) return this.applies(action);
       if (effect.kind === "state") return this.state(effect, action);
       if (effect.kind === "answer" && effect.to !== effect.server) return this.answer(effect, action);
-      if (effect.kind === "applySnapshot") return `applies a snapshot up to ${this.range([effect.index])}`;
-      if (this.isKeyOutput(effect) || endsRun(this.run, effect)) return this.sendOrSave(effect);
+      if (effect.kind === "applySnapshot") return `applies a snapshot up to ${this.formatIndices([effect.index])}`;
+      if (this.isKeyOutput(effect) || isFinalSendOrSave(this.run, effect)) return this.describeSendOrSave(effect);
       if (effect.kind !== "ok") return [];
       const result = formatResult(effect);
-      return result === undefined ? "returns" : `returns ${valueText(result)}`;
+      return result === undefined ? "returns" : `returns ${formatBriefValue(result)}`;
     });
     const stalls = action.effects.filter((effect) => effect.kind === "stall");
-    return condensed([...clauses, ...stalls.map(({ place }) => `has a ${THREAD} stalled at ${place}`)]);
+    return condenseClauses([...clauses, ...stalls.map(({ place }) => `has a ${THREAD} stalled at ${place}`)]);
   }
 
   /** A request for votes needs no clause, because the start of its election has one. */
@@ -265,10 +271,10 @@ export class Narrator {
     return effect.kind === "save" || (effect.kind === "send" && this.run.request(effect).election !== "ask");
   }
 
-  private sendOrSave(effect: TraceEvent): string {
+  private describeSendOrSave(effect: TraceEvent): string {
     if (effect.kind !== "send") return "saves its state";
     const { run } = this;
-    const isLost = run.ofCall("lose", effect).length > 0 && run.ofCall("deliver", effect).length === 0;
+    const isLost = run.eventsOfCall("lose", effect).length > 0 && run.eventsOfCall("deliver", effect).length === 0;
     return `sends its ${run.request(effect).text} to ${run.name(effect.to)}${isLost ? " (it is lost)" : ""}`;
   }
 
@@ -285,37 +291,44 @@ export class Narrator {
     );
     const key = own.find((apply) => this.keyEvents.has(apply));
     if (other === undefined && key !== undefined)
-      return [`applies ${valueText(key.command)} at ${this.range([key.index])}`];
-    if (other === undefined) return [`applies ${this.range(own.map(({ index }) => index))}`];
+      return [`applies ${formatBriefValue(key.command)} at ${this.formatIndices([key.index])}`];
+    if (other === undefined) return [`applies ${this.formatIndices(own.map(({ index }) => index))}`];
     const [mine, theirs] = truncateToDifference(last.command, other.command, VALUE_MAX);
-    return [`applies ${mine} at ${this.range([last.index])}, where ${run.name(other.server)} applied ${theirs}`];
+    return [
+      `applies ${mine} at ${this.formatIndices([last.index])}, where ${run.name(other.server)} applied ${theirs}`,
+    ];
   }
 
   private answer(answer: EventOf<"answer">, { cause }: Action): string | [] {
     const { run } = this;
     const request = run.request(answer);
-    const { yes, term, text } = run.reply(answer);
+    const { isSuccess, term, text } = run.reply(answer);
     const isAtOnce = cause.kind === "deliver" && cause.call === answer.call;
     const which = isAtOnce ? "" : ` ${run.name(answer.to)}'s ${request.text}`;
-    if (yes === true) return request.election ? `grants${which || " it"}` : `accepts${which}`;
-    if (yes === false)
+    if (isSuccess === true) return request.election ? `grants${which || " it"}` : `accepts${which}`;
+    if (isSuccess === false)
       return `refuses${which}${term === undefined || term === request.term ? "" : ` with ${run.numbers.term} ${term}`}`;
-    return this.content(answer, text, isAtOnce ? cause : undefined);
+    return this.describeReplyContent(answer, text, isAtOnce ? cause : undefined);
   }
 
   /** @param cause the request's delivery, if the reply belongs to the same action */
-  private content(answer: EventOf<"answer">, text: string | undefined, cause: TraceEvent | undefined): string | [] {
+  private describeReplyContent(
+    answer: EventOf<"answer">,
+    text: string | undefined,
+    cause: TraceEvent | undefined,
+  ): string | [] {
     const whom = `to ${this.run.name(answer.to)}`;
     if (answer.reply === "null" || answer.reply === "{}") return cause ? [] : `replies ${whom}`;
-    const replies = `replies ${text ?? valueText(answer.reply)}`;
+    const replies = `replies ${text ?? formatBriefValue(answer.reply)}`;
     if (cause === undefined) return text === undefined ? `${replies} ${whom}` : `replies ${whom} ${text}`;
-    return answer.atUs - cause.atUs > PROMPT_US ? `later ${replies}` : replies;
+    return answer.atUs - cause.atUs > PROMPT_REPLY_US ? `later ${replies}` : replies;
   }
 
   private state(state: EventOf<"state">, { cause }: Action): string | string[] {
     const { run } = this;
     const term = `${run.numbers.term} ${state.term}`;
-    if (state.isLeader) return [`now says that it leads ${term}${this.rivalOf(state)}`, ...this.choice(state)];
+    if (state.isLeader)
+      return [`now says that it leads ${term}${this.rivalSuffix(state)}`, ...this.describeChoice(state)];
     if (cause.kind === "boot") return `is in ${term}`;
     const before = run.stateBefore(state.server, state);
     const requests = run.turnOf(state)?.effects.flatMap((each) => (each.kind === "send" ? run.request(each) : []));
@@ -325,7 +338,7 @@ export class Narrator {
     return cause.kind === "deliver" && run.request(cause).term === state.term ? [] : `moves to ${term}`;
   }
 
-  private rivalOf({ server, term, n }: EventOf<"state">): string {
+  private rivalSuffix({ server, term, n }: EventOf<"state">): string {
     const { run } = this;
     const peers = run.groupOf(server).filter((id) => id !== server);
     const rival = run.states.find(

@@ -7,7 +7,7 @@ import type { EventOf } from "../../engine/trace/event";
 import { argumentsOf, formatResult, isWrite } from "../../engine/trace/operations";
 import type { TraceIndex } from "../../explain/trace-index";
 import type { Violation } from "../../laws/violation";
-import { valueText } from "./narrator";
+import { formatBriefValue } from "./narrator";
 import type { OperationBar } from "./step";
 
 interface Operation {
@@ -34,24 +34,27 @@ function operationsOnKey({ events }: TraceIndex, { n }: Violation): Operation[] 
  * Returns the writes that the last operation contradicts. One is the write that the law names, or else the write of the
  * expected value. The other is the write of the value that the operation returned.
  */
-export function conflictIn(run: TraceIndex, violation: Violation): Operation[] {
+export function findConflictingWrites(run: TraceIndex, violation: Violation): Operation[] {
   const all = operationsOnKey(run, violation);
   all.pop();
   const writes = all.filter(({ invoke }) => isWrite(invoke));
-  const writing = (text: string): Operation | undefined =>
+  const findWriteOf = (text: string): Operation | undefined =>
     writes.findLast(({ invoke }) => text.includes(JSON.stringify(argumentsOf(invoke)[1])));
   const citedWrite = writes.find(({ invoke }) => invoke.n === violation.writeAt);
-  return [...new Set([citedWrite ?? writing(violation.expected), writing(violation.got)])].filter(
+  return [...new Set([citedWrite ?? findWriteOf(violation.expected), findWriteOf(violation.got)])].filter(
     (each) => each !== undefined,
   );
 }
 
 /** Returns the key and its bars in order, or undefined unless a wrong result conflicts with other operations. */
-export function barsOf(run: TraceIndex, violation: Violation): { key: string; bars: OperationBar[] } | undefined {
+export function buildOperationBars(
+  run: TraceIndex,
+  violation: Violation,
+): { key: string; bars: OperationBar[] } | undefined {
   const all = operationsOnKey(run, violation);
   if (all.length < 2) return undefined;
   const last = all.at(-1)!;
-  const conflict = conflictIn(run, violation).map(({ invoke }) => invoke);
+  const conflict = findConflictingWrites(run, violation).map(({ invoke }) => invoke);
   const barInvokes = [...new Set([last.invoke, ...conflict, ...all.map(({ invoke }) => invoke).reverse()])].slice(
     0,
     BARS_MAX,
@@ -65,7 +68,7 @@ export function barsOf(run: TraceIndex, violation: Violation): { key: string; ba
       const result = ok && formatResult(ok);
       return {
         clerk: invoke.server,
-        label: [invoke.op, values.join(", "), result && `→ ${valueText(result)}`].filter(Boolean).join(" "),
+        label: [invoke.op, values.join(", "), result && `→ ${formatBriefValue(result)}`].filter(Boolean).join(" "),
         from: { n: invoke.n, atUs: invoke.atUs },
         until: ok && { n: ok.n, atUs: ok.atUs },
         look: invoke === last.invoke ? "wrong" : conflict.includes(invoke) ? "cited" : "plain",

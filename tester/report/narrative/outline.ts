@@ -8,20 +8,20 @@ import { formatResult } from "../../engine/trace/operations";
 import { isTrigger, partOf } from "../../engine/trace/turns";
 import { groupNote } from "../cluster-view/captions";
 import { isUnprompted, type Action } from "./actions";
-import { drawingOf } from "./drawing";
-import { callText, Narrator, valueText } from "./narrator";
-import { votersFor, winIn, type Passage } from "./passages";
-import type { StoryStep } from "./step";
-import { isArrival, type StoryRun } from "./story-run";
+import { buildDrawing } from "./drawing";
+import { formatBriefCall, Narrator, formatBriefValue } from "./narrator";
+import { findVoters, findElectionWin, type Passage } from "./passages";
+import type { NarrativeStep } from "./step";
+import { isArrival, type NarratedRun } from "./story-run";
 
 /** The kinds of events that the tester causes. They are summarized between the steps, and get no step of their own. */
-const FAULTS: readonly TraceEvent["kind"][] = ["crash", "pause", "resume", "boot", "kill"];
+const FAULT_KINDS: readonly TraceEvent["kind"][] = ["crash", "pause", "resume", "boot", "kill"];
 
 function callOf(event: TraceEvent): number | undefined {
   return "call" in event ? event.call : undefined;
 }
 
-function capitalized(word: string): string {
+function capitalize(word: string): string {
   return word[0].toUpperCase() + word.slice(1);
 }
 
@@ -35,7 +35,7 @@ export class Outline {
    * @param texts the sentences that replace the narrator's, by event number
    */
   constructor(
-    private readonly run: StoryRun,
+    private readonly run: NarratedRun,
     readonly events: readonly TraceEvent[],
     private readonly texts: ReadonlyMap<number, string | undefined> = new Map(),
   ) {
@@ -43,7 +43,7 @@ export class Outline {
     const turns = groupBy([...this.keyEvents], (event) => this.startOfTurn(event));
     this.parts = [...turns]
       .sort(([a], [b]) => a.n - b.n)
-      .map(([start, own]) => ({ start, event: own[0], ...this.passageOf(start, own, turns) }));
+      .map(([start, turnEvents]) => ({ start, event: turnEvents[0], ...this.buildPassage(start, turnEvents, turns) }));
   }
 
   indexOf(event: TraceEvent): number {
@@ -57,7 +57,7 @@ export class Outline {
 
   /** Whether an event would add a step that says something new. */
   lacks(event: TraceEvent): boolean {
-    if (serverOf(event) < 0 || FAULTS.includes(event.kind) || this.indexOf(event) >= 0) return false;
+    if (serverOf(event) < 0 || FAULT_KINDS.includes(event.kind) || this.indexOf(event) >= 0) return false;
     const causes = this.parts.flatMap(({ actions }) => actions.map(({ cause }) => cause));
     if (causes.includes(this.startOfTurn(event))) return false;
     // An arrow already shows where a punctual message came from.
@@ -65,7 +65,7 @@ export class Outline {
     return !causes.some(isDrawn);
   }
 
-  steps(): StoryStep[] {
+  steps(): NarrativeStep[] {
     const { run, keyEvents } = this;
     const narrator = new Narrator(run, this.parts, keyEvents);
     return this.parts.map((part) => {
@@ -73,8 +73,11 @@ export class Outline {
       const override = this.texts
         .get(event.n)
         ?.replace(/(?<!\.)$/, ".")
-        .replace(/^(the|an?) /, capitalized);
-      const sentence = override ?? this.operationText(actions) ?? (narrator.tell(part) || this.idleText(part.start));
+        .replace(/^(the|an?) /, capitalize);
+      const sentence =
+        override ??
+        this.describeCompletedOperation(actions) ??
+        (narrator.narrate(part) || this.describeQuietTurn(part.start));
       const note = part.kind === "election" ? groupNote(run.run.facts.groups ?? [], serverOf(event)) : "";
       const nodes = actions.slice(-1).map(({ node }) => node);
       return {
@@ -83,7 +86,7 @@ export class Outline {
         kind: "event",
         text: `${part.start.kind === "resume" ? `${run.name(part.start.server)} resumes. ` : ""}${sentence.replace(" ", `${note} `)}`,
         nodes,
-        ...drawingOf(run, actions, keyEvents),
+        ...buildDrawing(run, actions, keyEvents),
       };
     });
   }
@@ -96,21 +99,25 @@ export class Outline {
     return turn?.trigger ?? event;
   }
 
-  private passageOf(start: TraceEvent, own: readonly TraceEvent[], starts: ReadonlyMap<TraceEvent, unknown>): Passage {
+  private buildPassage(
+    start: TraceEvent,
+    turnEvents: readonly TraceEvent[],
+    starts: ReadonlyMap<TraceEvent, unknown>,
+  ): Passage {
     const { run } = this;
     if (!("server" in start)) return { kind: "plain", actions: [] };
     const answers = run.turnOf(start)?.effects.filter(({ kind }) => kind === "answer") ?? [];
     // A turn may send many requests and answer many clients. Most of that has nothing to do with the failure.
     const isRoutine = (effect: TraceEvent): boolean =>
       effect.kind === "answer" ? answers.length > 1 && effect.call !== callOf(start) : effect.kind === "send";
-    const action = this.actionAt(start, (effect) => !isRoutine(effect) || own.includes(effect));
-    const errors = own.filter((event) => event !== start && partOf(event) === "error");
+    const action = this.actionAt(start, (effect) => !isRoutine(effect) || turnEvents.includes(effect));
+    const errors = turnEvents.filter((event) => event !== start && partOf(event) === "error");
     const ending = errors.map((cause) => ({ node: action.node, cause, effects: [] }));
-    const win = winIn(action);
-    if (win !== undefined && errors.length === 0 && !run.isLate(action.cause) && votersFor(run, win).length > 0)
+    const win = findElectionWin(action);
+    if (win !== undefined && errors.length === 0 && !run.isLate(action.cause) && findVoters(run, win).length > 0)
       return { kind: "election", actions: [action] };
     const answer = start.kind === "return" && !run.isLate(start) ? run.answerOf(start) : undefined;
-    const request = answer && run.ofCall("deliver", answer).findLast(({ n }) => n < answer.n);
+    const request = answer && run.eventsOfCall("deliver", answer).findLast(({ n }) => n < answer.n);
     if (request === undefined || starts.has(request)) return { kind: "plain", actions: [action, ...ending] };
     const requestAction = this.actionAt(request, ({ kind }) => kind === "state");
     return {
@@ -131,20 +138,20 @@ export class Outline {
   }
 
   /** If a clerk's operation returns in the last action, describes the whole call, since no step may show its start. */
-  private operationText(actions: readonly Action[]): string | undefined {
+  private describeCompletedOperation(actions: readonly Action[]): string | undefined {
     const { run } = this;
     const { cause, effects = [] } = actions.at(-1) ?? {};
     const ok = effects.find((effect) => effect.kind === "ok");
     const invoke = ok && run.eventsOf("invoke", ok.server, -1, ok.n).at(-1);
     if (invoke === undefined) return undefined;
     const result = formatResult(ok!);
-    const outcome = result === undefined ? "completes" : `returns ${valueText(result)}`;
+    const outcome = result === undefined ? "completes" : `returns ${formatBriefValue(result)}`;
     const source = cause?.kind === "return" ? ` (via ${run.name(cause.from)})` : "";
-    return `${run.name(invoke.server)}'s ${callText(invoke)} ${outcome}${source}.`;
+    return `${run.name(invoke.server)}'s ${formatBriefCall(invoke)} ${outcome}${source}.`;
   }
 
   /** Describes a turn for which the narrator has no sentence. */
-  private idleText(start: TraceEvent): string {
+  private describeQuietTurn(start: TraceEvent): string {
     const { run } = this;
     if (!("server" in start)) return "The run ends.";
     const effects = run.turnOf(start)?.effects ?? [];

@@ -7,8 +7,8 @@ import { OWN_FOLDER, type MySettings } from "../../course/own-scenario";
 import { faultsOf, type Scenario } from "../../course/scenario";
 import type { StepList } from "../../engine/trace/steps";
 import type { RunOutcome } from "../../run/outcome";
-import type { Story } from "./story";
-import { storyLines } from "./story-text";
+import type { Narrative } from "./story";
+import { renderNarrativeLines } from "./story-text";
 
 const COMMENT_WIDTH = 110;
 
@@ -16,7 +16,7 @@ const COMMENT_WIDTH = 110;
  * Returns the settings that make the generated test play `list` in the same way as the original `test` does (see
  * course/listed.ts).
  */
-function settingsOf(test: Scenario, list: StepList, { seed, stats }: RunOutcome): MySettings {
+function deriveSettings(test: Scenario, list: StepList, { seed, stats }: RunOutcome): MySettings {
   const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual } = test;
   const faults = new Set(faultsOf(test));
   if (test.abilities?.isAudited) faults.add("pause");
@@ -36,29 +36,29 @@ function settingsOf(test: Scenario, list: StepList, { seed, stats }: RunOutcome)
   };
 }
 
-function literalOf(fields: object): string {
-  const given = Object.entries(fields).filter(([, value]) => value !== undefined);
-  return `{ ${given.map(([name, value]) => `${name}: ${JSON.stringify(value)}`).join(", ")} }`;
+function formatObjectLiteral(fields: object): string {
+  const defined = Object.entries(fields).filter(([, value]) => value !== undefined);
+  return `{ ${defined.map(([name, value]) => `${name}: ${JSON.stringify(value)}`).join(", ")} }`;
 }
 
-export function ownTestText(test: Scenario, list: StepList, run: RunOutcome, story: Story): string {
+export function renderOwnTest(test: Scenario, list: StepList, run: RunOutcome, story: Narrative): string {
   const protocol = /^([\w-]+):/.exec(run.token)?.[1];
   const comment = [
     `Keep this file in ${OWN_FOLDER}/${test.lab}/, and run it with make test-mine${protocol ? ` PROTOCOL=${protocol}` : ""}.`,
     ...(test.script ? [`If ${shownLine(test.script.file)} has laws of its own, add them to the settings below.`] : []),
     "This is what happened when it was exported:",
     "",
-    ...storyLines(story, COMMENT_WIDTH).flatMap((text) => text.split("\n")),
+    ...renderNarrativeLines(story, COMMENT_WIDTH).flatMap((text) => text.split("\n")),
   ];
   return `${comment.map((row) => `// ${row}`.trimEnd()).join("\n")}
 import { myCounterexample } from "raftlab/kit";
 
 export default myCounterexample(
   ${JSON.stringify(`counterexample: ${run.violation?.title ?? test.title}`)},
-  ${literalOf(settingsOf(test, list, run))},
+  ${formatObjectLiteral(deriveSettings(test, list, run))},
   [
     // "node" gets a message from "peer". "step" is the number below at which that message was sent.
-${list.steps.map((step, i) => `    /* ${i + 1} */ ${literalOf(step)},`).join("\n")}
+${list.steps.map((step, i) => `    /* ${i + 1} */ ${formatObjectLiteral(step)},`).join("\n")}
   ],
 );
 `;

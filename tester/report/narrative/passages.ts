@@ -4,66 +4,70 @@
  * a plain exchange.
  */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { delayedIn, isUnprompted, toldEffects, type Action } from "./actions";
-import { isArrival, type Arrival, type StoryRun } from "./story-run";
+import { delayedRequestsOf, isUnprompted, narratedEffects, type Action } from "./actions";
+import { isArrival, type Arrival, type NarratedRun } from "./story-run";
 
 export interface Passage {
   kind: "plain" | "election" | "search" | "operation" | "omitted";
   actions: Action[];
 }
 
-export function passagesOf(run: StoryRun, actions: readonly Action[]): Passage[] {
+export function groupIntoPassages(run: NarratedRun, actions: readonly Action[]): Passage[] {
   const passages: Passage[] = [];
-  for (const action of actions) passages.push(endingIn(run, action, passages));
+  for (const action of actions) passages.push(buildPassageEndingIn(run, action, passages));
   const joined: Passage[] = [];
-  for (const { kind, actions: own } of passages) {
+  for (const { kind, actions: passageActions } of passages) {
     const last = joined.at(-1);
-    const isSameSearch = kind === "search" && last?.kind === kind && last.actions.at(-1)!.node === own.at(-1)!.node;
-    const goesOn = isSameSearch || isCallOf(run, last, own[0]);
-    joined.push({ kind, actions: goesOn ? [...joined.pop()!.actions, ...own] : own });
+    const isSameSearch =
+      kind === "search" && last?.kind === kind && last.actions.at(-1)!.node === passageActions.at(-1)!.node;
+    const continuesLast = isSameSearch || isCallOf(run, last, passageActions[0]);
+    joined.push({ kind, actions: continuesLast ? [...joined.pop()!.actions, ...passageActions] : passageActions });
   }
   return joined;
 }
 
 /** Whether a passage only begins the operation of the clerk whose request an action is about. */
-function isCallOf(run: StoryRun, passage: Passage | undefined, { cause }: Action): boolean {
+function isCallOf(run: NarratedRun, passage: Passage | undefined, { cause }: Action): boolean {
   if (passage?.actions.length !== 1 || !("call" in cause)) return false;
   const [call] = passage.actions;
   return call.cause.kind === "invoke" && call.effects.includes(run.sendOf(cause));
 }
 
 /** Returns how many passages the operation that ends with `end` takes, if it goes through the log undisturbed, or 0. */
-function operationLength(run: StoryRun, end: Action, earlier: readonly Passage[]): number {
+function operationLength(run: NarratedRun, end: Action, earlier: readonly Passage[]): number {
   const { cause: reply } = end;
   if (reply.kind !== "return" || !end.effects.some(({ kind }) => kind === "ok")) return 0;
-  const [request] = run.ofCall("deliver", reply);
+  const [request] = run.eventsOfCall("deliver", reply);
   const first = earlier.findLastIndex(({ actions }) => actions[0].cause === request);
   const actions = first < 0 ? [] : earlier.slice(first).flatMap((passage) => passage.actions);
   const isRoutine = ({ cause }: Action): boolean =>
     isArrival(cause) &&
     !run.isLate(cause) &&
     (cause === request || run.sendOf(cause).server === reply.from) &&
-    run.ofCall("deliver", cause).length === 1;
-  const effects = actions.flatMap(toldEffects);
+    run.eventsOfCall("deliver", cause).length === 1;
+  const effects = actions.flatMap(narratedEffects);
   const isExpected = (effect: TraceEvent): boolean =>
     effect.kind === "answer"
-      ? effect.call === reply.call || (effect.to === reply.from && run.reply(effect).yes !== false)
+      ? effect.call === reply.call || (effect.to === reply.from && run.reply(effect).isSuccess !== false)
       : effect.kind === "apply";
-  const answeredAt = run.ofCall("answer", reply)[0].n;
+  const answeredAt = run.eventsOfCall("answer", reply)[0].n;
   const isLogged = effects.some(
     (effect) => effect.n < answeredAt && effect.kind === "apply" && effect.server === reply.from,
   );
-  const isHeard = actions.some(({ cause }) => cause.kind === "return" && cause.n < answeredAt);
-  return isLogged && isHeard && actions.every(isRoutine) && effects.every(isExpected) ? earlier.length - first : 0;
+  const hasPeerReply = actions.some(({ cause }) => cause.kind === "return" && cause.n < answeredAt);
+  return isLogged && hasPeerReply && actions.every(isRoutine) && effects.every(isExpected) ? earlier.length - first : 0;
 }
 
 /** Returns the passage that ends with an action. It takes its other actions out of `earlier`. */
-function endingIn(run: StoryRun, action: Action, earlier: Passage[]): Passage {
+function buildPassageEndingIn(run: NarratedRun, action: Action, earlier: Passage[]): Passage {
   const { cause } = action;
-  const win = winIn(action);
-  if (win !== undefined && isOfElection(run, action, win) && votersFor(run, win).length > 0) {
+  const win = findElectionWin(action);
+  if (win !== undefined && isPartOfElection(run, action, win) && findVoters(run, win).length > 0) {
     const isQuiet = (each: Action): boolean => !each.effects.some(({ kind }) => kind.startsWith("apply"));
-    const before = take(earlier, (each) => isOfElection(run, each, win) && isQuiet(each) && !winIn(each));
+    const before = extractActions(
+      earlier,
+      (each) => isPartOfElection(run, each, win) && isQuiet(each) && !findElectionWin(each),
+    );
     return { kind: "election", actions: [...before, action] };
   }
   const length = operationLength(run, action, earlier);
@@ -73,30 +77,30 @@ function endingIn(run: StoryRun, action: Action, earlier: Passage[]): Passage {
   const isPrompt = (cause.kind === "return" || cause.kind === "noreply") && !run.isLate(cause);
   const isRequest = ({ cause: other }: Action): boolean =>
     isPrompt && other.kind === "deliver" && other.call === cause.call;
-  const actions = [...(isPrompt ? take(earlier, isRequest) : []), action];
+  const actions = [...(isPrompt ? extractActions(earlier, isRequest) : []), action];
   if (isFailedTry(run, actions)) return { kind: "search", actions };
-  const isSequel = actions.length === 1 && last?.kind === "plain" && follows(run, last.actions.at(-1)!, action);
+  const isSequel = actions.length === 1 && last?.kind === "plain" && isSequelOf(run, last.actions.at(-1)!, action);
   return { kind: "plain", actions: isSequel ? [...earlier.pop()!.actions, action] : actions };
 }
 
 /** Whether an action belongs on the line of the one before it. */
-function follows(run: StoryRun, last: Action, { cause, node }: Action): boolean {
+function isSequelOf(run: NarratedRun, last: Action, { cause, node }: Action): boolean {
   if (cause.kind === "return") return !run.isLate(cause) && last.effects.includes(run.answerOf(cause)!);
   if (cause.kind === "crash" || cause.kind === "kill") return last.cause.kind === cause.kind;
   return last.node === node && ["boot", "throw", "overrun"].includes(cause.kind);
 }
 
 /** How many passages back to look for actions that belong to the current one. */
-const REACH = 30;
+const LOOKBACK_PASSAGES = 30;
 
 /**
  * Removes the recent passages whose actions all satisfy `belongs`, unless a later passage involves the same nodes.
  * Returns the removed actions.
  */
-function take(passages: Passage[], belongs: (action: Action) => boolean): Action[] {
+function extractActions(passages: Passage[], belongs: (action: Action) => boolean): Action[] {
   const taken: Action[] = [];
   const involved = new Set<NodeId>();
-  for (const passage of passages.slice(-REACH).reverse()) {
+  for (const passage of passages.slice(-LOOKBACK_PASSAGES).reverse()) {
     if (passage.actions.every((action) => belongs(action) && !involved.has(action.node))) {
       taken.unshift(...passage.actions);
       passages.splice(passages.lastIndexOf(passage), 1);
@@ -105,49 +109,55 @@ function take(passages: Passage[], belongs: (action: Action) => boolean): Action
   return taken;
 }
 
-export function winIn({ effects }: Action): EventOf<"state"> | undefined {
+export function findElectionWin({ effects }: Action): EventOf<"state"> | undefined {
   return effects.filter((effect) => effect.kind === "state").find(({ isLeader }) => isLeader);
 }
 
 /** Whether an action is a routine part of an election. A refusal, a copy, a late message and a stall are not. */
-function isOfElection(run: StoryRun, action: Action, win: EventOf<"state">): boolean {
+function isPartOfElection(run: NarratedRun, action: Action, win: EventOf<"state">): boolean {
   const { cause, node, effects } = action;
   if (!run.groupOf(win.server).includes(node) || effects.some(({ kind }) => kind === "stall")) return false;
   if (isUnprompted(action))
-    return node === win.server && toldEffects(action).some((each) => each.kind === "state" && each.term === win.term);
-  if (!isArrival(cause) || run.isLate(cause) || run.ofCall("deliver", cause).length > 1) return false;
+    return (
+      node === win.server && narratedEffects(action).some((each) => each.kind === "state" && each.term === win.term)
+    );
+  if (!isArrival(cause) || run.isLate(cause) || run.eventsOfCall("deliver", cause).length > 1) return false;
   return leadsToWin(run, cause, effects, win);
 }
 
-function leadsToWin(run: StoryRun, cause: Arrival, effects: readonly TraceEvent[], win: EventOf<"state">): boolean {
+function leadsToWin(run: NarratedRun, cause: Arrival, effects: readonly TraceEvent[], win: EventOf<"state">): boolean {
   const { election, term } = run.request(cause);
-  const { yes } = run.reply(run.ofCall("answer", cause).at(0));
-  const isForWinner = yes === undefined || (yes && run.sendOf(cause).server === win.server);
-  const isOver = run.ofCall("return", cause).every(({ n }) => n < win.n);
+  const { isSuccess } = run.reply(run.eventsOfCall("answer", cause).at(0));
+  const isForWinner = isSuccess === undefined || (isSuccess && run.sendOf(cause).server === win.server);
+  const isOver = run.eventsOfCall("return", cause).every(({ n }) => n < win.n);
   const isPreVote = election === "probe" && term === undefined && run.sendOf(cause).server === win.server;
-  const isOfTerm = effects.every((effect) => effect.kind !== "state" || effect.term === win.term);
-  return (isPreVote ? isOfTerm : election !== undefined && term === win.term) && isForWinner && isOver;
+  const staysInTerm = effects.every((effect) => effect.kind !== "state" || effect.term === win.term);
+  return (isPreVote ? staysInTerm : election !== undefined && term === win.term) && isForWinner && isOver;
 }
 
 /** Returns the other servers whose votes in this term had reached the winner. */
-export function votersFor(run: StoryRun, win: EventOf<"state">): NodeId[] {
+export function findVoters(run: NarratedRun, win: EventOf<"state">): NodeId[] {
   const arrivals = (run.between(win.server, -1, win.n) as TraceEvent[]).filter(isArrival);
   const votes = arrivals.filter((arrival) => {
     const { election, term } = run.request(arrival);
     if (term !== win.term || arrival.from === win.server) return false;
     if (arrival.kind === "deliver") return election === "support";
-    return election === "ask" && run.reply(run.answerOf(arrival)).yes === true;
+    return election === "ask" && run.reply(run.answerOf(arrival)).isSuccess === true;
   });
   return [...new Set(votes.map(({ from }) => from))].sort((a, b) => a - b);
 }
 
 /** Whether a clerk's request is lost or answered at once, and it then calls that method on another server. */
-function isFailedTry(run: StoryRun, actions: readonly Action[]): boolean {
+function isFailedTry(run: NarratedRun, actions: readonly Action[]): boolean {
   const { cause, node } = actions.at(-1)!;
   if (node < run.servers || (cause.kind !== "return" && cause.kind !== "noreply")) return false;
   const expected = cause.kind === "return" ? 1 : 0;
-  const counts = [actions.length - 1, run.ofCall("deliver", cause).length, actions.flatMap(toldEffects).length];
-  if (counts.some((count) => count !== expected) || actions.some((each) => delayedIn(run, each).length > 0))
+  const counts = [
+    actions.length - 1,
+    run.eventsOfCall("deliver", cause).length,
+    actions.flatMap(narratedEffects).length,
+  ];
+  if (counts.some((count) => count !== expected) || actions.some((each) => delayedRequestsOf(run, each).length > 0))
     return false;
   const { method, to } = run.sendOf(cause);
   const next = run.between(node, cause.n).find(({ kind }) => kind === "send" || kind === "ok");

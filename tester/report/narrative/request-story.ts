@@ -12,8 +12,8 @@ import { RequestEntries } from "../../explain/service/request-entries";
 import { ServiceRun, type ServiceOperation, type Try } from "../../explain/service/service-run";
 import { UNDER_WAY_US } from "../../explain/trace-index";
 import type { Violation } from "../../laws/violation";
-import { valueText } from "./narrator";
-import type { StoryRun } from "./story-run";
+import { formatBriefValue } from "./narrator";
+import type { NarratedRun } from "./story-run";
 
 /** What happens to a request in one turn of a server. */
 export interface RequestStep {
@@ -25,7 +25,7 @@ export interface RequestStep {
 /** A clerk may try hundreds of times. The narrative considers its first try, and this many of its last ones. */
 const LAST_TRIES = 2;
 
-export class RequestStory {
+export class RequestNarrative {
   /** The most important one comes first. */
   readonly steps: RequestStep[];
   private readonly service: ServiceRun;
@@ -35,16 +35,20 @@ export class RequestStory {
 
   /** @param code the event in which the line in the report's code excerpt ran */
   constructor(
-    private readonly run: StoryRun,
+    private readonly run: NarratedRun,
     violation: Violation,
     private readonly code: TraceEvent | undefined,
   ) {
     this.service = new ServiceRun(run.events, run.items);
     this.entries = new RequestEntries(this.service);
     const { operation, last, write } = findFailingRequest(this.service, violation) ?? {};
-    const ofRequest = last === undefined ? [] : this.follow(last);
+    const requestSteps = last === undefined ? [] : this.follow(last);
     const lastOfWrite = write && (this.service.decidingTry(write) ?? write.tries.findLast((each) => each.isAtLeader));
-    this.steps = [...ofRequest.slice(0, 1), ...(lastOfWrite ? this.follow(lastOfWrite) : []), ...ofRequest.slice(1)];
+    this.steps = [
+      ...requestSteps.slice(0, 1),
+      ...(lastOfWrite ? this.follow(lastOfWrite) : []),
+      ...requestSteps.slice(1),
+    ];
     const recent = operation?.tries.slice(Math.floor(operation.tries.length / 2));
     this.unserved = operation?.ok || recent?.some(({ isAtLeader }) => isAtLeader) ? undefined : operation;
   }
@@ -67,89 +71,104 @@ export class RequestStory {
     const isSame = ({ send }: Try): boolean => operation.invoke.args === undefined || send.args === deciding.send.args;
     const all = operation.tries.filter((each) => each === deciding || (each.isAtLeader && isSame(each)));
     const others = [all[0], ...all.slice(-LAST_TRIES).reverse()].filter((each) => each !== deciding);
-    const ofTry = ({ answer, arrival }: Try): TraceEvent[] => [answer ?? [], arrival].flat();
+    const eventsOfTry = ({ answer, arrival }: Try): TraceEvent[] => [answer ?? [], arrival].flat();
     const { code } = this;
-    const shown = code?.kind === "apply" && this.entries.holds(code, deciding) ? [code] : [];
+    const codeEvents = code?.kind === "apply" && this.entries.holds(code, deciding) ? [code] : [];
     const applies = this.chooseApplies(deciding).slice(-LAST_TRIES - 1);
-    const events = new Set([...ofTry(deciding), ...shown, ...applies.reverse(), ...others.flatMap(ofTry)]);
+    const events = new Set([
+      ...eventsOfTry(deciding),
+      ...codeEvents,
+      ...applies.reverse(),
+      ...others.flatMap(eventsOfTry),
+    ]);
     const turns = [...groupBy([...events], (event) => this.run.turnOf(event))];
-    return turns.flatMap(([turn, own]) => (turn ? { turn, events: own, text: this.tell(turn, deciding, all) } : []));
+    return turns.flatMap(([turn, turnEvents]) =>
+      turn ? { turn, events: turnEvents, text: this.describeTurn(turn, deciding, all) } : [],
+    );
   }
 
   /** Returns one apply for each entry of a request: the first at a server that had the request, or else the first. */
-  private chooseApplies(own: Try): EventOf<"apply">[] {
-    const applies = this.service.ids.flatMap((server) => this.entries.appliedBy(server, own)).sort((a, b) => a.n - b.n);
+  private chooseApplies(attempt: Try): EventOf<"apply">[] {
+    const applies = this.service.ids
+      .flatMap((server) => this.entries.appliedBy(server, attempt))
+      .sort((a, b) => a.n - b.n);
     const hadRequest = ({ server, n }: EventOf<"apply">): boolean =>
-      own.operation.tries.some(({ isAtLeader, arrival }) => isAtLeader && arrival.server === server && arrival.n < n);
+      attempt.operation.tries.some(
+        ({ isAtLeader, arrival }) => isAtLeader && arrival.server === server && arrival.n < n,
+      );
     return [...groupBy(applies, ({ index }) => index).values()].map((same) => same.find(hadRequest) ?? same[0]);
   }
 
-  private tell(turn: Turn, deciding: Try, tries: readonly Try[]): string {
+  private describeTurn(turn: Turn, deciding: Try, tries: readonly Try[]): string {
     const request = this.service.describeRequest(deciding);
     const arrived = tries.find(({ arrival }) => arrival === turn.trigger || turn.waited.includes(arrival));
     const answered = tries.findLast(({ answer }) => answer !== undefined && turn.effects.includes(answer));
     const all = turn.effects.filter((effect) => effect.kind === "apply");
     const isOwn = (entry: EventOf<"apply">): boolean => this.entries.holds(entry, deciding);
     const applied = all.filter(({ n }) => n < (answered?.answer!.n ?? Infinity));
-    const own = applied.filter(isOwn);
+    const matching = applied.filter(isOwn);
     const later = all.slice(applied.length).filter(isOwn);
-    const isNamed = arrived !== undefined || (own.length > 0 && own.length === applied.length);
+    const isNamed = arrived !== undefined || (matching.length > 0 && matching.length === applied.length);
     const clauses = [
-      ...(arrived === undefined ? [] : this.tellArrival(turn, arrived, tries)),
-      ...(applied.length === 0 ? [] : [`applies ${this.tellEntries(applied, own, arrived ? "it" : request)}`]),
-      ...(answered === undefined ? [] : [this.tellReply(turn, answered, isNamed, own.length > 0)]),
-      ...(later.length === 0 ? [] : [`then applies ${this.tellEntries(later, later, "that request")}`]),
+      ...(arrived === undefined ? [] : this.describeArrival(turn, arrived, tries)),
+      ...(applied.length === 0 ? [] : [`applies ${this.describeEntries(applied, matching, arrived ? "it" : request)}`]),
+      ...(answered === undefined ? [] : [this.describeReply(turn, answered, isNamed, matching.length > 0)]),
+      ...(later.length === 0 ? [] : [`then applies ${this.describeEntries(later, later, "that request")}`]),
     ];
-    const fates = [arrived && this.tellSilence(arrived), answered && this.tellLoss(answered)];
-    return [`${this.run.name(turn.server)} ${listed(clauses)}.`, ...fates.filter(Boolean)].join(" ");
+    const endings = [arrived && this.describeMissingReply(arrived), answered && this.describeLostReply(answered)];
+    return [`${this.run.name(turn.server)} ${listed(clauses)}.`, ...endings.filter(Boolean)].join(" ");
   }
 
   /**
    * Describes a request's arrival. It infers that the request was logged from a save or a send in the same turn,
    * because a replica saves or forwards an entry as soon as it has logged it.
    */
-  private tellArrival({ trigger, effects }: Turn, own: Try, tries: readonly Try[]): string[] {
-    const number = tries.indexOf(own) + 1;
-    const what = `${own.arrival.copy > 0 ? "a duplicate of " : ""}${this.service.describeRequest(own)}`;
+  private describeArrival({ trigger, effects }: Turn, attempt: Try, tries: readonly Try[]): string[] {
+    const number = tries.indexOf(attempt) + 1;
+    const what = `${attempt.arrival.copy > 0 ? "a duplicate of " : ""}${this.service.describeRequest(attempt)}`;
     const savedBytes = this.run.eventsOf("save", trigger.server, -1, trigger.n).at(-1)?.sizeBytes ?? 0;
     const save = effects.filter((each) => each.kind === "save").findLast(({ sizeBytes }) => sizeBytes > savedBytes);
     const sent = effects.flatMap((each) => (each.kind === "send" ? each.args : []));
-    const isLogged = [...sent, save?.state ?? ""].some((text) => this.entries.isIn(text, own));
-    const did = isLogged ? ["logs it"] : save ? ["logs an entry"] : [];
-    const logs = trigger === own.arrival && this.service.hasLog(trigger.server) ? did : [];
+    const isLogged = [...sent, save?.state ?? ""].some((text) => this.entries.isIn(text, attempt));
+    const loggingClauses = isLogged ? ["logs it"] : save ? ["logs an entry"] : [];
+    const logs = trigger === attempt.arrival && this.service.hasLog(trigger.server) ? loggingClauses : [];
     return [`gets ${what}${number > 1 ? ` (try ${number})` : ""}`, ...logs];
   }
 
   /** The trace doesn't show which of several entries led to a reply, so this mentions them all. */
-  private tellEntries(applied: readonly EventOf<"apply">[], own: readonly EventOf<"apply">[], request: string): string {
+  private describeEntries(
+    applied: readonly EventOf<"apply">[],
+    matching: readonly EventOf<"apply">[],
+    request: string,
+  ): string {
     const { index } = this.run.numbers;
     const plural = index === "index" ? "indices" : `${index}s`;
-    const places = `at ${own.length > 1 ? plural : index} ${listed(own.slice(-LAST_TRIES - 1).map((entry) => `${entry.index}`))}`;
-    if (own.length === applied.length) return `${request} ${places}`;
+    const places = `at ${matching.length > 1 ? plural : index} ${listed(matching.slice(-LAST_TRIES - 1).map((entry) => `${entry.index}`))}`;
+    if (matching.length === applied.length) return `${request} ${places}`;
     const [first] = applied;
     const last = applied.at(-1)!;
     const other = first === last ? this.entries.tryIn(first) : undefined;
     if (other !== undefined) return `${this.service.describeRequest(other)} at ${index} ${first.index}`;
     const range = first === last ? `${index} ${first.index}` : `${plural} ${first.index} to ${last.index}`;
-    return own.length === 0 ? range : `${range} (${request} is ${places})`;
+    return matching.length === 0 ? range : `${range} (${request} is ${places})`;
   }
 
   /**
    * @param isNamed whether the sentence so far is only about this request
    * @param isMentioned whether the sentence so far mentions this request
    */
-  private tellReply({ trigger, effects }: Turn, own: Try, isNamed: boolean, isMentioned: boolean): string {
-    const { arrival, answer } = own;
-    const replies = `replies ${valueText(answer!.reply)}`;
+  private describeReply({ trigger, effects }: Turn, attempt: Try, isNamed: boolean, isMentioned: boolean): string {
+    const { arrival, answer } = attempt;
+    const replies = `replies ${formatBriefValue(answer!.reply)}`;
     const isQuiet = !effects.some(({ kind }) => kind === "save" || kind === "send" || kind === "apply");
     if (trigger === arrival && isQuiet && this.service.hasLog(arrival.server))
       return `${replies} at once, without a new entry`;
     if (isNamed) return replies;
     if (isMentioned) return `${replies} to ${this.run.name(arrival.from)}`;
-    return `${replies} to ${this.service.describeRequest(own)} after ${Math.round((answer!.atUs - arrival.atUs) / 1_000)} ms`;
+    return `${replies} to ${this.service.describeRequest(attempt)} after ${Math.round((answer!.atUs - arrival.atUs) / 1_000)} ms`;
   }
 
-  private tellSilence({ arrival, answer }: Try): string | undefined {
+  private describeMissingReply({ arrival, answer }: Try): string | undefined {
     if (answer !== undefined) return undefined;
     const end = this.run.between(arrival.server, arrival.n).find(({ kind }) => kind === "crash" || kind === "kill");
     if (end !== undefined) return `It ${end.kind === "crash" ? "crashes" : "is killed"} before it replies.`;
@@ -157,8 +176,8 @@ export class RequestStory {
     return isOverdue && !this.run.isPausedAtEnd(arrival.server) ? "It never replies." : undefined;
   }
 
-  private tellLoss({ send }: Try): string | undefined {
-    const isLost = this.run.ofCall("lose", send).some(({ part }) => part === "reply");
-    return isLost && this.run.ofCall("return", send).length === 0 ? "The reply is lost." : undefined;
+  private describeLostReply({ send }: Try): string | undefined {
+    const isLost = this.run.eventsOfCall("lose", send).some(({ part }) => part === "reply");
+    return isLost && this.run.eventsOfCall("return", send).length === 0 ? "The reply is lost." : undefined;
   }
 }

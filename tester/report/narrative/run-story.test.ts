@@ -3,9 +3,9 @@ import type { Broken, KeyEvent } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
-import { svgOfRun } from "../timeline/run-svg";
-import { runStoryOf } from "./run-story";
-import { stepLines } from "./story-text";
+import { renderRunSvg } from "../timeline/run-svg";
+import { buildRunNarrative } from "./run-story";
+import { renderStepLines } from "./story-text";
 
 /** Tells a run that ends in a violation. */
 function tell(
@@ -23,7 +23,7 @@ function tell(
   const rule = { rule: "a-rule", words: "a rule", source: "", servers: [1], n, atUs, what: "S1 errs" };
   const diagnosis = { broken: cause ? [{ ...rule, ...cause }] : [], story, waiting: [], hidden: [], readAgain: "" };
   const runReport = runReportOf(outcome, diagnosis);
-  const told = runStoryOf(runReport, events);
+  const told = buildRunNarrative(runReport, events);
   return { ...told, runReport, texts: told.steps.map(({ text }) => text), kinds: told.steps.map(({ kind }) => kind) };
 }
 
@@ -64,8 +64,8 @@ test("the terminal and the animation show the same steps, and call an unproven c
   const n = applies(run, 2, "a");
   applies(run, 0, "b");
   const { steps, runReport } = tell(run, {}, { n, isHint: true });
-  expect(stepLines(steps, 100).join("\n")).toContain('▲ Likely cause: S2 applies "a" at index 1.');
-  const { svg } = svgOfRun({ runReport, events: run.events, impl: "starter" });
+  expect(renderStepLines(steps, 100).join("\n")).toContain('▲ Likely cause: S2 applies "a" at index 1.');
+  const { svg } = renderRunSvg({ runReport, events: run.events, impl: "starter" });
   expect(svg).toContain("Likely cause");
   expect(svg).toContain("S1 errs.");
 });
@@ -109,7 +109,7 @@ test("an unmarked frame is no likely cause, but a step down after it is if no el
     const n = turn(run, 0);
     turn(run, 0, { kind: "state", term: 2, isLeader: false });
     run.add({ kind: "unmet", demand, servers: [0], expected: "", got: "" });
-    const { steps } = runStoryOf(tell(run).runReport, run.events, { site: { n, isUnmarked } as never });
+    const { steps } = buildRunNarrative(tell(run).runReport, run.events, { site: { n, isUnmarked } as never });
     return steps.find(({ kind }) => kind === "suspect")?.text;
   };
   expect(suspectFor("leader", true)).toBe("S0 steps down in term 2.");

@@ -4,7 +4,7 @@
  *
  * Names in this folder call the narrative a "story". It has nothing to do with the scripted faults in tester/stories/.
  */
-import { throwsHiddenErrors } from "../../base/fault";
+import { shouldThrowHiddenErrors } from "../../base/fault";
 import { brief } from "../../engine/trace/brief";
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
@@ -14,21 +14,21 @@ import type { RunReport } from "../../explain/run-report";
 import { isAboutReplicas } from "../../explain/service/layers";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import type { Action } from "./actions";
-import { drawingOf } from "./drawing";
+import { buildDrawing } from "./drawing";
 import { Faults } from "./faults";
-import { barsOf } from "./operations";
+import { buildOperationBars } from "./operations";
 import { Outline } from "./outline";
-import { RequestStory } from "./request-story";
-import { neededEvents, spareEvents, type Blame } from "./selection";
-import type { StoryStep } from "./step";
-import type { Story } from "./story";
-import { StoryRun } from "./story-run";
+import { RequestNarrative } from "./request-story";
+import { selectEssentialEvents, selectFillerEvents, type Blame } from "./selection";
+import type { NarrativeStep } from "./step";
+import type { Narrative } from "./story";
+import { NarratedRun } from "./story-run";
 
-export interface RunStory {
-  steps: StoryStep[];
+export interface RunNarrative {
+  steps: NarrativeStep[];
   /** The nodes that take part. Each gets a lane in the diagram. */
   lanes: NodeId[];
-  operations?: ReturnType<typeof barsOf>;
+  operations?: ReturnType<typeof buildOperationBars>;
   /** For a counterexample, whose steps are the whole run: what they leave out. */
   legend?: string | undefined;
 }
@@ -36,7 +36,7 @@ export interface RunStory {
 /** What an inspected replay and a counterexample add to a run. */
 interface Context {
   site?: Site | undefined;
-  story?: Story | undefined;
+  story?: Narrative | undefined;
   stuck?: readonly string[] | undefined;
   isLocked?: true | undefined;
 }
@@ -56,16 +56,20 @@ const SCREEN = { lines: 20.5, columns: 64, linesBetweenSteps: 0.55 };
 /** If a run has more servers, only those that act get a lane. */
 const LANES_MAX = 7;
 
-export function runStoryOf(runReport: RunReport, events: readonly TraceEvent[], context: Context = {}): RunStory {
+export function buildRunNarrative(
+  runReport: RunReport,
+  events: readonly TraceEvent[],
+  context: Context = {},
+): RunNarrative {
   const { violation } = runReport.run;
   try {
-    const run = context.story?.run ?? new StoryRun(messagePhrasesIn(events), SLOW_US);
-    const story = violation === undefined ? passingStory(run) : failingStory(run, runReport, context);
+    const run = context.story?.run ?? new NarratedRun(messagePhrasesIn(events), SLOW_US);
+    const story = violation === undefined ? narratePassingRun(run) : narrateFailingRun(run, runReport, context);
     const kinds = new ClientKinds(run.servers, events);
     for (const step of story.steps) step.text = kinds.addKinds(step.text);
     return story;
   } catch (error) {
-    if (throwsHiddenErrors()) throw error;
+    if (shouldThrowHiddenErrors()) throw error;
     // The submission wrote the messages, so they can take any form. The failure must still be shown.
     if (violation === undefined) return { steps: [], lanes: [] };
     const { n, atUs, what: text, servers: nodes } = violation;
@@ -73,12 +77,12 @@ export function runStoryOf(runReport: RunReport, events: readonly TraceEvent[], 
   }
 }
 
-function passingStory(run: StoryRun): RunStory {
+function narratePassingRun(run: NarratedRun): RunNarrative {
   const wins = run.states.filter(({ isLeader }) => isLeader).slice(-ELECTIONS_MAX);
   return withFaults(run, new Outline(run, [...wins, run.events.at(-1)!]), new Faults(run));
 }
 
-function failingStory(run: StoryRun, runReport: RunReport, context: Context): RunStory {
+function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Context): RunNarrative {
   const { site, story } = context;
   const violation = runReport.run.violation!;
   const {
@@ -90,11 +94,12 @@ function failingStory(run: StoryRun, runReport: RunReport, context: Context): Ru
   const originEvent = origin && run.events[origin.n];
   // An `unmet` event only marks where the tester stopped waiting, so it doesn't show when things went wrong.
   const ruleEvent = originEvent?.kind === "unmet" ? undefined : originEvent;
-  const cause = ruleEvent ?? (site && suspectOf(run, site, end));
+  const cause = ruleEvent ?? (site && findSuspectEvent(run, site, end));
   const blame: Blame = { violation, diagnosis: runReport.diagnosis, end, cause, code };
-  const runStory = story === undefined ? selectedStory(run, blame, context) : wholeStory(story, blame);
-  const mark = (event: TraceEvent | undefined, change: Partial<StoryStep>): unknown =>
-    event && Object.assign(runStory.steps[runStory.indexOf(event)] ?? {}, change);
+  const runNarrative =
+    story === undefined ? narrateSelectedEvents(run, blame, context) : narrateCounterexample(story, blame);
+  const mark = (event: TraceEvent | undefined, change: Partial<NarrativeStep>): unknown =>
+    event && Object.assign(runNarrative.steps[runNarrative.indexOf(event)] ?? {}, change);
   mark(cause, { kind: "suspect", nodes: cause && "server" in cause ? [cause.server] : [] });
   if (ruleEvent)
     mark(ruleEvent, {
@@ -106,7 +111,12 @@ function failingStory(run: StoryRun, runReport: RunReport, context: Context): Ru
   mark(code, { hasCode: true });
   const nodes = "server" in end ? [end.server] : violation.servers;
   mark(end, { n: end.n, atUs: end.atUs, kind: "violation", nodes, finding: what });
-  return { steps: runStory.steps, lanes: runStory.lanes, legend: runStory.legend, operations: barsOf(run, violation) };
+  return {
+    steps: runNarrative.steps,
+    lanes: runNarrative.lanes,
+    legend: runNarrative.legend,
+    operations: buildOperationBars(run, violation),
+  };
 }
 
 /**
@@ -114,7 +124,7 @@ function failingStory(run: StoryRun, runReport: RunReport, context: Context): Ru
  * unmarked frame has a suspect in only one case: no leader was elected, and the frame's server has since stepped down.
  * The suspect is then the event in which it stepped down.
  */
-function suspectOf(run: StoryRun, { n, isUnmarked }: Site, end: TraceEvent): TraceEvent | undefined {
+function findSuspectEvent(run: NarratedRun, { n, isUnmarked }: Site, end: TraceEvent): TraceEvent | undefined {
   const code = run.events.at(n);
   if (code === undefined || !isUnmarked) return code;
   const state = run.eventsOf("state", serverOf(code), n).at(-1);
@@ -122,28 +132,28 @@ function suspectOf(run: StoryRun, { n, isUnmarked }: Site, end: TraceEvent): Tra
   return isStalled && state && run.stateBefore(state.server, state)?.isLeader ? state : undefined;
 }
 
-type IndexedStory = RunStory & { indexOf(event: TraceEvent): number };
+type IndexedNarrative = RunNarrative & { indexOf(event: TraceEvent): number };
 
 /** Adds events, the most important first, as long as the narrative fits on a screen. */
-function selectedStory(run: StoryRun, blame: Blame, context: Context): IndexedStory {
+function narrateSelectedEvents(run: NarratedRun, blame: Blame, context: Context): IndexedNarrative {
   const { end, cause, code } = blame;
-  const request = isOfService(run, blame) ? new RequestStory(run, blame.violation, code) : undefined;
-  const texts = textsOf(blame, request, context);
+  const request = shouldFollowRequest(run, blame) ? new RequestNarrative(run, blame.violation, code) : undefined;
+  const texts = collectTextOverrides(blame, request, context);
   let outline = new Outline(run, [end, cause ?? end, code ?? end], texts);
   const faults = new Faults(run);
   let story = withFaults(run, outline, faults);
-  const add = (events: readonly TraceEvent[], most: number): void => {
-    if (story.steps.length >= most && outline.indexOf(events[0]) < 0) return;
+  const add = (events: readonly TraceEvent[], maxSteps: number): void => {
+    if (story.steps.length >= maxSteps && outline.indexOf(events[0]) < 0) return;
     const longer = new Outline(run, [...outline.events, ...events], texts);
-    const longerStory = withFaults(run, longer, faults);
-    if (linesOf(longerStory.steps) <= SCREEN.lines) [outline, story] = [longer, longerStory];
+    const longerNarrative = withFaults(run, longer, faults);
+    if (countScreenLines(longerNarrative.steps) <= SCREEN.lines) [outline, story] = [longer, longerNarrative];
   };
-  const offer = (event: TraceEvent, most: number): void => {
-    if (story.steps.length < most && outline.lacks(event) && !request?.isDetour(event)) add([event], most);
+  const offer = (event: TraceEvent, maxSteps: number): void => {
+    if (story.steps.length < maxSteps && outline.lacks(event) && !request?.isDetour(event)) add([event], maxSteps);
   };
   for (const { events } of request?.steps ?? []) add(events, STEPS_MAX);
-  for (const event of neededEvents(run, blame)) offer(event, STEPS_MAX);
-  for (const event of spareEvents(run, blame)) offer(event, STEPS_MIN);
+  for (const event of selectEssentialEvents(run, blame)) offer(event, STEPS_MAX);
+  for (const event of selectFillerEvents(run, blame)) offer(event, STEPS_MIN);
   return story;
 }
 
@@ -151,43 +161,43 @@ function selectedStory(run: StoryRun, blame: Blame, context: Context): IndexedSt
  * Whether the narrative should follow a client's request. If the replicas are known to be at fault, requests explain
  * little.
  */
-function isOfService({ events }: StoryRun, { violation, diagnosis }: Blame): boolean {
+function shouldFollowRequest({ events }: NarratedRun, { violation, diagnosis }: Blame): boolean {
   const isCertain = diagnosis?.broken[0] !== undefined && diagnosis.broken[0].isHint !== true;
   return !isCertain && events.some(({ kind }) => kind === "invoke") && !isAboutReplicas(events, violation);
 }
 
 /** Returns the sentences that replace the narrator's, by event number. */
-function textsOf(
+function collectTextOverrides(
   { violation, end, code }: Blame,
-  request: RequestStory | undefined,
+  request: RequestNarrative | undefined,
   { stuck, isLocked }: Context,
 ): Map<number, string | undefined> {
   const texts = new Map(
     (violation.evidenceAt ?? []).map((n, i) => [n, violation.evidence?.[i]?.replace(/^[\d.]+ s +/, "")]),
   );
   // A law about a reply may notice it only at the server's next input, which has nothing to do with it.
-  const isBeside = !("server" in end) || (request !== undefined && isTrigger(end));
-  texts.set(end.n, isBeside ? violation.what : undefined);
+  const isUnrelatedEvent = !("server" in end) || (request !== undefined && isTrigger(end));
+  texts.set(end.n, isUnrelatedEvent ? violation.what : undefined);
   for (const { turn, text } of request?.steps.toReversed() ?? [])
     for (const { n } of [turn.trigger, ...turn.effects]) texts.set(n, text);
   if (request !== undefined && isLocked && code !== undefined) texts.set(code.n, stuck?.[0]);
   return texts;
 }
 
-function linesOf(steps: readonly StoryStep[]): number {
+function countScreenLines(steps: readonly NarrativeStep[]): number {
   const lines = (text = ""): number => Math.ceil(text.length / SCREEN.columns);
   return steps.reduce((sum, { text, faults }) => sum + lines(text) + SCREEN.linesBetweenSteps + lines(faults?.text), 0);
 }
 
-function withFaults(run: StoryRun, outline: Outline, faults: Faults): IndexedStory {
+function withFaults(run: NarratedRun, outline: Outline, faults: Faults): IndexedNarrative {
   const steps = outline.steps();
-  const lanes = lanesOf(run, steps);
+  const lanes = chooseLanes(run, steps);
   for (const [i, step] of steps.entries())
     step.faults = faults.between(outline.startOf(i - 1), outline.startOf(i), lanes);
   return { steps, lanes, indexOf: (event) => outline.indexOf(event) };
 }
 
-function lanesOf(run: StoryRun, steps: readonly StoryStep[]): NodeId[] {
+function chooseLanes(run: NarratedRun, steps: readonly NarrativeStep[]): NodeId[] {
   const acting = steps.flatMap(({ nodes, arrows }) => [...nodes, ...arrows.flatMap(({ from, to }) => [from, to])]);
   const end = run.events.at(-1)!;
   const blamed = end.kind === "unmet" ? end.servers.slice(0, LANES_MAX) : [];
@@ -196,23 +206,23 @@ function lanesOf(run: StoryRun, steps: readonly StoryStep[]): NodeId[] {
 }
 
 /** A counterexample is short enough to be narrated in full, and its lines refer to each other by number. */
-function wholeStory({ run, lines, legend }: Story, { violation, end }: Blame): IndexedStory {
+function narrateCounterexample({ run, lines, legend }: Narrative, { violation, end }: Blame): IndexedNarrative {
   const eventsOf = (actions: readonly Action[]): TraceEvent[] =>
     actions.flatMap(({ cause, effects }) => [cause, ...effects]);
   const hasEnd = lines.some(({ actions }) => eventsOf(actions).includes(end));
   const all = hasEnd ? lines : [...lines, { text: brief(violation.what, 300), actions: [] }];
   let n = 0;
-  const steps = all.map(({ text, actions }): StoryStep => {
+  const steps = all.map(({ text, actions }): NarrativeStep => {
     n = Math.max(n, ...eventsOf(actions).map((event) => event.n));
     const nodes = actions.slice(-1).map(({ node }) => node);
-    return { n, atUs: run.events[n].atUs, text, kind: "event", nodes, ...drawingOf(run, actions, new Set([end])) };
+    return { n, atUs: run.events[n].atUs, text, kind: "event", nodes, ...buildDrawing(run, actions, new Set([end])) };
   });
   const indexOf = (event: TraceEvent): number => {
     const turn = run.turnOf(event);
-    const own = turn === undefined || isTrigger(event) ? [event] : [event, turn.trigger];
+    const candidates = turn === undefined || isTrigger(event) ? [event] : [event, turn.trigger];
     return event === end && !hasEnd
       ? lines.length
-      : lines.findIndex(({ actions }) => eventsOf(actions).some((each) => own.includes(each)));
+      : lines.findIndex(({ actions }) => eventsOf(actions).some((each) => candidates.includes(each)));
   };
-  return { steps, lanes: lanesOf(run, steps), legend, indexOf };
+  return { steps, lanes: chooseLanes(run, steps), legend, indexOf };
 }

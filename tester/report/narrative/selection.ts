@@ -4,11 +4,11 @@
  */
 import { groupBy } from "../../base/group-by";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { votersIn } from "../../engine/trace/voters";
+import { parseVoterChange } from "../../engine/trace/voters";
 import type { Diagnosis } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
-import { conflictIn } from "./operations";
-import type { StoryRun } from "./story-run";
+import { findConflictingWrites } from "./operations";
+import type { NarratedRun } from "./story-run";
 
 /** A failure, and the events that show its cause. */
 export interface Blame {
@@ -25,15 +25,15 @@ type MaybeEvents = readonly (TraceEvent | undefined)[];
 
 /** The maximum number of items to take from any one list, such as the events that a law cites. */
 const EACH_MAX = 3;
-const SPARE_MAX = 20;
+const FILLER_MAX = 20;
 
 /** Returns the events that the narrative needs, the most important first. */
-export function neededEvents(run: StoryRun, blame: Blame): TraceEvent[] {
+export function selectEssentialEvents(run: NarratedRun, blame: Blame): TraceEvent[] {
   const { end, cause, code } = blame;
   const core = [end, cause, code];
   const events = [
     ...core,
-    ...core.map((event) => event && distantStart(run, event)),
+    ...core.map((event) => event && findDistantOrigin(run, event)),
     ...contradictedEvents(run, blame),
     ...citedEvents(run, blame),
     ...(end.kind === "unmet" ? eventsOfStuckRun(run, end) : []),
@@ -47,14 +47,14 @@ export function neededEvents(run: StoryRun, blame: Blame): TraceEvent[] {
  * Returns the events that pad a short narrative: the diagnosis's key events near the cause, then the last signs of
  * progress.
  */
-export function spareEvents(run: StoryRun, { diagnosis, end, cause = end }: Blame): TraceEvent[] {
+export function selectFillerEvents(run: NarratedRun, { diagnosis, end, cause = end }: Blame): TraceEvent[] {
   const keyEvents = (diagnosis?.story ?? []).flatMap(({ n }) => run.events[n] ?? []);
   const distance = (event: TraceEvent): number =>
     Math.abs(event.n - cause.n) + (serverOf(event) === serverOf(cause) ? 0 : end.n);
   const progress = run.events.slice(0, cause.n).filter((event) => isProgress(event, serverOf(cause)));
   const latest = [...groupBy(progress.reverse(), (event) => `${event.kind} ${serverOf(event)}`).values()];
   const all = [...keyEvents.sort((a, b) => distance(a) - distance(b)), ...latest.map(([event]) => event)];
-  return all.filter(({ n }) => n <= end.n).slice(0, SPARE_MAX);
+  return all.filter(({ n }) => n <= end.n).slice(0, FILLER_MAX);
 }
 
 function isProgress(event: TraceEvent, blamed: NodeId): boolean {
@@ -63,35 +63,35 @@ function isProgress(event: TraceEvent, blamed: NodeId): boolean {
 }
 
 /** If an event continues something from long before, such as a late message or a stall, returns where that began. */
-function distantStart(run: StoryRun, event: TraceEvent): TraceEvent | undefined {
+function findDistantOrigin(run: NarratedRun, event: TraceEvent): TraceEvent | undefined {
   const trigger = run.turnOf(event)?.trigger;
   if (trigger?.kind === "unstall") return run.eventsOf("stall").find(({ stall }) => stall === trigger.stall);
   if (trigger?.kind === "noreply") return run.sendOf(trigger);
-  if (trigger?.kind === "deliver" && trigger.copy > 0) return run.ofCall("deliver", trigger)[0];
+  if (trigger?.kind === "deliver" && trigger.copy > 0) return run.eventsOfCall("deliver", trigger)[0];
   return trigger && run.isLate(trigger) ? run.sendingOf(trigger) : undefined;
 }
 
 /** Returns the earlier events that the last one contradicts, and those in which their values were written. */
-function contradictedEvents(run: StoryRun, { violation, end }: Blame): MaybeEvents {
-  if (end.kind === "ok") return conflictIn(run, violation).map(({ invoke, ok }) => ok ?? invoke);
+function contradictedEvents(run: NarratedRun, { violation, end }: Blame): MaybeEvents {
+  if (end.kind === "ok") return findConflictingWrites(run, violation).map(({ invoke, ok }) => ok ?? invoke);
   if (end.kind !== "state" && end.kind !== "apply") return [];
   const peers = run.groupOf(end.server);
-  const ofGroup = <Event extends { server: NodeId }>(all: Event[]): Event[] =>
+  const inGroup = <Event extends { server: NodeId }>(all: Event[]): Event[] =>
     all.filter(({ server }) => peers.includes(server));
-  if (end.kind === "state") return [ofGroup(run.states).find(({ isLeader, term }) => isLeader && term === end.term)];
+  if (end.kind === "state") return [inGroup(run.states).find(({ isLeader, term }) => isLeader && term === end.term)];
   const accepted = run.eventsOf("started").filter(({ isLeader, index }) => isLeader && index === end.index);
-  return [ofGroup(run.eventsOf("apply")).find(({ index }) => index === end.index), ...accepted.slice(-EACH_MAX)];
+  return [inGroup(run.eventsOf("apply")).find(({ index }) => index === end.index), ...accepted.slice(-EACH_MAX)];
 }
 
 /** Returns the events that the law, the first broken rule and the first fact refer to. */
-function citedEvents(run: StoryRun, { violation, diagnosis, cause }: Blame): MaybeEvents {
+function citedEvents(run: NarratedRun, { violation, diagnosis, cause }: Blame): MaybeEvents {
   const { ranAt = [] } = diagnosis?.broken[0] ?? {};
   const { at = [] } = diagnosis?.facts?.[0] ?? {};
   // The diagnosis lists what the blamed server did before, such as its first vote.
-  const own = (diagnosis?.story ?? []).filter(
+  const earlierAtServer = (diagnosis?.story ?? []).filter(
     ({ n }) => cause !== undefined && n < cause.n && serverOf(run.events[n]) === serverOf(cause),
   );
-  const lists = [ranAt, at, own.map(({ n }) => n).reverse(), (violation.evidenceAt ?? []).toReversed()];
+  const lists = [ranAt, at, earlierAtServer.map(({ n }) => n).reverse(), (violation.evidenceAt ?? []).toReversed()];
   const eventsAt = (numbers: readonly number[]): TraceEvent[] => numbers.flatMap((n) => run.events[n] ?? []);
   return lists.flatMap((numbers) =>
     eventsAt(numbers)
@@ -101,14 +101,14 @@ function citedEvents(run: StoryRun, { violation, diagnosis, cause }: Blame): May
 }
 
 /** Returns what was asked of a stuck cluster, and the last things that the blamed nodes did. */
-function eventsOfStuckRun(run: StoryRun, { demand, servers }: EventOf<"unmet">): MaybeEvents {
+function eventsOfStuckRun(run: NarratedRun, { demand, servers }: EventOf<"unmet">): MaybeEvents {
   const nodes = servers.slice(0, EACH_MAX);
   const isElection = demand === "leader" || demand === "same-term" || demand === "calm";
   const lastIdleTimer = (node: NodeId): TraceEvent | undefined =>
     run.turns.findLast(({ server, trigger, effects }) => server === node && trigger.kind === "fire" && !effects.length)
       ?.trigger;
-  const ofClerk = (node: NodeId): MaybeEvents => [run.last(node, "invoke"), run.last(node, "return", "noreply")];
-  const ofServer = (node: NodeId): MaybeEvents => {
+  const clerkEvents = (node: NodeId): MaybeEvents => [run.last(node, "invoke"), run.last(node, "return", "noreply")];
+  const serverEvents = (node: NodeId): MaybeEvents => {
     if (isElection) return [run.last(node, "state")];
     return demand === "operation" || run.states.findLast(({ server }) => server === node)?.isLeader
       ? []
@@ -116,34 +116,34 @@ function eventsOfStuckRun(run: StoryRun, { demand, servers }: EventOf<"unmet">):
   };
   return [
     demand === "agreement" ? run.eventsOf("started").findLast(({ isLeader }) => isLeader) : undefined,
-    ...nodes.flatMap((node) => (node < run.servers ? ofServer(node) : ofClerk(node))),
+    ...nodes.flatMap((node) => (node < run.servers ? serverEvents(node) : clerkEvents(node))),
     isElection ? undefined : run.states.findLast(({ isLeader }) => isLeader),
     ...(isElection ? nodes.map(lastIdleTimer) : []),
   ];
 }
 
 /** Returns the last changes of voters that a leader accepted. */
-function changesOfVoters(run: StoryRun): MaybeEvents {
+function changesOfVoters(run: NarratedRun): MaybeEvents {
   if (!run.run.facts.changesVoters) return [];
   const changes = run.eventsOf("started").filter((started) => {
     const trigger = run.turnOf(started)?.trigger;
-    return started.isLeader && trigger?.kind === "start" && votersIn(trigger.command) !== undefined;
+    return started.isLeader && trigger?.kind === "start" && parseVoterChange(trigger.command) !== undefined;
   });
   return changes.slice(-EACH_MAX).reverse();
 }
 
 /** Returns an event's node, and the node whose message triggered it. */
-function nodesOf(run: StoryRun, event: TraceEvent): NodeId[] {
+function nodesOf(run: NarratedRun, event: TraceEvent): NodeId[] {
   const sending = run.sendingOf(run.turnOf(event)?.trigger);
   return [serverOf(event), ...(sending ? [sending.server] : [])].filter((node) => node >= 0);
 }
 
-function lastSnapshot(run: StoryRun, node: NodeId, { n }: TraceEvent): TraceEvent | undefined {
+function lastSnapshot(run: NarratedRun, node: NodeId, { n }: TraceEvent): TraceEvent | undefined {
   return run.eventsOf("applySnapshot", node, -1, n).at(-1);
 }
 
 /** For each of an event's nodes that is leader when the turn begins, returns the event in which it won. */
-function electionsBefore(run: StoryRun, event: TraceEvent): TraceEvent[] {
+function electionsBefore(run: NarratedRun, event: TraceEvent): TraceEvent[] {
   const states = nodesOf(run, event).flatMap(
     (node) => run.stateBefore(node, run.turnOf(event)?.trigger ?? event) ?? [],
   );

@@ -33,7 +33,7 @@ export interface Drawing {
   signs: Sign[];
 }
 
-export interface StoryRow extends Drawing {
+export interface NarrativeRow extends Drawing {
   /** The number and the time of the event that the row is about. */
   n: number;
   atUs: number;
@@ -43,11 +43,11 @@ export interface StoryRow extends Drawing {
   text: string;
 }
 
-export interface StoryStep extends StoryRow, Pick<PlayerStep, "kind" | "disk"> {
+export interface NarrativeStep extends NarrativeRow, Pick<PlayerStep, "kind" | "disk"> {
   /** The nodes that the step blames, or else the one that acts last. */
   nodes: NodeId[];
   /** What the tester has changed since the step before. */
-  faults?: StoryRow | undefined;
+  faults?: NarrativeRow | undefined;
   /** What is wrong with the step, for a view that has no headline. */
   finding?: string | undefined;
   /** Set if the line in the code frame ran in this step. */

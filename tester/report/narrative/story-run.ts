@@ -6,14 +6,14 @@ import { groupBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { RAFT_NUMBERS, type Numbers } from "../../engine/trace/numbers";
-import { clientRequestText } from "../../explain/message-phrases";
+import { describeClientRequest } from "../../explain/message-phrases";
 import type { MessagePhrases, ReplyPhrase, RequestPhrase } from "../../explain/phrases";
 import { pictureOf } from "../../explain/pictures";
 import { TraceIndex } from "../../explain/trace-index";
 
 export type Arrival = EventOf<"deliver" | "return">;
 
-interface OfCall {
+interface CallEvent {
   call: number;
 }
 
@@ -21,7 +21,7 @@ export function isArrival(event: TraceEvent): event is Arrival {
   return event.kind === "deliver" || event.kind === "return";
 }
 
-export class StoryRun extends TraceIndex {
+export class NarratedRun extends TraceIndex {
   readonly numbers: Numbers = pictureOf(this.run.protocol).numbers ?? RAFT_NUMBERS;
   readonly states = this.eventsOf("state");
   private readonly byCall = groupBy(this.events, (event) => ("call" in event ? event.call : undefined));
@@ -40,18 +40,18 @@ export class StoryRun extends TraceIndex {
     return listed([...new Set(nodes)].map(this.name));
   }
 
-  ofCall<Kind extends TraceEvent["kind"]>(kind: Kind, { call }: OfCall): EventOf<Kind>[] {
+  eventsOfCall<Kind extends TraceEvent["kind"]>(kind: Kind, { call }: CallEvent): EventOf<Kind>[] {
     return this.byCall.get(call)!.filter((event): event is EventOf<Kind> => event.kind === kind);
   }
 
-  sendOf({ call }: OfCall): EventOf<"send"> {
+  sendOf({ call }: CallEvent): EventOf<"send"> {
     return this.calls.get(call)!.send;
   }
 
-  request(event: OfCall): RequestPhrase {
+  request(event: CallEvent): RequestPhrase {
     const send = this.sendOf(event);
     const operation = send.server < this.servers ? undefined : this.eventsOf("invoke", send.server, 0, send.n).at(-1);
-    return operation === undefined ? this.phrases.request(send) : { text: clientRequestText(send, operation) };
+    return operation === undefined ? this.phrases.request(send) : { text: describeClientRequest(send, operation) };
   }
 
   reply(answer: EventOf<"answer"> | undefined): ReplyPhrase {
@@ -60,7 +60,7 @@ export class StoryRun extends TraceIndex {
 
   /** If copies of a request got several replies, the trace doesn't say which of them arrived. */
   answerOf(arrival: EventOf<"return">): EventOf<"answer"> | undefined {
-    const answers = this.ofCall("answer", arrival).filter(({ n }) => n < arrival.n);
+    const answers = this.eventsOfCall("answer", arrival).filter(({ n }) => n < arrival.n);
     return answers.length === 1 ? answers[0] : undefined;
   }
 
@@ -74,7 +74,9 @@ export class StoryRun extends TraceIndex {
 
   /** Returns the sender's term when it sent a message, or Infinity if it has none. */
   termAsOf(send: EventOf<"send" | "answer">): number {
-    return this.states.findLast((state) => state.server === send.server && this.isUpTo(state, send))?.term ?? Infinity;
+    return (
+      this.states.findLast((state) => state.server === send.server && this.isStateAsOf(state, send))?.term ?? Infinity
+    );
   }
 
   /** Returns the number of the event with which the tester begins to cut off and kill the servers, or Infinity. */
@@ -110,7 +112,7 @@ export class StoryRun extends TraceIndex {
   private isOutdated(arrival: Arrival, send: EventOf<"send">): boolean {
     const { kind, server, from } = arrival;
     const state = this.stateBefore(server, arrival);
-    if (state === undefined || !this.groupOf(server).includes(from) || this.isUpTo(state, send)) return false;
+    if (state === undefined || !this.groupOf(server).includes(from) || this.isStateAsOf(state, send)) return false;
     const { election, term = this.termAsOf(send) } = this.request(send);
     return state.term > term || (kind === "return" && election === "ask" && state.isLeader);
   }
@@ -119,7 +121,7 @@ export class StoryRun extends TraceIndex {
    * Whether a state change happened no later than a send. A turn's `state` event is recorded after its sends, even if
    * the change came first.
    */
-  private isUpTo(state: EventOf<"state">, send: TraceEvent): boolean {
+  private isStateAsOf(state: EventOf<"state">, send: TraceEvent): boolean {
     return state.n < send.n || this.turnOf(state) === this.turnOf(send);
   }
 }

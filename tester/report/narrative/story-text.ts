@@ -1,14 +1,14 @@
 /** Formats a run's narrative (its numbered account in sentences) for the terminal. */
-import { aligned, HANGING, line, shownLine, type Shown } from "../../base/text/shown";
+import { alignRight, HANGING, line, shownLine, type Shown } from "../../base/text/shown";
 import { fitToWidth, wrapHanging } from "../terminal/wrap";
-import { secondsOf } from "../../engine/trace/event";
-import { STEP_NAMES } from "../cluster-view/captions";
-import type { StoryRow, StoryStep } from "./step";
-import type { Story } from "./story";
+import { formatSeconds } from "../../engine/trace/event";
+import { STEP_HEADINGS } from "../cluster-view/captions";
+import type { NarrativeRow, NarrativeStep } from "./step";
+import type { Narrative } from "./story";
 
 /** Returns the numbered lines and the legend. Each may have several rows. */
-export function storyLines({ lines, legend }: Story, width: number): Shown[] {
-  const numbered = lines.map(({ text }, i) => line`${aligned(i + 1, 4)}. ${shownLine(text)}`);
+export function renderNarrativeLines({ lines, legend }: Narrative, width: number): Shown[] {
+  const numbered = lines.map(({ text }, i) => line`${alignRight(i + 1, 4)}. ${shownLine(text)}`);
   return [
     ...numbered.map((text) => wrapHanging(text, width, HANGING)),
     ...(legend === "" ? [] : [fitToWidth(line`  ${shownLine(legend)}`, width)]),
@@ -20,10 +20,10 @@ export function storyLines({ lines, legend }: Story, width: number): Shown[] {
  *
  * @param skipped the number of first steps to leave out
  */
-export function stepLines(steps: readonly StoryStep[], width: number, skipped = 0): Shown[] {
-  const timeWidth = secondsOf(steps.at(-1)!.atUs).length;
-  const row = (number: string, { atUs }: StoryRow, text: string): Shown => {
-    const margin = line`${aligned(shownLine(number), 6)} ${aligned(secondsOf(atUs), timeWidth)}  `;
+export function renderStepLines(steps: readonly NarrativeStep[], width: number, skipped = 0): Shown[] {
+  const timeWidth = formatSeconds(steps.at(-1)!.atUs).length;
+  const row = (number: string, { atUs }: NarrativeRow, text: string): Shown => {
+    const margin = line`${alignRight(shownLine(number), 6)} ${alignRight(formatSeconds(atUs), timeWidth)}  `;
     return wrapHanging(line`${margin}${shownLine(text)}`, width, margin.length);
   };
   return steps
@@ -32,6 +32,6 @@ export function stepLines(steps: readonly StoryStep[], width: number, skipped = 
       ...(step.faults === undefined
         ? []
         : [row("", step.faults, `(${step.faults.isSpread ? "Meanwhile: " : ""}${step.faults.text})`)]),
-      row(`${skipped + i + 1}.`, step, step.kind === "event" ? step.text : `${STEP_NAMES[step.kind]}: ${step.text}`),
+      row(`${skipped + i + 1}.`, step, step.kind === "event" ? step.text : `${STEP_HEADINGS[step.kind]}: ${step.text}`),
     ]);
 }

@@ -1,5 +1,5 @@
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
-import { storyIn, storyOf } from "./story";
+import { buildNarrative, buildNarrativeTexts } from "./story";
 
 /** S0 asks S1 for a vote, and `getState` never shows that it has entered the term. */
 function askOutOfTerm(trace: TraceBuilder, term: number, more = {}): void {
@@ -16,7 +16,7 @@ test.each([
 ])("a request is a pre-vote only if the program calls it one: %j", (fields, name) => {
   const trace = new TraceBuilder();
   askOutOfTerm(trace, 1, fields);
-  expect(storyOf(trace.events)[0]).toContain(`S1 gets S0's ${name}`);
+  expect(buildNarrativeTexts(trace.events)[0]).toContain(`S1 gets S0's ${name}`);
 });
 
 test("a long story keeps the kill in its middle, and ends with the save that breaks the law", () => {
@@ -27,7 +27,7 @@ test("a long story keeps the kill in its middle, and ends with the save that bre
   }
   trace.fire(1);
   trace.save(1, 0);
-  const lines = storyOf(trace.events);
+  const lines = buildNarrativeTexts(trace.events);
   expect(lines.slice(20, 23)).toEqual([
     "(The story leaves out 24 events here.)",
     "S0 is killed. S1 is killed.",
@@ -44,15 +44,15 @@ test.each([
   const trace = new TraceBuilder(3, "3a");
   trace.record({ kind: "invoke", server: 3, operation: 1, op: "put", key: "k", value: "v" });
   trace.call(3, 0, "KV.submit", args);
-  expect(storyOf(trace.events).join(" ")).toContain(`S0 gets C0's ${text}.`);
+  expect(buildNarrativeTexts(trace.events).join(" ")).toContain(`S0 gets C0's ${text}.`);
 });
 
 test("a story of 60 steps is told whole, and a longer one keeps the step with the mistake", () => {
   const trace = new TraceBuilder();
   for (let term = 1; term <= 60; term++) askOutOfTerm(trace, term);
-  expect(storyOf(trace.events)).toHaveLength(60);
+  expect(buildNarrativeTexts(trace.events)).toHaveLength(60);
   const mistake = trace.events.findLast(({ kind }) => kind === "answer")!;
   for (let term = 61; term <= 120; term++) askOutOfTerm(trace, term);
-  expect(storyOf(trace.events).join()).not.toContain("for term 60");
-  expect(storyIn(trace.events, mistake.n).lines[21].text).toContain("for term 60");
+  expect(buildNarrativeTexts(trace.events).join()).not.toContain("for term 60");
+  expect(buildNarrative(trace.events, mistake.n).lines[21].text).toContain("for term 60");
 });

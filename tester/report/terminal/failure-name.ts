@@ -5,7 +5,7 @@
 import { line, shownLine, type Shown } from "../../base/text/shown";
 import { parseEdits } from "../../engine/trace/edit";
 import type { RunOutcome } from "../../run/outcome";
-import { auditNote } from "../audit-note";
+import { describeAudit } from "../audit-note";
 
 /**
  * A walk (random faults from the start) and a counterexample (a list of steps) replace the test's script, so the title
@@ -15,5 +15,5 @@ export function failureName(title: string, run: RunOutcome): Shown {
   const kinds = parseEdits(run.edits).map(({ kind }) => kind);
   if (kinds.includes("list")) return line`a counterexample`;
   if (kinds.includes("walk")) return line`an extra run with random faults`;
-  return auditNote(run) === undefined ? shownLine(title) : line`an extra run after "${shownLine(title)}"`;
+  return describeAudit(run) === undefined ? shownLine(title) : line`an extra run after "${shownLine(title)}"`;
 }

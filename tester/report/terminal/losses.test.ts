@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { sumBy } from "../../base/sum";
 import { FAILED_RESULT } from "../../run/result.fixture";
-import { labScore } from "../lab-scores";
-import { lossesOf } from "./losses";
+import { scoreLab } from "../lab-scores";
+import { describeLosses } from "./losses";
 
 const penalizedBy = { token: "t", because: "safety" } as const;
 
@@ -11,7 +11,7 @@ test("a term with rounding in it isn't named after a law, and a failed audit doe
     { ...FAILED_RESULT, points: 5, earned: 0, penalizedBy },
     { ...FAILED_RESULT, points: 95, earned: 95 },
   ];
-  expect(lossesOf(labScore("2a", tests), tests)).toEqual(["1 failed: -5", "deductions: -10"]);
+  expect(describeLosses(scoreLab("2a", tests), tests)).toEqual(["1 failed: -5", "deductions: -10"]);
 });
 
 test("the losses and the score add up to the maximum", () => {
@@ -22,8 +22,8 @@ test("the losses and the score add up to the maximum", () => {
   });
   const property = fc.property(fc.array(result, { minLength: 10, maxLength: 10 }), (results) => {
     const tests = results.map((each) => ({ ...FAILED_RESULT, points: 10, ...each }));
-    const score = labScore("2a", tests);
-    expect(score.earned + sumBy(lossesOf(score, tests), (term) => Number(term.split(": -")[1]))).toBeCloseTo(100);
+    const score = scoreLab("2a", tests);
+    expect(score.earned + sumBy(describeLosses(score, tests), (term) => Number(term.split(": -")[1]))).toBeCloseTo(100);
   });
   fc.assert(property);
 });

@@ -11,15 +11,15 @@ import type { LabScore } from "../lab-scores";
 type Loss = [cause: Shown, points: number];
 
 /** Returns terms such as `2 failed: -8`. They add up to the difference between the maximum and a measured score. */
-export function lossesOf(score: LabScore, tests: readonly ScenarioResult[]): Shown[] {
-  const lost = (verdict: Verdict, words: Shown): Loss => {
+export function describeLosses(score: LabScore, tests: readonly ScenarioResult[]): Shown[] {
+  const lossOf = (verdict: Verdict, label: Shown): Loss => {
     const losing = tests.filter((each) => each.verdict === verdict && each.earned < each.points);
-    return [line`${losing.length} ${words}`, sumBy(losing, (each) => each.points - each.earned)];
+    return [line`${losing.length} ${label}`, sumBy(losing, (each) => each.points - each.earned)];
   };
   const losses: Loss[] = [
-    lost("fail", line`failed`),
-    lost("not-started", line`not started`),
-    lost("unknown", line`undecided`),
+    lossOf("fail", line`failed`),
+    lossOf("not-started", line`not started`),
+    lossOf("unknown", line`undecided`),
     [deductionName(score), sumBy(score.deductions, (each) => each.points)],
   ];
   return losses.flatMap(([cause, amount]) => (roundPoints(amount) > 0 ? line`${cause}: -${roundPoints(amount)}` : []));

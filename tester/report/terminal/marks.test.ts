@@ -1,10 +1,10 @@
 import type { Mark } from "../../engine/cluster/marks";
 import type { RunOutcome } from "../../run/outcome";
-import { marksText, notExercisedLines } from "./marks";
-import { paintFor } from "./paint";
+import { renderMarksTable, notExercisedLines } from "./marks";
+import { createPaint } from "./paint";
 
 const runs = (...each: (Mark[] | undefined)[]): RunOutcome[] => each.map((marks) => ({ marks }) as RunOutcome);
-const plain = paintFor(false);
+const plain = createPaint(false);
 
 test("marks are totaled per test, and those never reached are flagged", () => {
   const held = { name: "a vote is held", reached: 1, missed: 1 };
@@ -17,7 +17,7 @@ test("marks are totaled per test, and those never reached are flagged", () => {
     { lab: "2a", scenario: "plain", runs: runs([]) },
     { lab: "2c", scenario: "steered", runs: runs([held, odd], undefined, [held]) },
   ];
-  expect(marksText(results, plain, 80).split("\n")).toEqual([
+  expect(renderMarksTable(results, plain, 80).split("\n")).toEqual([
     "How often each goal and each step was reached (a miss costs no points):",
     "2c/steered, 3 runs",
     "        2 of 4  a vote is held",
@@ -27,7 +27,7 @@ test("marks are totaled per test, and those never reached are flagged", () => {
 });
 
 test("prints a short message if no test recorded marks", () => {
-  expect(marksText([{ lab: "2a", scenario: "plain", runs: runs([]) }], plain, 80)).toBe(
+  expect(renderMarksTable([{ lab: "2a", scenario: "plain", runs: runs([]) }], plain, 80)).toBe(
     "These tests recorded no marks.",
   );
 });
@@ -41,5 +41,5 @@ test("the summary names the goals that no run of a passing test reached", () => 
     { lab: "2c", scenario: "failed", verdict: "fail", runs: tried(false) },
   ] as const;
   expect(notExercisedLines(results, 80).slice(1)).toEqual(["  2c/never: a duel"]);
-  expect(marksText(results, plain, 80)).toContain("1 of 2  goal: a duel");
+  expect(renderMarksTable(results, plain, 80)).toContain("1 of 2  goal: a duel");
 });

@@ -3,10 +3,10 @@
  * often a goal, or a stage on the way to one, was reached. Formats the summary of missed goals, and the full table of
  * `raftlab test --marks`.
  */
-import { aligned, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { alignRight, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { counted } from "../../base/text/counted";
-import { marksOfRuns, type Mark } from "../../engine/cluster/marks";
-import { notExercisedIn } from "../../run/order/schedule";
+import { sumMarks, type Mark } from "../../engine/cluster/marks";
+import { findUnreachedGoals } from "../../run/order/schedule";
 import type { RunOutcome } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { wrapHanging } from "./wrap";
@@ -24,7 +24,9 @@ export function notExercisedLines(
 ): Shown[] {
   const missed = results
     .filter(({ verdict }) => verdict === "pass")
-    .flatMap(({ lab, scenario, runs }) => notExercisedIn(runs).map((goal) => shownLine(`${lab}/${scenario}: ${goal}`)));
+    .flatMap(({ lab, scenario, runs }) =>
+      findUnreachedGoals(runs).map((goal) => shownLine(`${lab}/${scenario}: ${goal}`)),
+    );
   if (missed.length === 0) return [];
   return [
     line`Not exercised (these situations never arose, which costs no points):`,
@@ -33,7 +35,7 @@ export function notExercisedLines(
   ];
 }
 
-function goalsAndSteps({ goals = [], auditGoals = [], marks = [] }: RunOutcome): { marks: Mark[] } {
+function collectMarks({ goals = [], auditGoals = [], marks = [] }: RunOutcome): { marks: Mark[] } {
   // An audit has too many goals to list those that it reached.
   const listed = [...goals, ...auditGoals.filter(({ isReached }) => !isReached)].map(({ name, isReached, error }) => ({
     name: `goal: ${name}${error === undefined ? "" : ` (it threw ${error})`}`,
@@ -44,7 +46,7 @@ function goalsAndSteps({ goals = [], auditGoals = [], marks = [] }: RunOutcome):
 }
 
 function markLine({ name, reached, missed }: Mark, paint: Paint, width: number): Shown {
-  const counts = aligned(
+  const counts = alignRight(
     reached === 0 ? line`never in ${missed}` : line`${reached} of ${reached + missed}`,
     COUNTS_WIDTH,
   );
@@ -52,13 +54,13 @@ function markLine({ name, reached, missed }: Mark, paint: Paint, width: number):
   return reached === 0 ? paint.doubt(text) : text;
 }
 
-export function marksText(
+export function renderMarksTable(
   results: readonly Pick<ScenarioResult, "lab" | "scenario" | "runs">[],
   paint: Paint,
   width: number,
 ): Shown {
   const tests = results.flatMap(({ lab, scenario, runs }) => {
-    const marks = marksOfRuns(runs.map(goalsAndSteps)).map((mark) => markLine(mark, paint, width));
+    const marks = sumMarks(runs.map(collectMarks)).map((mark) => markLine(mark, paint, width));
     return marks.length === 0
       ? []
       : [line`${shownLine(`${lab}/${scenario}`)}, ${counted(runs.length, "run")}`, ...marks];

@@ -9,13 +9,13 @@ import type { Paint } from "./paint";
 import { pathIn } from "../source-lines";
 import { labName } from "./test-lines";
 import { WIDTH } from "./width";
-import { placeIn } from "../../engine/trace/stack-frame";
+import { findTopPlace } from "../../engine/trace/stack-frame";
 
 export type ReachedGap = Pick<Violation, "todo" | "frames">;
 
 /** Returns the location of the `todo`, such as `starter/raft.ts:85`, or the entry file if the location is unknown. */
-function gapPlace({ frames }: ReachedGap, impl: string): Shown {
-  return pathIn(impl, placeIn(frames) ?? "raft.ts");
+function gapLocation({ frames }: ReachedGap, impl: string): Shown {
+  return pathIn(impl, findTopPlace(frames) ?? "raft.ts");
 }
 
 /** Returns the message for a run that reached a `todo`. It never includes a stack trace. */
@@ -23,7 +23,7 @@ export function notStartedText(gap: ReachedGap, impl: string, paint: Paint, widt
   const { lab, what } = gap.todo ?? { lab: "2a", what: "the first gap" };
   const lines = [
     paint.strong(line`Not started: you still have to write ${shown(what)} for Lab ${labName(lab)}.`),
-    line`It goes here:       ${gapPlace(gap, impl)}`,
+    line`It goes here:       ${gapLocation(gap, impl)}`,
     line`What to build:      labs/${shownLine(lab)}/README.md`,
   ];
   return paragraph(lines.map((each) => fitToWidth(each, width)));
@@ -32,5 +32,5 @@ export function notStartedText(gap: ReachedGap, impl: string, paint: Paint, widt
 /** Mentions a `todo` next to a failure, whose run hasn't reached it. */
 export function gapReminder(gap: ReachedGap, impl: string, width: number): Shown {
   const what = shown(gap.todo?.what ?? "the first gap");
-  return fitToWidth(line`You still have to write ${what}, at ${gapPlace(gap, impl)}.`, width);
+  return fitToWidth(line`You still have to write ${what}, at ${gapLocation(gap, impl)}.`, width);
 }

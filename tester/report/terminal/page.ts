@@ -1,9 +1,9 @@
 /** Pages terminal output: lets through as many lines as fit in a given number of rows, and holds back the rest. */
-import { joined, type Shown } from "../../base/text/shown";
-import { rowsOf } from "./rows";
+import { joinShown, type Shown } from "../../base/text/shown";
+import { countRows } from "./rows";
 
 export class Page {
-  private readonly kept: Shown[] = [];
+  private readonly overflow: Shown[] = [];
   private isEmpty = true;
 
   constructor(
@@ -13,7 +13,7 @@ export class Page {
 
   /** The lines that didn't fit, unless they are all blank. */
   get rest(): Shown | undefined {
-    return this.kept.some((each) => each.trim() !== "") ? joined(this.kept, "") : undefined;
+    return this.overflow.some((each) => each.trim() !== "") ? joinShown(this.overflow, "") : undefined;
   }
 
   /**
@@ -22,14 +22,14 @@ export class Page {
   take(text: Shown): Shown {
     const fitting: Shown[] = [];
     for (const each of text.split(/(?<=\n)/) as Shown[]) {
-      const rows = each.endsWith("\n") ? rowsOf([each], this.width) - 1 : 0;
-      if (this.kept.length > 0 || (rows > this.rowsLeft && !this.isEmpty)) this.kept.push(each);
+      const rows = each.endsWith("\n") ? countRows([each], this.width) - 1 : 0;
+      if (this.overflow.length > 0 || (rows > this.rowsLeft && !this.isEmpty)) this.overflow.push(each);
       else {
         fitting.push(each);
         this.rowsLeft -= rows;
         this.isEmpty &&= rows === 0;
       }
     }
-    return joined(fitting, "");
+    return joinShown(fitting, "");
   }
 }

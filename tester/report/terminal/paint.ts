@@ -1,6 +1,6 @@
 /** The terminal's colors: a small set of named styles for reports, which leave text plain when color is off. */
 import { createColors } from "picocolors";
-import { dressed, type Shown } from "../../base/text/shown";
+import { applyStyle, type Shown } from "../../base/text/shown";
 import type { Topic } from "../topics";
 
 /** Colors text. The text must already be escaped, because escaping it afterward would destroy the color codes. */
@@ -10,7 +10,7 @@ type Colour = (text: string) => string;
 
 /** Each line gets its own color codes, because paged output may stop after any line. */
 function painter(colour: Colour): TextPainter {
-  return (text) => dressed(text, (lines) => lines.replace(/.+/g, (each) => colour(each)));
+  return (text) => applyStyle(text, (lines) => lines.replace(/.+/g, (each) => colour(each)));
 }
 
 /** The styles of a report. Colors may be turned off, so color must never be the only way to convey something. */
@@ -22,12 +22,12 @@ export interface Paint {
   strong: TextPainter;
   faint: TextPainter;
   /** Colors the first node name (or `net` or `tester`) in a line. Each node has its own color. */
-  speaker: TextPainter;
+  nodeName: TextPainter;
 }
 
-const SPEAKER = /\b(?:[SC](\d+)|net|tester)\b/;
+const NODE_NAME = /\b(?:[SC](\d+)|net|tester)\b/;
 
-export function paintFor(isColoured: boolean): Paint {
+export function createPaint(isColoured: boolean): Paint {
   const c = createColors(isColoured);
   const servers = [c.cyan, c.yellow, c.magenta, c.green, c.blue, c.cyanBright, c.yellowBright];
   const colourOf = (id: string | undefined) => (id === undefined ? c.gray : servers[Number(id) % servers.length]);
@@ -37,8 +37,8 @@ export function paintFor(isColoured: boolean): Paint {
     doubt: painter(c.yellow),
     strong: painter(c.bold),
     faint: painter(c.dim),
-    speaker: (text) =>
-      dressed(text, (line) => line.replace(SPEAKER, (name, id: string | undefined) => colourOf(id)(name))),
+    nodeName: (text) =>
+      applyStyle(text, (line) => line.replace(NODE_NAME, (name, id: string | undefined) => colourOf(id)(name))),
   };
 }
 
@@ -48,7 +48,7 @@ export function isColoured(stream: { isTTY?: boolean }, environment: NodeJS.Proc
 }
 
 /** Returns a function that colors log text by topic, or leaves it plain if `isColoured` is false. */
-export function topicPaint(isColoured: boolean): (topic: Topic, text: Shown) => Shown {
+export function createTopicPainter(isColoured: boolean): (topic: Topic, text: Shown) => Shown {
   const c = createColors(isColoured);
   const colours: Record<Topic, Colour> = {
     vote: c.cyan,
@@ -64,5 +64,5 @@ export function topicPaint(isColoured: boolean): (topic: Topic, text: Shown) => 
     print: (text) => text,
     error: (text) => c.bold(c.red(text)),
   };
-  return (topic, text) => dressed(text, colours[topic]);
+  return (topic, text) => applyStyle(text, colours[topic]);
 }

@@ -1,7 +1,7 @@
 import { PassThrough } from "node:stream";
 import type { WriteStream } from "node:tty";
 import { line } from "../../base/text/shown";
-import { noProgress, progressOn } from "./progress";
+import { noProgress, createProgress } from "./progress";
 
 /** Returns a fake 80-column terminal that records what is written to it. */
 function terminal(): { stream: WriteStream; last: () => string } {
@@ -18,12 +18,12 @@ afterEach(() => jest.useRealTimers());
 test("no progress bar is shown if the stream isn't a terminal", () => {
   const { stream } = terminal();
   stream.isTTY = false;
-  expect(progressOn(stream)).toBe(noProgress);
+  expect(createProgress(stream)).toBe(noProgress);
 });
 
 test("a terminal shows a bar, the completed count and, once known, the remaining time", () => {
   const { stream, last } = terminal();
-  const progress = progressOn(stream, "lab parts");
+  const progress = createProgress(stream, "lab parts");
   jest.advanceTimersByTime(1_000);
   progress.update(1, 1_806);
   expect(last()).toMatch(/^=* +1 of 1806 lab parts$/);
@@ -41,7 +41,7 @@ test.each([
   [7_300, "about 2 h left"],
 ])("%d s is shown as %s", (seconds, words) => {
   const { stream, last } = terminal();
-  const progress = progressOn(stream);
+  const progress = createProgress(stream);
   jest.advanceTimersByTime(1_000);
   progress.update(0, seconds + 1);
   jest.advanceTimersByTime(1_000);
@@ -53,7 +53,7 @@ test.each([
 
 test("redraws are throttled", () => {
   const { stream, last } = terminal();
-  const progress = progressOn(stream);
+  const progress = createProgress(stream);
   jest.advanceTimersByTime(1_000);
   progress.update(1, 9);
   progress.update(2, 9);
@@ -64,7 +64,7 @@ test("redraws are throttled", () => {
 test("a note takes the bar's place until it is erased", () => {
   const { stream } = terminal();
   const write = jest.spyOn(stream, "write");
-  const progress = progressOn(stream);
+  const progress = createProgress(stream);
   progress.note(line`Broken law`);
   jest.advanceTimersByTime(1_000);
   progress.update(1, 9);

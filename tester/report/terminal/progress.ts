@@ -10,10 +10,10 @@ const ERASE_ROW = "\r\x1b[2K";
  * How many redraws the speed is averaged over. Keep it small, so that results resumed from a journal don't skew it for
  * long.
  */
-const SPEED_OVER = 50;
+const ETA_SAMPLES = 50;
 
 /** Formats the remaining time. cli-progress passes something other than a number while the time is unknown. */
-function inWords(seconds: unknown): string {
+function formatTimeLeft(seconds: unknown): string {
   if (typeof seconds !== "number") return "";
   if (seconds < 60) return ", less than a minute left";
   const minutes = Math.ceil(seconds / 60);
@@ -36,7 +36,7 @@ class ProgressBar implements Progress {
 
   constructor(
     private readonly stream: NodeJS.WritableStream,
-    private readonly what: string,
+    private readonly unit: string,
   ) {}
 
   update(done: number, total: number): void {
@@ -55,9 +55,9 @@ class ProgressBar implements Progress {
     // oxlint-disable-next-line typescript/no-require-imports
     const { SingleBar } = require("cli-progress") as typeof import("cli-progress");
     this.bar = new SingleBar({
-      format: `{bar} {value} of {total} ${this.what}{eta_formatted}`,
-      formatTime: inWords,
-      etaBuffer: SPEED_OVER,
+      format: `{bar} {value} of {total} ${this.unit}{eta_formatted}`,
+      formatTime: formatTimeLeft,
+      etaBuffer: ETA_SAMPLES,
       barCompleteChar: "=",
       barIncompleteChar: " ",
       barsize: 30,
@@ -84,6 +84,6 @@ class ProgressBar implements Progress {
 }
 
 /** Returns a progress bar if `stream` is a terminal. `unit` names what is being counted. */
-export function progressOn(stream: NodeJS.WriteStream, what = "runs"): Progress {
-  return stream.isTTY ? new ProgressBar(stream, what) : noProgress;
+export function createProgress(stream: NodeJS.WriteStream, unit = "runs"): Progress {
+  return stream.isTTY ? new ProgressBar(stream, unit) : noProgress;
 }

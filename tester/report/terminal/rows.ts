@@ -3,7 +3,7 @@
  *
  * Except in watch mode, the layout ignores the terminal's height, so that a log and a screen read the same.
  */
-import { joined, line, type Shown } from "../../base/text/shown";
+import { joinShown, line, type Shown } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
 import { columnsOf, cutTo, fitToWidth } from "./wrap";
 
@@ -11,17 +11,17 @@ import { columnsOf, cutTo, fitToWidth } from "./wrap";
 export const SCREEN_ROWS = 36;
 /** The most rows for all output of a command that fails. A terminal of 24 rows needs one more for the prompt. */
 export const FAILURE_ROWS = 23;
-const COPIED_ROWS = 3;
+const COPYABLE_ROWS_MAX = 3;
 
 /** Counts rows, including the extra rows that the terminal uses to wrap a long line such as a command. */
-export function rowsOf(texts: readonly Shown[], width: number): number {
+export function countRows(texts: readonly Shown[], width: number): number {
   const lines = texts.flatMap((text) => text.split("\n"));
   return sumBy(lines, (each) => Math.max(1, Math.ceil(columnsOf(each) / width)));
 }
 
 /** Whether a line with a command or a path is short enough to show. We never wrap it, because users copy it. */
 export function isCopyable(text: Shown, width: number): boolean {
-  return rowsOf([text], width) <= COPIED_ROWS;
+  return countRows([text], width) <= COPYABLE_ROWS_MAX;
 }
 
 /** Wraps the texts to `width` and returns at most `rows` lines, ending in an ellipsis if anything is cut off. */
@@ -70,7 +70,7 @@ export function sentencesPart(texts: readonly Shown[], width: number, divisible 
     .map((text, i) => (i === 0 ? text : text.trimStart()))
     .flatMap((text, i) => (i < divisible ? text.split(/(?<=\.) (?=[A-Z])/) : text)) as Shown[];
   return longestPart(
-    sentences.map((_, i) => [joined(sentences.slice(0, i + 1), " ")]),
+    sentences.map((_, i) => [joinShown(sentences.slice(0, i + 1), " ")]),
     width,
   );
 }
@@ -87,13 +87,13 @@ export function shareRows(
   rows: number,
   width: number,
 ): Shown[] {
-  const given = new Map<ReportPart, readonly Shown[]>();
-  for (const [part, most] of claims) {
-    const others = [...given].flatMap(([other, lines]) => (other === part ? [] : lines));
-    const room = Math.min(most, rows - rowsOf(others, width));
-    if (room <= rowsOf(given.get(part) ?? [], width)) continue;
+  const allotted = new Map<ReportPart, readonly Shown[]>();
+  for (const [part, maxRows] of claims) {
+    const others = [...allotted].flatMap(([other, lines]) => (other === part ? [] : lines));
+    const room = Math.min(maxRows, rows - countRows(others, width));
+    if (room <= countRows(allotted.get(part) ?? [], width)) continue;
     const lines = part(room);
-    if (rowsOf(lines, width) <= room) given.set(part, lines);
+    if (countRows(lines, width) <= room) allotted.set(part, lines);
   }
-  return parts.flatMap((part) => given.get(part) ?? []);
+  return parts.flatMap((part) => allotted.get(part) ?? []);
 }

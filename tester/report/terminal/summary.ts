@@ -3,24 +3,24 @@
  * and what to do next.
  */
 import { counted } from "../../base/text/counted";
-import { fixed, joined, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { formatFixed, joinShown, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
 import { isOwnResult } from "../../course/own-scenario";
 import type { ExplainedResult } from "../../explain/explain";
 import { isStuck } from "../../run/order/early-stop";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { replayCommand, testCommand } from "../run-commands";
-import { isListed } from "../narrative/listed-run";
+import { isStepListRun } from "../narrative/listed-run";
 import { fitToWidth } from "./wrap";
 import { notExercisedLines } from "./marks";
-import { lossesOf } from "./losses";
+import { describeLosses } from "./losses";
 import { testCounts } from "./test-counts";
-import { isCopyable, rowsOf, sentencesPart } from "./rows";
+import { isCopyable, countRows, sentencesPart } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type LabNumbers } from "./test-lines";
 import type { Paint } from "./paint";
 import { LAB_POINTS } from "../../score/rules";
-import { isMeasured, labScores, type LabScore } from "../lab-scores";
+import { isMeasured, scoreLabs, type LabScore } from "../lab-scores";
 
 export interface SummaryOptions {
   paint: Paint;
@@ -48,9 +48,9 @@ export const HOW_TO_MEASURE = line`For points, use SEEDS=grade or --seeds grade.
 function resultLine(score: LabScore, suite: SuiteResult, options: SummaryOptions, columnsMax = Infinity): Shown {
   const { paint, width = WIDTH } = options;
   const { lab, pointsRun, earned } = score;
-  const own = countedOf(suite, options).filter((each) => each.lab === lab);
-  const painter = earned === pointsRun && own.every((each) => !each.penalizedBy) ? paint.good : paint.bad;
-  const versions = isMeasured(score) ? pointsTexts(score, own) : countsTexts(score, own);
+  const labTests = scoredTestsOf(suite, options).filter((each) => each.lab === lab);
+  const painter = earned === pointsRun && labTests.every((each) => !each.penalizedBy) ? paint.good : paint.bad;
+  const versions = isMeasured(score) ? pointsTexts(score, labTests) : countsTexts(score, labTests);
   const texts = versions.map((result) => line`Lab ${labName(lab)}: ${result}`);
   return painter(fitToWidth(texts.findLast(({ length }) => length <= columnsMax) ?? texts[0], width));
 }
@@ -58,20 +58,20 @@ function resultLine(score: LabScore, suite: SuiteResult, options: SummaryOptions
 /** Returns the points without their losses, and with them. */
 function pointsTexts(score: LabScore, tests: readonly ScenarioResult[]): Shown[] {
   const points = line`${score.earned} of ${score.points} points`;
-  const losses = lossesOf(score, tests);
-  return losses.length === 0 ? [points] : [points, line`${points} (${joined(losses, ", ")})`];
+  const losses = describeLosses(score, tests);
+  return losses.length === 0 ? [points] : [points, line`${points} (${joinShown(losses, ", ")})`];
 }
 
 /** Returns ever longer versions of the test counts: the first term, the first two terms, and so on. */
 function countsTexts(score: LabScore, tests: readonly ScenarioResult[]): Shown[] {
-  const counts = [...testCounts(tests), ...(isWhole(score) ? [] : [line`others not run`])];
-  return counts.map((_, i) => joined(counts.slice(0, i + 1), ", "));
+  const counts = [...testCounts(tests), ...(hasRunAllTests(score) ? [] : [line`others not run`])];
+  return counts.map((_, i) => joinShown(counts.slice(0, i + 1), ", "));
 }
 
 /** Says how to get the points, unless tests are undecided or the user left some out. */
-function measureLines(scores: readonly LabScore[], { scenarios, hasTakenLong }: SuiteResult): Shown[] {
+function howToMeasureLines(scores: readonly LabScore[], { scenarios, hasTakenLong }: SuiteResult): Shown[] {
   const isDecided = scenarios.every(({ verdict }) => verdict !== "unknown");
-  const lacksSeeds = scores.some((score) => score.isEstimate && (isWhole(score) || hasTakenLong));
+  const lacksSeeds = scores.some((score) => score.isEstimate && (hasRunAllTests(score) || hasTakenLong));
   return isDecided && lacksSeeds ? [HOW_TO_MEASURE] : [];
 }
 
@@ -99,12 +99,12 @@ function isBeyond({ lab, scenario }: ScenarioResult, { beyond }: SummaryOptions)
 /** Reports on the optional (`beyond`) tests. If a whole lab part ran without them, says how to run them. */
 function beyondLines({ scenarios }: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
   const ran = scenarios.filter((each) => isBeyond(each, options));
-  const left = scores.filter(isWhole).flatMap(({ lab }) => options.beyond?.(lab) ?? []);
-  if (ran.length > 0 || left.length === 0) return countLines(line`Beyond your course`, ran, options.paint);
-  return [line`Not run: ${counted(left.length, "test")} beyond your course (use BEYOND=1 or --beyond)`];
+  const skipped = scores.filter(hasRunAllTests).flatMap(({ lab }) => options.beyond?.(lab) ?? []);
+  if (ran.length > 0 || skipped.length === 0) return countLines(line`Beyond your course`, ran, options.paint);
+  return [line`Not run: ${counted(skipped.length, "test")} beyond your course (use BEYOND=1 or --beyond)`];
 }
 
-function isWhole({ points, pointsRun }: LabScore): boolean {
+function hasRunAllTests({ points, pointsRun }: LabScore): boolean {
   return pointsRun === points;
 }
 
@@ -115,7 +115,8 @@ function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: Sum
   if (first !== undefined && (suite.scenarios.length === 1 || isBeyond(first, options))) return [];
   if (first !== undefined) {
     const { token } = first.shown!;
-    if (isListed(first.shown!)) return [line`Fix this counterexample first:`, line`  ${replayCommand(token, impl)}`];
+    if (isStepListRun(first.shown!))
+      return [line`Fix this counterexample first:`, line`  ${replayCommand(token, impl)}`];
     return [line`Fix ${shownLine(token)} first. To run that test again:`, line`  ${testCommand(token, impl)}`];
   }
   return afterPassLines(scores, options);
@@ -123,7 +124,8 @@ function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: Sum
 
 function afterPassLines(scores: readonly LabScore[], { after, numbers, rehearsal }: SummaryOptions): Shown[] {
   const last = scores.at(-1);
-  const isDone = last !== undefined && isWhole(last) && scores.every(({ earned, pointsRun }) => earned === pointsRun);
+  const isDone =
+    last !== undefined && hasRunAllTests(last) && scores.every(({ earned, pointsRun }) => earned === pointsRun);
   if (!isDone) return [];
   const offer = rehearsal?.(scores.map(({ lab }) => lab)) ?? [];
   const next = after?.(last.lab);
@@ -132,16 +134,16 @@ function afterPassLines(scores: readonly LabScore[], { after, numbers, rehearsal
   return [...offer, line`Next: ${labTitle(next, numbers)}. Read ${handout}.`];
 }
 
-function countedOf({ scenarios }: SuiteResult, options: SummaryOptions): ScenarioResult[] {
+function scoredTestsOf({ scenarios }: SuiteResult, options: SummaryOptions): ScenarioResult[] {
   return scenarios.filter((each) => !isOwnResult(each) && !isBeyond(each, options));
 }
 
 /** Reports how many tests have no result, and why: `21 not run (the tests were stopped)`. */
-function notRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
+function describeNotRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
   const { scenarios, leftOut = 0, isInterrupted, fault } = suite;
-  const counting = countedOf(suite, options);
-  const all = sumBy(labScores(counting), ({ lab }) => options.testCount?.(lab) ?? 0);
-  const missing = all - counting.length;
+  const scoredTests = scoredTestsOf(suite, options);
+  const all = sumBy(scoreLabs(scoredTests), ({ lab }) => options.testCount?.(lab) ?? 0);
+  const missing = all - scoredTests.length;
   if (isInterrupted || fault !== undefined) {
     const count = Math.max(0, missing) + scenarios.filter(isUnfinished).length;
     return count === 0 ? [] : [line`${count} not run (the tests were stopped)`];
@@ -164,23 +166,26 @@ function isUnfinished({ verdict, isComplete }: ScenarioResult): boolean {
   return verdict === "unknown" && !isComplete;
 }
 
-export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown {
+export function renderSummary(suite: SuiteResult, options: SummaryOptions): Shown {
   const { scenarios, wallMs } = suite;
   const { paint, width = WIDTH } = options;
-  const counting = countedOf(suite, options);
-  const scores = labScores(counting, options.hiddenPoints);
+  const scoredTests = scoredTestsOf(suite, options);
+  const scores = scoreLabs(scoredTests, options.hiddenPoints);
   const lines = scores.flatMap((score) => [resultLine(score, suite, options), ...deductionLines(score, width)]);
   lines.push(
-    ...measureLines(scores, suite),
+    ...howToMeasureLines(scores, suite),
     ...scores.flatMap(({ lab }) => hiddenLines(lab, options.hiddenPoints?.(lab))),
   );
   lines.push(...beyondLines(suite, scores, options), ...notExercisedLines(scenarios, width));
   lines.push(...countLines(line`Your scenarios`, scenarios.filter(isOwnResult), paint));
   const runs = scenarios.flatMap((each) => each.runs).reduce((sum, { followUps = 0 }) => sum + 1 + followUps, 0);
   const ending = suite.isInterrupted ? ", stopped early" : "";
-  const took = line`${counted(runs, "run")} of ${counted(scenarios.length, "test")} in ${fixed(wallMs / 1_000, 1)} s${ending}`;
-  const left = notRun(suite, options);
-  lines.push(took, ...(left.length === 0 ? [] : [fitToWidth(line`Other tests: ${joined(left, ", ")}`, width)]));
+  const took = line`${counted(runs, "run")} of ${counted(scenarios.length, "test")} in ${formatFixed(wallMs / 1_000, 1)} s${ending}`;
+  const notRunTexts = describeNotRun(suite, options);
+  lines.push(
+    took,
+    ...(notRunTexts.length === 0 ? [] : [fitToWidth(line`Other tests: ${joinShown(notRunTexts, ", ")}`, width)]),
+  );
   return paragraph([...lines, ...nextLines(suite, scores, options)]);
 }
 
@@ -195,30 +200,30 @@ export function briefReplayLine(token: string, impl: string, width = WIDTH): Sho
  * tests.
  */
 export function briefSummaryRows(first: ExplainedResult, { impl, width = WIDTH }: SummaryOptions): number {
-  return (isStuck(first) ? 2 : 1) + rowsOf([briefReplayLine(first.shown!.token, impl, width)], width);
+  return (isStuck(first) ? 2 : 1) + countRows([briefReplayLine(first.shown!.token, impl, width)], width);
 }
 
 /**
  * Returns the summary that follows the first failure: the result and the next command. Notes get whatever remains of
  * `rows`. If there are several lab parts, the lines of the others don't count toward `rows`.
  */
-export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: number): Shown {
+export function renderBriefSummary(suite: SuiteResult, options: SummaryOptions, rows: number): Shown {
   const { scenarios, leftOut = 0 } = suite;
   const { first, impl, paint, width = WIDTH } = options;
-  const scores = labScores(countedOf(suite, options), options.hiddenPoints);
+  const scores = scoreLabs(scoredTestsOf(suite, options), options.hiddenPoints);
   const what = scenarios.some(isOwnResult) ? line`Your scenarios` : line`Beyond your course`;
   const points = scores.map((score) => resultLine(score, suite, options, width));
   const replay = first?.verdict === "fail" ? [briefReplayLine(first.shown!.token, impl, width)] : [];
-  const left = notRun(suite, options);
+  const notRunTexts = describeNotRun(suite, options);
   const hasMore = scenarios.filter(({ verdict }) => verdict !== "pass").length + leftOut > 1;
   const notes = [
-    ...left.map((text, i) => line`${i === 0 ? "Other tests: " : ""}${text}.`),
+    ...notRunTexts.map((text, i) => line`${i === 0 ? "Other tests: " : ""}${text}.`),
     ...(hasMore ? [line`See all with ALL=1 or --all.`] : []),
-    ...measureLines(scores, suite),
+    ...howToMeasureLines(scores, suite),
   ];
   return paragraph([
     ...(replay.length === 0 ? [line``] : []),
-    ...sentencesPart(notes, width)(rows - 1 - rowsOf(replay, width)),
+    ...sentencesPart(notes, width)(rows - 1 - countRows(replay, width)),
     ...(points.length > 0 ? points : countLines(what, scenarios, paint)),
     ...replay,
   ]);

@@ -5,7 +5,7 @@ import { runReportOf } from "../../explain/run-report";
 import type { ExplainedResult } from "../../explain/explain";
 import { FAILED, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../../run/result.fixture";
 import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
-import { paintFor } from "./paint";
+import { createPaint } from "./paint";
 import { TerminalReport, type TerminalOptions } from "./terminal";
 import { shareOf } from "../../dev/sample.fixture";
 
@@ -23,7 +23,7 @@ function rowsOf(text: string): number {
 function captureOutput(tell: (report: TerminalReport) => void, options: Partial<TerminalOptions> = {}): string {
   let text = "";
   const write = (part: string): void => void (text += part);
-  const plain = { write, impl: "starter", paint: paintFor(false), verbose: false };
+  const plain = { write, impl: "starter", paint: createPaint(false), verbose: false };
   tell(new TerminalReport({ ...plain, rowsTaken: () => 1, ...options }));
   return text;
 }
@@ -61,7 +61,7 @@ test("a failure takes at most 24 rows, with passed tests, warnings and long path
     };
     const screen = captureOutput(tell, {
       impl,
-      draw: () => page,
+      writeTimeline: () => page,
       timelineOf: () => page,
       hasHint: () => true,
       testCount: () => 99,

@@ -12,20 +12,20 @@ import { line, paragraph, shownLine, type Shown } from "../../base/text/shown";
 import { firstToFix } from "../../explain/first-to-fix";
 import { traceOf } from "../../explain/parsed-trace";
 import type { ExplainedResult } from "../../explain/explain";
-import { codeContextOf } from "../code-context";
-import { briefFailure, type BriefOptions } from "../brief-failure";
-import { failureText, logSection, pageLine, smallerLine, type FailureOptions } from "../failure";
+import { buildCodeContext } from "../code-context";
+import { renderBriefFailure, type BriefOptions } from "../brief-failure";
+import { renderFailure, logSection, pageLine, smallerLine, type FailureOptions } from "../failure";
 import { hintCommand, shortToken, shrinkCommand } from "../run-commands";
-import { isListed, skippedNote } from "../narrative/listed-run";
-import { testNote } from "../test-note";
+import { isStepListRun, describeSkippedSteps } from "../narrative/listed-run";
+import { describeTest } from "../test-note";
 import { gapReminder, notStartedText, type ReachedGap } from "./not-started";
-import { paintFor } from "./paint";
-import { printedIn } from "./server-logs";
-import { problemsText, warningsText } from "../problems";
-import { runWarnings, untriedLocks } from "../run-warnings";
+import { createPaint } from "./paint";
+import { collectServerOutput } from "./server-logs";
+import { renderProblems, renderWarnings } from "../problems";
+import { renderSuiteWarnings, describeUntriedLocks } from "../run-warnings";
 import { noProgress, type Progress } from "./progress";
-import { clipToRows, FAILURE_ROWS, isCopyable, rowsOf, SCREEN_ROWS } from "./rows";
-import { briefSummary, briefSummaryRows, summaryText, type SummaryOptions } from "./summary";
+import { clipToRows, FAILURE_ROWS, isCopyable, countRows, SCREEN_ROWS } from "./rows";
+import { renderBriefSummary, briefSummaryRows, renderSummary, type SummaryOptions } from "./summary";
 import { groupedLines, labName, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
 import { WIDTH } from "./width";
 import { finalCheckHeading, stepDetails, stepHeading } from "./step-lines";
@@ -51,11 +51,11 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   /** Whether the course has a playground with this lab part. */
   isOnline?: (lab: string) => boolean;
   /** Writes the timeline of a failure that is being printed. Returns the page's path, if there is one. */
-  draw?: (failure: ExplainedResult) => string | undefined;
+  writeTimeline?: (failure: ExplainedResult) => string | undefined;
   /** Returns the path at which the timeline will be written, without writing anything. */
   timelineOf?: (failure: ExplainedResult) => string | undefined;
   /** Receives the first failure to fix, once it has been printed. */
-  remember?: (failure: ExplainedResult) => void;
+  onFirstFailure?: (failure: ExplainedResult) => void;
   /**
    * Set if the caller offers keystrokes instead of commands, as watch mode does, and prints no summary after a failure.
    * It receives the first test to fix, once that has been printed with the details of its lab step.
@@ -119,7 +119,7 @@ export class TerminalReport {
   problems(problems: readonly Problem[]): void {
     const { impl, paint } = this.options;
     const rows = this.isBrief ? this.freeRows(FAILURE_ROWS) : Infinity;
-    this.print(problemsText(problems, impl, paint, this.width, rows));
+    this.print(renderProblems(problems, impl, paint, this.width, rows));
   }
 
   /** Stores warnings, to be printed with the first failure if there is one. */
@@ -137,15 +137,15 @@ export class TerminalReport {
     if (result.lab !== this.part[0]?.lab) this.closePart();
     this.part.push(result);
     if (result.verdict === "pass" && !this.isBrief) this.reportPass(result);
-    this.choose(this.options.printsAll === true);
+    this.printFirstIfKnown(this.options.printsAll === true);
     if (result.verdict === "fail" && this.options.printsAll && !this.hasPrinted(result)) this.reportFailure(result);
   }
 
   /** Prints the counterexample that was found for a failure. */
   reportSmaller({ shown: run, smaller }: ScenarioResult): void {
     if (this.isBrief || smaller === undefined) return;
-    const head = line`A counterexample for ${shortToken(run!.token)}:`;
-    this.paragraph(paragraph([head, smallerLine(smaller, this.options.impl)]));
+    const printHeading = line`A counterexample for ${shortToken(run!.token)}:`;
+    this.paragraph(paragraph([printHeading, smallerLine(smaller, this.options.impl)]));
   }
 
   hasPrinted({ shown: run }: ScenarioResult): boolean {
@@ -154,7 +154,7 @@ export class TerminalReport {
 
   /** Prints the output held back until the end of a lab part. In one-screen mode, passed tests wait until `end`. */
   endPart(): void {
-    if (this.first === undefined) this.choose(true);
+    if (this.first === undefined) this.printFirstIfKnown(true);
     else if (this.options.printsAll && this.part.includes(this.first)) this.chooseAmongPrinted();
     if (!this.isBrief) this.closePart();
   }
@@ -164,15 +164,15 @@ export class TerminalReport {
     this.endPart();
     const options = { ...this.options, first: this.first };
     const isAfterFailure = this.isOnlyCounting;
-    const summary = suite.scenarios.length === 0 || isAfterFailure ? [] : [summaryText(suite, options)];
+    const summary = suite.scenarios.length === 0 || isAfterFailure ? [] : [renderSummary(suite, options)];
     const warnings = isAfterFailure
       ? []
-      : runWarnings(suite, options.impl, this.width, options.printsAll).map(options.paint.doubt);
-    const untried = this.first === undefined ? untriedLocks(suite, options.printsAll) : [];
+      : renderSuiteWarnings(suite, options.impl, this.width, options.printsAll).map(options.paint.doubt);
+    const untried = this.first === undefined ? describeUntriedLocks(suite, options.printsAll) : [];
     const below = [...warnings, ...untried, ...(note === undefined ? [] : [note]), ...summary];
     this.closePart(below);
     for (const text of below) this.paragraph(text);
-    if (isAfterFailure) this.print(briefSummary(suite, options, this.summaryRows));
+    if (isAfterFailure) this.print(renderBriefSummary(suite, options, this.summaryRows));
     if (suite.fault !== undefined) this.fault(suite.fault, suite.faultCause);
     this.labOfLastTable = undefined;
     this.progressLine.clear();
@@ -188,7 +188,7 @@ export class TerminalReport {
    * @param below the paragraphs that end the report; absent if another lab part follows
    */
   private closePart(below?: readonly Shown[]): void {
-    this.choose(true);
+    this.printFirstIfKnown(true);
     const { part } = this;
     this.part = [];
     if (this.isOnlyCounting) return;
@@ -196,7 +196,7 @@ export class TerminalReport {
     const isGrouped = rest.length > 0 && !part.every(({ verdict }) => verdict === "not-started");
     const others = isGrouped ? [paragraph(groupedLines(rest, this.options.paint, this.width))] : [];
     const passed = part.filter(({ verdict }) => verdict === "pass");
-    if (this.isBrief && passed.length > 0) this.passedBriefly(passed, below && [...others, ...below]);
+    if (this.isBrief && passed.length > 0) this.printPassedBriefly(passed, below && [...others, ...below]);
     for (const text of others) this.paragraph(text);
   }
 
@@ -204,13 +204,13 @@ export class TerminalReport {
    * Lists a lab part's passed tests. The last part gets all the rows that `below` doesn't need; earlier parts get one
    * each.
    */
-  private passedBriefly(passed: readonly ScenarioResult[], below: readonly Shown[] | undefined): void {
+  private printPassedBriefly(passed: readonly ScenarioResult[], below: readonly Shown[] | undefined): void {
     const { paint } = this.options;
     if (below === undefined) {
       this.partsPassed++;
       return this.print(passedCount(passed, paint));
     }
-    const rows = this.freeRows() - rowsOf(below, this.width) - below.length;
+    const rows = this.freeRows() - countRows(below, this.width) - below.length;
     this.paragraph(paragraph(passedTable(passed, rows, paint, this.options.numbers)));
   }
 
@@ -218,22 +218,22 @@ export class TerminalReport {
    * Prints the first failure to fix, if known. A `beyond` test is chosen only if no required test in its lab part
    * fails.
    */
-  private choose(isAll: boolean): void {
+  private printFirstIfKnown(isPartComplete: boolean): void {
     if (this.first !== undefined) return;
-    const first = this.firstInPart(isAll);
+    const first = this.firstInPart(isPartComplete);
     if (first !== undefined) this.printFirst(first);
   }
 
-  private firstInPart(isAll: boolean): ExplainedResult | undefined {
+  private firstInPart(isPartComplete: boolean): ExplainedResult | undefined {
     const counted = this.part.filter(({ lab, scenario }) => !this.options.beyond?.(lab).includes(scenario));
-    const mayBeBeyond = isAll || counted.length === 0;
-    return firstToFix(counted, isAll) ?? (mayBeBeyond ? firstToFix(this.part, isAll) : undefined);
+    const mayBeBeyond = isPartComplete || counted.length === 0;
+    return firstToFix(counted, isPartComplete) ?? (mayBeBeyond ? firstToFix(this.part, isPartComplete) : undefined);
   }
 
   /** With `printsAll`, failures appear in the order of the tests, and the summary names the one to fix first. */
   private chooseAmongPrinted(): void {
     this.first = this.firstInPart(true)!;
-    if (this.first.verdict === "fail") this.options.remember?.(this.first);
+    if (this.first.verdict === "fail") this.options.onFirstFailure?.(this.first);
   }
 
   /**
@@ -254,14 +254,14 @@ export class TerminalReport {
     const gapText =
       gap === undefined
         ? []
-        : [isGap ? notStartedText(gap, impl, paintFor(false), width) : gapReminder(gap, impl, width)];
-    const warnings = this.heldWarnings.map((each) => warningsText([each], impl, this.width));
+        : [isGap ? notStartedText(gap, impl, createPaint(false), width) : gapReminder(gap, impl, width)];
+    const warnings = this.heldWarnings.map((each) => renderWarnings([each], impl, this.width));
     const stepRows = this.printStep(first);
     if (gapText.length > 0 && (isGap || !this.isBrief)) this.paragraph(paragraph(gapText.map(paint.doubt)));
     if (isGap) return guide?.(first);
-    if (this.isBrief) this.failedBriefly(first, gapText, warnings, stepRows);
+    if (this.isBrief) this.printFailureBriefly(first, gapText, warnings, stepRows);
     else this.reportFailure(first, warnings);
-    this.options.remember?.(first);
+    this.options.onFirstFailure?.(first);
     guide?.(first);
   }
 
@@ -288,50 +288,50 @@ export class TerminalReport {
     if (this.labOfLastTable !== result.lab) this.paragraph(paint.faint(tableHead(result.lab, this.options.numbers)));
     this.labOfLastTable = result.lab;
     const isLogged = verbose && result.shown !== undefined && result.trace !== undefined;
-    const logs = isLogged ? printedIn(traceOf(result.shown!, result.trace!)) : [];
-    const skipped = skippedNote(result.shown).map((text) => fitToWidth(text, this.width));
+    const logs = isLogged ? collectServerOutput(traceOf(result.shown!, result.trace!)) : [];
+    const skipped = describeSkippedSteps(result.shown).map((text) => fitToWidth(text, this.width));
     this.print(paragraph([passedLine(result, paint), ...skipped, ...logSection(logs, paint, this.width, Infinity)]));
   }
 
   private reportFailure(result: ExplainedResult, warnings?: readonly Shown[]): void {
     const isOnline = !isOwnResult(result) && (this.options.isOnline?.(result.lab) ?? false);
-    const timeline = this.options.draw?.(result);
-    this.head(result);
-    const note = testNote(result.shown!);
+    const timeline = this.options.writeTimeline?.(result);
+    this.printHeading(result);
+    const note = describeTest(result.shown!);
     if (note !== undefined) this.print(fitToWidth(line`  ${note}`, this.width));
-    this.print(failureText(result.runReport!, { ...this.failureOptions(result), warnings, timeline, isOnline }));
+    this.print(renderFailure(result.runReport!, { ...this.failureOptions(result), warnings, timeline, isOnline }));
   }
 
   /**
    * Prints a shortened failure, leaving room for the summary that follows the last test. Warnings go next to the
    * diagnosis.
    */
-  private failedBriefly(
+  private printFailureBriefly(
     result: ExplainedResult,
     gap: readonly Shown[],
     warnings: readonly Shown[],
     rowsAbove: number,
   ): void {
-    const { timelineOf, draw, rowsTaken, guide, hasTimelineKey } = this.options;
+    const { timelineOf, writeTimeline, rowsTaken, guide, hasTimelineKey } = this.options;
     const options = this.failureOptions(result);
     const page = hasTimelineKey ? undefined : pageLine(timelineOf?.(result), result);
-    const offers = guide ? {} : this.offersFor(result);
+    const offers = guide ? {} : this.suggestCommands(result);
     const leastRows = guide ? 0 : briefSummaryRows(result, this.options);
-    const head = this.head(result);
-    this.headlines.push(...head);
-    const used = rowsAbove + head.length + leastRows;
+    const printHeading = this.printHeading(result);
+    this.headlines.push(...printHeading);
+    const used = rowsAbove + printHeading.length + leastRows;
     const rows = Math.min(this.height - used, Math.max(FAILURE_ROWS_MIN, FAILURE_ROWS - rowsTaken!() - used));
-    const lines = briefFailure(result.runReport!, { ...options, ...offers, gap, warnings, page }, rows);
-    this.summaryRows = leastRows + rows - rowsOf(lines, this.width);
+    const lines = renderBriefFailure(result.runReport!, { ...options, ...offers, gap, warnings, page }, rows);
+    this.summaryRows = leastRows + rows - countRows(lines, this.width);
     this.print(paragraph(lines));
     // Writing the page takes longer than the rest of the report, so it comes last.
-    draw?.(result);
+    writeTimeline?.(result);
   }
 
-  private offersFor(result: ExplainedResult): Pick<BriefOptions, "offers" | "shrinkOffer"> {
+  private suggestCommands(result: ExplainedResult): Pick<BriefOptions, "offers" | "shrinkOffer"> {
     const { hasHint, canShrink, impl } = this.options;
     const shrink = line`Counterexample: ${shrinkCommand(result.shown!.token, impl)}`;
-    const isUseful = !isListed(result.shown!) && isCopyable(shrink, this.width) && canShrink?.(result);
+    const isUseful = !isStepListRun(result.shown!) && isCopyable(shrink, this.width) && canShrink?.(result);
     return {
       offers: hasHint?.(result) ? [line`Hint: ${hintCommand()}`] : [],
       shrinkOffer: isUseful ? shrink : undefined,
@@ -339,21 +339,25 @@ export class TerminalReport {
   }
 
   /** Prints a failure's heading, and returns its rows. */
-  private head({ title, lab, shown: run }: ExplainedResult): Shown[] {
+  private printHeading({ title, lab, shown: run }: ExplainedResult): Shown[] {
     const number = this.options.numbers?.[lab];
     const part = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
     const { bad, doubt } = this.options.paint;
     const [label, painter] = isHarmless(run!) ? [line`WARNING`, doubt] : [line`FAILED`, bad];
-    const head = clipToRows([line`${label}  ${failureName(title, run!)} (${part}, seed ${run!.seed})`], 3, this.width);
+    const printHeading = clipToRows(
+      [line`${label}  ${failureName(title, run!)} (${part}, seed ${run!.seed})`],
+      3,
+      this.width,
+    );
     this.printedTokens.add(run!.token);
     this.labOfLastTable = undefined;
-    this.paragraph(paragraph(head.map(painter)));
-    return head.map(painter);
+    this.paragraph(paragraph(printHeading.map(painter)));
+    return printHeading.map(painter);
   }
 
   private failureOptions(result: ExplainedResult): FailureOptions {
     const { impl, paint } = this.options;
-    return { impl, paint, smaller: result.smaller, width: this.width, codeContext: codeContextOf(result) };
+    return { impl, paint, smaller: result.smaller, width: this.width, codeContext: buildCodeContext(result) };
   }
 
   private freeRows(all = SCREEN_ROWS): number {

@@ -1,6 +1,6 @@
 import { FAILED_RESULT, resultWith } from "../../run/result.fixture";
 import { UNCHECKED, type Family } from "../../score/families";
-import { passedOf, testCounts } from "./test-counts";
+import { formatPassedCount, testCounts } from "./test-counts";
 
 test.each([
   [{}, "a law was broken"],
@@ -21,5 +21,5 @@ test("a test whose extra run reaches a todo has neither failed nor passed", () =
 test("the count on its own agrees with the summary's", () => {
   const tests = [resultWith([EXTRA_RUN], { verdict: "fail" })];
   expect(testCounts(tests)).toEqual(["an extra run failed", "1 test passed"]);
-  expect(passedOf(tests, 2)).toBe("1 of 2 tests passed, but an extra run failed");
+  expect(formatPassedCount(tests, 2)).toBe("1 of 2 tests passed, but an extra run failed");
 });

@@ -15,7 +15,7 @@ import { isFailedFollowUp } from "../../score/run";
  * of them a quick command skips after a failure. Nor does a law that the course doesn't check, because a failed audit
  * takes its place in the result. But a test hasn't passed while any of its runs reaches a `todo`.
  */
-export function ownVerdict({ verdict, runs }: ScenarioResult): Verdict {
+export function verdictWithoutExtraRuns({ verdict, runs }: ScenarioResult): Verdict {
   const isOnlyExtra =
     runs.some(isFailedFollowUp) && runs.every((run) => run.verdict === "pass" || isFailedFollowUp(run));
   if (!isOnlyExtra) return verdict;
@@ -23,11 +23,11 @@ export function ownVerdict({ verdict, runs }: ScenarioResult): Verdict {
 }
 
 function countOf(tests: readonly ScenarioResult[], verdict: Verdict): number {
-  return tests.filter((test) => ownVerdict(test) === verdict).length;
+  return tests.filter((test) => verdictWithoutExtraRuns(test) === verdict).length;
 }
 
 /** Names a failure that no test is charged with. */
-function otherFailure(tests: readonly ScenarioResult[]): Shown[] {
+function describeUnchargedFailure(tests: readonly ScenarioResult[]): Shown[] {
   const failed = tests.flatMap(({ runs }) => runs.filter((run) => run.verdict === "fail" && isFailedFollowUp(run)));
   if (failed.length === 0 || countOf(tests, "fail") > 0) return [];
   return [failed.some(({ edits }) => edits !== "") ? line`an extra run failed` : line`a law was broken`];
@@ -36,10 +36,10 @@ function otherFailure(tests: readonly ScenarioResult[]): Shown[] {
 /** Returns terms such as `15 tests passed` and `7 failed`. */
 export function testCounts(tests: readonly ScenarioResult[]): Shown[] {
   const count = (verdict: Verdict): number => countOf(tests, verdict);
-  const term = (verdict: Verdict, words: Shown): Shown[] =>
-    count(verdict) > 0 ? [line`${count(verdict)} ${words}`] : [];
+  const term = (verdict: Verdict, label: Shown): Shown[] =>
+    count(verdict) > 0 ? [line`${count(verdict)} ${label}`] : [];
   return [
-    ...otherFailure(tests),
+    ...describeUnchargedFailure(tests),
     line`${counted(count("pass"), "test")} passed`,
     ...term("fail", line`failed`),
     ...term("not-started", line`not started`),
@@ -48,7 +48,7 @@ export function testCounts(tests: readonly ScenarioResult[]): Shown[] {
 }
 
 /** Returns the same count on its own, such as `15 of 23 tests passed`. `total` includes the tests that didn't run. */
-export function passedOf(tests: readonly ScenarioResult[], total: number): Shown {
-  const [other] = otherFailure(tests);
+export function formatPassedCount(tests: readonly ScenarioResult[], total: number): Shown {
+  const [other] = describeUnchargedFailure(tests);
   return line`${countOf(tests, "pass")} of ${counted(total, "test")} passed${other === undefined ? "" : line`, but ${other}`}`;
 }

@@ -1,11 +1,11 @@
 import { FAILED, FAILED_RESULT, outcomeWith, PASSED_RESULT, resultWith, VIOLATION } from "../../run/result.fixture";
 import { RULES } from "../../explain/raft/rule";
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
-import { paintFor } from "./paint";
+import { createPaint } from "./paint";
 import { groupedLines, passedLine, tableHead } from "./test-lines";
 import { withRunReport, type ExplainedResult } from "../../explain/explain";
 
-const plain = paintFor(false);
+const plain = createPaint(false);
 
 test("a test that passed is one line of a table that fits 80 columns", () => {
   expect(tableHead("2a")).toBe("Lab 2A                                               time  RPCs    bytes commits");

@@ -1,21 +1,31 @@
 /** Formats tests as one line each: passed tests in a table, and the others grouped by cause. */
-import { aligned, cutShown, fixed, joined, line, padded, shown, shownLine, type Shown } from "../../base/text/shown";
+import {
+  alignRight,
+  cutShown,
+  formatFixed,
+  joinShown,
+  line,
+  padded,
+  shown,
+  shownLine,
+  type Shown,
+} from "../../base/text/shown";
 import { shortToken } from "../run-commands";
 import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
 import type { ScenarioResult } from "../../run/result";
-import { secondsOf } from "../../engine/trace/event";
-import { ofKind, parseEdits } from "../../engine/trace/edit";
+import { formatSeconds } from "../../engine/trace/event";
+import { filterEdits, parseEdits } from "../../engine/trace/edit";
 import { fitToWidth } from "./wrap";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
 import type { ExplainedResult } from "../../explain/explain";
-import { skippedNote } from "../narrative/listed-run";
+import { describeSkippedSteps } from "../narrative/listed-run";
 import { parseFrame } from "../../engine/trace/stack-frame";
 
 /** Test titles in the table are truncated to this width, so that a line fits in 80 columns. */
 const TITLE_WIDTH = 41;
-const NUMBERS = [
+const COLUMNS = [
   ["time", 8],
   ["RPCs", 6],
   ["bytes", 9],
@@ -37,19 +47,19 @@ export function labTitle(lab: string, numbers?: LabNumbers): Shown {
 
 /** Returns the header of a lab part's table. The table's numbers come from each test's first run. */
 export function tableHead(lab: string, numbers?: LabNumbers): Shown {
-  const names = NUMBERS.map(([name, width]) => aligned(line`${name}`, width));
-  return line`${padded(labTitle(lab, numbers), TITLE_WIDTH + 8)}${joined(names, "")}`;
+  const names = COLUMNS.map(([name, width]) => alignRight(line`${name}`, width));
+  return line`${padded(labTitle(lab, numbers), TITLE_WIDTH + 8)}${joinShown(names, "")}`;
 }
 
 /** Formats a row such as `Passed initial election 3.1 s 58 16840 0`. */
 export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown {
   const { virtualUs, rpcs, bytes, commits } = runs[0].stats;
-  const values = [line`${fixed(virtualUs / 1_000_000, 1)} s`, rpcs, bytes, commits];
-  const numbers = values.map((value, i) => aligned(value, NUMBERS[i][1]));
-  const isWalk = ofKind(parseEdits(runs[0].edits), "walk").length > 0;
+  const values = [line`${formatFixed(virtualUs / 1_000_000, 1)} s`, rpcs, bytes, commits];
+  const numbers = values.map((value, i) => alignRight(value, COLUMNS[i][1]));
+  const isWalk = filterEdits(parseEdits(runs[0].edits), "walk").length > 0;
   const subject = isWalk ? line`an extra run with random faults` : shownLine(title);
   const name = padded(cutShown(subject, TITLE_WIDTH), TITLE_WIDTH);
-  return line`${paint.good(line`Passed`)}  ${name}${joined(numbers, "")}`;
+  return line`${paint.good(line`Passed`)}  ${name}${joinShown(numbers, "")}`;
 }
 
 /**
@@ -62,10 +72,10 @@ export function passedTable(
   numbers?: LabNumbers,
 ): Shown[] {
   const listed = results.length < rows ? results : results.slice(0, Math.max(0, rows - 2));
-  const left = results.length - listed.length;
-  const more = line`${paint.good(line`Passed`)}  ${listed.length === 0 ? counted(left, "test") : counted(left, "more test")}. See all with ALL=1 or --all.`;
-  const lines = listed.flatMap((result) => [passedLine(result, paint), ...skippedNote(result.shown)]);
-  return [paint.faint(tableHead(results[0].lab, numbers)), ...lines, ...(left === 0 ? [] : [more])];
+  const omitted = results.length - listed.length;
+  const more = line`${paint.good(line`Passed`)}  ${listed.length === 0 ? counted(omitted, "test") : counted(omitted, "more test")}. See all with ALL=1 or --all.`;
+  const lines = listed.flatMap((result) => [passedLine(result, paint), ...describeSkippedSteps(result.shown)]);
+  return [paint.faint(tableHead(results[0].lab, numbers)), ...lines, ...(omitted === 0 ? [] : [more])];
 }
 
 export function passedCount(results: readonly ScenarioResult[], paint: Paint): Shown {
@@ -82,7 +92,7 @@ function certainCause({ runReport }: ExplainedResult): string | undefined {
  * Returns the cause for a group's heading. It includes the source location, so that different errors form different
  * groups.
  */
-function causeOf(result: ExplainedResult): Shown {
+function describeCause(result: ExplainedResult): Shown {
   const cause = certainCause(result);
   if (cause !== undefined) return line`, broken first: ${shownLine(cause)}`;
   const { title = "", frames = [] } = result.shown?.violation ?? {};
@@ -91,23 +101,23 @@ function causeOf(result: ExplainedResult): Shown {
 }
 
 /** Returns the reason that a test earned no points. Tests with the same reason are grouped. */
-function reasonOf(result: ExplainedResult): Shown {
+function describeReason(result: ExplainedResult): Shown {
   const { verdict, shown: run, isComplete } = result;
   if (run === undefined) return line`Not run`;
-  if (verdict === "fail") return line`FAILED in Lab ${labName(result.lab)}${causeOf(result)}`;
+  if (verdict === "fail") return line`FAILED in Lab ${labName(result.lab)}${describeCause(result)}`;
   if (verdict === "not-started") return line`Not started: ${shown(run.violation?.what ?? "")}`;
   return isComplete ? line`Unknown: ${shown(run.reason ?? "no verdict")}` : line`Stopped early`;
 }
 
 /** Formats the virtual time of the failure and the run's token: `5.089 s 2a/re-election/1`. */
 function runLine({ lab, scenario, shown: run }: ExplainedResult): Shown {
-  const at = run?.violation === undefined ? line`` : secondsOf(run.violation.atUs);
-  return line`  ${aligned(at, 10)}  ${shortToken(run?.token ?? `${lab}/${scenario}`)}`;
+  const at = run?.violation === undefined ? line`` : formatSeconds(run.violation.atUs);
+  return line`  ${alignRight(at, 10)}  ${shortToken(run?.token ?? `${lab}/${scenario}`)}`;
 }
 
 /** Lists the tests that didn't pass, one per line, grouped by reason. */
 export function groupedLines(results: readonly ExplainedResult[], paint: Paint, width = WIDTH): Shown[] {
-  return [...groupBy(results, reasonOf)].flatMap(([reason, members]) => {
+  return [...groupBy(results, describeReason)].flatMap(([reason, members]) => {
     const painter = members[0].verdict === "fail" ? paint.bad : paint.doubt;
     return [painter(fitToWidth(reason, width)), ...members.map(runLine)];
   });

@@ -4,7 +4,7 @@ export const WIDTH = 80;
 const WIDTH_MIN = 40;
 
 /** Returns a stream's width: the value of COLUMNS if it is set, or else the terminal's width. */
-export function widthOf(stream: { columns?: number }, { COLUMNS }: NodeJS.ProcessEnv): number {
+export function terminalWidthOf(stream: { columns?: number }, { COLUMNS }: NodeJS.ProcessEnv): number {
   const columns = Number(COLUMNS) || (stream.columns ?? 0);
   return columns >= 1 ? Math.max(WIDTH_MIN, columns) : WIDTH;
 }

@@ -23,7 +23,7 @@ const COLUMN_MAX = 16;
  * It is always indented by at least `HANGING`, so that a submission's text can't pass for a line printed by the kit.
  */
 export function fitToWidth(text: Shown, width: number): Shown {
-  return paragraph(text.split("\n").flatMap((line) => linesFrom(line, width) as Shown[]));
+  return paragraph(text.split("\n").flatMap((line) => wrapUnderColumn(line, width) as Shown[]));
 }
 
 /** Wraps a line to `width` columns, with a hanging indent of `column`. */
@@ -31,7 +31,7 @@ export function wrapHanging(text: Shown, width: number, column: number): Shown {
   return paragraph(wrapLine(text, width, column) as Shown[]);
 }
 
-function linesFrom(line: string, width: number): string[] {
+function wrapUnderColumn(line: string, width: number): string[] {
   return wrapLine(line, width, Math.max(HANGING, line.slice(0, COLUMN_MAX).lastIndexOf("  ") + 2));
 }
 
@@ -43,15 +43,15 @@ const PIECE = / *(?:[^ ,]|(?<=\d) (?=m?s\b)|,(?!["{[]))+,?|,/g;
  */
 export function wrapLine(line: string, width: number, indent: number): string[] {
   if (columnsOf(line) <= width) return [line];
-  const further = " ".repeat(indent);
+  const indentation = " ".repeat(indent);
   const lines = [""];
   const hasRoom = (piece: string): boolean => columnsOf(lines.at(-1)! + piece) <= width;
   for (const word of line.match(PIECE) ?? []) {
     if (hasRoom(word)) lines[lines.length - 1] += word;
-    else if (columnsOf(word.trimStart()) <= width - indent) lines.push(further + word.trimStart());
+    else if (columnsOf(word.trimStart()) <= width - indent) lines.push(indentation + word.trimStart());
     else
       for (const character of word) {
-        if (!hasRoom(character)) lines.push(further);
+        if (!hasRoom(character)) lines.push(indentation);
         lines[lines.length - 1] += character;
       }
   }

@@ -3,7 +3,7 @@
  * any event. A `place` is an index into the run's events.
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import { fieldsOf } from "../../engine/trace/json-text";
+import { parseFields } from "../../engine/trace/json-text";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { Changes } from "../cluster-view/changes";
@@ -30,28 +30,30 @@ export class AllFields {
   }
 
   private take({ server, fields }: Inspected, place: number): void {
-    const { all } = fieldsOf(fields);
-    const own = this.of(server);
+    const { all } = parseFields(fields);
+    const serverFields = this.of(server);
     for (const [name, text] of Array.isArray(all) ? (all as [string, string][]) : []) {
-      if (!own.has(name)) own.set(name, new Changes(""));
-      own.get(name)!.set(place, text);
+      if (!serverFields.has(name)) serverFields.set(name, new Changes(""));
+      serverFields.get(name)!.set(place, text);
     }
   }
 
   /** Returns a server's fields after the event at index `place`. A service's come first. */
   at(server: NodeId, place: number): Map<string, string> {
-    const all = [...this.of(server)].sort(([a], [b]) => Number(this.isOfService(b)) - Number(this.isOfService(a)));
+    const all = [...this.of(server)].sort(
+      ([a], [b]) => Number(this.isServiceField(b)) - Number(this.isServiceField(a)),
+    );
     return textsAt(all, place);
   }
 
-  ofService(server: NodeId, place: number): Map<string, string> {
+  serviceFieldsAt(server: NodeId, place: number): Map<string, string> {
     return textsAt(
-      [...this.of(server)].filter(([name]) => this.isOfService(name)),
+      [...this.of(server)].filter(([name]) => this.isServiceField(name)),
       place,
     );
   }
 
-  private isOfService(name: string): boolean {
+  private isServiceField(name: string): boolean {
     return this.replicaClass !== undefined && !name.startsWith(`${this.replicaClass}.`);
   }
 }
@@ -59,8 +61,8 @@ export class AllFields {
 /** Returns the fields' values at an event. A name includes its class only if the fields belong to several classes. */
 function textsAt(fields: readonly [string, Changes<string>][], place: number): Map<string, string> {
   const isOneClass = new Set(fields.map(([name]) => name.split(".")[0])).size === 1;
-  const shown = fields.map(
+  const named = fields.map(
     ([name, texts]) => [isOneClass ? name.replace(/^\w+\./, "") : name, texts.at(place)] as const,
   );
-  return new Map(shown.filter(([, text]) => text !== ""));
+  return new Map(named.filter(([, text]) => text !== ""));
 }

@@ -41,7 +41,7 @@ function findCall(sections: readonly CodeSection[]): Position | undefined {
   return (wrapper === undefined ? undefined : findLine(others, (text) => text.includes(`${wrapper}(`))) ?? call;
 }
 
-function findLine(sections: readonly CodeSection[], isWanted: (text: string) => boolean): Position | undefined {
-  const positions = sections.map((each): Position => [each, each.lines.findIndex(({ text }) => isWanted(text))]);
+function findLine(sections: readonly CodeSection[], matches: (text: string) => boolean): Position | undefined {
+  const positions = sections.map((each): Position => [each, each.lines.findIndex(({ text }) => matches(text))]);
   return positions.find(([, line]) => line >= 0);
 }

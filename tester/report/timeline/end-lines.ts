@@ -7,8 +7,8 @@ import type { RunLines } from "../../explain/replay/lines-that-ran";
 import type { Step } from "../../explain/replay/probed";
 import { conditionNote } from "../../explain/replay/ran-line";
 import type { Recording } from "../../explain/replay/recording";
-import { valuesText } from "../html-frame";
-import { withoutEntries, type EndLine } from "./service-lines";
+import { formatValues } from "../html-frame";
+import { linesWithoutOtherEntries, type EndLine } from "./service-lines";
 import type { MessageEnd } from "./step-ends";
 
 /**
@@ -21,21 +21,21 @@ interface Pass {
 }
 
 /** The tester calls this method after every turn, so its lines are only clutter. */
-const ASKED = /^getState$/i;
+const POLLED_METHOD = /^getState$/i;
 /** Matches a statement that only prints. */
 const PRINT = /^\s*((console|log|fmt)\.(log|info|warn|error|f?print\w*)|(\w+\.)?(dprint\w*|dlog|debug\w*))\(/i;
 
-export function linesAt(recording: Recording, end: MessageEnd, site: Site | undefined): EndLine[] {
+export function collectEndLines(recording: Recording, end: MessageEnd, site: Site | undefined): EndLine[] {
   const run = recording.lines;
   const { turn } = end;
   const isAtSite = site !== undefined && run.turnAt(site.n) === turn;
   const pass = (isAtSite ? passOfSite(run, end, site) : undefined) ?? passOfRequest(run, end);
-  return (isAtSite && !site.listing ? run.linesOf(turn) : withoutEntries(recording, turn)).map((ran) => {
+  return (isAtSite && !site.listing ? run.linesOf(turn) : linesWithoutOtherEntries(recording, turn)).map((ran) => {
     const { file, line, text, within, part } = ran;
     const all = part === "continuation" ? [] : run.executionsOf(turn, ran);
     const inPass = all.filter(([{ position }]) => pass && pass.after < position && position <= pass.until);
     const executions = inPass.length > 0 ? inPass : all;
-    const valuesIn = (execution: Step[] | undefined): string => valuesText(run.valuesOf(turn, ran, execution ?? []));
+    const valuesIn = (execution: Step[] | undefined): string => formatValues(run.valuesOf(turn, ran, execution ?? []));
     const values = all.length === 0 ? "" : valuesIn(inPass.at(-1) ?? run.lastExecution(turn, ran));
     const varies = values !== "" && executions.some((each) => valuesIn(each) !== values);
     const outcome = conditionNote(ran)?.replace("this was ", "");
@@ -48,7 +48,7 @@ export function withoutClutter(lines: readonly EndLine[]): EndLine[] {
   let isPrint = false;
   return lines.filter(({ text, part, within: { name = "" } }) => {
     if (part !== "continuation") isPrint = PRINT.test(text);
-    return !isPrint && !ASKED.test(name) && !PRINT.test(`${name}(`);
+    return !isPrint && !POLLED_METHOD.test(name) && !PRINT.test(`${name}(`);
   });
 }
 
@@ -57,10 +57,10 @@ function passOfRequest(run: RunLines, { event, turn }: MessageEnd): Pass | undef
   const sends = turn.effects.filter(({ kind }) => kind === "send");
   const waits = run.stepsOf(turn).filter(({ probe, result }) => probe.kind === "wait" && result.includes(" reply "));
   // A caller that waits for the function that sends names the same reply again.
-  const lasts = waits.filter(({ result }, i) => replyIn(result) !== replyIn(waits.at(i + 1)?.result));
+  const lastWaits = waits.filter(({ result }, i) => replyIn(result) !== replyIn(waits.at(i + 1)?.result));
   const i = sends.indexOf(event);
-  if (i < 0 || lasts.length !== sends.length) return undefined;
-  return { after: i === 0 ? -1 : lasts[i - 1].position, until: lasts[i].position };
+  if (i < 0 || lastWaits.length !== sends.length) return undefined;
+  return { after: i === 0 ? -1 : lastWaits[i - 1].position, until: lastWaits[i].position };
 }
 
 function replyIn(wait: string | undefined): string | undefined {

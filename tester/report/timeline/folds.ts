@@ -22,23 +22,23 @@ const ROWS_MIN = 12;
  * stays visible.
  *
  * @param signatureOf returns a text that is equal for turns that look alike. It is undefined for a notable turn, and ""
- * for one that is never worth a row between repeats.
+ *   for one that is never worth a row between repeats.
  */
-export function foldsOf(turns: Iterable<number>, lookOf: (turn: number) => string | undefined): Fold[] {
+export function findFolds(turns: Iterable<number>, signatureOf: (turn: number) => string | undefined): Fold[] {
   const folds: Fold[] = [];
   const seen = new Set<string>();
   let open: Fold | undefined;
   for (const turn of turns) {
-    const look = lookOf(turn);
-    if (look === "" || (look !== undefined && seen.has(look))) {
+    const signature = signatureOf(turn);
+    if (signature === "" || (signature !== undefined && seen.has(signature))) {
       open ??= { first: turn, last: turn, rows: 0 };
       open.last = turn;
       if (++open.rows === ROWS_MIN) folds.push(open);
       continue;
     }
     open = undefined;
-    if (look === undefined) seen.clear();
-    else seen.add(look);
+    if (signature === undefined) seen.clear();
+    else seen.add(signature);
   }
   return folds;
 }

@@ -4,12 +4,12 @@
  */
 import { deflate } from "../../base/platform/deflate";
 import { pictureOf } from "../../explain/pictures";
-import { RAFT_NUMBERS, withNumbers, type Numbers } from "../../engine/trace/numbers";
-import { documentOf, escape, escapeLines, topBar, type PageParts } from "../markup";
-import { ruleHtml } from "../rule-text";
+import { RAFT_NUMBERS, useProtocolWords, type Numbers } from "../../engine/trace/numbers";
+import { renderDocument, escape, escapeLines, topBar, type PageParts } from "../markup";
+import { renderRule } from "../rule-text";
 import { WHERE_TO_RUN, withoutFetching } from "../run-commands";
 import { packTimeline } from "./packing";
-import { codeCardHtml, storyHtml } from "./story-html";
+import { renderCodeCard, renderNarrativeTab } from "./story-html";
 import type { TimelineReport } from "./timeline-data";
 
 /** A longer headline needs a smaller font. */
@@ -51,24 +51,24 @@ const SIGNS: readonly [sign: string, what: string][] = [
   ["~ ?", "inferred from messages; unknown"],
 ];
 
-function list(pairs: readonly (readonly [string, string])[], isText: boolean): string {
+function renderDefinitions(pairs: readonly (readonly [string, string])[], isText: boolean): string {
   return pairs.map(([a, b]) => `<dt>${isText ? `<kbd>${escape(a)}</kbd>` : a}</dt><dd>${escape(b)}</dd>`).join("\n");
 }
 
-function bar({ crumbs, isFailure, replay }: TimelineReport): string {
+function renderTopBar({ crumbs, isFailure, replay }: TimelineReport): string {
   const tag = isFailure ? '<span class="tag fail">✕ Failed</span>' : "";
   const command = `<span class="end">Replay <code>${escape(withoutFetching(replay))}</code></span>`;
   return topBar(crumbs, tag + command);
 }
 
-function heading({ headline, rule, data: { omitted } }: TimelineReport): string {
+function renderHeading({ headline, rule, data: { omitted } }: TimelineReport): string {
   const note =
     omitted === 0 ? "" : `<p class="faint">This run is long, so the page omits its first ${omitted} events.</p>`;
   const size = headline.length > LONG_HEADLINE ? ' class="long"' : "";
-  return `<div id="heading"><h1${size}>${escape(headline)}</h1>${rule ? ruleHtml(rule) : ""}${note}</div>`;
+  return `<div id="heading"><h1${size}>${escape(headline)}</h1>${rule ? renderRule(rule) : ""}${note}</div>`;
 }
 
-function tabs({ isFailure, data: { events, listings } }: TimelineReport): string {
+function renderTabs({ isFailure, data: { events, listings } }: TimelineReport): string {
   const all = [
     ["story", "Story"],
     ["lines", `Full timeline <small>${events.length.toLocaleString("en-US")} events</small>`],
@@ -80,11 +80,11 @@ function tabs({ isFailure, data: { events, listings } }: TimelineReport): string
   return `<div id="tabs" role="tablist" aria-label="Views of the run">${buttons.join("")}</div>`;
 }
 
-function panel(id: string, content: string): string {
+function renderPanel(id: string, content: string): string {
   return `<div id="${id}" role="tabpanel" aria-labelledby="tab-${id}" hidden>${content}</div>`;
 }
 
-function controls({ term }: Numbers): string {
+function renderControls({ term }: Numbers): string {
   return `<div id="controls">
 <span><button id="wider" aria-label="Zoom out">−</button> <button id="closer" aria-label="Zoom in">+</button></span>
 <button id="axis" aria-pressed="false">To scale</button>
@@ -112,19 +112,19 @@ const CHART = `<div id="chart">
 </div>
 <canvas id="overview" aria-hidden="true"></canvas>`;
 
-function main(numbers: Numbers, report: TimelineReport): string {
+function renderMain(numbers: Numbers, report: TimelineReport): string {
   const { replay, isFailure, data } = report;
   const text = `${report.report}\n\nReplay: ${replay}\n${WHERE_TO_RUN}`;
   return `<main>
-${heading(report)}
-${tabs(report)}
-${panel("story", storyHtml(report, numbers))}
-${panel("lines", controls(numbers) + CHART)}
-${panel("servers", '<div id="fields" tabindex="0"></div>')}
-${data.listings === undefined ? "" : panel("code", CODE_PANEL)}
-${isFailure ? panel("report", `<pre tabindex="0">${escapeLines(withoutFetching(text))}</pre>`) : ""}
+${renderHeading(report)}
+${renderTabs(report)}
+${renderPanel("story", renderNarrativeTab(report, numbers))}
+${renderPanel("lines", renderControls(numbers) + CHART)}
+${renderPanel("servers", '<div id="fields" tabindex="0"></div>')}
+${data.listings === undefined ? "" : renderPanel("code", CODE_PANEL)}
+${isFailure ? renderPanel("report", `<pre tabindex="0">${escapeLines(withoutFetching(text))}</pre>`) : ""}
 <div id="side">
-${codeCardHtml(report)}
+${renderCodeCard(report)}
 <div id="more-findings" class="card"></div>
 <section id="moment" class="card" aria-label="The cluster at the selected step" tabindex="0"></section>
 </div>
@@ -136,22 +136,22 @@ ${codeCardHtml(report)}
 </main>`;
 }
 
-function help(numbers: Numbers): string {
+function renderHelp(numbers: Numbers): string {
   return `<dialog id="help" aria-label="Keys and symbols">
 <div class="columns">
-<div><h2>Keys</h2><dl>${list(KEYS, true)}</dl></div>
-<div><h2>Symbols of the full timeline</h2><dl>${withNumbers(list(SIGNS, false), numbers)}</dl></div>
+<div><h2>Keys</h2><dl>${renderDefinitions(KEYS, true)}</dl></div>
+<div><h2>Symbols of the full timeline</h2><dl>${useProtocolWords(renderDefinitions(SIGNS, false), numbers)}</dl></div>
 </div>
 <form method="dialog"><button autofocus>Close</button></form>
 </dialog>`;
 }
 
 /** Returns a run's timeline page, as one self-contained HTML file. */
-export function timelinePage(report: TimelineReport, parts: PageParts): string {
+export function renderTimelinePage(report: TimelineReport, parts: PageParts): string {
   const { numbers = RAFT_NUMBERS } = pictureOf(report.data.protocol);
-  const body = [bar(report), main(numbers, report), help(numbers)].join("\n");
+  const body = [renderTopBar(report), renderMain(numbers, report), renderHelp(numbers)].join("\n");
   const data = deflate(packTimeline(report.data));
   const title = `${report.isFailure ? "✕" : "✓"} ${report.token}`;
   const packedData = `<script type="application/octet-stream" id="data">${data}</script>`;
-  return documentOf({ title, body: `${body}\n${packedData}`, ...parts });
+  return renderDocument({ title, body: `${body}\n${packedData}`, ...parts });
 }

@@ -13,9 +13,9 @@ import { featuredNodes, nodesOf } from "../cluster-view/scene";
  */
 export function lanesToHide(
   { animation, steps, nodes }: { animation: RunAnimation; steps: readonly PlayerStep[]; nodes: readonly NodeId[] },
-  most: number,
+  maxLanes: number,
 ): Set<NodeId> {
-  if (steps.length === 0 || nodes.length <= most) return new Set();
+  if (steps.length === 0 || nodes.length <= maxLanes) return new Set();
   const featured = new Set(featuredNodes(animation, steps));
   const groups = animation.groups.last.map(({ servers }) => servers);
   const ranked = new Set([
@@ -23,12 +23,12 @@ export function lanesToHide(
     ...steps.toReversed().flatMap((step) => nodesOf(animation, step)),
     ...groups.filter((servers) => servers.some((id) => featured.has(id))).flat(),
   ]);
-  let shown = new Set([...ranked].slice(0, Math.max(most, featured.size)));
+  let visible = new Set([...ranked].slice(0, Math.max(maxLanes, featured.size)));
   // Fill the remaining lanes with whole groups, and then with clients. A partly shown group would be mistaken for a
   // smaller one.
-  for (const more of [...groups, ...nodes.filter((node) => node >= animation.servers).map((node) => [node])]) {
-    const wider = new Set([...shown, ...more]);
-    if (wider.size <= most) shown = wider;
+  for (const batch of [...groups, ...nodes.filter((node) => node >= animation.servers).map((node) => [node])]) {
+    const wider = new Set([...visible, ...batch]);
+    if (wider.size <= maxLanes) visible = wider;
   }
-  return new Set(shown.size === 0 ? [] : nodes.filter((node) => !shown.has(node)));
+  return new Set(visible.size === 0 ? [] : nodes.filter((node) => !visible.has(node)));
 }

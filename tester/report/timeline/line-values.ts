@@ -4,7 +4,7 @@
  */
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import type { RunLines } from "../../explain/replay/lines-that-ran";
-import { valuesText } from "../html-frame";
+import { formatValues } from "../html-frame";
 import { VALUES_LEFT_OUT, type Listings } from "./timeline-data";
 
 /** The budget, in characters of probe reports. A turn that reports the same as another costs nothing. */
@@ -23,7 +23,7 @@ function keyOf({ ran, probed, frames, n }: LoggedTurn): string {
  *
  * @param anchors the numbers of the events that a reader looks at first
  */
-export function lineValuesOf(
+export function collectLineValues(
   run: RunLines,
   events: readonly { n: number }[],
   anchors: readonly number[],
@@ -31,24 +31,24 @@ export function lineValuesOf(
   const values: string[][] = [[]];
   const known = new Map<string, number>();
   let spent = 0;
-  const numberOf = (turn: LoggedTurn | undefined): number => {
+  const valuesIndexOf = (turn: LoggedTurn | undefined): number => {
     if (turn === undefined || turn.probed === "") return 0;
     const key = keyOf(turn);
     if (known.has(key) || spent > REPORTS_MAX) return known.get(key) ?? VALUES_LEFT_OUT;
     spent += key.length;
     const texts = run
       .linesOf(turn)
-      .map((each) => (each.part === "continuation" ? "" : valuesText(run.valuesOf(turn, each))));
+      .map((each) => (each.part === "continuation" ? "" : formatValues(run.valuesOf(turn, each))));
     known.set(key, values.push(texts) - 1);
     return values.length - 1;
   };
   const distances = events.map(({ n }) => Math.min(events.length, ...anchors.map((anchor) => Math.abs(n - anchor))));
   const valuesOfEvents = Array<number>(events.length).fill(0);
-  const ofTurns = new Map<LoggedTurn | undefined, number>();
+  const indexByTurn = new Map<LoggedTurn | undefined, number>();
   for (const place of [...events.keys()].sort((a, b) => distances[a] - distances[b])) {
     const turn = run.turnAt(events[place].n);
-    if (!ofTurns.has(turn)) ofTurns.set(turn, numberOf(turn));
-    valuesOfEvents[place] = ofTurns.get(turn)!;
+    if (!indexByTurn.has(turn)) indexByTurn.set(turn, valuesIndexOf(turn));
+    valuesOfEvents[place] = indexByTurn.get(turn)!;
   }
   return { values, valuesOfEvents };
 }

@@ -7,8 +7,8 @@ import type { TraceEvent } from "../../engine/trace/event";
 import { conditionNote, isSameFunction } from "../../explain/replay/ran-line";
 import type { RanLine, RunLines } from "../../explain/replay/lines-that-ran";
 import type { CodeContext } from "../code-context";
-import { frameLook, valuesText } from "../html-frame";
-import { lineValuesOf } from "./line-values";
+import { frameLook, formatValues } from "../html-frame";
+import { collectLineValues } from "./line-values";
 import type { Listings, MarkedLine } from "./timeline-data";
 
 function markLine(ran: RanLine, index: number, all: readonly RanLine[]): MarkedLine {
@@ -23,7 +23,7 @@ function markLine(ran: RanLine, index: number, all: readonly RanLine[]): MarkedL
  *
  * @param keyEvents the numbers of the events that need their values most
  */
-export function listingsOf(
+export function buildListings(
   events: readonly TraceEvent[],
   run: RunLines,
   omitted: number,
@@ -47,9 +47,15 @@ export function listingsOf(
   for (const { file } of all.lines) all.files[file] ??= run.structure.texts.get(file)!;
   if (all.lines.length === 0) return undefined;
   if (site !== undefined && site.n >= omitted)
-    all.site = { file: site.file, line: site.line, n: site.n, values: valuesText(site.values), look: frameLook(site) };
+    all.site = {
+      file: site.file,
+      line: site.line,
+      n: site.n,
+      values: formatValues(site.values),
+      look: frameLook(site),
+    };
   return {
     ...all,
-    ...lineValuesOf(run, events.slice(omitted), site === undefined ? keyEvents : [site.n, ...keyEvents]),
+    ...collectLineValues(run, events.slice(omitted), site === undefined ? keyEvents : [site.n, ...keyEvents]),
   };
 }

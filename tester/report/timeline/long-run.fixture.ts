@@ -2,7 +2,7 @@
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-import { recordedFault } from "../../engine/trace/fault-text";
+import { buildFaultEvent } from "../../engine/trace/fault-text";
 import { Trace } from "../../engine/trace/trace";
 
 /** Each leader lasts this many rounds, and replicates a command in every tenth round. Faults happen between leaders. */
@@ -55,7 +55,7 @@ export function longRun(count: number, servers = 5): LongRun {
   for (let server = 0; server < servers; server++) trace.record(0, { kind: "boot", server, incarnation: 1 });
   for (let term = 1; trace.events.length < count; term++) {
     const leader = term % servers;
-    trace.record(atUs, recordedFault({ verb: "disconnect", nodes: [(leader + 1) % servers] }, term, servers));
+    trace.record(atUs, buildFaultEvent({ verb: "disconnect", nodes: [(leader + 1) % servers] }, term, servers));
     trace.record(atUs, { kind: "state", server: leader, term, isLeader: true });
     for (const server of others(leader)) trace.record(atUs, { kind: "state", server, term, isLeader: false });
     for (let round = 0; round < ROUNDS && trace.events.length < count; round++) {

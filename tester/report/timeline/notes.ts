@@ -16,7 +16,7 @@ export interface Note {
 }
 
 /** The note style for each kind of event. Unlisted kinds get no note, except `apply`, which gets one note per turn. */
-const LOOKS: { readonly [K in TraceEvent["kind"]]?: Note["kind"] } = {
+const NOTE_KINDS: { readonly [K in TraceEvent["kind"]]?: Note["kind"] } = {
   ...perMethod(() => "call"),
   crash: "trouble",
   pause: "trouble",
@@ -35,7 +35,7 @@ const LOOKS: { readonly [K in TraceEvent["kind"]]?: Note["kind"] } = {
   log: "print",
 };
 
-function shortOf(event: TraceEvent, { numbers }: EventDescriber): string | undefined {
+function shortLabelOf(event: TraceEvent, { numbers }: EventDescriber): string | undefined {
   if (event.kind === "state") return `${event.isLeader ? "★ " : ""}${numbers.term[0]}${event.term}`;
   if (event.kind === "applySnapshot") return `●▤ ${event.index}`;
   if (event.kind === "save") return event.snapshotBytes === undefined ? "▪" : "▪▤";
@@ -51,12 +51,14 @@ function wholeLabel(event: TraceEvent): string | undefined {
 
 function noteOf(event: TraceEvent, describer: EventDescriber): Note | undefined {
   const text = wholeLabel(event) ?? describer.label(event);
-  const look = event.kind === "boot" && event.incarnation > 1 ? "trouble" : LOOKS[event.kind];
-  return text === undefined || look === undefined ? undefined : { kind: look, text, short: shortOf(event, describer) };
+  const noteKind = event.kind === "boot" && event.incarnation > 1 ? "trouble" : NOTE_KINDS[event.kind];
+  return text === undefined || noteKind === undefined
+    ? undefined
+    : { kind: noteKind, text, short: shortLabelOf(event, describer) };
 }
 
 /** Returns the notes for one turn of a node. `before` and `after` are its states, if it is a server. */
-export function notesOf(
+export function buildNotes(
   events: readonly TraceEvent[],
   describer: EventDescriber,
   before?: ObservedState,

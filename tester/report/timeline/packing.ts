@@ -12,7 +12,7 @@ import type { TimelineData } from "./timeline-data";
 const WHOLE_MAX = 40;
 
 /** The fields of events that can be long. */
-const LONG = ["args", "reply", "command", "state", "snapshot", "text", "value"] as const;
+const LONG_FIELDS = ["args", "reply", "command", "state", "snapshot", "text", "value"] as const;
 
 type PackedFields = { [name: string]: unknown };
 
@@ -38,27 +38,29 @@ class LastStrings {
 }
 
 export function packTimeline(data: TimelineData): string {
-  const memory = new LastStrings();
+  const lastStrings = new LastStrings();
   const events = data.events.map((event) => {
     const { n: _, ...fields } = event as TraceEvent & PackedFields;
-    for (const name of LONG) if (name in fields) fields[name] = memory.pack(eventSlot(fields, name), fields[name]);
+    for (const name of LONG_FIELDS)
+      if (name in fields) fields[name] = lastStrings.pack(eventSlot(fields, name), fields[name]);
     return fields;
   });
-  const states = data.states.map(({ n, server, fields }) => [n, server, memory.pack(`fields ${server}`, fields)]);
+  const states = data.states.map(({ n, server, fields }) => [n, server, lastStrings.pack(`fields ${server}`, fields)]);
   return JSON.stringify({ ...data, events, states });
 }
 
 export function unpackTimeline(json: string): TimelineData {
   const data = JSON.parse(json) as { omitted: number; events: PackedFields[]; states: [number, number, unknown][] };
-  const memory = new LastStrings();
+  const lastStrings = new LastStrings();
   data.events.forEach((event, i) => {
-    for (const name of LONG) if (name in event) event[name] = memory.unpack(eventSlot(event, name), event[name]);
+    for (const name of LONG_FIELDS)
+      if (name in event) event[name] = lastStrings.unpack(eventSlot(event, name), event[name]);
     event.n = data.omitted + i;
   });
   const states = data.states.map(([n, server, text]) => ({
     n,
     server,
-    fields: memory.unpack(`fields ${server}`, text),
+    fields: lastStrings.unpack(`fields ${server}`, text),
   }));
   return { ...data, states } as unknown as TimelineData;
 }

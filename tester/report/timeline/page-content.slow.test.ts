@@ -12,10 +12,10 @@ import { asSubstitute } from "../../submission/substitute-file";
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
 import { RunAnimation } from "../cluster-view/run-animation";
 import { AllFields } from "./all-fields";
-import { timelinePage } from "./html";
+import { renderTimelinePage } from "./html";
 import { unpackTimeline } from "./packing";
-import { timelineReport } from "./page-content";
-import { stepsOf } from "./steps";
+import { buildTimelineReport } from "./page-content";
+import { toPlayerSteps } from "./steps";
 import { longRun } from "./long-run.fixture";
 
 const { events } = longRun(500, 3);
@@ -41,7 +41,7 @@ const DIAGNOSIS: Diagnosis = {
 };
 
 test("with a diagnosis, the page leads with the cause and its rule, and the report keeps the rest", () => {
-  const { data, headline, rule, report } = timelineReport({
+  const { data, headline, rule, report } = buildTimelineReport({
     runReport: runReportOf(outcome, DIAGNOSIS),
     events,
     impl: "starter",
@@ -56,14 +56,14 @@ test("with a diagnosis, the page leads with the cause and its rule, and the repo
 });
 
 test("without a diagnosis, the story still has the last election", () => {
-  const { data } = timelineReport({ runReport, events, impl: "starter" });
+  const { data } = buildTimelineReport({ runReport, events, impl: "starter" });
   expect(data.steps.map(({ text }) => text).join()).toMatch(/S1 .*term 1/);
   expect(data.steps.at(-1)!.kind).toBe("violation");
 });
 
 test("the page embeds the whole run and escapes its text", () => {
-  const report = timelineReport({ runReport, events, impl: "starter" });
-  const page = timelinePage(report, { script: "run();", style: "p{}" });
+  const report = buildTimelineReport({ runReport, events, impl: "starter" });
+  const page = renderTimelinePage(report, { script: "run();", style: "p{}" });
   expect(page.match(/<\/script>/g)).toHaveLength(2);
   expect(page).not.toContain('<b>&"');
   expect(page).toContain("default-src 'none'");
@@ -73,9 +73,9 @@ test("the page embeds the whole run and escapes its text", () => {
 
 test("the page names the test and holds the whole file, but no code of a bug hunt", async () => {
   const [own, hunt] = [await inspectLines(FORGETFUL), await inspectLines(FORGETFUL, { [HUNT_FILE]: "" })].map(
-    (result) => timelineReport({ ...result, runReport: result.runReport!, impl: "starter" }),
+    (result) => buildTimelineReport({ ...result, runReport: result.runReport!, impl: "starter" }),
   );
-  expect(timelinePage(own, { script: "", style: "" })).toContain("labs/2a/scenarios/initial-election.ts");
+  expect(renderTimelinePage(own, { script: "", style: "" })).toContain("labs/2a/scenarios/initial-election.ts");
   expect(own.data.listings!.files["raft.ts"].join("\n")).toContain(FORGETFUL);
   expect(hunt.data.listings).toBeUndefined();
   expect([own, hunt].map(({ data }) => JSON.stringify(data).includes("Raft.ticks"))).toEqual([true, false]);
@@ -83,13 +83,13 @@ test("the page names the test and holds the whole file, but no code of a bug hun
 
 test("the page has no field of a substitute Raft", async () => {
   const result = await inspectLines(FORGETFUL, { "raft.ts": asSubstitute(raftWith(FORGETFUL)) });
-  const report = timelineReport({ ...result, runReport: result.runReport!, impl: "starter" });
+  const report = buildTimelineReport({ ...result, runReport: result.runReport!, impl: "starter" });
   expect(JSON.stringify(report)).not.toContain("ticks");
 });
 
 test("the page has the values that an event's lines read, and the server's fields after it", async () => {
   const result = await inspectLines(FORGETFUL);
-  const { data } = timelineReport({ ...result, runReport: result.runReport!, impl: "starter" });
+  const { data } = buildTimelineReport({ ...result, runReport: result.runReport!, impl: "starter" });
   const { values, valuesOfEvents } = data.listings!;
   expect(values[valuesOfEvents.at(-1)!]).toContain("this.ticks = 3");
   const fields = new AllFields(data.events, data.states);
@@ -98,10 +98,10 @@ test("the page has the values that an event's lines read, and the server's field
 });
 
 test("only the end of a run is kept if it is too long for a page", () => {
-  const { data } = timelineReport({ runReport, events, impl: "starter" }, 100);
+  const { data } = buildTimelineReport({ runReport, events, impl: "starter" }, 100);
   expect(data.events).toHaveLength(100);
   expect(data.events[0].n).toBe(data.omitted);
-  expect(stepsOf(data).every(({ place }) => place >= 0 && place < 100)).toBe(true);
+  expect(toPlayerSteps(data).every(({ place }) => place >= 0 && place < 100)).toBe(true);
 });
 
 test("long tokens get short, distinct file names", () => {
@@ -113,7 +113,7 @@ test("long tokens get short, distinct file names", () => {
 
 test("without a proof, the page leads with an observation", () => {
   const facts = [{ kind: "no-candidate", text: "No server ever asked for a vote." }];
-  const report = timelineReport({
+  const report = buildTimelineReport({
     runReport: runReportOf(outcome, { ...DIAGNOSIS, broken: [], facts }),
     events,
     impl: "starter",
@@ -124,7 +124,7 @@ test("without a proof, the page leads with an observation", () => {
 
 test("the page of a stuck run leads with who waits for whom", () => {
   const stuck = [line`S2 has sent S1 nothing.`, line`It waits at raft.ts:141.`];
-  const report = timelineReport({ runReport, events, codeContext: { stuck }, impl: "starter" });
+  const report = buildTimelineReport({ runReport, events, codeContext: { stuck }, impl: "starter" });
   expect([report.headline, report.notes[0]]).toEqual(stuck);
 });
 
@@ -132,7 +132,7 @@ test("the server's saved log is shown only if the cause involves persistence", (
   const n = events.findIndex((event) => event.kind === "save" && event.server === 2) + 1;
   const disksFor = (rule: keyof typeof RULES) => {
     const broken = [{ rule, ...RULES[rule], servers: [2], n, atUs: 1, what: "S2 replies" }];
-    const { data } = timelineReport({
+    const { data } = buildTimelineReport({
       runReport: runReportOf(outcome, { ...DIAGNOSIS, broken }),
       events,
       impl: "starter",
@@ -152,7 +152,7 @@ test("a server that crashes in the middle of an event shows the state that it ha
   const fields = JSON.stringify({ currentTerm: 4, all: [["Raft.currentTerm", "4"]] });
   const states = [{ n: sent + 1, server: 0, fields }];
   const passed = runReportOf({ ...outcome, verdict: "pass", violation: undefined });
-  const { data } = timelineReport({ runReport: passed, events: builder.events, states, impl: "starter" });
+  const { data } = buildTimelineReport({ runReport: passed, events: builder.events, states, impl: "starter" });
   expect(RunAnimation.of(data.events, data.states).states.at(sent)[0]).toMatchObject({
     isUp: true,
     term: { value: 4 },

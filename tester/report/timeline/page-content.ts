@@ -3,7 +3,7 @@
  * its narrative, its events and server states, and the code that ran. html.ts renders the result.
  */
 import { type TraceEvent } from "../../engine/trace/event";
-import { spansOf } from "../../engine/trace/turns";
+import { splitIntoSpans } from "../../engine/trace/turns";
 import type { Inspected } from "../../engine/trace/inspected";
 import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolIn } from "../../protocols/protocols";
@@ -14,24 +14,24 @@ import type { Problem } from "../../run/result";
 import { cutShown, line, shown, type Shown } from "../../base/text/shown";
 import type { Code } from "../../engine/runtime/program";
 import { DEMANDS } from "../../laws/demands";
-import { auditNote } from "../audit-note";
-import { bestSentences } from "../best-sentence";
+import { describeAudit } from "../audit-note";
+import { chooseBestSentences } from "../best-sentence";
 import type { CodeContext } from "../code-context";
-import { factsOf, failureWithoutCommands } from "../failure";
+import { collectFacts, renderFailureWithoutCommands } from "../failure";
 import { clickableLine } from "../problems";
-import { ruleOf } from "../rule-text";
+import { describeBrokenRule } from "../rule-text";
 import { npxReplayCommand, shortToken } from "../run-commands";
-import { runStoryOf, type RunStory } from "../narrative/run-story";
-import type { StoryStep } from "../narrative/step";
-import { paintFor } from "../terminal/paint";
-import { testNote } from "../test-note";
+import { buildRunNarrative, type RunNarrative } from "../narrative/run-story";
+import type { NarrativeStep } from "../narrative/step";
+import { createPaint } from "../terminal/paint";
+import { describeTest } from "../test-note";
 import { ClientKinds } from "../cluster-view/client-kinds";
-import { isOfService } from "./service-lines";
-import { listingsOf } from "./listings";
+import { isServiceRun } from "./service-lines";
+import { buildListings } from "./listings";
 import { collectStepCode } from "./step-code";
 import type { TimelineReport } from "./timeline-data";
-import { waitUsOf } from "./wait";
-import { placeIn } from "../../engine/trace/stack-frame";
+import { measureFailedWaitUs } from "./wait";
+import { findTopPlace } from "../../engine/trace/stack-frame";
 import { findScenario } from "../../course/registry";
 
 /** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
@@ -65,13 +65,13 @@ export interface DrawnRun {
 type Heading = Pick<TimelineReport, "headline" | "rule" | "notes" | "verdict">;
 
 /** Divides a failure's text between the top of the page, the notes below the code, and the failing step. */
-function headingOf({ runReport, codeContext = {}, warnings = [] }: DrawnRun, kinds: ClientKinds): Heading {
+function buildHeading({ runReport, codeContext = {}, warnings = [] }: DrawnRun, kinds: ClientKinds): Heading {
   const { run, failure } = runReport;
   if (failure === undefined) {
     const headline = run.verdict === "pass" ? "No law was broken" : shown(run.reason ?? run.verdict);
     return { headline, notes: [], verdict: [] };
   }
-  const { source, sentences } = bestSentences({ run, failure }, codeContext);
+  const { source, sentences } = chooseBestSentences({ run, failure }, codeContext);
   const { origin, violation, layer, storm, often, earlierLab, readAgain } = failure;
   const [first, ...others] = sentences;
   const observed = source !== "rule" && origin?.isNews ? line`At ${origin.at}, ${origin.what}.` : undefined;
@@ -79,13 +79,13 @@ function headingOf({ runReport, codeContext = {}, warnings = [] }: DrawnRun, kin
   const findings = [...others, observed, ...warnings.slice(0, 1).map((each) => clickableLine(each)), violationText];
   const notes = [
     ...findings,
-    ...factsOf(failure, { codeContext }),
+    ...collectFacts(failure, { codeContext }),
     layer,
     storm?.what,
     often,
     earlierLab,
     readAgain,
-    auditNote(run) ?? testNote(run),
+    describeAudit(run) ?? describeTest(run),
   ];
   const { expected, got, title } = violation;
   const compared = (text: Shown): string => (expected === got ? "" : cutShown(text, RESULT_MAX));
@@ -96,7 +96,7 @@ function headingOf({ runReport, codeContext = {}, warnings = [] }: DrawnRun, kin
   });
   return {
     headline: kinds.addKinds(cutShown(source === "rule" ? line`${first}.` : first, HEADLINE_MAX)),
-    rule: ruleOf(runReport),
+    rule: describeBrokenRule(runReport),
     notes: [...new Set(notes)].flatMap((text) =>
       text && text !== first ? kinds.addKinds(cutShown(text, NOTE_MAX)) : [],
     ),
@@ -105,7 +105,7 @@ function headingOf({ runReport, codeContext = {}, warnings = [] }: DrawnRun, kin
 }
 
 /** Attaches the server's saved log to a step, if the step's mistake involves persistence. */
-function withDisk(step: StoryStep, events: readonly TraceEvent[], { diagnosis }: RunReport): StoryStep {
+function withDisk(step: NarrativeStep, events: readonly TraceEvent[], { diagnosis }: RunReport): NarrativeStep {
   const event = events[step.n];
   const isAboutSaving =
     ["cause", "suspect"].includes(step.kind) && SAVING_RULES.includes(diagnosis?.broken[0]?.rule ?? "");
@@ -119,37 +119,40 @@ function withDisk(step: StoryStep, events: readonly TraceEvent[], { diagnosis }:
 }
 
 /** Returns the terminal's report as plain text. The page has its own code frame, so the terminal's is left out. */
-function reportText({ runReport, codeContext, warnings = [], impl }: DrawnRun, tell: () => RunStory): string {
-  const test = runReport.failure && testNote(runReport.run);
+function renderReportTab(
+  { runReport, codeContext, warnings = [], impl }: DrawnRun,
+  getNarrative: () => RunNarrative,
+): string {
+  const test = runReport.failure && describeTest(runReport.run);
   const problems = warnings.map((each) => clickableLine(each, impl));
-  const context = { ...codeContext, site: undefined, tell };
-  const options = { impl, paint: paintFor(false), width: Infinity, codeContext: context };
-  return [test, failureWithoutCommands(runReport, options).replace(/^ {2}/gm, ""), ...problems]
+  const context = { ...codeContext, site: undefined, tell: getNarrative };
+  const options = { impl, paint: createPaint(false), width: Infinity, codeContext: context };
+  return [test, renderFailureWithoutCommands(runReport, options).replace(/^ {2}/gm, ""), ...problems]
     .filter(Boolean)
     .join("\n");
 }
 
-export function timelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): TimelineReport {
+export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): TimelineReport {
   const { runReport, events, states = [], code, codeContext = {}, impl } = drawnRun;
   const { token, verdict, lab, scenario, stats } = runReport.run;
   const { site } = codeContext;
   const { name: protocol, replica } = protocolIn(events);
   const isRaft = baseProtocolOf(protocol) === "raft";
-  const own = states.map((state) => beforeCrash(state, events));
-  const allStates = isRaft ? withSavedLogs(events, own) : own;
+  const shiftedStates = states.map((state) => shiftBeforeCrash(state, events));
+  const allStates = isRaft ? withSavedLogs(events, shiftedStates) : shiftedStates;
   const omitted = Math.max(0, events.length - eventsMax);
-  const story = codeContext.tell?.() ?? runStoryOf(runReport, events, codeContext);
+  const story = codeContext.tell?.() ?? buildRunNarrative(runReport, events, codeContext);
   const steps = story.steps.map((step) => (isRaft ? withDisk(step, events, runReport) : step));
   const recording = code && recordingOf(events, states, code);
   const anchors = steps.slice(-ANCHORS_MAX).map(({ n }) => n);
   const listings =
-    recording && !drawnRun.omitsFiles ? listingsOf(events, recording.lines, omitted, site, anchors) : undefined;
+    recording && !drawnRun.omitsFiles ? buildListings(events, recording.lines, omitted, site, anchors) : undefined;
   return {
     token: shortToken(token),
     crumbs: [`Lab ${lab.toUpperCase()}`, findScenario(lab, scenario)?.title ?? scenario],
-    ...headingOf(drawnRun, new ClientKinds(stats.servers, events)),
+    ...buildHeading(drawnRun, new ClientKinds(stats.servers, events)),
     isFailure: verdict === "fail",
-    report: reportText(drawnRun, () => story),
+    report: renderReportTab(drawnRun, () => story),
     replay: npxReplayCommand(token, impl),
     operations: story.operations,
     legend: story.legend,
@@ -158,12 +161,12 @@ export function timelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): Time
       servers: stats.servers,
       events: events.slice(omitted),
       states: allStates.filter(({ n, fields }) => n >= omitted && fields !== "{}"),
-      sources: sourcesOf(events.slice(omitted), states),
+      sources: collectSourcePositions(events.slice(omitted), states),
       listings,
-      waitUs: waitUsOf(events),
+      waitUs: measureFailedWaitUs(events),
       steps,
       stepCode: collectStepCode(recording, steps, site),
-      replicaClass: isOfService(events) ? replica.className : undefined,
+      replicaClass: isServiceRun(events) ? replica.className : undefined,
       lanes: story.lanes,
       isWhole: codeContext.story && true,
       omitted,
@@ -172,20 +175,20 @@ export function timelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX): Time
 }
 
 /** A turn that ends in a crash is inspected at that crash, but the page shows its fields at the turn's last event. */
-function beforeCrash(state: Inspected, events: readonly TraceEvent[]): Inspected {
+function shiftBeforeCrash(state: Inspected, events: readonly TraceEvent[]): Inspected {
   const event = events.at(state.n);
   return event?.kind === "crash" && event.server === state.server ? { ...state, n: state.n - 1 } : state;
 }
 
 /** Returns positions such as `raft.ts:12:3` by event number. Printed output has a position only in an inspected run. */
-function sourcesOf(events: readonly TraceEvent[], states: readonly Inspected[]): Record<number, string> {
+function collectSourcePositions(events: readonly TraceEvent[], states: readonly Inspected[]): Record<number, string> {
   const printPlaces = new Map(states.filter(({ printedAt }) => printedAt).map(({ n, printedAt }) => [n, printedAt]));
   const sources: Record<number, string> = {};
-  for (const { first, last } of spansOf(events)) {
+  for (const { first, last } of splitIntoSpans(events)) {
     const turn = events.slice(first, last + 1);
     const places = turn.flatMap(({ n }) => printPlaces.get(n) ?? []);
     for (const event of turn) {
-      const place = event.kind === "throw" ? placeIn(event.error.frames) : event.kind === "log" && places.shift();
+      const place = event.kind === "throw" ? findTopPlace(event.error.frames) : event.kind === "log" && places.shift();
       if (place) sources[event.n] = place;
     }
   }

@@ -15,10 +15,10 @@ import { hasChromium, launchChromium, NO_CHROMIUM } from "../chromium";
 import { runReportOf } from "../../explain/run-report";
 import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
-import { pageParts } from "../page-parts";
-import { pageOfRun } from "./run-page";
-import { timelinePage } from "./html";
-import { timelineReport } from "./page-content";
+import { readPageParts } from "../page-parts";
+import { renderRunPage } from "./run-page";
+import { renderTimelinePage } from "./html";
+import { buildTimelineReport } from "./page-content";
 import { NASTY, findControlSequences } from "../../base/text/nasty.fixture";
 import { Trace } from "../../engine/trace/trace";
 import { GREETER } from "./greeter.fixture";
@@ -44,7 +44,10 @@ function writeLongPage(count: number, servers: number): string {
   const file = join(folder, `${count}-${servers}.html`);
   writeFileSync(
     file,
-    timelinePage(timelineReport({ runReport: runReportOf(outcome), events, states, impl: "starter" }), parts),
+    renderTimelinePage(
+      buildTimelineReport({ runReport: runReportOf(outcome), events, states, impl: "starter" }),
+      parts,
+    ),
   );
   return file;
 }
@@ -69,7 +72,10 @@ function nastyRun(): string {
   const file = join(folder, "nasty.html");
   writeFileSync(
     file,
-    timelinePage(timelineReport({ runReport: runReportOf(outcome), events: trace.events, states, impl: text }), parts),
+    renderTimelinePage(
+      buildTimelineReport({ runReport: runReportOf(outcome), events: trace.events, states, impl: text }),
+      parts,
+    ),
   );
   return file;
 }
@@ -195,7 +201,7 @@ if (!hasChromium) {
   test("the whole file is shown as text, with the lines that ran in the chosen event", async () => {
     const result = await inspectLines(FORGETFUL.replace("// A comment.", `// <b>${"\n".repeat(80)}`));
     const file = join(folder, "lines.html");
-    writeFileSync(file, pageOfRun(result, "starter", pageParts("timeline-page"))!);
+    writeFileSync(file, renderRunPage(result, "starter", readPageParts("timeline-page"))!);
     const page = await open(file, [], "Story");
     expect(await page.innerText("#step-code .frame .place")).toMatch(/^raft.ts:\d+/);
     await page.getByRole("button", { name: "Whole file" }).press("Enter");
@@ -223,7 +229,7 @@ if (!hasChromium) {
     const { n } = result.events.find(({ kind }) => kind === "deliver")!;
     const within = { name: "hello", first: 1, last: 1 };
     const site = { file: "raft.ts", source: ["framed();"], within, line: 1, n, when: "on S1", isUnmarked: true };
-    writeFileSync(file, pageOfRun(result, "starter", pageParts("timeline-page"), { site })!);
+    writeFileSync(file, renderRunPage(result, "starter", readPageParts("timeline-page"), { site })!);
     const page = await open(file, [], "Story");
     expect(await page.innerText("#step-code")).toMatch(/step 1[^]*S0 sends the request[^]*framed\(\)/);
     await page.locator("#steps .violation").click();
@@ -250,8 +256,8 @@ if (!hasChromium) {
     const violation = { ...VIOLATION, n: 9, atUs: 3, servers: [2] };
     const runReport = runReportOf({ ...FAILED, violation, stats: { ...FAILED.stats, servers: 2 } });
     const file = join(folder, "service.html");
-    const report = timelineReport({ runReport, events: trace.events, states, impl: "starter" });
-    writeFileSync(file, timelinePage(report, pageParts("timeline-page")));
+    const report = buildTimelineReport({ runReport, events: trace.events, states, impl: "starter" });
+    writeFileSync(file, renderTimelinePage(report, readPageParts("timeline-page")));
     const page = await open(file, [], "Story");
     expect(await page.innerText("#service")).toBe('store {k: "of S1"}');
     expect(await page.innerText("#moment")).not.toContain("voted");
@@ -275,8 +281,8 @@ if (!hasChromium) {
       stats: { ...FAILED.stats, servers: 2 },
     });
     const file = join(folder, "duplicate.html");
-    const report = timelineReport({ runReport, events: trace.events, impl: "starter" });
-    writeFileSync(file, timelinePage(report, pageParts("timeline-page")));
+    const report = buildTimelineReport({ runReport, events: trace.events, impl: "starter" });
+    writeFileSync(file, renderTimelinePage(report, readPageParts("timeline-page")));
     const page = await open(file);
     await page.evaluate(`{
       const pen = document.getElementById("canvas").getContext("2d"), { moveTo, lineTo } = pen;
@@ -309,8 +315,8 @@ if (!hasChromium) {
     const n = run.add({ kind: "unmet", demand: "calm", servers: [], expected: "calm", got: "" });
     const outcome = { ...FAILED, violation: { ...VIOLATION, n }, stats: { ...FAILED.stats, servers: 3 } };
     const file = join(folder, "repeats.html");
-    const report = timelineReport({ runReport: runReportOf(outcome), events: run.events, impl: "starter" });
-    writeFileSync(file, timelinePage(report, pageParts("timeline-page")));
+    const report = buildTimelineReport({ runReport: runReportOf(outcome), events: run.events, impl: "starter" });
+    writeFileSync(file, renderTimelinePage(report, readPageParts("timeline-page")));
     const page = await open(file);
     const heightPx = async () => (await page.locator("#space").boundingBox())!.height;
     expect(await heightPx()).toBeLessThan(1_000);
@@ -331,8 +337,8 @@ if (!hasChromium) {
     const within = { name: "start", first: 1, last: 30 };
     const site = { file: "raft.ts", source: Array<string>(30).fill(long), within, line: 15, n: 90, when: "on S1" };
     const file = join(folder, "cause.html");
-    const report = timelineReport({ runReport, events, codeContext: { site }, impl: "starter" });
-    writeFileSync(file, timelinePage(report, pageParts("timeline-page")));
+    const report = buildTimelineReport({ runReport, events, codeContext: { site }, impl: "starter" });
+    writeFileSync(file, renderTimelinePage(report, readPageParts("timeline-page")));
     const chosen = (page: Page) => page.locator("#steps label:has(:checked)").getAttribute("class");
     const overflow = (page: Page, selector: string) =>
       page.evaluate(`[...document.querySelectorAll("${selector}")].filter((each) =>

@@ -35,7 +35,7 @@ function rowsFor(us: number, least: number, waitUs = Infinity): number {
   return Math.max(least, WAIT_ROWS * Math.min(2, us / waitUs));
 }
 
-export function rowsOf(
+export function layOutRows(
   turns: readonly Span[],
   isShown: (turn: Span) => boolean,
   axis: Axis,
@@ -49,9 +49,9 @@ export function rowsOf(
   let beforeUs: number | undefined;
   for (let i = 0; i < turns.length; i++) {
     const { atUs } = turns[i];
-    const isIn = isShown(turns[i]);
+    const isVisible = isShown(turns[i]);
     if (axis === "time") y = atUs / 1_000;
-    else if (isIn) {
+    else if (isVisible) {
       const quietUs = atUs - (beforeUs ?? atUs);
       y += 1 + (quietUs > QUIET_US ? rowsFor(quietUs, QUIET_ROWS, waitUs) : 0);
       beforeUs = atUs;
@@ -59,7 +59,7 @@ export function rowsOf(
     at[i] = y;
     const fold = foldsByFirst.get(i);
     if (fold === undefined) {
-      if (isIn) shown.push(i);
+      if (isVisible) shown.push(i);
       continue;
     }
     // The folded turns are spread evenly, so that the selection moves through the fold while the run plays.

@@ -1,20 +1,20 @@
 import { traceOf } from "../../explain/parsed-trace";
 import type { ExplainedResult } from "../../explain/explain";
-import { codeContextOf } from "../code-context";
+import { buildCodeContext } from "../code-context";
 import type { PageParts } from "../markup";
-import { timelinePage } from "./html";
-import { timelineReport, type DrawnRun } from "./page-content";
+import { renderTimelinePage } from "./html";
+import { buildTimelineReport, type DrawnRun } from "./page-content";
 
 /** Returns the timeline page for a test's result as HTML, or undefined if the result has no trace. */
-export function pageOfRun(
+export function renderRunPage(
   result: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code"> & Pick<DrawnRun, "warnings" | "omitsFiles">,
   impl: string,
   parts: PageParts,
-  codeContext = codeContextOf(result),
+  codeContext = buildCodeContext(result),
 ): string | undefined {
   const { runReport, trace } = result;
   if (runReport === undefined || trace === undefined) return undefined;
   const { events } = traceOf(runReport.run, trace);
-  const report = timelineReport({ ...result, runReport, events, codeContext, impl });
-  return timelinePage(report, parts);
+  const report = buildTimelineReport({ ...result, runReport, events, codeContext, impl });
+  return renderTimelinePage(report, parts);
 }

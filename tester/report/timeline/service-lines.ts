@@ -8,11 +8,11 @@ import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import { conditionNote } from "../../explain/replay/ran-line";
 import type { Recording } from "../../explain/replay/recording";
 import { RequestSteps } from "../../explain/service/request-steps";
-import { valuesText, type FrameLine } from "../html-frame";
+import { formatValues, type FrameLine } from "../html-frame";
 
 export type EndLine = Pick<RanLine, "file" | "line" | "text" | "within" | "part"> & Pick<FrameLine, "values" | "note">;
 
-export function isOfService([run]: readonly TraceEvent[]): boolean {
+export function isServiceRun([run]: readonly TraceEvent[]): boolean {
   return run.kind === "run" && run.role !== "raft";
 }
 
@@ -20,22 +20,22 @@ export function isOfService([run]: readonly TraceEvent[]): boolean {
  * Returns the service's lines for a client's request that arrives, for an entry, or for a reply. Those of a reply go
  * back to its request's arrival. Returns undefined for any other event.
  */
-export function linesOfRequest(run: Recording, event: TraceEvent): EndLine[] | undefined {
-  if (!isOfService(run.events)) return undefined;
+export function collectRequestLines(run: Recording, event: TraceEvent): EndLine[] | undefined {
+  if (!isServiceRun(run.events)) return undefined;
   const steps = RequestSteps.of(run);
   const answered = event.kind === "answer" ? steps.service.tryAt(event.n) : undefined;
   const lines = answered === undefined ? steps.listAt(event) : steps.listTry(steps.ofTry(answered));
   if (lines === undefined || lines.length === 0) return undefined;
   return lines.map((each) => ({
     ...each,
-    values: valuesText(each.values),
+    values: formatValues(each.values),
     note: conditionNote(each)?.replace("this was ", ""),
   }));
 }
 
 /** Returns a turn's lines. If the service read entries in it, only the replica's lines are about the step. */
-export function withoutEntries(run: Recording, turn: LoggedTurn): RanLine[] {
-  const tasks = isOfService(run.events) ? RequestSteps.of(run).tasks : undefined;
+export function linesWithoutOtherEntries(run: Recording, turn: LoggedTurn): RanLine[] {
+  const tasks = isServiceRun(run.events) ? RequestSteps.of(run).tasks : undefined;
   const lines = run.lines.linesOf(turn);
   return tasks?.hasPass(turn) ? lines.filter((line) => !tasks.isInService(line)) : lines;
 }

@@ -1,11 +1,11 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { inspectLines } from "../../explain/replay/lines.fixture";
 import { recordingOf } from "../../explain/replay/recording";
-import type { StoryStep } from "../narrative/step";
+import type { NarrativeStep } from "../narrative/step";
 import { GREETER } from "./greeter.fixture";
-import { timelineReport } from "./page-content";
+import { buildTimelineReport } from "./page-content";
 import { collectStepCode } from "./step-code";
-import { openingStep } from "./steps";
+import { findOpeningStep } from "./steps";
 
 let result: Awaited<ReturnType<typeof inspectLines>>;
 beforeAll(async () => (result = await inspectLines(GREETER)));
@@ -14,7 +14,7 @@ beforeAll(async () => (result = await inspectLines(GREETER)));
 function codeOf(fits: (event: TraceEvent) => boolean): [title: string, lines: string][] {
   const { events, states, code } = result;
   const { n, atUs } = events.find(fits)!;
-  const step: StoryStep = { n, atUs, kind: "event", text: "", nodes: [], arrows: [], signs: [] };
+  const step: NarrativeStep = { n, atUs, kind: "event", text: "", nodes: [], arrows: [], signs: [] };
   const [ends] = collectStepCode(recordingOf(events, states, code), [step], undefined);
   return ends.map(({ title, sections }) => [
     title,
@@ -50,10 +50,10 @@ test("only the opening step has the frame, and a page without whole files still 
   const site = { file: "raft.ts", source: ["a", "b"], within: { name: "f", first: 1, last: 2 }, line: 2, when: "" };
   const { n } = result.events.find(({ kind }) => kind === "deliver")!;
   const drawn = { ...result, runReport: result.runReport!, impl: "starter", omitsFiles: true };
-  const { steps, stepCode, listings } = timelineReport({ ...drawn, codeContext: { site: { ...site, n } } }).data;
+  const { steps, stepCode, listings } = buildTimelineReport({ ...drawn, codeContext: { site: { ...site, n } } }).data;
   const framed = stepCode.map((ends) => ends.some(({ sections }) => sections[0].isFrame));
   expect(framed).toEqual(steps.map(({ hasCode }) => hasCode === true));
   expect(framed).toContain(false);
-  expect(openingStep(steps)).toBe(framed.indexOf(true));
+  expect(findOpeningStep(steps)).toBe(framed.indexOf(true));
   expect([listings, stepCode.filter((ends) => ends.length === 0)]).toEqual([undefined, []]);
 });

@@ -3,18 +3,18 @@
  * of the step's message (its sender and its receiver), and the values that they read. `site` is the line that the
  * failure's report marks.
  */
-import { throwsHiddenErrors } from "../../base/fault";
+import { shouldThrowHiddenErrors } from "../../base/fault";
 import { groupBy } from "../../base/group-by";
-import { secondsOf, serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { formatSeconds, serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Site } from "../../explain/locate/site";
 import type { Recording } from "../../explain/replay/recording";
-import { frameOf, type FrameLine } from "../html-frame";
-import type { StoryStep } from "../narrative/step";
-import { linesAt, withoutClutter } from "./end-lines";
+import { buildFrame, type FrameLine } from "../html-frame";
+import type { NarrativeStep } from "../narrative/step";
+import { collectEndLines, withoutClutter } from "./end-lines";
 import { markFocus } from "./code-focus";
-import { linesOfRequest, type EndLine } from "./service-lines";
+import { collectRequestLines, type EndLine } from "./service-lines";
 import { findEnds, type MessageEnd } from "./step-ends";
-import { openingStep } from "./steps";
+import { findOpeningStep } from "./steps";
 import type { CodeEnd, CodeSection } from "./timeline-data";
 
 /**
@@ -25,18 +25,18 @@ import type { CodeEnd, CodeSection } from "./timeline-data";
  */
 export function collectStepCode(
   run: Recording | undefined,
-  steps: readonly StoryStep[],
+  steps: readonly NarrativeStep[],
   site: Site | undefined,
 ): CodeEnd[][] {
-  const opening = openingStep(steps);
+  const opening = findOpeningStep(steps);
   return steps.map((step, i) => {
-    const own = i === opening ? site : undefined;
+    const stepSite = i === opening ? site : undefined;
     try {
-      return run === undefined ? frameAlone(own) : codeOfStep(run, step, own);
+      return run === undefined ? frameAlone(stepSite) : codeOfStep(run, step, stepSite);
     } catch (error) {
-      if (throwsHiddenErrors()) throw error;
+      if (shouldThrowHiddenErrors()) throw error;
       // The submission's code and messages can take any form. The page must still be written.
-      return frameAlone(own);
+      return frameAlone(stepSite);
     }
   });
 }
@@ -45,14 +45,14 @@ function frameAlone(site: Site | undefined): CodeEnd[] {
   return site ? [{ n: site.n, title: "", when: "", sections: [frameSection(site, [])], isMain: true }] : [];
 }
 
-function codeOfStep(run: Recording, step: StoryStep, site: Site | undefined): CodeEnd[] {
+function codeOfStep(run: Recording, step: NarrativeStep, site: Site | undefined): CodeEnd[] {
   const { lines, events } = run;
   const found = findEnds(run, step);
   const siteTurn = site && lines.turnAt(site.n);
   if (siteTurn !== undefined && !found.some(({ turn }) => turn.server === siteTurn.server))
     found.push({ turn: siteTurn, event: events[site!.n] });
   const ends = [...groupBy(found, ({ turn }) => turn.server)]
-    .map(([node, own]) => codeOnNode(run, own, node === siteTurn?.server ? site : undefined))
+    .map(([node, nodeEnds]) => codeOnNode(run, nodeEnds, node === siteTurn?.server ? site : undefined))
     .filter(({ sections }) => sections.length > 0);
   if (lines.turnAt(step.n) === undefined) for (const end of ends) end.when = `earlier, ${end.when}`;
   if (site !== undefined && siteTurn === undefined) return [...ends, ...frameAlone(site)];
@@ -64,10 +64,10 @@ function codeOfStep(run: Recording, step: StoryStep, site: Site | undefined): Co
 
 function codeOnNode(run: Recording, ends: readonly MessageEnd[], site: Site | undefined): CodeEnd {
   const last = ends.at(-1)!;
-  const times = ends.map(({ turn }) => secondsOf(turn.atUs));
-  const ofRequest = linesOfRequest(run, last.event);
-  const lists = ofRequest === undefined ? ends.map((end) => linesAt(run, end, site)) : [ofRequest];
-  const sections = lists.map((lines, i) => sectionsOf(lines, lists.length > 1 ? times[i] : undefined));
+  const times = ends.map(({ turn }) => formatSeconds(turn.atUs));
+  const requestLines = collectRequestLines(run, last.event);
+  const lists = requestLines === undefined ? ends.map((end) => collectEndLines(run, end, site)) : [requestLines];
+  const sections = lists.map((lines, i) => groupByFunction(lines, lists.length > 1 ? times[i] : undefined));
   const atSite =
     site && lists.find((_, i) => lists.length === ends.length && ends[i].turn === run.lines.turnAt(site.n));
   const frame = site && frameSection(site, atSite ?? []);
@@ -84,7 +84,7 @@ function codeOnNode(run: Recording, ends: readonly MessageEnd[], site: Site | un
 /** @param ran the lines of the site's turn */
 function frameSection(site: Site, ran: readonly EndLine[]): CodeSection {
   const inFile = ran.filter(({ file }) => file === site.file);
-  const { place, when, lines } = frameOf(site, new Map(inFile.map((each) => [each.line, frameLineOf(each)])));
+  const { place, when, lines } = buildFrame(site, new Map(inFile.map((each) => [each.line, frameLineOf(each)])));
   if (site.listing !== undefined) for (const line of lines) line.look ??= "ran";
   const focus = lines.findIndex(({ label }) => label === String(site.line));
   return { place, when, lines, isFrame: true, focus: Math.max(0, focus) };
@@ -98,11 +98,16 @@ function frameLineOf({ line, text, values, note }: EndLine): FrameLine {
   return { label: String(line), text, values, note, look: "ran" };
 }
 
-function sectionsOf(lines: readonly EndLine[], time: string | undefined): CodeSection[] {
+function groupByFunction(lines: readonly EndLine[], time: string | undefined): CodeSection[] {
   const functions = groupBy(withoutClutter(lines), ({ file, within }) => `${file}:${within.line}`);
-  return [...functions.values()].map((own) => {
-    const [{ file, line, within }] = own;
-    return { place: `${file}:${line}`, name: within.name, when: time && `at ${time}`, lines: own.map(frameLineOf) };
+  return [...functions.values()].map((functionLines) => {
+    const [{ file, line, within }] = functionLines;
+    return {
+      place: `${file}:${line}`,
+      name: within.name,
+      when: time && `at ${time}`,
+      lines: functionLines.map(frameLineOf),
+    };
   });
 }
 

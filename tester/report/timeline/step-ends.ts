@@ -5,27 +5,27 @@
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
 import type { Recording } from "../../explain/replay/recording";
-import type { StoryStep } from "../narrative/step";
-import { isOfService } from "./service-lines";
+import type { NarrativeStep } from "../narrative/step";
+import { isServiceRun } from "./service-lines";
 
 export interface MessageEnd {
   event: TraceEvent;
   turn: LoggedTurn;
 }
 
-type OfCall = Extract<TraceEvent, { call: number }>;
+type CallEvent = Extract<TraceEvent, { call: number }>;
 
 /** Returns the ends in order, one for each turn. */
-export function findEnds(run: Recording, step: StoryStep): MessageEnd[] {
+export function findEnds(run: Recording, step: NarrativeStep): MessageEnd[] {
   const { events, lines } = run;
-  const own = lines.turnAt(step.n) === undefined ? lastActivity(run, step) : events[step.n];
+  const own = lines.turnAt(step.n) === undefined ? findLastActivity(run, step) : events[step.n];
   if (own === undefined) return [];
   // A service gets an entry from its own replica, so the message that happened to trigger the apply is irrelevant.
-  const isEntry = own.kind.startsWith("apply") && isOfService(events);
-  const message = isEntry ? undefined : messageOf(events, own, lines.turnAt(own.n)!, step);
+  const isEntry = own.kind.startsWith("apply") && isServiceRun(events);
+  const message = isEntry ? undefined : findMessage(events, own, lines.turnAt(own.n)!, step);
   // If several events share a turn, the last in this list wins: a message's events describe the turn better than the
   // step's own event.
-  const all = [own, ...(message ? journeyOf(events, message) : [])];
+  const all = [own, ...(message ? eventsOfMessage(events, message) : [])];
   const ends = new Map(
     all.flatMap((event) => [lines.turnAt(event.n) ?? []].flat().map((turn) => [turn, event] as const)),
   );
@@ -33,12 +33,12 @@ export function findEnds(run: Recording, step: StoryStep): MessageEnd[] {
 }
 
 /** Returns the step's own message, or the one that triggered its turn, or else the last one that it draws. */
-function messageOf(
+function findMessage(
   events: readonly TraceEvent[],
   event: TraceEvent,
   turn: LoggedTurn,
-  { n, arrows }: StoryStep,
-): OfCall | undefined {
+  { n, arrows }: NarrativeStep,
+): CallEvent | undefined {
   const own = [event, turn.trigger].find((each) => each !== undefined && "call" in each);
   const arrow = arrows.at(-1);
   if (own !== undefined || arrow === undefined) return own;
@@ -54,7 +54,7 @@ function messageOf(
  * Returns the events of a call that belong to one of its messages. A reply that had to wait, as a service's does, also
  * has the request's arrival, where its handler began.
  */
-function journeyOf(events: readonly TraceEvent[], message: OfCall): TraceEvent[] {
+function eventsOfMessage(events: readonly TraceEvent[], message: CallEvent): TraceEvent[] {
   const all = events.filter((each) => "call" in each && each.call === message.call);
   const before = (kind: TraceEvent["kind"], { n }: TraceEvent): TraceEvent[] =>
     all.filter((each) => each.kind === kind && each.n < n).slice(-1);
@@ -79,15 +79,15 @@ function journeyOf(events: readonly TraceEvent[], message: OfCall): TraceEvent[]
  * No code runs when the tester stops waiting. Returns the last arrival of a message to or from one of the step's nodes.
  * Under a service, Raft's own messages come second.
  */
-function lastActivity({ events, lines, servers }: Recording, { n, nodes }: StoryStep): TraceEvent | undefined {
-  const recorded = (isWanted: (event: TraceEvent) => boolean): TraceEvent | undefined =>
-    events.findLast((each) => each.n < n && isWanted(each) && lines.turnAt(each.n)?.isLost === false);
+function findLastActivity({ events, lines, servers }: Recording, { n, nodes }: NarrativeStep): TraceEvent | undefined {
+  const findRecorded = (matches: (event: TraceEvent) => boolean): TraceEvent | undefined =>
+    events.findLast((each) => each.n < n && matches(each) && lines.turnAt(each.n)?.isLost === false);
   const endsOf = (event: TraceEvent): NodeId[] =>
     event.kind === "deliver" || event.kind === "return" ? [event.server, event.from] : [];
-  const isOwn = (event: TraceEvent): boolean => endsOf(event).some((node) => nodes.includes(node));
+  const involvesStepNode = (event: TraceEvent): boolean => endsOf(event).some((node) => nodes.includes(node));
   return (
-    recorded((each) => isOwn(each) && endsOf(each).some((node) => node >= servers)) ??
-    recorded(isOwn) ??
-    recorded((each) => nodes.includes(serverOf(each)))
+    findRecorded((each) => involvesStepNode(each) && endsOf(each).some((node) => node >= servers)) ??
+    findRecorded(involvesStepNode) ??
+    findRecorded((each) => nodes.includes(serverOf(each)))
   );
 }

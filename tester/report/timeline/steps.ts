@@ -1,10 +1,10 @@
 /** Converts the numbered steps of a run's narrative into the key events that the cluster view (the animation) plays. */
 import type { PlayerStep } from "../cluster-view/player";
-import type { StoryStep } from "../narrative/step";
+import type { NarrativeStep } from "../narrative/step";
 import { isBad, type TimelineData } from "./timeline-data";
 
 /** A caption stands alone, so it begins with the faults before its step, and says what is wrong. */
-export function stepsOf({ steps, omitted, events }: TimelineData): PlayerStep[] {
+export function toPlayerSteps({ steps, omitted, events }: TimelineData): PlayerStep[] {
   return steps.map(({ n, kind, nodes, disk, faults, text, finding }) => ({
     place: Math.max(0, Math.min(n - omitted, events.length - 1)),
     text: [faults?.text, finding ?? text].filter(Boolean).join(" "),
@@ -15,7 +15,7 @@ export function stepsOf({ steps, omitted, events }: TimelineData): PlayerStep[] 
 }
 
 /** Returns the step at which a page opens: that of the code frame, or else the first that went wrong, or -1. */
-export function openingStep(steps: readonly StoryStep[]): number {
+export function findOpeningStep(steps: readonly NarrativeStep[]): number {
   const framed = steps.findIndex(({ hasCode }) => hasCode);
   return framed >= 0 ? framed : steps.findIndex(isBad);
 }

@@ -5,11 +5,11 @@
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { FrameLine } from "../html-frame";
-import type { RunStory } from "../narrative/run-story";
-import type { StoryStep } from "../narrative/step";
+import type { RunNarrative } from "../narrative/run-story";
+import type { NarrativeStep } from "../narrative/step";
 
 /** Whether a step is the cause or the violation. */
-export function isBad({ kind }: Pick<StoryStep, "kind">): boolean {
+export function isBad({ kind }: Pick<NarrativeStep, "kind">): boolean {
   return kind !== "event";
 }
 
@@ -83,7 +83,7 @@ export interface TimelineData {
   /** Source positions such as `raft.ts:12:3`, by the number of the event that printed or threw. */
   sources?: Record<number, string> | undefined;
   listings?: Listings | undefined;
-  steps: StoryStep[];
+  steps: NarrativeStep[];
   /** The code of each step. */
   stepCode: CodeEnd[][];
   /** Set only if the servers run a service: the class of their replicas. Other classes' fields are the service's. */
@@ -98,7 +98,7 @@ export interface TimelineData {
   omitted: number;
 }
 
-export interface TimelineReport extends Pick<RunStory, "operations" | "legend"> {
+export interface TimelineReport extends Pick<RunNarrative, "operations" | "legend"> {
   token: string;
   /** The lab part and the test. */
   crumbs: string[];

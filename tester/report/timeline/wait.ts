@@ -11,17 +11,17 @@ import type { DemandName, TraceEvent } from "../../engine/trace/event";
 const TIMEOUTS: readonly DemandName[] = ["leader", "same-term", "agreement", "operation", "longest-wait", "recovery"];
 
 /** Returns the duration of each operation of the clerks. An open one lasts until the end. */
-function operationsUs(events: readonly TraceEvent[]): number[] {
+function operationDurationsUs(events: readonly TraceEvent[]): number[] {
   const ends = new Map(events.flatMap((event) => (event.kind === "ok" ? [[event.operation, event.atUs]] : [])));
   const { atUs: endUs } = events[events.length - 1];
   return events.flatMap((event) => (event.kind === "invoke" ? (ends.get(event.operation) ?? endUs) - event.atUs : []));
 }
 
 /** Returns how long a clerk or the tester waited, or undefined if the run didn't fail for taking too long. */
-export function waitUsOf(events: readonly TraceEvent[]): number | undefined {
+export function measureFailedWaitUs(events: readonly TraceEvent[]): number | undefined {
   const last = events.at(-1);
   if (last?.kind !== "unmet") return undefined;
-  const operations = operationsUs(events).sort((a, b) => a - b);
+  const operations = operationDurationsUs(events).sort((a, b) => a - b);
   if (last.demand === "operation-speed") return operations.at(operations.length >> 1) || undefined;
   if (!TIMEOUTS.includes(last.demand)) return undefined;
   const sinceUs = events.findLast(({ kind }) => kind === "apply" || kind === "fault" || kind === "step")?.atUs ?? 0;

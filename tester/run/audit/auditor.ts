@@ -5,7 +5,7 @@
  * An audit cuts the power, isolates a bare majority, or plays a chain of stories (scripted sequences of faults). The
  * last kind is a continuation audit. It may include stalls, which are delays of single threads.
  */
-import { tokenIn, type Scenario } from "../../course/scenario";
+import { formatToken, type Scenario } from "../../course/scenario";
 import type { ReachedLock } from "../../engine/trace/stalls";
 import type { Bootable } from "../../engine/runtime/mailbox";
 import { randomnessOf, type Stream } from "../../engine/sim/random";
@@ -21,17 +21,17 @@ import type { TraceEvent } from "../../engine/trace/event";
 import { missedGoals, type GoalResult } from "../../laws/goals/goal";
 import { protocolOf } from "../../protocols/protocols";
 import { languageOf } from "../../submission/languages";
-import { raceAfter } from "../../stories/stalls/lone-server";
-import { begunIn } from "./takeover";
-import { goalsOfAudit } from "./goals";
-import { continuationAuditOf } from "./place";
-import { chainsOf, stallsOf, type Chain } from "./plan";
+import { planRaceAudit } from "../../stories/stalls/lone-server";
+import { withStartedStories } from "./takeover";
+import { evaluateAuditGoals } from "./goals";
+import { chooseContinuationAudit } from "./place";
+import { selectChains, selectStallChains, type Chain } from "./plan";
 import { Simulation, type RunOptions } from "../simulation";
 import type { Run } from "../run-once";
 import type { Suspicions } from "../suspicions";
-import { auditsOf, lengthWithoutPrints, type AuditOptions } from "./choose";
-import { withFewestStalls } from "./fewest-stalls";
-import { auditsOfGroups } from "./group-audit";
+import { chooseAudits, lengthWithoutPrints, type AuditOptions } from "./choose";
+import { minimizeStalls } from "./fewest-stalls";
+import { chooseGroupAudits } from "./group-audit";
 import { withoutTimers } from "../../engine/trace/timers";
 
 /**
@@ -53,7 +53,7 @@ const ATTEMPTS = 8;
 export type AuditorOptions = RunOptions & { suspicions: Suspicions };
 
 /** The run that an audit continues. */
-interface Base {
+interface BaseRun {
   events: readonly TraceEvent[];
   edits: readonly Edit[];
 }
@@ -93,8 +93,8 @@ export class Auditor {
   async *failures(events: readonly TraceEvent[], edits: readonly Edit[]): AsyncGenerator<Run, undefined> {
     // All tests use the same seeds, so mix in the run's length to get different random choices.
     this.rng.restart(lengthWithoutPrints(events));
-    for (const audit of this.choose(events, this.powerFails(events))) {
-      const failed = await this.make(audit, { events, edits });
+    for (const audit of this.chooseAudits(events, this.powerFails(events))) {
+      const failed = await this.playAndJudge(audit, { events, edits });
       if (failed !== undefined) yield failed;
     }
     if (this.sample === undefined) yield* this.playPlan(events, edits);
@@ -103,8 +103,8 @@ export class Auditor {
   /** Plays the test's share of its lab part's continuation audits. Yields those that don't pass. */
   private async *playPlan(events: readonly TraceEvent[], edits: readonly Edit[]): AsyncGenerator<Run> {
     const rng = randomnessOf(this.seed).stream("sequels").restart(lengthWithoutPrints(events));
-    for (const chain of chainsOf(this.scenario, this.seed)) {
-      const failed = await this.pursue(chain, { events, edits }, rng);
+    for (const chain of selectChains(this.scenario, this.seed)) {
+      const failed = await this.playUntilGoalsReached(chain, { events, edits }, rng);
       if (failed !== undefined) yield failed;
     }
   }
@@ -113,17 +113,17 @@ export class Auditor {
    * Plays a chain of stories until it reaches its goals or runs out of attempts. After a violation that did no harm, it
    * tries again even if it has reached them.
    */
-  private async pursue(chain: Chain, base: Base, rng: Stream): Promise<Run | undefined> {
+  private async playUntilGoalsReached(chain: Chain, base: BaseRun, rng: Stream): Promise<Run | undefined> {
     const { suspicions } = this.options;
-    const before = suspicions.count;
+    const violationsBefore = suspicions.count;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const audit = continuationAuditOf(base.events, this.scenario, rng, chain);
+      const audit = chooseContinuationAudit(base.events, this.scenario, rng, chain);
       if (audit === undefined) return undefined;
       const played = await this.play(audit, base);
       const failed = await this.judge(played, audit, base);
       if (failed !== undefined) return failed;
-      if (suspicions.count > before) continue;
-      const results = goalsOfAudit(played.trace.events, audit).flat();
+      if (suspicions.count > violationsBefore) continue;
+      const results = evaluateAuditGoals(played.trace.events, audit).flat();
       this.goals.push(...results);
       const missed = missedGoals(this.goals);
       // An audit with a heavy load isn't repeated: it would miss its goal again, at the same high cost.
@@ -136,10 +136,10 @@ export class Auditor {
    * Repeats an audit's continuations on a run whose edits have changed. The edits have shifted the audit's starting
    * event, so this tries `sample` random starting events.
    */
-  async continueLike({ draw, names, only }: ContinuationAudit, base: Base): Promise<Run | undefined> {
+  async continueLike({ draw, names, only }: ContinuationAudit, base: BaseRun): Promise<Run | undefined> {
     for (let i = 0; i < (this.sample ?? 1); i++) {
-      const drawn = continuationAuditOf(base.events, this.scenario, this.rng, names);
-      const failed = drawn && (await this.make(i % 2 === 0 ? { ...drawn, draw, only } : drawn, base));
+      const drawn = chooseContinuationAudit(base.events, this.scenario, this.rng, names);
+      const failed = drawn && (await this.playAndJudge(i % 2 === 0 ? { ...drawn, draw, only } : drawn, base));
       if (failed !== undefined) return failed;
     }
     return undefined;
@@ -149,40 +149,43 @@ export class Auditor {
   async stall(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
     const { scenario, loaded, seed } = this;
     if (!languageOf(loaded.program)?.hasThreads) return undefined;
-    if (scenario.abilities?.race !== undefined) return this.makeWithStalls(raceAfter(events), edits);
+    if (scenario.abilities?.race !== undefined) return this.playWithStalls(planRaceAudit(events), edits);
     const rng = randomnessOf(seed).stream("sequels").restart(lengthWithoutPrints(events), 1);
-    for (const chain of stallsOf(scenario, seed)) {
-      const audit = continuationAuditOf(events, scenario, rng, chain);
-      const failed = audit && (await this.makeWithStalls(audit, edits));
+    for (const chain of selectStallChains(scenario, seed)) {
+      const audit = chooseContinuationAudit(events, scenario, rng, chain);
+      const failed = audit && (await this.playWithStalls(audit, edits));
       if (failed !== undefined) return failed;
     }
     return undefined;
   }
 
   /** Plays an audit with stalls. If it fails, returns a run with as few of them as possible. */
-  private async makeWithStalls(audit: ContinuationAudit, before: readonly Edit[]): Promise<Run | undefined> {
+  private async playWithStalls(audit: ContinuationAudit, baseEdits: readonly Edit[]): Promise<Run | undefined> {
     let first: ContinuationAudit | undefined;
-    const fewest = await withFewestStalls(audit, async (tried) => {
-      const played = await this.play(tried, { events: [], edits: before });
+    const fewest = await minimizeStalls(audit, async (tried) => {
+      const played = await this.play(tried, { events: [], edits: baseEdits });
       this.locks.push(...played.cluster.stalls!.locks.values());
-      const failing = played.failure && { ...begunIn(played.trace.events, tried), only: played.cluster.stalls!.played };
+      const failing = played.failure && {
+        ...withStartedStories(played.trace.events, tried),
+        only: played.cluster.stalls!.played,
+      };
       first ??= failing;
       return failing;
     });
     if (fewest === undefined) return undefined;
-    const charge = (failing: ContinuationAudit) => this.options.suspicions.charge(printEdits([...before, failing]));
+    const charge = (failing: ContinuationAudit) => this.options.suspicions.charge(printEdits([...baseEdits, failing]));
     // If the reduced audit doesn't count as a failure, try the original: the removed stalls may be those that do the
     // harm.
     return (await charge(fewest)) ?? (fewest === first ? undefined : charge(first!));
   }
 
-  private choose(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Audit[] {
+  private chooseAudits(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Audit[] {
     const { rng } = this;
     if (this.scenario.groups !== undefined)
-      return auditsOfGroups(events, this.sample ?? Number(rng.chance(SAMPLED_RUNS_OF_GROUPS_PPM)), rng);
+      return chooseGroupAudits(events, this.sample ?? Number(rng.chance(SAMPLED_RUNS_OF_GROUPS_PPM)), rng);
     const isSampled = (): boolean => !this.scenario.abilities?.continuationRounds && rng.chance(SAMPLED_RUNS_PPM);
     const sample = this.sample ?? Number(powerFails === "anywhere" || isSampled());
-    return auditsOf(events, { powerFails, sample, after: 0 }, rng);
+    return chooseAudits(events, { powerFails, sample, after: 0 }, rng);
   }
 
   /**
@@ -198,41 +201,41 @@ export class Auditor {
     return abilities?.mayCrash ? "when few servers have saved an entry" : "nowhere";
   }
 
-  private async make(audit: AnyAudit, base: Base): Promise<Run | undefined> {
-    if (audit.kind === "continuation" && hasStalls(audit)) return this.makeWithStalls(audit, base.edits);
+  private async playAndJudge(audit: AnyAudit, base: BaseRun): Promise<Run | undefined> {
+    if (audit.kind === "continuation" && hasStalls(audit)) return this.playWithStalls(audit, base.edits);
     return this.judge(await this.play(audit, base), audit, base);
   }
 
-  private async play(audit: AnyAudit, { events, edits: before }: Base): Promise<Simulation> {
+  private async play(audit: AnyAudit, { events, edits: baseEdits }: BaseRun): Promise<Simulation> {
     const { loaded, scenario, seed, options } = this;
-    const edits = printEdits([...before, audit]);
+    const edits = printEdits([...baseEdits, audit]);
     const played = new Simulation(loaded, scenario, seed, edits, options);
     this.count++;
     await (audit.kind === "powerCut" ? played.runAfterPowerCut(events) : played.runFromStart());
-    this.noteEnd(played, edits);
+    this.recordIfCutShort(played, edits);
     return played;
   }
 
   /** Remembers the token of a run that was cut short. */
-  noteEnd({ isCutShort }: Simulation, edits: string): void {
+  recordIfCutShort({ isCutShort }: Simulation, edits: string): void {
     const { loaded, scenario, seed } = this;
-    if (isCutShort) this.unfinished = tokenIn(scenario, { protocol: loaded.program.protocol, seed, edits });
+    if (isCutShort) this.unfinished = formatToken(scenario, { protocol: loaded.program.protocol, seed, edits });
   }
 
   /** Returns the audit's run if it has failed, or else a power cut within it that fails. */
-  private async judge(played: Simulation, audit: AnyAudit, base: Base): Promise<Run | undefined> {
+  private async judge(played: Simulation, audit: AnyAudit, base: BaseRun): Promise<Run | undefined> {
     // The token and the failure must name only the continuations that actually started.
     const editsUpTo = (n: number): Edit[] => [
       ...base.edits,
-      audit.kind === "continuation" ? begunIn(played.trace.events.slice(0, n + 1), audit) : audit,
+      audit.kind === "continuation" ? withStartedStories(played.trace.events.slice(0, n + 1), audit) : audit,
     ];
     if (played.failure !== undefined) return this.options.suspicions.suspect(printEdits(editsUpTo(Infinity)), played);
     const powerFails = this.powerFails(base.events);
     if (audit.kind === "powerCut" || powerFails === "nowhere") return undefined;
     // If a leader counted an unsaved acknowledgment during this audit, too few disks now hold a committed entry. Look
     // for a point at which a power cut would expose that.
-    const later = auditsOf(played.trace.events, { powerFails, sample: 0, after: audit.n }, this.rng);
+    const later = chooseAudits(played.trace.events, { powerFails, sample: 0, after: audit.n }, this.rng);
     const powerCut = later.find(({ kind }) => kind === "powerCut");
-    return powerCut && this.make(powerCut, { events: played.trace.events, edits: editsUpTo(powerCut.n) });
+    return powerCut && this.playAndJudge(powerCut, { events: played.trace.events, edits: editsUpTo(powerCut.n) });
   }
 }

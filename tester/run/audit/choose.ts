@@ -7,7 +7,7 @@ import { groupBy } from "../../base/group-by";
 import type { Stream } from "../../engine/sim/random";
 import type { Audit } from "../../engine/trace/edit";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { momentsIn, SYMPTOMS, type AuditMoment } from "./moments";
+import { findMoments, SYMPTOMS, type AuditMoment } from "./moments";
 import { majorityIn } from "../../protocols/protocols";
 import { withoutTimers } from "../../engine/trace/timers";
 
@@ -24,21 +24,21 @@ export interface AuditOptions {
 }
 
 /** Returns the audits of a run, the most promising first. */
-export function auditsOf(events: readonly TraceEvent[], options: AuditOptions, rng: Stream): Audit[] {
+export function chooseAudits(events: readonly TraceEvent[], options: AuditOptions, rng: Stream): Audit[] {
   const { servers } = events[0] as EventOf<"run">;
   const { size } = majorityIn(events);
-  const moments = momentsIn(withoutTimers(events), options.powerFails === "anywhere").filter(
+  const moments = findMoments(withoutTimers(events), options.powerFails === "anywhere").filter(
     ({ n }) => n > options.after,
   );
   const byKind = groupBy(moments, ({ kind }) => kind);
   const suspicious = SYMPTOMS.flatMap((symptom) => rng.sample(byKind.get(symptom) ?? [], AUDITS_PER_SYMPTOM));
   const kinds = [...byKind.values()];
   const count = kinds.length === 0 ? 0 : Math.max(0, options.sample - suspicious.length);
-  const sample = new Set(Array.from({ length: count }, () => ordinary(rng.pick(kinds), rng)));
+  const sample = new Set(Array.from({ length: count }, () => pickEarlyMoment(rng.pick(kinds), rng)));
   return [...suspicious, ...sample].map((moment) => ({
     kind: isPowerCut(moment, options) ? "powerCut" : "isolation",
     n: moment.n,
-    members: membersOf(moment, servers, size, rng),
+    members: chooseMajority(moment, servers, size, rng),
   }));
 }
 
@@ -49,18 +49,23 @@ function isPowerCut({ kind }: AuditMoment, { powerFails }: AuditOptions): boolea
 }
 
 /** Picks a random moment. It favors early ones, because an audit has to replay the run up to its moment. */
-function ordinary(moments: readonly AuditMoment[], rng: Stream): AuditMoment {
+function pickEarlyMoment(moments: readonly AuditMoment[], rng: Stream): AuditMoment {
   const a = rng.pick(moments);
   const b = rng.pick(moments);
   return a.n < b.n ? a : b;
 }
 
 /** Returns the servers that keep running after a moment. The first one starts an election first. */
-function membersOf({ kind, wanted, unwanted }: AuditMoment, servers: number, size: number, rng: Stream): NodeId[] {
+function chooseMajority(
+  { kind, included, excluded }: AuditMoment,
+  servers: number,
+  size: number,
+  rng: Stream,
+): NodeId[] {
   const all = rng.shuffle(Array.from({ length: servers }, (_, id) => id));
   const isOrdered = kind === "voted for a lagging candidate" || kind === "acknowledged without saving";
-  const first = isOrdered ? wanted : all.filter((id) => wanted.includes(id));
-  const members = [...new Set([...first, ...all.filter((id) => id !== unwanted), ...all])];
+  const first = isOrdered ? included : all.filter((id) => included.includes(id));
+  const members = [...new Set([...first, ...all.filter((id) => id !== excluded), ...all])];
   const majority = members.slice(0, size);
   // A server whose state has just changed may reveal a bug either as a candidate or as a voter, so vary who campaigns
   // first.

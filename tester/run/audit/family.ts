@@ -3,7 +3,7 @@
  * extra run is an audit, which injects faults into a replay of a passing run, or a walk, which injects random faults
  * from the start.
  */
-import { ofKind, parseEdits } from "../../engine/trace/edit";
+import { filterEdits, parseEdits } from "../../engine/trace/edit";
 import type { Family } from "../../score/families";
 import { storyNamed } from "../../stories/library";
 
@@ -15,7 +15,7 @@ import { storyNamed } from "../../stories/library";
 export function familyOf(edits: string): Family {
   const all = parseEdits(edits);
   if (all.some(({ kind }) => kind === "walk")) return "random faults";
-  const last = ofKind(all, "powerCut", "isolation", "continuation").at(-1);
+  const last = filterEdits(all, "powerCut", "isolation", "continuation").at(-1);
   if (last?.kind === "powerCut") return "crashes";
   const names = last?.kind === "continuation" ? last.names : [];
   return names.flatMap((name) => storyNamed(name).family ?? []).at(-1) ?? "outages";

@@ -19,20 +19,20 @@ const ROUNDS_MAX = 50;
 const SHIFTS = [0, 20, 40, 60, 80];
 
 /** Returns the audit with as few stalls as still make it fail, or undefined if it passes. */
-export async function withFewestStalls(audit: ContinuationAudit, play: Play): Promise<FailingAudit | undefined> {
+export async function minimizeStalls(audit: ContinuationAudit, play: Play): Promise<FailingAudit | undefined> {
   const first = await play(audit);
   if (first === undefined) return undefined;
   // Most failures show in the round that causes them, and a run with one round is cheap.
   const last = first.only.filter(isStall).at(-1) ?? first.only.at(-1)!;
   const lastRound = first.only.filter((number) => roundOf(number) === roundOf(last));
-  const best = await withoutChunks((await withAnyTiming({ ...first, only: lastRound }, play)) ?? first, play);
+  const best = await removeChunks((await findFailureAtAnyShift({ ...first, only: lastRound }, play)) ?? first, play);
   if (!best.only.some(isStall) || roundsOf(best.only).length * SHIFTS.length > ROUNDS_MAX) return best;
   // A stall may only have changed the timing for an ordinary bug, so try without any. Such a run blames no particular
   // lines, and gets a full diagnosis.
-  return (await withAnyTiming({ ...best, only: roundsOf(best.only) }, play)) ?? best;
+  return (await findFailureAtAnyShift({ ...best, only: roundsOf(best.only) }, play)) ?? best;
 }
 
-async function withAnyTiming(audit: FailingAudit, play: Play): Promise<FailingAudit | undefined> {
+async function findFailureAtAnyShift(audit: FailingAudit, play: Play): Promise<FailingAudit | undefined> {
   for (const shift of SHIFTS) {
     const failing = await play({ ...audit, n: audit.n + shift });
     if (failing !== undefined) return failing;
@@ -41,7 +41,7 @@ async function withAnyTiming(audit: FailingAudit, play: Play): Promise<FailingAu
 }
 
 /** Removes chunks of decreasing size, the earliest stalls first. A round is removed along with its last stall. */
-async function withoutChunks(first: FailingAudit, play: Play): Promise<FailingAudit> {
+async function removeChunks(first: FailingAudit, play: Play): Promise<FailingAudit> {
   let best = first;
   let rounds = 0;
   for (let size = best.only.length; size > 1;) {

@@ -4,24 +4,24 @@
  */
 import type { ContinuationAudit } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
-import { resultsOfGoals, type GoalResult } from "../../laws/goals/goal";
+import { evaluateGoals, type GoalResult } from "../../laws/goals/goal";
 import { IndexedRun, type RunView } from "../../laws/goals/run-view";
 import { storyNamed } from "../../stories/library";
-import { startsIn } from "./takeover";
+import { findStoryStarts } from "./takeover";
 
 /**
  * Returns the goals of each story of an audit, in the order of its names. One that never began has missed its goals.
  */
-export function goalsOfAudit(events: readonly TraceEvent[], audit: ContinuationAudit): GoalResult[][] {
+export function evaluateAuditGoals(events: readonly TraceEvent[], audit: ContinuationAudit): GoalResult[][] {
   const run = new IndexedRun(events);
-  const starts = startsIn(events, audit);
+  const starts = findStoryStarts(events, audit);
   return audit.names.map((name, i) =>
-    resultsOfGoals(storyNamed(name).goals ?? [], during(run, starts[i] ?? Infinity, starts[i + 1] ?? Infinity)),
+    evaluateGoals(storyNamed(name).goals ?? [], narrowView(run, starts[i] ?? Infinity, starts[i + 1] ?? Infinity)),
   );
 }
 
 /** Narrows a view to some of its events. `between` and `stateAt` still see the whole run. */
-function during(run: RunView, first: number, last: number): RunView {
+function narrowView(run: RunView, first: number, last: number): RunView {
   const isWithin = ({ n }: { n: number }): boolean => n >= first && n <= last;
   return {
     events: run.events.slice(first, last + 1),

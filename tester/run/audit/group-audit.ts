@@ -15,7 +15,7 @@ import { protocolIn } from "../../protocols/protocols";
 /**
  * Returns `count` audits, each at a leader's reply. Every RPC method is equally likely to be picked, even a rare one.
  */
-export function auditsOfGroups(events: readonly TraceEvent[], count: number, rng: Stream): Audit[] {
+export function chooseGroupAudits(events: readonly TraceEvent[], count: number, rng: Stream): Audit[] {
   const run = events[0] as EventOf<"run">;
   const methods = new Map<number, string>();
   const leaders = new Set<NodeId>();

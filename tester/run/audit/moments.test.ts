@@ -1,7 +1,7 @@
 import type { EventData } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
-import { momentsIn, SYMPTOMS } from "./moments";
+import { findMoments, SYMPTOMS } from "./moments";
 
 const save = (server: number, state: string): EventData => ({ kind: "save", server, state, sizeBytes: state.length });
 const start = (server: number, command: string): EventData => ({ kind: "start", server, command });
@@ -25,8 +25,10 @@ function call(number: number, from: number, to: number, args: string, reply: str
 function symptoms(events: EventData[], mustSave = true) {
   const trace = new Trace();
   for (const event of [runEvent({}), leads(0, 1), ...events]) trace.record(0, event);
-  const found = momentsIn(trace.events, mustSave).filter(({ kind }) => (SYMPTOMS as readonly string[]).includes(kind));
-  return found.map(({ kind, wanted }) => `${kind}: ${wanted.join(" ")}`);
+  const found = findMoments(trace.events, mustSave).filter(({ kind }) =>
+    (SYMPTOMS as readonly string[]).includes(kind),
+  );
+  return found.map(({ kind, included }) => `${kind}: ${included.join(" ")}`);
 }
 
 const FIRST = [start(0, `"a"`), save(0, `["a"]`), save(1, `["a"]`), apply(0, 1, `"a"`)];

@@ -30,15 +30,15 @@ export interface AuditMoment {
   n: number;
   kind: CommitmentEvents | Symptom;
   /** The servers to include in the surviving majority. The first one should start an election first. */
-  wanted: readonly NodeId[];
+  included: readonly NodeId[];
   /** A server to exclude from the majority, because its state is too up to date to expose a bug. */
-  unwanted?: NodeId | undefined;
+  excluded?: NodeId | undefined;
 }
 
 /**
  * To learn which entries an acknowledged request carried, we search it for this many of the next committed commands.
  */
-const LOOKED_AHEAD = 3;
+const LOOKAHEAD_COMMANDS = 3;
 
 /** A new command is usually within this many characters of the end of a save, so that part is searched first. */
 const TAIL_CHARS = 2_048;
@@ -62,7 +62,7 @@ interface TracedServer {
  *
  * @param mustSave whether the servers are required to persist their logs
  */
-export function momentsIn(events: readonly TraceEvent[], mustSave: boolean): AuditMoment[] {
+export function findMoments(events: readonly TraceEvent[], mustSave: boolean): AuditMoment[] {
   const reader = new MomentReader(events, mustSave);
   for (const event of events) {
     if (event.kind === "kill") break;
@@ -81,12 +81,12 @@ class MomentReader {
   private readonly requests = new Map<number, JsonText>();
   private readonly replies = new Map<number, JsonText>();
   /** The highest index that any server has applied so far, and that server's term at the time. */
-  private highest = 0;
+  private highestApplied = 0;
   private highestTerm = -1;
   /** The servers that haven't received the command at that index. */
   private unaware: TracedServer[] = [];
   /** Whether any save so far has contained a command as plain text. */
-  private isReadable = false;
+  private areSavesReadable = false;
 
   constructor(
     events: readonly TraceEvent[],
@@ -101,31 +101,31 @@ class MomentReader {
 
   read(event: TraceEvent): void {
     const { kind } = event;
-    if (kind === "ok") return this.note(event, "answered", [], this.leader());
+    if (kind === "ok") return this.addMoment(event, "answered", [], this.leader());
     const server = this.servers[serverOf(event)] as TracedServer | undefined;
     if (server === undefined) return;
     switch (kind) {
       case "send":
         this.requests.set(event.call, event.args);
-        return this.sends(server, event);
+        return this.handleSend(server, event);
       case "deliver":
-        return this.hears(server, this.requests.get(event.call) ?? "");
+        return this.handleReceive(server, this.requests.get(event.call) ?? "");
       case "return":
-        return this.hears(server, this.replies.get(event.call) ?? "");
+        return this.handleReceive(server, this.replies.get(event.call) ?? "");
       case "start":
         if (!this.startedAt.has(event.command)) this.startedAt.set(event.command, event.n);
         server.heard.push(event.command);
         return;
       case "answer":
         this.replies.set(event.call, event.reply);
-        return event.reply.includes("true") ? this.agrees(server, event) : undefined;
+        return event.reply.includes("true") ? this.handlePositiveReply(server, event) : undefined;
       case "save":
-        return this.saves(server, event);
+        return this.handleSave(server, event);
       case "apply":
       case "applySnapshot":
-        return this.applies(server, event);
+        return this.handleApply(server, event);
       case "state":
-        return this.changes(server, event);
+        return this.handleStateChange(server, event);
       case "crash":
         server.isLeader = false;
         return;
@@ -134,35 +134,40 @@ class MomentReader {
     }
   }
 
-  private note({ n }: TraceEvent, kind: AuditMoment["kind"], wanted: readonly NodeId[], unwanted?: NodeId): void {
-    this.moments.push({ n, kind, wanted, unwanted });
+  private addMoment(
+    { n }: TraceEvent,
+    kind: AuditMoment["kind"],
+    included: readonly NodeId[],
+    excluded?: NodeId,
+  ): void {
+    this.moments.push({ n, kind, included, excluded });
   }
 
   private leader(): NodeId | undefined {
     return this.servers.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0]?.id;
   }
 
-  private hears(server: TracedServer, text: string): void {
+  private handleReceive(server: TracedServer, text: string): void {
     server.heard.push(text);
-    if (this.unaware.includes(server) && text.includes(this.commands[this.highest]))
+    if (this.unaware.includes(server) && text.includes(this.commands[this.highestApplied]))
       this.unaware = this.unaware.filter((each) => each !== server);
   }
 
-  private saves(server: TracedServer, event: EventOf<"save">): void {
+  private handleSave(server: TracedServer, event: EventOf<"save">): void {
     const before = server.saved;
     server.saved = event.state;
     server.savedAt = event.n;
-    if (event.snapshot !== undefined) return this.note(event, "snapshot", [server.id], this.leader());
-    const command = this.commands[this.highest];
+    if (event.snapshot !== undefined) return this.addMoment(event, "snapshot", [server.id], this.leader());
+    const command = this.commands[this.highestApplied];
     if (this.isNeeded(server) && !contains(event.state, command) && contains(before, command))
-      this.drops(server, event);
+      this.addDroppedEntry(server, event);
   }
 
   /** If saves are unreadable, a server that is sent an entry for the second time may have dropped it. */
-  private sends(sender: TracedServer, event: EventOf<"send">): void {
+  private handleSend(sender: TracedServer, event: EventOf<"send">): void {
     const to = this.servers[event.to] as TracedServer | undefined;
-    if (this.isReadable || !sender.isLeader || to === undefined || to === sender) return;
-    if (this.isNeeded(to) && event.args.includes(this.commands[this.highest])) this.drops(to, event);
+    if (this.areSavesReadable || !sender.isLeader || to === undefined || to === sender) return;
+    if (this.isNeeded(to) && event.args.includes(this.commands[this.highestApplied])) this.addDroppedEntry(to, event);
   }
 
   /**
@@ -173,31 +178,37 @@ class MomentReader {
     return this.unaware.length > 0 && this.unaware.length + 1 >= this.majority && !this.unaware.includes(server);
   }
 
-  private drops(server: TracedServer, event: TraceEvent): void {
-    this.note(event, "dropped a committed entry", idsOf([...this.unaware, server]));
+  private addDroppedEntry(server: TracedServer, event: TraceEvent): void {
+    this.addMoment(event, "dropped a committed entry", idsOf([...this.unaware, server]));
   }
 
-  private changes(server: TracedServer, event: EventOf<"state">): void {
+  private handleStateChange(server: TracedServer, event: EventOf<"state">): void {
     const isElected = event.isLeader && !server.isLeader;
     const isInNewTerm = event.term > server.term;
     server.term = event.term;
     server.isLeader = event.isLeader;
-    if (isElected) this.note(event, "elected", idsOf(this.servers.filter(({ term }) => term < event.term)), server.id);
-    else if (isInNewTerm) this.note(event, "new term", [server.id], this.leader());
+    if (isElected)
+      this.addMoment(event, "elected", idsOf(this.servers.filter(({ term }) => term < event.term)), server.id);
+    else if (isInNewTerm) this.addMoment(event, "new term", [server.id], this.leader());
   }
 
-  private applies(server: TracedServer, event: EventOf<"apply" | "applySnapshot">): void {
+  private handleApply(server: TracedServer, event: EventOf<"apply" | "applySnapshot">): void {
     const { servers } = this;
     server.applied = Math.max(server.applied, event.index);
-    if (event.index >= this.highest) this.unaware = this.unaware.filter((each) => each !== server);
-    if (event.kind === "applySnapshot" || event.index <= this.highest) return;
+    if (event.index >= this.highestApplied) this.unaware = this.unaware.filter((each) => each !== server);
+    if (event.kind === "applySnapshot" || event.index <= this.highestApplied) return;
     const lacking = this.disksWithout(event.command);
-    const behind = lacking ?? servers.filter(({ applied }) => applied < this.highest);
-    const isThin = lacking !== undefined && servers.length - lacking.length < this.majority;
-    const usual = server.term > this.highestTerm ? "first applied in a term" : "applied";
-    this.note(event, isThin ? "applied an entry that few servers had saved" : usual, idsOf(behind), server.id);
+    const behind = lacking ?? servers.filter(({ applied }) => applied < this.highestApplied);
+    const isSavedByMinority = lacking !== undefined && servers.length - lacking.length < this.majority;
+    const ordinaryKind = server.term > this.highestTerm ? "first applied in a term" : "applied";
+    this.addMoment(
+      event,
+      isSavedByMinority ? "applied an entry that few servers had saved" : ordinaryKind,
+      idsOf(behind),
+      server.id,
+    );
     this.unaware = lacking ?? servers.filter((each) => this.lacks(each, event.command));
-    this.highest = event.index;
+    this.highestApplied = event.index;
     this.highestTerm = server.term;
   }
 
@@ -208,34 +219,34 @@ class MomentReader {
   private disksWithout(command: JsonText): TracedServer[] | undefined {
     const { servers } = this;
     const lacking = servers.filter(({ saved }) => !contains(saved, command));
-    this.isReadable ||= lacking.length < servers.length;
-    if (this.isReadable) return lacking;
+    this.areSavesReadable ||= lacking.length < servers.length;
+    if (this.areSavesReadable) return lacking;
     const startedAt = this.startedAt.get(command);
     if (startedAt === undefined || !this.mustSave) return undefined;
     return servers.filter(({ savedAt }) => savedAt < startedAt);
   }
 
   /** Handles a reply that contains `true`, such as a granted vote or an acknowledgment. */
-  private agrees(server: TracedServer, event: EventOf<"answer">): void {
+  private handlePositiveReply(server: TracedServer, event: EventOf<"answer">): void {
     const asker = this.servers[event.to];
     if (asker === undefined || asker === server) return;
-    const wanted = [asker.id, server.id];
+    const included = [asker.id, server.id];
     if (asker.isLeader) {
       if (this.isUnsaved(server, this.requests.get(event.call)!))
-        this.note(event, "acknowledged without saving", wanted);
+        this.addMoment(event, "acknowledged without saving", included);
     } else if (asker.applied < server.applied && this.lacks(asker, this.commands[server.applied]))
-      this.note(event, "voted for a lagging candidate", wanted);
+      this.addMoment(event, "voted for a lagging candidate", included);
   }
 
   private isUnsaved({ saved }: TracedServer, request: JsonText): boolean {
-    if (!this.isReadable) return false;
-    const coming = this.commands.slice(this.highest + 1, this.highest + 1 + LOOKED_AHEAD);
-    return coming.some((command) => request.includes(command) && !contains(saved, command));
+    if (!this.areSavesReadable) return false;
+    const nextCommands = this.commands.slice(this.highestApplied + 1, this.highestApplied + 1 + LOOKAHEAD_COMMANDS);
+    return nextCommands.some((command) => request.includes(command) && !contains(saved, command));
   }
 
   private lacks({ saved, heard }: TracedServer, command: JsonText | undefined): boolean {
     if (command === undefined) return false;
-    return this.isReadable ? !contains(saved, command) : !heard.some((text) => text.includes(command));
+    return this.areSavesReadable ? !contains(saved, command) : !heard.some((text) => text.includes(command));
   }
 }
 

@@ -21,7 +21,7 @@ const DRAW_MAX = 999;
 const EARLY_MOMENTS = 12;
 
 /** Returns an audit that plays these stories from a random event, or undefined if the run can't be continued. */
-export function continuationAuditOf(
+export function chooseContinuationAudit(
   events: readonly TraceEvent[],
   scenario: Scenario,
   rng: Stream,
@@ -33,7 +33,7 @@ export function continuationAuditOf(
   const all = withoutTimers(events);
   const killed = all.findIndex(({ kind }) => kind === "kill");
   const alive = killed < 0 ? all : all.slice(0, killed);
-  const place = scenario.groups === undefined ? placeInCluster(alive, rng) : placeInGroup(alive, rng);
+  const place = scenario.groups === undefined ? pickStartInCluster(alive, rng) : pickStartInGroup(alive, rng);
   return place && { kind: "continuation", ...place, names };
 }
 
@@ -43,7 +43,7 @@ type AuditPlace = Pick<ContinuationAudit, "n" | "draw">;
  * Picks the starting event, after all servers have booted. It is an early one, because the run must be replayed up to
  * it.
  */
-function placeInCluster(events: readonly TraceEvent[], rng: Stream): AuditPlace | undefined {
+function pickStartInCluster(events: readonly TraceEvent[], rng: Stream): AuditPlace | undefined {
   const booted = allBootedAt(events);
   const moments = events.filter(({ n, kind }) => n > booted && (kind === "state" || kind === "apply"));
   if (moments.length === 0) return undefined;
@@ -55,23 +55,23 @@ function placeInCluster(events: readonly TraceEvent[], rng: Stream): AuditPlace 
  * Picks the starting event and the group. A story can't issue a shard controller's operations itself, so it starts
  * while an operation is in progress, preferably a controller's. It targets the first group that this operation calls.
  */
-function placeInGroup(events: readonly TraceEvent[], rng: Stream): AuditPlace | undefined {
+function pickStartInGroup(events: readonly TraceEvent[], rng: Stream): AuditPlace | undefined {
   const groups = replicatedGroups(groupsIn(events[0] as EventOf<"run">));
-  const others = new Set<number>();
-  const begun = new Map<number, EventOf<"invoke">>();
+  const controllers = new Set<number>();
+  const openInvocations = new Map<number, EventOf<"invoke">>();
   const places: { n: number; group: number; isOther: boolean }[] = [];
   for (const event of events) {
-    if (event.kind === "boot" && event.runs !== undefined) others.add(event.server);
-    if (event.kind === "invoke") begun.set(event.server, event);
-    if (event.kind !== "send" || !begun.has(event.server)) continue;
+    if (event.kind === "boot" && event.runs !== undefined) controllers.add(event.server);
+    if (event.kind === "invoke") openInvocations.set(event.server, event);
+    if (event.kind !== "send" || !openInvocations.has(event.server)) continue;
     const group = groups.findIndex(({ servers }) => servers.includes(event.to));
     if (group < 0) continue;
-    places.push({ n: begun.get(event.server)!.n, group, isOther: others.has(event.server) });
-    begun.delete(event.server);
+    places.push({ n: openInvocations.get(event.server)!.n, group, isOther: controllers.has(event.server) });
+    openInvocations.delete(event.server);
   }
-  const wanted = places.some(({ isOther }) => isOther) ? places.filter(({ isOther }) => isOther) : places;
-  if (wanted.length === 0) return undefined;
-  const [{ n, group }] = rng.sample(wanted, 2).sort((a, b) => a.n - b.n);
+  const preferred = places.some(({ isOther }) => isOther) ? places.filter(({ isOther }) => isOther) : places;
+  if (preferred.length === 0) return undefined;
+  const [{ n, group }] = rng.sample(preferred, 2).sort((a, b) => a.n - b.n);
   return { n, draw: rng.int(1, DRAW_MAX) * groups.length + group };
 }
 

@@ -1,10 +1,10 @@
 import { currentCourse, useCourse } from "../../course/course";
 import { findScenario, scenariosOf, useScope } from "../../course/registry";
-import { chainsOf, stallsOf } from "./plan";
+import { selectChains, selectStallChains } from "./plan";
 
 const course = currentCourse();
 const courseOf07 = { ...course, defaults: "0.7" as const };
-const sharesIn = (lab: string) => scenariosOf(lab).map((test) => chainsOf(test, 1));
+const sharesIn = (lab: string) => scenariosOf(lab).map((test) => selectChains(test, 1));
 const namesIn = (lab: string) => sharesIn(lab).flat(2);
 
 afterEach(() => {
@@ -20,7 +20,7 @@ test.each(["all", "go-labs"])("under the scope %s, a part gets the stories that 
 });
 
 test("under a service, only a test that restarts servers gets a reboot", () => {
-  const hosts = scenariosOf("3a").filter((test) => chainsOf(test, 1).flat().includes("reboot"));
+  const hosts = scenariosOf("3a").filter((test) => selectChains(test, 1).flat().includes("reboot"));
   expect(new Set(hosts.map(({ faults }) => faults?.includes("restart")))).toEqual(new Set([true]));
 });
 
@@ -37,7 +37,7 @@ test("clerk requests are never duplicated under the go-labs scope", () => {
 });
 
 test("dropping a test spreads its points, and changes no test's audits", () => {
-  const dealt = () => scenariosOf("2b").map((each) => [chainsOf(each, 1), stallsOf(each, 1)]);
+  const dealt = () => scenariosOf("2b").map((each) => [selectChains(each, 1), selectStallChains(each, 1)]);
   const before = dealt();
   const changed = { ...course, tests: { "2b/basic-agreement": { points: 0 } } };
   useCourse(() => changed);
@@ -53,7 +53,7 @@ test("with the defaults of 0.5, the audits of a test with 0 points go to other t
   const before = namesIn("2b").sort();
   const changed = { ...older, tests: { "2b/basic-agreement": { points: 0 } } };
   useCourse(() => changed);
-  expect(chainsOf(findScenario("2b", "basic-agreement")!, 1)).toEqual([]);
+  expect(selectChains(findScenario("2b", "basic-agreement")!, 1)).toEqual([]);
   expect(namesIn("2b").sort()).toEqual(before);
 });
 
@@ -61,25 +61,25 @@ test("a course without continuations plays only stalls", () => {
   const changed = { ...course, continuations: false };
   useCourse(() => changed);
   expect(namesIn("2b")).toEqual([]);
-  expect(stallsOf(findScenario("2b", "basic-agreement")!, 1)).toEqual([["stall-sweep", "silence"]]);
+  expect(selectStallChains(findScenario("2b", "basic-agreement")!, 1)).toEqual([["stall-sweep", "silence"]]);
 });
 
 test("a service's handlers leave in its first part and with snapshots, and only the counter gets late snapshots", () => {
   const hostsOf = (story: string) =>
     ["2d", "3a", "3b", "4a", "4b", "4c", "5a", "5b"]
       .flatMap(scenariosOf)
-      .filter((test) => [...chainsOf(test, 1), ...stallsOf(test, 1)].flat().includes(story));
+      .filter((test) => [...selectChains(test, 1), ...selectStallChains(test, 1)].flat().includes(story));
   for (const story of ["waiters-leave", "stall-waiters"])
     expect(hostsOf(story).map(({ lab }) => lab)).toEqual(["3a", "3b", "4a", "4b", "4c", "5a"]);
   const counter = findScenario("4c", "counter")!;
   expect(["untimely-snapshot", "stall-snapshots"].map(hostsOf)).toEqual([[counter], [counter]]);
-  expect([...chainsOf(counter, 1), ...stallsOf(counter, 1)]).toHaveLength(2);
+  expect([...selectChains(counter, 1), ...selectStallChains(counter, 1)]).toHaveLength(2);
 });
 
 test("the seeds of a test without goals take turns", () => {
-  const host = scenariosOf("5b").find((test) => chainsOf(test, 1).length > 1)!;
-  const share = chainsOf(host, 1);
-  expect(share.map((_, seed) => chainsOf({ ...host, goals: [] }, seed))).toEqual(share.map((chain) => [chain]));
+  const host = scenariosOf("5b").find((test) => selectChains(test, 1).length > 1)!;
+  const share = selectChains(host, 1);
+  expect(share.map((_, seed) => selectChains({ ...host, goals: [] }, seed))).toEqual(share.map((chain) => [chain]));
 });
 
 const RANGES = ["backlog", "flapping", "large-commands", "many-clerks", "slow-reads"];

@@ -12,7 +12,7 @@ import { traitsOf } from "../../course/test-traits";
 import { STORIES, storyNamed } from "../../stories/library";
 import type { TestTraits, Subject } from "../../stories/test-traits";
 import { fits, SERVERS_MIN, type Story } from "../../stories/story";
-import { walkedEndsOf } from "../../course/walks";
+import { dimensionsWalkedToEnd } from "../../course/walks";
 
 /** The names of the stories of one audit. The last one demands progress. */
 export type Chain = readonly string[];
@@ -34,7 +34,7 @@ interface AuditHost {
  *
  * @param first the story of the first two audits
  */
-const stallsPlan = (first: string): PlannedAudit[] => [
+const planStallAudits = (first: string): PlannedAudit[] => [
   { chain: [first, "silence"], servers: 3 },
   { chain: [first, "loss"], servers: 3 },
   { chain: ["stalls", "silence"], servers: 3 },
@@ -55,7 +55,7 @@ type Deal = ReadonlyMap<string, Chain[]>;
 const deals = new WeakMap<Scenario, Map<string, Deal>>();
 
 /** Returns the audits that follow a passing run of this test. */
-export function chainsOf(test: Scenario, seed: number): Chain[] {
+export function selectChains(test: Scenario, seed: number): Chain[] {
   const { own = [], earlier } = test.relatives?.() ?? {};
   const [first = test] = own;
   const { subject } = traitsOf(test);
@@ -64,10 +64,10 @@ export function chainsOf(test: Scenario, seed: number): Chain[] {
   const key = `${test.role} ${subject} ${rounds}`;
   if (!known.has(key)) {
     const hosts = hostsAmong(own);
-    const alike = hostsLike(test, earlier);
-    known.set(key, deal(Array.from({ length: rounds }, () => planFor(subject, hosts, alike)).flat(), hosts));
+    const earlierHosts = hostsLike(test, earlier);
+    known.set(key, deal(Array.from({ length: rounds }, () => planAudits(subject, hosts, earlierHosts)).flat(), hosts));
   }
-  return shareOf(test, seed, known.get(key)!, rounds);
+  return selectShare(test, seed, known.get(key)!, rounds);
 }
 
 /**
@@ -76,11 +76,13 @@ export function chainsOf(test: Scenario, seed: number): Chain[] {
  *
  * @param earlier the tests of earlier lab parts that have played audits about the same subject
  */
-function planFor(subject: Subject, hosts: readonly AuditHost[], earlier: readonly AuditHost[]): PlannedAudit[] {
-  const walked = hosts.flatMap(({ test }) => (test.abilities!.walkEvents > 0 ? walkedEndsOf(test) : []));
+function planAudits(subject: Subject, hosts: readonly AuditHost[], earlier: readonly AuditHost[]): PlannedAudit[] {
+  const walkedDimensions = hosts.flatMap(({ test }) =>
+    test.abilities!.walkEvents > 0 ? dimensionsWalkedToEnd(test) : [],
+  );
   return STORIES.flatMap((story) => {
-    if (story.replacedBy?.some((dimension) => walked.includes(dimension))) return [];
-    const all = plannedFor(story, subject);
+    if (story.replacedBy?.some((dimension) => walkedDimensions.includes(dimension))) return [];
+    const all = planStoryAudits(story, subject);
     return suitability(story, earlier) < suitability(story, hosts) ? all : all.slice(0, story.isBasic ? 0 : 1);
   });
 }
@@ -89,20 +91,20 @@ function planFor(subject: Subject, hosts: readonly AuditHost[], earlier: readonl
  * Returns a story's audits. A service's audits use the smallest cluster, because earlier lab parts have tested the Raft
  * underneath.
  */
-export function plannedFor({ name, audits, sizes }: Story, subject: Subject): PlannedAudit[] {
+export function planStoryAudits({ name, audits, sizes }: Story, subject: Subject): PlannedAudit[] {
   const sizeOf = (i: number): number => (subject === "service" ? undefined : sizes?.[i]) ?? SERVERS_MIN;
   return (audits?.[subject] ?? []).map((rest, i) => ({ chain: [name, ...rest], servers: sizeOf(i) }));
 }
 
 /** Returns the audits with stalls that follow a passing run of this test, if the program has threads. */
-export function stallsOf(test: Scenario, seed: number): Chain[] {
+export function selectStallChains(test: Scenario, seed: number): Chain[] {
   const { own, earlier } = test.relatives?.() ?? {};
   const hosts = hostsAmong(own);
-  const plan = stallsPlan(test.abilities?.hasRanges ? "stall-sweep" : "stalls");
-  const ofService = (test.service ? SERVICE_STALLS : [])
+  const plan = planStallAudits(test.abilities?.hasRanges ? "stall-sweep" : "stalls");
+  const serviceAudits = (test.service ? SERVICE_STALLS : [])
     .filter((name) => suitability(storyNamed(name), hostsLike(test, earlier)) < suitability(storyNamed(name), hosts))
     .map((name) => ({ chain: [name, "silence"], servers: SERVERS_MIN }));
-  return shareOf(test, seed, deal([...plan, ...ofService], hosts), 1);
+  return selectShare(test, seed, deal([...plan, ...serviceAudits], hosts), 1);
 }
 
 /** Returns the hosts among these tests that run the same classes as a test, and are about the same subject. */
@@ -113,7 +115,7 @@ function hostsLike(test: Scenario, tests: readonly Scenario[] | undefined): Audi
 
 /** Returns the test of these that suits an audit best, if any allows it. */
 export function bestHost(tests: readonly Scenario[], audit: PlannedAudit): Scenario | undefined {
-  return fitting(hostsAmong(tests), audit)[0]?.test;
+  return findFittingHosts(hostsAmong(tests), audit)[0]?.test;
 }
 
 /**
@@ -121,16 +123,18 @@ export function bestHost(tests: readonly Scenario[], audit: PlannedAudit): Scena
  * 1.
  */
 function suitability(story: Story, hosts: readonly AuditHost[]): number {
-  const fitting = hosts.filter(({ traits }) => fits(story, traits));
-  return Math.min(1, fitting.length) + Number(fitting.some(({ traits }) => story.prefers && traits[story.prefers]));
+  const fittingHosts = hosts.filter(({ traits }) => fits(story, traits));
+  return (
+    Math.min(1, fittingHosts.length) + Number(fittingHosts.some(({ traits }) => story.prefers && traits[story.prefers]))
+  );
 }
 
-function shareOf(test: Scenario, seed: number, dealt: Deal, times: number): Chain[] {
+function selectShare(test: Scenario, seed: number, dealt: Deal, times: number): Chain[] {
   const share = dealt.get(test.name) ?? [];
   if ((test.goals?.length ?? 0) > 0) return share;
   // A test without goals runs many seeds, so each seed plays only a part of the test's share.
-  const turns = Math.ceil(share.length / times);
-  return share.filter((_, i) => i % turns === seed % turns);
+  const parts = Math.ceil(share.length / times);
+  return share.filter((_, i) => i % parts === seed % parts);
 }
 
 /**
@@ -142,7 +146,7 @@ function hostsAmong(tests: readonly Scenario[] = []): AuditHost[] {
     .filter((test) => test.abilities?.isAudited && !faultsOf(test).includes("kill"))
     .map((test) => ({ test, traits: traitsOf(test) }))
     .filter(({ traits }) => traits.servers >= SERVERS_MIN);
-  return preferring(hosts, ({ test }) => !test.isHidden);
+  return narrowIfPossible(hosts, ({ test }) => !test.isHidden);
 }
 
 /** Gives each audit to the fitting test that has the fewest so far. A tie goes to the earlier test. */
@@ -150,7 +154,7 @@ function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Deal 
   const shares = new Map(hosts.map(({ test }) => [test.name, [] as Chain[]]));
   const load = ({ test }: AuditHost): number => shares.get(test.name)!.length;
   for (const audit of plan) {
-    const [host] = fitting(hosts, audit).sort((a, b) => load(a) - load(b));
+    const [host] = findFittingHosts(hosts, audit).sort((a, b) => load(a) - load(b));
     if (host === undefined) continue;
     const chain = audit.chain.filter((name) => fits(storyNamed(name), host.traits));
     shares.get(host.test.name)!.push(chain.filter((name, i) => name !== "silence" || name !== chain[i - 1]));
@@ -162,9 +166,9 @@ function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Deal 
  * Returns the tests that suit an audit best. A test must allow the first story. It leaves out any later one that it
  * doesn't allow.
  */
-function fitting(hosts: readonly AuditHost[], { chain, servers }: PlannedAudit): AuditHost[] {
+function findFittingHosts(hosts: readonly AuditHost[], { chain, servers }: PlannedAudit): AuditHost[] {
   const stories = chain.map(storyNamed);
-  const wishes: ((host: AuditHost) => boolean)[] = [
+  const preferences: ((host: AuditHost) => boolean)[] = [
     // A substitute runs less of the student's code.
     ({ traits }) => !traits.isSubstitute,
     ({ traits }) => stories.every((story) => fits(story, traits)),
@@ -175,9 +179,9 @@ function fitting(hosts: readonly AuditHost[], { chain, servers }: PlannedAudit):
     ({ test: { groups = [] } }) => groups.filter((group) => group.size >= SERVERS_MIN).length === 2,
   ];
   const allowed = hosts.filter(({ traits }) => fits(stories[0], traits));
-  return wishes.reduce(preferring, allowed);
+  return preferences.reduce(narrowIfPossible, allowed);
 }
 
-function preferring(hosts: AuditHost[], isPreferred: (host: AuditHost) => boolean): AuditHost[] {
+function narrowIfPossible(hosts: AuditHost[], isPreferred: (host: AuditHost) => boolean): AuditHost[] {
   return hosts.some(isPreferred) ? hosts.filter(isPreferred) : hosts;
 }

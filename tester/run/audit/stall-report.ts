@@ -4,9 +4,16 @@
  */
 import { counted } from "../../base/text/counted";
 import { listed, shown } from "../../base/text/shown";
-import { methodName, nameOf, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { stallsIn, type StallSpan, THREAD } from "../../engine/trace/stalls";
-import { isTrigger, isTurn, turnsOf } from "../../engine/trace/turns";
+import {
+  methodName,
+  nameOf,
+  formatSeconds,
+  type EventOf,
+  type NodeId,
+  type TraceEvent,
+} from "../../engine/trace/event";
+import { findStallSpans, type StallSpan, THREAD } from "../../engine/trace/stalls";
+import { isTrigger, isTurn, splitIntoTurns } from "../../engine/trace/turns";
 
 const SHOWN_MAX = 3;
 
@@ -17,18 +24,18 @@ const SHOWN_MAX = 3;
  * @param control the same run without stalls, which passed
  */
 export function describeStalls(events: readonly TraceEvent[], control: readonly TraceEvent[]): string[] | undefined {
-  const spans = stallsIn(events);
-  const suspects = suspectStalls(events, control);
+  const spans = findStallSpans(events);
+  const suspects = findSuspectStalls(events, control);
   if (suspects.length === 0) return undefined;
-  const paragraphs = suspects.slice(-SHOWN_MAX).map((span) => paragraphOf(span, events));
+  const paragraphs = suspects.slice(-SHOWN_MAX).map((span) => describeStall(span, events));
   const more = spans.length - paragraphs.length;
   if (more > 0) paragraphs.push(`The timeline shows ${counted(more, "other delay")}.`);
   return [...paragraphs, `Without ${spans.length === 1 ? "this delay" : "these delays"}, the run passes.`];
 }
 
 /** Returns the stalls that did more than make a message late. */
-export function suspectStalls(events: readonly TraceEvent[], control: readonly TraceEvent[]): StallSpan[] {
-  return stallsIn(events).filter((span) => !isLateReply(span) && !isLateRequest(span, events, control));
+export function findSuspectStalls(events: readonly TraceEvent[], control: readonly TraceEvent[]): StallSpan[] {
+  return findStallSpans(events).filter((span) => !isLateReply(span) && !isLateRequest(span, events, control));
 }
 
 /** Whether the thread has done nothing since its RPC returned. A slow network has the same effect. */
@@ -48,7 +55,7 @@ function isLateRequest(
   if (!stall.rpcs?.isNext) return false;
   if (end?.kind !== "unstall") return true;
   const effects =
-    turnsOf(events)
+    splitIntoTurns(events)
       .filter(isTurn)
       .find(({ trigger }) => trigger === end)?.effects ?? [];
   const [late] = requestsOf(stall.server, effects);
@@ -61,41 +68,43 @@ function requestsOf(server: NodeId, events: readonly TraceEvent[]): string[] {
   );
 }
 
-function paragraphOf({ stall, end }: StallSpan, events: readonly TraceEvent[]): string {
+function describeStall({ stall, end }: StallSpan, events: readonly TraceEvent[]): string {
   const name = nameOf(stall.server, (events[0] as EventOf<"run">).servers);
   const own = events.slice(0, end?.n).filter((event) => "server" in event && event.server === stall.server);
   // The effects of the stall's own turn may have come before the stall, so count the delay from the server's next turn.
   const next = own.findIndex((event) => event.n > stall.n && isTrigger(event));
   const [before, during] = next < 0 ? [own, []] : [own.slice(0, next), own.slice(next)];
-  const changes = [...changesIn(before, during, events), ...(end?.kind === "crash" ? ["crashed"] : [])];
+  const changes = [...describeChanges(before, during, events), ...(end?.kind === "crash" ? ["crashed"] : [])];
   const ms = Math.round(((end ?? events.at(-1)!).atUs - stall.atUs) / 1_000);
   const delay = `${ms === 0 ? "briefly" : `for ${ms} ms`} before it ${stall.next}.`;
   const opening =
     stall.did.length === 0
-      ? `At ${secondsOf(stall.atUs)}, the tester delayed a ${THREAD} of ${name} ${delay}`
-      : `A ${THREAD} of ${name} ${stall.did.join(" and ")}. At ${secondsOf(stall.atUs)}, the tester delayed it ${delay}`;
+      ? `At ${formatSeconds(stall.atUs)}, the tester delayed a ${THREAD} of ${name} ${delay}`
+      : `A ${THREAD} of ${name} ${stall.did.join(" and ")}. At ${formatSeconds(stall.atUs)}, the tester delayed it ${delay}`;
   const meantime = changes.length === 0 ? "" : ` In the meantime, ${name} ${listed(changes.map(shown))}.`;
   return `${opening}${meantime}${end === undefined ? ` The ${THREAD} was still delayed when the run ended.` : ""}`;
 }
 
-function changesIn(before: TraceEvent[], during: TraceEvent[], events: readonly TraceEvent[]): string[] {
-  const [was, is] = [before, during].map((some) => some.filter((event) => event.kind === "state").at(-1));
+function describeChanges(before: TraceEvent[], during: TraceEvent[], events: readonly TraceEvent[]): string[] {
+  const [stateBefore, stateAfter] = [before, during].map((some) =>
+    some.filter((event) => event.kind === "state").at(-1),
+  );
   const applied = during.filter((event) => event.kind === "apply").at(-1);
   const delivered = during.filter((event) => event.kind === "applySnapshot").at(-1);
   const changes = [
-    was && is && `went from ${standingOf(was)} to ${standingOf(is)}`,
+    stateBefore && stateAfter && `went from ${describeRole(stateBefore)} to ${describeRole(stateAfter)}`,
     during.some((event) => event.kind === "save" && event.snapshot !== undefined) && "saved a snapshot",
     delivered && `delivered a snapshot up to index ${delivered.index}`,
     applied && `delivered the entry at index ${applied.index}`,
   ].filter((change) => typeof change === "string");
-  return changes.length > 0 ? changes : inputsIn(during, events);
+  return changes.length > 0 ? changes : describeInputs(during, events);
 }
 
-function standingOf({ term, isLeader }: EventOf<"state">): string {
+function describeRole({ term, isLeader }: EventOf<"state">): string {
   return `${isLeader ? "leader of" : "non-leader in"} term ${term}`;
 }
 
-function inputsIn(during: readonly TraceEvent[], events: readonly TraceEvent[]): string[] {
+function describeInputs(during: readonly TraceEvent[], events: readonly TraceEvent[]): string[] {
   const methods = new Map(
     events.flatMap((each) => (each.kind === "send" ? [[each.call, methodName(each.method)]] : [])),
   );

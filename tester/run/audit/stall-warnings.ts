@@ -3,7 +3,7 @@
  * the runs with stalls (delays of single threads) or with a heavy load.
  */
 import { brief } from "../../engine/trace/brief";
-import { stallsIn, THREAD } from "../../engine/trace/stalls";
+import { findStallSpans, THREAD } from "../../engine/trace/stalls";
 import { WARNINGS_MAX } from "../limits";
 import type { OutcomeWarning, RunOutcome } from "../outcome";
 import type { Trace } from "../../engine/trace/trace";
@@ -40,13 +40,13 @@ export function withFailedAudit(passed: RunOutcome, { token, violation }: RunOut
 }
 
 /** Adds the line of the run's last stall, if it has one. */
-export function atLastStall(warning: OutcomeWarning, trace: Trace): OutcomeWarning {
+export function withLastStallPlace(warning: OutcomeWarning, trace: Trace): OutcomeWarning {
   const place = placeOfLastStall(trace);
   return place ? { ...warning, ...place, text: `${warning.text} A ${THREAD} was delayed here.` } : warning;
 }
 
 function placeOfLastStall({ events }: Trace): { file: string; line: number } | undefined {
-  const last = stallsIn(events).at(-1);
+  const last = findStallSpans(events).at(-1);
   if (last === undefined) return undefined;
   const [, file, line] = /^([^]*):(\d+)$/.exec(last.stall.place)!;
   return { file, line: Number(line) };

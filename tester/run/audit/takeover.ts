@@ -27,7 +27,7 @@ export async function playAudit(
 ): Promise<void> {
   const events = cluster.events!;
   const traits = traitsOf(scenario);
-  const servers = traits.race ? cluster.servers : serversOf(cluster, audit);
+  const servers = traits.race ? cluster.servers : findTargetServers(cluster, audit);
   if (servers === undefined) return;
   const n = lengthWithoutPrints(events.slice(0, audit.n));
   const context = new StoryContext(cluster, servers, traits, { events, requests, label: `audit_${n}` });
@@ -38,10 +38,10 @@ export async function playAudit(
   }
   if (servers.length < SERVERS_MIN && !(traits.race && audit.names.every((name) => name === "stalls"))) return;
   cluster.rng.restart(0, audit.draw);
-  endCutOffClients(cluster, events);
+  crashCutOffClients(cluster, events);
   for (const name of audit.names) {
     const story = storyNamed(name);
-    cluster.step(stepOf(name));
+    cluster.step(phaseNameOf(name));
     // A program need not save anything before the lab part on persistence, whatever a token says.
     if (traits.survivesCrashes || !story.needs?.includes("survivesCrashes")) await playStory(context, story);
   }
@@ -52,7 +52,7 @@ export function replicatedGroups(groups: readonly Group[]): Group[] {
   return groups.filter(({ isPlain, servers }) => !isPlain && servers.length >= SERVERS_MIN);
 }
 
-function serversOf({ groups, servers }: ClusterEngine, audit: AnyAudit): readonly NodeId[] | undefined {
+function findTargetServers({ groups, servers }: ClusterEngine, audit: AnyAudit): readonly NodeId[] | undefined {
   if (groups === undefined) return servers;
   if (audit.kind !== "continuation")
     return groups.find((group) => !group.isPlain && group.servers.includes(audit.members[0]))?.servers;
@@ -64,24 +64,24 @@ function serversOf({ groups, servers }: ClusterEngine, audit: AnyAudit): readonl
  * Crashes the shard controllers that are cut off. A story restores all links, which would reconnect them, but a lab may
  * promise students that a cut-off controller never comes back.
  */
-function endCutOffClients(cluster: ClusterEngine, events: readonly TraceEvent[]): void {
+function crashCutOffClients(cluster: ClusterEngine, events: readonly TraceEvent[]): void {
   for (const { server: client } of new Operations(events).open("other clients"))
     if (!cluster.servers.some((id) => cluster.network.links.isOpen(client, id))) cluster.crash(client);
 }
 
 /** Returns the audit without the stories that haven't started within these events. */
-export function begunIn(events: readonly TraceEvent[], audit: ContinuationAudit): ContinuationAudit {
-  return { ...audit, names: audit.names.slice(0, Math.max(1, startsIn(events, audit).length)) };
+export function withStartedStories(events: readonly TraceEvent[], audit: ContinuationAudit): ContinuationAudit {
+  return { ...audit, names: audit.names.slice(0, Math.max(1, findStoryStarts(events, audit).length)) };
 }
 
 /** Returns the numbers of the events at which the audit's stories start. */
-export function startsIn(events: readonly TraceEvent[], { names }: ContinuationAudit): number[] {
-  const steps = new Set(names.map(stepOf));
+export function findStoryStarts(events: readonly TraceEvent[], { names }: ContinuationAudit): number[] {
+  const phaseNames = new Set(names.map(phaseNameOf));
   return withoutTimers(events)
-    .filter((event) => event.kind === "step" && steps.has(event.text))
+    .filter((event) => event.kind === "step" && phaseNames.has(event.text))
     .map(({ n }) => n);
 }
 
-function stepOf(name: string): string {
+function phaseNameOf(name: string): string {
   return `audit: ${storyNamed(name).summary}`;
 }

@@ -8,14 +8,14 @@ import { StringDecoder } from "node:string_decoder";
 const CHUNK_BYTES = 65_536;
 
 /** Yields the lines of a pipe until the other end closes. */
-export function* linesOf(fd: number): Generator<string> {
+export function* readLines(fd: number): Generator<string> {
   const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
   const decoder = new StringDecoder("utf8");
-  let begun = "";
+  let partialLine = "";
   for (let bytes = readSync(fd, chunk); bytes > 0; bytes = readSync(fd, chunk)) {
     const lines = decoder.write(chunk.subarray(0, bytes)).split("\n");
-    lines[0] = begun + lines[0];
-    begun = lines.pop()!;
+    lines[0] = partialLine + lines[0];
+    partialLine = lines.pop()!;
     yield* lines;
   }
 }

@@ -4,7 +4,7 @@ import { LoadedProgram } from "../../engine/runtime/realm";
 import { findScenario } from "../../course/registry";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "./child-messages";
 import { runOnce } from "../run-once";
-import { InvalidMessage, messageFrom } from "./checked-answer";
+import { InvalidMessage, parseChildMessage } from "./checked-answer";
 
 const REQUEST: RunRequest = { lab: "2a", scenario: "lone-server", seed: 3, edits: "", trace: "always" };
 
@@ -18,7 +18,7 @@ beforeAll(async () => {
 /** Parses a reply that contains `trace`. The hash is correct unless `traceHash` overrides it. */
 function read(trace: string, traceHash = createHash("sha256").update(trace).digest("hex")) {
   const outcome = { ...reply.outcome, traceHash };
-  return messageFrom(JSON.stringify({ kind: "reply", reply: { outcome, trace }, residentMb: 1 }), REQUEST);
+  return parseChildMessage(JSON.stringify({ kind: "reply", reply: { outcome, trace }, residentMb: 1 }), REQUEST);
 }
 
 test("an unmodified trace is accepted", () => {
@@ -50,7 +50,7 @@ test.each<[string, true | undefined, boolean]>([
   const violation = verdict === "fail" ? reply.outcome.violation : undefined;
   const outcome = { ...reply.outcome, verdict, violation, traceHash: "" };
   const text = JSON.stringify({ kind: "reply", reply: { outcome }, residentMb: 1 });
-  const reading = () => messageFrom(text, { ...REQUEST, skipsHash });
+  const reading = () => parseChildMessage(text, { ...REQUEST, skipsHash });
   if (isBelieved) expect(reading()).toMatchObject({ reply: { outcome: { verdict } } });
   else expect(reading).toThrow("traceHash is not a hash");
 });
@@ -66,7 +66,7 @@ test.each<[string, true | undefined, string, boolean]>([
 ])("%s", (_, followsUp, edits, isBelieved) => {
   const outcome = { ...reply.outcome, edits, token: `2a/lone-server/3+${edits}` };
   const text = JSON.stringify({ kind: "reply", reply: { outcome }, residentMb: 1 });
-  const reading = () => messageFrom(text, { ...REQUEST, followUpPlan: followsUp && QUICK_FOLLOW_UPS });
+  const reading = () => parseChildMessage(text, { ...REQUEST, followUpPlan: followsUp && QUICK_FOLLOW_UPS });
   if (isBelieved) expect(reading()).toMatchObject({ reply: { outcome: { edits } } });
   else expect(reading).toThrow("the reply is not for the run 2a/lone-server/3");
 });

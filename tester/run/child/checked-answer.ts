@@ -6,7 +6,7 @@
  */
 import * as z from "zod";
 import { sha256 } from "../../base/platform/sha256";
-import { parsedJson } from "../../base/text/json";
+import { tryParseJson } from "../../base/text/json";
 import { count, list, text, texts } from "../../engine/trace/bounded";
 import type { Inspected } from "../../engine/trace/inspected";
 import { Trace } from "../../engine/trace/trace";
@@ -85,7 +85,7 @@ const message = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("busy"), busy: busyNode.optional() }),
 ]) satisfies z.ZodType<FromChild | Notice>;
 
-const location = z.object({
+const positionReport = z.object({
   server: z.int().min(-1),
   atUs: count,
   frames: texts.optional(),
@@ -93,7 +93,7 @@ const location = z.object({
 }) satisfies z.ZodType<PositionReport>;
 
 /** Maps each optional field of a reply to the request field that asks for it. */
-const ASKED_BY = {
+const REQUESTED_BY = {
   choices: "choices",
   played: "candidate",
   runSize: "runSize",
@@ -104,43 +104,43 @@ const ASKED_BY = {
 } as const;
 
 /** Whether an outcome, or a trace's first event, names the requested run. */
-function isOf(request: RunName, run: RunName): boolean {
+function isSameRun(request: RunName, run: RunName): boolean {
   const names = ["lab", "scenario", "seed", "edits"] as const;
   return names.every((name) => run[name] === request[name]);
 }
 
-function checkReply(request: RunRequest, { outcome, trace, ...added }: RunReply): void {
+function checkReply(request: RunRequest, { outcome, trace, ...extras }: RunReply): void {
   const { verdict, violation, traceHash } = outcome;
-  const isSkipped = (request.candidate || (request.skipsHash && verdict === "pass")) && traceHash === "";
-  if (!isSkipped && !/^[0-9a-f]{64}$/.test(traceHash)) throw new InvalidMessage("traceHash is not a hash");
+  const isHashSkipped = (request.candidate || (request.skipsHash && verdict === "pass")) && traceHash === "";
+  if (!isHashSkipped && !/^[0-9a-f]{64}$/.test(traceHash)) throw new InvalidMessage("traceHash is not a hash");
   const isBroken = verdict === "fail" || verdict === "not-started";
   if (isBroken !== (violation !== undefined)) throw new InvalidMessage("verdict and violation contradict each other");
   if (trace !== undefined && request.trace === "never") throw new InvalidMessage("the reply has an unrequested trace");
-  for (const [name, option] of Object.entries(ASKED_BY) as [keyof typeof ASKED_BY, keyof RunRequest][]) {
-    if (added[name] !== undefined && request[option] === undefined)
+  for (const [name, option] of Object.entries(REQUESTED_BY) as [keyof typeof REQUESTED_BY, keyof RunRequest][]) {
+    if (extras[name] !== undefined && request[option] === undefined)
       throw new InvalidMessage(`the reply has unrequested ${name}`);
   }
   if (trace !== undefined) checkTrace(trace, outcome, request);
-  if (added.beginning !== undefined) eventsOfRun(added.beginning, request);
+  if (extras.beginning !== undefined) parseRunEvents(extras.beginning, request);
 }
 
 /** Checks that a trace is well formed and belongs to the run, so that pages and the diagnosis can trust it. */
 function checkTrace(jsonl: string, { traceHash, violation }: RunOutcome, request: RunRequest): void {
   if (sha256([jsonl]) !== traceHash) throw new InvalidMessage("the trace doesn't match its hash");
-  const events = eventsOfRun(jsonl, request);
+  const events = parseRunEvents(jsonl, request);
   if (violation !== undefined && violation.n >= events.length)
     throw new InvalidMessage("the trace ends before the violation");
 }
 
-function eventsOfRun(jsonl: string, request: RunRequest): Trace["events"] {
-  const { events, isMigrated } = parsedTrace(jsonl);
+function parseRunEvents(jsonl: string, request: RunRequest): Trace["events"] {
+  const { events, isMigrated } = parseTrace(jsonl);
   if (isMigrated) throw new InvalidMessage("the trace has an older format");
   const [run] = events;
-  if (run?.kind !== "run" || !isOf(request, run)) throw new InvalidMessage("the trace belongs to another run");
+  if (run?.kind !== "run" || !isSameRun(request, run)) throw new InvalidMessage("the trace belongs to another run");
   return events;
 }
 
-function parsedTrace(jsonl: string): Trace {
+function parseTrace(jsonl: string): Trace {
   try {
     return Trace.parse(jsonl);
   } catch (error) {
@@ -149,27 +149,27 @@ function parsedTrace(jsonl: string): Trace {
 }
 
 /** Parses a child's reply to `request`. @throws InvalidMessage */
-export function messageFrom(line: string, request: RunRequest): FromChild | Notice {
-  const json = parsedJson(line);
+export function parseChildMessage(line: string, request: RunRequest): FromChild | Notice {
+  const json = tryParseJson(line);
   if (json === undefined) throw new InvalidMessage("a message isn't valid JSON");
   const { data, error } = message.safeParse(json);
   if (error !== undefined) {
     const [{ path, message: complaint }] = error.issues;
     throw new InvalidMessage(`${["message", ...path].join(".")}: ${complaint}`);
   }
-  if (data.kind === "follow-up" && !(request.followUpPlan && areEdits(data.edits)))
+  if (data.kind === "follow-up" && !(request.followUpPlan && areValidEdits(data.edits)))
     throw new InvalidMessage("it started an unrequested follow-up run");
   if (data.kind !== "reply") return data;
   const { outcome } = data.reply;
-  const isFollowUp = request.followUpPlan && outcome.verdict !== "pass" && areEdits(outcome.edits);
+  const isFollowUp = request.followUpPlan && outcome.verdict !== "pass" && areValidEdits(outcome.edits);
   const answered = isFollowUp ? { ...request, edits: outcome.edits } : request;
-  if (outcome.token !== tokenOf(answered) || !isOf(answered, outcome))
+  if (outcome.token !== tokenOf(answered) || !isSameRun(answered, outcome))
     throw new InvalidMessage(`the reply is not for the run ${tokenOf(request)}`);
   checkReply(answered, data.reply);
   return data;
 }
 
-function areEdits(edits: string): boolean {
+function areValidEdits(edits: string): boolean {
   try {
     checkEdits(edits);
     return true;
@@ -179,6 +179,6 @@ function areEdits(edits: string): boolean {
 }
 
 /** Returns undefined if the report is invalid. */
-export function positionReportFrom(line: string): PositionReport | undefined {
-  return location.safeParse(parsedJson(line)).data;
+export function parsePositionReport(line: string): PositionReport | undefined {
+  return positionReport.safeParse(tryParseJson(line)).data;
 }

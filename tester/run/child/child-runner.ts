@@ -14,11 +14,11 @@ import { MESSAGE_FD, MESSAGE_MAX_BYTES, POSITION_FD, POSITION_MAX_BYTES } from "
 import type { Mode, RunReply, RunRequest, PositionReport, ToChild } from "./child-messages";
 import { Meter } from "../sandbox/meter";
 import { runCommand } from "../sandbox/child-command";
-import { launchOf } from "../sandbox/launch";
-import { endInWords, isFromOutside, signalOf, type ProcessEnd } from "../sandbox/process-end";
+import { buildChildLaunch } from "../sandbox/launch";
+import { describeProcessEnd, isFromOutside, signalOf, type ProcessEnd } from "../sandbox/process-end";
 import { ProcessGroup } from "../sandbox/process-group";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
-import { InvalidMessage, messageFrom, positionReportFrom } from "./checked-answer";
+import { InvalidMessage, parseChildMessage, parsePositionReport } from "./checked-answer";
 import type { BusyNode } from "../busy-node";
 import type { Wait } from "./long-wait";
 import { HangDetector, HANG_REASON } from "../sandbox/hang-detector";
@@ -48,7 +48,7 @@ type RunEnding =
 /** Matches V8's output when it aborts for lack of memory. */
 const OUT_OF_HEAP = /out of memory|Reached heap limit|invalid size error|bad_alloc/;
 /** The number of characters to keep from the end of a child's standard error. */
-const PRINTED_MAX = 16_384;
+const STDERR_MAX = 16_384;
 /** A run counts as stuck if a single event has used this fraction of the run's CPU limit. */
 const STUCK_SHARE = 0.5;
 
@@ -64,7 +64,7 @@ const SILENT_MS_MAX = 3_000;
 /** Each follow-up gets a fresh CPU limit, so their number must be capped too. A normal request has a few dozen. */
 const FOLLOW_UPS_MAX = 10_000;
 
-const NOWHERE: PositionReport = { server: -1, atUs: 0, goesOn: true };
+const UNKNOWN_POSITION: PositionReport = { server: -1, atUs: 0, goesOn: true };
 
 type ChildKillReason = "cpu" | "memory" | "stopped" | "distrusted" | "hung";
 
@@ -82,7 +82,7 @@ export interface ChildRunnerOptions {
  */
 export class ChildRunner {
   /** The child's resident memory at its last reply. */
-  private keptMb = 0;
+  private residentAtReplyMb = 0;
   private readonly group: ProcessGroup;
   private readonly timer: NodeJS.Timeout;
   private readonly confinement: Confinement;
@@ -91,14 +91,14 @@ export class ChildRunner {
   private followUp: FollowUp | undefined;
   private onFollowUp: ((edits: string) => void) | undefined;
   private settle: ((ending: ChildEnding) => void) | undefined;
-  private printed = "";
+  private stderr = "";
   private location: PositionReport | undefined;
   /** The run's CPU time when the watchdog last saw a new position report. */
   private positionChangedAtMs = 0;
-  private lastSeen: PositionReport | undefined;
+  private lastCheckedLocation: PositionReport | undefined;
   /** Why we are killing the child. */
-  private verdict: ChildKillReason | undefined;
-  private complaint = "";
+  private killReason: ChildKillReason | undefined;
+  private rejectionReason = "";
   private meter = new Meter();
   /** The current run's CPU time at the last watchdog check. */
   private runMs = 0;
@@ -120,7 +120,7 @@ export class ChildRunner {
   ) {
     this.confinement = confinement;
     this.cpuLimitMs = cpuLimitMs;
-    const launch = launchOf(runCommand(kit, [mode], confinement.limits), confinement.sandbox);
+    const launch = buildChildLaunch(runCommand(kit, [mode], confinement.limits), confinement.sandbox);
     this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe", "pipe", mode === "plain" ? "ignore" : "pipe"]);
     void this.group.ended.then((end) => this.onGone(end));
     // A process that failed to start has no pipes. `onGone` reports the failure.
@@ -142,8 +142,8 @@ export class ChildRunner {
   }
 
   /** Whether the child can accept another run. */
-  get isFit(): boolean {
-    return !this.isGone && this.keptMb <= this.confinement.limits.retireMb && this.verdict === undefined;
+  get isReusable(): boolean {
+    return !this.isGone && this.residentAtReplyMb <= this.confinement.limits.retireMb && this.killReason === undefined;
   }
 
   /** The request that the child is working on, if any. */
@@ -164,7 +164,7 @@ export class ChildRunner {
   /** @param onFollowUp called as each audit or walk begins */
   run(request: RunRequest, onFollowUp?: (edits: string) => void): Promise<ChildEnding> {
     return new Promise((resolve) => {
-      if (this.isGone) return resolve({ kind: "killed", how: this.printed.trim() || "it had already exited" });
+      if (this.isGone) return resolve({ kind: "killed", how: this.stderr.trim() || "it had already exited" });
       this.settle = resolve;
       // Add the program's protocol, because the child's reply names it and is checked against this request.
       this.request = { protocol: this.program!.protocol, ...request };
@@ -188,7 +188,7 @@ export class ChildRunner {
 
   private beginFollowUp(edits: string): void {
     // A child that is being killed may still send messages.
-    if (this.verdict !== undefined) return;
+    if (this.killReason !== undefined) return;
     this.followUp = { edits, number: (this.followUp?.number ?? 0) + 1 };
     if (this.followUp.number > FOLLOW_UPS_MAX) this.reject("it started too many follow-up runs");
     this.onFollowUp?.(edits);
@@ -199,13 +199,13 @@ export class ChildRunner {
     this.end("stopped");
   }
 
-  private end(verdict: ChildKillReason): void {
-    this.verdict ??= verdict;
+  private end(killReason: ChildKillReason): void {
+    this.killReason ??= killReason;
     if (!this.isGone) this.group.kill();
   }
 
-  private reject(complaint: string): void {
-    this.complaint ||= complaint;
+  private reject(rejectionReason: string): void {
+    this.rejectionReason ||= rejectionReason;
     this.end("distrusted");
   }
 
@@ -213,13 +213,13 @@ export class ChildRunner {
     const { group } = this;
     group.pipe<Readable>(2).setEncoding("utf8");
     group.pipe<Readable>(2).on("data", (text: string) => {
-      this.printed = (this.printed + text).slice(-PRINTED_MAX);
+      this.stderr = (this.stderr + text).slice(-STDERR_MAX);
     });
-    const tooLong = (): void => this.reject("it sent a message that is too long");
-    readLines(group.pipe(MESSAGE_FD), MESSAGE_MAX_BYTES, (line) => this.onMessage(line), tooLong);
+    const onTooLong = (): void => this.reject("it sent a message that is too long");
+    readLines(group.pipe(MESSAGE_FD), MESSAGE_MAX_BYTES, (line) => this.onMessage(line), onTooLong);
     if (this.mode === "plain") return;
-    const onPosition = (line: string): void => void (this.location = positionReportFrom(line) ?? this.location);
-    readLines(group.pipe(POSITION_FD), POSITION_MAX_BYTES, onPosition, tooLong);
+    const onPosition = (line: string): void => void (this.location = parsePositionReport(line) ?? this.location);
+    readLines(group.pipe(POSITION_FD), POSITION_MAX_BYTES, onPosition, onTooLong);
   }
 
   private send(message: ToChild): void {
@@ -231,7 +231,7 @@ export class ChildRunner {
   private onMessage(line: string): void {
     if (this.request === undefined) return this.reject("it sent a reply without a request");
     try {
-      const message = messageFrom(line, this.request);
+      const message = parseChildMessage(line, this.request);
       if (message.kind === "follow-up") return this.beginFollowUp(message.edits);
       if (message.kind === "progress") {
         this.extensions++;
@@ -241,7 +241,7 @@ export class ChildRunner {
         this.lastBusy = { busy: message.busy, runMs: this.runMs };
         return;
       }
-      if (message.kind === "reply") this.keptMb = message.residentMb;
+      if (message.kind === "reply") this.residentAtReplyMb = message.residentMb;
       this.finish(message);
     } catch (error) {
       if (!(error instanceof InvalidMessage)) throw error;
@@ -252,14 +252,14 @@ export class ChildRunner {
   private onGone(end: ProcessEnd): void {
     this.isGone = true;
     clearInterval(this.timer);
-    const { printed, verdict, complaint, runMs: cpuMs } = this;
+    const { stderr, killReason, rejectionReason, runMs: cpuMs } = this;
     const location = this.position();
-    if (verdict === "stopped") this.finish({ kind: "stopped" });
-    else if (verdict === "distrusted") this.finish({ kind: "died", how: complaint });
-    else if (verdict === "hung") this.finish({ kind: "killed", how: HANG_REASON });
-    else if (verdict !== undefined) this.finish({ kind: verdict, location, cpuMs });
-    else if (OUT_OF_HEAP.test(printed) || this.isTooLarge(end)) this.finish({ kind: "memory", location, cpuMs });
-    else this.finish(this.crashEnding(end));
+    if (killReason === "stopped") this.finish({ kind: "stopped" });
+    else if (killReason === "distrusted") this.finish({ kind: "died", how: rejectionReason });
+    else if (killReason === "hung") this.finish({ kind: "killed", how: HANG_REASON });
+    else if (killReason !== undefined) this.finish({ kind: killReason, location, cpuMs });
+    else if (OUT_OF_HEAP.test(stderr) || this.isTooLarge(end)) this.finish({ kind: "memory", location, cpuMs });
+    else this.finish(this.describeCrash(end));
   }
 
   /**
@@ -270,16 +270,16 @@ export class ChildRunner {
     return signalOf(end) === "SIGKILL" && this.residentMb > this.confinement.limits.memoryMb * LARGE_SHARE;
   }
 
-  private crashEnding(end: ProcessEnd): RunEnding {
-    const said = this.printed.trim();
-    const how = `${endInWords(end)}${said === "" ? "" : `: ${said}`}`;
+  private describeCrash(end: ProcessEnd): RunEnding {
+    const output = this.stderr.trim();
+    const how = `${describeProcessEnd(end)}${output === "" ? "" : `: ${output}`}`;
     return { kind: isFromOutside(end) ? "killed" : "died", how };
   }
 
   private position(): PositionReport | undefined {
     if (this.mode === "announced") return this.findStuckPosition();
-    const showsAllocation = this.verdict !== "cpu" && this.location?.frames !== undefined;
-    return this.extensions > 0 && this.location?.goesOn && !showsAllocation ? NOWHERE : this.location;
+    const showsAllocation = this.killReason !== "cpu" && this.location?.frames !== undefined;
+    return this.extensions > 0 && this.location?.goesOn && !showsAllocation ? UNKNOWN_POSITION : this.location;
   }
 
   /**
@@ -287,8 +287,8 @@ export class ChildRunner {
    * point at which a slow run is stopped depends on the machine, and any of the servers may have used up the memory.
    */
   private findStuckPosition(): PositionReport {
-    const isStuck = this.verdict === "cpu" && this.positionChangedAtMs < this.allowedMs * STUCK_SHARE;
-    return isStuck && this.location !== undefined ? this.location : NOWHERE;
+    const isStuck = this.killReason === "cpu" && this.positionChangedAtMs < this.allowedMs * STUCK_SHARE;
+    return isStuck && this.location !== undefined ? this.location : UNKNOWN_POSITION;
   }
 
   private finish(ending: RunEnding): void {
@@ -301,12 +301,12 @@ export class ChildRunner {
   /** The watchdog's periodic check. CPU time used before the first check (at most one interval) isn't counted. */
   private checkLimits(): void {
     if (this.settle === undefined) return;
-    const usage = this.meter.look(this.group.worker);
+    const usage = this.meter.sample(this.group.worker);
     // A process that has just exited reports no memory.
     this.residentMb = usage.residentMb || this.residentMb;
     this.runMs = usage.cpuMs;
-    if (this.location !== this.lastSeen) {
-      this.lastSeen = this.location;
+    if (this.location !== this.lastCheckedLocation) {
+      this.lastCheckedLocation = this.location;
       this.positionChangedAtMs = this.runMs;
     }
     if (this.runMs > this.allowedMs) this.end("cpu");

@@ -18,7 +18,7 @@ const LONG_WAIT_MS = 2_000;
 const INTERVAL_MS = 500;
 
 /** Prefers a recording, because the report can't be printed until it ends, whatever else is running. */
-function longestOf(waits: readonly Wait[]): Wait | undefined {
+function findLongest(waits: readonly Wait[]): Wait | undefined {
   const long = waits.filter(({ waitedMs }) => waitedMs >= LONG_WAIT_MS).sort((a, b) => b.waitedMs - a.waitedMs);
   return long.find(({ stage }) => stage === "recording") ?? long.at(0);
 }
@@ -29,7 +29,7 @@ export async function withLongWaits<Result>(
   waits: () => readonly Wait[],
   report: (wait: Wait | undefined) => void,
 ): Promise<Result> {
-  const timer = setInterval(() => report(longestOf(waits())), INTERVAL_MS);
+  const timer = setInterval(() => report(findLongest(waits())), INTERVAL_MS);
   try {
     return await work;
   } finally {

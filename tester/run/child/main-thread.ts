@@ -12,7 +12,7 @@ export class MainThread {
    * isn't.
    */
   private readonly scripts = new Set<string>();
-  private answer: ((places: PausedPosition[]) => void) | undefined;
+  private onSample: ((places: PausedPosition[]) => void) | undefined;
 
   /** @param script the name of the script to report positions in */
   constructor(script: string) {
@@ -28,12 +28,12 @@ export class MainThread {
    * Returns the script's stack frames, innermost first. If the script isn't running, waits until it is. Empty if the
    * thread can't be paused.
    */
-  look(): Promise<PausedPosition[]> {
+  sample(): Promise<PausedPosition[]> {
     return new Promise((resolve) => {
-      const timer = setTimeout(() => this.answer?.([]), SAMPLE_LIMIT_MS);
-      this.answer = (places) => {
+      const timer = setTimeout(() => this.onSample?.([]), SAMPLE_LIMIT_MS);
+      this.onSample = (places) => {
         clearTimeout(timer);
-        this.answer = undefined;
+        this.onSample = undefined;
         resolve(places);
       };
       this.session.post("Debugger.pause");
@@ -54,15 +54,15 @@ export class MainThread {
    * time.
    */
   private onPaused(frames: Debugger.CallFrame[]): void {
-    const places = this.placesOf(frames);
-    if (this.answer !== undefined && places.length === 0) return this.session.post("Debugger.stepInto");
+    const places = this.positionsOf(frames);
+    if (this.onSample !== undefined && places.length === 0) return this.session.post("Debugger.stepInto");
     // Answer only after the thread has resumed. If the next pause were requested any earlier, the request would be
     // lost.
-    this.session.once("Debugger.resumed", () => this.answer?.(places));
+    this.session.once("Debugger.resumed", () => this.onSample?.(places));
     this.session.post("Debugger.resume");
   }
 
-  private placesOf(frames: Debugger.CallFrame[]): PausedPosition[] {
+  private positionsOf(frames: Debugger.CallFrame[]): PausedPosition[] {
     return frames
       .filter(({ location }) => this.scripts.has(location.scriptId))
       .map(({ functionName, location, functionLocation }) => ({

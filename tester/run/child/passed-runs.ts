@@ -9,7 +9,7 @@ import type { HeldRun, RunHolder } from "../handle-request";
 
 /** The share of the heap's limit that held traces may take. Most of it goes to the logs that servers have saved. */
 const HELD_SHARE_MAX = 0.35;
-const BYTES_AN_EVENT = 120;
+const BYTES_PER_EVENT = 120;
 
 /** Once this share of the heap's limit is in use, the cache is emptied to make room for the current run. */
 const HEAP_SHARE_MAX = 0.6;
@@ -25,7 +25,7 @@ export class PassedRuns implements RunHolder {
 
   hold(key: string, held: HeldRun): void {
     const { events } = held.run.whole ?? held.run.trace;
-    const bytes = sumBy(events, (event) => BYTES_AN_EVENT + textLengthOf(event));
+    const bytes = sumBy(events, (event) => BYTES_PER_EVENT + textLengthOf(event));
     if (bytes + sumBy([...this.runs.values()], (each) => each.bytes) <= this.bytesMax)
       this.runs.set(key, { ...held, bytes });
   }

@@ -26,7 +26,7 @@ function isBefore(a: PausedPosition, b: PausedPosition): boolean {
  * position sampled in its function. Frames are listed innermost first, so the first one returned is the function that
  * loops.
  */
-export function commonFrames(stacks: readonly PausedPosition[][]): string[] {
+export function findCommonFrames(stacks: readonly PausedPosition[][]): string[] {
   if (stacks.length === 0) return [];
   const outermostFirst = stacks.map((stack) => [...stack].reverse());
   const [first, ...others] = outermostFirst;

@@ -17,12 +17,18 @@ import { Positions } from "../../engine/runtime/source-map";
 import { languageOf } from "../../submission/languages";
 import { tokenOf } from "../../course/token";
 import { familyOf } from "../audit/family";
-import { isFailure, passesChecked } from "../../score/run";
+import { isFailure, passesCheckedLaws } from "../../score/run";
 import { withUnfinishedAudit } from "../audit/stall-warnings";
 import { CONTROL_REQUEST } from "../control/scenario";
 import { GivenUp, KitFault } from "../../base/fault";
 import type { Mode, RunReply, RunRequest } from "./child-messages";
-import { crashedOutcome, isEndedFromOutside, runawayOutcome, unknownOutcome, unloadableOutcome } from "./runaway";
+import {
+  makeCrashedOutcome,
+  isEndedFromOutside,
+  makeRunawayOutcome,
+  makeUnknownOutcome,
+  makeUnloadableOutcome,
+} from "./runaway";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
 import { ChildRunner, type ChildEnding } from "./child-runner";
 import { takeChild, type SpareChildren } from "./spare-children";
@@ -36,7 +42,7 @@ type LimitEnding = Extract<ChildEnding, { kind: "cpu" | "memory" }>;
 /** A run that got no reply. */
 type NoReply = Extract<ChildEnding, { kind: "fault" | "died" | "killed" }>;
 
-function isFailed(ending: ChildEnding): ending is NoReply {
+function isNoReply(ending: ChildEnding): ending is NoReply {
   return ending.kind === "fault" || ending.kind === "died" || ending.kind === "killed";
 }
 
@@ -49,7 +55,7 @@ function withoutFollowUps(request: RunRequest): RunRequest {
 }
 
 /** Returns a request that repeats only the run that was executing when the original request ended. */
-function runOf(request: RunRequest, { followUp }: ChildEnding): RunRequest {
+function requestForEndedRun(request: RunRequest, { followUp }: ChildEnding): RunRequest {
   return withoutFollowUps({ ...request, edits: followUp?.edits ?? request.edits });
 }
 
@@ -62,18 +68,18 @@ function wasStalling({ edits }: RunRequest, { followUp }: ChildEnding): boolean 
 }
 
 /** If the request ended during a follow-up run, records that run's number and family in the outcome. */
-function endedIn({ followUp }: ChildEnding, reply: RunReply): RunReply {
+function withEndedFollowUp({ followUp }: ChildEnding, reply: RunReply): RunReply {
   if (followUp === undefined) return reply;
   const failed = isFailure(reply.outcome) && { failedFamilies: [familyOf(followUp.edits)] };
   return { ...reply, outcome: { ...reply.outcome, followUps: followUp.number, ...failed } };
 }
 
 /** Returns the worse of a killed follow-up and those before it, with the families of both. */
-function withEarlier(killed: RunReply, earlier: RunReply): RunReply {
+function mergeWithEarlier(killed: RunReply, earlier: RunReply): RunReply {
   const failed = [earlier, killed].filter(({ outcome }) => outcome.verdict !== "pass");
   const families = failed.flatMap(({ outcome }) => outcome.failedFamilies ?? []);
-  const shown = worstOf(failed) ?? killed;
-  return { ...shown, outcome: { ...shown.outcome, failedFamilies: [...new Set(families)] } };
+  const worst = worstOf(failed) ?? killed;
+  return { ...worst, outcome: { ...worst.outcome, failedFamilies: [...new Set(families)] } };
 }
 
 /** Runs one submission in up to `jobs` child processes, which are reused between runs. */
@@ -84,7 +90,7 @@ export class Pool implements Runner {
   private readonly all = new Set<ChildRunner>();
   /** The child that holds each run whose audits and walks are still to come, by token. */
   private readonly holders = new Map<string, ChildRunner>();
-  private besides: Pool[] = [];
+  private siblings: Pool[] = [];
   isClosed = false;
   /** Whether the last run exceeded a limit even in a fresh child. If so, the next one probably will too. */
   private lastWasOverLimit = false;
@@ -115,20 +121,20 @@ export class Pool implements Runner {
   beside(): Pool {
     const { isShared } = this;
     const pool = new Pool(this.program, this.limit, this.confinement, this.kit, this.spare);
-    this.besides = [...this.besides.filter(({ isClosed }) => !isClosed), pool];
+    this.siblings = [...this.siblings.filter(({ isClosed }) => !isClosed), pool];
     return Object.assign(pool, { isShared });
   }
 
   /** The requests that this pool and its siblings are working on. */
   get waits(): Wait[] {
-    return [...[...this.all].flatMap(({ wait }) => wait ?? []), ...this.besides.flatMap(({ waits }) => waits)];
+    return [...[...this.all].flatMap(({ wait }) => wait ?? []), ...this.siblings.flatMap(({ waits }) => waits)];
   }
 
-  run(request: RunRequest, begins?: () => void): Promise<RunReply> {
+  run(request: RunRequest, onStart?: () => void): Promise<RunReply> {
     return this.limit(async () => {
       if (this.isClosed) throw new GivenUp();
-      begins?.();
-      return this.judge({ ...request, protocol: this.program.protocol });
+      onStart?.();
+      return this.execute({ ...request, protocol: this.program.protocol });
     });
   }
 
@@ -138,13 +144,13 @@ export class Pool implements Runner {
     this.all.clear();
   }
 
-  private async judge(request: RunRequest): Promise<RunReply> {
+  private async execute(request: RunRequest): Promise<RunReply> {
     if (this.lastWasOverLimit) {
-      const first = await this.alone(withoutFollowUps(request));
-      if (!request.followUpPlan || !passesChecked(first.outcome)) return first;
+      const first = await this.runMonitored(withoutFollowUps(request));
+      if (!request.followUpPlan || !passesCheckedLaws(first.outcome)) return first;
     }
     if (this.isShared) {
-      const reply = await this.inSharedRealms(request);
+      const reply = await this.runInSharedRealms(request);
       if (reply !== undefined) {
         this.hasSharedResults = true;
         return reply;
@@ -152,49 +158,57 @@ export class Pool implements Runner {
       this.isShared = false;
     }
     const ending = await this.attempt(request);
-    return isOverLimit(ending) ? this.repeatAlone(request, ending) : this.replyOf(request, ending);
+    return isOverLimit(ending) ? this.repeatAlone(request, ending) : this.resolveEnding(request, ending);
   }
 
   /** Returns undefined if the request goes wrong in a way that shared realms may have caused. */
-  private async inSharedRealms(request: RunRequest): Promise<RunReply | undefined> {
+  private async runInSharedRealms(request: RunRequest): Promise<RunReply | undefined> {
     const ending = await this.attempt({ ...request, isShared: true });
-    if (isFailed(ending)) return undefined;
-    if (!isOverLimit(ending)) return this.replyOf(request, ending);
-    const fresh = await this.alone(runOf(request, ending), ending);
-    return isEndedFromOutside(fresh.outcome) ? this.afterKill(request, ending, fresh) : undefined;
+    if (isNoReply(ending)) return undefined;
+    if (!isOverLimit(ending)) return this.resolveEnding(request, ending);
+    const fresh = await this.runMonitored(requestForEndedRun(request, ending), ending);
+    return isEndedFromOutside(fresh.outcome) ? this.recoverEarlierFailures(request, ending, fresh) : undefined;
   }
 
   /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */
   private async repeatAlone(request: RunRequest, ending: LimitEnding, failed?: NoReply): Promise<RunReply> {
-    if (wasStalling(request, ending)) return this.withoutStalls(request, ending);
-    return this.afterKill(request, ending, await this.alone(runOf(request, ending), ending, failed));
+    if (wasStalling(request, ending)) return this.runWithoutStalls(request, ending);
+    return this.recoverEarlierFailures(
+      request,
+      ending,
+      await this.runMonitored(requestForEndedRun(request, ending), ending, failed),
+    );
   }
 
   /**
    * When a child is killed during a follow-up, the failures of the earlier follow-ups are lost. This runs those again,
    * so that a submission can't hide a failure by hanging.
    */
-  private async afterKill(request: RunRequest, ending: ChildEnding, own: RunReply): Promise<RunReply> {
-    const reply = endedIn(ending, own);
+  private async recoverEarlierFailures(
+    request: RunRequest,
+    ending: ChildEnding,
+    killedReply: RunReply,
+  ): Promise<RunReply> {
+    const reply = withEndedFollowUp(ending, killedReply);
     const plan = request.followUpPlan;
     if (plan?.audits !== "all" || ending.followUp === undefined || !isFailure(reply.outcome)) return reply;
     const followUpPlan = { ...plan, stopsBefore: ending.followUp.number };
-    return withEarlier(reply, await this.judge({ ...request, followUpPlan }));
+    return mergeWithEarlier(reply, await this.execute({ ...request, followUpPlan }));
   }
 
   /** Returns the reply of the requested run alone, with a warning that its audit with stalls has no result. */
-  private async withoutStalls(request: RunRequest, ending: ChildEnding): Promise<RunReply> {
-    const reply = await this.alone(withoutFollowUps(request));
-    return { ...reply, outcome: withUnfinishedAudit(reply.outcome, tokenOf(runOf(request, ending))) };
+  private async runWithoutStalls(request: RunRequest, ending: ChildEnding): Promise<RunReply> {
+    const reply = await this.runMonitored(withoutFollowUps(request));
+    return { ...reply, outcome: withUnfinishedAudit(reply.outcome, tokenOf(requestForEndedRun(request, ending))) };
   }
 
   /** Returns the reply for a run that stayed within the limits. */
-  private async replyOf(request: RunRequest, ending: Exclude<ChildEnding, LimitEnding>): Promise<RunReply> {
+  private async resolveEnding(request: RunRequest, ending: Exclude<ChildEnding, LimitEnding>): Promise<RunReply> {
     switch (ending.kind) {
       case "reply":
         return ending.reply;
       case "unloadable":
-        return { outcome: unloadableOutcome(request, ending.text) };
+        return { outcome: makeUnloadableOutcome(request, ending.text) };
       case "stopped":
         throw new GivenUp();
       default:
@@ -208,7 +222,7 @@ export class Pool implements Runner {
     if (request.awaitsFollowUps) this.holders.set(tokenOf(request), runner);
     this.all.add(runner);
     const ending = await runner.run(request);
-    if (runner.isFit && ending.kind === "reply") this.keepIdle(runner);
+    if (runner.isReusable && ending.kind === "reply") this.keepIdle(runner);
     else this.stopChild(runner);
     return ending;
   }
@@ -222,7 +236,7 @@ export class Pool implements Runner {
     this.spare.put(runner);
   }
 
-  private async once(request: RunRequest, mode: Mode): Promise<ChildEnding> {
+  private async runInNewChild(request: RunRequest, mode: Mode): Promise<ChildEnding> {
     const runner = this.startChild(mode);
     const ending = await runner.run(request);
     this.stopChild(runner);
@@ -236,47 +250,50 @@ export class Pool implements Runner {
    * @param failed an earlier attempt that got no reply. If it is given and this attempt gets none either, there is no
    *   retry.
    */
-  private async alone(request: RunRequest, before?: LimitEnding, failed?: NoReply): Promise<RunReply> {
+  private async runMonitored(request: RunRequest, before?: LimitEnding, failed?: NoReply): Promise<RunReply> {
     const { sandbox, limits } = this.confinement;
     const language = languageOf(this.program);
-    const ending = await this.once(
+    const ending = await this.runInNewChild(
       request,
       sandbox.kind === "none" && language === undefined ? "watched" : "announced",
     );
     this.lastWasOverLimit = isOverLimit(ending);
     if (isOverLimit(ending)) {
-      const outcome = runawayOutcome(request, ending.kind, ending.location, this.positions, limits, language);
+      const outcome = makeRunawayOutcome(request, ending.kind, ending.location, this.positions, limits, language);
       return { outcome: { ...outcome, cpuMs: (before?.cpuMs ?? 0) + ending.cpuMs } };
     }
-    if (failed !== undefined && isFailed(ending)) return this.blameNoReply(request, failed, ending);
-    const reply = await this.replyOf(request, ending);
+    if (failed !== undefined && isNoReply(ending)) return this.blameNoReply(request, failed, ending);
+    const reply = await this.resolveEnding(request, ending);
     // Runs are deterministic, so a violation in the repeated run is real. But one of an unchecked law, or a harmless
     // one, doesn't explain why the limit was exceeded.
-    const isExplained = !passesChecked(reply.outcome) && !isHarmless(reply.outcome);
+    const isExplained = !passesCheckedLaws(reply.outcome) && !isHarmless(reply.outcome);
     if (before === undefined || isExplained) return reply;
-    return { outcome: unknownOutcome(before.kind, reply.outcome, language) };
+    return { outcome: makeUnknownOutcome(before.kind, reply.outcome, language) };
   }
 
   /** Retries a run that got no reply. There is only one retry. */
   private async retry(request: RunRequest, before: NoReply): Promise<RunReply> {
-    const ending = await this.once(request, "plain");
+    const ending = await this.runInNewChild(request, "plain");
     if (isOverLimit(ending)) return this.repeatAlone(request, ending, before);
-    return isFailed(ending) ? this.blameNoReply(request, before, ending) : this.replyOf(request, ending);
+    return isNoReply(ending) ? this.blameNoReply(request, before, ending) : this.resolveEnding(request, ending);
   }
 
   /** After two attempts without a reply, decides whether the kit, the machine or the submission is at fault. */
   private async blameNoReply(request: RunRequest, ...failed: readonly [NoReply, NoReply]): Promise<RunReply> {
     for (const each of failed) if (each.kind === "fault") throw new KitFault(each.text);
     const [before, last] = failed.map((each) => (each as Exclude<NoReply, { kind: "fault" }>).how);
-    const isOwn = failed.every(({ kind }) => kind === "died") && (await this.works());
+    const isSubmissionsFault = failed.every(({ kind }) => kind === "died") && (await this.canRunControl());
     if (this.isClosed) throw new GivenUp();
-    if (isOwn && wasStalling(request, failed[1])) return this.withoutStalls(request, failed[1]);
-    if (isOwn) return this.afterKill(request, failed[1], { outcome: crashedOutcome(runOf(request, failed[1]), last) });
+    if (isSubmissionsFault && wasStalling(request, failed[1])) return this.runWithoutStalls(request, failed[1]);
+    if (isSubmissionsFault)
+      return this.recoverEarlierFailures(request, failed[1], {
+        outcome: makeCrashedOutcome(requestForEndedRun(request, failed[1]), last),
+      });
     throw new KitFault(`a child process exited twice without replying (${before})`);
   }
 
   /** Whether a child can complete a run without the submission's code. If so, the submission caused the crashes. */
-  private async works(): Promise<boolean> {
+  private async canRunControl(): Promise<boolean> {
     const runner = this.startChild("plain", { ...this.program, script: "" });
     const { kind } = await runner.run(CONTROL_REQUEST);
     this.stopChild(runner);

@@ -9,7 +9,7 @@ import { RUN_CPU_LIMIT_MS, type Limits } from "../limits";
 import type { RunRequest, PositionReport } from "./child-messages";
 import type { RunOutcome, Verdict } from "../outcome";
 import { tokenOf } from "../../course/token";
-import { parseFrame, placeText } from "../../engine/trace/stack-frame";
+import { parseFrame, formatPlace } from "../../engine/trace/stack-frame";
 
 /** The limit that a run exceeded. The heap and total memory limits count as one, since either may be hit first. */
 export type ExceededLimit = "cpu" | "memory";
@@ -29,7 +29,7 @@ const EXPECTED: Readonly<Record<ExceededLimit, (limits: Limits, cpuSeconds: numb
   memory: ({ memoryMb, heapMb }) => `at most ${memoryMb} MB of memory, of which ${heapMb} MB are for objects`,
 };
 
-const OFTEN: Readonly<Record<ExceededLimit, string>> = {
+const COMMON_CAUSES: Readonly<Record<ExceededLimit, string>> = {
   cpu:
     "an endless loop. Virtual time doesn't advance while your code runs, so a loop that waits must " +
     "`await sleep(…)`; awaiting an already resolved promise isn't enough.",
@@ -73,10 +73,10 @@ function withoutColumn(frame: string): string {
 function placeOf(frames: readonly string[]): string {
   const top = parseFrame(frames.at(0));
   if (top === undefined) return "";
-  return top.name === undefined ? ` at ${placeText(top)}` : ` in ${top.name} (${placeText(top)})`;
+  return top.name === undefined ? ` at ${formatPlace(top)}` : ` in ${top.name} (${formatPlace(top)})`;
 }
 
-function sentence(
+function describeExcess(
   excess: ExceededLimit,
   location: PositionReport | undefined,
   frames: readonly string[],
@@ -93,7 +93,7 @@ function sentence(
 }
 
 /** Returns the outcome of a run that exceeded a limit again when repeated in a fresh, monitored child. */
-export function runawayOutcome(
+export function makeRunawayOutcome(
   request: RunRequest,
   excess: ExceededLimit,
   location: PositionReport | undefined,
@@ -112,10 +112,10 @@ export function runawayOutcome(
     n: 0,
     atUs: location?.atUs ?? 0,
     servers: location === undefined || location.server < 0 ? [] : [location.server],
-    what: sentence(excess, location, frames, cpuSeconds),
+    what: describeExcess(excess, location, frames, cpuSeconds),
     expected: EXPECTED[excess](limits, cpuSeconds),
     got: "more than that, also when the run was repeated",
-    often: language?.oftenRunsAway ?? OFTEN[excess],
+    often: language?.runawayCause ?? COMMON_CAUSES[excess],
     ...(isCauseUnknown && OUT_OF_TIME),
     frames,
   };
@@ -123,25 +123,25 @@ export function runawayOutcome(
 }
 
 /** Returns the outcome of a run that exceeded a limit only once. `rerun` is the outcome of its repeat. */
-export function unknownOutcome(excess: ExceededLimit, again: RunOutcome, language?: Language): RunOutcome {
+export function makeUnknownOutcome(excess: ExceededLimit, rerun: RunOutcome, language?: Language): RunOutcome {
   const what = excess === "cpu" ? `more than ${cpuSecondsOf(language)} s of CPU time` : "too much memory";
   const reason = `The run used ${what} once, but not when it was repeated on its own.`;
   // The repeated run may have broken unchecked laws, but a run without a verdict costs nothing.
-  const { violation, breaksSafety, failedFamilies, ...rest } = again;
+  const { violation, breaksSafety, failedFamilies, ...rest } = rerun;
   return { ...rest, verdict: "unknown", reason };
 }
 
 /** Returns the outcome of a run that failed because the JavaScript engine couldn't handle the submission. */
-function engineFailure(request: RunRequest, title: string, what: string, often: string): RunOutcome {
+function makeEngineFailure(request: RunRequest, title: string, what: string, often: string): RunOutcome {
   const nowhere = { source: "", n: 0, atUs: 0, servers: [] };
   const violation = { law: "submission", title, ...nowhere, what, expected: "", got: "", often, frames: [] };
   return { ...makeUnfinishedOutcome(request, "fail"), violation };
 }
 
 /** Returns the outcome for a script that compiled but that V8 can't load. `text` is V8's error. */
-export function unloadableOutcome(request: RunRequest, text: string): RunOutcome {
+export function makeUnloadableOutcome(request: RunRequest, text: string): RunOutcome {
   const what = `The tester's engine can't load the submission: ${text}.`;
-  return engineFailure(request, "Your code must load", what, "code that is nested too deeply.");
+  return makeEngineFailure(request, "Your code must load", what, "code that is nested too deeply.");
 }
 
 /** The number of characters to show of a crash description. The rest is engine detail. */
@@ -151,9 +151,9 @@ const HOW_MAX = 60;
  * Returns the outcome of a run whose process crashed twice, although a run without the submission works. `how` starts
  * with the exit status. Anything after its first colon is the process's own output, which can't be trusted.
  */
-export function crashedOutcome(request: RunRequest, how: string): RunOutcome {
-  const said = how.split(/[:\n]/, 1)[0].slice(0, HOW_MAX);
-  const what = `The process running the submission crashed twice on this run (${said}).`;
+export function makeCrashedOutcome(request: RunRequest, how: string): RunOutcome {
+  const exitStatus = how.split(/[:\n]/, 1)[0].slice(0, HOW_MAX);
+  const what = `The process running the submission crashed twice on this run (${exitStatus}).`;
   const often = "values so large or nested so deeply that the tester's engine can't handle them.";
-  return engineFailure(request, "Your code must not crash the tester's engine", what, often);
+  return makeEngineFailure(request, "Your code must not crash the tester's engine", what, often);
 }

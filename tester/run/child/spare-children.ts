@@ -19,14 +19,14 @@ export class SpareChildren {
 
   /** Starts children until `count` are idle. */
   fill(count: number): void {
-    this.idle = this.idle.filter(({ isFit }) => isFit);
+    this.idle = this.idle.filter(({ isReusable }) => isReusable);
     while (!this.isClosed && this.idle.length < count)
       this.idle.unshift(new ChildRunner(undefined, "plain", { confinement: this.confinement }));
   }
 
   /** Returns an idle child, if there is one, and loads the program into it. */
   take(program: Program, preferred?: ChildRunner): ChildRunner | undefined {
-    this.idle = this.idle.filter(({ isFit }) => isFit);
+    this.idle = this.idle.filter(({ isReusable }) => isReusable);
     const child = takeChild(this.idle, preferred);
     child?.load(program);
     return child;

@@ -14,7 +14,7 @@ import { workerData } from "node:worker_threads";
 import { RUN_CPU_LIMIT_MS } from "../limits";
 import { MainThread } from "./main-thread";
 import { POSITION_FD, type PositionReport } from "./child-messages";
-import { commonFrames, type PausedPosition } from "./places";
+import { findCommonFrames, type PausedPosition } from "./places";
 import { cpuMs } from "../../base/platform/cpu-clock";
 import { Watch } from "./watch";
 
@@ -30,7 +30,7 @@ const SAMPLE_AT_HEAP = 0.7;
  * How many samples should land in the submission's code, and how many to take at most. There must be enough samples to
  * hit both functions if a loop spans two.
  */
-const SAMPLES_WANTED = 20;
+const SAMPLES_NEEDED = 20;
 const SAMPLES_MAX = 60;
 const SAMPLE_INTERVAL_MS = 5;
 const SCRIPT = "submission.js";
@@ -48,7 +48,7 @@ function report(location: PositionReport): void {
 }
 
 function tick(): void {
-  if (hasLeft(event)) {
+  if (hasMovedOn(event)) {
     event = { server: watch.server, atUs: watch.atUs };
     eventBeganMs = cpuMs();
     report({ ...event, goesOn: true });
@@ -67,19 +67,19 @@ function tick(): void {
   void sampleStacks(position);
 }
 
-function hasLeft({ server, atUs }: PositionReport): boolean {
+function hasMovedOn({ server, atUs }: PositionReport): boolean {
   return watch.server !== server || watch.atUs !== atUs;
 }
 
 async function sampleStacks(sampled: PositionReport): Promise<void> {
   const thread = new MainThread(SCRIPT);
   const stacks: PausedPosition[][] = [];
-  for (let i = 0; i < SAMPLES_MAX && stacks.length < SAMPLES_WANTED; i++) {
-    const places = await thread.look();
+  for (let i = 0; i < SAMPLES_MAX && stacks.length < SAMPLES_NEEDED; i++) {
+    const places = await thread.sample();
     if (places.length > 0) stacks.push(places);
-    if (hasLeft(sampled)) break;
+    if (hasMovedOn(sampled)) break;
     // Report after every sample, since the parent may kill the run at any time.
-    report({ ...sampled, frames: commonFrames(stacks) });
+    report({ ...sampled, frames: findCommonFrames(stacks) });
     await new Promise((resolve) => setTimeout(resolve, SAMPLE_INTERVAL_MS));
   }
   thread.disconnect();

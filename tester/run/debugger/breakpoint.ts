@@ -7,7 +7,7 @@ import { SUBMISSION_NAME } from "../../engine/runtime/entries";
 /** The default port where editors and browsers look for a debug target. */
 const PORT = 9229;
 
-function say(text: string): void {
+function printNotice(text: string): void {
   process.stderr.write(`tester: ${text}\n`);
 }
 
@@ -16,7 +16,7 @@ function awaitDebugger(): void {
   if (url() !== undefined) return;
   open(PORT);
   if (url() === undefined) open(0);
-  say("waiting for a debugger: attach one to the address above from chrome://inspect or your editor");
+  printNotice("waiting for a debugger: attach one to the address above from chrome://inspect or your editor");
   waitForDebugger();
 }
 
@@ -25,7 +25,7 @@ function awaitDebugger(): void {
  * an `await`. An in-process inspector session sets a breakpoint on every line, and removes them all at the first hit.
  * Stepping then works normally, and the run is unaffected.
  */
-export class Stop {
+export class NextLineBreakpoint {
   private readonly session = new Session();
   private readonly breakpoints: string[] = [];
   private isHit = false;
@@ -51,18 +51,18 @@ export class Stop {
   disarm(): void {
     this.clear();
     this.session.disconnect();
-    if (!this.isHit) say("no line of the submission ran in that event, so there was nothing to stop at");
+    if (!this.isHit) printNotice("no line of the submission ran in that event, so there was nothing to stop at");
   }
 
   private setAll(scriptId: string): void {
     const map = new SourceMap(JSON.parse(this.program.map) as SourceMapPayload);
-    const isOwn = ({ lineNumber, columnNumber }: Debugger.Location) => {
+    const isInSubmission = ({ lineNumber, columnNumber }: Debugger.Location) => {
       const entry = map.findEntry(lineNumber, columnNumber ?? 0);
       return "originalSource" in entry && entry.originalSource.startsWith(OWN_SOURCE);
     };
     this.session.post("Debugger.getPossibleBreakpoints", { start: { scriptId, lineNumber: 0 } }, (error, found) => {
       if (error !== null) throw new Error(`can't set a breakpoint: ${error.message}`);
-      for (const location of found.locations.filter(isOwn)) this.set(location);
+      for (const location of found.locations.filter(isInSubmission)) this.set(location);
     });
   }
 

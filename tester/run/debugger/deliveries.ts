@@ -53,24 +53,24 @@ class WatchedMailbox implements Mailbox {
   constructor(
     private readonly realm: Mailbox,
     private readonly trace: Trace,
-    private readonly before: (node: NodeId, event: EventIn, atUs: number) => void,
-    private readonly after: () => void,
+    private readonly onBefore: (node: NodeId, event: EventIn, atUs: number) => void,
+    private readonly onAfter: () => void,
   ) {}
 
   deliver(nowUs: number, event: EventIn): void {
-    this.node ??= bootedLast(this.trace);
-    if (event[0] !== "slow") this.before(this.node, event, nowUs);
+    this.node ??= lastBootedNode(this.trace);
+    if (event[0] !== "slow") this.onBefore(this.node, event, nowUs);
     this.realm.deliver(nowUs, event);
   }
 
   collect(): Effect[] {
-    this.after();
+    this.onAfter();
     return this.realm.collect();
   }
 }
 
 /** Returns the node that has just booted. A realm's first event is its boot, which is the last event in the trace. */
-function bootedLast({ events }: Trace): NodeId {
+function lastBootedNode({ events }: Trace): NodeId {
   const last = events.at(-1);
   if (last?.kind !== "boot") throw new Error("a realm's first event isn't its boot");
   return last.server;
@@ -80,24 +80,24 @@ function bootedLast({ events }: Trace): NodeId {
 export class Deliveries {
   readonly all: DeliveredEvent[] = [];
   private readonly waiting: PendingInput[] = [];
-  private seen = 0;
+  private scannedCount = 0;
 
-  readonly around: MailboxWrapper = (realm, trace) =>
+  readonly wrapMailbox: MailboxWrapper = (realm, trace) =>
     new WatchedMailbox(
       realm,
       trace,
-      (node, [inputKind], atUs) => this.note(node, inputKind, atUs, trace),
+      (node, [inputKind], atUs) => this.recordDelivery(node, inputKind, atUs, trace),
       () => undefined,
     );
 
-  private note(node: NodeId, inputKind: string, atUs: number, { events }: Trace): void {
-    for (; this.seen < events.length; this.seen++) this.look(events[this.seen]);
+  private recordDelivery(node: NodeId, inputKind: string, atUs: number, { events }: Trace): void {
+    for (; this.scannedCount < events.length; this.scannedCount++) this.trackPendingInput(events[this.scannedCount]);
     const found = this.waiting.findIndex((each) => each.node === node && each.inputKind === inputKind);
     const cause = found < 0 ? undefined : this.waiting.splice(found, 1)[0].n;
     this.all.push({ number: this.all.length + 1, node, atUs, cause, from: events.length });
   }
 
-  private look(event: TraceEvent): void {
+  private trackPendingInput(event: TraceEvent): void {
     const inputKind = inputKindOf(event);
     if (inputKind !== undefined && "server" in event) this.waiting.push({ n: event.n, node: event.server, inputKind });
     if (event.kind !== "crash") return;
@@ -110,20 +110,20 @@ export class Deliveries {
  * Returns the delivery that produced trace event `n`. If no node produced the event, returns the next delivery, or the
  * previous delivery if the event is an unmet demand or the run has no more deliveries.
  */
-export function deliveryOf(
+export function findDelivery(
   n: number,
   events: readonly TraceEvent[],
   deliveries: readonly DeliveredEvent[],
 ): DeliveredEvent {
   const event = events[n];
   const before = deliveries.filter(({ from }) => from <= n).at(-1);
-  const own = deliveries.find(({ cause }) => cause === n) ?? (isDoneIn(event, before) ? before : undefined);
+  const own = deliveries.find(({ cause }) => cause === n) ?? (isEffectOf(event, before) ? before : undefined);
   const next = event.kind === "unmet" ? before : deliveries.find(({ from }) => from > n);
   return own ?? next ?? deliveries.at(-1)!;
 }
 
-function isDoneIn(event: TraceEvent, deliveries: DeliveredEvent | undefined): boolean {
-  return inputKindOf(event) === undefined && "server" in event && event.server === deliveries?.node;
+function isEffectOf(event: TraceEvent, delivery: DeliveredEvent | undefined): boolean {
+  return inputKindOf(event) === undefined && "server" in event && event.server === delivery?.node;
 }
 
 export interface BreakpointSwitch {
@@ -132,17 +132,17 @@ export interface BreakpointSwitch {
 }
 
 /** Arms `stop` for the delivery with this number. */
-export function stopIn(number: number, stop: BreakpointSwitch): MailboxWrapper {
-  let begun = 0;
+export function pauseAtDelivery(number: number, stop: BreakpointSwitch): MailboxWrapper {
+  let deliveryCount = 0;
   return (realm, trace) =>
     new WatchedMailbox(
       realm,
       trace,
       () => {
-        if (++begun === number) stop.arm();
+        if (++deliveryCount === number) stop.arm();
       },
       () => {
-        if (begun === number) stop.disarm();
+        if (deliveryCount === number) stop.disarm();
       },
     );
 }

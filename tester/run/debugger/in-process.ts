@@ -13,16 +13,16 @@ import type { RunOutcome } from "../outcome";
 import type { MailboxWrapper } from "../simulation";
 import { runOnce } from "../run-once";
 import { judgeRuns } from "../verdict";
-import { Stop } from "./breakpoint";
+import { NextLineBreakpoint } from "./breakpoint";
 import type { PlannedScenario } from "../order/tally";
 import type { ScenarioResult, SuiteResult } from "../result";
-import { Deliveries, stopIn, type DeliveredEvent } from "./deliveries";
+import { Deliveries, pauseAtDelivery, type DeliveredEvent } from "./deliveries";
 import { scoreTest } from "../../score/test-score";
 
 /**
  * Returns the program with an inline source map that points to the real files, so that a debugger can find the sources.
  */
-export function debuggable(program: Program, impl: string): Program {
+export function withInlineSourceMap(program: Program, impl: string): Program {
   const map = JSON.parse(program.map) as { sources: string[] };
   const sources = map.sources.map((source) =>
     source.startsWith(OWN_SOURCE) ? pathToFileURL(resolve(impl, source.slice(OWN_SOURCE.length))).href : source,
@@ -57,10 +57,10 @@ export async function runInProcess(
   const compiled = await compile(impl, labPart(scenario.lab).role, protocol ?? protocolOfLab(scenario.lab), true);
   if (!compiled.ok) return { ...suite, problems: compiled.problems };
   const found = findScenario(scenario.lab, scenario.name)!;
-  const around = choose && (await stopAt(choose, compiled.program, found, seed, edits));
-  const loaded = new LoadedProgram(debuggable(compiled.program, impl));
+  const wrapMailbox = choose && (await prepareBreakpoint(choose, compiled.program, found, seed, edits));
+  const loaded = new LoadedProgram(withInlineSourceMap(compiled.program, impl));
   const states: Inspected[] = [];
-  const { outcome, trace } = await runOnce(loaded, found, seed, edits, { around, states });
+  const { outcome, trace } = await runOnce(loaded, found, seed, edits, { wrapMailbox, states });
   const wallMs = performance.now() - beganAtMs;
   const { lab, name, title, points } = scenario;
   const result: ScenarioResult = {
@@ -83,7 +83,7 @@ export async function runInProcess(
  * Runs once to record the deliveries. That run's script has no source map, so the editor's breakpoints don't fire in
  * it.
  */
-async function stopAt(
+async function prepareBreakpoint(
   choose: ChooseDelivery,
   program: Program,
   scenario: Scenario,
@@ -92,7 +92,7 @@ async function stopAt(
 ): Promise<MailboxWrapper> {
   const deliveries = new Deliveries();
   const loaded = new LoadedProgram(program);
-  const { outcome, trace } = await runOnce(loaded, scenario, seed, edits, { around: deliveries.around });
+  const { outcome, trace } = await runOnce(loaded, scenario, seed, edits, { wrapMailbox: deliveries.wrapMailbox });
   const { number } = choose(outcome, trace, deliveries.all);
-  return stopIn(number, new Stop(program));
+  return pauseAtDelivery(number, new NextLineBreakpoint(program));
 }

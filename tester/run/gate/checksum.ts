@@ -1,5 +1,5 @@
 /** Checks a submission's files against the checksum that was computed when the grader copied them. */
-import { mismatchOf, type ChecksumMismatch } from "../../submission/compiler/checksum";
+import { describeMismatch, type ChecksumMismatch } from "../../submission/compiler/checksum";
 import { MachineFault } from "../../base/fault";
 
 export { fileNamesUnder, checksumOf } from "../../submission/compiler/checksum";
@@ -12,13 +12,13 @@ export function changedFilesFault(why: string): MachineFault {
 }
 
 /** Unwraps the result of a child or of `withVerifiedFiles`. @throws MachineFault if the files have changed */
-export function verifiedAnswer<T extends object>(answer: T | ChecksumMismatch): T {
+export function unwrapVerified<T extends object>(answer: T | ChecksumMismatch): T {
   if ("filesChanged" in answer) throw changedFilesFault(answer.filesChanged);
   return answer;
 }
 
 /** @throws MachineFault if the folder's files don't match the checksum */
 export function verifyChecksum(folder: string, checksum: string | undefined): void {
-  const mismatch = checksum === undefined ? undefined : mismatchOf(folder, checksum);
+  const mismatch = checksum === undefined ? undefined : describeMismatch(folder, checksum);
   if (mismatch !== undefined) throw changedFilesFault(mismatch);
 }

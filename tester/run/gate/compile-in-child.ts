@@ -7,12 +7,12 @@ import { NESTED_TOO_DEEPLY, type Compiled, type Role } from "../../submission/co
 import { kitRoot } from "../../base/kit-root";
 import { withVerifiedFiles, checksumToArg } from "../../submission/compiler/checksum";
 import { compile, interfaceOf } from "./compile";
-import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-step";
+import { resolveFolder, GateStage, type StageResult, type StageOptions } from "./gate-step";
 import { languageOfFiles } from "../../submission/languages";
-import { filesIn } from "../../submission/sources";
+import { readSubmissionFiles } from "../../submission/sources";
 import { compileCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
-import { verifiedAnswer, verifyChecksum } from "./checksum";
+import { unwrapVerified, verifyChecksum } from "./checksum";
 import { roleInterface } from "../../course/roles";
 import type { RoleInterface } from "../../engine/runtime/entries";
 import { SandboxedToolRunner } from "./tool-runner";
@@ -31,18 +31,18 @@ export async function compileIn(
   sandbox: Sandbox,
   dir: string,
   role: Role,
-  options: StepOptions = {},
+  options: StageOptions = {},
 ): Promise<Compiled> {
   verifyChecksum(dir, options.checksum);
   const built = await buildInOtherLanguage(sandbox, dir, roleInterface(role), options);
   if (built !== undefined) return built;
   if (sandbox.kind === "none" || !existsSync(dir))
-    return verifiedAnswer(await withVerifiedFiles(dir, options.checksum, () => compile(dir, role, options.protocol)));
-  const demanded = JSON.stringify(interfaceOf(options.protocol));
+    return unwrapVerified(await withVerifiedFiles(dir, options.checksum, () => compile(dir, role, options.protocol)));
+  const requiredInterface = JSON.stringify(interfaceOf(options.protocol));
   const commandFor = (task: string) =>
-    compileCommand(kitRoot(), [task, demanded, checksumToArg(options.checksum)], folderAt(dir));
+    compileCommand(kitRoot(), [task, requiredInterface, checksumToArg(options.checksum)], resolveFolder(dir));
   const task = JSON.stringify(roleInterface(role));
-  return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, task, sandbox, options).result);
+  return toCompiled(await new GateStage<Compiled>("The compilation", commandFor, task, sandbox, options).result);
 }
 
 /** Returns undefined for a TypeScript submission. */
@@ -50,11 +50,11 @@ export async function buildInOtherLanguage(
   sandbox: Sandbox,
   dir: string,
   role: RoleInterface,
-  options: StepOptions,
+  options: StageOptions,
 ): Promise<Compiled | undefined> {
-  const files = verifiedAnswer(await withVerifiedFiles(dir, options.checksum, () => filesIn(dir)));
+  const files = unwrapVerified(await withVerifiedFiles(dir, options.checksum, () => readSubmissionFiles(dir)));
   const language = languageOfFiles(files);
-  const order = {
+  const buildOrder = {
     role,
     protocol: interfaceOf(options.protocol),
     environment: options.environment,
@@ -62,15 +62,15 @@ export async function buildInOtherLanguage(
     holdsToSkeleton: currentCourse().holdsToSkeleton,
     listsUnchecked: currentCourse().listsUnchecked,
   };
-  return language?.build(files, order, new SandboxedToolRunner(`${language.name}'s build`, sandbox, options));
+  return language?.build(files, buildOrder, new SandboxedToolRunner(`${language.name}'s build`, sandbox, options));
 }
 
-function compiledOf(result: StepResult<Compiled>): Compiled {
+function toCompiled(result: StageResult<Compiled>): Compiled {
   if ("answer" in result) return result.answer;
-  return { ok: false, problems: ["excess" in result ? result.excess : { text: breakdownOf(result.breakdown) }] };
+  return { ok: false, problems: ["excess" in result ? result.excess : { text: describeCrash(result.breakdown) }] };
 }
 
-function breakdownOf(how: string): string {
+function describeCrash(how: string): string {
   if (STACK_OVERFLOW.test(how)) return NESTED_TOO_DEEPLY;
   return "The compiler crashed on this code.";
 }

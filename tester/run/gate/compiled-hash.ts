@@ -14,7 +14,7 @@ const hashes = new WeakMap<Program, string>();
  * of the hash skipping them. A comment still changes the hash if it changes esbuild's line breaks, or moves
  * lines in another language.
  */
-export function compiledHash(program: Program): string {
+export function hashCompiledProgram(program: Program): string {
   const { role, protocol, replica, service, isHunt, script } = program;
   const identity = [role, protocol, replica, service, isHunt, languageOf(program)?.identityOf(program)];
   return getOrInsert(hashes, program, () => sha256([JSON.stringify(identity), script]));

@@ -7,8 +7,8 @@ import pLimit from "p-limit";
 import { WATCH_INTERVAL_MS } from "../limits";
 import { Meter } from "../sandbox/meter";
 import { GATE_MEMORY_MB, type ChildCommand } from "../sandbox/child-command";
-import { launchOf, type Launch } from "../sandbox/launch";
-import { endInWords, isFromOutside, type ProcessEnd } from "../sandbox/process-end";
+import { buildChildLaunch, type Launch } from "../sandbox/launch";
+import { describeProcessEnd, isFromOutside, type ProcessEnd } from "../sandbox/process-end";
 import { ProcessGroup } from "../sandbox/process-group";
 import type { Sandbox } from "../sandbox/sandbox";
 import { HangDetector, HANG_REASON } from "../sandbox/hang-detector";
@@ -16,7 +16,7 @@ import { HangDetector, HANG_REASON } from "../sandbox/hang-detector";
 /** The CPU limit for type-checking or compiling one submission, about twenty times the typical cost. */
 export const GATE_CPU_LIMIT_MS = 20_000;
 /** The limit on the process's output. A compiled submission is about 100 kB. */
-const PRINTED_MAX_BYTES = 64 * 1_048_576;
+const OUTPUT_MAX_BYTES = 64 * 1_048_576;
 const ERRORS_MAX = 16_384;
 
 /** How the process ended: it printed a result, exceeded a limit, was stopped, crashed, or was killed from outside. */
@@ -28,13 +28,13 @@ export type ToolEnding =
 type ToolKillReason = "cpu" | "memory" | "output" | "stopped" | "hung";
 
 /** Retries run one at a time, since a tool that was slow under load may be fast alone. */
-const alone = pLimit(1);
+const retryQueue = pLimit(1);
 
 /** One execution of a tool that reads student code, in a killable process. */
 export class ToolExecution {
   private readonly group: ProcessGroup;
   private readonly timer: NodeJS.Timeout;
-  private readonly parts: Buffer[] = [];
+  private readonly chunks: Buffer[] = [];
   private bytes = 0;
   private readonly meter = new Meter();
   private readonly hangDetector = new HangDetector();
@@ -55,7 +55,7 @@ export class ToolExecution {
   }
 
   readOutput(): string {
-    return Buffer.concat(this.parts).toString("utf8");
+    return Buffer.concat(this.chunks).toString("utf8");
   }
 
   end(verdict: ToolKillReason): void {
@@ -64,21 +64,21 @@ export class ToolExecution {
   }
 
   private listen(): void {
-    this.group.pipe<Readable>(1).on("data", (chunk: Buffer) => this.take(chunk));
+    this.group.pipe<Readable>(1).on("data", (chunk: Buffer) => this.onOutput(chunk));
     this.group.pipe<Readable>(2).setEncoding("utf8");
     this.group.pipe<Readable>(2).on("data", (text: string) => {
       this.errors = (this.errors + text).slice(-ERRORS_MAX);
     });
   }
 
-  private take(chunk: Buffer): void {
-    this.parts.push(chunk);
+  private onOutput(chunk: Buffer): void {
+    this.chunks.push(chunk);
     this.bytes += chunk.length;
-    if (this.bytes > PRINTED_MAX_BYTES) this.end("output");
+    if (this.bytes > OUTPUT_MAX_BYTES) this.end("output");
   }
 
   private checkLimits(): void {
-    const usage = this.meter.look(this.group.worker);
+    const usage = this.meter.sample(this.group.worker);
     this.cpuMs = usage.cpuMs;
     if (usage.cpuMs > this.cpuLimitMs) this.end("cpu");
     else if (usage.residentMb !== undefined && usage.residentMb > GATE_MEMORY_MB) this.end("memory");
@@ -87,7 +87,7 @@ export class ToolExecution {
 }
 
 /** Waits for one of the kit's own tools to exit, and classifies the result. */
-async function endOf(attempt: ToolExecution): Promise<ToolEnding> {
+async function awaitEnding(attempt: ToolExecution): Promise<ToolEnding> {
   const end = await attempt.ended;
   const { verdict, errors } = attempt;
   const text = attempt.readOutput();
@@ -96,7 +96,7 @@ async function endOf(attempt: ToolExecution): Promise<ToolEnding> {
   if (end.code === 0 && text !== "") return { kind: "printed", text };
   if (/out of memory|heap limit/i.test(errors)) return { kind: "memory" };
   // Our tools always print something on success. Empty output can mean that a build is replacing the tool right now.
-  const how = errors.trim() || (end.code === 0 ? "it printed nothing" : endInWords(end));
+  const how = errors.trim() || (end.code === 0 ? "it printed nothing" : describeProcessEnd(end));
   return { kind: isFromOutside(end) ? "killed" : "died", how };
 }
 
@@ -123,14 +123,14 @@ export class GateChild {
   }
 
   private async run(command: ChildCommand, sandbox: Sandbox): Promise<ToolEnding> {
-    const first = await this.once(command, sandbox);
+    const first = await this.runOnce(command, sandbox);
     if (first.kind === "printed" || first.kind === "stopped") return first;
-    return alone(() => this.once(command, sandbox));
+    return retryQueue(() => this.runOnce(command, sandbox));
   }
 
-  private async once(command: ChildCommand, sandbox: Sandbox): Promise<ToolEnding> {
+  private async runOnce(command: ChildCommand, sandbox: Sandbox): Promise<ToolEnding> {
     if (this.isStopped) return { kind: "stopped" };
-    this.attempt = new ToolExecution(launchOf(command, sandbox), this.cpuLimitMs);
-    return endOf(this.attempt);
+    this.attempt = new ToolExecution(buildChildLaunch(command, sandbox), this.cpuLimitMs);
+    return awaitEnding(this.attempt);
   }
 }

@@ -10,10 +10,10 @@ import { KitFault } from "../../base/fault";
 import type { Problem } from "../result";
 import { GATE_MEMORY_MB, type ChildCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
-import { verifiedAnswer, verifyChecksum } from "./checksum";
+import { unwrapVerified, verifyChecksum } from "./checksum";
 
 /** The options for compiling or type-checking a submission. */
-export interface StepOptions {
+export interface StageOptions {
   /** The protocol that the submission must implement. Defaults to the course's protocol. */
   protocol?: string | undefined;
   /** The hash of the folder's files, if the grader copied them there. The stage fails if they have changed. */
@@ -28,36 +28,39 @@ export interface StepOptions {
 }
 
 /** A stage's result, or the exceeded limit (`excess`) or crash (`breakdown`) that prevented a result. */
-export type StepResult<T> = { answer: T } | { excess: Problem } | { breakdown: string };
+export type StageResult<T> = { answer: T } | { excess: Problem } | { breakdown: string };
 
 /** The argument that makes a stage's tool run only a self-test, in the same sandbox and folder. */
 const SELF_TEST = "self-test";
 
-export function excessOf(what: string, kind: "cpu" | "memory" | "output"): Problem {
-  if (kind === "output") return { text: `${what} printed too much output.` };
-  if (kind === "memory") return { text: `${what} took too much memory: more than ${GATE_MEMORY_MB} MB.` };
-  return { text: `${what} took too long: more than ${GATE_CPU_LIMIT_MS / 1_000} s of CPU time.`, isOutOfTime: true };
+export function describeExcess(stageName: string, kind: "cpu" | "memory" | "output"): Problem {
+  if (kind === "output") return { text: `${stageName} printed too much output.` };
+  if (kind === "memory") return { text: `${stageName} took too much memory: more than ${GATE_MEMORY_MB} MB.` };
+  return {
+    text: `${stageName} took too long: more than ${GATE_CPU_LIMIT_MS / 1_000} s of CPU time.`,
+    isOutOfTime: true,
+  };
 }
 
 /** Resolves symlinks. A missing folder is only made absolute, so that its reader reports the error. */
-export function folderAt(dir: string): string {
+export function resolveFolder(dir: string): string {
   return existsSync(dir) ? realpathSync(dir) : resolve(dir);
 }
 
 /** Compiles or type-checks a submission in a killable process. */
-export class GateStep<T extends object> {
+export class GateStage<T extends object> {
   private child: GateChild;
   private isStopped = false;
   /** The stage's result. Rejects with a KitFault if the machine or the kit is at fault. */
-  readonly result: Promise<StepResult<T>>;
+  readonly result: Promise<StageResult<T>>;
 
   /** @param commandFor returns the stage's command for a role or for `SELF_TEST` */
   constructor(
-    private readonly what: string,
+    private readonly stageName: string,
     private readonly commandFor: (task: string) => ChildCommand,
     role: string,
     private readonly sandbox: Sandbox,
-    private readonly options: StepOptions,
+    private readonly options: StageOptions,
   ) {
     const command = commandFor(role);
     const { signal } = options;
@@ -66,7 +69,7 @@ export class GateStep<T extends object> {
     signal?.addEventListener("abort", stop);
     if (signal?.aborted) stop();
     this.result = this.child.ended
-      .then((ended) => this.read(ended, command.folder!))
+      .then((ended) => this.interpretEnding(ended, command.folder!))
       .finally(() => signal?.removeEventListener("abort", stop));
     // A canceled stage's result is never awaited, so avoid an unhandled rejection.
     this.result.catch(() => undefined);
@@ -77,24 +80,24 @@ export class GateStep<T extends object> {
     this.child.stop();
   }
 
-  private async read(ended: ToolEnding, folder: string): Promise<StepResult<T>> {
+  private async interpretEnding(ended: ToolEnding, folder: string): Promise<StageResult<T>> {
     switch (ended.kind) {
       case "printed":
-        return { answer: verifiedAnswer(JSON.parse(ended.text) as T | ChecksumMismatch) };
+        return { answer: unwrapVerified(JSON.parse(ended.text) as T | ChecksumMismatch) };
       case "stopped":
-        throw new KitFault(`${this.what} was canceled.`);
+        throw new KitFault(`${this.stageName} was canceled.`);
       case "killed":
       case "died":
         verifyChecksum(folder, this.options.checksum);
-        if (ended.kind === "died" && (await this.works())) return { breakdown: ended.how };
-        throw new KitFault(`${this.what} failed with an internal error.\n${ended.how}`);
+        if (ended.kind === "died" && (await this.passesSelfTest())) return { breakdown: ended.how };
+        throw new KitFault(`${this.stageName} failed with an internal error.\n${ended.how}`);
       default:
-        return { excess: excessOf(this.what, ended.kind) };
+        return { excess: describeExcess(this.stageName, ended.kind) };
     }
   }
 
   /** Whether the tool passes its self-test. If so, the submission caused the crash. */
-  private async works(): Promise<boolean> {
+  private async passesSelfTest(): Promise<boolean> {
     if (this.isStopped) return false;
     this.child = new GateChild(this.commandFor(SELF_TEST), this.sandbox);
     return (await this.child.ended).kind === "printed";

@@ -20,12 +20,12 @@ export async function preferTscErrors(
   typecheck: Typecheck | undefined,
 ): Promise<Problem[]> {
   if (withoutEsbuilds === undefined) return problems;
-  const tscs = (await typecheck?.problems.catch(() => [])) ?? [];
-  const better = [...withoutEsbuilds, ...tscs];
+  const tscProblems = (await typecheck?.problems.catch(() => [])) ?? [];
+  const better = [...withoutEsbuilds, ...tscProblems];
   return better.length > 0 ? better : problems;
 }
 
-export type Gated = { program: Program } | { problems: Problem[] };
+export type GateResult = { program: Program } | { problems: Problem[] };
 
 /**
  * Compiles and type-checks a submission for a role, before any of its code runs.
@@ -37,7 +37,7 @@ export async function gate(
   role: Role,
   { sandbox }: Confinement = UNCONFINED,
   options: TypecheckOptions = {},
-): Promise<Gated> {
+): Promise<GateResult> {
   verifyChecksum(impl, options.checksum);
   const typecheck = new Typecheck(impl, role, sandbox, options);
   try {
@@ -50,7 +50,7 @@ export async function gate(
 }
 
 /** Returns why a program that builds can't be tested in a lab part, or undefined if it can be. */
-export function gapInLab(program: Program, lab: string): string | undefined {
+export function whyUntestableInLab(program: Program, lab: string): string | undefined {
   const { protocol = "raft" } = program;
   const tests = scenariosOf(lab);
   if (baseProtocolOf(protocol) !== "raft" && tests.some(({ changesVoters }) => changesVoters))

@@ -1,9 +1,9 @@
 import { tmpdir } from "node:os";
 import type { ToolEnd } from "../../submission/language";
-import type { StepOptions } from "./gate-step";
+import type { StageOptions } from "./gate-step";
 import { SandboxedToolRunner } from "./tool-runner";
 
-function run(script: string, options: StepOptions = {}): Promise<ToolEnd> {
+function run(script: string, options: StageOptions = {}): Promise<ToolEnd> {
   const tool = { line: [process.execPath, "-e", script], env: { WORD: "no" }, reads: [], scratch: tmpdir() };
   return new SandboxedToolRunner("The build", { kind: "none" }, options).run(tool);
 }

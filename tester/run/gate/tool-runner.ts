@@ -5,11 +5,11 @@ import type { Tool, ToolEnd, ToolRunner } from "../../submission/language";
 import { GATE_MEMORY_MB } from "../sandbox/child-command";
 import type { Launch } from "../sandbox/launch";
 import { parentDeathSignal } from "../sandbox/parent-death-signal";
-import { endInWords, isFromOutside } from "../sandbox/process-end";
+import { describeProcessEnd, isFromOutside } from "../sandbox/process-end";
 import type { Sandbox } from "../sandbox/sandbox";
 import { HANG_REASON } from "../sandbox/hang-detector";
 import { ToolExecution, GATE_CPU_LIMIT_MS } from "./gate-child";
-import { excessOf, type StepOptions } from "./gate-step";
+import { describeExcess, type StageOptions } from "./gate-step";
 
 const PRINTED_MAX = 16_384;
 
@@ -21,19 +21,19 @@ const KERNEL_LIMITS = [
   "--core=0",
 ];
 
-function launchOf({ line, env: own, reads, scratch }: Tool, sandbox: Sandbox): Launch {
-  const env = { ...own, TMPDIR: scratch, ...neededVariables() };
+function buildLaunch({ line, env: toolEnv, reads, scratch }: Tool, sandbox: Sandbox): Launch {
+  const env = { ...toolEnv, TMPDIR: scratch, ...neededVariables() };
   if (sandbox.kind !== "strict") {
     const [command, ...args] = [...parentDeathSignal(), ...line];
     return { command, args, env, isWrapped: false };
   }
-  const shown = ["/usr", "/lib", "/lib64", "/bin", ...reads].flatMap((path) => ["--ro-bind-try", path, path]);
-  const alone = ["--unshare-all", "--unshare-user", "--die-with-parent", "--as-pid-1", "--cap-drop", "ALL"];
-  const files = [...shown, "--bind", scratch, scratch, "--remount-ro", "/", "--chdir", "/"];
+  const readOnlyMounts = ["/usr", "/lib", "/lib64", "/bin", ...reads].flatMap((path) => ["--ro-bind-try", path, path]);
+  const isolationFlags = ["--unshare-all", "--unshare-user", "--die-with-parent", "--as-pid-1", "--cap-drop", "ALL"];
+  const files = [...readOnlyMounts, "--bind", scratch, scratch, "--remount-ro", "/", "--chdir", "/"];
   const { bwrap, prlimit } = sandbox.tools;
   return {
     command: bwrap,
-    args: [...alone, ...files, "--", prlimit, ...KERNEL_LIMITS, "--", ...line],
+    args: [...isolationFlags, ...files, "--", prlimit, ...KERNEL_LIMITS, "--", ...line],
     env,
     isWrapped: true,
   };
@@ -47,9 +47,9 @@ export class SandboxedToolRunner implements ToolRunner {
 
   /** @param buildName used as the subject of messages */
   constructor(
-    private readonly what: string,
+    private readonly buildName: string,
     private readonly sandbox: Sandbox,
-    private readonly options: StepOptions,
+    private readonly options: StageOptions,
   ) {
     this.isOwn = sandbox.kind === "none" && options.checksum === undefined;
     this.cpuLeftMs = options.cpuLimitMs ?? GATE_CPU_LIMIT_MS;
@@ -57,17 +57,17 @@ export class SandboxedToolRunner implements ToolRunner {
 
   async run(tool: Tool): Promise<ToolEnd> {
     const { signal } = this.options;
-    const attempt = new ToolExecution(launchOf(tool, this.sandbox), this.cpuLeftMs);
+    const attempt = new ToolExecution(buildLaunch(tool, this.sandbox), this.cpuLeftMs);
     const stop = (): void => attempt.end("stopped");
     signal?.addEventListener("abort", stop);
     if (signal?.aborted) stop();
     const end = await attempt.ended.finally(() => signal?.removeEventListener("abort", stop));
     const { verdict, cpuMs, errors } = attempt;
     this.cpuLeftMs -= cpuMs;
-    if (verdict === "stopped") throw new KitFault(`${this.what} was canceled.`);
-    if (verdict === "hung") throw new KitFault(`${this.what} ended: ${HANG_REASON}.`);
-    if (verdict !== undefined) return { kind: "excess", problem: excessOf(this.what, verdict) };
-    if (isFromOutside(end)) throw new KitFault(`${this.what} ended: ${endInWords(end)}.`);
+    if (verdict === "stopped") throw new KitFault(`${this.buildName} was canceled.`);
+    if (verdict === "hung") throw new KitFault(`${this.buildName} ended: ${HANG_REASON}.`);
+    if (verdict !== undefined) return { kind: "excess", problem: describeExcess(this.buildName, verdict) };
+    if (isFromOutside(end)) throw new KitFault(`${this.buildName} ended: ${describeProcessEnd(end)}.`);
     if (end.code === 0) return { kind: "done" };
     return { kind: "refused", printed: (attempt.readOutput() + errors).slice(0, PRINTED_MAX) };
   }

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import "../../load-course";
 import { kitRoot } from "../../base/kit-root";
 import { folderWith } from "../../build/course-sources/course.fixture";
-import { acceptanceOf } from "../../cli/student/submit-check/acceptance";
+import { checkAcceptance } from "../../cli/student/submit-check/acceptance";
 import { checksumOf } from "../../submission/compiler/checksum";
-import { confinementFrom } from "../sandbox/choose-confinement";
+import { chooseConfinement } from "../sandbox/choose-confinement";
 import { ToolExecution } from "./gate-child";
 import { Typecheck, type TypecheckOptions } from "./typecheck";
 import { WarmChecker } from "./warm-checker";
@@ -31,7 +31,7 @@ test.each([
   const graded = await new Typecheck(dir, "raft", { kind: "process" }).problems;
   expect(graded).toHaveLength(count);
   expect(await inTest(dir, { checker })).toEqual(graded);
-  expect((await acceptanceOf(dir, ["2a"])).parts[0].problems).toEqual(graded);
+  expect((await checkAcceptance(dir, ["2a"])).parts[0].problems).toEqual(graded);
 });
 
 test("if the watch-mode checker exits, another process runs the check", async () => {
@@ -41,7 +41,7 @@ test("if the watch-mode checker exits, another process runs the check", async ()
 });
 
 describe("a class's checker", () => {
-  const { sandbox } = confinementFrom("auto", undefined).confinement;
+  const { sandbox } = chooseConfinement("auto", undefined).confinement;
   const ENDLESS = readFileSync(join(kitRoot(), "solutions-private/programs/hostile/endless-types/raft.ts"), "utf8");
   let shared: WarmChecker;
   let freshChecks: jest.SpyInstance;

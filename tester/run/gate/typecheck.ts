@@ -8,25 +8,25 @@ import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
 import type { TypecheckReply, TypecheckRequest } from "../../submission/type-check/messages";
 import { interfaceOf } from "./compile";
-import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-step";
+import { resolveFolder, GateStage, type StageResult, type StageOptions } from "./gate-step";
 import type { Problem } from "../result";
 import { typecheckCommand, type ChildCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";
 import { roleInterface } from "../../course/roles";
 import { KitFault } from "../../base/fault";
-import { languageIn } from "../../submission/sources";
+import { detectLanguage } from "../../submission/sources";
 import type { WarmChecker } from "./warm-checker";
 
-export interface TypecheckOptions extends StepOptions {
+export interface TypecheckOptions extends StageOptions {
   /** A checker process that stays alive between checks. */
   checker?: WarmChecker | undefined;
 }
 
-const NOTHING_FOUND: StepResult<TypecheckReply> = { answer: { diagnostics: [], contract: [], warnings: [] } };
+const NOTHING_FOUND: StageResult<TypecheckReply> = { answer: { diagnostics: [], contract: [], warnings: [] } };
 
 export class Typecheck {
-  private readonly result: Promise<StepResult<TypecheckReply>>;
-  private step: GateStep<TypecheckReply> | undefined;
+  private readonly result: Promise<StageResult<TypecheckReply>>;
+  private stage: GateStage<TypecheckReply> | undefined;
   private isStopped = false;
   /**
    * Type errors, followed by violations of the required interface. Rejects with a KitFault if the check itself fails.
@@ -40,7 +40,7 @@ export class Typecheck {
     private readonly options: TypecheckOptions = {},
   ) {
     // Another language's compiler checks the types itself.
-    this.result = languageIn(dir) === undefined ? this.check() : Promise.resolve(NOTHING_FOUND);
+    this.result = detectLanguage(dir) === undefined ? this.check() : Promise.resolve(NOTHING_FOUND);
     this.problems = this.result.then(problemsOf);
     // A canceled check's result is never awaited, so avoid an unhandled rejection.
     this.problems.catch(() => undefined);
@@ -54,24 +54,25 @@ export class Typecheck {
 
   stop(): void {
     this.isStopped = true;
-    this.step?.stop();
+    this.stage?.stop();
   }
 
-  private async check(): Promise<StepResult<TypecheckReply>> {
+  private async check(): Promise<StageResult<TypecheckReply>> {
     const { sandbox, options } = this;
     const role = roleInterface(this.role);
     const protocol = interfaceOf(options.protocol);
-    const folder = folderAt(this.dir);
+    const folder = resolveFolder(this.dir);
     // Don't use the cache when grading or in a sandbox: a cached result may date from a time when the machine was
     // broken.
-    const isOwn = sandbox.kind === "none" && options.checksum === undefined;
+    const isUsersOwnCode = sandbox.kind === "none" && options.checksum === undefined;
     const request = { role, protocol, origin: folder };
-    const answer = options.checker && (await (isOwn ? options.checker.check(request) : cleanAnswer(request, options)));
+    const answer =
+      options.checker && (await (isUsersOwnCode ? options.checker.check(request) : askSharedChecker(request, options)));
     if (answer !== undefined) return { answer };
     if (this.isStopped) throw new KitFault("The type check was canceled.");
-    const commandFor = (task: string) => checkCommand(isOwn ? "kept" : "fresh", task, folder, options);
-    this.step = new GateStep("The type check", commandFor, JSON.stringify(role), sandbox, options);
-    return this.step.result;
+    const commandFor = (task: string) => buildCheckCommand(isUsersOwnCode ? "kept" : "fresh", task, folder, options);
+    this.stage = new GateStage("The type check", commandFor, JSON.stringify(role), sandbox, options);
+    return this.stage.result;
   }
 }
 
@@ -79,7 +80,7 @@ export class Typecheck {
  * Asks a checker that a whole class shares. Only an answer without errors counts, so nothing that one submission leaves
  * behind in that process can get another one rejected.
  */
-async function cleanAnswer(
+async function askSharedChecker(
   request: TypecheckRequest & { origin: string },
   { checker, checksum }: TypecheckOptions,
 ): Promise<TypecheckReply | undefined> {
@@ -95,17 +96,17 @@ async function cleanAnswer(
  * @param store `kept` lets the tool use its cache of results, and `fresh` doesn't
  * @param task the role's interface as JSON, or the argument that asks for a self-test
  */
-export function checkCommand(
+export function buildCheckCommand(
   store: "kept" | "fresh",
   task: string,
   folder: string,
-  options: StepOptions,
+  options: StageOptions,
 ): ChildCommand {
   const args = [store, task, JSON.stringify(interfaceOf(options.protocol)), checksumToArg(options.checksum)];
   return typecheckCommand(kitRoot(), args, folder);
 }
 
-function problemsOf(result: StepResult<TypecheckReply>): Problem[] {
+function problemsOf(result: StageResult<TypecheckReply>): Problem[] {
   if ("excess" in result) return [result.excess];
   if ("breakdown" in result) return [{ text: "The TypeScript compiler crashed on this code." }];
   const checked = result.answer;

@@ -16,7 +16,7 @@ import type { TypeErrors } from "../../submission/type-check/typecheck";
 import { WATCH_INTERVAL_MS } from "../limits";
 import { GATE_MEMORY_MB, typecheckCommand } from "../sandbox/child-command";
 import { HangDetector } from "../sandbox/hang-detector";
-import { launchOf } from "../sandbox/launch";
+import { buildChildLaunch } from "../sandbox/launch";
 import { Meter } from "../sandbox/meter";
 import { ProcessGroup } from "../sandbox/process-group";
 import type { Sandbox } from "../sandbox/sandbox";
@@ -34,16 +34,19 @@ const ANSWER_MAX_BYTES = 4 * 1_048_576;
 /** One process, which answers one request at a time. */
 class CheckerProcess {
   private readonly group: ProcessGroup;
-  private answer: ((reply: TypecheckReply | undefined) => void) | undefined;
+  private onReply: ((reply: TypecheckReply | undefined) => void) | undefined;
   isOver = false;
 
   constructor(sandbox: Sandbox) {
-    const launch = launchOf({ ...typecheckCommand(kitRoot(), ["serve"], undefined), stackKb: WARM_STACK_KB }, sandbox);
+    const launch = buildChildLaunch(
+      { ...typecheckCommand(kitRoot(), ["serve"], undefined), stackKb: WARM_STACK_KB },
+      sandbox,
+    );
     this.group = new ProcessGroup(launch, ["pipe", "pipe", "ignore"]);
     void this.group.ended.then(this.end);
     if (!this.group.isStarted) return;
     this.group.pipe<Duplex>(0).on("error", this.end);
-    const onLine = (text: string): void => this.answer?.(JSON.parse(text) as TypecheckReply);
+    const onLine = (text: string): void => this.onReply?.(JSON.parse(text) as TypecheckReply);
     readLines(this.group.pipe<Readable>(1), ANSWER_MAX_BYTES, onLine, this.end);
   }
 
@@ -51,11 +54,11 @@ class CheckerProcess {
     const meter = new Meter();
     const hangDetector = new HangDetector();
     const watchdog = setInterval(() => {
-      const { cpuMs, residentMb = 0 } = meter.look(this.group.worker);
+      const { cpuMs, residentMb = 0 } = meter.sample(this.group.worker);
       if (cpuMs > WARM_CPU_LIMIT_MS || residentMb > GATE_MEMORY_MB || hangDetector.isHung(cpuMs)) this.end();
     }, WATCH_INTERVAL_MS);
     if (this.group.isStarted) this.group.pipe<Duplex>(0).write(`${JSON.stringify(request)}\n`);
-    const reply = await new Promise<TypecheckReply | undefined>((resolve) => (this.answer = resolve));
+    const reply = await new Promise<TypecheckReply | undefined>((resolve) => (this.onReply = resolve));
     clearInterval(watchdog);
     if (reply === undefined || !("broken" in reply)) return reply;
     // A compiler that has crashed may have left its cached declarations half processed.
@@ -66,13 +69,13 @@ class CheckerProcess {
   readonly end = (): void => {
     if (!this.isOver) this.group.kill();
     this.isOver = true;
-    this.answer?.(undefined);
+    this.onReply?.(undefined);
   };
 }
 
 export class WarmChecker {
   /** Each check has the process to itself, so that one that exceeds a limit ends no other. */
-  private readonly inTurn = pLimit(1);
+  private readonly queue = pLimit(1);
   private process: CheckerProcess | undefined;
   private isClosed = false;
 
@@ -81,7 +84,7 @@ export class WarmChecker {
 
   /** Resolves to undefined if the process exceeds a limit, crashes or hangs, which says nothing about the code. */
   check(request: TypecheckRequest): Promise<TypeErrors | undefined> {
-    return this.inTurn(() => {
+    return this.queue(() => {
       if (this.isClosed) return undefined;
       if (this.process?.isOver !== false) this.process = new CheckerProcess(this.sandbox);
       return this.process.check(request);

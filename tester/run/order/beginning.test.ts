@@ -1,7 +1,7 @@
 import type { EventData } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
-import { beginningOf } from "./beginning";
+import { truncateStuckTrace } from "./beginning";
 
 const STUCK: EventData = { kind: "unmet", demand: "agreement", servers: [0], expected: "", got: "" };
 
@@ -11,7 +11,7 @@ function endOfBeginning(events: Record<number, EventData>, most = Infinity): num
   trace.record(0, runEvent({ servers: 3 }));
   for (let second = 0; second <= 60; second++)
     trace.record(second * 1_000_000, events[second] ?? { kind: "fire", server: 0, timer: second + 1 });
-  const jsonl = beginningOf(trace, most);
+  const jsonl = truncateStuckTrace(trace, most);
   return jsonl === undefined ? undefined : Trace.parse(jsonl).events.at(-1)!.atUs / 1_000_000;
 }
 

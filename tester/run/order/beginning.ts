@@ -4,24 +4,25 @@
  */
 import { serverOf, type DemandName, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
-import { stuckClerk } from "./stuck-clerk";
+import { findStuckClerk } from "./stuck-clerk";
 
 /** The demands that fail by timing out. */
-const WAITS: readonly DemandName[] = ["leader", "agreement", "operation", "recovery"];
+const TIMEOUT_DEMANDS: readonly DemandName[] = ["leader", "agreement", "operation", "recovery"];
 const FAULTS: readonly TraceEvent["kind"][] = ["fault", "boot", "crash", "pause", "resume", "kill"];
 
 /** How much of the wait to keep, the best choice first. The diagnosis needs a few seconds to see what repeats. */
-const WAITS_US = [10_000_000, 3_000_000];
+const RETAINED_WAITS_US = [10_000_000, 3_000_000];
 
 /**
  * Returns the event at which a stuck run began to wait: the call of the operation that is stuck, or else the last
  * fault or applied entry. Returns undefined if the run ended in another way.
  */
-export function startOfWait(events: readonly TraceEvent[]): TraceEvent | undefined {
+export function findStartOfWait(events: readonly TraceEvent[]): TraceEvent | undefined {
   const end = events.at(-1)!;
-  if (end.kind !== "overrun" && (end.kind !== "unmet" || !WAITS.includes(end.demand))) return undefined;
+  if (end.kind !== "overrun" && (end.kind !== "unmet" || !TIMEOUT_DEMANDS.includes(end.demand))) return undefined;
   const { servers } = events[0] as EventOf<"run">;
-  const clerks = end.kind === "unmet" ? end.servers.filter((id) => id >= servers) : (stuckClerk(events)?.nodes ?? []);
+  const clerks =
+    end.kind === "unmet" ? end.servers.filter((id) => id >= servers) : (findStuckClerk(events)?.nodes ?? []);
   if (clerks.length > 0) return events.findLast((event) => event.kind === "invoke" && clerks.includes(event.server));
   // A flood may begin at any time.
   if (end.kind === "overrun") return undefined;
@@ -32,18 +33,18 @@ export function startOfWait(events: readonly TraceEvent[]): TraceEvent | undefin
  * Returns the run as if it had given up a few seconds into its wait, as JSON Lines. That wait must come after the last
  * fault, since a fault may explain it. Returns undefined if the text has more than `maxChars` characters.
  */
-export function beginningOf({ events }: Trace, most: number): string | undefined {
-  const start = startOfWait(events);
+export function truncateStuckTrace({ events }: Trace, maxChars: number): string | undefined {
+  const start = findStartOfWait(events);
   if (start === undefined) return undefined;
   const { servers } = events[0] as EventOf<"run">;
   const fault = events.findLast((event) => FAULTS.includes(event.kind) && !(serverOf(event) >= servers));
   const fromUs = Math.max(start.atUs, fault?.atUs ?? 0);
-  for (const waitUs of WAITS_US) {
+  for (const waitUs of RETAINED_WAITS_US) {
     const beginning = new Trace();
     for (const event of events) if (event.atUs <= fromUs + waitUs) beginning.events.push(event);
     const n = beginning.events.length;
     beginning.events.push({ ...events.at(-1)!, n, atUs: fromUs + waitUs });
-    const jsonl = n < events.length ? beginning.jsonlWithin(most) : undefined;
+    const jsonl = n < events.length ? beginning.jsonlWithin(maxChars) : undefined;
     if (jsonl !== undefined) return jsonl;
   }
   return undefined;

@@ -12,7 +12,7 @@ export interface EarlyRun {
 }
 
 /** An early run that is part of the current suite. */
-export interface EarlyStep {
+export interface ScheduledEarlyRun {
   tally: Tally;
   position: number;
   isDone: boolean;
@@ -21,7 +21,7 @@ export interface EarlyStep {
 }
 
 /** Matches early runs to the suite's planned seeds, and drops the rest. */
-export function earlySteps(runs: readonly EarlyRun[], tallies: readonly Tally[]): EarlyStep[] {
+export function scheduleEarlyRuns(runs: readonly EarlyRun[], tallies: readonly Tally[]): ScheduledEarlyRun[] {
   return runs.flatMap(({ lab, name, seed }) => {
     const tally = tallies.find(({ scenario }) => scenario.lab === lab && scenario.name === name);
     const position = tally?.positionOf(seed) ?? -1;

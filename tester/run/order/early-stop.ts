@@ -22,11 +22,11 @@ export function isStuck({ shown }: Pick<ScenarioResult, "shown">): boolean {
  * Returns a suite's `endsAfter`: `--first` stops at any failure, and the default stops at a runaway. `--all` never
  * stops, nor does the grade tier, which measures the points.
  */
-export function endOf(asked: {
+export function chooseStopCondition(options: {
   first?: boolean | undefined;
   all?: boolean | undefined;
   seeds?: string | undefined;
 }): ((result: ScenarioResult) => boolean) | undefined {
-  if (asked.first) return ({ verdict }) => verdict !== "pass";
-  return asked.all || asked.seeds === "grade" ? undefined : isStuck;
+  if (options.first) return ({ verdict }) => verdict !== "pass";
+  return options.all || options.seeds === "grade" ? undefined : isStuck;
 }

@@ -1,7 +1,7 @@
 import "../../load-course";
 import { GivenUp } from "../../base/fault";
 import type { Program } from "../../engine/runtime/program";
-import { firstAmong } from "../../explain/first-to-fix";
+import { chooseFirstToFix } from "../../explain/first-to-fix";
 import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import { FAILED, outcomeWith, VIOLATION } from "../result.fixture";
@@ -48,7 +48,7 @@ async function suiteOf(endings: readonly FakeEnding[], more: Partial<SuiteOption
   const scenarios = endings.map((_, i) => ({ lab: "2a", name: String(i), title: "", points: 1 }));
   const plan = { impl: "", scenarios, seeds: { kind: "count", count: 1 }, base: 1, jobs: 1, keepGoing: false } as const;
   const suite = await runSuiteWith(
-    { ...plan, gated: {} as Program, newRunner: () => runner, chooseFirst: firstAmong, ...more },
+    { ...plan, gated: {} as Program, newRunner: () => runner, chooseFirst: chooseFirstToFix, ...more },
     { early: (failure) => (shown = { token: failure.shown!.token, after: made.join(" ") }) },
   );
   expect(suite.fault).toBeUndefined();

@@ -13,7 +13,7 @@ import { AUDITED_QUICK_SEEDS } from "../../course/tiers";
 import { isFailedFollowUp } from "../../score/run";
 import type { RunReply } from "../child/child-messages";
 import type { ScenarioResult } from "../result";
-import type { EarlyStep } from "./early-runs";
+import type { ScheduledEarlyRun } from "./early-runs";
 import { twinsIn, type Round } from "./run-order";
 import { Tally } from "./tally";
 
@@ -30,7 +30,7 @@ export interface Candidates {
 export type Chooser = (candidates: Candidates) => Promise<ScenarioResult | undefined>;
 
 /** What the search needs from its suite. */
-export interface Searched {
+export interface SearchedSuite {
   rounds: readonly Round[];
   choose: Chooser | undefined;
   /** Executes a twin's seed, unless that has been done. Returns undefined if the suite was canceled. */
@@ -40,7 +40,7 @@ export interface Searched {
   report(failure: ScenarioResult): Promise<void>;
 }
 
-type LeadTest = Omit<Candidates, "others"> & { tally: Tally };
+type LeadingFailure = Omit<Candidates, "others"> & { tally: Tally };
 
 /** A twin's run that breaks only unchecked laws still gets its audits and walks, which may fail in a worse way. */
 function isFailed({ isTwin }: Tally, { verdict, shown }: ScenarioResult): boolean {
@@ -54,19 +54,20 @@ export class FirstFailure {
   readonly ended = this.ending.promise;
   isOver = false;
   /** The early runs and the tests that aren't yet known to have no failure, in order. */
-  private readonly open: (EarlyStep | Tally)[];
+  private readonly open: (ScheduledEarlyRun | Tally)[];
   /** Resolves at the next change to `open`, or to `isOver`. */
   private changed = defer<void>();
   private isChoosing = false;
 
-  constructor(private readonly suite: Searched) {
+  constructor(private readonly suite: SearchedSuite) {
     this.open = suite.rounds.flatMap(({ early, tallies }) => [...early, ...tallies]);
     if (suite.choose === undefined) this.end();
   }
 
   /** Resolves once a test's result may be reported: no early run is awaited, and no choice is under way. */
   async waitUntilSettled(): Promise<void> {
-    const isEarly = (next: EarlyStep | Tally | undefined): boolean => next !== undefined && !(next instanceof Tally);
+    const isEarly = (next: ScheduledEarlyRun | Tally | undefined): boolean =>
+      next !== undefined && !(next instanceof Tally);
     while (!this.isOver && (this.isChoosing || isEarly(this.open.at(0)))) await this.changed.promise;
   }
 
@@ -76,10 +77,10 @@ export class FirstFailure {
    */
   async afterRun(): Promise<void> {
     if (this.isOver || this.isChoosing) return;
-    const lead = this.lead();
-    if (lead === undefined) return this.wakeWaiting();
+    const findLead = this.findLead();
+    if (findLead === undefined) return this.wakeWaiting();
     this.isChoosing = true;
-    const chosen = await this.suite.choose!({ ...lead, others: this.others(lead) });
+    const chosen = await this.suite.choose!({ ...findLead, others: this.others(findLead) });
     if (chosen !== undefined) await this.suite.report(chosen);
     this.end();
   }
@@ -97,17 +98,17 @@ export class FirstFailure {
   }
 
   /** Returns the first early run or test that fails. Returns undefined until everything before it has ended. */
-  private lead(): LeadTest | undefined {
+  private findLead(): LeadingFailure | undefined {
     for (; this.open.length > 0 && !this.isOver; this.open.shift()) {
       const [next] = this.open;
       if (!(next instanceof Tally ? next.isIdle : next.isDone)) return undefined;
-      const lead = next instanceof Tally ? this.leadOfTest(next) : leadOfEarlyRun(next);
-      if (lead !== undefined) return lead;
+      const findLead = next instanceof Tally ? this.findLeadInTest(next) : findLeadInEarlyRun(next);
+      if (findLead !== undefined) return findLead;
     }
     return undefined;
   }
 
-  private leadOfTest(tally: Tally): LeadTest | undefined {
+  private findLeadInTest(tally: Tally): LeadingFailure | undefined {
     const result = tally.result();
     if (isFailed(tally, result)) return { tally, failure: result, isRepeated: false };
     if (tally.isTwin && result.shown !== undefined && isFailedFollowUp(result.shown)) return undefined;
@@ -117,12 +118,12 @@ export class FirstFailure {
   }
 
   /** Yields the ordinary runs of the lab part's tests that come after the failure in its round. */
-  private async *others({ tally: own, failure }: LeadTest): AsyncGenerator<ScenarioResult> {
+  private async *others({ tally: leadTally, failure }: LeadingFailure): AsyncGenerator<ScenarioResult> {
     const { suite, open } = this;
     if (suite.endsAfter(failure)) return;
     for (const twin of twinsIn(suite.rounds)) {
-      const isOpen = open.includes(own.isTwin ? twin : twin.original!);
-      if (!isOpen || twin.scenario === own.scenario || twin.scenario.lab !== failure.lab) continue;
+      const isOpen = open.includes(leadTally.isTwin ? twin : twin.original!);
+      if (!isOpen || twin.scenario === leadTally.scenario || twin.scenario.lab !== failure.lab) continue;
       for (const seed of twin.firstSeeds(AUDITED_QUICK_SEEDS)) {
         const reply = await suite.run(twin, seed);
         if (reply === undefined) return;
@@ -135,7 +136,7 @@ export class FirstFailure {
   }
 }
 
-function leadOfEarlyRun({ tally, reply }: EarlyStep): LeadTest | undefined {
+function findLeadInEarlyRun({ tally, reply }: ScheduledEarlyRun): LeadingFailure | undefined {
   const failure = reply && tally.resultOf(reply);
   return failure && isFailed(tally, failure) ? { tally, failure, isRepeated: true } : undefined;
 }

@@ -7,7 +7,7 @@ import { walkEventsOf } from "../search-loop/walks";
 import type { Round } from "./run-order";
 import type { Tally } from "./tally";
 
-function searches({ scenario: { lab, name } }: Tally): boolean {
+function hasWalks({ scenario: { lab, name } }: Tally): boolean {
   return walkEventsOf(findScenario(lab, name) ?? {}) > 0;
 }
 
@@ -19,5 +19,5 @@ function searches({ scenario: { lab, name } }: Tally): boolean {
 export function longTestsBefore(next: Tally, { tallies, isOrdinary, follows }: Round, jobs: number): Tally[] {
   if (isOrdinary || jobs === 1) return [];
   const part = tallies.filter(({ scenario }) => scenario.lab === next.scenario.lab);
-  return part[follows === undefined ? Math.floor(part.length / jobs) : 0] === next ? part.filter(searches) : [];
+  return part[follows === undefined ? Math.floor(part.length / jobs) : 0] === next ? part.filter(hasWalks) : [];
 }

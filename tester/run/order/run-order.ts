@@ -7,12 +7,12 @@
  * failure early, so the order affects no test's final result.
  */
 import { groupBy } from "../../base/group-by";
-import { earlySteps, type EarlyRun, type EarlyStep } from "./early-runs";
+import { scheduleEarlyRuns, type EarlyRun, type ScheduledEarlyRun } from "./early-runs";
 import type { Tally } from "./tally";
 
 /** Runs that start only when those of the round before have ended. */
 export interface Round {
-  early: readonly EarlyStep[];
+  early: readonly ScheduledEarlyRun[];
   tallies: readonly Tally[];
   /** Whether these are the twins' runs. */
   isOrdinary?: true;
@@ -21,8 +21,8 @@ export interface Round {
 }
 
 /** Each run has its audits and walks right away. */
-export function inOneRound(tallies: readonly Tally[], early: readonly EarlyRun[]): Round[] {
-  return [{ early: earlySteps(early, tallies), tallies }];
+export function planSingleRound(tallies: readonly Tally[], early: readonly EarlyRun[]): Round[] {
+  return [{ early: scheduleEarlyRuns(early, tallies), tallies }];
 }
 
 /**
@@ -31,21 +31,21 @@ export function inOneRound(tallies: readonly Tally[], early: readonly EarlyRun[]
  *
  * @param isTier false if the user chose the seeds. They may be thousands, so a twin plays only the first.
  */
-export function ordinaryRunsFirst(tallies: readonly Tally[], early: readonly EarlyRun[], isTier: boolean): Round[] {
+export function planOrdinaryRunsFirst(tallies: readonly Tally[], early: readonly EarlyRun[], isTier: boolean): Round[] {
   const twins = tallies
     .filter(({ scenario }) => scenario.points > 0)
     .map((tally) => {
-      const remembered = earlySteps(early, [tally]).map(({ position }) => position);
+      const remembered = scheduleEarlyRuns(early, [tally]).map(({ position }) => position);
       return tally.twin((position) => isTier || position === 0 || remembered.includes(position));
     });
   const parts = [...groupBy(tallies, ({ scenario }) => scenario.lab)];
-  return parts.flatMap(([lab, own], i): Round[] => [
+  return parts.flatMap(([lab, partTallies], i): Round[] => [
     {
-      early: i === 0 ? earlySteps(early, twins) : [],
+      early: i === 0 ? scheduleEarlyRuns(early, twins) : [],
       tallies: twins.filter(({ scenario }) => scenario.lab === lab),
       isOrdinary: true,
     },
-    { early: earlySteps(early, own), tallies: own, follows: lab },
+    { early: scheduleEarlyRuns(early, partTallies), tallies: partTallies, follows: lab },
   ]);
 }
 

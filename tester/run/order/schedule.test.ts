@@ -4,12 +4,12 @@ import type { RunRequest } from "../child/child-messages";
 import type { RunOutcome } from "../outcome";
 import { FAILED, outcomeWith, VIOLATION } from "../result.fixture";
 import type { Runner } from "../runner";
-import { COMES_TO_ITS_END } from "../scenario-error";
+import { COMPLETION_MARK } from "../scenario-error";
 import { runSuiteWith } from "../suite/suite";
 import type { SuiteOptions } from "../suite/options";
-import { endOf, isStuck } from "./early-stop";
-import { notExercisedIn } from "./schedule";
-import { seedsWanted } from "./spare-seeds";
+import { chooseStopCondition, isStuck } from "./early-stop";
+import { findUnreachedGoals } from "./schedule";
+import { planSeedCounts } from "./spare-seeds";
 
 let requests: RunRequest[] = [];
 
@@ -45,11 +45,14 @@ test.each([1, 2, 8])("with %i workers, each test runs until its goal or the limi
 });
 
 test("a run that ends early doesn't end its test, and a test with only such runs isn't exercised", async () => {
-  const marks = [{ name: COMES_TO_ITS_END, reached: 0, missed: 1 }];
+  const marks = [{ name: COMPLETION_MARK, reached: 0, missed: 1 }];
   const goals = [{ name: "a vote is late", isReached: true }];
   const results = await suiteOf((test, seed) => ({ goals, marks: seed < test ? marks : [] }), {});
   expect(results.map(({ runs }) => runs.length)).toEqual([1, 2, 3, 4, 4]);
-  expect(results.map(({ runs }) => notExercisedIn(runs)).slice(3)).toEqual([[], ["a vote is late", COMES_TO_ITS_END]]);
+  expect(results.map(({ runs }) => findUnreachedGoals(runs)).slice(3)).toEqual([
+    [],
+    ["a vote is late", COMPLETION_MARK],
+  ]);
   expect(results.map(({ earned }) => earned)).toEqual([10, 10, 10, 10, 10]);
 });
 
@@ -246,21 +249,27 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
 });
 
 test("a runaway stops a quick suite, but not one that promises the grader's score", () => {
-  expect([endOf({ seeds: "quick" }), endOf({ seeds: "grade" })]).toEqual([isStuck, undefined]);
+  expect([chooseStopCondition({ seeds: "quick" }), chooseStopCondition({ seeds: "grade" })]).toEqual([
+    isStuck,
+    undefined,
+  ]);
 });
 
 test("a language with costly events gets fewer spare seeds", () => {
   const stats = { ...FAILED.stats, events: 60_000 };
   const runs = [1, 2, 3, 4].map((seed) => outcomeWith({ seed, stats, ...(seed > 2 && { verdict: "fail" }) }));
   const flaky = { points: 50, runs, planned: 4, schedule: { seeds: [1, 2, 3, 4], spares: [5, 6, 7, 8] } };
-  expect([1, 5].map((eventWeight) => seedsWanted([flaky], eventWeight))).toEqual([[8], [5]]);
+  expect([1, 5].map((eventWeight) => planSeedCounts([flaky], eventWeight))).toEqual([[8], [5]]);
 });
 
 test("a seed that would hardly steady the score runs only if it is cheap", () => {
   const wanted = [1_000, 100_000].map((events) => {
     const stats = { ...FAILED.stats, events };
     const runs = [1, 2, 3, 4].map((seed) => outcomeWith({ seed, stats, ...(seed > 3 && { verdict: "fail" }) }));
-    return seedsWanted([{ points: 7, runs, planned: 4, schedule: { seeds: [1, 2, 3, 4], spares: [5, 6, 7, 8] } }], 1);
+    return planSeedCounts(
+      [{ points: 7, runs, planned: 4, schedule: { seeds: [1, 2, 3, 4], spares: [5, 6, 7, 8] } }],
+      1,
+    );
   });
   expect(wanted).toEqual([[8], [4]]);
 });

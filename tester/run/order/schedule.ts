@@ -6,7 +6,7 @@
 import type { SeedSchedule } from "../../course/tiers";
 import { missedGoals, type GoalResult } from "../../laws/goals/goal";
 import type { RunOutcome } from "../outcome";
-import { COMES_TO_ITS_END } from "../scenario-error";
+import { COMPLETION_MARK } from "../scenario-error";
 import { isFailure } from "../../score/run";
 
 type Goals = Pick<RunOutcome, "goals" | "auditGoals" | "marks">;
@@ -15,8 +15,8 @@ type Goals = Pick<RunOutcome, "goals" | "auditGoals" | "marks">;
  * Returns the results of a test's own goals. A run that ended early skipped its last demands, so it has reached none.
  */
 function ownGoals({ goals = [], marks = [] }: Goals): GoalResult[] {
-  const isComplete = marks.every(({ name }) => name !== COMES_TO_ITS_END);
-  const all = [...goals, { name: COMES_TO_ITS_END, isReached: true }];
+  const isComplete = marks.every(({ name }) => name !== COMPLETION_MARK);
+  const all = [...goals, { name: COMPLETION_MARK, isReached: true }];
   return all.map(({ name, isReached }) => ({ name, isReached: isReached && isComplete }));
 }
 
@@ -26,7 +26,7 @@ export function hasOpenGoal(runs: readonly Goals[]): boolean {
 }
 
 /** Returns the goals of a test and of its audits that none of these runs reached. */
-export function notExercisedIn(runs: readonly Goals[]): string[] {
+export function findUnreachedGoals(runs: readonly Goals[]): string[] {
   return missedGoals(runs.flatMap((run) => [...ownGoals(run), ...(run.auditGoals ?? [])]));
 }
 

@@ -2,7 +2,7 @@
 import { submissionErrors } from "../../laws/submission-errors";
 import { isFailedFollowUp } from "../../score/run";
 import type { RunOutcome } from "../outcome";
-import { stepOfRun } from "./step-of-run";
+import { labStepOfRun } from "./step-of-run";
 
 /** Whether the submission's own error ended the run, such as an uncaught exception. */
 export function isOwnError({ violation }: Pick<RunOutcome, "violation">): boolean {
@@ -15,7 +15,7 @@ export function isOwnError({ violation }: Pick<RunOutcome, "violation">): boolea
  */
 export function bySimplicity(a: RunOutcome, b: RunOutcome): number {
   return (
-    stepOfRun(a) - stepOfRun(b) ||
+    labStepOfRun(a) - labStepOfRun(b) ||
     Number(isFailedFollowUp(a)) - Number(isFailedFollowUp(b)) ||
     Number(isOwnError(b)) - Number(isOwnError(a))
   );

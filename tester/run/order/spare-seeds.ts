@@ -8,7 +8,7 @@
  */
 import { sumBy } from "../../base/sum";
 import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";
-import { breaksOnlyUnchecked, isFailedFollowUp, isFailure, passesChecked } from "../../score/run";
+import { breaksOnlyUnchecked, isFailedFollowUp, isFailure, passesCheckedLaws } from "../../score/run";
 import { workOf, type RunOutcome } from "../outcome";
 import { isOutOfControl } from "./early-stop";
 
@@ -36,13 +36,13 @@ export interface SampledTest {
 }
 
 /** Whether the test's own run failed, rather than an audit or a walk after it. */
-export function failsItself(run: RunOutcome): boolean {
+export function isOrdinaryFailure(run: RunOutcome): boolean {
   return isFailure(run) && !isFailedFollowUp(run);
 }
 
 /** Whether a test runs no more seeds after this one: the code isn't written yet, or each run would cost seconds. */
-export function endsTest(run: RunOutcome): boolean {
-  return failsItself(run) && (run.verdict === "not-started" || run.traceHash === "" || isOutOfControl(run));
+export function shouldEndTest(run: RunOutcome): boolean {
+  return isOrdinaryFailure(run) && (run.verdict === "not-started" || run.traceHash === "" || isOutOfControl(run));
 }
 
 /** Whether a test has failed, but hasn't yet tried the public seed, whose failure the student could replay. */
@@ -51,25 +51,25 @@ function lacksPublicRun({ afterFailure }: SeedSchedule, runs: readonly RunOutcom
 }
 
 /** Returns the next spare seed of a test, or undefined if it can have no more. */
-export function spareSeed(schedule: SeedSchedule, runs: readonly RunOutcome[]): number | undefined {
+export function nextSpareSeed(schedule: SeedSchedule, runs: readonly RunOutcome[]): number | undefined {
   if (runs.length >= SEEDS_MAX || runs.some(({ verdict }) => verdict === "unknown")) return undefined;
   if (lacksPublicRun(schedule, runs)) return schedule.afterFailure;
   const isNew = (seed: number): boolean => seed !== schedule.afterFailure && runs.every((run) => run.seed !== seed);
-  return runs.some(endsTest) ? undefined : schedule.spares?.find(isNew);
+  return runs.some(shouldEndTest) ? undefined : schedule.spares?.find(isNew);
 }
 
-function passesIn(runs: readonly RunOutcome[]): number {
-  return runs.length - runs.filter(failsItself).length;
+function countPasses(runs: readonly RunOutcome[]): number {
+  return runs.length - runs.filter(isOrdinaryFailure).length;
 }
 
 /**
  * Returns the variance of the points that one seed gives a test, as expected under a beta distribution.
  *
  * @param partPassRate the share of seeds that pass in the whole lab part. It counts as one more run, because a program
- * that fails in many tests may also fail in one that it has passed so far.
+ *   that fails in many tests may also fail in one that it has passed so far.
  */
-function varianceOf({ points, runs }: SampledTest, usual: number): number {
-  const passes = passesIn(runs) + usual;
+function varianceOf({ points, runs }: SampledTest, partPassRate: number): number {
+  const passes = countPasses(runs) + partPassRate;
   const all = runs.length + 1;
   return (points * points * passes * (all - passes)) / (all * (all + 1));
 }
@@ -90,7 +90,7 @@ function gainOf({ variance, seeds, work }: SeedPlan): number {
  * Adds seeds to the plans until the score is steady enough, or no seed is worth its work. It ignores the error that no
  * further seed can lower.
  */
-function spend(plans: readonly SeedPlan[], budget: number): void {
+function allocateSeeds(plans: readonly SeedPlan[], budget: number): void {
   for (let left = budget; ;) {
     const open = plans.filter(({ seeds, variance, work }) => variance > 0 && seeds < SEEDS_MAX && work <= left);
     if (sumBy(open, ({ variance, seeds }) => variance / seeds) <= ERROR_MAX * ERROR_MAX) return;
@@ -104,7 +104,7 @@ function spend(plans: readonly SeedPlan[], budget: number): void {
 /** Returns the work of the runs that a correct program wouldn't have needed, or would have ended sooner. */
 function extraWorkOf({ runs, planned }: SampledTest): number {
   return sumBy(
-    runs.filter((run, i) => i >= planned || failsItself(run)),
+    runs.filter((run, i) => i >= planned || isOrdinaryFailure(run)),
     workOf,
   );
 }
@@ -120,12 +120,14 @@ function hasPublicFailure({ schedule, runs }: SampledTest): boolean {
  *
  * @param eventWeight the cost of an event in the program's language
  */
-export function seedsWanted(tests: readonly SampledTest[], eventWeight: number): number[] {
-  const usual = (sumBy(tests, ({ runs }) => passesIn(runs) / runs.length) + 1 / 2) / (tests.length + 1);
+export function planSeedCounts(tests: readonly SampledTest[], eventWeight: number): number[] {
+  const partPassRate = (sumBy(tests, ({ runs }) => countPasses(runs) / runs.length) + 1 / 2) / (tests.length + 1);
   const plans = tests.map((test) => ({
     seeds: test.runs.length,
     variance:
-      test.runs.some(endsTest) || spareSeed(test.schedule, test.runs) === undefined ? 0 : varianceOf(test, usual),
+      test.runs.some(shouldEndTest) || nextSpareSeed(test.schedule, test.runs) === undefined
+        ? 0
+        : varianceOf(test, partPassRate),
     work: sumBy(test.runs, workOf) / test.runs.length,
   }));
   let left = EXTRA_WORK_MAX / eventWeight - sumBy(tests, extraWorkOf);
@@ -136,7 +138,7 @@ export function seedsWanted(tests: readonly SampledTest[], eventWeight: number):
     plans[i].seeds++;
     left -= plans[i].work;
   }
-  if (tests.some(({ runs }) => runs.some(isFailure))) spend(plans, left);
+  if (tests.some(({ runs }) => runs.some(isFailure))) allocateSeeds(plans, left);
   return plans.map(({ seeds }, i) => Math.min(seeds, 2 * tests[i].runs.length));
 }
 
@@ -147,12 +149,12 @@ export function seedsWanted(tests: readonly SampledTest[], eventWeight: number):
  * if its own run breaks only unchecked laws. If a run has ended a test whose other seeds passed, those that it didn't
  * run count as failed. Otherwise, giving up early could pay.
  */
-export function shareOf(
+export function selectScoredRuns(
   { spares, afterFailure }: SeedSchedule,
   all: readonly RunOutcome[],
 ): { runs: RunOutcome[]; seeds?: number } {
-  const runs = all.filter((run) => spares === undefined || run.seed !== afterFailure || !passesChecked(run));
-  return spares !== undefined && runs.some(endsTest) && !runs.every(failsItself)
+  const runs = all.filter((run) => spares === undefined || run.seed !== afterFailure || !passesCheckedLaws(run));
+  return spares !== undefined && runs.some(shouldEndTest) && !runs.every(isOrdinaryFailure)
     ? { runs, seeds: SEEDS_MAX }
     : { runs };
 }

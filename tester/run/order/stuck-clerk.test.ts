@@ -1,6 +1,6 @@
 import { BUDGETS, type BudgetName } from "../../engine/cluster/budget";
 import type { TraceEvent } from "../../engine/trace/event";
-import { stuckClerk } from "./stuck-clerk";
+import { findStuckClerk } from "./stuck-clerk";
 
 /** A clerk has waited for 9 s, when S0 prints `lines` lines in one turn, and exceeds a budget. */
 function traceOf(budget: BudgetName, requests: number, lines: number): TraceEvent[] {
@@ -24,6 +24,6 @@ test.each([
 ] as const)(
   "over the %s budget, %i requests and %i lines in a turn name the clerk: %s",
   (budget, requests, lines, isNamed) => {
-    expect(stuckClerk(traceOf(budget, requests, lines)) !== undefined).toBe(isNamed);
+    expect(findStuckClerk(traceOf(budget, requests, lines)) !== undefined).toBe(isNamed);
   },
 );

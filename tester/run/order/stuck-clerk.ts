@@ -6,7 +6,7 @@ import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
 import { RUN_BUDGETS } from "../../engine/cluster/budget";
 import { brief } from "../../engine/trace/brief";
-import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
+import { nameOf, formatSeconds, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
 
 /** A healthy server replies much sooner than this. */
@@ -15,20 +15,20 @@ export const SLOW_US = 3_000_000;
 const MANY_REQUESTS = 200;
 
 /** Whether a single turn used most of the exceeded budget. A clerk's retries can't cause that. */
-function isOfOneTurn(events: readonly TraceEvent[], { n, limit }: EventOf<"overrun">): boolean {
+function isCausedByOneTurn(events: readonly TraceEvent[], { n, limit }: EventOf<"overrun">): boolean {
   return n - events.findLastIndex((event) => event.n < n && isTrigger(event)) > limit / 2;
 }
 
 /** If a run ends at a limit, describes the overdue operation that has sent the most requests. */
-export function stuckClerk(events: readonly TraceEvent[]): { text: string; nodes: number[] } | undefined {
+export function findStuckClerk(events: readonly TraceEvent[]): { text: string; nodes: number[] } | undefined {
   const end = events.findLast(({ kind }) => kind === "overrun" || kind === "unmet");
   if (end === undefined || (end.kind === "unmet" && end.demand !== "operation")) return undefined;
-  if (end.kind === "overrun" && isOfOneTurn(events, end)) return undefined;
+  if (end.kind === "overrun" && isCausedByOneTurn(events, end)) return undefined;
   // A clerk can use up the budgets of a whole run just by waiting.
   const slowUs = end.kind === "overrun" && !RUN_BUDGETS.includes(end.budget) ? Infinity : SLOW_US;
   const { servers } = events[0] as EventOf<"run">;
-  const ofClerks = events.filter((event) => "server" in event).filter(({ server }) => server >= servers);
-  const overdue = [...groupBy(ofClerks, ({ server }) => server).values()].flatMap((own) => {
+  const clerkEvents = events.filter((event) => "server" in event).filter(({ server }) => server >= servers);
+  const overdue = [...groupBy(clerkEvents, ({ server }) => server).values()].flatMap((own) => {
     const invoke = own.findLast(({ kind }) => kind === "invoke" || kind === "ok" || kind === "crash");
     if (invoke?.kind !== "invoke") return [];
     const sends = own.filter((event) => event.kind === "send").filter(({ n }) => n > invoke.n);
@@ -37,7 +37,9 @@ export function stuckClerk(events: readonly TraceEvent[]): { text: string; nodes
   const busiest = overdue.sort((a, b) => b.sends.length - a.sends.length).at(0);
   if (busiest === undefined || busiest.sends.length === 0) return undefined;
   const { invoke, sends } = busiest;
-  const asked = [...new Set(sends.map(({ to }) => to))].sort((a, b) => a - b).map((to) => nameOf(to, servers));
+  const contactedServers = [...new Set(sends.map(({ to }) => to))]
+    .sort((a, b) => a - b)
+    .map((to) => nameOf(to, servers));
   const calls = new Set(sends.map(({ call }) => call));
   const replies = events.filter((event) => event.kind === "answer");
   const own = replies.filter(({ to, call }) => to === invoke.server && calls.has(call));
@@ -47,9 +49,9 @@ export function stuckClerk(events: readonly TraceEvent[]): { text: string; nodes
   const reply = answer
     ? `${nameOf(answer.server, servers)} last replied with ${brief(answer.reply, 70)}`
     : "No server replied";
-  const waits = `${nameOf(invoke.server, servers)} has waited for its ${invoke.op} since ${secondsOf(invoke.atUs)}`;
+  const waitText = `${nameOf(invoke.server, servers)} has waited for its ${invoke.op} since ${formatSeconds(invoke.atUs)}`;
   return {
-    text: `${waits}. It has sent ${counted(sends.length, "request")} for it, to ${asked.join(", ")}. ${reply}.`,
+    text: `${waitText}. It has sent ${counted(sends.length, "request")} for it, to ${contactedServers.join(", ")}. ${reply}.`,
     nodes: [invoke.server],
   };
 }

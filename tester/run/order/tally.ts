@@ -15,7 +15,14 @@ import type { ScenarioCard, ScenarioResult } from "../result";
 import { judgeRuns, worstVerdict } from "../verdict";
 import { nextSeed } from "./schedule";
 import { bySimplicity } from "./simplicity";
-import { endsTest, failsItself, seedsWanted, shareOf, spareSeed, type SampledTest } from "./spare-seeds";
+import {
+  shouldEndTest,
+  isOrdinaryFailure,
+  planSeedCounts,
+  selectScoredRuns,
+  nextSpareSeed,
+  type SampledTest,
+} from "./spare-seeds";
 import { breaksOnlyUnchecked, isFailedFollowUp, isFailure, costsTest } from "../../score/run";
 import { scoreTest, type TestScore } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
@@ -44,13 +51,13 @@ interface TallyOptions {
  * run.
  */
 export function addSpareSeeds(tallies: readonly Tally[], eventWeight = 1): boolean {
-  const counting = tallies.filter((tally) => tally.scenario.points > 0 && tally.sample.runs.length > 0);
-  const added = [...groupBy(counting, ({ scenario }) => scenario.lab).values()].flatMap((part) => {
-    const wanted = seedsWanted(
+  const scored = tallies.filter((tally) => tally.scenario.points > 0 && tally.sample.runs.length > 0);
+  const added = [...groupBy(scored, ({ scenario }) => scenario.lab).values()].flatMap((part) => {
+    const seedCounts = planSeedCounts(
       part.map(({ sample }) => sample),
       eventWeight,
     );
-    return part.map((tally, i) => tally.widen(wanted[i]));
+    return part.map((tally, i) => tally.raiseSeedCount(seedCounts[i]));
   });
   return added.includes(true);
 }
@@ -80,7 +87,7 @@ export class Tally {
   private readonly abstractStates: number[][] = [];
   /** The position of the next seed to hand out, and the number of seeds without an outcome yet. */
   private next = 0;
-  private out = 0;
+  private pendingCount = 0;
   /** The positions that were handed out early. */
   private readonly takenEarly = new Set<number>();
   /** The position of the last seed that counts: the first seed whose failure stops the test, or else the final one. */
@@ -132,9 +139,9 @@ export class Tally {
    * Returns a tally for the same test's ordinary runs, with the planned seeds at the positions that `isIncluded`
    * accepts.
    */
-  twin(keeps: (position: number) => boolean): Tally {
+  twin(isIncluded: (position: number) => boolean): Tally {
     const { seeds, retries } = this.schedule;
-    const schedule = { seeds: seeds.filter((_, position) => keeps(position)), retries };
+    const schedule = { seeds: seeds.filter((_, position) => isIncluded(position)), retries };
     return new Tally(this.scenario, schedule, { ...this.options, takesSpares: false }, this);
   }
 
@@ -146,7 +153,7 @@ export class Tally {
     if (position < this.next || position > this.last || this.takenEarly.has(position)) return undefined;
     this.takenEarly.add(position);
     while (this.takenEarly.delete(this.next)) this.next++;
-    this.out++;
+    this.pendingCount++;
     return { position, seed: this.seeds[position] };
   }
 
@@ -165,17 +172,17 @@ export class Tally {
    * seed.
    */
   put(position: number, reply: RunReply | undefined): boolean {
-    this.out--;
+    this.pendingCount--;
     if (reply !== undefined) this.add(position, reply);
-    return this.goOn();
+    return this.addSeedOrEnd();
   }
 
   /** Raises the number of seeds that the test should run. Returns true if it now needs one more seed. */
-  widen(wanted: number): boolean {
-    if (!this.takesSpares || wanted <= this.total) return false;
-    const work = (this.work * wanted) / this.total;
-    this.spares = { planned: this.spares?.planned ?? this.total, seeds: wanted, work };
-    return this.goOn();
+  raiseSeedCount(seedCount: number): boolean {
+    if (!this.takesSpares || seedCount <= this.total) return false;
+    const work = (this.work * seedCount) / this.total;
+    this.spares = { planned: this.spares?.planned ?? this.total, seeds: seedCount, work };
+    return this.addSeedOrEnd();
   }
 
   private get work(): number {
@@ -197,16 +204,16 @@ export class Tally {
    * Whether the run that has just been handed out gets audits and walks. A spare seed gets them only if no run has had
    * them, or if it may give the student a failed one to replay.
    */
-  followsUp(seed: number): boolean {
+  shouldFollowUp(seed: number): boolean {
     if (this.spares === undefined) return !this.isUnaudited;
     const runs = this.countedRuns();
     const { afterFailure } = this.schedule;
     if (seed === afterFailure) return runs.some(hasFailedAuditOrWalk);
-    return runs.every((run) => failsItself(run) || run.seed === afterFailure);
+    return runs.every((run) => isOrdinaryFailure(run) || run.seed === afterFailure);
   }
 
   /** Whether a grade spends its larger budget of walks on this seed. With a salt, that seed is hidden. */
-  walksFurther(seed: number): boolean {
+  hasLargerWalkBudget(seed: number): boolean {
     return seed === this.schedule.seeds.at(-1);
   }
 
@@ -224,23 +231,23 @@ export class Tally {
 
   /** Whether all the runs that are known to be needed have finished. */
   get isIdle(): boolean {
-    return this.out === 0 && this.next > this.last;
+    return this.pendingCount === 0 && this.next > this.last;
   }
 
-  private goOn(): boolean {
+  private addSeedOrEnd(): boolean {
     if (!this.isIdle) return false;
-    const seed = this.furtherSeed();
+    const seed = this.chooseFurtherSeed();
     if (seed !== undefined) this.last = this.seeds.push(seed) - 1;
     else if (!this.takesSpares) this.end();
     return seed !== undefined;
   }
 
-  private furtherSeed(): number | undefined {
+  private chooseFurtherSeed(): number | undefined {
     const runs = this.countedRuns();
     if (runs.length < this.seeds.length) return undefined;
     if (this.spares !== undefined) {
-      const isWanted = this.takesSpares && runs.length < this.spares.seeds && this.work < this.spares.work;
-      return isWanted ? spareSeed(this.schedule, runs) : undefined;
+      const isNeeded = this.takesSpares && runs.length < this.spares.seeds && this.work < this.spares.work;
+      return isNeeded ? nextSpareSeed(this.schedule, runs) : undefined;
     }
     const isLost = runs.some((run) => this.isDecisive(run));
     // Under the scale, the public seed is a spare one, and so counts toward their limit.
@@ -254,14 +261,14 @@ export class Tally {
   private add(position: number, reply: RunReply): void {
     this.outcomes[position] = reply.outcome;
     if (reply.abstractStates !== undefined) this.abstractStates[position] = reply.abstractStates.map(({ id }) => id);
-    if (this.isLast(reply.outcome)) this.last = Math.min(this.last, position);
+    if (this.shouldStopAfter(reply.outcome)) this.last = Math.min(this.last, position);
     if (this.runToShow !== undefined && this.runToShow.position > this.last) this.runToShow = undefined;
     if (position <= this.last && this.isWorseThanShown(position, reply.outcome)) this.runToShow = { position, reply };
   }
 
-  private isLast(run: RunOutcome): boolean {
+  private shouldStopAfter(run: RunOutcome): boolean {
     const { takesSpares, stopsAt } = this.options;
-    return takesSpares ? endsTest(run) : stopsAt !== "nothing" && this.isDecisive(run);
+    return takesSpares ? shouldEndTest(run) : stopsAt !== "nothing" && this.isDecisive(run);
   }
 
   private isDecisive(run: RunOutcome): boolean {
@@ -299,7 +306,7 @@ export class Tally {
     const all = this.countedRuns();
     const isComplete = all.length === this.total;
     const { rules, takesSpares } = this.options;
-    const { runs, seeds } = takesSpares ? shareOf(this.schedule, all) : { runs: all };
+    const { runs, seeds } = takesSpares ? selectScoredRuns(this.schedule, all) : { runs: all };
     const uncounted = all.length - runs.length;
     const seedsPlanned = seeds ?? this.seeds.length - uncounted;
     const total = this.total - uncounted;
@@ -332,7 +339,7 @@ export class Tally {
     if (this.options.rules.safetyCap !== "scale") return missing;
     const runs = this.countedRuns();
     // The seeds after a run that ends the test count as failed.
-    if (isComplete && runs.some(endsTest) && runs.every(({ verdict }) => verdict !== "unknown")) return undefined;
+    if (isComplete && runs.some(shouldEndTest) && runs.every(({ verdict }) => verdict !== "unknown")) return undefined;
     return missing ?? (this.takesSpares ? undefined : "spare seeds");
   }
 }

@@ -6,7 +6,7 @@ import type { ScenarioContext } from "../../course/scenario";
 import type { Cluster } from "../../engine/cluster/verbs";
 
 /** For each method, the number of leading arguments that must be servers. */
-const SERVERS: Readonly<Record<string, number>> = {
+const SERVER_ARGUMENT_COUNTS: Readonly<Record<string, number>> = {
   pause: 1,
   resume: 1,
   server: 1,
@@ -18,7 +18,7 @@ const SERVERS: Readonly<Record<string, number>> = {
   except: Infinity,
 };
 /** The same for the methods that also accept clerks. */
-const NODES: Readonly<Record<string, number>> = {
+const NODE_ARGUMENT_COUNTS: Readonly<Record<string, number>> = {
   crash: 1,
   crashWithin: 1,
   disconnect: Infinity,
@@ -28,7 +28,7 @@ const NODES: Readonly<Record<string, number>> = {
 };
 
 /** The position of each method's duration argument. */
-const DURATIONS: Readonly<Record<string, number>> = {
+const DURATION_POSITIONS: Readonly<Record<string, number>> = {
   sleep: 0,
   waitUpTo: 0,
   calm: 0,
@@ -43,38 +43,38 @@ function isBelow(value: unknown, limit: number): boolean {
   return typeof value === "number" && value >= 0 && value < limit;
 }
 
-function show(value: unknown): string {
+function formatValue(value: unknown): string {
   return typeof value === "number" ? String(value) : (JSON.stringify(value) ?? "undefined");
 }
 
 /** Describes what is wrong with the arguments, completing a sentence that starts with the method's name. */
-function argumentError(verb: string, args: readonly unknown[], { size }: Cluster): string | undefined {
+function findArgumentError(method: string, args: readonly unknown[], { size }: Cluster): string | undefined {
   if (args.flat().some((each) => each instanceof Promise))
     return "got a promise. Put await before the call that this value came from";
-  const nodes = verb === "partition" ? args.flat() : args.slice(0, NODES[verb] ?? 0);
+  const nodes = method === "partition" ? args.flat() : args.slice(0, NODE_ARGUMENT_COUNTS[method] ?? 0);
   const invalid = [
-    ...args.slice(0, SERVERS[verb] ?? 0).filter((id) => !Number.isInteger(id) || !isBelow(id, size)),
+    ...args.slice(0, SERVER_ARGUMENT_COUNTS[method] ?? 0).filter((id) => !Number.isInteger(id) || !isBelow(id, size)),
     ...nodes.filter((id) => !Number.isInteger(id) || !isBelow(id, Infinity)),
   ];
-  if (invalid.length > 0) return `got ${show(invalid[0])}, but the servers are numbered 0 to ${size - 1}`;
-  if (verb === "notApplied" && !Array.isArray(args[0])) return "needs a list of commands";
-  if (verb === "that" && typeof args[0] === "function") return "needs true or false, but got a function";
-  if (verb === "that" && typeof args[1] !== "string") return "needs a string that describes what you expect";
-  if (Object.hasOwn(DURATIONS, verb) && !isBelow(args[DURATIONS[verb]], Infinity))
-    return `needs a number of milliseconds, but got ${show(args[DURATIONS[verb]])}`;
+  if (invalid.length > 0) return `got ${formatValue(invalid[0])}, but the servers are numbered 0 to ${size - 1}`;
+  if (method === "notApplied" && !Array.isArray(args[0])) return "needs a list of commands";
+  if (method === "that" && typeof args[0] === "function") return "needs true or false, but got a function";
+  if (method === "that" && typeof args[1] !== "string") return "needs a string that describes what you expect";
+  if (Object.hasOwn(DURATION_POSITIONS, method) && !isBelow(args[DURATION_POSITIONS[method]], Infinity))
+    return `needs a number of milliseconds, but got ${formatValue(args[DURATION_POSITIONS[method]])}`;
   return undefined;
 }
 
-function addChecks<T extends object>(name: string, verbs: T, cluster: Cluster, waits: () => void): T {
-  return new Proxy(verbs, {
+function addChecks<T extends object>(name: string, target: T, cluster: Cluster, onPromise: () => void): T {
+  return new Proxy(target, {
     get(_, key) {
-      const member = Reflect.get(verbs, key) as unknown;
+      const member = Reflect.get(target, key) as unknown;
       if (typeof member !== "function" || typeof key === "symbol") return member;
       return (...args: unknown[]): unknown => {
-        const wrong = argumentError(key, args, cluster);
-        if (wrong !== undefined) throw new Error(`${name}.${key} ${wrong}.`);
-        const result: unknown = Reflect.apply(member, verbs, args);
-        if (result instanceof Promise) waits();
+        const problem = findArgumentError(key, args, cluster);
+        if (problem !== undefined) throw new Error(`${name}.${key} ${problem}.`);
+        const result: unknown = Reflect.apply(member, target, args);
+        if (result instanceof Promise) onPromise();
         return result;
       };
     },
@@ -86,11 +86,11 @@ function addChecks<T extends object>(name: string, verbs: T, cluster: Cluster, w
  *
  * @param onPromise called during each call that returns a promise
  */
-export function checkedContext(context: ScenarioContext, waits: () => void): ScenarioContext {
+export function withArgumentChecks(context: ScenarioContext, onPromise: () => void): ScenarioContext {
   const { cluster, demands } = context;
   return {
     ...context,
-    cluster: addChecks("cluster", cluster, cluster, waits),
-    demands: addChecks("demands", demands, cluster, waits),
+    cluster: addChecks("cluster", cluster, cluster, onPromise),
+    demands: addChecks("demands", demands, cluster, onPromise),
   };
 }

@@ -15,8 +15,8 @@ import type { OwnScript, Scenario, ScenarioContext } from "../../course/scenario
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { RunReply, RunRequest } from "../child/child-messages";
 import { makeUnfinishedOutcome } from "../child/runaway";
-import { checkedContext } from "./checked-context";
-import { definitionIn, mistakeOf, STANDS_STILL } from "./script";
+import { withArgumentChecks } from "./checked-context";
+import { evaluateScenario, toCodeMistake, ENDLESS_LOOP_MESSAGE } from "./script";
 
 /** An endless scenario must stop before the run hits the CPU limit, which would be blamed on the servers. */
 const SCENARIO_MAX_MINUTES = 5;
@@ -32,17 +32,17 @@ async function play(script: OwnScript, context: ScenarioContext): Promise<void> 
   const print = (...values: unknown[]): void => cluster.step(format(...values));
   // The error is recreated at each wait, so that its stack points to the most recent wait.
   let endless = new Error(ENDLESS);
-  const isOverdue = new Promise((_, reject) => {
+  const timeout = new Promise((_, reject) => {
     (cluster as ClusterEngine).sim.after(SCENARIO_MAX_MINUTES * 60_000_000, () => reject(endless));
   });
-  const { body } = definitionIn(script, { nowUs: () => cluster.nowUs, print });
+  const { body } = evaluateScenario(script, { nowUs: () => cluster.nowUs, print });
   let instant = { atUs: -1, waits: 0 };
-  const waits = (): void => {
+  const onWait = (): void => {
     endless = new Error(ENDLESS);
     if (instant.atUs !== cluster.nowUs) instant = { atUs: cluster.nowUs, waits: 0 };
-    if (++instant.waits > WAITS_AT_ONCE_MAX) throw new Error(STANDS_STILL);
+    if (++instant.waits > WAITS_AT_ONCE_MAX) throw new Error(ENDLESS_LOOP_MESSAGE);
   };
-  await Promise.race([body(checkedContext(context, waits)), isOverdue]);
+  await Promise.race([body(withArgumentChecks(context, onWait)), timeout]);
 }
 
 /**
@@ -51,25 +51,25 @@ async function play(script: OwnScript, context: ScenarioContext): Promise<void> 
  * @param onError receives what the scenario throws, unless edits have removed parts of it
  * @throws UsageError if the file is invalid
  */
-export function loadOwnTest(lab: string, name: string, script: OwnScript, noticed?: (thrown: unknown) => void) {
+export function loadOwnTest(lab: string, name: string, script: OwnScript, onError?: (thrown: unknown) => void) {
   try {
-    const definition: Partial<Scenario> = definitionIn(script, { nowUs: () => 0, print: () => undefined });
-    const carried = inheritedFields(lab, name);
-    if (carried.service?.hasGroups && definition.groups === undefined)
+    const definition: Partial<Scenario> = evaluateScenario(script, { nowUs: () => 0, print: () => undefined });
+    const inherited = inheritedFields(lab, name);
+    if (inherited.service?.hasGroups && definition.groups === undefined)
       throw new Error(
         `A scenario of Lab ${lab.toUpperCase()} needs the "groups" setting. See docs/students/own-tests.md.`,
       );
     const body: Scenario["body"] = (context) =>
       play(script, context).catch((thrown: unknown) => {
-        if (!(context.cluster as ClusterEngine).edits.changesScenario) noticed?.(thrown);
-        throw mistakeOf(thrown, script);
+        if (!(context.cluster as ClusterEngine).edits.changesScenario) onError?.(thrown);
+        throw toCodeMistake(thrown, script);
       });
-    const laws = [...(carried.laws ?? []), ...(definition.laws ?? [])];
+    const laws = [...(inherited.laws ?? []), ...(definition.laws ?? [])];
     // No audits or walks are added, because the author's own laws may hold only in the scenario as written.
-    const own = { laws, abilities: undefined, points: 0, body, script };
-    return addOwnTest({ ...(definition as Scenario), ...carried, ...own });
+    const overrides = { laws, abilities: undefined, points: 0, body, script };
+    return addOwnTest({ ...(definition as Scenario), ...inherited, ...overrides });
   } catch (thrown) {
-    throw mistakeOf(thrown, script);
+    throw toCodeMistake(thrown, script);
   }
 }
 
@@ -83,19 +83,19 @@ export async function handleOwnRequest(
   perform: () => Promise<RunReply>,
 ): Promise<RunReply> {
   const mistakes: unknown[] = [];
-  const noticed = (thrown: unknown): void => void mistakes.push(thrown);
+  const onError = (thrown: unknown): void => void mistakes.push(thrown);
   // Also catch exceptions from promises that the scenario doesn't await.
-  process.on("uncaughtException", noticed);
+  process.on("uncaughtException", onError);
   let reply: RunReply | undefined;
   try {
-    loadOwnTest(request.lab, request.scenario, script, noticed);
+    loadOwnTest(request.lab, request.scenario, script, onError);
     reply = await perform();
   } catch (thrown) {
-    noticed(thrown);
+    onError(thrown);
   }
   await new Promise((resolve) => setImmediate(resolve));
-  process.off("uncaughtException", noticed);
+  process.off("uncaughtException", onError);
   if (reply !== undefined && (mistakes.length === 0 || reply.outcome.verdict !== "pass")) return reply;
-  const { message: reason } = mistakeOf(mistakes[0], script);
+  const { message: reason } = toCodeMistake(mistakes[0], script);
   return { outcome: { ...makeUnfinishedOutcome(request, "unknown"), traceHash: sha256([]), reason } };
 }

@@ -22,26 +22,26 @@ export interface ScriptSurroundings {
 export const DROPPED = "$raftlabDropped";
 export const BUSY = "$raftlabBusy";
 
-export const STANDS_STILL =
+export const ENDLESS_LOOP_MESSAGE =
   "This loop never ends, and virtual time doesn't advance inside it. Use await cluster.sleep(ms).";
-const JEST_FILE = "The file name of a jest test must end in .test.ts.";
+const JEST_FILE_ADVICE = "The file name of a jest test must end in .test.ts.";
 
-function refusing(what: string, instead: string): () => never {
+function makeThrower(what: string, alternative: string): () => never {
   // This isn't an arrow function, so that `new Date()` throws the same error.
   return function () {
-    throw new Error(`A run with ${what} can't be replayed. Use ${instead}.`);
+    throw new Error(`A run with ${what} can't be replayed. Use ${alternative}.`);
   };
 }
 
 /** Replacements for the nondeterministic globals. */
-const REFUSED = {
-  Math: Object.create(Math, { random: { value: refusing("Math.random", "cluster.rng") } }) as unknown,
-  Date: Object.assign(refusing("Date", "cluster.nowMs"), { now: refusing("Date.now", "cluster.nowMs") }),
-  process: { env: process.env, exit: refusing("process.exit", "return") },
-  performance: { now: refusing("performance.now", "cluster.nowMs") },
-  setTimeout: refusing("a real timer", "await cluster.sleep(ms)"),
-  setInterval: refusing("a real timer", "await cluster.sleep(ms)"),
-  setImmediate: refusing("a real timer", "await cluster.sleep(ms)"),
+const FORBIDDEN_GLOBALS = {
+  Math: Object.create(Math, { random: { value: makeThrower("Math.random", "cluster.rng") } }) as unknown,
+  Date: Object.assign(makeThrower("Date", "cluster.nowMs"), { now: makeThrower("Date.now", "cluster.nowMs") }),
+  process: { env: process.env, exit: makeThrower("process.exit", "return") },
+  performance: { now: makeThrower("performance.now", "cluster.nowMs") },
+  setTimeout: makeThrower("a real timer", "await cluster.sleep(ms)"),
+  setInterval: makeThrower("a real timer", "await cluster.sleep(ms)"),
+  setImmediate: makeThrower("a real timer", "await cluster.sleep(ms)"),
 };
 
 /**
@@ -79,9 +79,11 @@ function builtin(name: string): unknown {
 
 function importModule(name: string): unknown {
   if (name === "raftlab/kit") return checkedKit();
-  if (name === "raftlab") return { ...api, sleep: REFUSED.setTimeout };
+  if (name === "raftlab") return { ...api, sleep: FORBIDDEN_GLOBALS.setTimeout };
   if (isBuiltin(name)) return builtin(name);
-  const advice = /jest|raftlab\/testing/.test(name) ? JEST_FILE : `It may import "raftlab/kit" and your own files.`;
+  const advice = /jest|raftlab\/testing/.test(name)
+    ? JEST_FILE_ADVICE
+    : `It may import "raftlab/kit" and your own files.`;
   throw new Error(`A scenario can't import "${name}". ${advice}`);
 }
 
@@ -99,10 +101,10 @@ function rejectDroppedPromise(value: unknown): void {
 /**
  * Returns the hook that long loops call periodically. It throws if virtual time hasn't advanced since the last call.
  */
-function loopWatch(surroundings: ScriptSurroundings): () => void {
+function createLoopGuard(surroundings: ScriptSurroundings): () => void {
   let lastUs: number | undefined;
   return () => {
-    if (lastUs === surroundings.nowUs()) throw new Error(STANDS_STILL);
+    if (lastUs === surroundings.nowUs()) throw new Error(ENDLESS_LOOP_MESSAGE);
     lastUs = surroundings.nowUs();
   };
 }
@@ -112,26 +114,26 @@ function loopWatch(surroundings: ScriptSurroundings): () => void {
  *
  * @throws whatever the script throws
  */
-export function definitionIn({ code }: OwnScript, surroundings: ScriptSurroundings): ScenarioDefinition {
+export function evaluateScenario({ code }: OwnScript, surroundings: ScriptSurroundings): ScenarioDefinition {
   const module: { exports: { default?: unknown } } = { exports: {} };
   const { print } = surroundings;
   const console = { log: print, info: print, warn: print, error: print, debug: print };
-  const given = {
-    ...REFUSED,
+  const globals = {
+    ...FORBIDDEN_GLOBALS,
     module,
     console,
     require: importModule,
     [DROPPED]: rejectDroppedPromise,
-    [BUSY]: loopWatch(surroundings),
+    [BUSY]: createLoopGuard(surroundings),
   };
-  Reflect.apply(compileFunction(code, Object.keys(given), { filename: SCRIPT }), undefined, Object.values(given));
+  Reflect.apply(compileFunction(code, Object.keys(globals), { filename: SCRIPT }), undefined, Object.values(globals));
   const definition = module.exports.default;
   if (isScenario(definition)) return definition;
   throw new Error(`The file must have "export default myScenario(…)". Put helpers into ${OWN_FOLDER}/shared/.`);
 }
 
 /** Returns the innermost stack frame that is in the student's own tests. */
-function placeIn(stack: string, { map }: OwnScript): { source: string; line: number } | undefined {
+function findOwnFrame(stack: string, { map }: OwnScript): { source: string; line: number } | undefined {
   const traced = new TraceMap(map);
   return [...stack.matchAll(new RegExp(`${SCRIPT}:(\\d+):(\\d+)`, "g"))]
     .map(([, line, column]) => originalPositionFor(traced, { line: Number(line), column: Number(column) - 1 }))
@@ -140,10 +142,10 @@ function placeIn(stack: string, { map }: OwnScript): { source: string; line: num
 }
 
 /** Converts anything thrown by a scenario or its laws into a message with the file and line. */
-export function mistakeOf(thrown: unknown, script: OwnScript): CodeMistake {
+export function toCodeMistake(thrown: unknown, script: OwnScript): CodeMistake {
   if (thrown instanceof CodeMistake && thrown.file.startsWith(`${OWN_FOLDER}/`)) return thrown;
   const { stack = "", message = String(thrown), cause } = Object(thrown) as Partial<Error>;
-  const place = placeIn(`${(Object(cause) as Partial<Error>).stack}\n${stack}`, script);
-  const text = message.replace(/^(test|it|describe|expect) is not defined$/, `$&. ${JEST_FILE}`);
+  const place = findOwnFrame(`${(Object(cause) as Partial<Error>).stack}\n${stack}`, script);
+  const text = message.replace(/^(test|it|describe|expect) is not defined$/, `$&. ${JEST_FILE_ADVICE}`);
   return mistakeAt(place?.source ?? script.file, place?.line, text);
 }

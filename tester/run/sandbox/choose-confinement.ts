@@ -2,7 +2,7 @@
 import { limitsOf, MEMORY_LIMIT_MB } from "../limits";
 import { abilities, missingGuarantees } from "./node-abilities";
 import type { Confinement, Sandbox } from "./sandbox";
-import { findStrict } from "./self-test";
+import { findStrictSandbox } from "./self-test";
 import { UsageError } from "../../base/usage-error";
 
 /** The allowed range of `--memory`. */
@@ -10,7 +10,7 @@ const MEMORY_MIN_MB = 256;
 const MEMORY_MAX_MB = 65_536;
 
 /** `notice` says which sandbox `auto` chose, and which guarantees this Node can't give. */
-export interface Confined {
+export interface ConfinementChoice {
   confinement: Confinement;
   notice?: string | undefined;
   /** The line of `notice` that is only information, not a warning. */
@@ -18,12 +18,12 @@ export interface Confined {
 }
 
 /** @throws UsageError if `strict` is requested but unavailable; there is no silent fallback */
-export function confinementFrom(kind: string, memory?: string): Confined {
-  const { sandbox, notice: chosen } = sandboxFrom(kind);
+export function chooseConfinement(kind: string, memory?: string): ConfinementChoice {
+  const { sandbox, notice: chosen } = chooseSandbox(kind);
   const lacking = kind === "none" ? [] : missingGuarantees(abilities());
   const notice = [...(chosen === undefined ? [] : [chosen]), ...lacking].join("\n") || undefined;
   const routineNotice = sandbox.kind === "strict" ? chosen : undefined;
-  return { confinement: { sandbox, limits: limitsOf(memoryFrom(memory)) }, notice, routineNotice };
+  return { confinement: { sandbox, limits: limitsOf(parseMemory(memory)) }, notice, routineNotice };
 }
 
 export const SANDBOX_KINDS: readonly unknown[] = ["strict", "process", "none", "auto"];
@@ -34,10 +34,10 @@ export function checkSandboxKind(kind: string): void {
     throw new UsageError(`--sandbox takes strict, process, none or auto, not "${kind}".`);
 }
 
-function sandboxFrom(kind: string): { sandbox: Sandbox; notice?: string | undefined } {
+function chooseSandbox(kind: string): { sandbox: Sandbox; notice?: string | undefined } {
   checkSandboxKind(kind);
   if (kind === "none" || kind === "process") return { sandbox: { kind } };
-  const found = findStrict();
+  const found = findStrictSandbox();
   if (kind === "strict" && "missing" in found) {
     throw new UsageError(
       `There is no strict sandbox on this machine: ${found.missing}. Fix that, or use --sandbox process.`,
@@ -52,7 +52,7 @@ function sandboxFrom(kind: string): { sandbox: Sandbox; notice?: string | undefi
 }
 
 /** Parses `--memory`. @throws UsageError */
-export function memoryFrom(text: string | undefined): number {
+export function parseMemory(text: string | undefined): number {
   if (text === undefined) return MEMORY_LIMIT_MB;
   const mb = /^\d{1,6}$/.test(text) ? Number(text) : 0;
   if (mb >= MEMORY_MIN_MB && mb <= MEMORY_MAX_MB) return mb;

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
 import { BUILT } from "../../base/outputs";
 import { writeWholeFile } from "../../base/whole-file";
-import { abilities, QUESTION, type NodeAbilities } from "./node-abilities";
+import { abilities, PROBE_KEY, type NodeAbilities } from "./node-abilities";
 
-interface KeptAbilities extends Omit<NodeAbilities, "options"> {
+interface CachedAbilities extends Omit<NodeAbilities, "options"> {
   /** Identifies the Node executable and the probe. */
   key: string;
   options: string[];
@@ -15,24 +15,28 @@ interface KeptAbilities extends Omit<NodeAbilities, "options"> {
 let found: NodeAbilities | undefined;
 
 /** Returns the cached capabilities. Sandboxes never use this cache; they probe each time. */
-export function keptAbilities(): NodeAbilities {
-  found ??= readOrAsk(join(projectRoot(), BUILT, "cache", `abilities-${process.version}.json`));
+export function cachedAbilities(): NodeAbilities {
+  found ??= readCacheOrProbe(join(projectRoot(), BUILT, "cache", `abilities-${process.version}.json`));
   return found;
 }
 
-function readOrAsk(file: string): NodeAbilities {
-  const key = JSON.stringify([process.execPath, statSync(process.execPath, { throwIfNoEntry: false })?.size, QUESTION]);
+function readCacheOrProbe(file: string): NodeAbilities {
+  const key = JSON.stringify([
+    process.execPath,
+    statSync(process.execPath, { throwIfNoEntry: false })?.size,
+    PROBE_KEY,
+  ]);
   try {
-    const kept = JSON.parse(readFileSync(file, "utf8")) as KeptAbilities;
-    if (kept.key === key) return { ...kept, options: new Set(kept.options) };
+    const cached = JSON.parse(readFileSync(file, "utf8")) as CachedAbilities;
+    if (cached.key === key) return { ...cached, options: new Set(cached.options) };
   } catch {
     // The cache is missing or unreadable.
   }
-  const asked = abilities();
+  const probed = abilities();
   try {
-    writeWholeFile(file, JSON.stringify({ ...asked, key, options: [...asked.options] } satisfies KeptAbilities));
+    writeWholeFile(file, JSON.stringify({ ...probed, key, options: [...probed.options] } satisfies CachedAbilities));
   } catch {
     // The next command will probe again.
   }
-  return asked;
+  return probed;
 }

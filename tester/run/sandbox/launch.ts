@@ -6,7 +6,7 @@ import { packageFolder, packagePath } from "../../base/packages";
 import { sandboxCacheOf } from "../../base/platform/code-cache";
 import { neededVariables } from "../../base/platform/system";
 import type { ChildCommand } from "./child-command";
-import { keptAbilities } from "./kept-abilities";
+import { cachedAbilities } from "./kept-abilities";
 import { parentDeathSignal } from "./parent-death-signal";
 import { abilities, engineOptions, permissionOption } from "./node-abilities";
 import { INNER_NODE, nodeFiles } from "./node-files";
@@ -34,7 +34,7 @@ const IN_PACKAGE = /^node_modules\/((?:@[^/]+\/)?[^/]+)(\/.*)$/;
  * installed in a folder above the kit, and esbuild's binary next to esbuild. The strict sandbox mounts them all in the
  * kit's node_modules.
  */
-function placesOf(kit: string, path: string): string[] {
+function resolveKitPaths(kit: string, path: string): string[] {
   const [, name, rest] = IN_PACKAGE.exec(path) ?? [];
   if (name === undefined || kit === INNER_KIT) return [join(kit, path)];
   const from = name.startsWith("@esbuild/") ? (packageFolder("esbuild", kit) ?? kit) : kit;
@@ -46,14 +46,14 @@ function placesOf(kit: string, path: string): string[] {
  * Returns the missing manifests that Node tries to read before it finds a package. Since version 22, that takes a
  * permission. yarn and pnpm leave such a nearer node_modules, without the package.
  */
-function missedManifests(from: string, path: string): string[] {
+function findMissingManifests(from: string, path: string): string[] {
   const manifest = join(from, path, "package.json");
   if (from === INNER_KIT || from === dirname(from) || existsSync(manifest)) return [];
-  return [...(existsSync(join(from, "node_modules")) ? [manifest] : []), ...missedManifests(dirname(from), path)];
+  return [...(existsSync(join(from, "node_modules")) ? [manifest] : []), ...findMissingManifests(dirname(from), path)];
 }
 
-function placeOf(kit: string, path: string): string {
-  return placesOf(kit, path).at(-1)!;
+function resolveRealPath(kit: string, path: string): string {
+  return resolveKitPaths(kit, path).at(-1)!;
 }
 
 /**
@@ -61,19 +61,19 @@ function placeOf(kit: string, path: string): string {
  * it.
  */
 function environment({ starts }: ChildCommand, kit: string): NodeJS.ProcessEnv {
-  const program = starts && { [starts.variable]: placeOf(kit, starts.path) };
+  const program = starts && { [starts.variable]: resolveRealPath(kit, starts.path) };
   return { TZ: "UTC", LC_ALL: "en_US.UTF-8", ...program, ...neededVariables() };
 }
 
 /** Returns the options for Node's permission model, which allow reading only these paths. */
-function permissions({ reads, folder, starts }: ChildCommand, kit: string): string[] {
+function permissionOptions({ reads, folder, starts }: ChildCommand, kit: string): string[] {
   const option = permissionOption(abilities());
   if (option === undefined) return [];
   // Allowing a folder allows everything in it.
   const packages = reads.filter((path) => IN_PACKAGE.test(path) && path.endsWith("/"));
   const paths = [
-    ...reads.flatMap((path) => placesOf(kit, path)),
-    ...packages.flatMap((path) => missedManifests(kit, path)),
+    ...reads.flatMap((path) => resolveKitPaths(kit, path)),
+    ...packages.flatMap((path) => findMissingManifests(kit, path)),
   ];
   const readablePaths = folder === undefined ? paths : [...paths, folder];
   return [
@@ -84,7 +84,7 @@ function permissions({ reads, folder, starts }: ChildCommand, kit: string): stri
 }
 
 /** Returns the option that starts a program from V8's code cache. A sandboxed child never reads that cache. */
-export function cachedStart(kit: string): string[] {
+export function codeCacheOptions(kit: string): string[] {
   const file = join(kit, builtPath("cached-start.js"));
   return existsSync(file) ? [`--require=${file}`] : [];
 }
@@ -96,23 +96,23 @@ const SANDBOXED_START = builtPath("sandboxed-start.js");
  */
 function withSandboxCache(command: ChildCommand): ChildCommand {
   const files = [SANDBOXED_START, sandboxCacheOf(builtPath(command.script), command.heapMb)];
-  const isThere = files.every((path) => existsSync(join(command.kit, path)));
-  if (!isThere || permissionOption(abilities()) === undefined) return command;
+  const hasCacheFiles = files.every((path) => existsSync(join(command.kit, path)));
+  if (!hasCacheFiles || permissionOption(abilities()) === undefined) return command;
   return { ...command, reads: [...command.reads, ...files] };
 }
 
 /** Returns the program's path and its arguments. */
-function programWords({ script, args, folder }: ChildCommand, kit: string): string[] {
+function programArguments({ script, args, folder }: ChildCommand, kit: string): string[] {
   return [join(kit, builtPath(script)), ...args, ...(folder === undefined ? [] : [folder])];
 }
 
-function nodeArguments(command: ChildCommand, kit: string, isOpen: boolean): string[] {
+function nodeArguments(command: ChildCommand, kit: string, isUnsandboxed: boolean): string[] {
   return [
     "--no-warnings",
-    ...engineOptions(command, isOpen ? keptAbilities() : abilities()),
-    ...(isOpen ? cachedStart(kit) : permissions(command, kit)),
+    ...engineOptions(command, isUnsandboxed ? cachedAbilities() : abilities()),
+    ...(isUnsandboxed ? codeCacheOptions(kit) : permissionOptions(command, kit)),
     ...(command.reads.includes(SANDBOXED_START) ? [`--require=${join(kit, SANDBOXED_START)}`] : []),
-    ...programWords(command, kit),
+    ...programArguments(command, kit),
   ];
 }
 
@@ -123,7 +123,7 @@ function nodeArguments(command: ChildCommand, kit: string, isOpen: boolean): str
 export function cacheFillingLaunch(command: ChildCommand): Launch {
   const { kit } = command;
   const options = [...engineOptions(command, abilities()), `--require=${join(kit, SANDBOXED_START)}`];
-  return launch([process.execPath, ...options, ...programWords(command, kit)], environment(command, kit), false);
+  return toLaunch([process.execPath, ...options, ...programArguments(command, kit)], environment(command, kit), false);
 }
 
 /** Returns the kernel's limits for a strict child. They catch anything that the parent doesn't notice in time. */
@@ -149,7 +149,7 @@ function kernelLimits({ dataMb, threads }: ChildCommand): string[] {
  */
 function bubblewrapArguments(command: ChildCommand, variables: NodeJS.ProcessEnv, { prlimit }: Tools): string[] {
   const { kit, reads, folder } = command;
-  const mounts = reads.flatMap((path) => ["--ro-bind-try", placeOf(kit, path), join(INNER_KIT, path)]);
+  const mounts = reads.flatMap((path) => ["--ro-bind-try", resolveRealPath(kit, path), join(INNER_KIT, path)]);
   const env = Object.entries(variables).flatMap(([name, value]) => ["--setenv", name, value!]);
   return [
     "--unshare-all",
@@ -183,28 +183,28 @@ function bubblewrapArguments(command: ChildCommand, variables: NodeJS.ProcessEnv
   ];
 }
 
-export function launchOf(asked: ChildCommand, sandbox: Sandbox): Launch {
-  const command = sandbox.kind === "none" ? asked : withSandboxCache(asked);
+export function buildChildLaunch(requested: ChildCommand, sandbox: Sandbox): Launch {
+  const command = sandbox.kind === "none" ? requested : withSandboxCache(requested);
   const { kit, folder } = command;
   const env = environment(command, kit);
   if (sandbox.kind !== "strict") {
     const args = nodeArguments(command, kit, sandbox.kind === "none");
-    return launch([...parentDeathSignal(), process.execPath, ...args], env, false);
+    return toLaunch([...parentDeathSignal(), process.execPath, ...args], env, false);
   }
   const { tools } = sandbox;
   const inner = nodeArguments({ ...command, folder: folder && INNER_FOLDER }, INNER_KIT, false);
-  const bubbled = [
+  const bubblewrapLine = [
     tools.bwrap,
     ...bubblewrapArguments(command, environment(command, INNER_KIT), tools),
     INNER_NODE,
     ...inner,
   ];
   // Drop root only for runs. The other tools don't execute the submission, and may need files that `nobody` can't read.
-  if (tools.setpriv === undefined || folder !== undefined) return launch(bubbled, env, true);
-  const who = [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, "--clear-groups", "--"];
-  return launch([tools.setpriv, ...who, ...bubbled], env, true);
+  if (tools.setpriv === undefined || folder !== undefined) return toLaunch(bubblewrapLine, env, true);
+  const userOptions = [`--reuid=${NOBODY}`, `--regid=${NOBODY}`, "--clear-groups", "--"];
+  return toLaunch([tools.setpriv, ...userOptions, ...bubblewrapLine], env, true);
 }
 
-function launch([command, ...args]: readonly string[], env: NodeJS.ProcessEnv, isWrapped: boolean): Launch {
+function toLaunch([command, ...args]: readonly string[], env: NodeJS.ProcessEnv, isWrapped: boolean): Launch {
   return { command, args, env, isWrapped };
 }

@@ -6,7 +6,7 @@ function measureCpu(said: (number | undefined)[]): number[] {
     const cpuMs = said[look - 1];
     return cpuMs === undefined ? undefined : { cpuMs, residentMb: 1 };
   });
-  return said.map(() => meter.look(7).cpuMs);
+  return said.map(() => meter.sample(7).cpuMs);
 }
 
 test("CPU time used before the first sample doesn't count", () => {

@@ -12,14 +12,14 @@ import { WATCH_INTERVAL_MS } from "../limits";
 import { familyUsage, groupUsage, type Usage } from "./usage";
 
 /** Returns the usage of a process and its children, or undefined if it is unavailable. Samples are numbered from 1. */
-export type Gauge = (pid: number, look: number) => Usage | undefined;
+export type Gauge = (pid: number, sampleNumber: number) => Usage | undefined;
 
 /** Running ps starts a process, so it is done only for every fifth sample. Almost all runs finish before then. */
-const LOOKS_FOR_PS = 5;
+const SAMPLES_PER_PS = 5;
 
 function gaugeOfPs(): Gauge {
   let latest: Usage | undefined;
-  return (pid, look) => (latest = look % LOOKS_FOR_PS === 0 ? groupUsage(pid) : latest);
+  return (pid, sampleNumber) => (latest = sampleNumber % SAMPLES_PER_PS === 0 ? groupUsage(pid) : latest);
 }
 
 function gaugeOfThisSystem(): Gauge {
@@ -32,20 +32,20 @@ function gaugeOfThisSystem(): Gauge {
  * counts as a full interval of CPU time. Counting samples ignores the time that a laptop is asleep.
  */
 export class Meter {
-  private looks = 0;
+  private sampleCount = 0;
   private cpuMs = 0;
-  private before: Usage | undefined;
+  private previous: Usage | undefined;
 
   constructor(private readonly gauge: Gauge = gaugeOfThisSystem()) {}
 
   /**
    * Call this once per {@link WATCH_INTERVAL_MS}. Returns the CPU time since the first call, and the current memory.
    */
-  look(pid: number | undefined): Usage {
-    const now = pid === undefined ? undefined : this.gauge(pid, ++this.looks);
+  sample(pid: number | undefined): Usage {
+    const now = pid === undefined ? undefined : this.gauge(pid, ++this.sampleCount);
     // The total drops when a subprocess exits, so ignore negative differences.
-    this.cpuMs += now === undefined ? WATCH_INTERVAL_MS : Math.max(0, now.cpuMs - (this.before ?? now).cpuMs);
-    this.before = now;
+    this.cpuMs += now === undefined ? WATCH_INTERVAL_MS : Math.max(0, now.cpuMs - (this.previous ?? now).cpuMs);
+    this.previous = now;
     return { cpuMs: this.cpuMs, residentMb: now?.residentMb };
   }
 }

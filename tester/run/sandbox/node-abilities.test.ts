@@ -1,6 +1,6 @@
 import {
   abilities,
-  abilitiesOf,
+  probeAbilities,
   engineOptions,
   permissionOption,
   missingGuarantees,
@@ -23,7 +23,7 @@ test("the current Node supports all of the grader's guarantees", () => {
 });
 
 test("unsupported performance options are silently omitted", () => {
-  const has = abilitiesOf(
+  const has = probeAbilities(
     nodeWithout(["--invocation-count-for-maglev", "--single-threaded", "--initial-old-space-size"]),
   );
   expect(engineOptions(RUN, has).join(" ")).not.toMatch(/maglev|single|initial/);
@@ -32,8 +32,8 @@ test("unsupported performance options are silently omitted", () => {
 });
 
 test("the permission model is found under either name", () => {
-  expect(permissionOption(abilitiesOf(nodeWithout([])))).toBe("--permission");
-  expect(permissionOption(abilitiesOf(nodeWithout(["--permission"])))).toBe("--experimental-permission");
+  expect(permissionOption(probeAbilities(nodeWithout([])))).toBe("--permission");
+  expect(permissionOption(probeAbilities(nodeWithout(["--permission"])))).toBe("--experimental-permission");
 });
 
 test.each([
@@ -42,7 +42,7 @@ test.each([
   [["--disallow-code-generation-from-strings"], /can't generate more code/],
   [["--max-old-space-size"], /memory bomb/],
 ])("without %s, the missing guarantee is reported", (refused, sentence) => {
-  expect(missingGuarantees(abilitiesOf(nodeWithout(refused)))).toEqual([expect.stringMatching(sentence)]);
+  expect(missingGuarantees(probeAbilities(nodeWithout(refused)))).toEqual([expect.stringMatching(sentence)]);
 });
 
 test("Node internals aren't used if they are missing or crash the process", () => {
@@ -50,12 +50,12 @@ test("Node internals aren't used if they are missing or crash the process", () =
     stdout: options.includes("--expose-internals") ? "" : "[false,true]",
     stderr: "",
   });
-  for (const has of [abilitiesOf(nodeWithout([], [false, true])), abilitiesOf(aborts)]) {
+  for (const has of [probeAbilities(nodeWithout([], [false, true])), probeAbilities(aborts)]) {
     expect(engineOptions(RUN, has)).not.toContain("--expose-internals");
     expect(missingGuarantees(has)).toEqual([expect.stringMatching(/can't forge its own results/)]);
   }
 });
 
 test("a Node that doesn't answer the probe causes an error instead of silently losing the sandbox", () => {
-  expect(() => abilitiesOf(() => ({ stdout: "", stderr: "" }))).toThrow(/doesn't start as a child process/);
+  expect(() => probeAbilities(() => ({ stdout: "", stderr: "" }))).toThrow(/doesn't start as a child process/);
 });

@@ -65,9 +65,9 @@ const PERMISSION_MODEL = ["--permission", "--experimental-permission"];
 
 /** These options take a number of MB. */
 const HEAP_LIMIT = "--max-old-space-size";
-const HEAP_AT_FIRST = "--initial-old-space-size";
+const INITIAL_HEAP = "--initial-old-space-size";
 
-const TRIED = [
+const PROBED_OPTIONS = [
   ...ONE_THREAD,
   ...FOR_WEBASSEMBLY,
   ...OPTIMIZING_LATE,
@@ -76,7 +76,7 @@ const TRIED = [
   NO_CODE_FROM_TEXT,
   EXPOSE_STACK_WRITER,
   `${HEAP_LIMIT}=64`,
-  `${HEAP_AT_FIRST}=16`,
+  `${INITIAL_HEAP}=16`,
 ];
 
 export interface NodeAbilities {
@@ -93,16 +93,25 @@ export type NodeProbe = (options: readonly string[], script: string) => { stdout
 
 const PROBE_LIMIT_MS = 60_000;
 
-const SCRIPT = `let writers = false;
+const PROBE_SCRIPT = `let writers = false;
 try { writers = ${STACK_WRITER_PROBE}; } catch {}
 process.stdout.write(JSON.stringify([writers, typeof process._tickCallback === "function"]));`;
 
 /** Everything that the probe tests, for use as a cache key. */
-export const QUESTION = [...TRIED, ...PERMISSION_MODEL, SCRIPT].join(" ");
+export const PROBE_KEY = [...PROBED_OPTIONS, ...PERMISSION_MODEL, PROBE_SCRIPT].join(" ");
 
 const probeThisNode: NodeProbe = (options, script) => {
-  const how = { env: neededVariables(), encoding: "utf8", timeout: PROBE_LIMIT_MS, windowsHide: true } as const;
-  const { stdout, stderr, error } = spawnSync(process.execPath, [...options, "--no-warnings", "-e", script], how);
+  const spawnOptions = {
+    env: neededVariables(),
+    encoding: "utf8",
+    timeout: PROBE_LIMIT_MS,
+    windowsHide: true,
+  } as const;
+  const { stdout, stderr, error } = spawnSync(
+    process.execPath,
+    [...options, "--no-warnings", "-e", script],
+    spawnOptions,
+  );
   if (error !== undefined) throw error;
   return { stdout, stderr };
 };
@@ -116,27 +125,27 @@ function nameOf(option: string): string {
  *
  * @throws MachineFault if Node doesn't start at all
  */
-export function abilitiesOf(
+export function probeAbilities(
   probe: NodeProbe,
-  wanted: readonly string[] = [...TRIED, PERMISSION_MODEL[0]],
+  candidates: readonly string[] = [...PROBED_OPTIONS, PERMISSION_MODEL[0]],
 ): NodeAbilities {
-  const { stdout, stderr } = probe(wanted, SCRIPT);
+  const { stdout, stderr } = probe(candidates, PROBE_SCRIPT);
   if (stdout !== "") {
     const [choosesStackWriters, drainsMicrotasks] = JSON.parse(stdout) as [boolean, boolean];
-    return { options: new Set(wanted.map(nameOf)), choosesStackWriters, drainsMicrotasks };
+    return { options: new Set(candidates.map(nameOf)), choosesStackWriters, drainsMicrotasks };
   }
-  const named = wanted.filter((option) => stderr.split(/\s+/).includes(option));
+  const named = candidates.filter((option) => stderr.split(/\s+/).includes(option));
   // Exposing Node's internals can crash the process without any message.
-  const refused = named.length > 0 ? named : wanted.filter((option) => option === EXPOSE_STACK_WRITER);
+  const refused = named.length > 0 ? named : candidates.filter((option) => option === EXPOSE_STACK_WRITER);
   if (refused.length === 0) throw new MachineFault(`${process.execPath} doesn't start as a child process here.`);
   const renamed = refused.includes(PERMISSION_MODEL[0]) ? [PERMISSION_MODEL[1]] : [];
-  return abilitiesOf(probe, [...wanted.filter((option) => !refused.includes(option)), ...renamed]);
+  return probeAbilities(probe, [...candidates.filter((option) => !refused.includes(option)), ...renamed]);
 }
 
 let found: NodeAbilities | undefined;
 
 export function abilities(): NodeAbilities {
-  found ??= abilitiesOf(probeThisNode);
+  found ??= probeAbilities(probeThisNode);
   return found;
 }
 
@@ -156,7 +165,7 @@ export function engineOptions(
   { heapMb, stackKb, isForRuns }: Pick<ChildCommand, "heapMb" | "stackKb" | "isForRuns">,
   { options, choosesStackWriters }: NodeAbilities,
 ): string[] {
-  const heap = [`${HEAP_LIMIT}=${heapMb}`, `${HEAP_AT_FIRST}=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`];
+  const heap = [`${HEAP_LIMIT}=${heapMb}`, `${INITIAL_HEAP}=${Math.floor(heapMb * UNCOLLECTED_SHARE)}`];
   const stackWriter = choosesStackWriters ? [EXPOSE_STACK_WRITER] : [];
   const forSpeed = [...ONE_THREAD, ...OPTIMIZING_THE_HOST, ...FOR_WEBASSEMBLY];
   const forRuns = isForRuns ? [...forSpeed, ...COMPILED_AHEAD, NO_CODE_FROM_TEXT, ...stackWriter] : [];
@@ -168,20 +177,21 @@ export function engineOptions(
 /**
  * Returns a sentence for each security guarantee that this Node can't give. Options that only save time are ignored.
  */
-export function missingGuarantees(has: NodeAbilities): string[] {
-  const lacks = (options: readonly string[]): boolean => options.some((option) => !has.options.has(nameOf(option)));
+export function missingGuarantees(supported: NodeAbilities): string[] {
+  const lacks = (options: readonly string[]): boolean =>
+    options.some((option) => !supported.options.has(nameOf(option)));
   const lacking: [isLacking: boolean, what: string, promise: string][] = [
     [
-      !has.choosesStackWriters,
+      !supported.choosesStackWriters,
       "a way to control how stack traces are formatted",
       "a hostile submission can't forge its own results",
     ],
-    [permissionOption(has) === undefined, "the permission model", "--sandbox process protects any files"],
+    [permissionOption(supported) === undefined, "the permission model", "--sandbox process protects any files"],
     [lacks([NO_CODE_FROM_TEXT]), NO_CODE_FROM_TEXT, "code that escapes its isolation can't generate more code"],
     [lacks(COMPILED_AHEAD), COMPILED_AHEAD.join(" or "), "servers can't tell which functions others have called"],
     [lacks([HEAP_LIMIT]), HEAP_LIMIT, "a memory bomb is stopped before it exceeds --memory"],
   ];
   return lacking
     .filter(([isLacking]) => isLacking)
-    .map(([, what, promise]) => `This Node lacks ${what}, so raftlab can't guarantee that ${promise}.`);
+    .map(([, what, guarantee]) => `This Node lacks ${what}, so raftlab can't guarantee that ${guarantee}.`);
 }

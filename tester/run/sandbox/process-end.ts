@@ -28,6 +28,6 @@ export function isFromOutside(end: ProcessEnd): boolean {
 }
 
 /** Describes how a process ended: `SIGSEGV`, `exit code 3` or `spawn EAGAIN`. */
-export function endInWords(end: ProcessEnd): string {
+export function describeProcessEnd(end: ProcessEnd): string {
   return end.error ?? signalOf(end) ?? `exit code ${end.code}`;
 }

@@ -41,7 +41,7 @@ export class ProcessGroup {
     this.child = spawn(command, args, { env, stdio, detached: system.hasProcessGroups, windowsHide: true });
     if (running.size === 0) process.on("exit", killAll);
     running.add(this);
-    this.ended = this.end();
+    this.ended = this.waitForEnd();
   }
 
   /** Whether the process started. A process that didn't start has no pipes. */
@@ -68,12 +68,12 @@ export class ProcessGroup {
     else this.child.kill("SIGKILL");
   }
 
-  private end(): Promise<ProcessEnd> {
+  private waitForEnd(): Promise<ProcessEnd> {
     return new Promise((resolve) => {
-      const done = (end: ProcessEnd): void => {
+      const done = (waitForEnd: ProcessEnd): void => {
         running.delete(this);
         if (running.size === 0) process.removeListener("exit", killAll);
-        resolve(end);
+        resolve(waitForEnd);
       };
       this.child.on("error", (error) => {
         if (!this.isStarted) done({ error: error.message });
@@ -94,7 +94,7 @@ export class ProcessGroup {
 }
 
 /** Runs a process group synchronously, with a timeout. The result includes its standard error. */
-export function runToEnd({ command, args, env }: Launch, limitMs: number): ProcessEnd & { said: string } {
+export function runToEnd({ command, args, env }: Launch, limitMs: number): ProcessEnd & { stderrText: string } {
   const options: SpawnSyncOptionsWithStringEncoding & { detached: boolean } = {
     env,
     stdio: ["ignore", "ignore", "pipe"],
@@ -106,7 +106,7 @@ export function runToEnd({ command, args, env }: Launch, limitMs: number): Proce
   };
   const { pid, status, signal, stderr, error } = spawnSync(command, args, options);
   if (pid > 0 && options.detached) killGroup(pid);
-  return { code: status ?? undefined, signal: signal ?? undefined, error: error?.message, said: stderr ?? "" };
+  return { code: status ?? undefined, signal: signal ?? undefined, error: error?.message, stderrText: stderr ?? "" };
 }
 
 function killGroup(leader: number): void {

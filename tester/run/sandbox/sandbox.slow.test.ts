@@ -18,9 +18,9 @@ import { Typecheck } from "../gate/typecheck";
 import { runCommand } from "./child-command";
 import { fillSandboxCache } from "./sandbox-cache";
 import type { Sandbox } from "./sandbox";
-import { findStrict } from "./self-test";
+import { findStrictSandbox } from "./self-test";
 
-const found = findStrict();
+const found = findStrictSandbox();
 const strict = "sandbox" in found ? found.sandbox : undefined;
 /** These tests are skipped if the machine has no strict sandbox. */
 const testStrict = strict === undefined ? test.skip : test;

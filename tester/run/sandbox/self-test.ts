@@ -4,16 +4,16 @@ import { kitRoot } from "../../base/kit-root";
 import { limitsOf, MEMORY_LIMIT_MB } from "../limits";
 import { which } from "./which";
 import { runCommand } from "./child-command";
-import { launchOf } from "./launch";
+import { buildChildLaunch } from "./launch";
 import { runToEnd } from "./process-group";
 import type { Sandbox, Tools } from "./sandbox";
 
 /** The strict sandbox, or a clause that says why it is unavailable: `bubblewrap (bwrap) is not installed`. */
-export type Strict = { sandbox: Sandbox & { kind: "strict" } } | { missing: string };
+export type StrictSandboxResult = { sandbox: Sandbox & { kind: "strict" } } | { missing: string };
 
 const SELF_TEST_LIMIT_MS = 60_000;
 
-function toolsHere(): Tools | { missing: string } {
+function findTools(): Tools | { missing: string } {
   if (!system.hasNamespaces) return { missing: "it requires Linux" };
   const [bwrap, prlimit, setpriv] = ["bwrap", "prlimit", "setpriv"].map((name) => which(name, process.env));
   if (bwrap === undefined) return { missing: "bubblewrap (bwrap) is not installed" };
@@ -31,13 +31,13 @@ export function appArmorAdvice(setting = `/proc/sys/kernel/${RESTRICTION}`): str
 }
 
 /** Finds the sandbox tools, and tests them by starting the same kind of child that grading uses. */
-export function findStrict(): Strict {
-  const tools = toolsHere();
+export function findStrictSandbox(): StrictSandboxResult {
+  const tools = findTools();
   if ("missing" in tools) return tools;
   const sandbox = { kind: "strict", tools } as const;
   const command = runCommand(kitRoot(), ["self-test"], limitsOf(MEMORY_LIMIT_MB));
-  const { code, error, said } = runToEnd(launchOf(command, sandbox), SELF_TEST_LIMIT_MS);
+  const { code, error, stderrText } = runToEnd(buildChildLaunch(command, sandbox), SELF_TEST_LIMIT_MS);
   if (code === 0) return { sandbox };
-  const why = said.trim().split("\n")[0] || error || `exit code ${code}`;
+  const why = stderrText.trim().split("\n")[0] || error || `exit code ${code}`;
   return { missing: `it doesn't work on this machine (${why})${appArmorAdvice()}` };
 }

@@ -1,4 +1,4 @@
-import { parseGroupUsage, parseUsage, usageOf } from "./usage";
+import { parseGroupUsage, parseUsage, readUsage } from "./usage";
 import { onLinux } from "../../base/platform/systems.fixture";
 
 test("CPU time and memory are parsed even if the command name contains parentheses", () => {
@@ -7,11 +7,11 @@ test("CPU time and memory are parsed even if the command name contains parenthes
 });
 
 onLinux("the current process has nonzero CPU time", () => {
-  expect(usageOf(process.pid)!.cpuMs).toBeGreaterThan(0);
+  expect(readUsage(process.pid)!.cpuMs).toBeGreaterThan(0);
 });
 
 onLinux("a nonexistent process has no usage", () => {
-  expect(usageOf(2 ** 22 + 1)).toBeUndefined();
+  expect(readUsage(2 ** 22 + 1)).toBeUndefined();
 });
 
 test("ps output is summed over a process group, in both macOS and Linux time formats", () => {

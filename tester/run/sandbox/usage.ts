@@ -15,7 +15,7 @@ const PAGE_MB = 4_096 / 1_048_576;
 const PS_LIMIT_MS = 2_000;
 
 /** Reads a process's usage from /proc. Returns undefined if it has exited or there is no /proc. */
-export function usageOf(pid: number): Usage | undefined {
+export function readUsage(pid: number): Usage | undefined {
   try {
     return parseUsage(readFileSync(`/proc/${pid}/stat`, "latin1"));
   } catch {
@@ -32,7 +32,7 @@ export function parseUsage(stat: string): Usage {
 
 /** Reads the combined usage of a process and its direct children from /proc. */
 export function familyUsage(pid: number): Usage | undefined {
-  return sumOf([pid, ...childrenOf(pid)].flatMap((each) => usageOf(each) ?? []));
+  return sumOf([pid, ...childrenOf(pid)].flatMap((each) => readUsage(each) ?? []));
 }
 
 /** Reads a process group's usage with ps. Returns undefined if the group has exited or ps doesn't work. */

@@ -60,6 +60,6 @@ export async function search<Request, Reply>(
   return { runs, isComplete: batch.done === true && !isGivenUp };
 }
 
-export function* batchesOf<Request>(requests: readonly Request[], size: number): Generator<Request[]> {
+export function* splitIntoBatches<Request>(requests: readonly Request[], size: number): Generator<Request[]> {
   for (let i = 0; i < requests.length; i += size) yield requests.slice(i, i + size);
 }

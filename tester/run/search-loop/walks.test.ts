@@ -3,17 +3,17 @@ import { everyTestOf, findScenario, inScope, labNames, labPart } from "../../cou
 import { parseEdits } from "../../engine/trace/edit";
 import { Edits } from "../../engine/trace/edits";
 import { drawWalk, walkEventsOf } from "./walks";
-import { walkedTest } from "../../course/walks";
+import { withWalk } from "../../course/walks";
 import { currentCourse, useCourse } from "../../course/course";
 import { randomnessOf } from "../../engine/sim/random";
 import { DIMENSIONS } from "../../engine/trace/dimensions";
 
 test("a walk keeps the name and the snapshots of its test", () => {
   const test = findScenario("2d", "random-faults")!;
-  const walked = walkedTest(test, new Edits(parseEdits("g5.1v7")).last("walk"));
+  const walked = withWalk(test, new Edits(parseEdits("g5.1v7")).last("walk"));
   expect(walked).toMatchObject({ lab: "2d", name: test.name, servers: 5, snapshotEvery: test.snapshotEvery });
   expect(walked.body).not.toBe(test.body);
-  expect(walkedTest(test, new Edits(parseEdits("r1.1")).last("walk"))).toBe(test);
+  expect(withWalk(test, new Edits(parseEdits("r1.1")).last("walk"))).toBe(test);
 });
 
 test("a lab part takes `searched` as the old name of `walks`", () => {

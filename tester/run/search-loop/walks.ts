@@ -19,7 +19,7 @@ import { Auditor, type AuditorOptions } from "../audit/auditor";
 import { Simulation } from "../simulation";
 import type { FollowUpPlan } from "../child/child-messages";
 import type { Run } from "../run-once";
-import { walkDimensionsOf, walkedEndsOf } from "../../course/walks";
+import { walkDimensionsOf, dimensionsWalkedToEnd } from "../../course/walks";
 import { DIMENSIONS, type DimensionName, type Extent } from "../../engine/trace/dimensions";
 import { STORIES } from "../../stories/library";
 
@@ -29,7 +29,7 @@ import { STORIES } from "../../stories/library";
 const SIZES = { withCommands: [3, 3, 3, 3, 3, 4, 5, 5], without: [3, 4, 5, 5] };
 
 /** The smallest and largest cluster sizes. They are walked last, outside the budget. */
-const ENDS = [1, 2, 7];
+const EXTREME_SIZES = [1, 2, 7];
 
 /**
  * An event costs 1 unless it is listed here. Timers and logs are free, so that polling or printing doesn't mean fewer
@@ -38,13 +38,13 @@ const ENDS = [1, 2, 7];
 const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 30, log: 0 };
 
 /** Saving or sending this many bytes costs as much as an event. */
-const BYTES_A_UNIT = 2_000;
+const BYTES_PER_COST_UNIT = 2_000;
 
 /** The grader multiplies a test's budget by this number. */
-const GRADED_TIMES = 10;
+const GRADE_BUDGET_FACTOR = 10;
 
 /** The part of that factor that is set aside for the walks at the ends of the ranges. */
-const TIMES_FOR_ENDS = 2;
+const FACTOR_RESERVED_FOR_ENDS = 2;
 
 /** The share of the random walks that are large in one dimension, and how often the end of its range may be halved. */
 const LARGE_PPM = percent(10);
@@ -73,8 +73,8 @@ function drawSmallWalk({ abilities }: Scenario, rng: Stream, sizes: readonly num
 
 /** Draws a size on a logarithmic scale, with integers only, so that every engine gets the same. */
 function drawExtent(dimension: DimensionName, rng: Stream): Extent {
-  const most = Math.max(2, DIMENSIONS[dimension].end >> rng.int(0, HALVINGS_MAX));
-  return { dimension, size: rng.int((most >> 1) + 1, most) };
+  const sizeMax = Math.max(2, DIMENSIONS[dimension].end >> rng.int(0, HALVINGS_MAX));
+  return { dimension, size: rng.int((sizeMax >> 1) + 1, sizeMax) };
 }
 
 /**
@@ -83,7 +83,7 @@ function drawExtent(dimension: DimensionName, rng: Stream): Extent {
  */
 function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): EditOf<"walk">[] {
   const quick = ["delay", ...STORIES.flatMap(({ replacedBy = [] }) => replacedBy)];
-  const all = walkedEndsOf(test).map((dimension) => ({
+  const all = dimensionsWalkedToEnd(test).map((dimension) => ({
     ...drawSmallWalk(test, rng, usualSizes(test).slice(0, 1)),
     extent: { dimension, size: DIMENSIONS[dimension].end },
   }));
@@ -92,7 +92,9 @@ function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): 
 
 function budgetOf(test: Scenario, tier: WalkOptions["walks"]): number {
   if (tier !== "grade") return walkEventsOf(test);
-  return walkEventsOf(test) * (GRADED_TIMES - (walkedEndsOf(test).length > 0 ? TIMES_FOR_ENDS : 0));
+  return (
+    walkEventsOf(test) * (GRADE_BUDGET_FACTOR - (dimensionsWalkedToEnd(test).length > 0 ? FACTOR_RESERVED_FOR_ENDS : 0))
+  );
 }
 
 function usualSizes(test: Scenario): number[] {
@@ -101,8 +103,8 @@ function usualSizes(test: Scenario): number[] {
   return allowedIn(test, subject === "elections" ? SIZES.without : SIZES.withCommands);
 }
 
-function endSizes(test: Scenario): number[] {
-  return allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? ENDS : []);
+function extremeSizes(test: Scenario): number[] {
+  return allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? EXTREME_SIZES : []);
 }
 
 function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] {
@@ -111,7 +113,10 @@ function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] 
 
 /** Returns what a walk costs of the budget, without its audits. */
 function costOf({ trace, cluster }: Simulation): number {
-  return withoutTimers(trace.events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), cluster.volume / BYTES_A_UNIT);
+  return withoutTimers(trace.events).reduce(
+    (sum, { kind }) => sum + (COSTS[kind] ?? 1),
+    cluster.volume / BYTES_PER_COST_UNIT,
+  );
 }
 
 /**
@@ -130,7 +135,7 @@ export async function searchByWalks(
   /** The cost of each walk so far, by its edits. */
   const costs = new Map<string, number>();
   let failed: Run | undefined;
-  const run = async (edit: EditOf<"walk">): Promise<number> => {
+  const playWalk = async (edit: EditOf<"walk">): Promise<number> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const edits = printEdits([edit]);
     if (costs.has(edits)) return costs.get(edits)!;
@@ -138,7 +143,7 @@ export async function searchByWalks(
     await walk.runFromStart();
     const cost = costOf(walk) * weight;
     const audits = auditor.count;
-    auditor.noteEnd(walk, edits);
+    auditor.recordIfCutShort(walk, edits);
     if (walk.failure !== undefined) failed = await suspicions.suspect(edits, walk);
     else if (test.abilities?.isAudited) failed = await auditor.audit(walk.trace.events, [edit]);
     // An audit costs about half a walk.
@@ -147,10 +152,11 @@ export async function searchByWalks(
   };
   const search = async (tier: WalkOptions["walks"]): Promise<void> => {
     const rng = randomnessOf(seed).stream("search");
-    for (let left = budgetOf(test, tier); left > 0 && failed === undefined;) left -= await run(drawWalk(test, rng));
-    for (const size of endSizes(test))
-      if (failed === undefined) await run(drawSmallWalk(test, rng.restart(size), [size]));
-    for (const edit of largestWalks(test, rng.restart(0, 1), tier)) if (failed === undefined) await run(edit);
+    for (let left = budgetOf(test, tier); left > 0 && failed === undefined;)
+      left -= await playWalk(drawWalk(test, rng));
+    for (const size of extremeSizes(test))
+      if (failed === undefined) await playWalk(drawSmallWalk(test, rng.restart(size), [size]));
+    for (const edit of largestWalks(test, rng.restart(0, 1), tier)) if (failed === undefined) await playWalk(edit);
   };
   await search(walks);
   if (failed === undefined && checksWarnings && suspicions.count > 0) await search("grade");

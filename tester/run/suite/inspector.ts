@@ -5,7 +5,7 @@
  * Recording is expensive, so only a failure that is shown gets it. The record counts only if the trace has the same
  * hash, or if both runs overflow the stack. Another language needs a second build (instrumented.ts).
  */
-import { GivenUp, MachineFault, throwsHiddenErrors } from "../../base/fault";
+import { GivenUp, MachineFault, shouldThrowHiddenErrors } from "../../base/fault";
 import type { Program } from "../../engine/runtime/program";
 import type { RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
@@ -21,7 +21,7 @@ export interface Runnable {
 
 export class Inspector {
   /** By token. An early failure is reported twice, and shouldn't be rerun twice. */
-  private readonly known = new Map<string, Promise<StatesAndCode | undefined>>();
+  private readonly cache = new Map<string, Promise<StatesAndCode | undefined>>();
   private instrumented: Promise<Runnable | undefined> | undefined;
   private isClosed = false;
 
@@ -33,8 +33,8 @@ export class Inspector {
 
   /** Returns undefined if the run can't be repeated. Its verdict stands, and the reports omit what is missing. */
   of(run: RunOutcome): Promise<StatesAndCode | undefined> {
-    if (!this.known.has(run.token)) this.known.set(run.token, this.inspect(run));
-    return this.known.get(run.token)!;
+    if (!this.cache.has(run.token)) this.cache.set(run.token, this.inspect(run));
+    return this.cache.get(run.token)!;
   }
 
   close(): void {
@@ -44,9 +44,9 @@ export class Inspector {
 
   private async inspect(run: RunOutcome): Promise<StatesAndCode | undefined> {
     if (this.isClosed) return undefined;
-    const instrumented = await (this.instrumented ??= this.instrument().catch(this.giveUp));
+    const instrumented = await (this.instrumented ??= this.instrument().catch(this.onError));
     const replay = (runnable: Runnable): Promise<StatesAndCode | undefined> =>
-      replayForStates(run, runnable).catch(this.giveUp);
+      replayForStates(run, runnable).catch(this.onError);
     return (instrumented && (await replay(instrumented))) ?? replay(this.graded);
   }
 
@@ -54,9 +54,9 @@ export class Inspector {
    * A canceled run or a machine error only means that the report shows no code. Any other error is hidden too, except
    * in the kit's own tests.
    */
-  private readonly giveUp = (error: unknown): undefined => {
+  private readonly onError = (error: unknown): undefined => {
     const isExpected = this.isClosed || error instanceof GivenUp || error instanceof MachineFault;
-    if (!isExpected && throwsHiddenErrors()) throw error;
+    if (!isExpected && shouldThrowHiddenErrors()) throw error;
     return undefined;
   };
 }

@@ -10,7 +10,7 @@ const TESTS = ["initial-election", "re-election"];
 const WALK = "g3.5v7";
 const LIST = "y3.0.1_t2.0.5000.send.requestVote.-";
 
-/** Every kept run breaks the law `kept`. */
+/** Every kept run breaks the law `savedRuns`. */
 function outcomeOf({ scenario, seed, edits }: RunRequest, ordinary: Readonly<Record<string, string>>): RunOutcome {
   const law = edits !== "" || seed !== 1 ? "kept" : (ordinary[scenario] as string | undefined);
   const run = { token: `${scenario}/${seed}${edits}`, lab: "2a", scenario, seed, edits };
@@ -25,7 +25,7 @@ function outcomeOf({ scenario, seed, edits }: RunRequest, ordinary: Readonly<Rec
  * @param stop is aborted during the first run
  */
 async function suiteWithKept(
-  kept: { seed: number; edits: string },
+  savedRuns: { seed: number; edits: string },
   ordinary: Readonly<Record<string, string>>,
   stop?: AbortController,
 ) {
@@ -52,11 +52,11 @@ async function suiteWithKept(
       ...(stop && { signal: stop.signal }),
       gated: {} as Program,
       newRunner: () => runner,
-      kept: [{ lab: "2a", scenario: "initial-election", ...kept }],
+      savedRuns: [{ lab: "2a", scenario: "initial-election", ...savedRuns }],
       chooseFirst: ({ failure }) => Promise.resolve(failure),
     },
     {
-      kept: ({ failure }) => shown.push(`kept ${failure!.shown!.token}`),
+      savedRuns: ({ failure }) => shown.push(`kept ${failure!.shown!.token}`),
       early: (failure) => shown.push(failure.shown!.token),
     },
   );

@@ -7,38 +7,38 @@
 import { GivenUp, KitFault, MachineFault } from "../../base/fault";
 import { findScenario } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
-import { stepListIn } from "../../engine/trace/edit";
+import { findStepList } from "../../engine/trace/edit";
 import type { RunReply } from "../child/child-messages";
 import { isHarmless, workOf, type RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { Runner } from "../runner";
 
-export interface KeptResults {
+export interface SavedRunResults {
   /** The first run that still fails. Those after it weren't played. */
   failure?: ScenarioResult | undefined;
   /** The runs that aren't worth playing again. */
-  spent: RunName[];
+  obsolete: RunName[];
 }
 
 /** The most work that a passing counterexample may add to every later command, in events. */
 const PASSING_WORK_MAX = 10_000;
 
 /** The saved runs that are still to be played. */
-export class KeptRuns {
-  constructor(private left: readonly RunName[]) {}
+export class SavedRuns {
+  constructor(private remaining: readonly RunName[]) {}
 
   /**
    * Plays the seeds and the counterexamples. A counterexample doesn't tell which run it came from. So it waits like an
    * extra run, unless its test breaks the same law in an ordinary run.
    */
-  playOrdinary(runner: Runner, breaksLaw: (run: RunOutcome) => Promise<boolean>): Promise<KeptResults> {
-    const runs = this.left.filter(({ edits }) => edits === "" || stepListIn(edits) !== undefined);
+  playOrdinary(runner: Runner, breaksLaw: (run: RunOutcome) => Promise<boolean>): Promise<SavedRunResults> {
+    const runs = this.remaining.filter(({ edits }) => edits === "" || findStepList(edits) !== undefined);
     return this.play(runs, runner, async (run) => run.edits === "" || (await breaksLaw(run)));
   }
 
   /** Plays those that are left of one lab part, or of all. */
-  playRest(runner: Runner, lab?: string): Promise<KeptResults> {
-    const runs = this.left.filter((run) => lab === undefined || run.lab === lab);
+  playRest(runner: Runner, lab?: string): Promise<SavedRunResults> {
+    const runs = this.remaining.filter((run) => lab === undefined || run.lab === lab);
     return this.play(runs, runner, () => Promise.resolve(true));
   }
 
@@ -46,27 +46,27 @@ export class KeptRuns {
   private async play(
     runs: readonly RunName[],
     runner: Runner,
-    isDue: (run: RunOutcome) => Promise<boolean>,
-  ): Promise<KeptResults> {
-    const spent: RunName[] = [];
+    canShowNow: (run: RunOutcome) => Promise<boolean>,
+  ): Promise<SavedRunResults> {
+    const obsolete: RunName[] = [];
     for (const run of runs) {
       try {
         const reply = await runner.run({ ...run, trace: "unless passed", skipsHash: true });
         if (reply.outcome.verdict === "fail" && !isHarmless(reply.outcome)) {
-          if (!(await isDue(reply.outcome))) continue;
-          this.left = [];
-          return { failure: resultOfFailure(reply), spent };
+          if (!(await canShowNow(reply.outcome))) continue;
+          this.remaining = [];
+          return { failure: resultOfFailure(reply), obsolete };
         }
-        if (isSpent(reply.outcome)) spent.push(run);
+        if (isObsolete(reply.outcome)) obsolete.push(run);
       } catch (error) {
         if (error instanceof GivenUp || error instanceof MachineFault) break;
         if (!(error instanceof KitFault)) throw error;
         // A test may throw if a token's edits no longer fit it.
-        spent.push(run);
+        obsolete.push(run);
       }
-      this.left = this.left.filter((each) => each !== run);
+      this.remaining = this.remaining.filter((each) => each !== run);
     }
-    return { spent };
+    return { obsolete };
   }
 }
 
@@ -74,9 +74,9 @@ export class KeptRuns {
  * Whether a run that no longer fails should be forgotten. A cheap counterexample stays, because it fails again if its
  * bug returns. A seed doesn't, because it gives a different run after almost any change to the code.
  */
-function isSpent(run: RunOutcome): boolean {
+function isObsolete(run: RunOutcome): boolean {
   if (run.verdict === "not-started") return false;
-  return run.verdict === "unknown" || stepListIn(run.edits) === undefined || workOf(run) > PASSING_WORK_MAX;
+  return run.verdict === "unknown" || findStepList(run.edits) === undefined || workOf(run) > PASSING_WORK_MAX;
 }
 
 /** Returns a single failed run as the result of a test without points. */

@@ -14,7 +14,7 @@ import type { RunOutcome } from "../outcome";
 import type { Problem, ScenarioResult } from "../result";
 import type { Runner } from "../runner";
 import type { Confinement } from "../sandbox/sandbox";
-import type { KeptResults } from "./kept-runs";
+import type { SavedRunResults } from "./kept-runs";
 
 /**
  * Picks one of a lab part's failures, and adds its counterexample. Searches with `runner` (which it may close), using
@@ -94,7 +94,7 @@ interface SuiteDisplay {
   /** Whether the user sees only one failure and the score, so that work on anything else would be wasted. */
   isOneScreen?: boolean;
   /** The saved runs that failed in earlier commands (saved-runs.ts). Only the listener learns how they end. */
-  kept?: readonly RunName[];
+  savedRuns?: readonly RunName[];
   /** Runs to execute first, in this order. */
   early?: readonly EarlyRun[];
   /**
@@ -125,7 +125,7 @@ export interface SuiteListener {
   /** Called before any result, if the build or the type check finds likely mistakes. */
   warnings?(warnings: Problem[]): void;
   /** Called before any result of their lab parts, whenever saved runs were replayed. */
-  kept?(results: KeptResults, program: Program): void;
+  savedRuns?(results: SavedRunResults, program: Program): void;
   /**
    * Called with a failed run whose report must wait for a second build of the program, which records the lines that
    * ran.

@@ -4,28 +4,28 @@
  */
 import { KitGap } from "../../base/fault";
 import { sumBy } from "../../base/sum";
-import { areAuditsMoot } from "../../score/part-score";
+import { canSkipAudits } from "../../score/part-score";
 import { LAB_POINTS } from "../../score/rules";
 import { languageOf } from "../../submission/languages";
-import { gapInLab } from "../gate/gate";
+import { whyUntestableInLab } from "../gate/gate";
 import type { Inspector, Runnable } from "./inspector";
-import { failsItself } from "../order/spare-seeds";
+import { isOrdinaryFailure } from "../order/spare-seeds";
 import type { Tally } from "../order/tally";
 import { workOf, type RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { Runner } from "../runner";
-import type { KeptResults } from "./kept-runs";
+import type { SavedRunResults } from "./kept-runs";
 import { needsOnlyCounts, type RoleJob, type SuiteListener } from "./options";
 
 /** The work of failed runs after which a student's command stops, in events. */
 const FAILED_WORK_MAX = 100_000;
 
 /** An RPC causes at most about this many events, with its reply, timers and saves. */
-const EVENTS_AN_RPC = 10;
+const EVENTS_PER_RPC = 10;
 
 /** Counts only the events that a run's RPCs explain. A program that ticks often is just as slow when it passes. */
 function workWithoutTicks(run: RunOutcome): number {
-  const events = Math.min(run.stats.events - (run.prints ?? 0), EVENTS_AN_RPC * run.stats.rpcs);
+  const events = Math.min(run.stats.events - (run.prints ?? 0), EVENTS_PER_RPC * run.stats.rpcs);
   return workOf({ ...run, stats: { ...run.stats, events }, prints: 0 });
 }
 
@@ -53,17 +53,17 @@ export class Reports {
   }
 
   /** @param waitUntilReportable resolves once a test's result may be reported */
-  async reportAll(tallies: readonly Tally[], isDue: (tally: Tally) => Promise<void>): Promise<void> {
+  async reportAll(tallies: readonly Tally[], waitUntilReportable: (tally: Tally) => Promise<void>): Promise<void> {
     const { program, runner } = this.runnable;
     for (const [i, tally] of tallies.entries()) {
       const { lab } = tally.scenario;
-      const gap = tallies[i - 1]?.scenario.lab === lab ? undefined : gapInLab(program, lab);
+      const gap = tallies[i - 1]?.scenario.lab === lab ? undefined : whyUntestableInLab(program, lab);
       if (gap !== undefined) throw new KitGap(gap);
-      await isDue(tally);
+      await waitUntilReportable(tally);
       const result = await this.addInspection(tally.result());
       this.reported.push(result);
       this.listener.scenario?.(result, program);
-      const isLast = this.stopsAt(result, i + 1 < tallies.length);
+      const isLast = this.shouldStopAt(result, i + 1 < tallies.length);
       if (isLast) runner.close();
       if (isLast || tallies[i + 1]?.scenario.lab !== lab) await this.shrink(lab);
       if (isLast) return;
@@ -80,29 +80,29 @@ export class Reports {
   }
 
   /** Replays saved runs, and inspects one that fails. Returns undefined if there is nothing to report. */
-  async playKept(play: (runner: Runner) => Promise<KeptResults>): Promise<KeptResults | undefined> {
-    const { failure, spent } = await this.besideTests(play);
-    if (failure === undefined && spent.length === 0) return undefined;
-    return { failure: failure && (await this.addInspection(failure)), spent };
+  async playSavedRuns(play: (runner: Runner) => Promise<SavedRunResults>): Promise<SavedRunResults | undefined> {
+    const { failure, obsolete } = await this.withSeparateRunner(play);
+    if (failure === undefined && obsolete.length === 0) return undefined;
+    return { failure: failure && (await this.addInspection(failure)), obsolete };
   }
 
   /** Whether the results so far have capped a lab part's score, or its estimate, so that no audit can change it. */
   isCapped(lab: string): boolean {
     const { earlyFailure: early, options } = this;
     const known = [...this.reported, ...(early?.penalizedBy ? [early] : [])];
-    const own = known.filter((each) => each.lab === lab);
-    return areAuditsMoot(own, options.rules, Math.max(0, LAB_POINTS - sumBy(own, (test) => test.points)));
+    const labResults = known.filter((each) => each.lab === lab);
+    return canSkipAudits(labResults, options.rules, Math.max(0, LAB_POINTS - sumBy(labResults, (test) => test.points)));
   }
 
-  private stopsAt(result: ScenarioResult, hasMore: boolean): boolean {
+  private shouldStopAt(result: ScenarioResult, hasMore: boolean): boolean {
     if (this.options.endsAfter?.(result)) return true;
-    this.hasTakenLong = hasMore && this.isOutOfWork();
+    this.hasTakenLong = hasMore && this.isOverWorkBudget();
     return this.hasTakenLong;
   }
 
   /** Whether a failure is on the screen, and the failed runs have taken about as long as a lab part that passes. */
-  private isOutOfWork(): boolean {
-    const failed = this.reported.flatMap(({ runs }) => runs.filter(failsItself));
+  private isOverWorkBudget(): boolean {
+    const failed = this.reported.flatMap(({ runs }) => runs.filter(isOrdinaryFailure));
     return needsOnlyCounts(this.options) && sumBy(failed, workWithoutTicks) > FAILED_WORK_MAX;
   }
 
@@ -113,8 +113,8 @@ export class Reports {
     const isEarly = shown !== undefined && shown.token === this.earlyFailure?.shown?.token;
     // Without its trace, a run that nobody will see isn't diagnosed either.
     const trace = isEarly ? this.earlyFailure!.trace : needsOnlyScore?.() ? undefined : result.trace;
-    const isWanted = inspects === "all" || (inspects === "failed" && verdict === "fail");
-    if (!isWanted || !trace || shown === undefined) return { ...result, trace };
+    const shouldInspect = inspects === "all" || (inspects === "failed" && verdict === "fail");
+    if (!shouldInspect || !trace || shown === undefined) return { ...result, trace };
     if (verdict === "fail" && languageOf(this.runnable.program) !== undefined) this.listener.rebuilding?.(shown);
     return { ...result, trace, ...(await this.inspector.of(shown)) };
   }
@@ -124,14 +124,14 @@ export class Reports {
     const { shrink, signal } = this.options;
     const failed = this.reported.filter((each) => each.lab === lab && each.verdict === "fail");
     if (failed.length === 0 || shrink === undefined || signal?.aborted) return;
-    const shrunk = await this.besideTests((runner) => shrink(failed, runner, this.shrinkingCpuMs(lab)));
+    const shrunk = await this.withSeparateRunner((runner) => shrink(failed, runner, this.shrinkingCpuMs(lab)));
     if (shrunk === undefined) return;
     this.reported[this.reported.findIndex(({ shown }) => shown?.token === shrunk.shown?.token)] = shrunk;
     this.listener.shrunk?.(shrunk, this.runnable.program);
   }
 
   /** Gives a task its own runner, so that it can't affect the tests' runs. */
-  private async besideTests<Result>(task: (runner: Runner) => Promise<Result>): Promise<Result> {
+  private async withSeparateRunner<Result>(task: (runner: Runner) => Promise<Result>): Promise<Result> {
     const { signal } = this.options;
     const runner = this.runnable.runner.beside();
     const stop = (): void => runner.close();

@@ -6,12 +6,12 @@
  */
 import { GivenUp } from "../../base/fault";
 import { getOrInsert } from "../../base/get-or-insert";
-import { passesChecked } from "../../score/run";
+import { passesCheckedLaws } from "../../score/run";
 import { languageOf } from "../../submission/languages";
 import type { FollowUpPlan, RunReply, RunRequest } from "../child/child-messages";
-import { addRun, noCoverage, type Coverage } from "../coverage";
+import { addRun, emptyCoverage, type Coverage } from "../coverage";
 import type { Runnable } from "./inspector";
-import { failsItself } from "../order/spare-seeds";
+import { isOrdinaryFailure } from "../order/spare-seeds";
 import type { PlannedScenario, Tally } from "../order/tally";
 import { isQuick, needsOnlyCounts, type RoleJob } from "./options";
 
@@ -38,33 +38,34 @@ export class SeedRuns {
 
   /** @param tally the twin's original. It shapes the request and counts the time, since it takes over the run. */
   private async runOrdinary(tally: Tally, seed: number): Promise<RunReply | undefined> {
-    const request = { ...this.requestOf(tally, seed), followUpPlan: undefined, awaitsFollowUps: true } as const;
+    const request = { ...this.buildRequest(tally, seed), followUpPlan: undefined, awaitsFollowUps: true } as const;
     const reply = await this.execute(tally, request);
-    if (reply?.outcome.verdict === "fail" && failsItself(reply.outcome)) this.failedLabs.add(tally.scenario.lab);
+    if (reply?.outcome.verdict === "fail" && isOrdinaryFailure(reply.outcome)) this.failedLabs.add(tally.scenario.lab);
     return reply;
   }
 
   private async runInFull(tally: Tally, seed: number): Promise<RunReply | undefined> {
     const { lab, name: scenario } = tally.scenario;
     if (this.skipsFollowUps(lab)) tally.isUnaudited = true;
-    const request = this.requestOf(tally, seed);
-    const begun = this.ordinary.get(tally.scenario)?.get(seed);
-    const known = begun && (await begun);
-    const isFinal = known !== undefined && (request.followUpPlan === undefined || !passesChecked(known.outcome));
-    const reply = isFinal ? known : await this.execute(tally, request);
+    const request = this.buildRequest(tally, seed);
+    const twinRun = this.ordinary.get(tally.scenario)?.get(seed);
+    const twinReply = twinRun && (await twinRun);
+    const isFinal =
+      twinReply !== undefined && (request.followUpPlan === undefined || !passesCheckedLaws(twinReply.outcome));
+    const reply = isFinal ? twinReply : await this.execute(tally, request);
     if (reply?.branches !== undefined)
-      addRun((this.coverage ??= noCoverage(this.runnable.program)), `${lab}/${scenario}`, reply.branches);
+      addRun((this.coverage ??= emptyCoverage(this.runnable.program)), `${lab}/${scenario}`, reply.branches);
     return reply;
   }
 
   private async execute(tally: Tally, request: RunRequest): Promise<RunReply | undefined> {
     let hasBegun = false;
-    const begins = (): void => {
+    const onStart = (): void => {
       hasBegun = true;
       tally.begin();
     };
     try {
-      return await this.runnable.runner.run(request, begins);
+      return await this.runnable.runner.run(request, onStart);
     } catch (error) {
       if (error instanceof GivenUp) return undefined;
       throw error;
@@ -90,11 +91,11 @@ export class SeedRuns {
 
   private followUpPlan(tally: Tally, seed: number): FollowUpPlan | undefined {
     const { edits, seeds, walksLess, takesSpares } = this.options;
-    if (edits !== undefined || !tally.followsUp(seed)) return undefined;
+    if (edits !== undefined || !tally.shouldFollowUp(seed)) return undefined;
     const isGrade = seeds.kind === "tier" && seeds.tier === "grade" && !walksLess;
     return {
       audits: takesSpares ? "all" : "until one fails",
-      walks: isGrade && tally.walksFurther(seed) ? "grade" : "quick",
+      walks: isGrade && tally.hasLargerWalkBudget(seed) ? "grade" : "quick",
       checksWarnings: !isGrade,
     };
   }
@@ -103,7 +104,7 @@ export class SeedRuns {
     return tally.isOnlyCounted(seed) || this.options.needsOnlyScore?.() === true;
   }
 
-  private requestOf(tally: Tally, seed: number): RunRequest {
+  private buildRequest(tally: Tally, seed: number): RunRequest {
     const { edits, traceAlways, notesAbstractStates, notesBranches: branches } = this.options;
     const { lab, name: scenario } = tally.scenario;
     const run = {

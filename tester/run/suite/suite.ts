@@ -5,7 +5,7 @@
  */
 import { defer } from "../../base/deferred";
 import { KitFault, KitGap } from "../../base/fault";
-import { machineSentence } from "../../base/machine-error";
+import { describeMachineError } from "../../base/machine-error";
 import { courseRules, labPart, protocolOfLab } from "../../course/registry";
 import { AUDITED_QUICK_SEEDS, scheduleFor } from "../../course/tiers";
 import type { Program } from "../../engine/runtime/program";
@@ -13,22 +13,22 @@ import type { Role } from "../../submission/compiler/compile";
 import { languageOf } from "../../submission/languages";
 import type { Coverage } from "../coverage";
 import { compileIn } from "../gate/compile-in-child";
-import { gapInLab, preferTscErrors } from "../gate/gate";
+import { whyUntestableInLab, preferTscErrors } from "../gate/gate";
 import { Typecheck } from "../gate/typecheck";
 import { Inspector, type Runnable } from "./inspector";
 import { buildInstrumented } from "./instrumented";
 import { FirstFailure } from "../order/first-failure";
-import { inOneRound, ordinaryRunsFirst, twinsIn, type Round } from "../order/run-order";
-import { failsItself } from "../order/spare-seeds";
+import { planSingleRound, planOrdinaryRunsFirst, twinsIn, type Round } from "../order/run-order";
+import { isOrdinaryFailure } from "../order/spare-seeds";
 import { Tally, totalOf, type PlannedScenario } from "../order/tally";
 import type { RunOutcome } from "../outcome";
 import type { Problem, ScenarioResult, SuiteResult } from "../result";
 import { UNCONFINED } from "../sandbox/sandbox";
-import { KeptRuns, type KeptResults } from "./kept-runs";
+import { SavedRuns, type SavedRunResults } from "./kept-runs";
 import type { RoleJob, SuiteJob, SuiteListener, SuiteOptions } from "./options";
 import { Reports } from "./reports";
 import { SeedRuns } from "./seed-runs";
-import { Workers, workersAtFirst, type Work } from "./workers";
+import { Workers, initialWorkerCount, type Work } from "./workers";
 
 /**
  * Runs scenarios on seeds, and notifies the listener as results arrive.
@@ -39,11 +39,11 @@ export async function runSuiteWith(options: SuiteJob, listener: SuiteListener): 
   const beganAtMs = performance.now();
   const suite: SuiteResult = { impl: options.impl, problems: [], scenarios: [], isInterrupted: false, wallMs: 0 };
   try {
-    for (const group of groupsOf(options)) await runGroup(group, suite, options, listener);
+    for (const group of groupScenarios(options)) await runGroup(group, suite, options, listener);
   } catch (error) {
-    suite.fault = faultText(error);
+    suite.fault = describeFault(error);
     if (error instanceof KitGap) suite.faultCause = "gap";
-    else if (machineSentence(error) !== undefined) suite.faultCause = "machine";
+    else if (describeMachineError(error) !== undefined) suite.faultCause = "machine";
   }
   suite.isInterrupted = options.signal?.aborted ?? false;
   if (!suite.isInterrupted && suite.scenarios.length > 0) {
@@ -60,13 +60,13 @@ interface ScenarioGroup {
   scenarios: PlannedScenario[];
 }
 
-function groupsOf({ scenarios, protocol }: SuiteOptions): ScenarioGroup[] {
+function groupScenarios({ scenarios, protocol }: SuiteOptions): ScenarioGroup[] {
   const groups = new Map<string, ScenarioGroup>();
   for (const role of new Set(["raft", ...scenarios.map(({ lab }) => labPart(lab).role)])) {
     for (const scenario of scenarios.filter(({ lab }) => labPart(lab).role === role)) {
-      const spoken = protocol ?? protocolOfLab(scenario.lab);
-      const key = `${role} ${spoken}`;
-      if (!groups.has(key)) groups.set(key, { role, protocol: spoken, scenarios: [] });
+      const groupProtocol = protocol ?? protocolOfLab(scenario.lab);
+      const key = `${role} ${groupProtocol}`;
+      if (!groups.has(key)) groups.set(key, { role, protocol: groupProtocol, scenarios: [] });
       groups.get(key)!.scenarios.push(scenario);
     }
   }
@@ -81,27 +81,28 @@ async function runGroup(
 ): Promise<void> {
   if (suite.problems.length > 0 || suite.hasTakenLong || options.signal?.aborted) return;
   if (options.endsAfter !== undefined && suite.scenarios.some(options.endsAfter)) return;
-  const part = new RoleSuite(role, scenarios, { ...options, protocol }, listener);
+  const roleSuite = new RoleSuite(role, scenarios, { ...options, protocol }, listener);
   try {
-    suite.problems = await part.run();
+    suite.problems = await roleSuite.run();
   } finally {
-    addResults(suite, part);
+    addResults(suite, roleSuite);
   }
   if (suite.problems.length > 0) listener.problems?.(suite.problems);
 }
 
-function addResults(suite: SuiteResult, part: RoleSuite): void {
-  suite.submissionHash ??= part.hash;
-  suite.scenarios.push(...part.results);
-  if (part.buildWarnings.length > 0) (suite.buildWarnings ??= []).push(...part.buildWarnings);
-  if (part.hasTakenLong) suite.hasTakenLong = true;
-  if (part.coverage !== undefined && part.results.length > 0) (suite.coverage ??= []).push(part.coverage);
+function addResults(suite: SuiteResult, roleSuite: RoleSuite): void {
+  suite.submissionHash ??= roleSuite.hash;
+  suite.scenarios.push(...roleSuite.results);
+  if (roleSuite.buildWarnings.length > 0) (suite.buildWarnings ??= []).push(...roleSuite.buildWarnings);
+  if (roleSuite.hasTakenLong) suite.hasTakenLong = true;
+  if (roleSuite.coverage !== undefined && roleSuite.results.length > 0)
+    (suite.coverage ??= []).push(roleSuite.coverage);
 }
 
 /** Describes a kit or machine error. Known errors get a short message, and others get their stack trace. */
-export function faultText(error: unknown): string {
+export function describeFault(error: unknown): string {
   if (error instanceof KitFault) return error.message;
-  const sentence = machineSentence(error);
+  const sentence = describeMachineError(error);
   if (sentence !== undefined) return sentence;
   return error instanceof Error ? (error.stack ?? error.message) : String(error);
 }
@@ -111,7 +112,7 @@ function roleJobOf(job: SuiteJob): RoleJob {
   return { ...job, rules, takesSpares: rules.safetyCap === "scale" && seeds.kind === "tier" && seeds.tier === "grade" };
 }
 
-function tallyOf(scenario: PlannedScenario, options: RoleJob): Tally {
+function createTally(scenario: PlannedScenario, options: RoleJob): Tally {
   const { rules, seeds, base, scheduleOf, keepGoing, notesAbstractStates } = options;
   return new Tally(scenario, scheduleOf?.(scenario) ?? scheduleFor(seeds, base, scenario), {
     rules,
@@ -123,10 +124,10 @@ function tallyOf(scenario: PlannedScenario, options: RoleJob): Tally {
   });
 }
 
-function roundsOf(tallies: readonly Tally[], { chooseFirst, early = [], seeds }: RoleJob): Round[] {
+function planRounds(tallies: readonly Tally[], { chooseFirst, early = [], seeds }: RoleJob): Round[] {
   return chooseFirst === undefined
-    ? inOneRound(tallies, early)
-    : ordinaryRunsFirst(tallies, early, seeds.kind === "tier");
+    ? planSingleRound(tallies, early)
+    : planOrdinaryRunsFirst(tallies, early, seeds.kind === "tier");
 }
 
 /** The parts of a suite that need its compiled program. */
@@ -135,7 +136,7 @@ interface StartedSuite {
   inspector: Inspector;
   runs: SeedRuns;
   reports: Reports;
-  kept: KeptRuns;
+  savedRuns: SavedRuns;
 }
 
 /** The part of a suite that tests one program. */
@@ -157,8 +158,8 @@ class RoleSuite {
     private readonly listener: SuiteListener,
   ) {
     this.options = roleJobOf(job);
-    this.tallies = scenarios.map((each) => tallyOf(each, this.options));
-    this.rounds = roundsOf(this.tallies, this.options);
+    this.tallies = scenarios.map((each) => createTally(each, this.options));
+    this.rounds = planRounds(this.tallies, this.options);
   }
 
   get results(): readonly ScenarioResult[] {
@@ -176,7 +177,7 @@ class RoleSuite {
   /** Runs the scenarios. Returns the submission's compile errors, in which case there are no results. */
   async run(): Promise<Problem[]> {
     const { gated, impl, protocol, checker, confinement = UNCONFINED } = this.options;
-    this.options.prepare?.(Math.min(totalOf(this.tallies), workersAtFirst(this.options.jobs, this.rounds)));
+    this.options.prepare?.(Math.min(totalOf(this.tallies), initialWorkerCount(this.options.jobs, this.rounds)));
     const typecheck =
       gated === undefined ? new Typecheck(impl, this.role, confinement.sandbox, { protocol, checker }) : undefined;
     const stop = () => {
@@ -216,14 +217,14 @@ class RoleSuite {
       program,
       runner: this.options.runner ?? this.options.newRunner(program, confinement),
     });
-    const kept = await this.playKeptFirst(started);
-    const first = this.firstFailure(started);
-    const work = this.workers(started, first).runAll(typecheck?.problems);
+    const saved = await this.playSavedFirst(started);
+    const first = this.createFirstFailure(started);
+    const work = this.createWorkers(started, first).runAll(typecheck?.problems);
     // Avoid an unhandled rejection if it fails before it is awaited below.
     void Promise.allSettled([work]);
     const problems = (await typecheck?.problems) ?? [];
     if (problems.length > 0) return problems;
-    await this.reportBeforeTests(typecheck, kept, program);
+    await this.reportBeforeTests(typecheck, saved, program);
     this.typechecked.resolve();
     // If the workers fail, no test ends, so each wait also ends with them.
     await started.reports.reportAll(this.tallies, async (tally) => {
@@ -235,62 +236,62 @@ class RoleSuite {
 
   private async reportBeforeTests(
     typecheck: Typecheck | undefined,
-    kept: KeptResults | undefined,
+    saved: SavedRunResults | undefined,
     program: Program,
   ): Promise<void> {
     const warnings = [...this.buildWarnings, ...((await typecheck?.warnings()) ?? [])];
     if (warnings.length > 0) this.listener.warnings?.(warnings);
-    this.reportKept(kept, program);
+    this.reportSaved(saved, program);
   }
 
-  private reportKept(kept: KeptResults | undefined, program: Program): void {
-    if (kept !== undefined && !this.options.signal?.aborted) this.listener.kept?.(kept, program);
+  private reportSaved(saved: SavedRunResults | undefined, program: Program): void {
+    if (saved !== undefined && !this.options.signal?.aborted) this.listener.savedRuns?.(saved, program);
   }
 
-  private keptRunsOf(program: Program): KeptRuns {
+  private selectSavedRuns(program: Program): SavedRuns {
     const isTested = (lab: string): boolean =>
-      this.tallies.some(({ scenario }) => scenario.lab === lab) && gapInLab(program, lab) === undefined;
-    return new KeptRuns((this.options.kept ?? []).filter(({ lab }) => isTested(lab)));
+      this.tallies.some(({ scenario }) => scenario.lab === lab) && whyUntestableInLab(program, lab) === undefined;
+    return new SavedRuns((this.options.savedRuns ?? []).filter(({ lab }) => isTested(lab)));
   }
 
-  private async playKeptFirst({ kept, reports, runs }: StartedSuite): Promise<KeptResults | undefined> {
-    if (!this.options.kept?.length) return undefined;
-    if (this.options.chooseFirst === undefined) return reports.playKept((runner) => kept.playRest(runner));
-    return reports.playKept((runner) => kept.playOrdinary(runner, (run) => this.breaksLawOf(run, runs)));
+  private async playSavedFirst({ savedRuns, reports, runs }: StartedSuite): Promise<SavedRunResults | undefined> {
+    if (!this.options.savedRuns?.length) return undefined;
+    if (this.options.chooseFirst === undefined) return reports.playSavedRuns((runner) => savedRuns.playRest(runner));
+    return reports.playSavedRuns((runner) => savedRuns.playOrdinary(runner, (run) => this.breaksSameLaw(run, runs)));
   }
 
   /** Whether the test of a saved run also fails in an ordinary run, and the first such run breaks the same law. */
-  private async breaksLawOf({ lab, scenario: name, violation }: RunOutcome, runs: SeedRuns): Promise<boolean> {
+  private async breaksSameLaw({ lab, scenario: name, violation }: RunOutcome, runs: SeedRuns): Promise<boolean> {
     const twin = twinsIn(this.rounds).find(({ scenario }) => scenario.lab === lab && scenario.name === name);
     for (const seed of twin?.firstSeeds(AUDITED_QUICK_SEEDS) ?? []) {
       const { outcome } = (await runs.run(twin!, seed)) ?? {};
-      if (outcome !== undefined && failsItself(outcome)) return outcome.violation!.law === violation!.law;
+      if (outcome !== undefined && isOrdinaryFailure(outcome)) return outcome.violation!.law === violation!.law;
     }
     return false;
   }
 
   /** Replays a lab part's saved extra runs, unless there is a failure to show already. */
-  private async playKeptRest(
-    { kept, reports, runnable }: StartedSuite,
+  private async playSavedRest(
+    { savedRuns, reports, runnable }: StartedSuite,
     first: FirstFailure,
     lab: string,
   ): Promise<void> {
-    if (first.isOver || this.isOver || this.options.signal?.aborted || !this.options.kept?.length) return;
-    const results = await reports.playKept((runner) => kept.playRest(runner, lab));
+    if (first.isOver || this.isOver || this.options.signal?.aborted || !this.options.savedRuns?.length) return;
+    const results = await reports.playSavedRuns((runner) => savedRuns.playRest(runner, lab));
     if (results === undefined) return;
     await this.typechecked.promise;
-    this.reportKept(results, runnable.program);
+    this.reportSaved(results, runnable.program);
   }
 
   private start(runnable: Runnable): StartedSuite {
     const inspector = new Inspector(runnable, () => buildInstrumented(runnable.program, this.role, this.options));
     const reports = new Reports(runnable, inspector, this.options, this.listener);
     const runs = new SeedRuns(runnable, this.options, (lab) => reports.isCapped(lab));
-    this.started = { runnable, inspector, runs, reports, kept: this.keptRunsOf(runnable.program) };
+    this.started = { runnable, inspector, runs, reports, savedRuns: this.selectSavedRuns(runnable.program) };
     return this.started;
   }
 
-  private firstFailure({ runs, reports }: StartedSuite): FirstFailure {
+  private createFirstFailure({ runs, reports }: StartedSuite): FirstFailure {
     const { chooseFirst, endsAfter = () => false } = this.options;
     return new FirstFailure({
       rounds: this.rounds,
@@ -301,14 +302,14 @@ class RoleSuite {
     });
   }
 
-  private workers(started: StartedSuite, first: FirstFailure): Workers {
+  private createWorkers(started: StartedSuite, first: FirstFailure): Workers {
     const work: Work = {
       tallies: this.tallies,
       rounds: this.rounds,
       first,
       eventWeight: languageOf(started.runnable.program)?.eventWeight,
       run: (tally, seed) => started.runs.run(tally, seed),
-      afterOrdinaryRuns: (lab) => this.playKeptRest(started, first, lab),
+      afterOrdinaryRuns: (lab) => this.playSavedRest(started, first, lab),
       progress: (done, total) => {
         if (!this.isOver) this.listener.progress?.(done, total);
       },

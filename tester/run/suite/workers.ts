@@ -7,7 +7,7 @@
  * (order/run-order.ts).
  */
 import { getOrInsert } from "../../base/get-or-insert";
-import type { EarlyStep } from "../order/early-runs";
+import type { ScheduledEarlyRun } from "../order/early-runs";
 import type { RunReply } from "../child/child-messages";
 import type { FirstFailure } from "../order/first-failure";
 import type { Round } from "../order/run-order";
@@ -20,10 +20,10 @@ interface NextRun {
   tally: Tally;
   position: number;
   seed: number;
-  early?: EarlyStep | undefined;
+  early?: ScheduledEarlyRun | undefined;
 }
 
-type Steps = Generator<NextRun, undefined>;
+type RunQueue = Generator<NextRun, undefined>;
 
 /** The runs that the workers share, and what they do with each. */
 export interface Work {
@@ -39,13 +39,13 @@ export interface Work {
 }
 
 /** An early failure can't be reported until the type check ends, so one worker leaves its core to the check. */
-export function workersAtFirst(jobs: number, rounds: readonly Round[]): number {
+export function initialWorkerCount(jobs: number, rounds: readonly Round[]): number {
   return rounds.every(({ early }) => early.length === 0) ? jobs : Math.max(1, jobs - 1);
 }
 
 export class Workers {
   /** Set once an early run's result will stop the suite, so that further early runs would be wasted. */
-  private isEarlyCut = false;
+  private skipsEarlyRuns = false;
   /** The worker that has played the twin's run, by the test and the position of its seed. */
   private readonly playedBy = new Map<Tally, number[]>();
   private done = 0;
@@ -61,21 +61,24 @@ export class Workers {
     const { tallies, rounds, first, eventWeight } = this.work;
     for (const round of rounds) {
       if (round.follows !== undefined) await this.work.afterOrdinaryRuns(round.follows);
-      const running = this.runRound(this.stepsOfRound(round), typechecked);
+      const running = this.runRound(this.queuesOfRound(round), typechecked);
       // Once the first failure is known, a twin's slow run must not hold up the results before it.
       await (round.isOrdinary ? Promise.race([running, first.ended]) : running);
     }
     while (addSpareSeeds(tallies, eventWeight)) {
-      const steps = this.spareSteps();
-      await this.runRound(() => steps, undefined);
+      const queue = this.spareRuns();
+      await this.runRound(() => queue, undefined);
     }
     for (const tally of tallies) tally.end();
   }
 
-  private async runRound(stepsOf: (worker: number) => Steps, typechecked: Promise<unknown> | undefined): Promise<void> {
+  private async runRound(
+    queueOf: (worker: number) => RunQueue,
+    typechecked: Promise<unknown> | undefined,
+  ): Promise<void> {
     const { jobs } = this.options;
-    const start = (worker: number): Promise<void> => this.runSteps(worker, stepsOf(worker));
-    const atFirst = Array.from({ length: workersAtFirst(jobs, this.work.rounds) }, (_, worker) => start(worker));
+    const start = (worker: number): Promise<void> => this.runQueue(worker, queueOf(worker));
+    const atFirst = Array.from({ length: initialWorkerCount(jobs, this.work.rounds) }, (_, worker) => start(worker));
     const later = Array.from({ length: jobs - atFirst.length }, (_, i) =>
       Promise.race([typechecked, ...atFirst]).then(() => start(atFirst.length + i)),
     );
@@ -86,12 +89,12 @@ export class Workers {
    * Returns each worker's runs in starting order. A run is taken only when a worker is free. A worker follows up its
    * own ordinary runs before those of others, because its child process still holds their traces.
    */
-  private stepsOfRound(round: Round): (worker: number) => Steps {
-    const early = this.earlySteps(round.early);
+  private queuesOfRound(round: Round): (worker: number) => RunQueue {
+    const early = this.earlyRuns(round.early);
     const rest = this.steps(round, () => true);
-    const own = (worker: number): Steps =>
+    const own = (worker: number): RunQueue =>
       this.steps(round, (tally, position) => this.playedBy.get(tally)?.[position] === worker);
-    return function* (worker): Steps {
+    return function* (worker): RunQueue {
       yield* early;
       if (round.follows !== undefined) yield* own(worker);
       yield* rest;
@@ -99,30 +102,30 @@ export class Workers {
   }
 
   /** Yields the selected seeds that nobody has taken. */
-  private *steps(round: Round, isWanted: (tally: Tally, position: number) => boolean): Steps {
+  private *steps(round: Round, isSelected: (tally: Tally, position: number) => boolean): RunQueue {
     for (const tally of round.tallies) {
       for (const long of longTestsBefore(tally, round, this.options.jobs)) {
-        const first = isWanted(long, 0) ? long.take(0) : undefined;
+        const first = isSelected(long, 0) ? long.take(0) : undefined;
         if (first !== undefined) yield { tally: long, ...first };
       }
       for (let position = 0; position < tally.total; position++) {
-        const next = isWanted(tally, position) ? this.take(tally, position) : undefined;
+        const next = isSelected(tally, position) ? this.take(tally, position) : undefined;
         if (next !== undefined) yield { tally, ...next };
       }
     }
   }
 
   /** Yields each test's next spare seed. The worker that runs it also runs the test's further ones. */
-  private *spareSteps(): Steps {
+  private *spareRuns(): RunQueue {
     for (const tally of this.work.tallies) {
       const next = tally.take();
       if (next !== undefined) yield { tally, ...next };
     }
   }
 
-  private *earlySteps(steps: readonly EarlyStep[]): Steps {
-    for (const early of steps) {
-      const isNeeded = !this.isEarlyCut && !this.options.needsOnlyScore?.();
+  private *earlyRuns(scheduled: readonly ScheduledEarlyRun[]): RunQueue {
+    for (const early of scheduled) {
+      const isNeeded = !this.skipsEarlyRuns && !this.options.needsOnlyScore?.();
       const next = isNeeded ? this.take(early.tally, early.position) : undefined;
       if (next === undefined) early.isDone = true;
       else yield { tally: early.tally, ...next, early };
@@ -134,26 +137,26 @@ export class Workers {
     return tally.isTwin && this.work.first.isOver ? undefined : tally.take(position);
   }
 
-  private async runSteps(worker: number, steps: Steps): Promise<void> {
-    for (let step = steps.next().value; step !== undefined;) {
-      const { original } = step.tally;
+  private async runQueue(worker: number, queue: RunQueue): Promise<void> {
+    for (let current = queue.next().value; current !== undefined;) {
+      const { original } = current.tally;
       if (original !== undefined)
-        getOrInsert(this.playedBy, original, () => [])[original.positionOf(step.seed)] = worker;
-      const reply = await this.work.run(step.tally, step.seed);
-      const further: NextRun | undefined = this.finish(step, reply);
+        getOrInsert(this.playedBy, original, () => [])[original.positionOf(current.seed)] = worker;
+      const reply = await this.work.run(current.tally, current.seed);
+      const further: NextRun | undefined = this.finish(current, reply);
       if (reply === undefined) return;
       await this.work.first.afterRun();
-      step = further ?? steps.next().value;
+      current = further ?? queue.next().value;
     }
   }
 
   /** Records a run's reply. Returns its test's next run, if the test now needs a retry or a spare seed. */
-  private finish({ tally, position, early }: NextRun, answer: RunReply | undefined): NextRun | undefined {
-    const needsMore = tally.put(position, answer);
-    const isRetried = needsMore && answer?.outcome.verdict === "pass";
-    if (early !== undefined && !isRetried) Object.assign(early, { isDone: true, reply: answer });
-    if (answer === undefined) return undefined;
-    if (early !== undefined && this.options.endsAfter?.(tally.resultOf(answer))) this.isEarlyCut = true;
+  private finish({ tally, position, early }: NextRun, runReply: RunReply | undefined): NextRun | undefined {
+    const needsMore = tally.put(position, runReply);
+    const isRetried = needsMore && runReply?.outcome.verdict === "pass";
+    if (early !== undefined && !isRetried) Object.assign(early, { isDone: true, reply: runReply });
+    if (runReply === undefined) return undefined;
+    if (early !== undefined && this.options.endsAfter?.(tally.resultOf(runReply))) this.skipsEarlyRuns = true;
     if (tally.isTwin) this.doneByTwins++;
     else {
       this.done++;

@@ -21,8 +21,8 @@ export interface PlayedTwice {
 /** A list that fails on fewer seeds depends on the timeouts that the servers draw, so any edit may make it pass. */
 const FAILING_SEEDS_MIN = 3;
 
-export function doubtAbout(played: readonly PlayedTwice[]): Doubt | undefined {
-  const telling = played.filter(({ old }) => old.verdict === "fail");
-  if (telling.some(({ old, now }) => (now.skippedSteps ?? 0) > (old.skippedSteps ?? 0))) return "steps skipped";
-  return telling.length < FAILING_SEEDS_MIN ? "by luck" : undefined;
+export function findDoubt(played: readonly PlayedTwice[]): Doubt | undefined {
+  const failedBefore = played.filter(({ old }) => old.verdict === "fail");
+  if (failedBefore.some(({ old, now }) => (now.skippedSteps ?? 0) > (old.skippedSteps ?? 0))) return "steps skipped";
+  return failedBefore.length < FAILING_SEEDS_MIN ? "by luck" : undefined;
 }

@@ -5,18 +5,18 @@
 import { KitFault } from "../../base/fault";
 import { sumBy } from "../../base/sum";
 import type { RunName } from "../../course/run-name";
-import { isAudit, stepListIn, ofKind, parseEdits, printEdits } from "../../engine/trace/edit";
+import { isAudit, findStepList, filterEdits, parseEdits, printEdits } from "../../engine/trace/edit";
 import { explain } from "../../explain/explain";
 import type { RunReport } from "../../explain/run-report";
-import { batchesOf } from "../../run/search-loop/search";
+import { splitIntoBatches } from "../../run/search-loop/search";
 import { isStuck } from "../../run/order/early-stop";
-import { isExtraRun, isHarmless, warningsIn, workOf, type RunOutcome } from "../../run/outcome";
+import { isExtraRun, isHarmless, collectWarnings, workOf, type RunOutcome } from "../../run/outcome";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../run/child/child-messages";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
-import type { Shrunk } from "../shrink/counterexample";
-import { doubtAbout, type Doubt, type PlayedTwice } from "./doubt";
+import type { ShrinkResult } from "../shrink/counterexample";
+import { findDoubt, type Doubt, type PlayedTwice } from "./doubt";
 import { passesWithoutItsStalls } from "./missed-stalls";
-import { likenessOf, type Likeness } from "./same-cause";
+import { compareCauses, type Likeness } from "./same-cause";
 
 /**
  * `fixed`: the old code fails, every run of the new code passes, and the steps of any counterexample still apply.
@@ -60,13 +60,13 @@ export interface Programs {
   before?: ((request: RunRequest) => Promise<RunReply>) | undefined;
   after(request: RunRequest): Promise<RunReply>;
   /** Returns a counterexample that the old code fails, or why there is none. */
-  counterexample(): Promise<RunName | Shrunk["whyNone"]>;
+  counterexample(): Promise<RunName | ShrinkResult["whyNone"]>;
   /** Runs the whole lab part with the new code. */
   labPart(endsAfter: (result: ScenarioResult) => boolean): Promise<SuiteResult>;
 }
 
 /** A run with the new code, compared with the original failure. */
-interface Tried {
+interface ComparedRun {
   run: RunOutcome;
   likeness: Likeness;
 }
@@ -85,18 +85,19 @@ export async function checkFix(name: RunName, programs: Programs): Promise<FixFi
   // A failure that only an audit found can reappear only with audits enabled.
   const followUpPlan = parseEdits(name.edits).some(isAudit) ? QUICK_FOLLOW_UPS : undefined;
   const request: RunRequest = { ...name, trace: "unless passed", followUpPlan };
-  const { before = (asked) => programs.after({ ...asked, followUpPlan: undefined, trace: "always" }) } = programs;
+  const { before = (oldRequest) => programs.after({ ...oldRequest, followUpPlan: undefined, trace: "always" }) } =
+    programs;
   const [old, edited] = await Promise.all([before(request), programs.after(request)]);
   const failed = old.outcome;
   const now = edited.outcome;
   if (programs.before !== undefined && failed.verdict !== "fail") return { why: "passed before", run: failed };
   if (passesWithoutItsStalls(failed, old.trace)) return { why: "other stalls", run: failed };
   if (!isJudged(now)) return { why: "not judged", run: now };
-  return new FixCheck(request, reportOn(old), programs).answer(edited);
+  return new FixCheck(request, explainReply(old), programs).answer(edited);
 }
 
 class FixCheck {
-  private readonly tried: Tried[] = [];
+  private readonly tried: ComparedRun[] = [];
   private counterexample: RunName | undefined;
 
   constructor(
@@ -108,49 +109,49 @@ class FixCheck {
   /** @param edited the failed run with the new code */
   async answer(edited: RunReply): Promise<FixFinding | NoAnswer> {
     const failed = this.original.run;
-    this.tried.push(this.judge(reportOn(edited)));
+    this.tried.push(this.compareWithOriginal(explainReply(edited)));
     if (isHarmless(edited.outcome)) await this.playFollowUps();
     const doubt = this.isDecided ? undefined : await this.playFailure();
-    const isWhole = this.isDecided || (await this.playLabPart());
-    const found = answerFrom(failed, this.tried);
-    if (!isWhole && found.answer !== "masked") return { why: "stopped" };
+    const isComplete = this.isDecided || (await this.playLabPart());
+    const found = decideAnswer(failed, this.tried);
+    if (!isComplete && found.answer !== "masked") return { why: "stopped" };
     if (found.answer === "fixed" && doubt !== undefined) return { why: doubt, run: failed, now: found.now };
     return found.answer === undefined ? found : { ...found, counterexample: this.counterexample };
   }
 
   private get isDecided(): boolean {
-    return this.tried.some(ends);
+    return this.tried.some(isDecisive);
   }
 
   /** @param old the same run with the old code. A counterexample may show its bug in another way than the original. */
-  private judge(report: RunReport, old?: RunReply): Tried {
+  private compareWithOriginal(report: RunReport, old?: RunReply): ComparedRun {
     const { run } = report;
     if (run.verdict !== "fail") return { run, likeness: "different" };
     if (this.programs.before === undefined) return { run, likeness: "unknown" };
-    const likeness = likenessOf(this.original, report);
-    return { run, likeness: likeness === "different" && old ? likenessOf(reportOn(old), report) : likeness };
+    const likeness = compareCauses(this.original, report);
+    return { run, likeness: likeness === "different" && old ? compareCauses(explainReply(old), report) : likeness };
   }
 
   /** A harmless violation still costs points if other audits or walks of its seed repeat it. */
   private async playFollowUps(): Promise<void> {
     const reply = await this.programs.after({ ...this.request, edits: "", followUpPlan: QUICK_FOLLOW_UPS });
-    this.tried.push(this.judge(reportOn(reply)));
+    this.tried.push(this.compareWithOriginal(explainReply(reply)));
   }
 
   /** Plays the counterexample, or else the failed test, on several seeds. */
   private async playFailure(): Promise<Doubt | undefined> {
     const { request, programs } = this;
-    const found = stepListIn(request.edits) === undefined ? await programs.counterexample() : request;
+    const found = findStepList(request.edits) === undefined ? await programs.counterexample() : request;
     if (typeof found === "object") {
       this.counterexample = found;
       const { run } = this.original;
       // A counterexample ends at the violation, so it can't show a wrong result that came later.
       const asExtraRun = (isExtraRun(run) && run.harm !== "wrong result") || undefined;
-      return doubtAbout(await this.playSeeds({ ...found, trace: "unless passed", asExtraRun }, programs.before));
+      return findDoubt(await this.playSeeds({ ...found, trace: "unless passed", asExtraRun }, programs.before));
     }
     // A walk's edit selects its faults. Other edits fit only their own seed.
-    const edits = printEdits(ofKind(parseEdits(request.edits), "walk"));
-    const isRare = doubtAbout(await this.playSeeds({ ...request, edits }, programs.before)) !== undefined;
+    const edits = printEdits(filterEdits(parseEdits(request.edits), "walk"));
+    const isRare = findDoubt(await this.playSeeds({ ...request, edits }, programs.before)) !== undefined;
     return isRare || found === "not repeated" ? "none found" : undefined;
   }
 
@@ -158,15 +159,15 @@ class FixCheck {
   private async playSeeds(request: RunRequest, before?: Programs["before"]): Promise<PlayedTwice[]> {
     const played: PlayedTwice[] = [];
     // Only a list has steps to compare. The old code may take seconds for any other run, as in an endless loop.
-    const needsOld = (): boolean => this.counterexample !== undefined || doubtAbout(played) !== undefined;
+    const needsOld = (): boolean => this.counterexample !== undefined || findDoubt(played) !== undefined;
     const play = (seed: number) =>
       Promise.all([
         this.programs.after({ ...request, seed, skipsHash: true }),
         needsOld() ? before?.({ ...request, seed }) : undefined,
       ]);
-    for (const seeds of batchesOf([...new Set([request.seed, ...OTHER_SEEDS])], CONCURRENT_RUNS)) {
+    for (const seeds of splitIntoBatches([...new Set([request.seed, ...OTHER_SEEDS])], CONCURRENT_RUNS)) {
       for (const [now, old] of await Promise.all(seeds.map(play))) {
-        this.tried.push(this.judge(reportOn(now), old));
+        this.tried.push(this.compareWithOriginal(explainReply(now), old));
         if (old !== undefined) played.push({ old: old.outcome, now: now.outcome });
       }
       const work = sumBy(this.tried.slice(1), ({ run }) => workOf(run) * (1 + (run.followUps ?? 0)));
@@ -178,35 +179,35 @@ class FixCheck {
   /** Returns false if it was interrupted. */
   private async playLabPart(): Promise<boolean> {
     // Only the run that a test shows has a trace.
-    const triedIn = ({ runs, shown, trace }: ScenarioResult): Tried[] =>
-      runs.map((run) => this.judge(explain({ shown: run, trace: run === shown ? trace : undefined })));
-    const suite = await this.programs.labPart((result) => triedIn(result).some(ends));
+    const compareRuns = ({ runs, shown, trace }: ScenarioResult): ComparedRun[] =>
+      runs.map((run) => this.compareWithOriginal(explain({ shown: run, trace: run === shown ? trace : undefined })));
+    const suite = await this.programs.labPart((result) => compareRuns(result).some(isDecisive));
     if (suite.fault !== undefined) throw new KitFault(suite.fault);
-    this.tried.push(...suite.scenarios.flatMap(triedIn));
+    this.tried.push(...suite.scenarios.flatMap(compareRuns));
     return suite.scenarios.length > 0 && !suite.isInterrupted;
   }
 }
 
-function reportOn({ outcome, trace }: RunReply): RunReport {
+function explainReply({ outcome, trace }: RunReply): RunReport {
   return explain({ shown: outcome, trace });
 }
 
-function ends({ run, likeness }: Tried): boolean {
-  return counts(run) && (likeness !== "different" || isStuck({ shown: run }));
+function isDecisive({ run, likeness }: ComparedRun): boolean {
+  return costsPoints(run) && (likeness !== "different" || isStuck({ shown: run }));
 }
 
 /** Whether a grade would charge for the run. */
-function counts(run: RunOutcome): boolean {
+function costsPoints(run: RunOutcome): boolean {
   return run.verdict === "fail" && !isHarmless(run);
 }
 
 /** Only a passing run shows that the law holds. A run that ends early may not have gotten far enough to violate it. */
-function answerFrom(failed: RunOutcome, tried: readonly Tried[]): FixFinding | NoAnswer {
+function decideAnswer(failed: RunOutcome, tried: readonly ComparedRun[]): FixFinding | NoAnswer {
   const runs = tried.map(({ run }) => run);
   const facts = { failed, now: runs[0], runs: runs.length };
   const alike = tried.find(({ likeness }) => likeness !== "different");
-  const other = runs.find(counts);
-  const counted = tried.find(({ run, likeness }) => likeness !== "different" && counts(run));
+  const other = runs.find(costsPoints);
+  const counted = tried.find(({ run, likeness }) => likeness !== "different" && costsPoints(run));
   if (counted !== undefined) {
     // If the edits differ, the run itself passes now, and a different audit of it fails.
     const answer = alike === tried[0] && alike.run.edits === failed.edits ? "unchanged" : "masked";
@@ -215,9 +216,10 @@ function answerFrom(failed: RunOutcome, tried: readonly Tried[]): FixFinding | N
   if (alike !== undefined && other !== undefined)
     return { ...facts, answer: "masked", shows: other, isSameCause: false };
   if (other !== undefined) return { ...facts, answer: "broken elsewhere", shows: other };
-  const open = runs.find((run) => !isJudged(run));
-  if (open !== undefined) return { why: "not judged", run: open };
-  const warned = alike?.run ?? warningsIn(runs).find(({ law }) => law !== undefined && law === failed.violation?.law);
+  const unjudged = runs.find((run) => !isJudged(run));
+  if (unjudged !== undefined) return { why: "not judged", run: unjudged };
+  const warned =
+    alike?.run ?? collectWarnings(runs).find(({ law }) => law !== undefined && law === failed.violation?.law);
   if (warned !== undefined) return { ...facts, answer: "warning", warned: warned.token };
   // Without the old code, nothing shows that the run ever failed. The token may be mistyped.
   return failed.verdict === "fail" ? { ...facts, answer: "fixed" } : { why: "no failure seen", run: failed };

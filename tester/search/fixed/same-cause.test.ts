@@ -1,6 +1,6 @@
 import { runReportOf, type RunReport } from "../../explain/run-report";
 import { FAILED } from "../../run/result.fixture";
-import { likenessOf } from "./same-cause";
+import { compareCauses } from "./same-cause";
 
 /** Returns a failure that breaks these rules. A question mark makes a rule a guess. */
 function breaking(rules: readonly string[]): RunReport {
@@ -16,9 +16,9 @@ test.each([
   [["a?"], ["a?"], "unknown"],
   [[], ["b"], "unknown"],
 ])("under the same law, the rules %j and then %j give %s", (old, now, likeness) => {
-  expect(likenessOf(breaking(old), breaking(now))).toBe(likeness);
+  expect(compareCauses(breaking(old), breaking(now))).toBe(likeness);
 });
 
 test("a run without a diagnosis may have the same cause", () => {
-  expect(likenessOf(breaking(["a"]), runReportOf(FAILED, undefined))).toBe("unknown");
+  expect(compareCauses(breaking(["a"]), runReportOf(FAILED, undefined))).toBe("unknown");
 });

@@ -7,7 +7,7 @@ import { errorKey } from "../../laws/submission-errors";
 /** `same`: both runs have the same error, or provably break the same rule. `unknown`: they only break the same law. */
 export type Likeness = "same" | "unknown" | "different";
 
-export function likenessOf(old: RunReport, now: RunReport): Likeness {
+export function compareCauses(old: RunReport, now: RunReport): Likeness {
   const a = old.run.violation;
   const b = now.run.violation;
   if (a === undefined || b === undefined || now.run.verdict !== "fail" || a.law !== b.law) return "different";

@@ -10,11 +10,11 @@ import type { RunName } from "../../course/run-name";
 import type { SeedChoice } from "../../course/tiers";
 import { parseToken } from "../../course/token";
 import type { Program } from "../../engine/runtime/program";
-import { stepListIn, ofKind, parseEdits } from "../../engine/trace/edit";
+import { findStepList, filterEdits, parseEdits } from "../../engine/trace/edit";
 import { Pool } from "../../run/child/pool";
 import type { RunOutcome } from "../../run/outcome";
 import { runSuiteWith } from "../../run/suite/suite";
-import { shrinkBudget, shrinkRun, WORK_A_SECOND } from "../shrink/counterexample";
+import { shrinkBudget, shrinkRun, WORK_PER_SECOND } from "../shrink/counterexample";
 import { checkFix, type FixFinding, type NoAnswer, type Programs } from "./fix-check";
 
 export interface FixPlan {
@@ -28,19 +28,19 @@ export interface FixPlan {
   progress?: (done: number, total: number) => void;
   /** Called during a search for a counterexample, with the share of its budget that is spent. */
   shrinking?: (share: number) => void;
-  foundCounterexample?: (token: string, original: RunOutcome) => void;
+  onCounterexample?: (token: string, original: RunOutcome) => void;
 }
 
-const SHRINK_WORK = 5 * WORK_A_SECOND;
+const SHRINK_WORK = 5 * WORK_PER_SECOND;
 
 /** Fresh seeds are far from those of `raftlab test`. They follow from the code, so the answer is repeatable. */
-function freshBase({ hash }: Program): number {
+function firstFreshSeed({ hash }: Program): number {
   return 100_000 + (fnv1a(hash) % 900_000);
 }
 
-async function counterexampleOf(old: Pool | undefined, plan: FixPlan): ReturnType<Programs["counterexample"]> {
+async function findCounterexample(old: Pool | undefined, plan: FixPlan): ReturnType<Programs["counterexample"]> {
   const { failed, smaller } = plan;
-  if (smaller !== undefined && stepListIn(smaller.edits) !== undefined) return smaller;
+  if (smaller !== undefined && findStepList(smaller.edits) !== undefined) return smaller;
   if (old === undefined) return "no failure";
   const budget = shrinkBudget(SHRINK_WORK);
   const { counterexample, original, whyNone } = await shrinkRun(failed, {
@@ -50,7 +50,7 @@ async function counterexampleOf(old: Pool | undefined, plan: FixPlan): ReturnTyp
   });
   if (counterexample === undefined) return whyNone;
   const { token } = counterexample.reply.outcome;
-  plan.foundCounterexample?.(token, original.outcome);
+  plan.onCounterexample?.(token, original.outcome);
   return parseToken(token);
 }
 
@@ -60,22 +60,22 @@ export async function checkEdit(
   plan: FixPlan,
 ): Promise<FixFinding | NoAnswer> {
   const { failed, seeds, jobs, signal, progress = () => undefined } = plan;
-  const turns = pLimit(jobs);
-  const old = before && new Pool(before, turns);
-  const edited = new Pool(after, turns);
+  const jobLimit = pLimit(jobs);
+  const old = before && new Pool(before, jobLimit);
+  const edited = new Pool(after, jobLimit);
   const stop = (): void => [old, edited].forEach((pool) => pool?.close());
   const { lab, protocol = protocolOfLab(lab) } = failed;
   const scenarios = scenariosOf(lab);
   // A grade's walks take a third of its time, and are worth it only if a walk found the failure.
-  const walksLess = ofKind(parseEdits(failed.edits), "walk").length === 0;
-  const base = freshBase(after);
+  const walksLess = filterEdits(parseEdits(failed.edits), "walk").length === 0;
+  const base = firstFreshSeed(after);
   const suite = { impl: "", gated: after, protocol, scenarios, seeds, base, keepGoing: false, walksLess };
   signal.addEventListener("abort", stop);
   try {
     return await checkFix(failed, {
       before: old && ((request) => old.run(request)),
       after: (request) => edited.run(request),
-      counterexample: () => counterexampleOf(old, plan),
+      counterexample: () => findCounterexample(old, plan),
       labPart: (endsAfter) =>
         runSuiteWith(
           { ...suite, newRunner: () => edited, needsHash: () => false, jobs, signal, endsAfter },

@@ -13,17 +13,17 @@
  */
 import { allowsServers, findScenario } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
-import { walkedTest } from "../../course/walks";
-import { stepListIn, ofKind, parseEdits } from "../../engine/trace/edit";
+import { withWalk } from "../../course/walks";
+import { findStepList, filterEdits, parseEdits } from "../../engine/trace/edit";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { isDelivery, type StepList } from "../../engine/trace/steps";
 import { Trace } from "../../engine/trace/trace";
 import type { RunReply } from "../../run/child/child-messages";
 import { workOf } from "../../run/outcome";
 import { SearchBudget } from "../../run/search-loop/budget";
-import { firstLists, isListable, isStuck, type FailedRun } from "./first-lists";
+import { proposeLists, isListable, isStuck, type FailedRun } from "./first-lists";
 import type { Pacing } from "./recorder";
-import { PUBLIC_SEEDS, Shrinker, type Failing } from "./shrinker";
+import { PUBLIC_SEEDS, Shrinker, type FailingList } from "./shrinker";
 import { OutOfBudget, Trials, type ShrinkPlan } from "./trials";
 import { hasExactTime } from "./reductions";
 
@@ -37,7 +37,7 @@ export interface Counterexample {
   isPublic: boolean;
 }
 
-export interface Shrunk {
+export interface ShrinkResult {
   /** The original run, with its trace and its size if it has them. */
   original: RunReply;
   counterexample?: Counterexample | undefined;
@@ -52,10 +52,10 @@ export interface Shrunk {
 }
 
 /** The work, in events, that a typical machine does in a second. */
-export const WORK_A_SECOND = 100_000;
+export const WORK_PER_SECOND = 100_000;
 
 /** Writing, reading and playing this much of a list costs as much as an event. */
-const CHARACTERS_AN_EVENT = 10;
+const CHARACTERS_PER_EVENT = 10;
 
 /** The seeds on which a list without exact times is tried at first, besides the original one. */
 const FIRST_SEEDS = [1, 2];
@@ -64,12 +64,12 @@ const ALL_SEEDS = Array.from({ length: PUBLIC_SEEDS }, (_, i) => i + 1);
 /** Returns a budget that counts work, so that every machine finds the same counterexample. */
 export function shrinkBudget(work: number): SearchBudget {
   return new SearchBudget<RunReply>(work, {
-    costOf: ({ outcome }) => workOf(outcome) + outcome.edits.length / CHARACTERS_AN_EVENT,
+    costOf: ({ outcome }) => workOf(outcome) + outcome.edits.length / CHARACTERS_PER_EVENT,
   });
 }
 
 /** It plays one run at a time. @throws GivenUp if the runs are canceled */
-export async function shrinkRun(name: RunName, plan: ShrinkPlan): Promise<Shrunk> {
+export async function shrinkRun(name: RunName, plan: ShrinkPlan): Promise<ShrinkResult> {
   const original = await plan.run({ ...name, trace: "unless passed", runSize: true });
   const none = { original, runs: 1, isComplete: true };
   if (original.outcome.verdict !== "fail") return { ...none, whyNone: "no failure" };
@@ -108,20 +108,20 @@ class CounterexampleSearch {
   /** Shrinks a failed run as far as the budget allows. */
   async from(run: FailedRun): Promise<void> {
     const { seed, edits } = this.name;
-    const list = stepListIn(edits);
+    const list = findStepList(edits);
     if (list !== undefined) this.begin({ list, seeds: [seed] }, run.events);
-    else if (!(await this.record(run, "effects", [...FIRST_SEEDS, seed]))) await this.byTheClock(run);
+    else if (!(await this.tryAsList(run, "effects", [...FIRST_SEEDS, seed]))) await this.shrinkWithExactTimes(run);
     // A failure such as endless split votes also needs unlucky random numbers.
-    if (this.shrinker === undefined) await this.record(run, "effects", ALL_SEEDS);
-    await this.shrinker?.fully();
+    if (this.shrinker === undefined) await this.tryAsList(run, "effects", ALL_SEEDS);
+    await this.shrinker?.shrinkFully();
   }
 
   /** Starts from an exact copy of the run. The shorter that gets, the likelier it is to fail without its times. */
-  private async byTheClock(run: FailedRun): Promise<void> {
-    if (!(await this.record(run, "clock", [this.name.seed]))) return;
-    await this.shrinker!.coarsely();
+  private async shrinkWithExactTimes(run: FailedRun): Promise<void> {
+    if (!(await this.tryAsList(run, "clock", [this.name.seed]))) return;
+    await this.shrinker!.shrinkCoarsely();
     if (!(await this.dropTimes())) {
-      await this.shrinker!.fully();
+      await this.shrinker!.shrinkFully();
       await this.dropTimes();
     }
   }
@@ -131,16 +131,16 @@ class CounterexampleSearch {
     if (confirmed?.reply === undefined) return false;
     const { trace, outcome } = confirmed.reply;
     const run = { events: Trace.parse(trace!).events, violation: outcome.violation! };
-    return this.record(run, "effects", [...FIRST_SEEDS, outcome.seed]);
+    return this.tryAsList(run, "effects", [...FIRST_SEEDS, outcome.seed]);
   }
 
   /** Writes a run as a list, and returns whether that fails too. If so, the search goes on from there. */
-  private async record(run: FailedRun, pacing: Pacing, seeds: readonly number[]): Promise<boolean> {
+  private async tryAsList(run: FailedRun, pacing: Pacing, seeds: readonly number[]): Promise<boolean> {
     const { events } = run;
     const { lab, scenario, edits } = this.name;
-    const { snapshotBytes = 0 } = walkedTest(findScenario(lab, scenario)!, ofKind(parseEdits(edits), "walk").at(-1));
+    const { snapshotBytes = 0 } = withWalk(findScenario(lab, scenario)!, filterEdits(parseEdits(edits), "walk").at(-1));
     const { servers } = events[0] as EventOf<"run">;
-    for (const steps of firstLists(run, pacing)) {
+    for (const steps of proposeLists(run, pacing)) {
       const list = { servers, snapshotBytes, steps };
       for (const seed of seeds) {
         const applied = await this.trials.test(list, seed);
@@ -152,7 +152,7 @@ class CounterexampleSearch {
     return false;
   }
 
-  private begin(failing: Failing, events: readonly TraceEvent[]): void {
+  private begin(failing: FailingList, events: readonly TraceEvent[]): void {
     const { groups } = (events[0] as EventOf<"run">).facts;
     this.shrinker = new Shrinker(
       failing,
@@ -164,7 +164,7 @@ class CounterexampleSearch {
   /** Returns the smallest list so far that still fails in a full run, if any. */
   async confirmed(): Promise<Counterexample | undefined> {
     if (this.shrinker === undefined) return undefined;
-    for (const { list, seeds } of new Set([this.shrinker.best, this.shrinker.sure])) {
+    for (const { list, seeds } of new Set([this.shrinker.best, this.shrinker.verified])) {
       const reply = await this.trials.confirm(list, seeds[0]);
       if (reply !== undefined)
         return {

@@ -5,11 +5,11 @@
  */
 import { Links } from "../../engine/net/links";
 import type { DemandName, EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import { keepSteps, type Step, type StepOf } from "../../engine/trace/steps";
+import { filterSteps, type Step, type StepOf } from "../../engine/trace/steps";
 import type { Violation } from "../../laws/violation";
 import { CHANGES_ARE_MADE } from "../../stories/requirements/change";
-import { record, type Pacing, type Recording } from "./recorder";
-import { stepListIn, ofKind, parseEdits } from "../../engine/trace/edit";
+import { recordSteps, type Pacing, type Recording } from "./recorder";
+import { findStepList, filterEdits, parseEdits } from "../../engine/trace/edit";
 
 type Check = StepOf<"check">;
 
@@ -43,7 +43,7 @@ const THREADS = 4;
 
 /** Whether any list can fail as this run did. */
 export function isListable(run: FailedRun): boolean {
-  return run.events.at(-1)!.kind !== "unmet" || demandsAfter(run).length > 0;
+  return run.events.at(-1)!.kind !== "unmet" || finalChecksFor(run).length > 0;
 }
 
 /** Whether a run ends in a lack of progress, and not at a law or a bound on size. */
@@ -52,16 +52,16 @@ export function isStuck(events: readonly TraceEvent[]): boolean {
   return last.kind === "unmet" && last.demand !== "traffic" && last.demand !== "state-size";
 }
 
-export function* firstLists(run: FailedRun, pacing: Pacing): Generator<Step[]> {
+export function* proposeLists(run: FailedRun, pacing: Pacing): Generator<Step[]> {
   const { events } = run;
   // A run that exceeds a budget is huge, so its shorter lists come first.
   yield* listsWithCheck(run, pacing);
-  if (events.at(-1)!.kind !== "unmet") yield* variantsOf(record(events, pacing));
+  if (events.at(-1)!.kind !== "unmet") yield* variantsOf(recordSteps(events, pacing));
 }
 
 function* listsWithCheck(run: FailedRun, pacing: Pacing): Generator<Step[]> {
   const { events } = run;
-  const demands = demandsAfter(run);
+  const demands = finalChecksFor(run);
   if (demands.length === 0) return;
   const servers = healthyAtEnd(events);
   // A walk cuts every link as it kills, and most such mistakes need no earlier step.
@@ -70,12 +70,12 @@ function* listsWithCheck(run: FailedRun, pacing: Pacing): Generator<Step[]> {
     yield [{ kind: "check", demand: "silence", nodes, apart: [] }];
   }
   for (const messages of WAITED_MESSAGES)
-    for (const steps of variantsOf(record(upToWait(events, messages), pacing)))
+    for (const steps of variantsOf(recordSteps(eventsUpToWait(events, messages), pacing)))
       for (const demand of messages === 0 ? demands : demands.slice(0, 1))
         yield [...steps, { kind: "check", demand, ...servers }];
 }
 
-function demandsAfter({ events, violation }: FailedRun): readonly Check["demand"][] {
+function finalChecksFor({ events, violation }: FailedRun): readonly Check["demand"][] {
   const last = events.at(-1)!;
   // Only the bounds on an idle cluster's traffic hold after any faults.
   if (violation.traffic?.isIdle) return ["heartbeats"];
@@ -86,9 +86,9 @@ function demandsAfter({ events, violation }: FailedRun): readonly Check["demand"
 }
 
 function checksFor(demand: DemandName, edits: string): readonly Check["demand"][] {
-  const last = stepListIn(edits)?.steps.at(-1);
+  const last = findStepList(edits)?.steps.at(-1);
   const isSlow =
-    ofKind(parseEdits(edits), "walk").at(-1)?.extent?.dimension === "delay" ||
+    filterEdits(parseEdits(edits), "walk").at(-1)?.extent?.dimension === "delay" ||
     (last?.kind === "check" && last.demand === "slow-links");
   const checks = CHECKS[demand] ?? [];
   return isSlow && checks.includes("progress") ? ["slow-links"] : checks;
@@ -105,14 +105,14 @@ function* variantsOf(recording: Recording): Generator<Step[]> {
 function withoutIdleSteps({ steps, idle }: Recording): Step[] {
   const needed = new Set(steps.filter((step) => !idle.has(step)));
   for (const step of needed) if ("step" in step && step.step > 0) needed.add(steps[step.step - 1]);
-  return keepSteps(steps, (step) => needed.has(step));
+  return filterSteps(steps, (step) => needed.has(step));
 }
 
 /**
  * Returns the events up to about `messages` messages into the final wait. It prefers to end while no message is in
  * transit, because the final check loses those, which may free a server.
  */
-function upToWait(events: readonly TraceEvent[], messages: number): TraceEvent[] {
+function eventsUpToWait(events: readonly TraceEvent[], messages: number): TraceEvent[] {
   const start = events.findLastIndex(({ kind }) => ACTIONS.includes(kind));
   const arrivals = events.slice(start).filter(({ kind }) => kind === "deliver" || kind === "return");
   const isLastOfRound = (i: number): boolean => (arrivals[i + 1]?.atUs ?? Infinity) > arrivals[i].atUs + QUIET_US;

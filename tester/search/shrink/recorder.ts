@@ -10,7 +10,7 @@ import { argumentsOf } from "../../engine/trace/operations";
 import { segmentHash } from "../../engine/trace/stalls";
 import type { MessageStep, Step } from "../../engine/trace/steps";
 import { isSpontaneous } from "../../engine/trace/timer-effects";
-import { isTurn, turnsOf, type Trigger, type Turn } from "../../engine/trace/turns";
+import { isTurn, splitIntoTurns, type Trigger, type Turn } from "../../engine/trace/turns";
 import { timerStepOf } from "./timer-step";
 
 /**
@@ -49,12 +49,12 @@ interface RecordedTurn {
   steps: Step[];
   number: number;
   /** False for a timer that needs no step. */
-  isListed: boolean;
+  hasStep: boolean;
 }
 
-export function record(events: readonly TraceEvent[], pacing: Pacing): Recording {
+export function recordSteps(events: readonly TraceEvent[], pacing: Pacing): Recording {
   const recorder = new Recorder(events, pacing);
-  for (const item of turnsOf(events)) {
+  for (const item of splitIntoTurns(events)) {
     if (isTurn(item)) recorder.turn(item);
     else recorder.event(item);
   }
@@ -101,15 +101,15 @@ class Recorder implements Recording {
     this.waitUntil(event.atUs);
     if (event.kind === "pause") this.running.delete(event.server);
     if (event.kind === "step" && event.slows !== undefined) this.steps.push({ kind: "slow", node: event.slows });
-    if (event.kind === "crash") this.crash(event.server);
+    if (event.kind === "crash") this.addCrash(event.server);
     if (event.kind !== "fault" || event.verb !== "disconnect") return;
     // A lab may promise that a controller which is cut off never comes back.
-    const returns = (node: NodeId): boolean =>
+    const comesBack = (node: NodeId): boolean =>
       this.events.some((each) => each.n > event.n && each.kind === "return" && each.server === node);
-    for (const node of event.nodes) if (this.others.has(node) && !returns(node)) this.crash(node);
+    for (const node of event.nodes) if (this.others.has(node) && !comesBack(node)) this.addCrash(node);
   }
 
-  private crash(node: NodeId): void {
+  private addCrash(node: NodeId): void {
     const number = this.steps.push({ kind: "crash", node });
     if (this.others.has(node)) this.others.set(node, { over: number });
   }
@@ -131,7 +131,7 @@ class Recorder implements Recording {
    */
   private isImmediate({ server, trigger, isCut }: Turn): boolean {
     if (isCut || trigger.kind !== "fire" || this.delaysUs.get(`${server} ${trigger.timer}`) !== 0) return false;
-    return this.latest?.server === server && this.latest.atUs === trigger.atUs && this.latest.isListed;
+    return this.latest?.server === server && this.latest.atUs === trigger.atUs && this.latest.hasStep;
   }
 
   private addSteps(turn: Turn, end: TraceEvent | undefined): Omit<RecordedTurn, "server" | "atUs"> {
@@ -139,7 +139,7 @@ class Recorder implements Recording {
     const isTimer = trigger.kind === "fire";
     // A stall or a crash is planned just before its turn.
     this.waitUntil(trigger.atUs - (isTimer ? SLACK_US : 0));
-    this.plan(turn, end);
+    this.addPlannedFaults(turn, end);
     // A wait that ended exactly at a timer might end before it.
     this.waitUntil(trigger.atUs + (isTimer ? 1 : 0));
     if (server < this.run.servers) this.running.add(server);
@@ -147,12 +147,12 @@ class Recorder implements Recording {
     const before = this.steps.length;
     const inputs = [trigger, ...waited].filter((input) => !isSpontaneous(input));
     for (const input of inputs) this.input(input);
-    if (inputs.length === 0 && this.pacing === "effects") this.timer(turn, end);
+    if (inputs.length === 0 && this.pacing === "effects") this.addTimer(turn, end);
     const steps = this.steps.slice(before);
-    return { steps, number: before + Math.min(1, steps.length), isListed: inputs.length + steps.length > 0 };
+    return { steps, number: before + Math.min(1, steps.length), hasStep: inputs.length + steps.length > 0 };
   }
 
-  private plan({ server: node, effects }: Turn, end: TraceEvent | undefined): void {
+  private addPlannedFaults({ server: node, effects }: Turn, end: TraceEvent | undefined): void {
     for (const stall of effects.filter((effect) => effect.kind === "stall"))
       this.stalls.set(stall.stall, this.steps.push({ kind: "stall", node, segment: segmentHash(stall), nth: 0 }));
     if (end?.kind === "crash" && end.cut > 0)
@@ -163,7 +163,7 @@ class Recorder implements Recording {
       });
   }
 
-  private timer(turn: Turn, end: TraceEvent | undefined): void {
+  private addTimer(turn: Turn, end: TraceEvent | undefined): void {
     const { server, trigger, effects } = turn;
     const isError = end?.kind === "throw" || end?.kind === "overrun";
     const step = timerStepOf(isError ? [...effects, end] : effects, {
@@ -179,10 +179,10 @@ class Recorder implements Recording {
   private input(input: Trigger): void {
     const { steps } = this;
     const node = input.server;
-    if (input.kind === "deliver" || input.kind === "return" || input.kind === "noreply") this.message(input);
-    else if (input.kind === "boot") this.boot(input);
-    else if (input.kind === "start") this.command(node, input.command);
-    else if (input.kind === "invoke") this.ask(input);
+    if (input.kind === "deliver" || input.kind === "return" || input.kind === "noreply") this.addDelivery(input);
+    else if (input.kind === "boot") this.addBoot(input);
+    else if (input.kind === "start") this.addCommand(node, input.command);
+    else if (input.kind === "invoke") this.addOperation(input);
     else if (input.kind === "unstall") steps.push({ kind: "unstall", node, step: this.stalls.get(input.stall) ?? 0 });
     else if (input.kind === "snapshot")
       steps.push({
@@ -192,7 +192,7 @@ class Recorder implements Recording {
       });
   }
 
-  private boot({ server: node, incarnation, runs: client }: EventOf<"boot">): void {
+  private addBoot({ server: node, incarnation, runs: client }: EventOf<"boot">): void {
     this.applied.set(node, []);
     this.leaders.delete(node);
     if (client !== undefined) this.others.set(node, {});
@@ -200,7 +200,7 @@ class Recorder implements Recording {
     else if (incarnation > 1) this.steps.push({ kind: "restart", node });
   }
 
-  private command(node: NodeId, text: string): void {
+  private addCommand(node: NodeId, text: string): void {
     const padding = PLAIN_COMMAND.exec(text)?.[1];
     const bytes = padding === "" ? 0 : text.length - '""'.length;
     const last = this.steps.at(-1);
@@ -210,14 +210,14 @@ class Recorder implements Recording {
   }
 
   /** An operation may be valid only after those of the other clients, such as a lock's or a controller's. */
-  private ask(invoke: EventOf<"invoke">): void {
+  private addOperation(invoke: EventOf<"invoke">): void {
     const { server: node, op } = invoke;
     const after = [...this.others.values()].flatMap(({ over }) => over ?? []);
     const open = this.steps.push({ kind: "ask", node, op, args: argumentsOf(invoke), after });
     if (this.others.has(node)) this.others.get(node)!.open = open;
   }
 
-  private message(input: EventOf<"deliver" | "return" | "noreply">): void {
+  private addDelivery(input: EventOf<"deliver" | "return" | "noreply">): void {
     const call = this.calls.get(input.call)!;
     const { send, method, step, nth } = call;
     const atCaller = { node: send.server, peer: send.to, method };

@@ -2,7 +2,7 @@
 import { isVoterChange } from "../../api";
 import { sumBy } from "../../base/sum";
 import type { NodeId } from "../../engine/trace/event";
-import { isDelivery, keepSteps, type Step, type StepList } from "../../engine/trace/steps";
+import { isDelivery, filterSteps, type Step, type StepList } from "../../engine/trace/steps";
 
 /** Proposes smaller lists. Each is built only if it is tried. */
 export type Reduction = (list: StepList) => (() => StepList)[];
@@ -39,8 +39,8 @@ function range(length: number): number[] {
 }
 
 /** Drops the matching steps. The final check always stays. */
-function without(list: StepList, isOut: (step: Step, at: number) => boolean): StepList {
-  return { ...list, steps: keepSteps(list.steps, (step, at) => step.kind === "check" || !isOut(step, at)) };
+function without(list: StepList, isDropped: (step: Step, at: number) => boolean): StepList {
+  return { ...list, steps: filterSteps(list.steps, (step, at) => step.kind === "check" || !isDropped(step, at)) };
 }
 
 function nodesOf(step: Step): NodeId[] {
@@ -53,7 +53,7 @@ function withoutNodes(list: StepList, nodes: readonly NodeId[]): StepList {
 }
 
 /** Leaves out all steps of one server or clerk. */
-export const idleNode: Reduction = (list) => {
+export const dropNode: Reduction = (list) => {
   const nodes = new Set(list.steps.flatMap(nodesOf));
   return [...nodes].map((node) => () => withoutNodes(list, [node]));
 };
@@ -71,10 +71,10 @@ export function smallerCluster(isAllowed: (servers: number) => boolean): Reducti
 
 function withoutServers(list: StepList, gone: readonly NodeId[]): StepList {
   const idOf = (node: NodeId): NodeId => node - gone.filter((id) => id < node).length;
-  return { ...renamed(withoutNodes(list, gone), idOf, gone), servers: list.servers - gone.length };
+  return { ...withRenamedNodes(withoutNodes(list, gone), idOf, gone), servers: list.servers - gone.length };
 }
 
-function renamed(list: StepList, idOf: (node: NodeId) => NodeId, gone: readonly NodeId[] = []): StepList {
+function withRenamedNodes(list: StepList, idOf: (node: NodeId) => NodeId, gone: readonly NodeId[] = []): StepList {
   const idsOf = (nodes: readonly NodeId[]): NodeId[] => nodes.filter((id) => !gone.includes(id)).map(idOf);
   const steps = list.steps.map((step): Step => {
     if (step.kind === "wait") return { ...step, nodes: idsOf(step.nodes) };
@@ -88,20 +88,20 @@ function renamed(list: StepList, idOf: (node: NodeId) => NodeId, gone: readonly 
 }
 
 /** Shortens the clerks' search for a leader: one clerk does another's work, or the servers trade places. */
-export const renaming: Reduction = (list) => {
+export const renameNodes: Reduction = (list) => {
   const { servers, steps } = list;
   const clerks = steps.flatMap((step) => (step.kind === "clerk" && step.client === undefined ? step.node : []));
   if (clerks.length === 0) return [];
   const merges = clerks.slice(1).map((clerk, i) => (node: NodeId) => (node === clerk ? clerks[i] : node));
   const rotations = range(servers).map((by) => (node: NodeId) => (node < servers ? (node + by) % servers : node));
-  return [...merges, ...rotations].map((idOf) => () => renamed(list, idOf));
+  return [...merges, ...rotations].map((idOf) => () => withRenamedNodes(list, idOf));
 };
 
 /**
  * Leaves out what happens between two steps that are alike, such as a whole operation or a round of retries. A clerk's
  * steps are also left out alone.
  */
-export function cycle(isStart: (step: Step) => boolean): Reduction {
+export function dropCycle(isStart: (step: Step) => boolean): Reduction {
   return (list) => {
     const keys = list.steps.map((step) =>
       ["kind", "node", "peer", "method"].map((field) => step[field as keyof Step]).join(),
@@ -120,7 +120,7 @@ export function cycle(isStart: (step: Step) => boolean): Reduction {
 }
 
 /** Leaves out all messages of one method between two nodes. */
-export const wholeLink: Reduction = (list) => {
+export const dropLink: Reduction = (list) => {
   const keyOf = (step: Step): string =>
     "method" in step && step.kind !== "timer"
       ? `${nodesOf(step)
@@ -132,11 +132,11 @@ export const wholeLink: Reduction = (list) => {
 };
 
 /** Leaves out all steps of one kind. */
-export const wholeKind: Reduction = (list) =>
+export const dropKind: Reduction = (list) =>
   [...new Set(list.steps.map(({ kind }) => kind))].map((kind) => () => without(list, (step) => step.kind === kind));
 
 /** Leaves out `length` steps in a row, starting at the end and moving by `stride`. */
-export function stretch(length: number, stride = length): Reduction {
+export function dropConsecutive(length: number, stride = length): Reduction {
   return (list) =>
     range(Math.ceil(list.steps.length / stride)).map((i) => {
       const end = list.steps.length - i * stride;
@@ -159,7 +159,7 @@ function withStep(list: StepList, at: number, step: Step): StepList {
 }
 
 /** Moves a server's commands to its earlier ones, so that one message can carry them all. */
-export const joinedCommands: Reduction = (list) =>
+export const joinCommands: Reduction = (list) =>
   list.steps.flatMap((step, at) => {
     if (step.kind !== "commands") return [];
     const first = list.steps.findLastIndex((each, i) => i < at && each.kind === "commands" && each.node === step.node);
@@ -175,7 +175,7 @@ export const joinedCommands: Reduction = (list) =>
   });
 
 /** Replaces one step with a simpler one. */
-export const simplerStep: Reduction = (list) => [
+export const simplifyStep: Reduction = (list) => [
   () => ({ ...list, snapshotBytes: 0 }),
   ...list.steps.flatMap((step, at) => simplerThan(step, list).map((each) => () => withStep(list, at, each))),
 ];
@@ -184,8 +184,8 @@ function simplerThan(step: Step, { servers }: StepList): Step[] {
   switch (step.kind) {
     case "commands":
       return [
-        ...below(step.bytes).map((bytes) => ({ ...step, bytes })),
-        ...[...below(step.count), step.count - 1].map((count) => ({ ...step, count: Math.max(1, count) })),
+        ...smallerSizes(step.bytes).map((bytes) => ({ ...step, bytes })),
+        ...[...smallerSizes(step.count), step.count - 1].map((count) => ({ ...step, count: Math.max(1, count) })),
       ];
     case "start":
       return [{ kind: "commands", node: step.node, count: 1, bytes: 0 }];
@@ -208,12 +208,12 @@ function simplerThan(step: Step, { servers }: StepList): Step[] {
   }
 }
 
-function below(size: number): number[] {
+function smallerSizes(size: number): number[] {
   return [0, 1 / 2, 7 / 8].map((share) => Math.floor(size * share));
 }
 
 /** Adds up waits that follow each other. */
-export const joinedWaits: Reduction = (list) => [
+export const joinWaits: Reduction = (list) => [
   () => {
     const steps = [...list.steps];
     const gone = new Set<number>();

@@ -5,23 +5,23 @@
 import type { StepList } from "../../engine/trace/steps";
 import {
   exchange,
-  idleNode,
-  joinedCommands,
-  joinedWaits,
-  cycle,
-  renaming,
-  wholeLink,
-  simplerStep,
+  dropNode,
+  joinCommands,
+  joinWaits,
+  dropCycle,
+  renameNodes,
+  dropLink,
+  simplifyStep,
   smallerCluster,
-  stretch,
+  dropConsecutive,
   weightOf,
-  wholeKind,
+  dropKind,
   type Reduction,
 } from "./reductions";
 import type { Trials } from "./trials";
 
 /** A list, and the seeds on which it fails. They decide little but the servers' random numbers. */
-export interface Failing {
+export interface FailingList {
   list: StepList;
   seeds: readonly number[];
 }
@@ -30,7 +30,7 @@ export interface Failing {
 export const PUBLIC_SEEDS = 40;
 
 /** A list should fail on this many seeds, so that it doesn't depend on the luck of the timeouts. */
-const SEEDS_WANTED = 3;
+const SEEDS_NEEDED = 3;
 const SEEDS_TRIED = 5;
 
 /** Shorter stretches are left out only once the single steps have been tried. */
@@ -42,50 +42,50 @@ const SLIDING_LENGTHS = [2, 3, 4, 6];
 
 export class Shrinker {
   /** The smallest list that seems to fail. */
-  best: Failing;
+  best: FailingList;
 
   /** @param verified the smallest list that has failed with its whole time limit */
   constructor(
-    public sure: Failing,
+    public verified: FailingList,
     private readonly trials: Trials,
     private readonly allowsServers: (servers: number) => boolean,
   ) {
-    this.best = sure;
+    this.best = verified;
   }
 
   /** Leaves out servers, clerks and stretches of consecutive steps. @throws OutOfBudget */
-  async coarsely(): Promise<void> {
-    await this.apply(stretch(this.length));
-    await this.apply(smallerCluster(this.allowsServers), idleNode, wholeKind, wholeLink, joinedWaits);
-    await this.halving(this.length >> 1, this.length >> 3);
+  async shrinkCoarsely(): Promise<void> {
+    await this.apply(dropConsecutive(this.length));
+    await this.apply(smallerCluster(this.allowsServers), dropNode, dropKind, dropLink, joinWaits);
+    await this.dropHalvingStretches(this.length >> 1, this.length >> 3);
     await this.apply(
-      cycle(({ kind }) => kind === "ask" || kind === "commands"),
-      joinedCommands,
+      dropCycle(({ kind }) => kind === "ask" || kind === "commands"),
+      joinCommands,
     );
-    await this.halving(this.length >> 4, STRETCH_MIN);
+    await this.dropHalvingStretches(this.length >> 4, STRETCH_MIN);
   }
 
-  private async halving(from: number, to: number): Promise<void> {
+  private async dropHalvingStretches(from: number, to: number): Promise<void> {
     for (let length = from; length >= Math.max(to, STRETCH_MIN); length = Math.min(length, this.length) >> 1)
-      await this.apply(stretch(length));
+      await this.apply(dropConsecutive(length));
   }
 
   /** Goes on until no reduction helps. @throws OutOfBudget */
-  async fully(): Promise<void> {
+  async shrinkFully(): Promise<void> {
     for (let before: StepList | undefined; before !== this.best.list;) {
       before = this.best.list;
       await this.addSeeds(SEEDS_TRIED);
-      await this.coarsely();
+      await this.shrinkCoarsely();
       await this.addSeeds(SEEDS_TRIED);
       await this.apply(
-        cycle(({ kind }) => kind === "request" || kind === "timer"),
-        renaming,
+        dropCycle(({ kind }) => kind === "request" || kind === "timer"),
+        renameNodes,
         exchange,
-        stretch(1),
-        simplerStep,
+        dropConsecutive(1),
+        simplifyStep,
       );
       if (before === this.best.list && this.length <= SLIDING_MAX)
-        await this.apply(...SLIDING_LENGTHS.map((length) => stretch(length, 1)));
+        await this.apply(...SLIDING_LENGTHS.map((length) => dropConsecutive(length, 1)));
     }
     if (this.best.seeds[0] > PUBLIC_SEEDS) await this.addSeeds(PUBLIC_SEEDS);
   }
@@ -96,11 +96,11 @@ export class Shrinker {
 
   /** Looks for public seeds on which the list fails. The first one replaces a seed that may be secret. */
   private async addSeeds(last: number): Promise<void> {
-    for (let seed = 1; seed <= last && this.best.seeds.length < SEEDS_WANTED; seed++) {
+    for (let seed = 1; seed <= last && this.best.seeds.length < SEEDS_NEEDED; seed++) {
       const { list, seeds } = this.best;
       if (seeds.includes(seed) || !(await this.trials.test(list, seed))) continue;
       this.best = { list, seeds: [...seeds.filter((each) => each <= PUBLIC_SEEDS), seed] };
-      this.sure = this.best;
+      this.verified = this.best;
     }
   }
 
@@ -111,24 +111,24 @@ export class Shrinker {
   private async apply(...reductions: readonly Reduction[]): Promise<void> {
     for (const reduction of reductions) {
       await this.reduce(reduction);
-      while (this.best !== this.sure && !(await this.trials.test(this.best.list, this.best.seeds[0]))) {
-        this.best = this.sure;
-        this.trials.bePatient();
+      while (this.best !== this.verified && !(await this.trials.test(this.best.list, this.best.seeds[0]))) {
+        this.best = this.verified;
+        this.trials.extendTimeLimit();
         await this.reduce(reduction);
       }
-      this.sure = this.best;
+      this.verified = this.best;
     }
   }
 
   private async reduce(reduction: Reduction): Promise<void> {
     let candidates = reduction(this.best.list);
     for (let at = 0; at < candidates.length;) {
-      if (await this.accepts(candidates[at]())) candidates = reduction(this.best.list);
+      if (await this.tryCandidate(candidates[at]())) candidates = reduction(this.best.list);
       else at++;
     }
   }
 
-  private async accepts(candidate: StepList): Promise<boolean> {
+  private async tryCandidate(candidate: StepList): Promise<boolean> {
     const { seeds } = this.best;
     if (weightOf(candidate) > weightOf(this.best.list)) return false;
     const list = await this.trials.guess(candidate, seeds[0]);

@@ -3,8 +3,8 @@
  * same way.
  */
 import type { RunName } from "../../course/run-name";
-import { editsOf } from "../../engine/trace/edit";
-import { isPlayable, listIn } from "../../engine/trace/step-text";
+import { printStepListEdit } from "../../engine/trace/edit";
+import { isPlayable, parseStepList } from "../../engine/trace/step-text";
 import type { StepList } from "../../engine/trace/steps";
 import type { Violation } from "../../laws/violation";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
@@ -25,7 +25,7 @@ const STUCK_AFTER_MS = [2_500, 9_000];
 export class Trials {
   runs = 0;
   private readonly limitsMs = [...STUCK_AFTER_MS];
-  private readonly known = new Map<string, StepList | undefined>();
+  private readonly cache = new Map<string, StepList | undefined>();
 
   /** @param failure what a list must show. One lack of progress often leads to another, so they all count as one. */
   constructor(
@@ -47,29 +47,35 @@ export class Trials {
   }
 
   /** Gives later guesses more time. */
-  bePatient(): void {
+  extendTimeLimit(): void {
     this.limitsMs.shift();
   }
 
   /** Plays a list in full and in fresh realms, whatever is left of the budget. Returns the run if it fails. */
   async confirm(list: StepList, seed: number): Promise<RunReply | undefined> {
-    const reply = await this.run({ ...this.name, seed, edits: editsOf(list), trace: "always", runSize: true });
+    const reply = await this.run({
+      ...this.name,
+      seed,
+      edits: printStepListEdit(list),
+      trace: "always",
+      runSize: true,
+    });
     if (reply.outcome.verdict !== "fail" || reply.trace === undefined) return undefined;
     return this.failsAlike(reply, Trace.parse(reply.trace).events.at(-1)!.kind === "unmet") ? reply : undefined;
   }
 
   private async play(list: StepList, seed: number, stuckAfterMs: number | undefined): Promise<StepList | undefined> {
-    const edits = editsOf(list);
+    const edits = printStepListEdit(list);
     const key = `${seed} ${stuckAfterMs} ${edits}`;
-    if (this.known.has(key)) return this.known.get(key);
+    if (this.cache.has(key)) return this.cache.get(key);
     if (!isPlayable(list, edits)) return undefined;
     const { budgets = [], signal } = this.plan;
     if (signal?.aborted || budgets.some(({ isSpent }) => isSpent)) throw new OutOfBudget();
     const reply = await this.run({ ...this.name, seed, edits, trace: "never", candidate: { stuckAfterMs } });
     // A run that the watchdog has ended took seconds, and others like it would follow.
     if (reply.played === undefined) throw new OutOfBudget();
-    const applied = this.failsAlike(reply, reply.played.isStuck) ? listIn(reply.played.applied) : undefined;
-    this.known.set(key, applied);
+    const applied = this.failsAlike(reply, reply.played.isStuck) ? parseStepList(reply.played.applied) : undefined;
+    this.cache.set(key, applied);
     return applied;
   }
 

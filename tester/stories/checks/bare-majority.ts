@@ -51,11 +51,11 @@ async function runOnly(
 ): Promise<void> {
   const { cluster } = context;
   const names = cluster.name(...members);
-  const s = members.length === 1 ? "s" : "";
+  const verbEnding = members.length === 1 ? "s" : "";
   cluster.step(
     kind === "powerCut"
-      ? `audit: all servers lose power, and only ${names} restart${s}`
-      : `audit: only ${names} keep${s} running`,
+      ? `audit: all servers lose power, and only ${names} restart${verbEnding}`
+      : `audit: only ${names} keep${verbEnding} running`,
   );
   context.keepOnly(members);
   await context.wake(members);

@@ -43,9 +43,9 @@ export async function demandCatchingUp(context: StoryContext): Promise<void> {
     // committed.
     const index = leader.applied > leader.restored ? leader.applied : 0;
     const isDeposed = (): boolean => !leader.isLeader || leader.term !== term || cluster.claimant(members) !== id;
-    const isOver = (): boolean => isDeposed() || members.every((member) => mayHave(context, member, index));
+    const isOver = (): boolean => isDeposed() || members.every((member) => mayHaveApplied(context, member, index));
     // Allow extra time: the usual deadline counts only the tester's commands, and a service submits its own.
-    const entries = cluster.outstanding(index + UNAPPLIED_MAX, members) + leader.uncommitted;
+    const entries = cluster.countEntriesToRepair(index + UNAPPLIED_MAX, members) + leader.uncommitted;
     if (cluster.hasService) await cluster.waitUpTo(entries * BACKUP_PER_ENTRY_MS, isOver);
     await demands.applied(index, isOver);
     if (!isDeposed()) return;
@@ -53,13 +53,13 @@ export async function demandCatchingUp(context: StoryContext): Promise<void> {
 }
 
 /** Whether a server may have reached the index. The tester can't read a service's snapshot, so any snapshot counts. */
-function mayHave({ cluster }: StoryContext, id: NodeId, index: number): boolean {
+function mayHaveApplied({ cluster }: StoryContext, id: NodeId, index: number): boolean {
   const { applied, disk } = cluster.server(id);
   return applied >= index || !cluster.remembers(id) || (cluster.hasService && disk.snapshot !== undefined);
 }
 
 /** Requires the leader to finish the work that it has, without a new command. */
-export async function demandOldWork(context: StoryContext): Promise<void> {
+export async function demandPendingWork(context: StoryContext): Promise<void> {
   const { cluster, traits } = context;
   if (traits.subject === "log") {
     const demands = new Demands(cluster);

@@ -10,7 +10,7 @@ import { isCopy } from "../deliveries";
 import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type StoryContext, type Story } from "../kit";
 
 /** The maximum number of times that old requests arrive again while operations are pending. */
-const STEPS_MAX = 8;
+const REDELIVERIES_MAX = 8;
 
 /** About this many requests arrive again each of those times, and at the end. */
 const ECHOED = { atStep: 3, atEnd: 48 };
@@ -30,8 +30,8 @@ export const oldRequests: Story = {
   goals: [repeated],
   keepsFaults: true,
   async play(context) {
-    await context.leaderOf(context.cluster.healthy(context.servers));
-    await echo(context, ECHOED.atEnd);
+    await context.waitForLeader(context.cluster.healthy(context.servers));
+    await redeliver(context, ECHOED.atEnd);
     await context.cluster.sleep(10 * ROUND_TRIP_MS);
   },
 };
@@ -53,22 +53,22 @@ export const echoedRequests: Story = {
     const work = async (): Promise<void> => {
       await context.untilIdle();
       await context.workload.fill(leader, 2);
-      await context.workload.offer(await context.leaderOf(), 1);
+      await context.workload.offer(await context.waitForLeader(), 1);
       await context.untilIdle();
     };
-    const watch = async (): Promise<void> => {
+    const redeliverMeanwhile = async (): Promise<void> => {
       let times = 0;
-      let read = 0;
-      const isDue = (): boolean => sent.seen.length > read && times < STEPS_MAX;
+      let seenCount = 0;
+      const isDue = (): boolean => sent.seen.length > seenCount && times < REDELIVERIES_MAX;
       while (!state.isDone) {
         await context.cluster.waitUpTo(HEARTBEAT_MS, () => state.isDone || isDue());
         if (!isDue()) continue;
         times = times + 1;
-        read = sent.seen.length;
-        await echo(context, ECHOED.atStep);
+        seenCount = sent.seen.length;
+        await redeliver(context, ECHOED.atStep);
       }
     };
-    await Promise.all([work().finally(() => (state.isDone = true)), watch()]);
+    await Promise.all([work().finally(() => (state.isDone = true)), redeliverMeanwhile()]);
     sent.close();
     await oldRequests.play(context, leader);
     await context.workload.readRecentKeys?.();
@@ -80,11 +80,11 @@ function isForLeader({ cluster }: StoryContext, { from, to }: Message): boolean 
 }
 
 /** Repeats the latest requests of each method that the current leaders were sent, newest first. */
-async function echo(context: StoryContext, count: number): Promise<void> {
+async function redeliver(context: StoryContext, count: number): Promise<void> {
   const all = context.past.requests().filter((request) => isForLeader(context, request));
   const distinct = new Map(all.map((request) => [`${request.to} ${request.method} ${request.text}`, request]));
   const methods = [...groupBy([...distinct.values()], ({ method }) => method).values()];
-  const chosen = methods.flatMap((alike) => alike.slice(-Math.ceil(count / methods.length)));
+  const chosen = methods.flatMap((sameMethod) => sameMethod.slice(-Math.ceil(count / methods.length)));
   chosen.sort((a, b) => b.call - a.call);
   if (chosen.length > 0) await context.cluster.deliverAgain(chosen, { thenWaitMs: 1 });
 }

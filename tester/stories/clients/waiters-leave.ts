@@ -9,7 +9,7 @@
 import { SETTLE_MS } from "../../engine/cluster/bounds";
 import type { Hold } from "../../engine/cluster/verbs";
 import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type StoryContext } from "../kit";
-import { stretch } from "../log-steps";
+import { extendLog } from "../log-steps";
 import { playStory } from "../story";
 
 /** Longer than the usual timeouts of handlers. */
@@ -18,7 +18,7 @@ const TIMEOUT_MS = 5_100;
 /** Enough for the turns of one instant, and too short for a new timer. */
 const INSTANT_MS = 0.1;
 
-type Way = Story["play"];
+type WayToLeave = Story["play"];
 
 /** Lets a write and a read wait at the leader. Returns a hold of all later requests, so that no retry replaces them. */
 async function addWaiters({ cluster, servers, workload }: StoryContext, leader: NodeId): Promise<Hold> {
@@ -50,7 +50,7 @@ async function letWaitersLeave(context: StoryContext, server: NodeId, withinMs: 
 }
 
 /** The server stays leader, and its followers' answers arrive just after the timeout. */
-const timeOut: Way = async (context, leader) => {
+const timeOut: WayToLeave = async (context, leader) => {
   const { cluster, servers } = context;
   const answers = cluster.hold({ from: servers, to: leader, part: "answer" });
   const retries = await addWaiters(context, leader);
@@ -61,7 +61,7 @@ const timeOut: Way = async (context, leader) => {
   await letWaitersLeave(context, leader, 0);
   cluster.release(answers);
   await cluster.waitUpTo(HEARTBEAT_MS, () => server.applied > applied);
-  await Promise.all(context.except(leader).map((id) => context.wakeBy(id, leader)));
+  await Promise.all(context.except(leader).map((id) => context.resumeAfterMessageFrom(id, leader)));
   await cluster.sleep(HEARTBEAT_MS);
   cluster.release(retries);
 };
@@ -73,7 +73,7 @@ const timeOut: Way = async (context, leader) => {
 interface Deposal {
   successor: NodeId;
   retries: Hold;
-  news: Hold;
+  announcements: Hold;
 }
 
 /** Pauses a leader with waiters, and elects another. When it resumes, it learns of the term, but of no commit. */
@@ -87,21 +87,25 @@ async function depose(context: StoryContext, leader: NodeId, entries: "sent" | "
   cluster.pause(leader);
   lost.drop();
   await context.triggerElection(rest);
-  const successor = await context.leaderOf(rest);
-  return { successor, retries, news: cluster.hold({ from: rest, to: leader, where: ({ isAnswer }) => !isAnswer }) };
+  const successor = await context.waitForLeader(rest);
+  return {
+    successor,
+    retries,
+    announcements: cluster.hold({ from: rest, to: leader, where: ({ isAnswer }) => !isAnswer }),
+  };
 }
 
 /** The server applies its own entries or their replacements as a follower. With snapshots, one may replace them. */
-function follow(entries: "sent" | "lost"): Way {
+function followNewLeader(entries: "sent" | "lost"): WayToLeave {
   return async (context, leader) => {
     const { cluster, traits } = context;
-    const { successor, retries, news } = await depose(context, leader, entries);
+    const { successor, retries, announcements } = await depose(context, leader, entries);
     await admitRequests(context, retries);
-    await (entries === "lost" && traits.compacts ? stretch(context, successor) : context.commit(successor, 2));
+    await (entries === "lost" && traits.compacts ? extendLog(context, successor) : context.commit(successor, 2));
     await cluster.sleep(HEARTBEAT_MS);
     const { applied } = cluster.server(leader);
     await letWaitersLeave(context, leader, SETTLE_MS);
-    cluster.release(news);
+    cluster.release(announcements);
     await cluster.waitUpTo(SETTLE_MS, () => cluster.server(leader).applied > applied);
     await cluster.sleep(ROUND_TRIP_MS);
     cluster.release(retries);
@@ -109,17 +113,22 @@ function follow(entries: "sent" | "lost"): Way {
 }
 
 /** The server is elected again, and applies its own entries as leader. */
-const leadAgain: Way = async (context, leader) => {
-  const { successor, retries, news } = await depose(context, leader, "sent");
-  const goesOn = await letWaitersLeave(context, leader, SETTLE_MS);
-  news.drop();
-  if (goesOn) await context.electFirst(context.majorityWith([leader], successor));
+const leadAgain: WayToLeave = async (context, leader) => {
+  const { successor, retries, announcements } = await depose(context, leader, "sent");
+  const continues = await letWaitersLeave(context, leader, SETTLE_MS);
+  announcements.drop();
+  if (continues) await context.electFirst(context.majorityWith([leader], successor));
   await admitRequests(context, retries);
-  if (goesOn) await context.commit(leader, 1);
+  if (continues) await context.commit(leader, 1);
   context.cluster.release(retries);
 };
 
-export const WAYS_TO_LEAVE: readonly Way[] = [timeOut, leadAgain, follow("sent"), follow("lost")];
+export const WAYS_TO_LEAVE: readonly WayToLeave[] = [
+  timeOut,
+  leadAgain,
+  followNewLeader("sent"),
+  followNewLeader("lost"),
+];
 
 /**
  * Makes a server the leader, and demands answers. A service that is stuck on a follower looks correct until that server
@@ -130,7 +139,7 @@ export async function demandServiceOf(context: StoryContext, server: NodeId): Pr
   if (!cluster.server(server).isLeader)
     await context.electFirst(context.majorityWith([server], context.latestLeader()));
   await context.endFaults();
-  await workload.offer(await context.leaderOf(), 1);
+  await workload.offer(await context.waitForLeader(), 1);
   await workload.demandAnswers?.();
 }
 

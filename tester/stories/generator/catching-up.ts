@@ -2,13 +2,13 @@
 import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId } from "../kit";
 import { leaveBehind } from "../log-steps";
 import { SERVERS_MIN } from "../story";
-import type { Schedule } from "./moves";
+import type { WalkState } from "./moves";
 
 /** A message of this size may be a piece of a snapshot. */
 const PIECE_BYTES = 1_000;
 
 /** Holds the messages to the server or those from it, once it has been sent `count` that may carry what it lacks. */
-export async function interruptCatchingUp({ context, late }: Schedule, behind: NodeId, count: number): Promise<void> {
+export async function interruptCatchingUp({ context, late }: WalkState, behind: NodeId, count: number): Promise<void> {
   const { cluster, rng } = context;
   if (context.servers.length < SERVERS_MIN) return;
   const lost = cluster.hold({ to: behind });
@@ -17,7 +17,7 @@ export async function interruptCatchingUp({ context, late }: Schedule, behind: N
   cluster.heal();
   const bytes = Math.min(PIECE_BYTES, cluster.server(leader).disk.snapshot?.length ?? 0);
   const sent = cluster.capture({ to: behind, where: ({ text }) => text.length >= bytes });
-  await context.wakeBy(behind, leader);
+  await context.resumeAfterMessageFrom(behind, leader);
   await cluster.untilOver(() => sent.seen.length >= count, 3 * HEARTBEAT_MS);
   sent.close();
   late.hold(rng.pick([{ to: behind }, { from: behind }]));

@@ -20,22 +20,22 @@ import {
   type StoryContext,
 } from "../kit";
 import { mustProgress } from "../workload";
-import type { Schedule } from "./moves";
+import type { WalkState } from "./moves";
 import { demand } from "../requirements/list";
-import { drawShape } from "./shapes";
+import { applyRandomShape } from "./shapes";
 import { BACK_OFF_MAX_MS } from "../../engine/cluster/bounds";
 import { writeUntilSnapshots } from "../requirements/short-log";
 
 /**
  * The chance that a check includes each of its costly requirements, such as watching the idle servers for an election.
  */
-const WATCH_PPM = percent(8);
+const COSTLY_CHECK_PPM = percent(8);
 
 /**
  * Checks a bare majority. It often consists of the leader and the server that lags most, because an election would free
  * a server that is stuck. Otherwise, it lacks the leader, which shows whether the others have what is committed.
  */
-export function checkMajority(schedule: Schedule): Promise<void> {
+export function checkMajority(schedule: WalkState): Promise<void> {
   const { context } = schedule;
   const { cluster, rng } = context;
   const leader = context.latestLeader();
@@ -46,11 +46,11 @@ export function checkMajority(schedule: Schedule): Promise<void> {
 }
 
 /** Checks these servers, and usually again after old messages or after one more fault, which finds them at rest. */
-export async function check(schedule: Schedule, members: readonly NodeId[]): Promise<void> {
+export async function check(schedule: WalkState, members: readonly NodeId[]): Promise<void> {
   const { context, late, mix, moves } = schedule;
   const { cluster, rng } = context;
-  await reunite(schedule, members);
-  await (schedule.isWide ? demandDrawn(schedule, WATCH_PPM) : demandProgress(schedule));
+  await restoreMajority(schedule, members);
+  await (schedule.isWide ? demandRandomRequirements(schedule, COSTLY_CHECK_PPM) : demandProgress(schedule));
   if (rng.chance(USUALLY)) {
     late.release("all");
     if (rng.chance(EVENLY)) await late.repeat(rng.pick(members));
@@ -65,43 +65,47 @@ export async function check(schedule: Schedule, members: readonly NodeId[]): Pro
 }
 
 /** Checks these servers for every requirement. This is for a walk that was expensive to bring to this point. */
-export async function checkAll(schedule: Schedule, members: readonly NodeId[]): Promise<void> {
-  await reunite(schedule, members);
+export async function checkAll(schedule: WalkState, members: readonly NodeId[]): Promise<void> {
+  await restoreMajority(schedule, members);
   // The program may have backed off, so it gets extra time.
   const { cluster } = schedule.context;
   await cluster.waitUpTo(BACK_OFF_MAX_MS, () => cluster.claimant(members) !== undefined);
   await demand("leader", schedule.context);
-  await demandDrawn(schedule, ALL_PPM);
+  await demandRandomRequirements(schedule, ALL_PPM);
 }
 
 /** Ends all faults, and returns the leader once the servers have caught up. */
-export async function recover(schedule: Schedule): Promise<NodeId> {
+export async function recover(schedule: WalkState): Promise<NodeId> {
   const { context, late } = schedule;
-  await reunite(schedule, context.servers);
+  await restoreMajority(schedule, context.servers);
   late.release("all");
   await demandProgress(schedule);
-  return context.leaderOf();
+  return context.waitForLeader();
 }
 
 /**
  * Makes the members a healthy majority, and ends their faults. Messages usually stay at risk while the members catch
  * up.
  */
-async function reunite({ context, late, mix, isWide, healthy }: Schedule, members: readonly NodeId[]): Promise<void> {
+async function restoreMajority(
+  { context, late, mix, isWide, healthy }: WalkState,
+  members: readonly NodeId[],
+): Promise<void> {
   const { cluster, rng } = context;
   const states = members.map((id) => cluster.server(id));
   const [first] = states;
   const hasSettled = (): boolean =>
     states.some(({ isLeader }) => isLeader) &&
     states.every(({ applied, term }) => applied === first.applied && term === first.term);
-  const isRough = rng.chance(USUALLY);
+  const keepsHoldingMessages = rng.chance(USUALLY);
   cluster.callOffCrashes();
   late.close(ALL_PPM);
-  if (isRough) late.holdRandomMessages(mix.holdPpm);
-  if (isWide && members.length < context.servers.length && rng.chance(SOMETIMES)) await drawShape(context, members);
+  if (keepsHoldingMessages) late.holdRandomMessages(mix.holdPpm);
+  if (isWide && members.length < context.servers.length && rng.chance(SOMETIMES))
+    await applyRandomShape(context, members);
   else isolateOthers(context, members);
   await resume(context, members);
-  if (isRough) await cluster.untilOver(hasSettled, ELECTION_MS);
+  if (keepsHoldingMessages) await cluster.untilOver(hasSettled, ELECTION_MS);
   late.close(ALL_PPM);
   cluster.become(healthy);
   await cluster.restart(...members);
@@ -121,30 +125,30 @@ async function resume(context: StoryContext, [first, ...rest]: readonly NodeId[]
   const { cluster } = context;
   const paused = rest.filter((id) => cluster.server(id).paused);
   cluster.resume(first);
-  if (cluster.server(first).isLeader) await Promise.all(paused.map((id) => context.wakeBy(id, first)));
+  if (cluster.server(first).isLeader) await Promise.all(paused.map((id) => context.resumeAfterMessageFrom(id, first)));
   for (const id of paused) cluster.resume(id);
   await cluster.boot(first, ...rest);
 }
 
 /** Checks a random subset of the requirements. New work comes late, because it may wake a stuck server. */
-async function demandDrawn(schedule: Schedule, watchPpm: number): Promise<void> {
+async function demandRandomRequirements(schedule: WalkState, costlyPpm: number): Promise<void> {
   const { context } = schedule;
   const { rng } = context;
-  if (rng.chance(watchPpm)) await demand("calm", context);
-  if (rng.chance(watchPpm)) await demand("old-work", context);
+  if (rng.chance(costlyPpm)) await demand("calm", context);
+  if (rng.chance(costlyPpm)) await demand("old-work", context);
   if (rng.chance(EVENLY)) await demand("leader", context);
-  await askOutsider(context);
+  await sendClerkToOutsider(context);
   await demandProgress(schedule);
   for (const name of ["same-term", "short-log", "no-snapshot"] as const) await demand(name, context);
-  if (rng.chance(watchPpm)) await demand("heartbeats", context);
+  if (rng.chance(costlyPpm)) await demand("heartbeats", context);
   if (schedule.demandsChanges && rng.chance(EVENLY)) await demand("change", context);
-  if (!rng.chance(watchPpm)) return;
+  if (!rng.chance(costlyPpm)) return;
   await writeUntilSnapshots(context);
   await demand("short-log", context);
 }
 
 /** Sends a clerk to a running server outside the majority, if it can reach one. It must find its way from there. */
-async function askOutsider(context: StoryContext): Promise<void> {
+async function sendClerkToOutsider(context: StoryContext): Promise<void> {
   const { cluster, rng, servers, workload } = context;
   const outsiders = context
     .except(...(cluster.healthy(servers) ?? servers))
@@ -154,7 +158,7 @@ async function askOutsider(context: StoryContext): Promise<void> {
   await (rng.chance(EVENLY) ? workload.readAt?.(rng.pick(outsiders)) : workload.offer(rng.pick(outsiders), 1));
 }
 
-async function demandProgress({ context, mix }: Schedule): Promise<void> {
+async function demandProgress({ context, mix }: WalkState): Promise<void> {
   const { cluster, rng, servers, workload } = context;
   if (mustProgress(cluster, servers) === undefined) return;
   // New work would also finish the old work, and hide that the cluster made no progress on it.
@@ -163,7 +167,7 @@ async function demandProgress({ context, mix }: Schedule): Promise<void> {
   if (!(await demand("answer", context))) return;
   // A server may treat a request differently once it has been idle.
   if (rng.chance(OFTEN)) {
-    await context.leaderOf(cluster.healthy(servers));
+    await context.waitForLeader(cluster.healthy(servers));
     await cluster.sleep(rng.int(1, 4) * HEARTBEAT_MS);
   }
   for (const readPpm of mix.readPpm === ALL_PPM ? [ALL_PPM] : [ALL_PPM, 0]) {

@@ -10,7 +10,7 @@ import { ELECTION_MS, EVENLY, HEARTBEAT_MS, RARELY, SOMETIMES, USUALLY, type Nod
 import { check, checkMajority, recover } from "./check";
 import { LateMessages } from "./late-messages";
 import { drawMix } from "./mix";
-import { drawMoves, type Schedule } from "./moves";
+import { drawMoves, type WalkState } from "./moves";
 import type { Extent } from "../../engine/trace/dimensions";
 import type { EditOf } from "../../engine/trace/edit";
 import { REQUIREMENTS } from "../requirements/list";
@@ -30,7 +30,7 @@ const STARVING_PPM = percent(40);
 /** Rounds cost more in a large walk, so it has only this many before it grows, and as many afterward. */
 const ROUNDS_AROUND_GROWTH = 3;
 
-function drawSchedule(context: StoryContext, { version = 0, extent }: EditOf<"walk">): Schedule {
+function createWalkState(context: StoryContext, { version = 0, extent }: EditOf<"walk">): WalkState {
   const { cluster, rng, servers, traits, voters } = context;
   const isWide = version !== NARROW_WALK_VERSION;
   // A lab with groups has its own rules about late requests from clients, so only the replicas' messages are late.
@@ -51,19 +51,19 @@ function drawSchedule(context: StoryContext, { version = 0, extent }: EditOf<"wa
 }
 
 /** Plays a walk, and leaves the servers healthy. Returns its state, for {@link endWalk}. */
-export async function generate(context: StoryContext, walk: EditOf<"walk">): Promise<Schedule> {
+export async function playWalk(context: StoryContext, walk: EditOf<"walk">): Promise<WalkState> {
   const { cluster, rng, servers, traits } = context;
   const { extent } = walk;
-  const schedule = drawSchedule(context, walk);
+  const schedule = createWalkState(context, walk);
   const { mix } = schedule;
-  if (rng.chance(USUALLY)) await context.leaderOf();
+  if (rng.chance(USUALLY)) await context.waitForLeader();
   cluster.become(mix.network);
   if (traits.subject === "log" && rng.chance(RARELY)) void pollFollowers(context);
   if (extent) await playLarge(schedule, extent);
   else if (mayStarve(context, walk) && rng.chance(STARVING_PPM)) await playStarved(schedule);
   else await playRounds(schedule, mix.rounds);
-  await step(context, ALL_PPM, () => nextMessages(schedule));
-  await step(context, 2 * RARELY, () => checkMajority(schedule));
+  await maybePlayStep(context, ALL_PPM, () => waitForMessages(schedule));
+  await maybePlayStep(context, 2 * RARELY, () => checkMajority(schedule));
   const leader = context.latestLeader() ?? servers[0];
   await check(schedule, [leader, ...context.except(leader)]);
   cluster.become(reliable);
@@ -74,7 +74,7 @@ export async function generate(context: StoryContext, walk: EditOf<"walk">): Pro
 }
 
 /** Sometimes kills the servers, amid new faults or while one catches up. Nothing can follow that. */
-export async function endWalk(schedule: Schedule): Promise<void> {
+export async function endWalk(schedule: WalkState): Promise<void> {
   const { context, isWide } = schedule;
   const { cluster, rng } = context;
   if (!isWide || !REQUIREMENTS.kill.applies(context) || !rng.chance(SOMETIMES)) return;
@@ -88,17 +88,17 @@ export async function endWalk(schedule: Schedule): Promise<void> {
  * Plays a step with this chance, unless an edit omits it. Each has its own number and its own random choices, so
  * omitting one leaves the others as they are.
  */
-async function step({ cluster, rng }: StoryContext, ppm: number, play: () => unknown): Promise<void> {
+async function maybePlayStep({ cluster, rng }: StoryContext, ppm: number, play: () => unknown): Promise<void> {
   const next = rng.int(1, DRAW_MAX);
   if (rng.chance(ppm) && cluster.edits.next("step") !== undefined) await play();
   rng.restart(0, next);
 }
 
-async function playRounds(schedule: Schedule, rounds: number): Promise<void> {
+async function playRounds(schedule: WalkState, rounds: number): Promise<void> {
   for (let round = 0; round < rounds; round++) await playRound(schedule);
 }
 
-async function playLarge(schedule: Schedule, { dimension, size }: Extent): Promise<void> {
+async function playLarge(schedule: WalkState, { dimension, size }: Extent): Promise<void> {
   const { context } = schedule;
   await playRounds(schedule, context.rng.int(0, ROUNDS_AROUND_GROWTH));
   await GROWTHS[dimension].play(schedule, await recover(schedule), size);
@@ -115,10 +115,10 @@ function mayStarve({ traits, servers }: StoryContext, { version = 0 }: EditOf<"w
  * Plays the rounds while one server is starved: it gets every message but those with a command. It still votes, and
  * each entry rests on a bare majority, so one server's mistake is enough to lose it. No progress is required meanwhile.
  */
-async function playStarved(schedule: Schedule): Promise<void> {
+async function playStarved(schedule: WalkState): Promise<void> {
   const { context, mix } = schedule;
   const { cluster, servers, past } = context;
-  const leader = await context.leaderOf();
+  const leader = await context.waitForLeader();
   const starved = context.except(...context.majorityWith([leader]));
   const commands = cluster.hold({ from: servers, to: starved, where: ({ text }) => text.includes(past.label) });
   await context.commit(leader, 1);
@@ -128,27 +128,27 @@ async function playStarved(schedule: Schedule): Promise<void> {
   commands.drop();
 }
 
-async function playRound(schedule: Schedule): Promise<void> {
+async function playRound(schedule: WalkState): Promise<void> {
   const { context, mix, moves, late } = schedule;
   const { cluster, rng, servers } = context;
   const { stepPpm } = mix;
   let [target] = servers;
   cluster.beginRandomFault();
-  await step(context, ALL_PPM, async () => {
-    const active = await (rng.chance(SOMETIMES) ? nextChange(context) : nextMessages(schedule));
+  await maybePlayStep(context, ALL_PPM, async () => {
+    const active = await (rng.chance(SOMETIMES) ? waitForStateChange(context) : waitForMessages(schedule));
     target = rng.pick([active, cluster.claimant(servers) ?? active, rng.pick(servers)]);
   });
-  await step(context, ALL_PPM, () => {
+  await maybePlayStep(context, ALL_PPM, () => {
     late.close(EVENLY);
     late.holdRandomMessages(mix.holdPpm);
   });
   for (const id of context.traits.snapshotEvery === undefined ? [] : servers)
-    await step(context, stepPpm.snapshot, () => giveSnapshot(context, id));
-  await step(context, ALL_PPM, () => rng.pick(moves)(schedule, target));
-  await step(context, stepPpm.work, () => giveWork(schedule));
-  await step(context, stepPpm.release, () => late.release("some"));
-  await step(context, stepPpm.repeat, () => late.repeat(target));
-  await step(context, stepPpm.check, () => checkMajority(schedule));
+    await maybePlayStep(context, stepPpm.snapshot, () => giveSnapshot(context, id));
+  await maybePlayStep(context, ALL_PPM, () => rng.pick(moves)(schedule, target));
+  await maybePlayStep(context, stepPpm.work, () => giveWork(schedule));
+  await maybePlayStep(context, stepPpm.release, () => late.release("some"));
+  await maybePlayStep(context, stepPpm.repeat, () => late.repeat(target));
+  await maybePlayStep(context, stepPpm.check, () => checkMajority(schedule));
 }
 
 /** Offers commands to the servers that don't lead, like a service that looks for the leader, until the run ends. */
@@ -164,17 +164,18 @@ function giveSnapshot({ cluster, rng, traits }: StoryContext, id: NodeId): Promi
   return cluster.snapshot(id, cluster.server(id).applied - rng.pick(traits.hasContinuations ? [0, 0, 1, 3] : [0]));
 }
 
-function giveWork(schedule: Schedule): Promise<void> {
+function giveWork(schedule: WalkState): Promise<void> {
   const { context, mix } = schedule;
   const { cluster, rng, servers, workload } = context;
-  const isWhole = cluster.healthy(servers)?.length === servers.length;
-  const isTaken = cluster.hasService || cluster.claimant(servers) !== undefined;
-  const isBurst = isTaken && rng.chance(BURST_PPM[isWhole ? "whole" : "divided"]) && schedule.burstsLeft-- > 0;
+  const areAllHealthy = cluster.healthy(servers)?.length === servers.length;
+  const hasRecipient = cluster.hasService || cluster.claimant(servers) !== undefined;
+  const isBurst =
+    hasRecipient && rng.chance(BURST_PPM[areAllHealthy ? "whole" : "divided"]) && schedule.burstsLeft-- > 0;
   return workload.load(isBurst ? mix.burst : rng.int(1, 2), mix);
 }
 
 /** Waits until a few more messages have been sent, and returns a server that the last one concerns. */
-async function nextMessages({ context, mix, late: { sent } }: Schedule): Promise<NodeId> {
+async function waitForMessages({ context, mix, late: { sent } }: WalkState): Promise<NodeId> {
   const { cluster, rng, servers } = context;
   const count = sent.length + rng.int(0, rng.int(0, mix.gap));
   await cluster.untilOver(() => sent.length >= count, HEARTBEAT_MS);
@@ -189,12 +190,12 @@ const WATCHED: Record<"led" | "unled", readonly ((server: Readonly<Server>) => u
 };
 
 /** Waits until a server's state changes. Returns that server, or a random one if nothing changed. */
-async function nextChange({ cluster, rng, servers }: StoryContext): Promise<NodeId> {
+async function waitForStateChange({ cluster, rng, servers }: StoryContext): Promise<NodeId> {
   const leader = cluster.claimant(servers);
-  const isLed = leader !== undefined && cluster.healthy(servers)?.includes(leader);
-  const watched = rng.pick(isLed ? WATCHED.led : WATCHED.unled);
+  const hasLeader = leader !== undefined && cluster.healthy(servers)?.includes(leader);
+  const watched = rng.pick(hasLeader ? WATCHED.led : WATCHED.unled);
   const before = servers.map((id) => watched(cluster.server(id)));
   const changed = (): NodeId | undefined => servers.find((id, i) => watched(cluster.server(id)) !== before[i]);
-  await cluster.untilOver(() => changed() !== undefined, isLed ? HEARTBEAT_MS : ELECTION_MS);
+  await cluster.untilOver(() => changed() !== undefined, hasLeader ? HEARTBEAT_MS : ELECTION_MS);
   return changed() ?? rng.pick(servers);
 }

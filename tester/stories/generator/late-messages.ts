@@ -4,7 +4,7 @@
  */
 import { addIfNew } from "../../base/add-if-new";
 import type { Hold } from "../../engine/cluster/verbs";
-import { repeatSome } from "../../engine/faults/swarm";
+import { redeliverRandomRequests } from "../../engine/faults/swarm";
 import type { Message, Selector } from "../../engine/net/message";
 import type { NodeId } from "../../engine/trace/event";
 import { EVENLY, OFTEN } from "../odds";
@@ -23,7 +23,7 @@ export class LateMessages {
   private readonly lengths = new Set<string>();
   /** The latest copy of each request among the messages scanned so far, by its receiver and its text. */
   private readonly distinct = new Map<string, Message>();
-  private read = 0;
+  private scannedCount = 0;
 
   /** The nodes whose messages may be held, or undefined for all. */
   private readonly nodes: readonly NodeId[] | undefined;
@@ -90,16 +90,16 @@ export class LateMessages {
     const { cluster, rng } = this.context;
     const isAimed = rng.chance(EVENLY);
     const requests = this.distinctRequests().filter(({ to }) => to === target || !isAimed);
-    return repeatSome(cluster, requests.slice(rng.pick([0, -RECENT])));
+    return redeliverRandomRequests(cluster, requests.slice(rng.pick([0, -RECENT])));
   }
 
   /** Comparing whole texts is slow, so each message is read only once. */
   private distinctRequests(): Message[] {
-    for (const each of this.sent.slice(this.read)) {
+    for (const each of this.sent.slice(this.scannedCount)) {
       const { part, from, to, text } = each;
       if (part === "request" && (from !== to || !this.sparesLoopback)) this.distinct.set(`${to} ${text}`, each);
     }
-    this.read = this.sent.length;
+    this.scannedCount = this.sent.length;
     return [...this.distinct.values()];
   }
 }

@@ -11,7 +11,7 @@ import type { Mix } from "./mix";
 import type { NetworkProfile } from "../../engine/net/profile";
 
 /** The state of one walk, which its moves share. */
-export interface Schedule {
+export interface WalkState {
   context: StoryContext;
   mix: Mix;
   moves: readonly Move[];
@@ -29,10 +29,10 @@ export interface Schedule {
 }
 
 /** One fault. `target` is the leader, a server that has just been active, or any server. */
-type Move = (schedule: Schedule, target: NodeId) => unknown;
+type Move = (schedule: WalkState, target: NodeId) => unknown;
 
 /** Connects these servers, and resumes or restarts them. The others are cut off from them, and may be paused. */
-function connect({ context, mix }: Schedule, members: readonly NodeId[]): Promise<void> {
+function connect({ context, mix }: WalkState, members: readonly NodeId[]): Promise<void> {
   const { cluster, rng } = context;
   const others = context.except(...members);
   cluster.heal();
@@ -70,7 +70,7 @@ const elect: Move = async (schedule) => {
 };
 
 /** Lets a server start an election, and then pauses it and holds its requests. Another one may win that term. */
-const interrupt: Move = async ({ context, late }, target) => {
+const interruptElection: Move = async ({ context, late }, target) => {
   const { cluster } = context;
   late.hold({ from: target, where: isUnsolicited });
   await context.triggerElection([target, ...context.except(target).filter((id) => cluster.server(id).isRunning)]);
@@ -138,7 +138,7 @@ const WEIGHTS = [0, 0, 0, 1, 3];
 export function drawMoves({ rng, traits, voters }: StoryContext): Move[] {
   const crashes = traits.survivesCrashes ? [crash, crashWithin] : [];
   const changes = voters.mayChange ? [changeVoters, changeVoters] : [];
-  const all = [elect, confine, isolate, heal, cut, hold, pause, pauseAll, interrupt, ...crashes, ...changes];
+  const all = [elect, confine, isolate, heal, cut, hold, pause, pauseAll, interruptElection, ...crashes, ...changes];
   const weighted = all.flatMap((move) => Array<Move>(rng.pick(WEIGHTS)).fill(move));
   return [elect, elect, confine, confine, ...crashes.slice(0, 1), ...changes, ...weighted];
 }

@@ -5,7 +5,7 @@
 import { EVENLY, RARELY, type NodeId, type StoryContext } from "../kit";
 
 /** Each other server is down, paused or running, alone or with the rest. Each clerk may reach any of them. */
-export async function drawShape(context: StoryContext, members: readonly NodeId[]): Promise<void> {
+export async function applyRandomShape(context: StoryContext, members: readonly NodeId[]): Promise<void> {
   const { cluster, rng, traits, workload } = context;
   const others = context.except(...members);
   const paused = others.filter((id) => cluster.isUp(id) && rng.chance(RARELY));

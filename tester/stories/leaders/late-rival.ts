@@ -4,7 +4,7 @@
  */
 import type { Hold } from "../../engine/cluster/verbs";
 import type { Delivery, RunView } from "../../laws/goals/run-view";
-import { lateIn } from "../deliveries";
+import { lateDeliveries } from "../deliveries";
 import { SAVED_MS } from "../../engine/faults/steering";
 import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";
 
@@ -15,7 +15,7 @@ export const lateRival: Story = {
   serversMin: 5,
   goals: [
     goal("a losing candidate's request arrives late", (run) =>
-      lateIn(run).some(({ sender, before }) => !sender.isLeader && sender.term <= before.term),
+      lateDeliveries(run).some(({ sender, before }) => !sender.isLeader && sender.term <= before.term),
     ),
   ],
   audits: { elections: [["silence"]], log: [["loss"]] },
@@ -32,7 +32,7 @@ export const lateRival: Story = {
     cluster.pause(winner);
 
     context.split([rival, ...voters]);
-    const requests = await heldCampaign(context, rival, voters);
+    const requests = await startHeldCampaign(context, rival, voters);
 
     cluster.resume(winner);
     // Add no entry here, since that would make the rival's log out of date.
@@ -58,15 +58,15 @@ export const lateRefusal: Story = {
   summary: "let a candidate get its votes just after a refusal from a later term",
   family: "old messages",
   needs: ["hasRanges"],
-  goals: [goal("a candidate gets a held answer after one from a later term", isOutdatedFirst)],
+  goals: [goal("a candidate gets a held answer after one from a later term", hasLateAnswerAfterRefusal)],
   audits: { elections: [["silence"]], log: [["loss"]] },
   isBasic: true,
   async play(context, leader) {
     const { cluster, rng } = context;
     const [rival, ...voters] = rng.shuffle(context.except(leader));
     cluster.pause(leader);
-    const requests = await heldCampaign(context, rival, voters);
-    const last = cluster.hold({ from: rival, to: leader });
+    const requests = await startHeldCampaign(context, rival, voters);
+    const requestToLeader = cluster.hold({ from: rival, to: leader });
     const votes = cluster.hold({ to: rival, from: voters, part: "answer" });
     cluster.release(requests);
     await cluster.sleep(SAVED_MS);
@@ -75,7 +75,7 @@ export const lateRefusal: Story = {
     await context.elect([...voters, leader]);
     context.hold({ to: rival, part: "request" });
     cluster.heal();
-    cluster.release(last);
+    cluster.release(requestToLeader);
     await cluster.sleep(SAVED_MS);
     cluster.release(votes);
     await cluster.sleep(ROUND_TRIP_MS);
@@ -84,9 +84,9 @@ export const lateRefusal: Story = {
   },
 };
 
-function isOutdatedFirst(run: RunView): boolean {
+function hasLateAnswerAfterRefusal(run: RunView): boolean {
   const refusals = run.deliveries.filter(({ sender, before }) => sender.term > before.term);
-  return lateIn(run).some(({ to, sender, before, sent, arrived }) => {
+  return lateDeliveries(run).some(({ to, sender, before, sent, arrived }) => {
     const isBefore = (refusal: Delivery): boolean =>
       refusal.to === to && refusal.arrived.n > sent.n && refusal.arrived.n < arrived.n;
     return sender.term <= before.term && refusals.some(isBefore);
@@ -94,7 +94,7 @@ function isOutdatedFirst(run: RunView): boolean {
 }
 
 /** Lets a server enter a new term, holds its requests, and pauses it. */
-async function heldCampaign(context: StoryContext, id: NodeId, voters: readonly NodeId[]): Promise<Hold> {
+async function startHeldCampaign(context: StoryContext, id: NodeId, voters: readonly NodeId[]): Promise<Hold> {
   const { cluster } = context;
   const server = cluster.server(id);
   const { term } = server;

@@ -38,11 +38,11 @@ export const secondCandidacy: Story = {
     context.split(minority, rest);
     await context.triggerElection(minority);
     await cluster.sleep(2 * ROUND_TRIP_MS);
-    const { next, audience } = await replace(context, minority, rest);
+    const { next, nextMajority } = await replaceLeader(context, minority, rest);
     await context.commit(next, 1);
     cluster.resume(minority[0]);
     await context.commit(
-      await context.elect(context.majorityWith([...minority, ...context.except(...audience)], next)),
+      await context.elect(context.majorityWith([...minority, ...context.except(...nextMajority)], next)),
       1,
     );
   },
@@ -60,30 +60,30 @@ async function reelect(context: StoryContext, first: NodeId): Promise<void> {
   if (!asksLate) await workload.offer(first, rng.pick([1, 2, 4, 4]));
   await cluster.sleep(rng.pick([2 * ROUND_TRIP_MS, HEARTBEAT_MS]));
   if (!stallInjector.remove()) return;
-  const { next, audience } = await replace(context, minority, rest);
+  const { next, nextMajority } = await replaceLeader(context, minority, rest);
   // If clerks ask late, the next leader must commit nothing, so that the first one applies nothing before it leads
   // again.
   if (asksLate) for (const id of context.except(next)) cluster.cut(id, next);
   await (asksLate ? workload.offer(next, rng.int(1, 2)) : context.commit(next, rng.pick([0, 1, 1, 2])));
   cluster.resume(first);
   if (asksLate) await workload.offer(first, rng.int(1, 2));
-  if (asksLate || rng.chance(USUALLY)) await context.hear(first, next);
-  const last = await context.electFirst(context.majorityWith([...minority, ...context.except(...audience)], next));
+  if (asksLate || rng.chance(USUALLY)) await context.connectBriefly(first, next);
+  const last = await context.electFirst(context.majorityWith([...minority, ...context.except(...nextMajority)], next));
   // One server short of a majority, the leader can commit only by using stale state about a former follower.
   if (minority.length > 1) context.split([last, ...rng.sample(context.except(last, ...minority), majority - 2)]);
   await context.commit(last, rng.int(Number(minority.length > 1), 2));
 }
 
 /** Elects a leader among the rest, and connects it to a different majority, which includes the minority's followers. */
-async function replace(
+async function replaceLeader(
   context: StoryContext,
   [first, ...followers]: readonly NodeId[],
   rest: readonly NodeId[],
-): Promise<{ next: NodeId; audience: NodeId[] }> {
+): Promise<{ next: NodeId; nextMajority: NodeId[] }> {
   // The minority is paused, so that its state from the first term doesn't expire.
   const next = await context.electAmong(rest);
-  const audience = context.majorityWith([next, ...followers], first);
-  context.split(audience);
-  await Promise.all(followers.map((id) => context.wakeBy(id, next)));
-  return { next, audience };
+  const nextMajority = context.majorityWith([next, ...followers], first);
+  context.split(nextMajority);
+  await Promise.all(followers.map((id) => context.resumeAfterMessageFrom(id, next)));
+  return { next, nextMajority };
 }

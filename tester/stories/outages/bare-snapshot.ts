@@ -55,24 +55,24 @@ async function installOnly(context: StoryContext, laggard: NodeId, sender: NodeI
 async function campaignTwice(context: StoryContext, members: readonly NodeId[]): Promise<void> {
   const { cluster } = context;
   const [candidate, ...voters] = members;
-  const wins = async (): Promise<boolean> => {
+  const tryToWin = async (): Promise<boolean> => {
     await context.triggerElection(members);
     return cluster.untilOver(() => cluster.server(candidate).isLeader, 2 * SAVED_MS);
   };
   context.keepOnly(members);
   // A former leader's requests pass, because it may refuse all candidates until an answer deposes it.
-  const rivalry = cluster.hold({
+  const rivalRequests = cluster.hold({
     from: voters,
     where: (message) => isUnsolicited(message) && !cluster.server(message.from).isLeader,
   });
   for (const id of voters) cluster.resume(id);
   await cluster.sleep(HEARTBEAT_MS + ROUND_TRIP_MS);
-  if (!cluster.server(candidate).isLeader && !(await wins()) && context.traits.survivesCrashes) {
+  if (!cluster.server(candidate).isLeader && !(await tryToWin()) && context.traits.survivesCrashes) {
     cluster.crash(candidate);
     await cluster.boot(candidate);
-    await wins();
+    await tryToWin();
   }
-  rivalry.drop();
+  rivalRequests.drop();
   if (cluster.server(candidate).isLeader) await context.commit(candidate, 1);
 }
 

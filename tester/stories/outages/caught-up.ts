@@ -6,7 +6,7 @@ import { SETTLE_MS } from "../../engine/cluster/bounds";
 import type { Capture } from "../../engine/cluster/verbs";
 import type { RunView } from "../../laws/goals/run-view";
 import { demandCatchingUp } from "../checks/silence";
-import { LONG, stretch } from "../log-steps";
+import { MANY_ENTRIES, extendLog } from "../log-steps";
 import {
   EVENLY,
   goal,
@@ -39,10 +39,10 @@ export const caughtUp: Story = {
   },
   prefers: "compacts",
   async play(context, first) {
-    const { absent } = await absence(context, first);
+    const { absent } = await playAbsence(context, first);
     await context.endFaults();
     await demandCatchingUp(context);
-    const last = await context.leaderOf();
+    const last = await context.waitForLeader();
     await context.untilCaughtUp([absent], last, SETTLE_MS);
     if (last !== absent) await context.electFirst(context.majorityWith([absent], last));
   },
@@ -60,19 +60,19 @@ export const halfCaughtUp: Story = {
   ],
   audits: { log: [["silence"], ["loss"]] },
   async play(context, first) {
-    const { absent, leader } = await absence(context, first);
+    const { absent, leader } = await playAbsence(context, first);
     context.split();
     await context.cluster.sleep(ROUND_TRIP_MS);
-    await context.hear(absent, leader);
+    await context.connectBriefly(absent, leader);
   },
 };
 
 /** Disconnects a server while the others continue. Returns that server, and the leader of the others. */
-async function absence(context: StoryContext, first: NodeId): Promise<{ absent: NodeId; leader: NodeId }> {
+async function playAbsence(context: StoryContext, first: NodeId): Promise<{ absent: NodeId; leader: NodeId }> {
   const { cluster, rng, workload } = context;
   await workload.readRecentKeys?.();
   const wasBusy = !cluster.hasService && rng.chance(EVENLY);
-  if (wasBusy) await burst(context, first);
+  if (wasBusy) await sendBurst(context, first);
   // A former leader also has the most old requests of clients that can arrive again.
   const absent = rng.chance(wasBusy || cluster.hasService ? USUALLY : OFTEN) ? first : rng.pick(context.except(first));
   const rest = context.except(absent);
@@ -80,28 +80,28 @@ async function absence(context: StoryContext, first: NodeId): Promise<{ absent: 
   if (absent === first && cluster.groups === undefined) await workload.offer(absent, rng.int(wasBusy ? 1 : 0, 2));
   cluster.disconnect(absent);
   if (rng.chance(EVENLY)) cluster.pause(absent);
-  const leader = await context.leaderOf(rest);
-  await stretch(context, leader);
+  const leader = await context.waitForLeader(rest);
+  await extendLog(context, leader);
   // Often change the leader, because a new leader doesn't know how far behind the absent server is.
   return {
     absent,
-    leader: rng.chance(wasBusy ? USUALLY : EVENLY) ? await successor(context, leader, absent) : leader,
+    leader: rng.chance(wasBusy ? USUALLY : EVENLY) ? await electSuccessor(context, leader, absent) : leader,
   };
 }
 
 /**
  * Gives the leader many commands. Usually drops the last replies, so that the leader can't tell who has the entries.
  */
-async function burst(context: StoryContext, leader: NodeId): Promise<void> {
+async function sendBurst(context: StoryContext, leader: NodeId): Promise<void> {
   const { cluster, rng, workload, past } = context;
   await cluster.sleep(2 * ROUND_TRIP_MS);
-  const isDeaf = rng.chance(USUALLY);
-  if (isDeaf) for (const id of context.except(leader)) cluster.cut(id, leader);
+  const losesReplies = rng.chance(USUALLY);
+  if (losesReplies) for (const id of context.except(leader)) cluster.cut(id, leader);
   const sent = cluster.capture({ from: leader, part: "request", where: ({ text }) => text.includes(past.label) });
-  if (await workload.offer(leader, LONG)) {
+  if (await workload.offer(leader, MANY_ENTRIES)) {
     const last = past.events.filter((event) => event.kind === "start").at(-1)?.command ?? "";
     await cluster.sleep(rng.pick([1, 3]) * HEARTBEAT_MS);
-    if (isDeaf && !sent.seen.some(({ text }) => text.includes(last))) await loseReplies(context, leader, sent);
+    if (losesReplies && !sent.seen.some(({ text }) => text.includes(last))) await loseReplies(context, leader, sent);
   }
   sent.close();
 }
@@ -122,7 +122,7 @@ async function loseReplies({ cluster }: StoryContext, leader: NodeId, sent: Capt
 }
 
 /** Makes the connected servers hold a new election. Returns the leader as soon as it is elected. */
-async function successor(context: StoryContext, leader: NodeId, absent: NodeId): Promise<NodeId> {
+async function electSuccessor(context: StoryContext, leader: NodeId, absent: NodeId): Promise<NodeId> {
   const { cluster, rng } = context;
   // With PreVote, a reachable leader is never deposed, so include the leader only if it is needed for a majority.
   const followers = rng.shuffle(context.except(absent, leader));

@@ -3,7 +3,7 @@
  * replies for up to two minutes.
  */
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
-import { isAboutTimers } from "../../engine/trace/timers";
+import { isTimerEvent } from "../../engine/trace/timers";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import type { RunView } from "../../laws/goals/run-view";
 import { goal, type Story } from "../kit";
@@ -17,7 +17,7 @@ const OUTAGE_MS = 120_000;
 const EVENTS_MAX = 2_500;
 
 /** This many timer events count as one event, because they are cheap and a program that polls has many. */
-const TIMER_EVENTS = 10;
+const TIMER_EVENTS_PER_EVENT = 10;
 
 export const longOutage: Story = {
   name: "long-outage",
@@ -37,7 +37,7 @@ export const longOutage: Story = {
       await context.commit(leader, 1);
     }
     for (const id of context.except(lone)) cluster.pause(id);
-    await cluster.untilOver(hasGrown(past.events), OUTAGE_MS);
+    await cluster.untilOver(watchEventBudget(past.events), OUTAGE_MS);
     const members = context.majorityWith(rng.pick([[lone, leader], context.except(lone)]));
     cluster.heal();
     cluster.disconnect(...context.except(...members));
@@ -50,19 +50,19 @@ export const longOutage: Story = {
 };
 
 /** Returns a predicate that becomes true once the trace exceeds the event budget. */
-export function hasGrown(events: readonly TraceEvent[]): () => boolean {
-  let read = events.length;
+export function watchEventBudget(events: readonly TraceEvent[]): () => boolean {
+  let scannedCount = events.length;
   let count = 0;
   return () => {
-    for (; read < events.length; read++) count += costOf(events[read]);
-    return count > EVENTS_MAX * TIMER_EVENTS;
+    for (; scannedCount < events.length; scannedCount++) count += costOf(events[scannedCount]);
+    return count > EVENTS_MAX * TIMER_EVENTS_PER_EVENT;
   };
 }
 
 /** Returns an event's cost against the budget. Printed lines are free, because adding one must not change a run. */
 function costOf(event: TraceEvent): number {
-  if (isAboutTimers(event)) return 1;
-  return event.kind === "log" ? 0 : TIMER_EVENTS;
+  if (isTimerEvent(event)) return 1;
+  return event.kind === "log" ? 0 : TIMER_EVENTS_PER_EVENT;
 }
 
 /** Returns the pauses that last at least this long. */

@@ -33,7 +33,7 @@ export const slowService: Story = {
     await (rng.chance(traits.compacts ? OFTEN : RARELY) ? overtake : changeLeader)(context, slow, leader);
     await context.endFaults();
     await cluster.sleep(Math.max(0, endMs - cluster.nowMs) + ROUND_TRIP_MS);
-    await workload.offer(await context.leaderOf(), rng.int(0, 1));
+    await workload.offer(await context.waitForLeader(), rng.int(0, 1));
     if (traits.survivesCrashes && rng.chance(EVENLY)) cluster.crash(slow);
     await context.endFaults();
     if (rng.chance(EVENLY)) await context.elect(context.majorityWith([slow], leader));
@@ -44,7 +44,7 @@ export const slowService: Story = {
 async function overtake(context: StoryContext, slow: NodeId): Promise<void> {
   const next = await leaveBehind(context, slow);
   context.cluster.heal();
-  await context.wakeBy(slow, next);
+  await context.resumeAfterMessageFrom(slow, next);
 }
 
 /** Starts a new term. The slow server steps down if it was leader, and otherwise may be elected. */

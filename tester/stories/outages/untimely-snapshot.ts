@@ -8,7 +8,7 @@
  */
 import { afterSnapshot } from "../../engine/faults/crash-plans";
 import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type StoryContext } from "../kit";
-import { LONG } from "../log-steps";
+import { MANY_ENTRIES } from "../log-steps";
 
 /** Lets the leader commit two commands at once. */
 async function commitPair({ cluster, servers, workload }: StoryContext, leader: NodeId): Promise<void> {
@@ -23,10 +23,10 @@ async function commitPair({ cluster, servers, workload }: StoryContext, leader: 
 }
 
 /** Fills the leader's log until it has saved a snapshot, so that the next few commands cause none. */
-export function emptyLog({ cluster, workload }: StoryContext, leader: NodeId): Promise<void> {
+export function fillUntilSnapshot({ cluster, workload }: StoryContext, leader: NodeId): Promise<void> {
   const { disk } = cluster.server(leader);
   const before = disk.snapshot;
-  return workload.fill(leader, LONG, () => disk.snapshot !== before);
+  return workload.fill(leader, MANY_ENTRIES, () => disk.snapshot !== before);
 }
 
 export const untimelySnapshot: Story = {
@@ -42,7 +42,7 @@ export const untimelySnapshot: Story = {
     const isStalled = (): boolean => cluster.stalls!.servers.length > 0;
     cluster.crashWithin(leader, afterSnapshot(server.disk.snapshot));
     stallInjector.setInService(leader);
-    for (let i = 0; i < LONG / 2 && server.isUp && server.isLeader && !isStalled(); i++)
+    for (let i = 0; i < MANY_ENTRIES / 2 && server.isUp && server.isLeader && !isStalled(); i++)
       await commitPair(context, leader);
     if (isStalled()) await context.commit(leader, 1);
     stallInjector.remove();
@@ -52,7 +52,7 @@ export const untimelySnapshot: Story = {
     cluster.callOffCrashes();
     if (server.isUp) return;
     await context.endFaults();
-    const next = await context.leaderOf();
+    const next = await context.waitForLeader();
     await context.commit(next, 1);
     await context.untilCaughtUp([leader], next, 2 * HEARTBEAT_MS);
     await workload.readAt?.(leader);

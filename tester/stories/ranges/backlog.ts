@@ -26,10 +26,10 @@ export const backlog: Story = {
   prefers: "restarts",
   isBasic: true,
   replacedBy: ["log", "backlog"],
-  play: (context, leader) => (context.cluster.hasService ? oneByOne : inBursts)(context, leader),
+  play: (context, leader) => (context.cluster.hasService ? playOneByOne : playInBursts)(context, leader),
 };
 
-async function oneByOne(context: StoryContext, leader: NodeId): Promise<void> {
+async function playOneByOne(context: StoryContext, leader: NodeId): Promise<void> {
   const { cluster, rng, workload } = context;
   const absent = rng.pick(context.except(leader));
   const isEnough = (): boolean => cluster.volume > VOLUME_MAX || !cluster.server(leader).isLeader;
@@ -37,21 +37,21 @@ async function oneByOne(context: StoryContext, leader: NodeId): Promise<void> {
   context.keepOnly(context.except(absent));
   await workload.fill(leader, MISSED, isEnough);
   cluster.heal();
-  await context.wakeBy(absent, leader);
+  await context.resumeAfterMessageFrom(absent, leader);
 }
 
 /**
  * Only a minority gets the last burst at first. Its follower later learns in one message that all of it is committed.
  */
-async function inBursts(context: StoryContext, leader: NodeId): Promise<void> {
+async function playInBursts(context: StoryContext, leader: NodeId): Promise<void> {
   const { rng, servers, majority } = context;
   const witnesses = rng.sample(context.except(leader), servers.length - majority - 1);
   for (let given = 0; given < COMMANDS - MISSED; given += BURST) await burst(context, leader, BURST);
   context.keepOnly([leader, ...witnesses]);
   await burst(context, leader, MISSED);
-  for (const back of [context.except(leader, ...witnesses), context.except(leader)]) {
-    context.keepOnly([leader, ...back]);
-    await Promise.all(back.map((id) => context.wakeBy(id, leader)));
+  for (const reconnected of [context.except(leader, ...witnesses), context.except(leader)]) {
+    context.keepOnly([leader, ...reconnected]);
+    await Promise.all(reconnected.map((id) => context.resumeAfterMessageFrom(id, leader)));
     await context.cluster.sleep(2 * HEARTBEAT_MS);
   }
 }

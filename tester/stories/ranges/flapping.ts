@@ -18,7 +18,7 @@ export const flapping: Story = {
   replacedBy: ["losses"],
   async play(context, leader) {
     const follower = context.rng.pick(context.except(leader));
-    for (let i = 0; i < OUTAGES; i++) await interrupt(context, leader, follower);
+    for (let i = 0; i < OUTAGES; i++) await interruptLink(context, leader, follower);
     // A new leader would hide a follower that this one has given up on.
     context.keepOnly(context.majorityWith([leader, follower]));
     await context.workload.demandProgress();
@@ -26,7 +26,7 @@ export const flapping: Story = {
 };
 
 /** Loses the messages in one direction, too briefly to cause an election. Then the follower gets through again. */
-export async function interrupt(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
+export async function interruptLink(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
   const { cluster, rng } = context;
   const [from, to] = rng.chance(EVENLY) ? [leader, follower] : [follower, leader];
   const lost = cluster.hold({ from, to });

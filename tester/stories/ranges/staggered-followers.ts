@@ -2,10 +2,10 @@
  * A story (a scripted sequence of faults) that checks how the leader of a large cluster counts acknowledgments: its
  * followers get the same entries at different times, in a random order.
  */
-import { lateIn } from "../deliveries";
+import { lateDeliveries } from "../deliveries";
 import { goal, ROUND_TRIP_MS, type Story } from "../kit";
 
-const STEPS = 24;
+const ROUNDS = 24;
 
 export const staggeredFollowers: Story = {
   name: "staggered-followers",
@@ -15,7 +15,7 @@ export const staggeredFollowers: Story = {
   goals: [
     goal(
       "entries are committed although they reach the followers late",
-      (run) => lateIn(run).length > 0 && run.all("apply").length > 0,
+      (run) => lateDeliveries(run).length > 0 && run.all("apply").length > 0,
     ),
   ],
   audits: { log: [["loss"], ["loss"]] },
@@ -24,7 +24,7 @@ export const staggeredFollowers: Story = {
   async play(context, leader) {
     const { cluster, rng, workload } = context;
     const holds = context.except(leader).map((to) => cluster.hold({ from: leader, to }));
-    for (let step = 0; step < STEPS; step++) {
+    for (let round = 0; round < ROUNDS; round++) {
       await workload.offer(leader, 1);
       await cluster.sleep(ROUND_TRIP_MS);
       const i = rng.int(0, holds.length - 1);

@@ -57,7 +57,7 @@ export async function demandCalm(context: StoryContext): Promise<void> {
     await demandCalmAfterRecovery(context);
 }
 
-function isUsual({ count, copies, least, most }: Traffic): boolean {
+function isWithinLimits({ count, copies, least, most }: Traffic): boolean {
   return least <= count && count <= most && copies <= COPIES_MAX;
 }
 
@@ -66,7 +66,7 @@ export async function demandHeartbeats(context: StoryContext): Promise<boolean> 
   const { cluster, workload } = context;
   await untilSettled(context, LEADER_WITHIN_MS);
   const firstLook = await countTraffic(context, 1);
-  if (firstLook.every(isUsual)) return firstLook.length > 0;
+  if (firstLook.every(isWithinLimits)) return firstLook.length > 0;
 
   // A leader isn't idle while it repairs a log, or while it retries the calls that the faults have delayed.
   await workload.demandProgress();

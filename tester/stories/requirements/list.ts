@@ -7,7 +7,7 @@
  * workload, so only their tests check them.
  */
 import { Demands } from "../../engine/cluster/demands";
-import { demandOldWork } from "../checks/silence";
+import { demandPendingWork } from "../checks/silence";
 import type { StoryContext } from "../story-context";
 import type { OptionalRequirement } from "../test-traits";
 import { demandsOn, mustProgress } from "../workload";
@@ -37,7 +37,7 @@ export const REQUIREMENTS: Readonly<Record<RequirementName, Requirement>> = {
   },
   "old-work": {
     applies: () => true,
-    demand: demandOldWork,
+    demand: demandPendingWork,
   },
   agreement: {
     applies: ({ cluster }) => !cluster.hasService,
@@ -81,6 +81,7 @@ export const REQUIREMENTS: Readonly<Record<RequirementName, Requirement>> = {
 
 /** Checks a requirement if it applies to the servers at this point, and returns whether it was checked. */
 export async function demand(name: RequirementName, context: StoryContext): Promise<boolean> {
-  const isOwed = mustProgress(context.cluster, context.servers) !== undefined && REQUIREMENTS[name].applies(context);
-  return isOwed && (await REQUIREMENTS[name].demand(context)) !== false;
+  const isRequired =
+    mustProgress(context.cluster, context.servers) !== undefined && REQUIREMENTS[name].applies(context);
+  return isRequired && (await REQUIREMENTS[name].demand(context)) !== false;
 }

@@ -51,7 +51,7 @@ export async function demandShortLog(context: StoryContext): Promise<boolean> {
   const { snapshotEvery } = traits;
   const limit = limitOf(context);
   const states = cluster.healthy()!.map((id) => cluster.server(id));
-  const isShort = (): boolean => fitIn(limit.most, states);
+  const isShort = (): boolean => allFitIn(limit.most, states);
   if (await cluster.until(isShort, SETTLE_MS)) return true;
   if (!haveCaughtUp(states)) return false;
 
@@ -84,7 +84,7 @@ function demandLimit({ cluster }: StoryContext, { most, why }: IdleLimit): boole
   return true;
 }
 
-function fitIn(bytes: number, states: readonly Readonly<Server>[]): boolean {
+function allFitIn(bytes: number, states: readonly Readonly<Server>[]): boolean {
   return states.every(({ disk, realm }) => (realm?.sizeOf ?? utf8Bytes)(disk.state ?? "") <= bytes);
 }
 

@@ -114,12 +114,12 @@ async function insistOnElection(
   voters: readonly NodeId[],
 ): Promise<void> {
   const { term } = cluster.server(id);
-  const asked = cluster.capture({ from: id, where: isUnsolicited });
-  const hasBegun = (): boolean => asked.seen.length > 0 || cluster.server(id).term > term;
+  const requests = cluster.capture({ from: id, where: isUnsolicited });
+  const hasBegun = (): boolean => requests.seen.length > 0 || cluster.server(id).term > term;
   for (const other of voters) cluster.pause(other);
   for (let ms = 0; ms < 2 * ELECTION_MS && !(await cluster.until(hasBegun, HEARTBEAT_MS)); ms += HEARTBEAT_MS)
     stallInjector.release();
-  asked.close();
+  requests.close();
   await cluster.sleep(ROUND_TRIP_MS / 2);
   for (const other of voters) cluster.resume(other);
 }

@@ -8,7 +8,7 @@ import type { Race } from "../test-traits";
 import { OPERATION_MS, ROUND_TRIP_MS, type StoryContext } from "../kit";
 
 /** Returns the audit for a passing run. It starts at the first operation, since it needs no history. */
-export function raceAfter(events: readonly TraceEvent[]): ContinuationAudit {
+export function planRaceAudit(events: readonly TraceEvent[]): ContinuationAudit {
   return { kind: "continuation", n: events.find(({ kind }) => kind === "invoke")!.n, draw: 1, names: ["stalls"] };
 }
 

@@ -5,7 +5,7 @@
 import { THREAD } from "../../engine/trace/stalls";
 import { demandServiceOf, WAYS_TO_LEAVE } from "../clients/waiters-leave";
 import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Story, type StoryContext } from "../kit";
-import { emptyLog, untimelySnapshot } from "../outages/untimely-snapshot";
+import { fillUntilSnapshot, untimelySnapshot } from "../outages/untimely-snapshot";
 import { playStory } from "../story";
 
 export const stallWaiters: Story = {
@@ -32,7 +32,7 @@ export const stallSnapshots: Story = {
   family: "delays",
   needs: untimelySnapshot.needs!,
   async play(context, first) {
-    await emptyLog(context, first);
+    await fillUntilSnapshot(context, first);
     await sweep(context, async (_, leader) => {
       await spareUsual(context, leader);
       await untimelySnapshot.play(context, leader);

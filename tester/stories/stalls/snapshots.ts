@@ -2,7 +2,7 @@
  * Stories (scripted sequences of faults) that look for races around snapshots. Each stalls (delays) some of a server's
  * threads, and then causes the event that ends those stalls, such as a newer snapshot.
  */
-import { leaveBehind, stretch } from "../log-steps";
+import { leaveBehind, extendLog } from "../log-steps";
 import {
   HEARTBEAT_MS,
   RARELY,
@@ -67,7 +67,7 @@ export const compaction: Story = {
     await cluster.sleep(HEARTBEAT_MS);
     const isAboutTaking = cluster.hasService || rng.chance(RARELY);
     if (isAboutTaking) stallInjector.set(leader, "apply", "apply", "overtaken", "end");
-    await stretch(context, leader, [2]);
+    await extendLog(context, leader, [2]);
     if (!isAboutTaking) stallInjector.set(leader, "end");
     await cluster.sleep(HEARTBEAT_MS);
     await workload.fill(leader, 1);
@@ -75,7 +75,7 @@ export const compaction: Story = {
     stallInjector.remove();
     cluster.heal();
     stallInjector.release();
-    await context.wakeBy(absent, leader);
+    await context.resumeAfterMessageFrom(absent, leader);
     await cluster.sleep(HEARTBEAT_MS);
     if (cluster.hasService) await workload.readAt?.(await context.elect(context.majorityWith([absent], leader)));
   },
@@ -83,7 +83,7 @@ export const compaction: Story = {
 
 async function bringBack(context: StoryContext, absent: NodeId, leader: NodeId): Promise<void> {
   context.cluster.heal();
-  await context.wakeBy(absent, leader);
+  await context.resumeAfterMessageFrom(absent, leader);
   await context.commit(leader, context.rng.int(1, 2));
   await context.cluster.sleep(HEARTBEAT_MS);
 }

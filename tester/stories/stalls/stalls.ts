@@ -12,7 +12,7 @@ import { HEARTBEAT_MS, ROUND_TRIP_MS, type StoryContext } from "../kit";
 const CRASHES = ["before", "after", "never", "never", "never", "never"] as const;
 
 /** Returns the two stories that play the others, and add stalls to them. */
-export function stallsIn(stories: readonly Story[]): Story[] {
+export function createStallStories(stories: readonly Story[]): Story[] {
   const random: Story = {
     name: "stalls",
     summary: `caused elections and other changes while it could delay ${THREAD}s`,
@@ -46,7 +46,7 @@ async function stallReplicas(
 async function readOnTwoServers(context: StoryContext): Promise<void> {
   const { workload } = context;
   await context.endFaults();
-  const leader = await context.leaderOf();
+  const leader = await context.waitForLeader();
   await workload.readAt?.(leader);
   await workload.demandAnswers?.();
   await workload.readAt?.(await context.elect(context.majorityWith([], leader)));
@@ -55,10 +55,10 @@ async function readOnTwoServers(context: StoryContext): Promise<void> {
 async function playRound(context: StoryContext, story: Story): Promise<void> {
   const { cluster, rng, past, traits, stallInjector } = context;
   const crash = traits.survivesCrashes ? rng.pick(CRASHES) : "never";
-  const begunAt = past.events.length;
+  const firstEventNumber = past.events.length;
   await context.endFaults();
   // A story misses its aim if a server hasn't heard of the leader yet.
-  const { term } = cluster.server(await context.leaderOf());
+  const { term } = cluster.server(await context.waitForLeader());
   await cluster.waitUpTo(2 * HEARTBEAT_MS, () => context.servers.every((id) => cluster.server(id).term >= term));
   await playStory(context, story);
   stallInjector.remove();
@@ -69,5 +69,5 @@ async function playRound(context: StoryContext, story: Story): Promise<void> {
   await cluster.waitUpTo(ROUND_TRIP_MS, () => false);
   if (crash === "after") cluster.crash(stallInjector.target!);
   await context.endFaults();
-  await demandWakeUps(context, begunAt);
+  await demandWakeUps(context, firstEventNumber);
 }

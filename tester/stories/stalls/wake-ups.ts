@@ -4,7 +4,7 @@
  */
 import { CLERK_STUCK_MS } from "../../engine/cluster/bounds";
 import { Demands } from "../../engine/cluster/demands";
-import { methodName, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { methodName, formatSeconds, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { demandCatchingUp } from "../checks/silence";
 import type { StoryContext } from "../story-context";
 import { mustProgress } from "../workload";
@@ -13,23 +13,23 @@ import { mustProgress } from "../workload";
 const HANDLER_WITHIN_MS = 30_000;
 
 /** @param firstEventNumber the number of the round's first event */
-export async function demandWakeUps(context: StoryContext, begunAt: number): Promise<void> {
+export async function demandWakeUps(context: StoryContext, firstEventNumber: number): Promise<void> {
   const { cluster, servers, workload } = context;
   if (mustProgress(cluster, servers) === undefined) return;
   const last = cluster.taken.at(-1);
   if (last !== undefined) await new Demands(cluster).appliedWhileLeading(last.server, last);
   await demandCatchingUp(context);
   await workload.demandAnswers?.();
-  await demandReplies(context, begunAt);
+  await demandReplies(context, firstEventNumber);
 }
 
 /**
  * Requires a server that stays leader to reply to a request that a clerk keeps waiting for. Only the simulator's
  * timeout for RPCs frees such a clerk. In the course's own network, it would wait forever.
  */
-async function demandReplies({ cluster, past, workload }: StoryContext, begunAt: number): Promise<void> {
-  const round = past.events.slice(begunAt);
-  for (const request of awaitedInVain(round, (invoke) => workload.isOwed?.(invoke) === true)) {
+async function demandReplies({ cluster, past, workload }: StoryContext, firstEventNumber: number): Promise<void> {
+  const round = past.events.slice(firstEventNumber);
+  for (const request of findUnansweredRequests(round, (invoke) => workload.isOwed?.(invoke) === true)) {
     const { to, call, server: clerk } = request;
     const isSettling = (event: TraceEvent): boolean =>
       event.kind === "answer"
@@ -43,22 +43,22 @@ async function demandReplies({ cluster, past, workload }: StoryContext, begunAt:
     };
     if (!cluster.server(to).isLeader || (await cluster.until(isSettled, cluster.deadlineMs(HANDLER_WITHIN_MS))))
       continue;
-    const expected = `a reply to the ${methodName(request.method)} request that ${cluster.name(clerk)} sent at ${secondsOf(request.atUs)}`;
+    const expected = `a reply to the ${methodName(request.method)} request that ${cluster.name(clerk)} sent at ${formatSeconds(request.atUs)}`;
     const got = `${cluster.name(to)} has been the leader ever since, but its handler hasn't returned`;
     return cluster.unmet("operation", [clerk, to], expected, got, { withinMs: HANDLER_WITHIN_MS });
   }
 }
 
 /** Returns the requests that arrived but timed out, while their clerks did nothing else. */
-function awaitedInVain(
+function findUnansweredRequests(
   events: readonly TraceEvent[],
-  isOwed: (invoke: EventOf<"invoke">) => boolean,
+  isRequired: (invoke: EventOf<"invoke">) => boolean,
 ): EventOf<"send">[] {
   const latest = new Map<NodeId, EventOf<"send"> | undefined>();
   const delivered = new Set<number>();
   const found: EventOf<"send">[] = [];
   for (const event of events) {
-    if (event.kind === "invoke" && isOwed(event)) latest.set(event.server, undefined);
+    if (event.kind === "invoke" && isRequired(event)) latest.set(event.server, undefined);
     if (event.kind === "ok") latest.delete(event.server);
     if (event.kind === "send" && latest.has(event.server)) latest.set(event.server, event);
     if (event.kind === "deliver") delivered.add(event.call);

@@ -17,7 +17,7 @@ export class ListedClients {
   /** By their numbers in the list, which stay the same if another client is left out. */
   private readonly all = new Map<NodeId, { clerk: Clerk; client: string | undefined; askedIn?: number }>();
   /** For each step that an operation may depend on, a function that says whether it is over. */
-  private readonly ends = new Map<number, () => boolean>();
+  private readonly isStepOver = new Map<number, () => boolean>();
 
   constructor(
     private readonly cluster: ClusterEngine,
@@ -48,7 +48,7 @@ export class ListedClients {
     if (client !== undefined && askedIn !== undefined && !after.includes(askedIn)) return false;
     if (this.service!.hasGroups && !this.fitsControllers(client, args, after)) return false;
     const { operations } = client === undefined ? this.service! : this.service!.otherClients![client];
-    return acceptsArguments(operations, op, args) && after.every((step) => this.ends.get(step)?.());
+    return acceptsArguments(operations, op, args) && after.every((step) => this.isStepOver.get(step)?.());
   }
 
   /**
@@ -69,10 +69,10 @@ export class ListedClients {
     known.askedIn = step;
     void clerk.ask(op, ...args);
     const { open } = clerk;
-    this.ends.set(step, () => clerk.open !== open);
+    this.isStepOver.set(step, () => clerk.open !== open);
   }
 
-  noteCrash(id: NodeId, step: number): void {
-    this.ends.set(step, () => !this.cluster.isUp(id));
+  recordCrash(id: NodeId, step: number): void {
+    this.isStepOver.set(step, () => !this.cluster.isUp(id));
   }
 }

@@ -6,7 +6,7 @@ import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import { regroup } from "../../engine/faults/regroup";
 import type { NodeId } from "../../engine/trace/event";
 import type { StepOf } from "../../engine/trace/steps";
-import { demandOldWork } from "../checks/silence";
+import { demandPendingWork } from "../checks/silence";
 import type { StoryContext } from "../story-context";
 import { ROUND_TRIP_MS } from "../times";
 import { mustProgress } from "../workload";
@@ -21,7 +21,7 @@ import { USUALLY } from "../odds";
 type Check = StepOf<"check">;
 
 /** Connects and resumes the members. Of the other servers, only those that are `apart` run. */
-export async function reunite(
+export async function restoreMajority(
   context: StoryContext,
   { nodes: members, apart }: Check,
   pausable: readonly NodeId[],
@@ -54,11 +54,13 @@ async function resume(context: StoryContext, members: readonly NodeId[]): Promis
   const leader = context.latestLeader(members);
   if (leader === undefined) return members.forEach((id) => cluster.resume(id));
   cluster.resume(leader);
-  await Promise.all(members.filter((id) => cluster.server(id).paused).map((id) => context.wakeBy(id, leader)));
+  await Promise.all(
+    members.filter((id) => cluster.server(id).paused).map((id) => context.resumeAfterMessageFrom(id, leader)),
+  );
 }
 
 /** Makes the check's demand. Returns false if it doesn't apply to the servers in their present state. */
-export async function demandOf(context: StoryContext, check: Check, rules: StepRules): Promise<boolean> {
+export async function makeFinalDemand(context: StoryContext, check: Check, rules: StepRules): Promise<boolean> {
   const { cluster } = context;
   const slowUs = Math.max(0, ...cluster.servers.map((id) => cluster.server(id).slowUntilUs - cluster.nowUs));
   await cluster.sleep(ROUND_TRIP_MS + slowUs / 1_000);
@@ -70,7 +72,7 @@ export async function demandOf(context: StoryContext, check: Check, rules: StepR
 
 async function demandAllWork(context: StoryContext): Promise<true> {
   await context.workload.demandAnswers?.();
-  if (context.cluster.groups === undefined) await demandOldWork(context);
+  if (context.cluster.groups === undefined) await demandPendingWork(context);
   return demandNewWork(context);
 }
 
@@ -98,7 +100,7 @@ const FINAL_CHECKS: Record<Check["demand"], (context: StoryContext, rules: StepR
   async silence(context, { mayKill, isWide, requires }) {
     if (!mayKill && !(isWide && requires.includes("kill"))) return false;
     await context.workload.demandAnswers?.();
-    const followers = context.except(await context.leaderOf());
+    const followers = context.except(await context.waitForLeader());
     // Only a leader is sure to send the killed servers something.
     await (mayKill ? killAtOnce(context) : killInTurn(context, context.rng.chance(USUALLY) ? followers : []));
     return true;

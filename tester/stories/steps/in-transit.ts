@@ -39,9 +39,9 @@ export class InTransit {
 
   keep(message: Message, currentStep: number): void {
     const { part, from, to, method, call } = message;
-    const ofCall = getOrInsert(this.byCall, call, () => []);
-    const entry = { message, step: part === "reply" ? ofCall[0].arrivedIn! : currentStep };
-    ofCall.push(entry);
+    const callEntries = getOrInsert(this.byCall, call, () => []);
+    const entry = { message, step: part === "reply" ? callEntries[0].arrivedIn! : currentStep };
+    callEntries.push(entry);
     getOrInsert(this.links, linkKey(part, from, to, methodName(method)), () => []).push(entry);
   }
 
@@ -52,12 +52,12 @@ export class InTransit {
   }
 
   /** Returns the message that a step names, or else the latest one that fits, and the reference that names it. */
-  find(wanted: MessageStep): { entry: MessageEntry; step: number; nth: number } | undefined {
-    const all = this.links.get(keyOf(wanted)) ?? [];
+  find(requested: MessageStep): { entry: MessageEntry; step: number; nth: number } | undefined {
+    const all = this.links.get(keyOf(requested)) ?? [];
     const from = (first: number): MessageEntry[] =>
-      all.filter(({ step }) => (wanted.kind === "reply" ? step === first : step >= first));
-    const fits = (entry: MessageEntry): boolean => this.fits(wanted.kind, entry);
-    const named = from(wanted.step).at(wanted.nth);
+      all.filter(({ step }) => (requested.kind === "reply" ? step === first : step >= first));
+    const fits = (entry: MessageEntry): boolean => this.fits(requested.kind, entry);
+    const named = from(requested.step).at(requested.nth);
     const entry = named !== undefined && fits(named) ? named : all.filter(fits).at(-1);
     return entry && { entry, step: entry.step, nth: from(entry.step).indexOf(entry) };
   }

@@ -10,7 +10,7 @@ export class ListedStalls {
   readonly awaited = new Map<number, StepOf<"stall">>();
 
   constructor(private readonly stalls: Stalls) {
-    stalls.chooseBy((server, segment) => this.choose(server, segment));
+    stalls.setChooser((server, segment) => this.choose(server, segment));
   }
 
   expect(step: StepOf<"stall">, number: number): void {
@@ -19,7 +19,7 @@ export class ListedStalls {
 
   /** Stalls no more threads, and releases all. */
   end(): void {
-    this.stalls.chooseBy(() => undefined);
+    this.stalls.setChooser(() => undefined);
     this.stalls.releaseAll();
   }
 

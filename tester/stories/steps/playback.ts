@@ -3,7 +3,7 @@
  * shrinker is trying, it also ends a hopeless run early.
  */
 import type { Cluster } from "../../engine/cluster/verbs";
-import { keepSteps, type Step, type StepList, type TimerStep } from "../../engine/trace/steps";
+import { filterSteps, type Step, type StepList, type TimerStep } from "../../engine/trace/steps";
 import { sumBy } from "../../base/sum";
 
 /** Marks a run as a guess of the shrinker. Its outcome is no verdict. */
@@ -19,8 +19,8 @@ export class Playback {
   /** Whether a candidate ended because its final check took too long. */
   seemsStuck = false;
   /** The timer steps that have run without the effect that they waited for. */
-  readonly fruitless: TimerStep[] = [];
-  private readonly begun: Step[] = [];
+  readonly ineffectiveTimerSteps: TimerStep[] = [];
+  private readonly startedSteps: Step[] = [];
   private readonly skipped = new Set<number>();
 
   constructor(
@@ -30,12 +30,12 @@ export class Playback {
 
   /** Returns the step's number. */
   begin(step: Step): number {
-    return this.begun.push(step);
+    return this.startedSteps.push(step);
   }
 
   /** Replaces the current step by one that names the message that it found. */
   correct(step: Step): void {
-    this.begun[this.begun.length - 1] = step;
+    this.startedSteps[this.startedSteps.length - 1] = step;
   }
 
   skip(number: number): void {
@@ -44,21 +44,26 @@ export class Playback {
 
   /** Counts the current step as skipped, because the run ends before it does. */
   cutShort(): void {
-    if (this.begun.length > 0) this.skip(this.begun.length);
+    if (this.startedSteps.length > 0) this.skip(this.startedSteps.length);
   }
 
   /** In a passing run, this includes the timers that ran in vain, and the steps that never began. */
   skippedCount(hasFailed: boolean): number {
-    return this.skipped.size + (hasFailed ? 0 : this.fruitless.length + this.list.steps.length - this.begun.length);
+    return (
+      this.skipped.size +
+      (hasFailed ? 0 : this.ineffectiveTimerSteps.length + this.list.steps.length - this.startedSteps.length)
+    );
   }
 
   /** The steps that applied before the run ended. */
   get applied(): StepList {
-    return { ...this.list, steps: keepSteps(this.begun, (_, at) => !this.skipped.has(at + 1)) };
+    return { ...this.list, steps: filterSteps(this.startedSteps, (_, at) => !this.skipped.has(at + 1)) };
   }
 
   get isHopeless(): boolean {
-    return this.candidate !== undefined && sumBy(this.fruitless, ({ withinMs }) => withinMs) > WASTED_MAX_MS;
+    return (
+      this.candidate !== undefined && sumBy(this.ineffectiveTimerSteps, ({ withinMs }) => withinMs) > WASTED_MAX_MS
+    );
   }
 
   /** Waits for the final check, or until a candidate seems stuck. */

@@ -12,7 +12,7 @@ import type { NodeId } from "../../engine/trace/event";
 import { FINAL_CHECK, type MessageStep, type Step, type StepOf, type TimerStep } from "../../engine/trace/steps";
 import { StoryContext } from "../story-context";
 import { ListedClients } from "./clients";
-import { demandOf, reunite } from "./final-check";
+import { makeFinalDemand, restoreMajority } from "./final-check";
 import { InTransit } from "./in-transit";
 import { ListedStalls } from "./listed-stalls";
 import type { Playback } from "./playback";
@@ -62,10 +62,10 @@ export class Player {
 
   async play(): Promise<void> {
     const { cluster, playback } = this;
-    cluster.takeOver((message) => this.inTransit.keep(message, this.number));
+    cluster.takeOver((sent) => this.inTransit.keep(sent, this.number));
     for (const step of playback.list.steps) {
       this.number = playback.begin(step);
-      if (!(await this.make(step))) playback.skip(this.number);
+      if (!(await this.playStep(step))) playback.skip(this.number);
       if (step.kind === "check" || playback.isHopeless) break;
     }
     await this.timers.finishRound();
@@ -73,7 +73,7 @@ export class Player {
   }
 
   /** Returns false if the step doesn't apply. */
-  private async make(step: Step): Promise<boolean> {
+  private async playStep(step: Step): Promise<boolean> {
     const { cluster, timers } = this;
     if (step.kind === "check") return this.check(step);
     if (cluster.nowUs + (step.kind === "wait" ? step.us : 0) > LENGTH_MAX_US) return false;
@@ -85,7 +85,7 @@ export class Player {
     const id = this.clients.idOf(step.node);
     if (id === undefined) return false;
     if (this.host.process(id).incarnation === 0) await this.untilBooted([id]);
-    if (cluster.isUp(id) === (step.kind === "restart") || !(await this.atNode(step, id))) return false;
+    if (cluster.isUp(id) === (step.kind === "restart") || !(await this.playAtNode(step, id))) return false;
     await timers.pass(0);
     return true;
   }
@@ -94,30 +94,30 @@ export class Player {
     return this.timers.run([], LENGTH_MAX_US, () => servers.every((id) => this.cluster.server(id).incarnation > 0));
   }
 
-  private atNode(step: NodeStep, id: NodeId): Promise<boolean> | boolean {
+  private playAtNode(step: NodeStep, id: NodeId): Promise<boolean> | boolean {
     switch (step.kind) {
       case "request":
       case "duplicate":
       case "reply":
       case "noreply":
-        return this.message(step, id);
+        return this.playMessageStep(step, id);
       case "timer":
-        return this.timer({
+        return this.playTimerStep({
           ...step,
           node: id,
           peer: step.peer === undefined ? undefined : this.clients.idOf(step.peer),
         });
       case "ask":
-        return this.clients.mayAsk(step) && this.input(id, () => this.clients.ask(step, this.number));
+        return this.clients.mayAsk(step) && this.giveInput(id, () => this.clients.ask(step, this.number));
       case "crash":
       case "crashWithin":
         return this.crash(step, id);
       default:
-        return id < this.cluster.size && this.atServer(step);
+        return id < this.cluster.size && this.playAtServer(step);
     }
   }
 
-  private atServer(step: NodeStep): Promise<boolean> | boolean {
+  private playAtServer(step: NodeStep): Promise<boolean> | boolean {
     const { cluster, rules } = this;
     const { stalls } = this.host;
     const { node } = step;
@@ -133,26 +133,26 @@ export class Player {
         return (
           rules.hasContinuations &&
           cluster.server(node).slowUntilUs === 0 &&
-          this.input(node, () => cluster.slowDown(node, SLOW_MS))
+          this.giveInput(node, () => cluster.slowDown(node, SLOW_MS))
         );
       case "stall":
         this.stalls!.expect(step, this.number);
         return true;
       case "unstall":
-        return stalls.serverOf(step.step) === node && this.input(node, () => stalls.releaseOne(step.step));
+        return stalls.serverOf(step.step) === node && this.giveInput(node, () => stalls.releaseOne(step.step));
       default:
         return this.restart(node);
     }
   }
 
   /** Gives a node an input, unless a planned crash strikes while it catches up. */
-  private async input(id: NodeId, give: () => unknown, fromUs?: number): Promise<true> {
+  private async giveInput(id: NodeId, give: () => unknown, fromUs?: number): Promise<true> {
     await this.timers.prepare(id, fromUs);
     if (this.cluster.isUp(id)) await give();
     return true;
   }
 
-  private async message(step: MessageStep, node: NodeId): Promise<boolean> {
+  private async playMessageStep(step: MessageStep, node: NodeId): Promise<boolean> {
     const { inTransit } = this;
     const peer = this.clients.idOf(step.peer);
     if (peer === undefined) return false;
@@ -164,12 +164,12 @@ export class Player {
     const { call, sentAtUs } = entry.message;
     this.playback.correct({ ...step, ...reference });
     if (step.kind !== "noreply")
-      return this.input(node, () => inTransit.deliver(entry, this.number), sentAtUs + reliable.minUs);
+      return this.giveInput(node, () => inTransit.deliver(entry, this.number), sentAtUs + reliable.minUs);
     const afterUs = inTransit.mayFail(call) ? reliable.minUs : CALL_DEADLINE_MS * 1_000;
-    return this.input(node, () => inTransit.fail(call), sentAtUs + afterUs);
+    return this.giveInput(node, () => inTransit.fail(call), sentAtUs + afterUs);
   }
 
-  private async timer(step: TimerStep): Promise<boolean> {
+  private async playTimerStep(step: TimerStep): Promise<boolean> {
     const { cluster, timers } = this;
     const { node } = step;
     // The last step's effect is the mistake itself. A fix may remove it, but a longer timer mustn't hide it.
@@ -178,7 +178,7 @@ export class Player {
     const isLeader = node < cluster.size && cluster.server(node).isLeader;
     if (isLeader !== step.isLeader && !timers.hasDone(step)) return false;
     await timers.run([node], withinMs * 1_000, () => timers.hasDone(step) || !cluster.isUp(node));
-    if (!timers.hasDone(step) && cluster.isUp(node) && !isLast) this.playback.fruitless.push(step);
+    if (!timers.hasDone(step) && cluster.isUp(node) && !isLast) this.playback.ineffectiveTimerSteps.push(step);
     for (const event of timers.claim(step))
       if (event.kind === "send") this.inTransit.reassignRequestToStep(event.call, this.number);
     return true;
@@ -189,7 +189,7 @@ export class Player {
     const { cluster } = this;
     const isFree = (): boolean => cluster.server(id).starting === undefined;
     if (!this.rules.mayStart || !isFree()) return false;
-    return this.input(id, async () => {
+    return this.giveInput(id, async () => {
       for (let i = 0; i < count && isFree(); i++) {
         void cluster.start(id, command());
         await this.timers.pass(0);
@@ -202,13 +202,13 @@ export class Player {
     const { commands, restored } = cluster.server(node);
     const index = [...commands.keys()].at(rules.hasContinuations ? -1 - behind : -1);
     if (rules.snapshotEvery === undefined || index === undefined) return false;
-    return (rules.hasContinuations || index > restored) && this.input(node, () => cluster.snapshotAt(node, index));
+    return (rules.hasContinuations || index > restored) && this.giveInput(node, () => cluster.snapshotAt(node, index));
   }
 
   private crash(step: NodeStep, id: NodeId): boolean {
     const { cluster, clients } = this;
     if (!this.replicas.includes(id) && !clients.of("other clients").some((client) => client.id === id)) return false;
-    clients.noteCrash(id, this.number);
+    clients.recordCrash(id, this.number);
     if (step.kind === "crashWithin") cluster.crashWithin(id, afterVisibleEffects(step.effects));
     else cluster.crash(id);
     return true;
@@ -237,10 +237,10 @@ export class Player {
     cluster.takeOver(undefined);
     this.timers.allowOnly(cluster.servers);
     this.inTransit.failAll(({ to }) => cluster.hasService || nodes.includes(to));
-    await reunite(context, step, this.pausable);
+    await restoreMajority(context, step, this.pausable);
     this.stalls?.end();
     if (rules.survivesCrashes) await cluster.restart(...nodes);
     context.workload.adopt?.(this.clients.of("clerks"));
-    return playback.untilStuck(cluster, demandOf(context, step, rules));
+    return playback.untilStuck(cluster, makeFinalDemand(context, step, rules));
   }
 }

@@ -16,7 +16,7 @@ export class Timers {
   resumed: NodeId | undefined;
   /** The effects of the turns that each node has taken by itself since its last input, if no step has claimed them. */
   private readonly unclaimed = new Map<NodeId, TraceEvent[][]>();
-  private read = 0;
+  private scannedCount = 0;
 
   /** @param pausable the servers that the lab part may pause. The timers of all other nodes run freely. */
   constructor(
@@ -80,12 +80,12 @@ export class Timers {
 
   private turnsUpTo(step: TimerStep): number {
     const events = this.cluster.events!;
-    for (; this.read < events.length; this.read++) this.note(events[this.read]);
+    for (; this.scannedCount < events.length; this.scannedCount++) this.trackEvent(events[this.scannedCount]);
     const turns = this.unclaimed.get(step.node) ?? [];
     return turns.findIndex((effects) => effects.some((event) => isAwaitedBy(step, event))) + 1;
   }
 
-  private note(event: TraceEvent): void {
+  private trackEvent(event: TraceEvent): void {
     const turns = getOrInsert(this.unclaimed, serverOf(event), () => []);
     if (effectOf(event) !== undefined) turns.at(-1)?.push(event);
     if (!isTrigger(event)) return;

@@ -28,7 +28,7 @@ const SIMPLE = /^(ExpressionStatement|VariableDeclaration)$/;
 const LOOP = /^(While|DoWhile|For|ForIn|ForOf)Statement$/;
 
 /** Returns the kind of branch that starts at this field of a node, if any. */
-function kindAt(node: AnyNode, field: string, child: Node): Branch["kind"] | undefined {
+function branchKindAt(node: AnyNode, field: string, child: Node): Branch["kind"] | undefined {
   if (field === "body" && node.type.includes("Function")) return "function";
   if (field === "body") return node.type === "CatchClause" || LOOP.test(node.type) ? "block" : undefined;
   if (field === "cases") return (child as SwitchCase).consequent.length > 0 ? "block" : undefined;
@@ -109,7 +109,7 @@ export class BranchNotes {
     const children = childrenOf(node) as [string, AnyNode][];
     let current = within;
     for (const [field, child] of children) {
-      const kind = kindAt(node, field, child);
+      const kind = branchKindAt(node, field, child);
       const isInner = kind !== "function" && field !== "arguments" && (isInQuote || isQuoted(node, field));
       const own = kind === undefined || isInner ? undefined : this.add(kind, node, child, within, field);
       if (own !== undefined) this.note(child, own);
@@ -155,7 +155,7 @@ export class BranchNotes {
   private addElse(node: IfStatement, within: number | undefined): number | undefined {
     const number = this.add("no else", node, node, within);
     // The `else` must go inside any code that is wrapped around the whole statement.
-    if (number !== undefined) this.put(node.end, `else ${this.noteOf(number)};`, node.test);
+    if (number !== undefined) this.insertAt(node.end, `else ${this.noteCode(number)};`, node.test);
     return number ?? within;
   }
 
@@ -167,31 +167,31 @@ export class BranchNotes {
   private addRest(statement: AnyNode, within: number | undefined, hasExit: boolean, isLast: boolean) {
     const block = this.path.at(-1)!;
     // A statement in a `try` may throw and be caught, so the code after it may be skipped.
-    const isTried = (this.path.at(-2) as TryStatement).block === block;
+    const isInTry = (this.path.at(-2) as TryStatement).block === block;
     const hasWaited = hasExit && SIMPLE.test(statement.type);
-    const isNeeded = hasWaited || ((hasExit || isTried) && !isLast && !LEAVES.test(statement.type));
+    const isNeeded = hasWaited || ((hasExit || isInTry) && !isLast && !LEAVES.test(statement.type));
     const number = isNeeded ? this.add("rest", statement, statement, within) : undefined;
     if (number === undefined) return within;
     // The line of an `await` runs again when it resumes, so it belongs to this branch too.
     if (hasWaited) this.branches[number].moreLines = [this.branches[number].line];
-    this.put(statement.end, `${this.noteOf(number)};`, block);
+    this.insertAt(statement.end, `${this.noteCode(number)};`, block);
     return number;
   }
 
   private note(code: AnyNode, number: number): void {
-    const note = this.noteOf(number);
-    if (code.type === "BlockStatement") return this.put(code.start + 1, `${note};`, code);
-    if (code.type === "SwitchCase") return this.put(code.consequent[0].start, `${note};`, code);
+    const note = this.noteCode(number);
+    if (code.type === "BlockStatement") return this.insertAt(code.start + 1, `${note};`, code);
+    if (code.type === "SwitchCase") return this.insertAt(code.consequent[0].start, `${note};`, code);
     const isStatement = code.type.endsWith("Statement") || code.type === "VariableDeclaration";
-    this.put(code.start, isStatement ? `{${note};` : `(${note},`, code);
-    this.put(code.end, isStatement ? "}" : ")", code);
+    this.insertAt(code.start, isStatement ? `{${note};` : `(${note},`, code);
+    this.insertAt(code.end, isStatement ? "}" : ")", code);
   }
 
-  private noteOf(number: number): string {
+  private noteCode(number: number): string {
     return `${this.name}${number}++||${this.name}Ran(${number})`;
   }
 
-  private put(at: number, text: string, { start }: Node): void {
+  private insertAt(at: number, text: string, { start }: Node): void {
     this.insertions.push({ from: at, to: at, text, opensAt: start });
   }
 }

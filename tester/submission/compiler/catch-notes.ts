@@ -7,8 +7,8 @@ import type { Node, TryStatement } from "acorn";
 import { childrenOf, type Insertion } from "./insertions";
 
 /** Returns the insertions that pass each error from a `try` block through `${name}Caught`, and throw it again. */
-export function catchNotes(node: Node, name: string): Insertion[] {
-  const inner = childrenOf(node).flatMap(([, child]) => catchNotes(child, name));
+export function collectCatchInsertions(node: Node, name: string): Insertion[] {
+  const inner = childrenOf(node).flatMap(([, child]) => collectCatchInsertions(child, name));
   if (node.type !== "TryStatement") return inner;
   const { start, end } = (node as TryStatement).block;
   const put = (at: number, text: string): Insertion => ({ from: at, to: at, text, opensAt: node.start });

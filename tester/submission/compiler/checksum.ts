@@ -32,9 +32,9 @@ export function checksumOf(files: Iterable<HashedFile>): string {
 }
 
 /** Returns a clause that describes how a folder changed, or undefined if it still matches the checksum. */
-export function mismatchOf(folder: string, checksum: string): string | undefined {
+export function describeMismatch(folder: string, checksum: string): string | undefined {
   try {
-    return checksumOf(filesIn(folder)) === checksum ? undefined : "its files have changed";
+    return checksumOf(readFiles(folder)) === checksum ? undefined : "its files have changed";
   } catch (error) {
     const { code, path = "" } = error as NodeJS.ErrnoException;
     const name = path.startsWith(folder + sep) ? path.slice(folder.length + 1) : "its folder";
@@ -44,13 +44,13 @@ export function mismatchOf(folder: string, checksum: string): string | undefined
 
 /** Recursively lists all entries except folders, sorted in the same way as a submission's files. */
 export function fileNamesUnder(folder: string): string[] {
-  const below = (entry: Dirent): string[] =>
+  const listEntry = (entry: Dirent): string[] =>
     entry.isDirectory()
       ? fileNamesUnder(join(folder, entry.name)).map((name) => `${entry.name}/${name}`)
       : [entry.name];
   // Older Mac file systems return accented names in a different Unicode form than they were written in.
   return readdirSync(folder, { withFileTypes: true })
-    .flatMap(below)
+    .flatMap(listEntry)
     .map((name) => name.normalize("NFC"))
     .sort();
 }
@@ -58,14 +58,14 @@ export function fileNamesUnder(folder: string): string[] {
 /** Returns a folder's files, or undefined if they can't be read or don't match the checksum. */
 export function filesMatching(folder: string, checksum: string): ReadFile[] | undefined {
   try {
-    const files = [...filesIn(folder)];
+    const files = [...readFiles(folder)];
     return checksumOf(files) === checksum ? files : undefined;
   } catch {
     return undefined;
   }
 }
 
-function* filesIn(folder: string): Iterable<ReadFile> {
+function* readFiles(folder: string): Iterable<ReadFile> {
   for (const name of fileNamesUnder(folder)) {
     const path = join(folder, name);
     const found = lstatSync(path);
@@ -86,7 +86,7 @@ export async function withVerifiedFiles<T>(
   checksum: string | undefined,
   work: () => T | Promise<T>,
 ): Promise<T | ChecksumMismatch> {
-  const mismatch = (): string | undefined => (checksum === undefined ? undefined : mismatchOf(folder, checksum));
+  const mismatch = (): string | undefined => (checksum === undefined ? undefined : describeMismatch(folder, checksum));
   const before = mismatch();
   if (before !== undefined) return { filesChanged: before };
   const [done] = await Promise.allSettled([Promise.resolve().then(work)]);

@@ -7,7 +7,7 @@ import { decodedMappings, encodedMappings, TraceMap, type EncodedSourceMap } fro
 import { parse, type Comment } from "acorn";
 
 /** A script, and the JSON of its source map. */
-export interface Mapped {
+export interface MappedScript {
   script: string;
   map: string;
 }
@@ -16,7 +16,7 @@ export interface Mapped {
  * Finds the comments to remove. esbuild puts a line break after each one. Its own annotations, such as `@__PURE__`, are
  * kept.
  */
-function keptCommentsIn(script: string): Comment[] {
+function findRemainingComments(script: string): Comment[] {
   const comments: Comment[] = [];
   parse(script, { ecmaVersion: 2022, locations: true, onComment: comments });
   return comments.filter(({ end }) => script[end] === "\n");
@@ -39,11 +39,11 @@ function withoutLines(map: string, lines: ReadonlySet<number>): string {
   return JSON.stringify({ ...encoded, mappings: encodedMappings(new TraceMap({ ...encoded, mappings })) });
 }
 
-export function withoutComments({ script, map }: Mapped): Mapped {
+export function withoutComments({ script, map }: MappedScript): MappedScript {
   const pieces: string[] = [];
   const removedLines = new Set<number>();
   let at = 0;
-  for (const comment of keptCommentsIn(script)) {
+  for (const comment of findRemainingComments(script)) {
     const from = spaceBefore(script, comment);
     const { start, end } = comment.loc!;
     for (let line = script[from] === "\n" ? start.line : start.line + 1; line <= end.line; line++)

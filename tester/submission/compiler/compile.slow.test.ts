@@ -2,7 +2,7 @@ import { symlinkSync } from "node:fs";
 import { compile } from "./compile";
 import { compileFiles, DEMANDING, programOf, raftWith, withFolder } from "../../engine/runtime/lone-server.fixture";
 import type { Program } from "../../engine/runtime/program";
-import { showProblem } from "./problem";
+import { formatProblem } from "./problem";
 import { kitRoot } from "../../base/kit-root";
 import { MemoryTree } from "../memory-tree";
 import { Sources } from "../sources";
@@ -11,7 +11,7 @@ import { findTypeErrors } from "../type-check/type-errors";
 /** Returns a submission's problems, formatted as users see them. */
 async function problemsOf(files: Record<string, string>, role: "raft" | "kv" = "raft"): Promise<string[]> {
   const compiled = await compileFiles(files, role);
-  return compiled.ok ? [] : compiled.problems.map(showProblem);
+  return compiled.ok ? [] : compiled.problems.map(formatProblem);
 }
 
 const RULE = `a submission may import only "raftlab", its own files, and Node's assert, assert/strict, crypto, events and timers/promises`;
@@ -75,7 +75,7 @@ describe("imports", () => {
   test("a path to a file outside the folder is rejected", async () => {
     await withFolder({ "sub/raft.ts": `import "../outside";`, "outside.ts": "" }, async (dir) => {
       const compiled = await compile(`${dir}/sub`, "raft", DEMANDING);
-      expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
+      expect(!compiled.ok && compiled.problems.map(formatProblem)).toEqual([
         `raft.ts:1:8: imports "../outside", which is outside the submission; ${RULE}`,
       ]);
     });
@@ -87,7 +87,7 @@ test.each(["../mine/b", "./log/../../mine/b"])(
   async (path) => {
     await withFolder({ "mine/raft.ts": `import "${path}";`, "mine/b.ts": "", "mine/log/c.ts": "" }, async (dir) => {
       const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
-      expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
+      expect(!compiled.ok && compiled.problems.map(formatProblem)).toEqual([
         `raft.ts:1:8: imports "${path}", which is outside the submission; ${RULE}`,
       ]);
     });
@@ -105,7 +105,7 @@ test("a symlink to itself is treated as a missing file", async () => {
   await withFolder({ "raft.ts": `import "./loop";` }, async (dir) => {
     symlinkSync("loop.ts", `${dir}/loop.ts`);
     const compiled = await compile(dir, "raft", DEMANDING);
-    expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
+    expect(!compiled.ok && compiled.problems.map(formatProblem)).toEqual([
       `raft.ts:1:8: imports "./loop", which doesn't exist`,
       "raft.ts imports ./loop, but loop.ts can't be used: a link, and links are not followed.",
     ]);
@@ -118,7 +118,7 @@ test.each(["there", "nowhere"])(
     await withFolder({ "mine/raft.ts": `import "./up/${name}";`, "there.ts": "" }, async (dir) => {
       symlinkSync("..", `${dir}/mine/up`);
       const compiled = await compile(`${dir}/mine`, "raft", DEMANDING);
-      expect(!compiled.ok && compiled.problems.map(showProblem)).toEqual([
+      expect(!compiled.ok && compiled.problems.map(formatProblem)).toEqual([
         `raft.ts:1:8: imports "./up/${name}", which doesn't exist`,
       ]);
     });

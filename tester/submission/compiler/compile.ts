@@ -2,12 +2,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build, type BuildFailure, type Message, type OnLoadArgs, type OnResolveArgs, type Plugin } from "esbuild";
-import { IMPORT_RULE, refusedImport } from "../import-advice";
-import { ownPath } from "../imports";
+import { IMPORT_RULE, describeRefusedImport } from "../import-advice";
+import { resolveRelativePath } from "../imports";
 import { isGivenFile } from "../given";
 import { languageOfFiles } from "../languages";
 import { withJavaScriptFirst } from "../plain-javascript";
-import { facadeOf, isSubstitute } from "../substitute-file";
+import { buildFacade, isSubstitute } from "../substitute-file";
 import { Sources, type Origin } from "../sources";
 import {
   clientsOf,
@@ -15,7 +15,7 @@ import {
   HUNT_FILE,
   OWN,
   OWN_SOURCE,
-  presentPart,
+  withoutMissingClasses,
   serversOf,
   type ProtocolInterface,
   type ReplicaClass,
@@ -28,7 +28,7 @@ import { sha256 } from "../../base/platform/sha256";
 import { kitRoot } from "../../base/kit-root";
 import type { Compiled, NotCompiled, Problem } from "./problem";
 import type { Program } from "../../engine/runtime/program";
-import { withoutComments, type Mapped } from "./comments";
+import { withoutComments, type MappedScript } from "./comments";
 import { instrument, instrumentForDebugger } from "./instrument";
 import { EXPORTS_NAME } from "./stateless";
 
@@ -60,8 +60,8 @@ const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{val
  * returns their exports, the classes they must export, a setter for the number of counted operations (loop iterations
  * and calls), and whether the modules are stateless. The script is strict, as modules are.
  */
-function scriptOf(
-  modules: Mapped,
+function buildScript(
+  modules: MappedScript,
   replica: ReplicaClass,
   service: ServiceInterface | undefined,
   quotableFiles: ReadonlySet<string>,
@@ -75,13 +75,16 @@ function scriptOf(
   const notes = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");
   const before = `"use strict";{let ${name}=0;${isSecret ? HIDE_FUNCTIONS : ""}globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe,${name}Caught,${name}TopLevel) => {${notes}`;
   const after = `return ${EXPORTS_NAME};},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)},${isStateless});}`;
-  const wrapped = ({ script, map }: Mapped): Mapped => ({ script: before + nodeCodeFor(script) + script + after, map });
+  const wrapped = ({ script, map }: MappedScript): MappedScript => ({
+    script: before + nodeCodeFor(script) + script + after,
+    map,
+  });
   return { ...wrapped(counted), inspected: wrapped(probed), branches, probes };
 }
 
 /** Like {@link buildScript}, but without counts and probes, so that a debugger stops only in the student's own code. */
-function uncountedScriptOf(
-  { script: modules, map }: Mapped,
+function buildDebugScript(
+  { script: modules, map }: MappedScript,
   replica: ReplicaClass,
   service?: ServiceInterface,
 ): CompiledScript {
@@ -115,7 +118,7 @@ function whyNoCode(path: string, sources: Sources): string {
  * read.
  */
 function allowList(sources: Sources, entry: string, files: Map<string, string>, { className }: ReplicaClass): Plugin {
-  const facadeFor = (file: string) => facadeOf(sources.findByName(file)!, className);
+  const facadeFor = (file: string) => buildFacade(sources.findByName(file)!, className);
   const refusal = (text: string) => ({ errors: [{ text }] });
 
   const resolveOwn = ({ path, importer, namespace, kind }: OnResolveArgs) => {
@@ -123,9 +126,9 @@ function allowList(sources: Sources, entry: string, files: Map<string, string>, 
     if (kind !== "import-statement") return refusal(`imports "${path}" with ${kind}: ${USE_A_STATEMENT}`);
     if (path === "raftlab") return { path: "api.ts", namespace: API };
     if (NODE_SPECIFIERS.includes(path)) return { path: withoutPrefix(path), namespace: NODE };
-    if (!path.startsWith(".")) return refusal(refusedImport(path));
+    if (!path.startsWith(".")) return refusal(describeRefusedImport(path));
     // Never look up a path outside the submission, so that an error can't reveal whether the file exists.
-    const own = ownPath(namespace === OWN ? importer : "", path);
+    const own = resolveRelativePath(namespace === OWN ? importer : "", path);
     if (own === undefined) return refusal(`imports "${path}", which is outside the submission; ${IMPORT_RULE}`);
     const file = sources.resolveImport(own, "code");
     if (file === undefined) return refusal(`imports "${path}", which ${whyNoCode(own, sources)}`);
@@ -178,11 +181,11 @@ function clearerText({ id, text }: Message): string | undefined {
 /**
  * Whether esbuild describes a place in the code in its own words. The errors from our import check name their plugin.
  */
-function isEsbuilds(message: Message): boolean {
+function isRawEsbuildError(message: Message): boolean {
   return message.location !== null && message.pluginName === "" && clearerText(message) === undefined;
 }
 
-function notCompiled(errors: readonly Message[], { files, refusals }: Sources): NotCompiled {
+function toCompileFailure(errors: readonly Message[], { files, refusals }: Sources): NotCompiled {
   const javaScript = withJavaScriptFirst(errors.map(problemOf), files);
   if (javaScript !== undefined) return { ok: false, problems: javaScript };
   // Include the notes that explain why an imported file can't be used.
@@ -191,8 +194,8 @@ function notCompiled(errors: readonly Message[], { files, refusals }: Sources): 
     ...refusals.map((text) => ({ text })),
   ];
   const failed = { ok: false, problems: problemsOf(errors) } as const;
-  if (!errors.some(isEsbuilds)) return failed;
-  return { ...failed, withoutEsbuilds: problemsOf(errors.filter((each) => !isEsbuilds(each))) };
+  if (!errors.some(isRawEsbuildError)) return failed;
+  return { ...failed, withoutEsbuilds: problemsOf(errors.filter((each) => !isRawEsbuildError(each))) };
 }
 
 function problemOf(message: Message): Problem {
@@ -203,18 +206,21 @@ function problemOf(message: Message): Problem {
   return { file, line: location.line, column: location.column + 1, text: rewritten };
 }
 
-function missingFiles(sources: Sources, entries: readonly string[]): Problem[] {
+function findMissingFiles(sources: Sources, entries: readonly string[]): Problem[] {
   if (sources.problem !== undefined) return [{ text: sources.problem }];
   const language = languageOfFiles(sources.files);
   if (language !== undefined)
     return [{ text: `This submission is written in ${language.name}, but this command supports only TypeScript.` }];
   return entries
     .filter((file) => sources.findByName(file) === undefined)
-    .map((file) => ({ file, text: `There is no ${file} in the submission's folder${insteadOf(file, sources)}.` }));
+    .map((file) => ({
+      file,
+      text: `There is no ${file} in the submission's folder${hintAboutOtherFile(file, sources)}.`,
+    }));
 }
 
 /** Returns a hint if the submission has another protocol's file in place of the required one, and "" otherwise. */
-function insteadOf(file: string, sources: Sources): string {
+function hintAboutOtherFile(file: string, sources: Sources): string {
   const other = REPLICA_FILES.find((each) => each !== file && sources.findByName(each) !== undefined);
   if (other === undefined || !REPLICA_FILES.includes(file)) return "";
   return `: its ${other} is for labs that use a different protocol`;
@@ -264,7 +270,7 @@ export async function compile(
   if (typeof origin === "string" && !existsSync(folder))
     return { ok: false, problems: [{ text: `There is no folder ${folder}.` }] };
   const sources = new Sources(origin, replica.file, entriesOf(role, replica));
-  const missing = missingFiles(sources, entriesOf(presentPart(role, sources), replica));
+  const missing = findMissingFiles(sources, entriesOf(withoutMissingClasses(role, sources), replica));
   if (missing.length > 0) return { ok: false, problems: missing };
   const files = new Map<string, string>();
   try {
@@ -286,8 +292,8 @@ export async function compile(
     );
     const inspected = { ...replica, showsAllFields: !isSecret && !isHunt };
     const script = isDebugged
-      ? uncountedScriptOf(instrumentForDebugger({ script: modules, map }), replica, service)
-      : scriptOf({ script: modules, map }, inspected, service, new Set(Object.keys(texts)), isSecret);
+      ? buildDebugScript(instrumentForDebugger({ script: modules, map }), replica, service)
+      : buildScript({ script: modules, map }, inspected, service, new Set(Object.keys(texts)), isSecret);
     const own = { files: [...files.keys()].sort(), hash: hashOf(files), texts };
     return {
       ok: true,
@@ -297,6 +303,6 @@ export async function compile(
     if (isStackOverflow(error)) return { ok: false, problems: [{ text: NESTED_TOO_DEEPLY }] };
     const { errors } = error as BuildFailure;
     if (!Array.isArray(errors)) throw error;
-    return notCompiled(errors, sources);
+    return toCompileFailure(errors, sources);
   }
 }

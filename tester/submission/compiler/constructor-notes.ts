@@ -9,8 +9,8 @@ import { childrenOf, type Insertion } from "./insertions";
 
 const NOTE = 'globalThis[Symbol.for("raftlab.onNew")]?.(new.target,arguments[3]);';
 
-export function constructorNotes(node: Node): Insertion[] {
-  const inner = childrenOf(node).flatMap(([, child]) => constructorNotes(child));
+export function collectConstructorInsertions(node: Node): Insertion[] {
+  const inner = childrenOf(node).flatMap(([, child]) => collectConstructorInsertions(child));
   if (node.type !== "MethodDefinition" || (node as MethodDefinition).kind !== "constructor") return inner;
   const { params, body } = (node as MethodDefinition).value;
   if (params.length < 4 && params.at(-1)?.type !== "RestElement") return inner;

@@ -2,7 +2,7 @@
 import * as ts from "typescript";
 import type { Problem } from "./problem";
 
-const BY_LANGUAGE = /^(localeCompare|toLocale\w+)$/;
+const LOCALE_DEPENDENT = /^(localeCompare|toLocale\w+)$/;
 /** ECMAScript calls the results of these functions "implementation-approximated" (§21.3.2). */
 const APPROXIMATED = /^Math\.(a?(sin|cos|tan)h?|atan2|exp|expm1|log(1p|2|10)?|cbrt|hypot|pow)$/;
 const SORTS = /^(sort|toSorted)$/;
@@ -12,7 +12,7 @@ export function engineLint(file: string, text: string): Problem[] {
   const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
   const found: Problem[] = [];
   const visit = (node: ts.Node): void => {
-    const why = ts.isCallExpression(node) ? aboutCall(node) : aboutPower(node);
+    const why = ts.isCallExpression(node) ? findCallProblem(node) : findPowerProblem(node);
     if (why !== undefined) {
       const { line, character } = source.getLineAndCharacterOfPosition(node.getStart());
       found.push({
@@ -28,17 +28,17 @@ export function engineLint(file: string, text: string): Problem[] {
   return found;
 }
 
-function aboutCall({ expression: called, arguments: [first] }: ts.CallExpression): string | undefined {
+function findCallProblem({ expression: called, arguments: [first] }: ts.CallExpression): string | undefined {
   if (!ts.isPropertyAccessExpression(called)) return undefined;
   const name = called.name.text;
   const whole = called.getText();
-  if (BY_LANGUAGE.test(name)) return `${name} depends on locale data`;
+  if (LOCALE_DEPENDENT.test(name)) return `${name} depends on locale data`;
   if (first === undefined) return undefined;
   if (APPROXIMATED.test(whole)) return name === "pow" && isWholeNumber(first) ? undefined : `${whole} isn't exact`;
   return SORTS.test(name) && isInconsistent(first) ? "this comparison function is inconsistent" : undefined;
 }
 
-function aboutPower(node: ts.Node): string | undefined {
+function findPowerProblem(node: ts.Node): string | undefined {
   const isPower = ts.isBinaryExpression(node) && node.operatorToken.kind === ts.SyntaxKind.AsteriskAsteriskToken;
   return isPower && !isWholeNumber(node.left) ? "** isn't exact" : undefined;
 }

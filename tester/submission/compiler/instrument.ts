@@ -6,17 +6,17 @@ import { parse } from "acorn";
 import type { Branch, Probe } from "../../engine/runtime/program";
 import { Positions, withShifts } from "../../engine/runtime/source-map";
 import { BranchNotes } from "./branch-notes";
-import type { Mapped } from "./comments";
+import type { MappedScript } from "./comments";
 import { withInsertions, type Insertion } from "./insertions";
-import { catchNotes } from "./catch-notes";
-import { constructorNotes } from "./constructor-notes";
+import { collectCatchInsertions } from "./catch-notes";
+import { collectConstructorInsertions } from "./constructor-notes";
 import { Probes } from "./probes";
-import { sharingNotes } from "./stateless";
-import { stepCounts } from "./step-count";
+import { collectSharingInsertions } from "./stateless";
+import { collectCountInsertions } from "./step-count";
 
 interface Instrumented {
-  counted: Mapped;
-  probed: Mapped;
+  counted: MappedScript;
+  probed: MappedScript;
   /**
    * The name of the counter of loop iterations and calls. It is the prefix of all other inserted names, and appears
    * nowhere in the submission.
@@ -39,7 +39,7 @@ const QUOTED_CHARS = 128;
  * @param isSecret if true, errors must not reveal any part of a function except its parameters
  */
 export function instrument(
-  { script, map }: Mapped,
+  { script, map }: MappedScript,
   quotableFiles: ReadonlySet<string>,
   isSecret = false,
 ): Instrumented {
@@ -49,17 +49,17 @@ export function instrument(
   const positions = new Positions(map);
   const notes = new BranchNotes(tree, name, positions);
   const probing = new Probes(tree, script, name, positions, quotableFiles, notes.holders);
-  const sharing = sharingNotes(tree, script, name);
+  const sharing = collectSharingInsertions(tree, script, name);
   const counting = [
     ...notes.insertions,
-    ...stepCounts(tree, script, name),
-    ...catchNotes(tree, name),
-    ...constructorNotes(tree),
+    ...collectCountInsertions(tree, script, name),
+    ...collectCatchInsertions(tree, name),
+    ...collectConstructorInsertions(tree),
     ...sharing,
   ];
-  const probed = inserting({ script, map }, [...counting, ...probing.insertions]);
+  const probed = applyInsertions({ script, map }, [...counting, ...probing.insertions]);
   return {
-    counted: inserting({ script, map }, counting),
+    counted: applyInsertions({ script, map }, counting),
     probed,
     name,
     isStateless: sharing.length > 0,
@@ -69,11 +69,11 @@ export function instrument(
 }
 
 /** Inserts only what a run needs in order to have the same events. */
-export function instrumentForDebugger(modules: Mapped): Mapped {
-  return inserting(modules, constructorNotes(parse(modules.script, { ecmaVersion: 2022 })));
+export function instrumentForDebugger(modules: MappedScript): MappedScript {
+  return applyInsertions(modules, collectConstructorInsertions(parse(modules.script, { ecmaVersion: 2022 })));
 }
 
-function inserting({ script, map }: Mapped, insertions: Insertion[]): Mapped {
+function applyInsertions({ script, map }: MappedScript, insertions: Insertion[]): MappedScript {
   const { text, shifts } = withInsertions(script, insertions);
   return { script: text, map: withShifts(map, shifts) };
 }

@@ -58,20 +58,20 @@ export class Probes {
 
   private visit(node: AnyNode, isInQuote: boolean): void {
     if (isExportList(node) || node.type.endsWith("Pattern") || node.type === "MetaProperty") return;
-    if (node.type === "ObjectExpression") this.noteCopy(node);
+    if (node.type === "ObjectExpression") this.recordSpreadOwner(node);
     if (node.type === "Property" && node.shorthand) return isInQuote ? undefined : this.readShorthand(node.key);
     // No probe may go into code that V8 quotes in an error message, since the message would change. V8 quotes neither a
     // function's body, nor a call's arguments, nor the operand of an `await`.
-    const startsAfresh = node.type.includes("Function") || node.type === "AwaitExpression";
+    const endsQuote = node.type.includes("Function") || node.type === "AwaitExpression";
     for (const [field, child] of childrenOf(node) as [string, AnyNode][]) {
-      const isInner = !startsAfresh && field !== "arguments" && (isInQuote || isQuoted(node, field));
+      const isInner = !endsQuote && field !== "arguments" && (isInQuote || isQuoted(node, field));
       if (!isInner) this.probe(node, field, child);
       this.visit(child, isInner);
     }
   }
 
   /** A program with immutable state writes a field by copying the object that holds it. */
-  private noteCopy({ properties: [first, ...others] }: ObjectExpression): void {
+  private recordSpreadOwner({ properties: [first, ...others] }: ObjectExpression): void {
     if (first?.type !== "SpreadElement") return;
     for (const each of others) if (each.type === "Property") this.owners.set(each.key, this.sourceText(first.argument));
   }
@@ -114,9 +114,9 @@ export class Probes {
   }
 
   /** Passes the value of `node` through a function of the realm. `named` gives the probe its place and its text. */
-  private wrap(kind: Probe["kind"], node: Node, named: Node, reporter = "write", more = ""): void {
+  private wrap(kind: Probe["kind"], node: Node, named: Node, reporter = "write", extraArguments = ""): void {
     const number = this.add(kind, named, node);
-    if (number !== undefined) this.surround(node, `${this.name}Probe.${reporter}(${number},${more}(`, "))");
+    if (number !== undefined) this.surround(node, `${this.name}Probe.${reporter}(${number},${extraArguments}(`, "))");
   }
 
   private surround({ start, end }: Node, before: string, after: string): void {

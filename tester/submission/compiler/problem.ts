@@ -33,7 +33,7 @@ export interface Problem {
 }
 
 /** Formats a problem for the user: `raft.ts:3:20: Unexpected "}"`. */
-export function showProblem({ file, line, column, text }: Problem): string {
+export function formatProblem({ file, line, column, text }: Problem): string {
   if (file === undefined || line === undefined) return text;
   return `${file}:${line}:${column ?? 1}: ${text}`;
 }

@@ -11,7 +11,7 @@
 import type { AnyNode, MemberExpression, Program } from "acorn";
 import { NODE_BUNDLE } from "../../engine/runtime/node-modules/names";
 import { childrenOf, type Insertion } from "./insertions";
-import { topLevelOf, type TopLevel } from "./top-level";
+import { analyzeTopLevel, type TopLevel } from "./top-level";
 
 /** The variable that holds the bundle's exports. The submission's code is in its scope. */
 export const EXPORTS_NAME = "submission";
@@ -27,7 +27,7 @@ function isWrittenAt(node: AnyNode, field: string): boolean {
 }
 
 /** How the code uses names. It ignores scopes and types, so it may see a change where there is none. */
-class Uses {
+class NameUses {
   /** The variables that are assigned, or whose properties are. */
   readonly written = new Set<string>();
   /** The variables that are used for more than reading a property. */
@@ -55,7 +55,7 @@ class Uses {
  * A write to a frozen value fails, but the program then needs fresh realms, which are slow.
  */
 function mayChange(code: AnyNode, { declared }: TopLevel): boolean {
-  const uses = new Uses();
+  const uses = new NameUses();
   uses.visit(code);
   return (
     [...uses.written].some((name) => name === EXPORTS_NAME || declared.has(name)) ||
@@ -66,9 +66,9 @@ function mayChange(code: AnyNode, { declared }: TopLevel): boolean {
 }
 
 /** If the modules hold no state, returns the insertion that adds their top-level values to `${name}TopLevel`. */
-export function sharingNotes(tree: Program, script: string, name: string): Insertion[] {
+export function collectSharingInsertions(tree: Program, script: string, name: string): Insertion[] {
   // Node's modules have state of their own.
-  const topLevel = script.includes(NODE_BUNDLE) ? undefined : topLevelOf(tree, script);
+  const topLevel = script.includes(NODE_BUNDLE) ? undefined : analyzeTopLevel(tree, script);
   if (topLevel === undefined) return [];
   const { declared, endsAt } = topLevel;
   if ([...declared.values()].some(({ kind, node }) => kind === "code" && mayChange(node, topLevel))) return [];

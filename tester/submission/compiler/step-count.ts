@@ -41,10 +41,10 @@ class StepCounter {
     const isCounted = isLoop(node) || isFunction(node);
     const place = isCounted ? this.places++ : 0;
     for (const [, child] of childrenOf(node)) this.visit(child);
-    if (isCounted) this.countIn(node.body, this.stepAt(place, isLoop(node) ? this.headerOf(node) : ""));
+    if (isCounted) this.insertCount(node.body, this.countingCode(place, isLoop(node) ? this.headerOf(node) : ""));
   }
 
-  private stepAt(place: number, header: string): string {
+  private countingCode(place: number, header: string): string {
     return `if(++${this.name}>${STEPS_MAX})${this.name}Over(${place},${JSON.stringify(header)});`;
   }
 
@@ -60,24 +60,24 @@ class StepCounter {
       .slice(0, HEADER_MAX);
   }
 
-  private countIn({ type, start, end }: Node, step: string): void {
+  private insertCount({ type, start, end }: Node, code: string): void {
     const put = (from: number, to: number, text: string): void =>
       void this.insertions.push({ from, to, text, opensAt: start });
-    if (type === "BlockStatement") return put(start + 1, start + 1, step);
+    if (type === "BlockStatement") return put(start + 1, start + 1, code);
     const lineStart = this.script.lastIndexOf("\n", start) + 1;
     const isFirstOnLine = this.script.slice(lineStart, start).trim() === "";
     const from = isFirstOnLine ? lineStart - 1 : start - 1;
     // Counting at the end of the body shifts no columns, but `continue` would skip it.
     const comesFirst = isFirstOnLine || /\bcontinue\b/.test(this.script.slice(start, end));
-    put(from, isFirstOnLine ? from : start, comesFirst ? `{${step}` : "{");
-    put(end, end, comesFirst ? "}" : `${step}}`);
+    put(from, isFirstOnLine ? from : start, comesFirst ? `{${code}` : "{");
+    put(end, end, comesFirst ? "}" : `${code}}`);
   }
 }
 
 /**
  * Returns the insertions that count operations in the variable `name`. Past the limit, the script calls `${name}Over`.
  */
-export function stepCounts(tree: Node, script: string, name: string): Insertion[] {
+export function collectCountInsertions(tree: Node, script: string, name: string): Insertion[] {
   const counter = new StepCounter(script, name);
   counter.visit(tree);
   return counter.insertions;

@@ -48,7 +48,7 @@ function isCallOf(node: AnyNode | undefined, name: string): node is CallExpressi
 }
 
 /** Whether an expression reads a property of `Symbol`, such as `Symbol.iterator`. */
-function isOfSymbol(node: AnyNode, property?: string): boolean {
+function isSymbolProperty(node: AnyNode, property?: string): boolean {
   if (node.type !== "MemberExpression" || node.computed || !isNamed(node.object, "Symbol")) return false;
   return property === undefined || isNamed(node.property, property);
 }
@@ -122,7 +122,7 @@ class TopLevelReader {
       case "BinaryExpression":
         return this.isPrimitive(node.left) && this.isPrimitive(node.right);
       case "CallExpression":
-        return isOfSymbol(node.callee, "for") && node.arguments.every(this.isPrimitive);
+        return isSymbolProperty(node.callee, "for") && node.arguments.every(this.isPrimitive);
       default:
         return false;
     }
@@ -147,7 +147,7 @@ class TopLevelReader {
       if (member.type === "StaticBlock") return member.body.every(isNaming);
       // Freezing doesn't reach a private method, and a private field can be added to a frozen object.
       if (member.key.type === "PrivateIdentifier") return false;
-      if (member.computed && !isOfSymbol(member.key) && !this.isPrimitive(member.key)) return false;
+      if (member.computed && !isSymbolProperty(member.key) && !this.isPrimitive(member.key)) return false;
       // A static field is meant to be written, and a rejected promise can hide that the write failed.
       return member.type === "MethodDefinition" || !member.static;
     });
@@ -155,7 +155,7 @@ class TopLevelReader {
 }
 
 /** Returns the modules' top level, or undefined if it has any statement that isn't accepted. */
-export function topLevelOf(tree: Program, script: string): TopLevel | undefined {
+export function analyzeTopLevel(tree: Program, script: string): TopLevel | undefined {
   const statements = statementsOf(tree);
   const last = statements.at(-1);
   if (last?.type !== "ReturnStatement" || !beginsWithHelpers(statements)) return undefined;

@@ -2,14 +2,18 @@
 import * as ts from "typescript";
 import type { CodeWarning } from "./promise-warnings";
 import { OWN_FOLDER } from "./type-host";
-import { noSuchMethod } from "./type-words";
+import { describeUnknownRpc } from "./type-words";
 
 /** Returns the warnings for one file. The program must have no type errors. */
-export function callWarnings(checker: ts.TypeChecker, source: ts.SourceFile): CodeWarning[] {
+export function findCallWarnings(checker: ts.TypeChecker, source: ts.SourceFile): CodeWarning[] {
   const found: CodeWarning[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isCallExpression(node))
-      found.push(...lostThis(checker, node), ...sortAsText(checker, node), ...unknownRpc(checker, node));
+      found.push(
+        ...findUnboundMethods(checker, node),
+        ...findTextualSort(checker, node),
+        ...findUnknownRpc(checker, node),
+      );
     ts.forEachChild(node, visit);
   };
   visit(source);
@@ -36,17 +40,21 @@ function isCallback(checker: ts.TypeChecker, call: ts.CallExpression, argument: 
 }
 
 /** Whether the called function also gets the method's object, as in `forEach(log.add, log)`. */
-function getsOwner({ expression, arguments: given }: ts.CallExpression, method: ts.PropertyAccessExpression): boolean {
+function receivesOwner(
+  { expression, arguments: given }: ts.CallExpression,
+  method: ts.PropertyAccessExpression,
+): boolean {
   const objects = ts.isPropertyAccessExpression(expression) ? [expression.expression, ...given] : given;
   return objects.some((each) => each.getText() === method.expression.getText());
 }
 
 /** Finds `setTimeout(this.tick, 10)`. A function of the submission, or one that gets `this`, may bind the method. */
-function lostThis(checker: ts.TypeChecker, call: ts.CallExpression): CodeWarning[] {
+function findUnboundMethods(checker: ts.TypeChecker, call: ts.CallExpression): CodeWarning[] {
   return call.arguments
     .filter(ts.isPropertyAccessExpression)
     .filter(
-      (argument) => needsThis(checker, argument) && isCallback(checker, call, argument) && !getsOwner(call, argument),
+      (argument) =>
+        needsThis(checker, argument) && isCallback(checker, call, argument) && !receivesOwner(call, argument),
     )
     .map((at) => ({
       at,
@@ -62,7 +70,7 @@ function needsThis(checker: ts.TypeChecker, { name }: ts.PropertyAccessExpressio
 }
 
 /** Finds `sort()` on an array of numbers. A typed array sorts by value. */
-function sortAsText(checker: ts.TypeChecker, call: ts.CallExpression): CodeWarning[] {
+function findTextualSort(checker: ts.TypeChecker, call: ts.CallExpression): CodeWarning[] {
   if (!ts.isPropertyAccessExpression(call.expression) || call.arguments.length > 0) return [];
   const { name, expression } = call.expression;
   if (name.text !== "sort" && name.text !== "toSorted") return [];
@@ -78,7 +86,7 @@ function sortAsText(checker: ts.TypeChecker, call: ts.CallExpression): CodeWarni
 }
 
 /** In `call<Reply>("Raft.typo", …)`, TypeScript doesn't infer the name's type, and so accepts any string. */
-function unknownRpc(checker: ts.TypeChecker, call: ts.CallExpression): CodeWarning[] {
+function findUnknownRpc(checker: ts.TypeChecker, call: ts.CallExpression): CodeWarning[] {
   const name = call.arguments.at(0);
   if (call.typeArguments?.length !== 1 || name === undefined || !ts.isStringLiteralLike(name)) return [];
   const owner = builtInCallee(checker, call)?.parent;
@@ -87,5 +95,5 @@ function unknownRpc(checker: ts.TypeChecker, call: ts.CallExpression): CodeWarni
   const known = checker.getDeclaredTypeOfSymbol(checker.tryGetMemberInModuleExports("MethodName", api)!);
   if (checker.isTypeAssignableTo(checker.getStringLiteralType(name.text), known)) return [];
   const names = (known.isUnion() ? known.types : []).flatMap((type) => (type.isStringLiteral() ? type.value : []));
-  return [{ at: name, text: noSuchMethod(name.text, names) }];
+  return [{ at: name, text: describeUnknownRpc(name.text, names) }];
 }

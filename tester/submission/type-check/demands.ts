@@ -3,27 +3,27 @@ import { clientsOf, serversOf, type ReplicaClass, type RoleInterface } from "../
 import { REPLICA_METHODS } from "../../engine/trace/replica-methods";
 
 /** A required class. `type` names its type in required-classes.ts or in {@link interfacesSource}. */
-export interface DemandedClass {
+export interface RequiredClass {
   file: string;
   className: string;
   type: string;
 }
 
 /** `newType` names the type of the constructor. */
-export interface RequiredExport extends DemandedClass {
+export interface RequiredExport extends RequiredClass {
   newType: string;
 }
 
-export function demandsOf(role: RoleInterface, { file, className }: ReplicaClass): readonly RequiredExport[] {
+export function listRequiredExports(role: RoleInterface, { file, className }: ReplicaClass): readonly RequiredExport[] {
   if (role === "raft") return [{ file, className, type: "Replica", newType: "NewReplica" }];
-  const made = role.hasGroups ? "NewGroup" : "New";
+  const constructorPrefix = role.hasGroups ? "NewGroup" : "New";
   return [
     ...serversOf(role).map(([, each]) => ({
       ...each,
       type: each.isPlain ? "PlainServer" : "Server",
-      newType: `${made}Server`,
+      newType: `${constructorPrefix}Server`,
     })),
-    ...clientsOf(role).map(([module, each]) => ({ ...each, type: module, newType: `${made}Clerk` })),
+    ...clientsOf(role).map(([module, each]) => ({ ...each, type: module, newType: `${constructorPrefix}Clerk` })),
   ];
 }
 

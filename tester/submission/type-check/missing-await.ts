@@ -12,19 +12,20 @@ export function isMissingAwait(checker: ts.TypeChecker, diagnostic: ts.Diagnosti
   const { file, start, length = 0, code, relatedInformation = [] } = diagnostic;
   if (relatedInformation.some((note) => note.code === SUGGESTS_AWAIT)) return true;
   if (file === undefined || start === undefined) return false;
-  if (NO_SUCH_PROPERTY.includes(code)) return resultHasProperty(checker, nodeAround(file, start, start + length));
-  return NOT_ASSIGNABLE.includes(code) && resultFits(checker, nodeAround(file, start, start + length));
+  if (NO_SUCH_PROPERTY.includes(code))
+    return resultHasProperty(checker, findEnclosingNode(file, start, start + length));
+  return NOT_ASSIGNABLE.includes(code) && resultFits(checker, findEnclosingNode(file, start, start + length));
 }
 
-function nodeAround(node: ts.Node, start: number, end: number): ts.Node {
+function findEnclosingNode(node: ts.Node, start: number, end: number): ts.Node {
   const inner = ts.forEachChild(node, (child) => (child.pos <= start && end <= child.end ? child : undefined));
-  return inner === undefined ? node : nodeAround(inner, start, end);
+  return inner === undefined ? node : findEnclosingNode(inner, start, end);
 }
 
 function resultHasProperty(checker: ts.TypeChecker, name: ts.Node): boolean {
   const { parent } = name;
   if (!ts.isPropertyAccessExpression(parent) && !ts.isBindingElement(parent)) return false;
-  const result = resultOf(checker, ts.isBindingElement(parent) ? parent.parent : parent.expression);
+  const result = awaitedTypeOf(checker, ts.isBindingElement(parent) ? parent.parent : parent.expression);
   if (result === undefined) return false;
   if (result.flags & ts.TypeFlags.Any) return true;
   const cases = result.isUnion() ? result.types : [result];
@@ -34,9 +35,9 @@ function resultHasProperty(checker: ts.TypeChecker, name: ts.Node): boolean {
 function resultFits(checker: ts.TypeChecker, marked: ts.Node): boolean {
   const value = assignedValue(marked);
   if (value === undefined || !ts.isExpression(value)) return false;
-  const result = resultOf(checker, value);
-  const wanted = checker.getContextualType(value);
-  return result !== undefined && wanted !== undefined && checker.isTypeAssignableTo(result, wanted);
+  const result = awaitedTypeOf(checker, value);
+  const expected = checker.getContextualType(value);
+  return result !== undefined && expected !== undefined && checker.isTypeAssignableTo(result, expected);
 }
 
 /** tsc marks an argument itself, but the target of an assignment. */
@@ -47,7 +48,7 @@ function assignedValue(marked: ts.Node): ts.Node | undefined {
 }
 
 /** Returns what a promise resolves to, apart from null and undefined. Returns undefined for any other value. */
-function resultOf(checker: ts.TypeChecker, node: ts.Node): ts.Type | undefined {
+function awaitedTypeOf(checker: ts.TypeChecker, node: ts.Node): ts.Type | undefined {
   const type = checker.getTypeAtLocation(node).getNonNullableType();
   const result = type.getSymbol()?.name === "Promise" ? checker.getAwaitedType(type)?.getNonNullableType() : undefined;
   return result !== undefined && result.flags & ts.TypeFlags.Never ? undefined : result;

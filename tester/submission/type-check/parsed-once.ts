@@ -8,9 +8,9 @@ const parsed = new Map<string, ts.SourceFile | undefined>();
  */
 export function parseOnce(host: ts.CompilerHost, isFixed: (path: string) => boolean): ts.CompilerHost {
   const { getSourceFile } = host;
-  host.getSourceFile = (path, ...how) => {
-    if (!isFixed(path)) return getSourceFile.call(host, path, ...how);
-    if (!parsed.has(path)) parsed.set(path, getSourceFile.call(host, path, ...how));
+  host.getSourceFile = (path, ...rest) => {
+    if (!isFixed(path)) return getSourceFile.call(host, path, ...rest);
+    if (!parsed.has(path)) parsed.set(path, getSourceFile.call(host, path, ...rest));
     return parsed.get(path);
   };
   return host;

@@ -19,7 +19,7 @@ const NO_TEXT = "this string shows a promise, not its value: await it first";
 const DONE_EARLY = "returns before this call finishes: await it";
 
 /** Array methods that treat their callback's result as a boolean. */
-const TESTING = new Set(["filter", "some", "every", "find", "findIndex", "findLast", "findLastIndex"]);
+const PREDICATE_METHODS = new Set(["filter", "some", "every", "find", "findIndex", "findLast", "findLastIndex"]);
 
 class PromiseFinder {
   readonly found: CodeWarning[] = [];
@@ -50,13 +50,14 @@ class PromiseFinder {
     if (condition !== undefined && this.isPromise(condition)) this.add(condition, ALWAYS_TRUE);
     if (!ts.isCallExpression(node) || !ts.isPropertyAccessExpression(node.expression)) return;
     const [callback] = node.arguments;
-    const isTest = TESTING.has(node.expression.name.text) && callback !== undefined && ts.isFunctionLike(callback);
+    const isTest =
+      PREDICATE_METHODS.has(node.expression.name.text) && callback !== undefined && ts.isFunctionLike(callback);
     if (isTest && callback.modifiers?.some(({ kind }) => kind === ts.SyntaxKind.AsyncKeyword))
       this.add(callback, ALWAYS_TRUE);
   }
 
   private checkStatement(expression: ts.Expression): void {
-    const pause = ts.isCallExpression(expression) ? this.pauseBehind(expression) : expression;
+    const pause = ts.isCallExpression(expression) ? this.soleExpressionOf(expression) : expression;
     const isSleep = pause !== undefined && (isPause(pause) || this.isNodeTimer(pause));
     if (isSleep || this.isNodeTimer(expression)) this.add(expression, NO_PAUSE);
   }
@@ -70,7 +71,7 @@ class PromiseFinder {
   /**
    * If the called function only returns or awaits one expression, such as `new Promise(…)`, returns that expression.
    */
-  private pauseBehind(call: ts.CallExpression): ts.Node | undefined {
+  private soleExpressionOf(call: ts.CallExpression): ts.Node | undefined {
     const declaration = this.checker.getResolvedSignature(call)?.declaration;
     if (declaration === undefined || !("body" in declaration) || declaration.body === undefined) return undefined;
     const body = declaration.body as ts.Node;
@@ -87,8 +88,8 @@ class PromiseFinder {
   private checkOperation(method: ts.MethodDeclaration): void {
     if (this.role === "raft") return;
     const { clerk, operations } = this.role;
-    const isClerks = ts.isClassDeclaration(method.parent) && method.parent.name?.text === clerk.className;
-    if (!isClerks || !Object.hasOwn(operations, method.name.getText()) || method.body === undefined) return;
+    const isClerkMethod = ts.isClassDeclaration(method.parent) && method.parent.name?.text === clerk.className;
+    if (!isClerkMethod || !Object.hasOwn(operations, method.name.getText()) || method.body === undefined) return;
     if (/\bawait\b|\breturn\b/.test(method.body.getText())) return;
     for (const statement of method.body.statements)
       if (ts.isExpressionStatement(statement) && this.isPromise(statement.expression))
@@ -116,8 +117,8 @@ function isPause(node: ts.Node): boolean {
 }
 
 /** Returns the warnings for one file. The program must have no type errors. */
-export function promiseWarnings(program: ts.Program, source: ts.SourceFile, role: RoleInterface): CodeWarning[] {
-  const search = new PromiseFinder(program.getTypeChecker(), role);
-  search.visit(source);
-  return search.found;
+export function findPromiseWarnings(program: ts.Program, source: ts.SourceFile, role: RoleInterface): CodeWarning[] {
+  const finder = new PromiseFinder(program.getTypeChecker(), role);
+  finder.visit(source);
+  return finder.found;
 }

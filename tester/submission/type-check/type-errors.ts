@@ -7,16 +7,16 @@ import * as ts from "typescript";
 import { isAmbient } from "../ambient";
 import { withJavaScriptFirst } from "../plain-javascript";
 import { Sources } from "../sources";
-import { entriesOf, presentPart, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
-import { callWarnings } from "./call-warnings";
-import { demandsOf, interfacesSource, type DemandedClass, type RequiredExport } from "./demands";
+import { entriesOf, withoutMissingClasses, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
+import { findCallWarnings } from "./call-warnings";
+import { listRequiredExports, interfacesSource, type RequiredClass, type RequiredExport } from "./demands";
 import { changeDeclarations, EARLIER_DECLARATIONS } from "./earlier-declarations";
 import { COMPILER_OPTIONS } from "./lib";
 import { isMissingAwait, MISSING_AWAIT } from "./missing-await";
 import type { Problem } from "../compiler/problem";
-import { promiseWarnings } from "./promise-warnings";
-import { INTERFACES_FILE, hostFor, OWN_FOLDER } from "./type-host";
-import { forStudents, lacks } from "./type-words";
+import { findPromiseWarnings } from "./promise-warnings";
+import { INTERFACES_FILE, createRestrictedHost, OWN_FOLDER } from "./type-host";
+import { rewordForStudents, lacks } from "./type-words";
 
 export interface TypeErrors {
   /** The errors that tsc reports. */
@@ -30,12 +30,12 @@ export interface TypeErrors {
 }
 
 /** Checks the service's own types. A misspelled type would count as `any` and let everything pass. */
-function faultIn(program: ts.Program, role: RoleInterface): string | undefined {
+function findServiceTypeError(program: ts.Program, role: RoleInterface): string | undefined {
   const source = program.getSourceFile(INTERFACES_FILE)!;
-  const [wrong] = [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)];
-  if (role === "raft" || wrong === undefined) return undefined;
-  const words = ts.flattenDiagnosticMessageText(wrong.messageText, " ");
-  return `In the service "${role.name}", an operation has a type that TypeScript doesn't accept: ${words}`;
+  const [firstError] = [...program.getSyntacticDiagnostics(source), ...program.getSemanticDiagnostics(source)];
+  if (role === "raft" || firstError === undefined) return undefined;
+  const message = ts.flattenDiagnosticMessageText(firstError.messageText, " ");
+  return `In the service "${role.name}", an operation has a type that TypeScript doesn't accept: ${message}`;
 }
 
 export function optionsFor(kit: string): ts.CompilerOptions {
@@ -44,26 +44,26 @@ export function optionsFor(kit: string): ts.CompilerOptions {
 }
 
 /** Compares a submission's classes with the required ones. */
-class Contract {
+class ContractChecker {
   readonly problems: Problem[] = [];
   private readonly checker: ts.TypeChecker;
-  private readonly demanded: Map<string, ts.Type>;
+  private readonly required: Map<string, ts.Type>;
 
   constructor(
     private readonly program: ts.Program,
     private readonly replica: ReplicaClass,
-    demandedFile: string,
+    requiredClassesFile: string,
   ) {
     this.checker = program.getTypeChecker();
-    this.demanded = new Map(
-      [demandedFile, INTERFACES_FILE]
+    this.required = new Map(
+      [requiredClassesFile, INTERFACES_FILE]
         .flatMap((file) => this.exportsOf(file))
         .map((symbol) => [symbol.name, this.checker.getDeclaredTypeOfSymbol(symbol)]),
     );
   }
 
-  check({ newType, ...demanded }: RequiredExport): void {
-    const { file, className } = demanded;
+  check({ newType, ...required }: RequiredExport): void {
+    const { file, className } = required;
     const symbol = this.exportsOf(OWN_FOLDER + file).find(({ name }) => name === className);
     const type = symbol && this.typeOf(symbol);
     const instance = type?.getConstructSignatures()[0]?.getReturnType();
@@ -71,23 +71,25 @@ class Contract {
       this.problems.push({ file, text: `${file} exports no class ${className}` });
       return;
     }
-    const wanted = this.demanded.get(newType)!;
-    if (!this.checker.isTypeAssignableTo(type, wanted)) {
-      const parameters = this.checker.signatureToString(wanted.getConstructSignatures()[0]!).replace(/: unknown$/, "");
+    const expected = this.required.get(newType)!;
+    if (!this.checker.isTypeAssignableTo(type, expected)) {
+      const parameters = this.checker
+        .signatureToString(expected.getConstructSignatures()[0]!)
+        .replace(/: unknown$/, "");
       this.add(symbol, file, `the constructor of class ${className} must accept ${parameters}`);
     }
-    this.checkMembers(symbol, instance, demanded);
+    this.checkMembers(symbol, instance, required);
   }
 
-  private checkMembers(owner: ts.Symbol, instance: ts.Type, demanded: DemandedClass): void {
-    const { file, className, type } = demanded;
+  private checkMembers(owner: ts.Symbol, instance: ts.Type, required: RequiredClass): void {
+    const { file, className, type } = required;
     if (type === "Replica") this.checkProtocol(owner, instance, file);
-    for (const wanted of this.demanded.get(type)!.getProperties()) {
-      const name = type === "Server" && wanted.name === "replica" ? this.replica.field : wanted.name;
+    for (const expected of this.required.get(type)!.getProperties()) {
+      const name = type === "Server" && expected.name === "replica" ? this.replica.field : expected.name;
       const found = this.checker.getPropertyOfType(instance, name);
-      if (found !== undefined) this.checkMember(found, wanted, demanded);
-      else if (!(wanted.flags & ts.SymbolFlags.Optional)) {
-        const kind = wanted.flags & ts.SymbolFlags.Method ? "method" : "field";
+      if (found !== undefined) this.checkMember(found, expected, required);
+      else if (!(expected.flags & ts.SymbolFlags.Optional)) {
+        const kind = expected.flags & ts.SymbolFlags.Method ? "method" : "field";
         this.add(owner, file, `class ${className} has no ${kind} ${name}`);
       }
     }
@@ -108,7 +110,7 @@ class Contract {
     );
   }
 
-  private checkMember(found: ts.Symbol, wanted: ts.Symbol, { file, className }: DemandedClass): void {
+  private checkMember(found: ts.Symbol, expected: ts.Symbol, { file, className }: RequiredClass): void {
     const member = `${className}.${found.name}`;
     const declaration = found.valueDeclaration;
     const modifiers = declaration === undefined ? 0 : ts.getCombinedModifierFlags(declaration);
@@ -117,10 +119,10 @@ class Contract {
       return;
     }
     const type = this.typeOf(found);
-    const wantedType = this.checker.getNonNullableType(this.typeOf(wanted));
-    if (this.checker.isTypeAssignableTo(type, wantedType)) return;
-    if (wanted.name === "replica") this.checkMembers(found, type, { ...this.replica, type: "Replica", file });
-    else this.add(found, file, `${member} must be ${this.show(wantedType)}, but is ${this.show(type)}`);
+    const expectedType = this.checker.getNonNullableType(this.typeOf(expected));
+    if (this.checker.isTypeAssignableTo(type, expectedType)) return;
+    if (expected.name === "replica") this.checkMembers(found, type, { ...this.replica, type: "Replica", file });
+    else this.add(found, file, `${member} must be ${this.formatType(expectedType)}, but is ${this.formatType(type)}`);
   }
 
   private exportsOf(path: string): ts.Symbol[] {
@@ -134,7 +136,7 @@ class Contract {
     return this.checker.getTypeOfSymbol(isAlias ? this.checker.getAliasedSymbol(symbol) : symbol);
   }
 
-  private show(type: ts.Type): string {
+  private formatType(type: ts.Type): string {
     return this.checker.typeToString(type, undefined, ts.TypeFormatFlags.NoTruncation);
   }
 
@@ -163,14 +165,14 @@ const TEXT_MAX = 4_000;
  * Converts a diagnostic to a problem, without any path on this machine. Indented lines after the first give the cause.
  */
 function problemOf({ file, start, length = 0, messageText, code }: ts.Diagnostic): Problem {
-  const words = ts
+  const message = ts
     .flattenDiagnosticMessageText(messageText, "\n")
     .replaceAll(OWN_FOLDER, "")
     // api.ts wraps reply types in NoInfer, which would only confuse the student.
     .replace(/NoInfer<(\w+)>/g, "$1");
   const marked = file?.text.slice(start).slice(0, Math.min(length, TEXT_MAX));
   const before = file?.text.slice(0, start).slice(-TEXT_MAX);
-  const text = forStudents(code, words.slice(0, TEXT_MAX), marked, before);
+  const text = rewordForStudents(code, message.slice(0, TEXT_MAX), marked, before);
   return file === undefined || start === undefined ? { text } : { ...placeOf(file, start), text };
 }
 
@@ -183,7 +185,7 @@ const NEEDLESS_EXPECTATION = 2578;
 const ABSENT = new Set(["Intl", "eval"]);
 
 /** Reports uses of the ABSENT names, which tsc accepts. */
-function absentNames(program: ts.Program, source: ts.SourceFile): Problem[] {
+function findAbsentNames(program: ts.Program, source: ts.SourceFile): Problem[] {
   const checker = program.getTypeChecker();
   const problems: Problem[] = [];
   const visit = (node: ts.Node): void => {
@@ -208,7 +210,7 @@ const LINE_MAX = 100;
  * Reports lines such as `/// <reference lib="dom" />`, which would declare names that no realm has. References to files
  * or packages are harmless because they resolve only within the submission, and TypeScript 6 ignores `no-default-lib`.
  */
-function libraryReferences(source: ts.SourceFile): Problem[] {
+function findLibraryReferences(source: ts.SourceFile): Problem[] {
   return source.libReferenceDirectives.map(({ pos }) => {
     const { line } = source.getLineAndCharacterOfPosition(pos);
     const from = source.getPositionOfLineAndCharacter(line, 0);
@@ -217,8 +219,8 @@ function libraryReferences(source: ts.SourceFile): Problem[] {
   });
 }
 
-function warningsIn(program: ts.Program, source: ts.SourceFile, role: RoleInterface): Problem[] {
-  const found = [...promiseWarnings(program, source, role), ...callWarnings(program.getTypeChecker(), source)];
+function findWarnings(program: ts.Program, source: ts.SourceFile, role: RoleInterface): Problem[] {
+  const found = [...findPromiseWarnings(program, source, role), ...findCallWarnings(program.getTypeChecker(), source)];
   return found.map(({ at, text }) => ({ ...placeOf(source, at.getStart(source)), text: `warning: ${text}` }));
 }
 
@@ -230,21 +232,21 @@ function warningsIn(program: ts.Program, source: ts.SourceFile, role: RoleInterf
  */
 export function findTypeErrors(
   submission: string | Sources,
-  demanded: RoleInterface,
+  required: RoleInterface,
   replica: ReplicaClass,
   kit: string,
 ): TypeErrors {
-  const files = entriesOf(demanded, replica);
+  const files = entriesOf(required, replica);
   const sources = typeof submission === "string" ? new Sources(submission, replica.file, files) : submission;
   if (sources.problem !== undefined) return { diagnostics: [{ text: sources.problem }], contract: [], warnings: [] };
-  const role = presentPart(demanded, sources);
-  const demandedFile = join(kit, "tester", "submission", "type-check", "required-classes.ts");
+  const role = withoutMissingClasses(required, sources);
+  const requiredClassesFile = join(kit, "tester", "submission", "type-check", "required-classes.ts");
   const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + restoreSpelling(file, sources));
-  const roots = [...entries, demandedFile, INTERFACES_FILE, join(kit, "tester", "realm", "globals.d.ts")];
+  const roots = [...entries, requiredClassesFile, INTERFACES_FILE, join(kit, "tester", "realm", "globals.d.ts")];
   const options = optionsFor(kit);
-  const host = hostFor(options, sources, kit, interfacesSource(role));
+  const host = createRestrictedHost(options, sources, kit, interfacesSource(role));
   const check = (more: readonly string[] = []): TypeErrors =>
-    errorsIn(ts.createProgram([...roots, ...more], options, host), sources, role, replica, demandedFile);
+    collectErrors(ts.createProgram([...roots, ...more], options, host), sources, role, replica, requiredClassesFile);
   const found = check(sources.files.filter(isAmbient).map(({ name }) => OWN_FOLDER + name));
   if (problemsIn(found).length === 0) return found;
   for (const { mayHelp, declare } of EARLIER_DECLARATIONS) {
@@ -265,14 +267,14 @@ function restoreSpelling(file: string, sources: Sources): string {
   return sources.findByName(file)?.name ?? file;
 }
 
-function errorsIn(
+function collectErrors(
   program: ts.Program,
   sources: Sources,
   role: RoleInterface,
   replica: ReplicaClass,
-  demandedFile: string,
+  requiredClassesFile: string,
 ): TypeErrors {
-  const fault = faultIn(program, role);
+  const fault = findServiceTypeError(program, role);
   if (fault !== undefined) return { diagnostics: [], contract: [], warnings: [], fault };
   const own = program.getSourceFiles().filter(({ fileName }) => fileName.startsWith(OWN_FOLDER));
   // One missing bracket causes errors throughout a file, so only the first is worth reporting.
@@ -285,11 +287,11 @@ function errorsIn(
     const problem = problemOf(diagnostic);
     return isMissingAwait(program.getTypeChecker(), diagnostic) ? { ...problem, text: MISSING_AWAIT } : problem;
   });
-  for (const source of own) diagnostics.push(...libraryReferences(source), ...absentNames(program, source));
-  const contract = new Contract(program, replica, demandedFile);
-  for (const demand of demandsOf(role, replica))
-    contract.check({ ...demand, file: restoreSpelling(demand.file, sources) });
-  const warnings = diagnostics.length > 0 ? [] : own.flatMap((source) => warningsIn(program, source, role));
+  for (const source of own) diagnostics.push(...findLibraryReferences(source), ...findAbsentNames(program, source));
+  const contract = new ContractChecker(program, replica, requiredClassesFile);
+  for (const requiredExport of listRequiredExports(role, replica))
+    contract.check({ ...requiredExport, file: restoreSpelling(requiredExport.file, sources) });
+  const warnings = diagnostics.length > 0 ? [] : own.flatMap((source) => findWarnings(program, source, role));
   const notes = sources.notes.map((text) => ({ text }));
   return { diagnostics, contract: contract.problems, warnings: [...notes, ...warnings] };
 }

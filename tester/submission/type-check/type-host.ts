@@ -6,7 +6,7 @@ import { realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as ts from "typescript";
 import { NODE_SPECIFIERS } from "../../engine/runtime/node-modules/names";
-import { ownPath } from "../imports";
+import { resolveRelativePath } from "../imports";
 import type { Sources } from "../sources";
 import { parseOnce } from "./parsed-once";
 
@@ -19,7 +19,7 @@ export const OWN_FOLDER = "/raftlab-submission/";
 const DOC_COMMENT = /\/\*\*[^]*?\*\//g;
 
 /** Resolves links, and uses forward slashes, as TypeScript does even on Windows. */
-function real(path: string): string {
+function realPath(path: string): string {
   try {
     return realpathSync.native(path).replaceAll("\\", "/");
   } catch {
@@ -38,7 +38,7 @@ function isUnneeded(path: string, { files }: Sources): boolean {
 }
 
 /** @param interfaces the text of {@link INTERFACES_FILE} */
-export function hostFor(
+export function createRestrictedHost(
   options: ts.CompilerOptions,
   sources: Sources,
   kit: string,
@@ -47,14 +47,14 @@ export function hostFor(
   const host = ts.createCompilerHost(options);
   // Doc comments don't affect the result.
   host.jsDocParsingMode = ts.JSDocParsingMode.ParseForTypeErrors;
-  const languages = dirname(ts.getDefaultLibFilePath(options));
-  const shown = [languages, join(kit, "tester", "realm"), join(kit, "tester", "submission", "type-check")].map(
-    (each) => `${real(each)}/`,
+  const libFolder = dirname(ts.getDefaultLibFilePath(options));
+  const visibleFolders = [libFolder, join(kit, "tester", "realm"), join(kit, "tester", "submission", "type-check")].map(
+    (each) => `${realPath(each)}/`,
   );
-  const api = real(join(kit, "tester", "api.ts"));
-  const isShown = (path: string): boolean => {
-    const at = real(path);
-    return at === api || shown.some((each) => at.startsWith(each));
+  const api = realPath(join(kit, "tester", "api.ts"));
+  const isVisible = (path: string): boolean => {
+    const at = realPath(path);
+    return at === api || visibleFolders.some((each) => at.startsWith(each));
   };
   const ownText = (path: string): string | undefined => {
     if (path === INTERFACES_FILE) return interfaces;
@@ -62,27 +62,27 @@ export function hostFor(
     return sources.findByName(path.slice(OWN_FOLDER.length))?.text.replace(/^\ufeff/, "");
   };
   const { fileExists, readFile, directoryExists } = host;
-  host.fileExists = (path) => ownText(path) !== undefined || (isShown(path) && fileExists.call(host, path));
-  const shownText = (path: string): string | undefined => {
-    if (!isShown(path)) return undefined;
+  host.fileExists = (path) => ownText(path) !== undefined || (isVisible(path) && fileExists.call(host, path));
+  const visibleText = (path: string): string | undefined => {
+    if (!isVisible(path)) return undefined;
     const text = isUnneeded(path, sources) ? "" : readFile.call(host, path);
-    return path.startsWith(languages) ? text?.replace(DOC_COMMENT, "") : text;
+    return path.startsWith(libFolder) ? text?.replace(DOC_COMMENT, "") : text;
   };
-  host.readFile = (path) => ownText(path) ?? shownText(path);
+  host.readFile = (path) => ownText(path) ?? visibleText(path);
   // Tell the compiler that these folders exist, so that it searches them. A sandbox may allow access only to their
   // files.
-  const known = [`${real(join(kit, "tester"))}/`, ...shown];
+  const known = [`${realPath(join(kit, "tester"))}/`, ...visibleFolders];
   host.directoryExists = (path) =>
-    known.includes(`${real(path)}/`) || (isShown(path) && directoryExists!.call(host, path));
+    known.includes(`${realPath(path)}/`) || (isVisible(path) && directoryExists!.call(host, path));
   host.getDirectories = () => [];
-  host.resolveModuleNameLiterals = resolverFor(host, options, sources);
-  return parseOnce(host, (path) => path.startsWith(languages));
+  host.resolveModuleNameLiterals = createResolver(host, options, sources);
+  return parseOnce(host, (path) => path.startsWith(libFolder));
 }
 
 /**
  * Resolves a submission's imports as compile.ts does. TypeScript itself resolves `raftlab` and the kit's own imports.
  */
-export function resolverFor(
+export function createResolver(
   host: ts.ModuleResolutionHost,
   options: ts.CompilerOptions,
   sources: Pick<Sources, "resolveImport">,
@@ -91,7 +91,7 @@ export function resolverFor(
     literals.map(({ text }) => {
       if (text === "raftlab" || !importer.startsWith(OWN_FOLDER))
         return ts.resolveModuleName(text, importer, options, host);
-      const path = ownPath(importer.slice(OWN_FOLDER.length), text);
+      const path = resolveRelativePath(importer.slice(OWN_FOLDER.length), text);
       const file = path === undefined ? undefined : sources.resolveImport(path, "types");
       if (file === undefined) return { resolvedModule: undefined };
       const [extension] = /(\.d)?\.m?ts$|\.\w+$/.exec(file)!;

@@ -4,7 +4,7 @@ import { Sources } from "../sources";
 import { kitRoot } from "../../base/kit-root";
 import { DEMANDING } from "../../engine/runtime/lone-server.fixture";
 import { findTypeErrors } from "./type-errors";
-import { forStudents } from "./type-words";
+import { rewordForStudents } from "./type-words";
 
 function errorsIn(text: string): string[] {
   const sources = new Sources(new MemoryTree({ "raft.ts": text, "shape.ts": "export type Shape = 1;" }));
@@ -44,7 +44,7 @@ test("no TypeScript error about code suggests changing a setting or installing a
     ({ code, category }) => category === ts.DiagnosticCategory.Error && isAboutCode(code),
   );
   expect(errors.length).toBeGreaterThan(1_000);
-  const said = errors.map(({ code, message }) => forStudents(code, message.replace(/\{\d\}/g, "x")));
+  const said = errors.map(({ code, message }) => rewordForStudents(code, message.replace(/\{\d\}/g, "x")));
   const advice = /--[a-z]|compiler option|'(lib|target|module\w*)' (option|is|to)|tsconfig|npm i|turning on|is enabled/;
   expect(said.filter((text) => advice.test(text))).toEqual([]);
 });

@@ -2,7 +2,7 @@
  * Rewrites TypeScript's messages for students, who can change neither the compiler options nor the installed packages.
  */
 import { NODE_SPECIFIERS, withoutPrefix } from "../../engine/runtime/node-modules/names";
-import { refusedImport, refusedMember } from "../import-advice";
+import { describeRefusedImport, describeRefusedMember } from "../import-advice";
 import { LANGUAGE } from "./lib";
 import { didYouMean } from "../../engine/runtime/near-name";
 import { KILL_IS_NO_RPC } from "../../engine/runtime/wire";
@@ -24,7 +24,7 @@ const PLACEHOLDER = /^Cannot use namespace '(process|require|module|Buffer)' as 
 const ON_TIMER = /^Property '(unref|ref|hasRef|refresh)' does not exist on type 'number'/;
 
 /** Replacements for the newer members that students often try to use. */
-const INSTEAD: ReadonlyMap<string, string> = new Map([
+const REPLACEMENTS: ReadonlyMap<string, string> = new Map([
   ["union", "new Set([...a, ...b])"],
   ["intersection", "new Set([...a].filter((x) => b.has(x)))"],
   ["difference", "new Set([...a].filter((x) => !b.has(x)))"],
@@ -46,7 +46,7 @@ export function lacks(name: string): string {
   return `uses ${name}, which isn't available to submissions; see docs/students/interface.md#globals`;
 }
 
-function isNewer(what: string, instead: string | undefined): string {
+function describeTooNew(what: string, instead: string | undefined): string {
   const advice = instead === undefined ? "see docs/students/interface.md#the-language" : `write ${instead}`;
   return `uses ${what}, which is newer than ${LANGUAGE}, the version that submissions use: ${advice}`;
 }
@@ -56,31 +56,31 @@ const NO_EXPORT = /^(?:Module )?'"(?<module>[^"]+)"' has no exported member (?:n
 const NO_MEMBER = /^Property '(?<member>\w+)' does not exist on type 'typeof import\("(?<module>[^"]+)"\)'/;
 const NOT_IN_GLOBAL_CRYPTO = /^Property '(?<member>\w+)' does not exist on type '\{ randomUUID\(\).*getRandomValues/;
 
-function aboutImport(words: string, marked: string): string | undefined {
-  if (words.startsWith("Cannot find type definition file for"))
+function rewordImportError(message: string, marked: string): string | undefined {
+  if (message.startsWith("Cannot find type definition file for"))
     return "loads a package's types, which a submission can't do: remove the line";
   const [, specifier] = /^["']([^./].*)["']$/.exec(marked) ?? [];
-  if (specifier !== undefined && /^Cannot find (module|name) /.test(words)) return refusedImport(specifier);
-  const found = NO_EXPORT.exec(words) ?? NO_MEMBER.exec(words) ?? NOT_IN_GLOBAL_CRYPTO.exec(words);
+  if (specifier !== undefined && /^Cannot find (module|name) /.test(message)) return describeRefusedImport(specifier);
+  const found = NO_EXPORT.exec(message) ?? NO_MEMBER.exec(message) ?? NOT_IN_GLOBAL_CRYPTO.exec(message);
   const { module = "crypto", member } = found?.groups ?? {};
   if (member === undefined || !NODE_SPECIFIERS.includes(module)) return undefined;
   if (member === "randomInt") return 'uses randomInt: import it from "node:crypto"';
   if (member === "assert") return 'imports { assert }: write import assert from "node:assert"';
-  return refusedMember(withoutPrefix(module), member);
+  return describeRefusedMember(withoutPrefix(module), member);
 }
 
-function aboutName(words: string): string | undefined {
-  const [, method] = ON_TIMER.exec(words) ?? [];
+function rewordNameError(message: string): string | undefined {
+  const [, method] = ON_TIMER.exec(message) ?? [];
   if (method !== undefined)
     return `calls ${method}, but a timer is a number here: ${method === "refresh" ? "clear it, and set a new one" : "remove the call"}`;
-  const [, absent] = PLACEHOLDER.exec(words) ?? NAME_ADVICE.exec(words) ?? [];
+  const [, absent] = PLACEHOLDER.exec(message) ?? NAME_ADVICE.exec(message) ?? [];
   if (absent !== undefined) return lacks(absent);
-  const [, name] = NAME.exec(words) ?? [];
+  const [, name] = NAME.exec(message) ?? [];
   return name !== undefined && name in globalThis ? lacks(name) : undefined;
 }
 
 /** @param known the RPC names that exist, such as `Raft.requestVote` */
-export function noSuchMethod(name: string, known: readonly string[]): string {
+export function describeUnknownRpc(name: string, known: readonly string[]): string {
   const [owner, method] = name.split(".");
   const methods = known.filter((each) => each.startsWith(`${owner}.`)).map((each) => each.slice(owner.length + 1));
   if (method === undefined || methods.length === 0)
@@ -93,18 +93,19 @@ export function noSuchMethod(name: string, known: readonly string[]): string {
  * Rewords only errors in a `.call(…)`. Another function may take only some of the RPC names, or strings that merely
  * look like them.
  */
-function aboutCall(words: string, before: string): string | undefined {
+function rewordCallError(message: string, before: string): string | undefined {
   if (!/\.call(<[^()]*>)?\(\s*$/.test(before)) return undefined;
-  const [, name, types = ""] = METHOD.exec(words) ?? [];
+  const [, name, types = ""] = METHOD.exec(message) ?? [];
   const known = types.match(/(?<=")[A-Z]\w*\.\w+(?=")/g);
-  return known === null ? undefined : noSuchMethod(name, known);
+  return known === null ? undefined : describeUnknownRpc(name, known);
 }
 
-function aboutLanguage(words: string): string | undefined {
-  const [, helper] = ON_ITERATOR.exec(words) ?? [];
-  if (helper !== undefined) return isNewer(`${helper} on an iterator`, "[...iterator] to convert it to an array first");
-  const [, member] = NEWER.exec(words) ?? [];
-  return member === undefined ? undefined : isNewer(member, INSTEAD.get(member));
+function rewordLanguageError(message: string): string | undefined {
+  const [, helper] = ON_ITERATOR.exec(message) ?? [];
+  if (helper !== undefined)
+    return describeTooNew(`${helper} on an iterator`, "[...iterator] to convert it to an array first");
+  const [, member] = NEWER.exec(message) ?? [];
+  return member === undefined ? undefined : describeTooNew(member, REPLACEMENTS.get(member));
 }
 
 /** Clauses about compiler settings that can be dropped from a sentence, each with its replacement. */
@@ -122,8 +123,8 @@ const SETTING =
  * Removes tsc's advice about settings. If the first sentence is about a setting, says that the code is unsupported
  * instead.
  */
-function withoutSettings(words: string): string {
-  const plain = CLAUSES.reduce((text, [clause, instead]) => text.replace(clause, instead), words);
+function withoutSettings(message: string): string {
+  const plain = CLAUSES.reduce((text, [clause, instead]) => text.replace(clause, instead), message);
   const sentences = plain.split(/(?<=[.?])(?=\s)/);
   if (SETTING.test(sentences[0]))
     return `This isn't supported: a submission must be plain ${LANGUAGE} with import and export.`;
@@ -134,12 +135,12 @@ function withoutSettings(words: string): string {
  * Returns the text of a problem, given tsc's error code and message, the source text that it marks, and the text before
  * that.
  */
-export function forStudents(code: number, words: string, marked = "", before = ""): string {
+export function rewordForStudents(code: number, message: string, marked = "", before = ""): string {
   return (
-    aboutImport(words, marked) ??
-    aboutName(words) ??
-    aboutCall(words, before) ??
-    aboutLanguage(words) ??
-    `error TS${code}: ${withoutSettings(words)}`
+    rewordImportError(message, marked) ??
+    rewordNameError(message) ??
+    rewordCallError(message, before) ??
+    rewordLanguageError(message) ??
+    `error TS${code}: ${withoutSettings(message)}`
   );
 }

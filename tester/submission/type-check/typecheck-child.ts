@@ -25,11 +25,11 @@ function treeOf(files: Record<string, string>): MemoryTree {
   return new MemoryTree(Object.fromEntries(decoded));
 }
 
-function check(store: string, { role, protocol: { replica }, origin }: TypecheckRequest): TypecheckReply {
+function check(cacheMode: string, { role, protocol: { replica }, origin }: TypecheckRequest): TypecheckReply {
   try {
     if (typeof origin !== "string")
       return checkUncached(new Sources(treeOf(origin), replica.file, entriesOf(role, replica)), role, replica);
-    return store === "kept" ? typecheck(origin, role, replica) : checkUncached(origin, role, replica);
+    return cacheMode === "kept" ? typecheck(origin, role, replica) : checkUncached(origin, role, replica);
   } catch (error) {
     if (!(error instanceof Error) || isKitError(error)) throw error;
     return { broken: error.message.split("\n", 1)[0]!.slice(0, 200) };
@@ -47,13 +47,13 @@ function print(answer: object): void {
   process.stdout.write(`${JSON.stringify(answer)}\n`);
 }
 
-function checkOnce([store, role, protocol, checksum, folder]: readonly string[]): void {
+function checkOnce([cacheMode, role, protocol, checksum, folder]: readonly string[]): void {
   const request = (): TypecheckRequest => ({
     role: JSON.parse(role) as RoleInterface,
     protocol: JSON.parse(protocol) as ProtocolInterface,
     origin: folder,
   });
-  const work = () => (role === "self-test" ? selfTest() : check(store, request()));
+  const work = () => (role === "self-test" ? selfTest() : check(cacheMode, request()));
   void withVerifiedFiles(folder, checksumFromArg(checksum), work).then(print);
 }
 

@@ -4,7 +4,7 @@ import { parseConfigFileTextToJson } from "typescript";
 import { kitRoot } from "../../base/kit-root";
 import { COMPILER_OPTIONS } from "./lib";
 import { DEMANDING, KEY_VALUE, withFolder } from "../../engine/runtime/lone-server.fixture";
-import { showProblem } from "../compiler/problem";
+import { formatProblem } from "../compiler/problem";
 import { findTypeErrors } from "./type-errors";
 import { typecheck } from "./typecheck";
 
@@ -17,7 +17,7 @@ function check(from: string | RegExp, to: string): Promise<{ diagnostics: string
   return withFolder({ "raft.ts": text }, (dir) => {
     const { diagnostics, contract } = findTypeErrors(dir, "raft", DEMANDING.replica, kitRoot());
     const strip = (shown: string): string => shown.replace(/:\d+:\d+:/, "");
-    return { diagnostics: diagnostics.map(showProblem).map(strip), contract: contract.map(showProblem).map(strip) };
+    return { diagnostics: diagnostics.map(formatProblem).map(strip), contract: contract.map(formatProblem).map(strip) };
   });
 }
 
@@ -80,7 +80,7 @@ test("a lib reference is rejected in every reachable file, and its globals stay 
     "more.ts": `/* a comment */ /// <reference lib='dom' preserve="true" />\nexport const title = (): string => document.title;\n`,
   };
   const shown = await withFolder(files, (dir) =>
-    findTypeErrors(dir, "raft", DEMANDING.replica, kitRoot()).diagnostics.map(showProblem),
+    findTypeErrors(dir, "raft", DEMANDING.replica, kitRoot()).diagnostics.map(formatProblem),
   );
   expect(shown.filter((line) => line.includes("uses /// <reference lib")).map((line) => line.split(" ")[0])).toEqual(
     expect.arrayContaining(["names.d.ts:1:1:"]),
@@ -105,7 +105,7 @@ test.each([
   const text = `${RAFT}\nexport type Found = import(${JSON.stringify(path)}).Raft;\n`;
   await withFolder({ "mine/raft.ts": text }, (dir) => {
     const { diagnostics } = findTypeErrors(join(dir, "mine"), "raft", DEMANDING.replica, kitRoot());
-    expect(diagnostics.map(showProblem)).toEqual([expect.stringContaining(`Cannot find module '${path}'`)]);
+    expect(diagnostics.map(formatProblem)).toEqual([expect.stringContaining(`Cannot find module '${path}'`)]);
   });
 });
 

@@ -38,7 +38,7 @@ function readCache(path: string): TypeErrors | undefined {
   }
 }
 
-function keep(path: string, found: TypeErrors): void {
+function writeCache(path: string, found: TypeErrors): void {
   try {
     writeWholeFile(path, JSON.stringify(found));
   } catch {
@@ -51,10 +51,10 @@ export function typecheck(dir: string, role: RoleInterface, replica: ReplicaClas
   const sources = new Sources(dir, replica.file, entriesOf(role, replica));
   const kit = kitRoot();
   const path = join(projectRoot(), BUILT, "typecheck", `${keyOf(sources, role, replica, kit)}.json`);
-  const before = readCache(path);
-  if (before !== undefined) return before;
+  const cached = readCache(path);
+  if (cached !== undefined) return cached;
   const found = checkUncached(sources, role, replica);
-  keep(path, found);
+  writeCache(path, found);
   return found;
 }
 

@@ -1,7 +1,7 @@
 /** Runs the tests on the bank's programs and records which test catches which program. */
 import { join } from "node:path";
 import { kitIdentity } from "../../../../tester/run/kit-identity";
-import { showSeeds } from "../../../../tester/course/tiers";
+import { formatSeeds } from "../../../../tester/course/tiers";
 import { labNames, scenariosOf } from "../../../../tester/course/registry";
 import { playRows, rowOfMutant, type Row } from "./campaign";
 import type { Variant } from "../../../programs/change";
@@ -27,7 +27,7 @@ export async function measure(selection: BankSelection, circumstances: MeasureOp
   if (harvest === undefined) return undefined;
   const canaries = circumstances.withCanaries ? await canariesOf(harvest, selection, circumstances) : [];
   if (canaries === undefined) return undefined;
-  const seeds = { choice: showSeeds(selection.seeds), base: field.base };
+  const seeds = { choice: formatSeeds(selection.seeds), base: field.base };
   const conditions = { kit: kitIdentity(), seeds, until, without, only: selection.only };
   return tally({ ...harvest, canaries: circumstances.withCanaries ? canaries : undefined }, conditions);
 }
@@ -90,7 +90,7 @@ export async function playAll(
   const kit = frozenKit();
   const name = [
     kitIdentity().hash.slice(0, 12),
-    showSeeds(seeds),
+    formatSeeds(seeds),
     field.base,
     ...(without ? ["without", without] : []),
   ];

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../../tester/base/kit-root";
-import { documentOf, escape, escapeLines } from "../../../../tester/report/markup";
-import { paintFor } from "../../../../tester/report/terminal/paint";
+import { renderDocument, escape, escapeLines } from "../../../../tester/report/markup";
+import { createPaint } from "../../../../tester/report/terminal/paint";
 import { nameOfCell, type Cell } from "./cell";
 import type { Column, Matrix, MutantRow } from "./matrix";
 import { matrixText } from "./table";
@@ -18,8 +18,8 @@ A dot means that all runs passed. An empty cell means that the test didn't run. 
 <table><thead><tr><td></td>${heads.join("")}</tr></thead>
 ${matrix.mutants.map((row) => gridRow(row, columns)).join("\n")}
 </table>
-<pre>${escapeLines(matrixText(matrix, paintFor(false)))}</pre>`;
-  return documentOf({ title: "Kill matrix", style, body });
+<pre>${escapeLines(matrixText(matrix, createPaint(false)))}</pre>`;
+  return renderDocument({ title: "Kill matrix", style, body });
 }
 
 function gridRow({ name, sin, source, cells }: MutantRow, columns: readonly Column[]): string {

@@ -1,4 +1,4 @@
-import { paintFor } from "../../../../tester/report/terminal/paint";
+import { createPaint } from "../../../../tester/report/terminal/paint";
 import type { Scenario } from "../../../../tester/course/scenario";
 import type { Cell } from "./cell";
 import type { Mutant } from "../../../programs/change";
@@ -114,7 +114,7 @@ describe("the tally", () => {
 });
 
 test("the table shows kills, survivors and totals", () => {
-  expect(matrixText(matrix(), paintFor(false)).split("\n")).toEqual([
+  expect(matrixText(matrix(), createPaint(false)).split("\n")).toEqual([
     "mutant  lab  scenarios  cheapest killer  seeds  CPU ms  law",
     "both    2a   2 of 3     2a/new               1      10  calm",
     "once    2a   1 of 3     2a/new               3      30  agreement",
@@ -133,13 +133,13 @@ test("the table shows kills, survivors and totals", () => {
 });
 
 test("the table lists mutants with too few kills", () => {
-  const text = matrixText(matrix({}, { until: "third" }), paintFor(false));
+  const text = matrixText(matrix({}, { until: "third" }), createPaint(false));
   expect(text).toContain("\n\nKilled by fewer than 3 runs:\n  both\n  once\n\n");
 });
 
 test("a false alarm is shown with its token", () => {
   const variants = [{ ...HARVEST.variants[0], played: played(cell("old", 2)) }];
-  expect(matrixText(matrix({ mutants: [], variants }), paintFor(false))).toContain("    2a/old/2: calm: <b>\n");
+  expect(matrixText(matrix({ mutants: [], variants }), createPaint(false))).toContain("    2a/old/2: calm: <b>\n");
 });
 
 describe("the page", () => {

@@ -4,9 +4,9 @@
  */
 import { sumBy } from "../../../../tester/base/sum";
 import { findScenario } from "../../../../tester/course/registry";
-import { marksOfRuns } from "../../../../tester/engine/cluster/marks";
+import { sumMarks } from "../../../../tester/engine/cluster/marks";
 import { mergeGoals } from "../../../../tester/laws/goals/goal";
-import { notExercisedIn } from "../../../../tester/run/order/schedule";
+import { findUnreachedGoals } from "../../../../tester/run/order/schedule";
 import { EXIT } from "../../../../tester/run/outcome";
 import { allProtocols, bankOf, electiveBank } from "../../../programs/bank";
 import { say } from "../../commands";
@@ -65,9 +65,9 @@ export async function countGoals(
   const taken: BranchCoverage | undefined = branches ? new Map() : undefined;
   for (const [salt, test] of salts.flatMap((each) => tests.map((one) => [each, one] as const))) {
     const { runs, problem } = await run(test, salt, followUps, taken);
-    const steps = marksOfRuns(marks ? runs : []).flatMap(({ name, missed }) => (missed > 0 ? `\n      ${name}` : []));
+    const steps = sumMarks(marks ? runs : []).flatMap(({ name, missed }) => (missed > 0 ? `\n      ${name}` : []));
     counts.goals += mergeGoals(runs.flatMap(({ goals = [], auditGoals = [] }) => [...goals, ...auditGoals])).length;
-    counts.missed.push(...notExercisedIn(runs).map((name) => `${runs[0].token}: ${name}${steps.join("")}`));
+    counts.missed.push(...findUnreachedGoals(runs).map((name) => `${runs[0].token}: ${name}${steps.join("")}`));
     if (problem !== undefined) counts.problems.push(problem);
     if (runs.length > 1) counts.retried.push(nameOfTest(test));
     counts.runs += sumBy(runs, (each) => 1 + (each.followUps ?? 0));

@@ -12,7 +12,7 @@ import { planLabs, scheduleOf } from "../../../../tester/grade/plan";
 import { compile } from "../../../../tester/run/gate/compile";
 import { Tally } from "../../../../tester/run/order/tally";
 import type { RunOutcome } from "../../../../tester/run/outcome";
-import { showProblem } from "../../../../tester/submission/compiler/problem";
+import { formatProblem } from "../../../../tester/submission/compiler/problem";
 import { buildProgram } from "../../../programs/build";
 import type { Changed } from "../../../programs/change";
 import { frozenKit } from "../frozen-kit";
@@ -86,7 +86,7 @@ export async function programOf({ source }: Entry, lab: string): Promise<Program
   if (typeof source !== "string") return buildProgram(source, labPart(lab).role);
   const compiled = await compile(source, labPart(lab).role, protocolOfLab(lab));
   if (compiled.ok) return compiled.program;
-  throw new UsageError(`${source} doesn't compile: ${compiled.problems.map(showProblem).join("; ")}`);
+  throw new UsageError(`${source} doesn't compile: ${compiled.problems.map(formatProblem).join("; ")}`);
 }
 
 export function testRunner(entry: Entry, child: WarmChild): RunTest {
@@ -103,7 +103,7 @@ export function testRunner(entry: Entry, child: WarmChild): RunTest {
     );
     for (let next = tally.take(); next !== undefined; next = tally.take()) {
       const run = { lab, scenario, seed: next.seed, edits: "", branches: taken && (true as const) };
-      const walks = tally.walksFurther(next.seed) ? "grade" : "quick";
+      const walks = tally.hasLargerWalkBudget(next.seed) ? "grade" : "quick";
       const followUpPlan = followsUp ? ({ audits: "until one fails", walks } as const) : undefined;
       const ending = await child.run(program, { ...run, followUpPlan, trace: "never" });
       if (ending.kind !== "reply") {

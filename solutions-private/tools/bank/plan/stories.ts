@@ -3,7 +3,7 @@
  */
 import { medianOf } from "../../../../tester/grade/pages/distribution";
 import { EXIT } from "../../../../tester/run/outcome";
-import { isWithStalls } from "../../../../tester/engine/trace/edit";
+import { isStallStory } from "../../../../tester/engine/trace/edit";
 import { STORIES } from "../../../../tester/stories/library";
 import { loadProgram } from "../../../../tester/submission/load";
 import { say } from "../../commands";
@@ -26,7 +26,7 @@ async function rowOf(entry: Entry, run: RunTest): Promise<Row> {
   const row: Row = { catchers: new Set(), timesMs: new Map(), failsPlainly: false };
   for (const lab of new Set(entry.tests.map((test) => test.lab))) {
     const program = loadProgram(await programOf(entry, lab));
-    for (const story of STORIES.filter(({ name }) => !isWithStalls(name))) {
+    for (const story of STORIES.filter(({ name }) => !isStallStory(name))) {
       const { failure, timesMs } = await tryStory(program, lab, story, DRAWS);
       if (failure !== undefined) row.catchers.add(story.name);
       row.timesMs.set(story.name, [...(row.timesMs.get(story.name) ?? []), ...timesMs]);

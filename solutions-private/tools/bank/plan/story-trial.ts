@@ -1,13 +1,13 @@
 /** Plays one story alone on a program, in this process. */
 import { cpuMs } from "../../../../tester/base/platform/cpu-clock";
 import { scenariosOf } from "../../../../tester/course/registry";
-import { tokenIn } from "../../../../tester/course/scenario";
+import { formatToken } from "../../../../tester/course/scenario";
 import { traitsOf } from "../../../../tester/course/test-traits";
 import type { Bootable } from "../../../../tester/engine/runtime/mailbox";
 import { Randomness } from "../../../../tester/engine/sim/random";
 import { printEdits } from "../../../../tester/engine/trace/edit";
-import { continuationAuditOf } from "../../../../tester/run/audit/place";
-import { bestHost, plannedFor, type PlannedAudit } from "../../../../tester/run/audit/plan";
+import { chooseContinuationAudit } from "../../../../tester/run/audit/place";
+import { bestHost, planStoryAudits, type PlannedAudit } from "../../../../tester/run/audit/plan";
 import { Simulation } from "../../../../tester/run/simulation";
 import type { Story } from "../../../../tester/stories/story";
 
@@ -21,7 +21,7 @@ export interface StoryTrial {
 /** Returns the audits of a story in a lab part. A story that only follows others gets the two usual endings. */
 function auditsOf(story: Story, lab: string): PlannedAudit[] {
   const { subject } = traitsOf(scenariosOf(lab)[0]);
-  return plannedFor(
+  return planStoryAudits(
     { ...story, audits: { ...(story.keepsFaults && { [subject]: [["loss"], ["silence"]] }), ...story.audits } },
     subject,
   );
@@ -36,12 +36,12 @@ export async function tryStory(program: Bootable, lab: string, story: Story, dra
     const plain = test && new Simulation(program, test, 1, "", {});
     await plain?.runFromStart();
     for (let draw = 0; test && plain && !plain.violation && draw < draws; draw++) {
-      const edits = printEdits([continuationAuditOf(plain.trace.events, test, rng, audit.chain)!]);
+      const edits = printEdits([chooseContinuationAudit(plain.trace.events, test, rng, audit.chain)!]);
       const before = cpuMs();
       const played = new Simulation(program, test, 1, edits, {});
       await played.runFromStart();
       const law = played.violation?.law;
-      if (law !== undefined) return { failure: { token: tokenIn(test, { seed: 1, edits }), law }, timesMs };
+      if (law !== undefined) return { failure: { token: formatToken(test, { seed: 1, edits }), law }, timesMs };
       timesMs.push(cpuMs() - before);
     }
   }

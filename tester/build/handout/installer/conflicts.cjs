@@ -64,7 +64,7 @@ function writeBeside(path, bytes) {
 }
 
 /** @param {string} path @param {(text: string) => void} say @returns {boolean} whether the conflict is resolved */
-function settle(path, say) {
+function resolveConflict(path, say) {
   const versions = [1, 2, 3].map((stage) => gitBytes("show", `:${stage}:${path}`));
   const [, ours, theirs] = versions;
   // If one side has deleted the file, git has left the other side's in place.
@@ -81,7 +81,7 @@ function settle(path, say) {
 
 /** @param {(text: string) => void} say @returns {string[]} the files that only a person can merge */
 function settleConflicts(say) {
-  const settled = listConflicts().filter((path) => settle(path, say));
+  const settled = listConflicts().filter((path) => resolveConflict(path, say));
   // npm adds the student's own packages to the release's lock file. Without a network, the next install does that.
   if (settled.includes(LOCK)) npm(HANDOUT, "install --package-lock-only", { isQuiet: true });
   if (settled.length > 0) git("--literal-pathspecs", "add", "--force", "--", ...settled);

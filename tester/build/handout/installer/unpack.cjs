@@ -22,11 +22,11 @@ const TRAILER_BYTES = 8;
  *
  * @param {string} folder @returns {string | undefined}
  */
-function tarballAbove(folder) {
+function findTarball(folder) {
   const names = readdirSync(folder).filter((name) => /^raftlab-.+\.tgz$/.test(name));
   const [latest] = names.map((name) => join(folder, name)).sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs);
   if (latest !== undefined) return latest;
-  return dirname(folder) === folder || existsSync(join(folder, "labs")) ? undefined : tarballAbove(dirname(folder));
+  return dirname(folder) === folder || existsSync(join(folder, "labs")) ? undefined : findTarball(dirname(folder));
 }
 
 /** @returns {{ trailer?: string; files: string[] }} */
@@ -39,7 +39,7 @@ function readRecord() {
 }
 
 /** @param {Buffer} tarball @returns {{ path: string; data: Uint8Array }[]} */
-function filesIn(tarball) {
+function extractFiles(tarball) {
   const entries = require("nanotar").parseTar(require("node:zlib").gunzipSync(tarball));
   const files = entries.map(({ name, data = new Uint8Array() }) => ({ path: name.replace(/^package\//, ""), data }));
   return files.filter(({ path }) => path !== LAUNCHER);
@@ -47,7 +47,7 @@ function filesIn(tarball) {
 
 /** @returns {boolean} false if there is no tarball, in which case that has been printed */
 function unpack() {
-  const path = tarballAbove(__dirname);
+  const path = findTarball(__dirname);
   if (path === undefined) {
     console.error("raftlab: The tester's file, raftlab-VERSION.tgz, is missing. Get it from your course's handout.");
     return false;
@@ -56,7 +56,7 @@ function unpack() {
   const trailer = tarball.subarray(-TRAILER_BYTES).toString("hex");
   const before = readRecord();
   if (before.trailer === trailer && existsSync(join(__dirname, ".raftlab"))) return true;
-  const files = filesIn(tarball);
+  const files = extractFiles(tarball);
   const paths = files.map((file) => file.path);
   for (const old of before.files) if (!paths.includes(old)) rmSync(join(__dirname, old), { force: true });
   for (const file of files) {

@@ -17,7 +17,7 @@ const UPSTREAM = "upstream";
 /** Every release changes this file, so it tells which release a folder has. */
 const SUMS = "SHA256SUMS";
 
-const NAME_THE_COURSE = "name the course's repository once:\n  make update FROM=URL";
+const NAME_REMOTE_ADVICE = "name the course's repository once:\n  make update FROM=URL";
 
 /** The folders that hold the student's own work. */
 const OWN_FOLDERS = ["starter", "my-tests"];
@@ -39,7 +39,7 @@ function checkRepository() {
 function courseRemote() {
   const remotes = git("remote").split("\n");
   const remote = [UPSTREAM, "origin"].find((name) => remotes.includes(name));
-  if (remote === undefined) throw new Stop(`This repository has no remote, so ${NAME_THE_COURSE}`);
+  if (remote === undefined) throw new Stop(`This repository has no remote, so ${NAME_REMOTE_ADVICE}`);
   return remote;
 }
 
@@ -100,9 +100,9 @@ function merge(course) {
     git("merge", "--ff", "--no-edit", ...message, course);
   } catch (error) {
     if (listConflicts().length === 0) throw error;
-    const open = settleConflicts(console.log);
-    if (open.length > 0)
-      throw new Stop(`git has marked conflicts in ${open.join(", ")}.\nResolve them, and run git commit -a.`);
+    const unresolved = settleConflicts(console.log);
+    if (unresolved.length > 0)
+      throw new Stop(`git has marked conflicts in ${unresolved.join(", ")}.\nResolve them, and run git commit -a.`);
     git("commit", ...message);
   }
 }
@@ -140,14 +140,15 @@ function update(from) {
   const course = fetchCourse(source, branch);
   const isCopy = tryGit("merge-base", course, "HEAD") === undefined;
   const origin = isCopy ? currentRelease(course) : undefined;
-  if (isCopy && origin === undefined) throw new Stop(`Your handout doesn't come from ${source}, so ${NAME_THE_COURSE}`);
+  if (isCopy && origin === undefined)
+    throw new Stop(`Your handout doesn't come from ${source}, so ${NAME_REMOTE_ADVICE}`);
   if (from) rememberCourse(from);
   const sums = tryGit("hash-object", SUMS);
   const url = tryGit("remote", "get-url", "--", source) ?? source;
   if (isMerged(course)) console.log(`Nothing is new in ${url}.`);
   else mergeRelease(url, course, origin);
   if (!from && sums === tryGit("hash-object", SUMS))
-    console.log(`If that is your own fork or copy, ${NAME_THE_COURSE}`);
+    console.log(`If that is your own fork or copy, ${NAME_REMOTE_ADVICE}`);
 }
 
 try {

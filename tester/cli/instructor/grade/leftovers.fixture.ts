@@ -14,7 +14,7 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../../base/kit-root";
-import { findStrict } from "../../../run/sandbox/self-test";
+import { findStrictSandbox } from "../../../run/sandbox/self-test";
 import { toyRaft } from "../../../run/toy.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
 
@@ -47,7 +47,7 @@ const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 export class EndedGradings {
   readonly folder = mkdtempSync(join(tmpdir(), "ended-"));
   private readonly memoryMb = MEMORY_MIN_MB + (process.pid % MEMORY_SPREAD_MB);
-  private readonly sandbox = "sandbox" in findStrict() ? "strict" : "process";
+  private readonly sandbox = "sandbox" in findStrictSandbox() ? "strict" : "process";
 
   /** @param withBombs adds programs that run until they are killed, which keeps the grading busy */
   constructor(withBombs: boolean) {

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { Option, type Command } from "commander";
 import { line, shownLine } from "../../../base/text/shown";
-import { addRenamed } from "../../renamed-option";
-import { sayAside } from "../../say";
+import { addRenamedOption } from "../../renamed-option";
+import { sayToStderr } from "../../say";
 
 const RENAMED = [
   ["--canvas <csv>", "--gradebook"],
@@ -18,7 +18,7 @@ function addPagesFor(command: Command): void {
     const { pagesFor, out } = command.opts<{ pagesFor?: string; out: string }>();
     if (pagesFor === undefined) return;
     const [instructor, students] = ["instructor", "students"].map((reader) => shownLine(join(out, reader)));
-    sayAside(line`--pages-for is not needed: ${instructor} shows hidden seeds, and ${students} doesn't.`);
+    sayToStderr(line`--pages-for is not needed: ${instructor} shows hidden seeds, and ${students} doesn't.`);
     command.setOptionValueWithSource("showHiddenRuns", false, "cli");
   });
 }
@@ -35,7 +35,7 @@ function addGradebookMatch(command: Command): void {
 /** Adds the old options to `grade` and `merge`, which must already be registered. */
 export function addOldOptions(raftlab: Command): void {
   const [grade, merge] = ["grade", "merge"].map((name) => raftlab.commands.find((each) => each.name() === name)!);
-  for (const [flags, successor] of RENAMED) addRenamed(grade, flags, successor);
+  for (const [flags, successor] of RENAMED) addRenamedOption(grade, flags, successor);
   addGradebookMatch(grade);
   addPagesFor(grade);
   addPagesFor(merge);

@@ -1,12 +1,12 @@
 /** Parses the options of the grading commands. */
 import { IANAZone } from "luxon";
-import { nearest, UsageError } from "../../../base/usage-error";
+import { findNearestName, UsageError } from "../../../base/usage-error";
 import {
   CHOICES,
-  countFrom,
+  parseCountOption,
   OptionError,
-  optionOf,
-  withValues,
+  flagNameOf,
+  parseChoices,
   type ChoiceName,
   type Choices,
   type ChoiceTexts,
@@ -15,7 +15,7 @@ import { withSettings, type Defaults } from "../../../grade/rules";
 import { zoneNamed } from "../../../grade/time/zone";
 import type { Forgettable } from "../../../grade/folder/saved-options";
 import { chooseJobs } from "../../../run/jobs";
-import { confinementFrom } from "../../../run/sandbox/choose-confinement";
+import { chooseConfinement } from "../../../run/sandbox/choose-confinement";
 
 export interface ResourceOptions {
   jobs?: string;
@@ -25,30 +25,30 @@ export interface ResourceOptions {
 }
 
 /** Parses the resource options. @throws UsageError */
-export function resourcesFrom({ jobs, timeout, sandbox, memory }: ResourceOptions) {
-  const timeoutMs = secondsFrom(timeout) * 1_000;
-  return { jobs: chooseJobs(jobs), timeoutMs, confined: confinementFrom(sandbox, memory), env: process.env };
+export function parseResources({ jobs, timeout, sandbox, memory }: ResourceOptions) {
+  const timeoutMs = parseTimeoutSeconds(timeout) * 1_000;
+  return { jobs: chooseJobs(jobs), timeoutMs, confined: chooseConfinement(sandbox, memory), env: process.env };
 }
 
-export function secondsFrom(text: string): number {
-  return countFrom(text, "timeout", "a number of seconds");
+export function parseTimeoutSeconds(text: string): number {
+  return parseCountOption(text, "timeout", "a number of seconds");
 }
 
 /** Reads `--forget`. @throws UsageError */
-export function forgottenFrom(typed: readonly string[] = []): Forgettable[] {
-  const known = new Map([...CHOICES, "salt" as const, "adjustments" as const].map((name) => [optionOf(name), name]));
+export function parseForgetOption(typed: readonly string[] = []): Forgettable[] {
+  const known = new Map([...CHOICES, "salt" as const, "adjustments" as const].map((name) => [flagNameOf(name), name]));
   known.set("gradebook-match", "match");
   const names = typed.flatMap((text) => text.split(",")).map((name) => name.trim().replace(/^--/, ""));
-  const strange = names.find((name) => name !== "all" && !known.has(name));
-  if (strange !== undefined)
+  const unknownName = names.find((name) => name !== "all" && !known.has(name));
+  if (unknownName !== undefined)
     throw new UsageError(
-      `--forget: "${strange}" is not a saved option. Did you mean ${nearest(strange, [...known.keys()])}?`,
+      `--forget: "${unknownName}" is not a saved option. Did you mean ${findNearestName(unknownName, [...known.keys()])}?`,
     );
   return names.includes("all") ? [...new Set(known.values())] : names.map((name) => known.get(name)!);
 }
 
 /** Returns the time zone's canonical name. @throws UsageError */
-export function timeZoneFrom(text: string): string {
+export function parseTimeZone(text: string): string {
   if (!/^[a-z]/i.test(text) || !IANAZone.isValidZone(text))
     throw new OptionError(
       (nameOf) => `${nameOf("timeZone")} takes a name such as Europe/Berlin or UTC, not "${text}".`,
@@ -57,14 +57,17 @@ export function timeZoneFrom(text: string): string {
 }
 
 /** Returns the options with their values parsed. @throws UsageError */
-export function valuesFrom<T extends ChoiceTexts>(asked: T): Omit<T, ChoiceName> & Choices {
-  return withValues({ ...asked, timeZone: asked.timeZone === undefined ? undefined : timeZoneFrom(asked.timeZone) });
+export function parseOptionValues<T extends ChoiceTexts>(rawOptions: T): Omit<T, ChoiceName> & Choices {
+  return parseChoices({
+    ...rawOptions,
+    timeZone: rawOptions.timeZone === undefined ? undefined : parseTimeZone(rawOptions.timeZone),
+  });
 }
 
 /**
  * Like {@link parseOptionValues}, for a command without a graded folder: the course's settings give the other rules.
  */
-export function rulesFrom<T extends ChoiceTexts>(asked: T): Omit<T, ChoiceName> & Choices & Defaults {
-  const options = valuesFrom(asked);
+export function parseRules<T extends ChoiceTexts>(rawOptions: T): Omit<T, ChoiceName> & Choices & Defaults {
+  const options = parseOptionValues(rawOptions);
   return withSettings(options, zoneNamed(options.timeZone));
 }

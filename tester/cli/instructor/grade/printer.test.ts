@@ -1,13 +1,13 @@
 import { line } from "../../../base/text/shown";
 import type { Unit } from "../../../grade/result";
-import { fittedTo, lineOf } from "./printer";
+import { wrapForStream, formatUnitResult } from "./printer";
 
 const TERMINAL = { isTTY: true, columns: 40 };
 const TEXT = line`grace has no grade yet. Nothing says which is newer.`;
 
 test("a message is wrapped between words on a terminal, but not in a log", () => {
-  expect(fittedTo(TERMINAL, TEXT, {})).toMatch(/says\n +which/);
-  expect(fittedTo({ columns: 40 }, TEXT, {})).toBe(TEXT);
+  expect(wrapForStream(TERMINAL, TEXT, {})).toMatch(/says\n +which/);
+  expect(wrapForStream({ columns: 40 }, TEXT, {})).toBe(TEXT);
 });
 
 test.each([
@@ -15,12 +15,12 @@ test.each([
   ["unknown", "ada 2a: no grade yet (0.0 s of CPU)"],
 ])("a lab part whose test has the verdict %s is reported as %s", (verdict, text) => {
   const result = { lab: "2a", status: "graded", earned: 0, points: 100, tests: [{ verdict, points: 100 }] };
-  expect(lineOf({ submission: "ada", result, cost: { cpuMs: 0 } } as Unit)).toBe(text);
+  expect(formatUnitResult({ submission: "ada", result, cost: { cpuMs: 0 } } as Unit)).toBe(text);
 });
 
 test.each([line`${TEXT} Add --match "a b=c"`, line`${TEXT} ../courses/distributed-systems/grades/grades.csv`])(
   "text to copy stays on one line: %s",
   (text) => {
-    expect(fittedTo(TERMINAL, text, {})).toBe(text);
+    expect(wrapForStream(TERMINAL, text, {})).toBe(text);
   },
 );

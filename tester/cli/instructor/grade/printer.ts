@@ -1,45 +1,46 @@
 /** Prints a grading's results to standard output, and its notes and progress to standard error. */
 import { counted } from "../../../base/text/counted";
-import { fixed, line, shown, shownLine, type Shown } from "../../../base/text/shown";
+import { formatFixed, line, shown, shownLine, type Shown } from "../../../base/text/shown";
 import { isLabGraded, type Unit } from "../../../grade/result";
 import type { Listener } from "../../../grade/listener";
 import { fitToWidth } from "../../../report/terminal/wrap";
-import { noProgress, progressOn, type Progress } from "../../../report/terminal/progress";
-import { widthOf } from "../../../report/terminal/width";
-import { say, sayAside } from "../../say";
+import { noProgress, createProgress, type Progress } from "../../../report/terminal/progress";
+import { terminalWidthOf } from "../../../report/terminal/width";
+import { say, sayToStderr } from "../../say";
 
 /** Shows progress as a bar on a terminal, and otherwise as one line per lab part. */
 export const printer: Listener = {
-  result: (text) => say(fittedTo(process.stdout, shownLine(text))),
-  note: (text) => sayAside(fittedTo(process.stderr, shownLine(text))),
-  progress: (what) => (process.stderr.isTTY || what === "lab parts" ? progressOn(process.stderr, what) : inLines(what)),
+  result: (text) => say(wrapForStream(process.stdout, shownLine(text))),
+  note: (text) => sayToStderr(wrapForStream(process.stderr, shownLine(text))),
+  progress: (what) =>
+    process.stderr.isTTY || what === "lab parts" ? createProgress(process.stderr, what) : createLineProgress(what),
   graded: (unit, done, total) => {
-    if (!process.stderr.isTTY) sayAside(line`${done}/${total} ${lineOf(unit)}`);
+    if (!process.stderr.isTTY) sayToStderr(line`${done}/${total} ${formatUnitResult(unit)}`);
   },
 };
 
-const STEPS_A_LINE = 25;
+const ITEMS_PER_LINE = 25;
 
-function inLines(what: "previews" | "timelines"): Progress {
+function createLineProgress(what: "previews" | "timelines"): Progress {
   const update = (done: number, total: number): void => {
-    if (done % STEPS_A_LINE === 0) sayAside(line`${done}/${total} ${what}`);
+    if (done % ITEMS_PER_LINE === 0) sayToStderr(line`${done}/${total} ${what}`);
   };
   return { ...noProgress, update };
 }
 
 /** Wraps a message for a terminal, unless that could split an option or a path that the user may copy. */
-export function fittedTo(stream: { isTTY?: boolean; columns?: number }, text: Shown, env = process.env): Shown {
-  const width = widthOf(stream, env);
+export function wrapForStream(stream: { isTTY?: boolean; columns?: number }, text: Shown, env = process.env): Shown {
+  const width = terminalWidthOf(stream, env);
   const mustStayWhole = text.split(/\s/).some((word) => word.startsWith("--") || word.length > 0.75 * width);
   return stream.isTTY && !mustStayWhole ? fitToWidth(text, width) : text;
 }
 
 /** Formats the result of one submission in one lab part as a line of progress. */
-export function lineOf({ submission, result, cost }: Unit): Shown {
+export function formatUnitResult({ submission, result, cost }: Unit): Shown {
   const { lab, status, earned, points, because = "" } = result;
   const score = isLabGraded(result) ? line`${earned} of ${points} points` : line`no grade yet`;
   const what = status === "graded" ? score : line`${result.isUnsupported ? "no grade" : status}: ${shown(because)}`;
   const noted = result.tests.filter(({ note }) => note !== undefined).length;
   const also = noted === 0 ? "" : line`, ${counted(noted, "test depends", "tests depend")} on the machine`;
-  return line`${shownLine(submission)} ${shownLine(lab)}: ${what}${also} (${fixed(cost.cpuMs / 1_000, 1)} s of CPU)`;
+  return line`${shownLine(submission)} ${shownLine(lab)}: ${what}${also} (${formatFixed(cost.cpuMs / 1_000, 1)} s of CPU)`;
 }

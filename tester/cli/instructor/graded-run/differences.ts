@@ -20,42 +20,50 @@ const UNRECORDED =
   "An older version of raftlab graded this folder, and didn't record its kit or settings. To get the graded run, use that version.";
 
 /** Returns a message, with its remedy, for each difference that can change a run of these lab parts. */
-export function differences(then: Conditions | undefined, now: Conditions, labs: readonly string[]): string[] {
-  if (then === undefined) return [UNRECORDED];
-  const settings = changedSettings(then.settings, now.settings).join(", ");
-  const ofSettings = `These settings in ${SETTINGS_FILE} have changed since the grading: ${settings}. To get the graded run, restore them from provenance.settings in grades.json.`;
-  const ofCode = settings === "" ? codeDifference(then.kit, now.kit, labs) : [ofSettings];
-  const isSameVersion = then.kit.version === now.kit.version;
+export function describeDifferences(
+  recorded: Conditions | undefined,
+  current: Conditions,
+  labs: readonly string[],
+): string[] {
+  if (recorded === undefined) return [UNRECORDED];
+  const settings = changedSettings(recorded.settings, current.settings).join(", ");
+  const settingsMessage = `These settings in ${SETTINGS_FILE} have changed since the grading: ${settings}. To get the graded run, restore them from provenance.settings in grades.json.`;
+  const codeMessages = settings === "" ? codeDifference(recorded.kit, current.kit, labs) : [settingsMessage];
+  const isSameVersion = recorded.kit.version === current.kit.version;
   // The hashes cover the version's code and the settings, so they add nothing if either differs.
-  return [...versionDifferences(then.kit, now.kit), ...(isSameVersion || settings !== "" ? ofCode : [])];
+  return [...versionDifferences(recorded.kit, current.kit), ...(isSameVersion || settings !== "" ? codeMessages : [])];
 }
 
-function versionDifferences(then: GraderKit, now: GraderKit): string[] {
+function versionDifferences(recorded: GraderKit, current: GraderKit): string[] {
   const versions = [
-    ["raftlab", then.version, now.version],
-    ["Node", then.nodeMajor, now.nodeMajor],
-    ...LANGUAGES.map(({ id, name }) => [name, then[id], now[id]]),
+    ["raftlab", recorded.version, current.version],
+    ["Node", recorded.nodeMajor, current.nodeMajor],
+    ...LANGUAGES.map(({ id, name }) => [name, recorded[id], current[id]]),
   ];
   return versions
-    .filter(([, was, is]) => was !== undefined && is !== undefined && was !== is)
+    .filter(([, oldValue, newValue]) => oldValue !== undefined && newValue !== undefined && oldValue !== newValue)
     .map(
-      ([name, was, is]) =>
-        `This folder was graded with a different version of ${name}: ${was}, not ${is}. To get the graded run, you may need version ${was}.`,
+      ([name, oldValue, newValue]) =>
+        `This folder was graded with a different version of ${name}: ${oldValue}, not ${newValue}. To get the graded run, you may need version ${oldValue}.`,
     );
 }
 
-function codeDifference(then: GraderKit, now: GraderKit, labs: readonly string[]): string[] {
-  const changed = labs.filter((lab) => then.labs?.[lab] !== undefined && then.labs[lab] !== now.labs?.[lab]);
-  if (then.labs === undefined ? then.hash === now.hash : changed.length === 0) return [];
+function codeDifference(recorded: GraderKit, current: GraderKit, labs: readonly string[]): string[] {
+  const changed = labs.filter(
+    (lab) => recorded.labs?.[lab] !== undefined && recorded.labs[lab] !== current.labs?.[lab],
+  );
+  if (recorded.labs === undefined ? recorded.hash === current.hash : changed.length === 0) return [];
   const which = changed.length === 0 ? "a lab" : `Lab ${changed.join(", ").toUpperCase()}`;
   return [
-    `The kit or the code of ${which} has changed since the grading. To get the graded run, use the course as it was then: raftlab doctor must show kit ${shortHash(then.hash)}.`,
+    `The kit or the code of ${which} has changed since the grading. To get the graded run, use the course as it was then: raftlab doctor must show kit ${shortHash(recorded.hash)}.`,
   ];
 }
 
-function changedSettings(then: unknown, now: unknown): string[] {
-  const [was, is] = [then, now].map(withoutReasons);
-  return Object.keys(was).filter((name) => !OTHER_SETTINGS.includes(name) && !isDeepStrictEqual(was[name], is[name]));
+function changedSettings(recorded: unknown, current: unknown): string[] {
+  const [oldValue, newValue] = [recorded, current].map(withoutReasons);
+  return Object.keys(oldValue).filter(
+    (name) => !OTHER_SETTINGS.includes(name) && !isDeepStrictEqual(oldValue[name], newValue[name]),
+  );
 }
 
 /** Drops the sentence that explains each bound. */

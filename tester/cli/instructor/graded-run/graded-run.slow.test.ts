@@ -8,11 +8,11 @@ import { stageFiles } from "../../../grade/candidate/candidates";
 import { hashOf } from "../../../grade/candidate/submission";
 import type { Provenance } from "../../../grade/provenance";
 import { asSubstitute } from "../../../submission/substitute-file";
-import { takeAsides } from "../../say";
-import { gradedCopy } from "./copy";
-import { differences } from "./differences";
+import { takeStderrLines } from "../../say";
+import { findGradedCopy } from "./copy";
+import { describeDifferences } from "./differences";
 import { useGradedRun } from "./graded-run";
-import { disagreement } from "./verdicts";
+import { describeDisagreement } from "./verdicts";
 
 const FILES = [{ name: "raft.ts", text: "export class Raft {}\n" }];
 const GRADE = gradeWith([labWith([testWith(), FAILED_TEST])], { submission: "ada" });
@@ -42,7 +42,7 @@ function record(changes: Partial<Provenance> | "none" = {}, files = FILES, folde
 async function replay(token = PASSED, folder = out): Promise<{ said: string; impl: string; token: string }> {
   const command = new Command("replay").argument("<token>").option("--grades <words...>");
   await useGradedRun(command.parse([token, "--grades", folder, "ada"], { from: "user" }));
-  return { said: takeAsides().join("\n"), impl: command.opts().impl, token: command.processedArgs[0] };
+  return { said: takeStderrLines().join("\n"), impl: command.opts().impl, token: command.processedArgs[0] };
 }
 
 test("another lab's code, the deadline and an editor's leftovers are no difference", async () => {
@@ -65,8 +65,10 @@ test.each<[string, Partial<Provenance> | "none"]>([
 
 test("Go's version matters only for a submission in Go", () => {
   const then = { kit: { ...kit, go: "go1.24.0" } };
-  expect(differences(then, { kit }, ["2a"])).toEqual([]);
-  expect(differences(then, { kit: { ...kit, go: "go1.26.3" } }, ["2a"]).join()).toContain("Go: go1.24.0, not go1.26.3");
+  expect(describeDifferences(then, { kit }, ["2a"])).toEqual([]);
+  expect(describeDifferences(then, { kit: { ...kit, go: "go1.26.3" } }, ["2a"]).join()).toContain(
+    "Go: go1.24.0, not go1.26.3",
+  );
 });
 
 test("a changed copy is reported, and a missing one stops the command", async () => {
@@ -110,7 +112,7 @@ test.each(["test", "explore"])("%s runs in the student's dialect", async (name) 
   record({ submissions: [{ name: "ada", hash: "", dialect: "other" }] });
   const command = new Command(name).argument("<lab>").option("--grades <words...>");
   await useGradedRun(command.parse(["2a", "--grades", out, "ada"], { from: "user" }));
-  expect(takeAsides().join("\n")).not.toContain("dialect");
+  expect(takeStderrLines().join("\n")).not.toContain("dialect");
   expect(command.opts().protocol).toBe("other");
 });
 
@@ -122,18 +124,24 @@ test("a failed test's token is given first, whichever seed is asked for", async 
 
 test("a result is reported only if it disagrees with the grade", () => {
   const { violation } = FAILED_TEST.failure!;
-  expect(disagreement(GRADE, [{ token: FAILED, verdict: "fail", violation }])).toBeUndefined();
-  expect(disagreement(GRADE, [{ token: PASSED, verdict: "pass" }])).toBeUndefined();
-  expect(disagreement(GRADE, [{ token: FAILED, verdict: "pass" }])).toContain("differs from the grade");
-  expect(disagreement(GRADE, [{ token: PASSED, verdict: "fail", violation }])).toContain("differs from the grade");
-  expect(disagreement(GRADE, [{ token: PASSED, verdict: "fail", violation, harm: "none" }])).toBeUndefined();
-  expect(disagreement(GRADE, [{ token: "2a/re-election/1", verdict: "pass" }])).toContain("not the graded result");
+  expect(describeDisagreement(GRADE, [{ token: FAILED, verdict: "fail", violation }])).toBeUndefined();
+  expect(describeDisagreement(GRADE, [{ token: PASSED, verdict: "pass" }])).toBeUndefined();
+  expect(describeDisagreement(GRADE, [{ token: FAILED, verdict: "pass" }])).toContain("differs from the grade");
+  expect(describeDisagreement(GRADE, [{ token: PASSED, verdict: "fail", violation }])).toContain(
+    "differs from the grade",
+  );
+  expect(describeDisagreement(GRADE, [{ token: PASSED, verdict: "fail", violation, harm: "none" }])).toBeUndefined();
+  expect(describeDisagreement(GRADE, [{ token: "2a/re-election/1", verdict: "pass" }])).toContain(
+    "not the graded result",
+  );
 });
 
 test("an open entry isn't run as if the student had submitted no code", () => {
   record({}, []);
   const labs = [{ ...FAULT_LAB, isOpen: true as const, because: "Remove one." }];
-  expect(() => gradedCopy(out, { ...GRADE, labs, submissionHash: hashOf([]) })).toThrow("no graded files. Remove one.");
+  expect(() => findGradedCopy(out, { ...GRADE, labs, submissionHash: hashOf([]) })).toThrow(
+    "no graded files. Remove one.",
+  );
 });
 
 test("--grades needs a token, since the last failure shown may be another submission's", async () => {

@@ -12,12 +12,12 @@ import { MachineFault } from "../../../base/fault";
 import { chooseScenarios, labsIn } from "../../../course/choose-tests";
 import { defaultProtocol, isLab, protocolOfLab } from "../../../course/registry";
 import { parseToken } from "../../../course/token";
-import { classListOf, type ClassList } from "../../../grade/students/adjustments/class-list";
+import { buildClassList, type ClassList } from "../../../grade/students/adjustments/class-list";
 import { folderName } from "../../../grade/candidate/folder-name";
 import { graderKit } from "../../../grade/execute/grader-kit";
-import { gradesFileIn, hasGrades } from "../../../grade/folder/grades-file";
+import { readGradesFile, hasGrades } from "../../../grade/folder/grades-file";
 import { findInstalled } from "../../../grade/execute/language-versions";
-import { ungradedIn, type Grade, type GradesFile } from "../../../grade/result";
+import { submissionsOfOtherShards, type Grade, type GradesFile } from "../../../grade/result";
 import type { Provenance } from "../../../grade/provenance";
 import { builtFilePath } from "../../../run/kit-identity";
 import { isSubstitute } from "../../../submission/substitute-file";
@@ -25,53 +25,56 @@ import { languageOfFiles } from "../../../submission/languages";
 import { showName } from "../../../submission/file-name";
 import { chooseRun } from "../../choose";
 import { chooseScope } from "../../choose-scope";
-import { filesAt } from "../../course-numbers";
-import { say, sayAside } from "../../say";
-import type { SubmissionAsked } from "../../submission";
-import { gradedCopy, ungradedCopy } from "./copy";
-import { differences } from "./differences";
-import { disagreement, isCounterexample, recordsOf, type TestName } from "./verdicts";
+import { readSubmittedFiles } from "../../course-numbers";
+import { say, sayToStderr } from "../../say";
+import type { SubmissionOptions } from "../../submission";
+import { findGradedCopy, findUngradedCopy } from "./copy";
+import { describeDifferences } from "./differences";
+import { describeDisagreement, isCounterexample, describeRecordedResults, type TestName } from "./verdicts";
 
 const RECORDS_MAX = 8;
 
-const SUBSTITUTE =
+const SUBSTITUTE_WARNING =
   "The graded files have the course's replica in place of the student's own. Don't give students these files, or a link made from them.";
 
-function tell(messages: readonly (string | undefined)[], write = sayAside): void {
+function printMessages(messages: readonly (string | undefined)[], write = sayToStderr): void {
   for (const message of new Set(messages)) if (message !== undefined) write(line`raftlab: ${shown(message)}`);
 }
 
 /** Sets the command's `impl` and `compareWithGrade` options. Call it before the command's action. @throws UsageError */
 export async function useGradedRun(command: Command): Promise<void> {
-  const [folder, called, ...more] = command.opts<SubmissionAsked>().grades!;
-  if (called === undefined || more.length > 0)
+  const [folder, typedName, ...more] = command.opts<SubmissionOptions>().grades!;
+  if (typedName === undefined || more.length > 0)
     throw new UsageError("--grades takes two arguments: the grades folder and the submission's name.");
   if (command.registeredArguments[0].name() === "token" && command.processedArgs[0] === undefined)
     throw new UsageError("With --grades, add the token of a run, such as 2a/initial-election/7.");
-  if (command.getOptionValueSource("impl") === "cli") tell(["--grades chooses the files, so --impl is ignored."]);
+  if (command.getOptionValueSource("impl") === "cli")
+    printMessages(["--grades chooses the files, so --impl is ignored."]);
   const file = readableGrades(folder) ?? { format: "raftlab/grades/1", grades: [] };
   const { grades, provenance } = file;
-  const name = submissionCalled(called, classListOf(file, ungradedIn(file)));
+  const name = findSubmissionName(typedName, buildClassList(file, submissionsOfOtherShards(file)));
   const grade = grades.find(({ submission }) => submission === name || folderName(submission) === name);
-  const { impl, warning } = grade === undefined ? ungradedCopy(folder, name, grades) : gradedCopy(folder, grade);
+  const { impl, warning } =
+    grade === undefined ? findUngradedCopy(folder, name, grades) : findGradedCopy(folder, grade);
   command.setOptionValue("impl", impl);
   // Choose the scope again, because the instructors' JavaScript bundle has its own copy of the course registry.
-  chooseScope(command.opts<SubmissionAsked>());
-  tell([warning]);
+  chooseScope(command.opts<SubmissionOptions>());
+  printMessages([warning]);
   if (grade === undefined) return;
 
-  const tests = testsOf(command);
+  const tests = testsNamedBy(command);
   const labs = labsIn(tests.length > 0 ? tests : grade.labs);
-  tell(await notesOnConditions(provenance, impl, labs));
+  printMessages(await notesOnConditions(provenance, impl, labs));
   useDialect(command, provenance?.submissions.find((each) => each.name === grade.submission)?.dialect, labs);
   // The replay of a student's counterexample may be sent to the student, so it must not name the secret run behind it.
-  if (!isCounterexample(grade, command.processedArgs[0])) tell(few(recordsOf(grade, tests), RECORDS_MAX));
-  command.setOptionValue("compareWithGrade", comparerFor(command, grade));
+  if (!isCounterexample(grade, command.processedArgs[0]))
+    printMessages(few(describeRecordedResults(grade, tests), RECORDS_MAX));
+  command.setOptionValue("compareWithGrade", createGradeComparer(command, grade));
 }
 
 function readableGrades(folder: string): GradesFile | undefined {
   try {
-    return hasGrades(folder) ? gradesFileIn(folder) : undefined;
+    return hasGrades(folder) ? readGradesFile(folder) : undefined;
   } catch (error) {
     if (error instanceof MachineFault) return undefined;
     throw error;
@@ -79,7 +82,7 @@ function readableGrades(folder: string): GradesFile | undefined {
 }
 
 /** Returns the tests that the command's argument names. The command itself reports an invalid argument. */
-function testsOf(command: Command): TestName[] {
+function testsNamedBy(command: Command): TestName[] {
   const words = [command.processedArgs[0] as string | string[]].flat();
   try {
     if (command.registeredArguments[0].name() === "token") return [parseToken(words[0]) ?? chooseRun(words[0]).run];
@@ -90,16 +93,16 @@ function testsOf(command: Command): TestName[] {
   }
 }
 
-async function notesOnConditions(then: Provenance | undefined, impl: string, labs: string[]): Promise<string[]> {
-  const files = filesAt(impl);
+async function notesOnConditions(recorded: Provenance | undefined, impl: string, labs: string[]): Promise<string[]> {
+  const files = readSubmittedFiles(impl);
   const language = languageOfFiles(files);
   const kit = graderKit(language === undefined ? [] : [await findInstalled(language)]);
   // Runs use the built settings, even if their source has changed since.
   const built = builtFilePath("settings.js");
   const settings: unknown = createRequire(built)(built);
   return [
-    ...differences(then, { kit, settings }, labs),
-    ...(files.some(({ text }) => isSubstitute(text)) ? [SUBSTITUTE] : []),
+    ...describeDifferences(recorded, { kit, settings }, labs),
+    ...(files.some(({ text }) => isSubstitute(text)) ? [SUBSTITUTE_WARNING] : []),
   ];
 }
 
@@ -113,15 +116,17 @@ function useDialect(command: Command, dialect: string | undefined, labs: readonl
   else if (named === undefined && ["test", "explore"].includes(command.name()))
     command.setOptionValue("protocol", dialect);
   else if (named !== dialect)
-    tell([`This submission was graded in the dialect ${dialect}. A graded run's token starts with "${dialect}:".`]);
+    printMessages([
+      `This submission was graded in the dialect ${dialect}. A graded run's token starts with "${dialect}:".`,
+    ]);
 }
 
 /** A disagreement goes to standard output, beside the verdict, unless that output is data. */
-function comparerFor(command: Command, grade: Grade): SubmissionAsked["compareWithGrade"] {
-  const write = command.name() === "export" ? sayAside : say;
+function createGradeComparer(command: Command, grade: Grade): SubmissionOptions["compareWithGrade"] {
+  const write = command.name() === "export" ? sayToStderr : say;
   return (tests) => {
-    const messages = tests.map(({ runs }) => disagreement(grade, runs));
-    tell(messages, write);
+    const messages = tests.map(({ runs }) => describeDisagreement(grade, runs));
+    printMessages(messages, write);
   };
 }
 
@@ -130,11 +135,11 @@ function comparerFor(command: Command, grade: Grade): SubmissionAsked["compareWi
  *
  * @throws UsageError
  */
-function submissionCalled(name: string, list: ClassList): string {
-  const meant = list.meantBy(name);
-  if ("objection" in meant && meant.isUnknown) return name;
-  if ("objection" in meant) throw new UsageError(`"${name}" ${meant.objection}.`);
-  const names = meant.entries.map(({ submission }) => submission);
+function findSubmissionName(name: string, list: ClassList): string {
+  const match = list.resolveName(name);
+  if ("objection" in match && match.isUnknown) return name;
+  if ("objection" in match) throw new UsageError(`"${name}" ${match.objection}.`);
+  const names = match.entries.map(({ submission }) => submission);
   if (names.length === 1) return names[0];
   throw new UsageError(`"${name}" has several submissions: name one of ${names.map(showName).join(", ")}.`);
 }

@@ -7,7 +7,7 @@ import { failedOnHiddenSeed } from "../../../grade/hidden";
 import { testsOf, type Grade, type TestGrade } from "../../../grade/result";
 import { isHarmless, type RunOutcome } from "../../../run/outcome";
 import { isFailure } from "../../../score/run";
-import { harmNote } from "../../../report/harm-note";
+import { describeHarm } from "../../../report/harm-note";
 
 export interface TestName {
   lab: string;
@@ -27,9 +27,11 @@ function testIn({ labs }: Grade, { lab, scenario }: TestName): TestGrade | undef
  * Returns the recorded results of the tests that didn't simply pass. It mentions ungraded tests only if all are
  * ungraded.
  */
-export function recordsOf(grade: Grade, names: readonly TestName[]): string[] {
+export function describeRecordedResults(grade: Grade, names: readonly TestName[]): string[] {
   const graded = names.filter((name) => isRecorded(grade, name));
-  return [...new Set((graded.length > 0 ? graded : names).flatMap((name) => recordOf(grade, name) ?? []))];
+  return [
+    ...new Set((graded.length > 0 ? graded : names).flatMap((name) => describeRecordedResult(grade, name) ?? [])),
+  ];
 }
 
 export function isCounterexample(grade: Grade, token: unknown): boolean {
@@ -42,7 +44,7 @@ function isRecorded(grade: Grade, name: TestName): boolean {
 }
 
 /** Returns a test's recorded result in words, or undefined if it passed without a warning. */
-function recordOf(grade: Grade, name: TestName): string | undefined {
+function describeRecordedResult(grade: Grade, name: TestName): string | undefined {
   const part = grade.labs.find(({ lab }) => lab === name.lab);
   const lab = `Lab ${name.lab.toUpperCase()}`;
   const title = `${name.lab}/${name.scenario}`;
@@ -50,23 +52,23 @@ function recordOf(grade: Grade, name: TestName): string | undefined {
   if (part.status !== "graded") return `In the grading, no test of ${lab} counted. ${part.because ?? ""}`.trim();
   const test = testIn(grade, name);
   if (test === undefined) return `${title} wasn't graded in this folder.`;
-  if (test.verdict !== "pass") return `In the grading, ${title} ${resultOf(test)}`;
+  if (test.verdict !== "pass") return `In the grading, ${title} ${describeNonPass(test)}`;
   return test.warnings && `In the grading, ${title} passed with a warning, which cost no points.`;
 }
 
-function resultOf(test: TestGrade): string {
+function describeNonPass(test: TestGrade): string {
   const { verdict, failure, note = "" } = test;
   if (verdict === "not-started") return "reached code that isn't written yet.";
   if (verdict !== "fail") return "got no verdict.";
   if (failure === undefined) return `failed. ${note}`.trim();
   const token = failure.token.length > TOKEN_MAX ? "the failure's token in grades.json" : failure.token;
   const caution = test.hidden || failedOnHiddenSeed(test) ? " The next token is secret, so keep it from students." : "";
-  const why = failure.isRepeated ? ` ${harmNote({ harm: "repeated" })}` : "";
+  const why = failure.isRepeated ? ` ${describeHarm({ harm: "repeated" })}` : "";
   return `failed (${failure.violation.title}).${why}${caution} The grade shows the run ${token}. ${note}`.trim();
 }
 
 /** Returns a message if these runs of one test give another result than the grade has. */
-export function disagreement(grade: Grade, runs: readonly RunVerdict[]): string | undefined {
+export function describeDisagreement(grade: Grade, runs: readonly RunVerdict[]): string | undefined {
   const name = runs.length === 0 ? undefined : parseToken(runs[0].token);
   if (name === undefined || !isRecorded(grade, name)) return undefined;
   const test = testIn(grade, name);
@@ -74,12 +76,12 @@ export function disagreement(grade: Grade, runs: readonly RunVerdict[]): string 
     return runs.some((run) => isFailure(run) && !isHarmless(run))
       ? `This result differs from the grade. In the grading, ${name.lab}/${name.scenario} passed on all its seeds.`
       : undefined;
-  const handedOver = test?.failure?.counterexample?.token;
-  if (runs.some(({ token, verdict }) => token === handedOver && verdict === "pass"))
+  const counterexampleToken = test?.failure?.counterexample?.token;
+  if (runs.some(({ token, verdict }) => token === counterexampleToken && verdict === "pass"))
     return "This result differs from the grade. In the grading, this counterexample failed.";
   const same = runs.find(({ token }) => token === test?.failure?.token);
   if (same !== undefined && same.violation?.law !== test!.failure!.violation.law)
-    return `This result differs from the grade, although the token is the same. ${recordOf(grade, name)} The student's report page has its message.`;
+    return `This result differs from the grade, although the token is the same. ${describeRecordedResult(grade, name)} The student's report page has its message.`;
   const hasPassed = runs.every(({ verdict }) => verdict === "pass");
-  return hasPassed ? `This pass is not the graded result. ${recordOf(grade, name)}` : undefined;
+  return hasPassed ? `This pass is not the graded result. ${describeRecordedResult(grade, name)}` : undefined;
 }

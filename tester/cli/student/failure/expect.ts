@@ -3,9 +3,9 @@
  * as an earlier run.
  */
 import { existsSync } from "node:fs";
-import { parsedJson } from "../../../base/text/json";
+import { tryParseJson } from "../../../base/text/json";
 import { parseStored } from "../../../base/text/stored";
-import { typedText } from "../../../base/typed-path";
+import { readUserText } from "../../../base/typed-path";
 import { UsageError } from "../../../base/usage-error";
 
 /** The values that `--expect` compares with a replay. */
@@ -24,7 +24,7 @@ const NAMES: Readonly<Record<keyof Identity, string>> = {
   trace: "trace",
   node: "Node major version",
 };
-const SAVED_BYTES_MOST = 500 * 1024 * 1024;
+const SAVED_BYTES_MAX = 500 * 1024 * 1024;
 const FORM =
   "kit:HASH, submission:HASH, trace:HASH (a prefix of the hash is enough), node:MAJOR, or a file that --json wrote";
 
@@ -44,7 +44,7 @@ function readSaved(file: string, token: string): Partial<Identity> {
   const { resultsSchema } =
     // oxlint-disable-next-line typescript/no-require-imports -- slow to load, and needed only here
     require("../../../report/results-schema") as typeof import("../../../report/results-schema");
-  const read = parseStored(resultsSchema, parsedJson(typedText(file, SAVED_BYTES_MOST)));
+  const read = parseStored(resultsSchema, tryParseJson(readUserText(file, SAVED_BYTES_MAX)));
   if (!read.success) throw new UsageError(`${file} is not a file that --json wrote ("format": "raftlab/results/1").`);
   const { kit, submission, scenarios } = read.data;
   const run = scenarios.flatMap(({ runs }) => runs).find((each) => each.token === token);
@@ -62,11 +62,11 @@ function isSame(field: keyof Identity, expected: string, actual: string): boolea
  * Returns a sentence for each value that differs from the expected one. `labHash` is accepted in place of the kit's
  * hash.
  */
-export function differences(expected: Partial<Identity>, actual: Identity, labHash: string): string[] {
+export function describeMismatches(expected: Partial<Identity>, actual: Identity, labHash: string): string[] {
   return FIELDS.flatMap((field) => {
-    const wanted = expected[field];
-    if (wanted === undefined || isSame(field, wanted, actual[field])) return [];
-    if (field === "kit" && labHash.startsWith(wanted)) return [];
-    return [`The ${NAMES[field]} differs: it was ${wanted}, and now it is ${actual[field]}.`];
+    const expectedValue = expected[field];
+    if (expectedValue === undefined || isSame(field, expectedValue, actual[field])) return [];
+    if (field === "kit" && labHash.startsWith(expectedValue)) return [];
+    return [`The ${NAMES[field]} differs: it was ${expectedValue}, and now it is ${actual[field]}.`];
   });
 }

@@ -4,28 +4,28 @@
 import { EXIT, type RunOutcome } from "../../../run/outcome";
 import { exitCodeOf } from "../../../run/verdict";
 import type { SuiteResult } from "../../../run/result";
-import { isColoured, topicPaint } from "../../../report/terminal/paint";
-import { logText, type LogLayout } from "../../../report/log";
-import { perfettoOf } from "../../../report/perfetto";
+import { isColoured, createTopicPainter } from "../../../report/terminal/paint";
+import { renderLog, type LogLayout } from "../../../report/log";
+import { buildPerfettoFile } from "../../../report/perfetto";
 import { shortToken } from "../../../report/run-commands";
-import { svgOfRun, type Between } from "../../../report/timeline/run-svg";
+import { renderRunSvg, type TimeRange } from "../../../report/timeline/run-svg";
 import { TOPIC_NAMES, type Topic } from "../../../report/topics";
 import type { DrawnRun } from "../../../report/timeline/page-content";
 import { line, shownLine, shownLines } from "../../../base/text/shown";
-import { nearest, UsageError } from "../../../base/usage-error";
-import { secondsOf } from "../../../engine/trace/event";
+import { findNearestName, UsageError } from "../../../base/usage-error";
+import { formatSeconds } from "../../../engine/trace/event";
 import { Trace } from "../../../engine/trace/trace";
 import { explain } from "../../../explain/explain";
-import { runAgain } from "../../rerun";
+import { rerunInChild } from "../../rerun";
 import { chooseRepeatableRun } from "../../choose";
-import { printRuns, writeAsked } from "../../output";
-import { isLiveRecord, suiteOfRecord } from "../../live/replay";
-import { printData, say, sayAside } from "../../say";
-import { submissionFolder, type SubmissionAsked } from "../../submission";
+import { printRuns, writeRequestedFile } from "../../output";
+import { isLiveRecord, loadRecordAsSuite } from "../../live/replay";
+import { printData, say, sayToStderr } from "../../say";
+import { submissionFolder, type SubmissionOptions } from "../../submission";
 import { exportTest } from "./export-test";
 
 /** The raw command-line options of `raftlab export`. */
-export interface ExportOptions extends SubmissionAsked {
+export interface ExportOptions extends SubmissionOptions {
   to?: string;
   out?: string;
   topics?: string;
@@ -40,15 +40,15 @@ type ExportFormat = (typeof FORMATS)[number];
 function chooseFormat(to: string | undefined): ExportFormat {
   const found = FORMATS.find((format) => format === to);
   if (found !== undefined) return found;
-  const said = to === undefined ? "Name a format" : `"${to}" is not a format`;
-  throw new UsageError(`${said}: --to perfetto, --to jsonl, --to log, --to svg or --to test.`);
+  const problem = to === undefined ? "Name a format" : `"${to}" is not a format`;
+  throw new UsageError(`${problem}: --to perfetto, --to jsonl, --to log, --to svg or --to test.`);
 }
 
-function topicsIn(text: string): Topic[] {
+function parseTopics(text: string): Topic[] {
   return text.split(",").map((word) => {
     const found = TOPIC_NAMES.find((topic) => topic === word.trim());
     if (found !== undefined) return found;
-    const hint = `Did you mean ${nearest(word, TOPIC_NAMES)}? The topics are ${TOPIC_NAMES.join(", ")}.`;
+    const hint = `Did you mean ${findNearestName(word, TOPIC_NAMES)}? The topics are ${TOPIC_NAMES.join(", ")}.`;
     throw new UsageError(`There is no topic "${word}". ${hint}`);
   });
 }
@@ -57,38 +57,44 @@ function chooseTopics(format: ExportFormat, { topics, ignore }: ExportOptions): 
   if (format !== "log" && (topics ?? ignore) !== undefined) {
     throw new UsageError("--topics and --ignore work only with --to log.");
   }
-  const chosen = new Set(topics === undefined ? TOPIC_NAMES : topicsIn(topics));
-  for (const topic of ignore === undefined ? [] : topicsIn(ignore)) chosen.delete(topic);
+  const chosen = new Set(topics === undefined ? TOPIC_NAMES : parseTopics(topics));
+  for (const topic of ignore === undefined ? [] : parseTopics(ignore)) chosen.delete(topic);
   if (chosen.size === 0) throw new UsageError("These options exclude every topic. Leave at least one to show.");
   return chosen;
 }
 
-function instantIn(option: string, text: string | undefined): number | undefined {
+function parseTimeUs(option: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   if (/^(\d+\.?\d*|\.\d+) ?s?$/.test(text)) return Math.round(parseFloat(text) * 1_000_000);
   throw new UsageError(`"${text}" is not a time for ${option}. Use seconds since the start of the run, such as 1.5.`);
 }
 
-function chooseInstants(format: ExportFormat, { from, until }: ExportOptions): Between {
+function chooseTimeRange(format: ExportFormat, { from, until }: ExportOptions): TimeRange {
   if (format !== "svg" && (from ?? until) !== undefined) {
     throw new UsageError("--from and --until work only with --to svg.");
   }
-  const fromUs = instantIn("--from", from);
-  const untilUs = instantIn("--until", until);
+  const fromUs = parseTimeUs("--from", from);
+  const untilUs = parseTimeUs("--until", until);
   if ((fromUs ?? 0) >= (untilUs ?? Infinity))
     throw new UsageError("--until must be later than the start of the animation.");
   return { fromUs, untilUs };
 }
 
-function svgText(shown: RunOutcome, trace: string, states: DrawnRun["states"], impl: string, between: Between): string {
+function renderSvg(
+  shown: RunOutcome,
+  trace: string,
+  states: DrawnRun["states"],
+  impl: string,
+  range: TimeRange,
+): string {
   const { events } = Trace.parse(trace);
   const endUs = events[events.length - 1].atUs;
-  if ((between.fromUs ?? -1) >= endUs)
-    throw new UsageError(`The run ends at ${secondsOf(endUs)}. Use an earlier time for --from.`);
-  const { svg, cutAtUs } = svgOfRun({ runReport: explain({ shown, trace }), events, states, impl }, between);
+  if ((range.fromUs ?? -1) >= endUs)
+    throw new UsageError(`The run ends at ${formatSeconds(endUs)}. Use an earlier time for --from.`);
+  const { svg, cutAtUs } = renderRunSvg({ runReport: explain({ shown, trace }), events, states, impl }, range);
   if (cutAtUs !== undefined) {
-    sayAside(
-      line`The animation is limited to one minute, so it ends at ${secondsOf(cutAtUs)}. Use --from for a later part.`,
+    sayToStderr(
+      line`The animation is limited to one minute, so it ends at ${formatSeconds(cutAtUs)}. Use --from for a later part.`,
     );
   }
   return svg;
@@ -98,35 +104,35 @@ function svgText(shown: RunOutcome, trace: string, states: DrawnRun["states"], i
 function layoutFor(out: string | undefined, topics: ReadonlySet<Topic>): LogLayout {
   if (out !== undefined) return { topics };
   const width = process.stdout.isTTY ? process.stdout.columns : undefined;
-  return { topics, width, paint: topicPaint(isColoured(process.stdout, process.env)) };
+  return { topics, width, paint: createTopicPainter(isColoured(process.stdout, process.env)) };
 }
 
 function formatTrace(format: ExportFormat, jsonl: string, { token, violation }: RunOutcome, layout: LogLayout): string {
   if (format === "jsonl") return jsonl;
   const { events } = Trace.parse(jsonl);
-  if (format === "perfetto") return `${JSON.stringify(perfettoOf(events, token, violation))}\n`;
+  if (format === "perfetto") return `${JSON.stringify(buildPerfettoFile(events, token, violation))}\n`;
   const broken = violation === undefined ? [] : [violation.title, violation.what];
-  return logText(events, [shortToken(token), ...broken], layout);
+  return renderLog(events, [shortToken(token), ...broken], layout);
 }
 
 /** Runs `raftlab export TOKEN --to …` and returns the exit code. Standard output gets only the exported data. */
 export async function exportRun(token: string, options: ExportOptions): Promise<number> {
   const format = chooseFormat(options.to);
   const topics = chooseTopics(format, options);
-  const between = chooseInstants(format, options);
+  const range = chooseTimeRange(format, options);
   if (format === "test") return exportTest(token, options);
-  const suite = isLiveRecord(token) ? suiteOfRecord(token, options.impl) : await simulatedRun(token, options);
+  const suite = isLiveRecord(token) ? loadRecordAsSuite(token, options.impl) : await simulatedRun(token, options);
   options.compareWithGrade?.(suite.scenarios);
   const { shown, trace, states } = suite.scenarios[0] ?? {};
   if (shown === undefined || trace === undefined) return reportNoTrace(suite);
   const text =
     format === "svg"
-      ? svgText(shown, trace, states, suite.impl, between)
+      ? renderSvg(shown, trace, states, suite.impl, range)
       : formatTrace(format, trace, shown, layoutFor(options.out, topics));
   // On a terminal, escape control characters the way JSON would.
   if (options.out === undefined) printData(process.stdout.isTTY && format !== "log" ? shownLines(text) : text);
   else {
-    writeAsked(options.out, text);
+    writeRequestedFile(options.out, text);
     const what = format === "svg" ? line`Animation` : line`${shown.stats.events} events`;
     say(line`${what} written to ${shownLine(options.out)}.`);
   }
@@ -136,7 +142,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
 function simulatedRun(token: string, options: ExportOptions): Promise<SuiteResult> {
   const chosen = chooseRepeatableRun(token);
   const impl = submissionFolder(options, chosen.run.protocol);
-  return runAgain(chosen, impl, options.to === "svg" ? "all" : undefined);
+  return rerunInChild(chosen, impl, options.to === "svg" ? "all" : undefined);
 }
 
 /** Reports why there is no trace: the submission doesn't compile, the run never finished, or it was interrupted. */

@@ -6,16 +6,16 @@ import { cpuMs } from "../../../base/platform/cpu-clock";
 import { line, type Shown } from "../../../base/text/shown";
 import type { RunName } from "../../../course/run-name";
 import { shortToken } from "../../../report/run-commands";
-import { progressOn } from "../../../report/terminal/progress";
+import { createProgress } from "../../../report/terminal/progress";
 import type { Runner } from "../../../run/runner";
 import { SearchBudget } from "../../../run/search-loop/budget";
-import { shrinkBudget, shrinkRun, WORK_A_SECOND, type Shrunk } from "../../../search/shrink/counterexample";
-import { sayAside } from "../../say";
+import { shrinkBudget, shrinkRun, WORK_PER_SECOND, type ShrinkResult } from "../../../search/shrink/counterexample";
+import { sayToStderr } from "../../say";
 
 /** After Ctrl-C, the smallest list so far is still confirmed and explained. That may take this long. */
 export const FINISH_MS = 60_000;
 
-export interface Searched extends Shrunk {
+export interface CounterexampleSearch extends ShrinkResult {
   cpuMs: number;
   isInterrupted: boolean;
 }
@@ -29,18 +29,23 @@ export async function findCounterexample(
   run: Runner["run"],
   seconds: number,
   signal: AbortSignal,
-): Promise<Searched> {
-  const bar = progressOn(process.stderr, "seconds of the budget");
-  const work = shrinkBudget(seconds * WORK_A_SECOND);
+): Promise<CounterexampleSearch> {
+  const bar = createProgress(process.stderr, "seconds of the budget");
+  const work = shrinkBudget(seconds * WORK_PER_SECOND);
   const time = SearchBudget.ofCpuTime(Infinity, cpuMs);
-  const progress = (): void => bar.update(Math.round(work.spent / WORK_A_SECOND), seconds);
+  const progress = (): void => bar.update(Math.round(work.spent / WORK_PER_SECOND), seconds);
   const shrunk = await shrinkRun(name, { run, budgets: [work, time], progress, signal }).finally(() => bar.clear());
   if (shrunk.counterexample?.isPublic === false)
-    sayAside(line`This counterexample reveals its seed. Don't share it if that seed is secret.`);
+    sayToStderr(line`This counterexample reveals its seed. Don't share it if that seed is secret.`);
   return { ...shrunk, cpuMs: time.spent, isInterrupted: signal.aborted };
 }
 
-export function whyNoCounterexample({ original: { outcome }, whyNone, isComplete, isInterrupted }: Searched): Shown {
+export function whyNoCounterexample({
+  original: { outcome },
+  whyNone,
+  isComplete,
+  isInterrupted,
+}: CounterexampleSearch): Shown {
   const { verdict } = outcome;
   const token = shortToken(outcome.token);
   if (verdict === "pass") return line`${token} passes with this submission, so there is nothing to shrink.`;

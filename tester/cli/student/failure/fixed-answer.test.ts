@@ -1,9 +1,9 @@
 import { FAILED, outcomeWith, VIOLATION } from "../../../run/result.fixture";
 import type { FixFinding } from "../../../search/fixed/fix-check";
-import { answerText, whyNoAnswer } from "./fixed-answer";
+import { renderAnswer, whyNoAnswer } from "./fixed-answer";
 
 const FOUND = { failed: FAILED, now: outcomeWith({ seed: 7 }), runs: 541 };
-const formatAnswer = (found: FixFinding): string => answerText(found, "starter", false, 80);
+const formatAnswer = (found: FixFinding): string => renderAnswer(found, "starter", false, 80);
 
 test("a `fixed` result says what was run", () => {
   const counterexample = { ...FAILED, edits: "y3.0.0" };
@@ -39,7 +39,7 @@ test("a run that now breaks a different law isn't reported as passing", () => {
 test("a different error under the same law isn't called another law", () => {
   const failed = { ...FAILED, violation: { ...VIOLATION, law: "submission" } };
   const now = { ...failed, violation: { ...failed.violation, what: "S0 threw Error: no snapshot." } };
-  expect(answerText({ ...FOUND, failed, answer: "broken elsewhere", now, shows: now }, "starter", false)).toContain(
+  expect(renderAnswer({ ...FOUND, failed, answer: "broken elsewhere", now, shows: now }, "starter", false)).toContain(
     "7 fails with another error now: S0 threw Error: no snapshot. No run had the original error, but",
   );
   expect(formatAnswer({ ...FOUND, failed, answer: "masked", now, shows: failed })).toContain(
@@ -49,6 +49,6 @@ test("a different error under the same law isn't called another law", () => {
 
 test("an edit isn't called useless because the run breaks the same law", () => {
   const found = { ...FOUND, answer: "unchanged", shows: FAILED } as const;
-  expect(answerText(found, "starter", false)).toMatch(/^Still failing\.[^]*Several mistakes can break one law/);
-  expect(answerText(found, "starter", true)).not.toContain("Several mistakes");
+  expect(renderAnswer(found, "starter", false)).toMatch(/^Still failing\.[^]*Several mistakes can break one law/);
+  expect(renderAnswer(found, "starter", true)).not.toContain("Several mistakes");
 });

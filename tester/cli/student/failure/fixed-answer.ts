@@ -4,7 +4,7 @@
  */
 import { counted } from "../../../base/text/counted";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
-import { stepListIn } from "../../../engine/trace/edit";
+import { findStepList } from "../../../engine/trace/edit";
 import type { Doubt } from "../../../search/fixed/doubt";
 import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
 import { REPEATS_RULE } from "../../../report/harm-note";
@@ -16,12 +16,12 @@ import { isHarmless, type RunOutcome } from "../../../run/outcome";
 
 /** Names a run at the start of a sentence. A counterexample's token is too long for that. */
 export function subjectOf({ token, edits }: Pick<RunOutcome, "token" | "edits">): Shown {
-  return stepListIn(edits) === undefined ? shownLine(token) : line`The counterexample`;
+  return findStepList(edits) === undefined ? shownLine(token) : line`The counterexample`;
 }
 
 /** Names a run that fails, after a clause about the original one. */
-function otherRun(run: RunOutcome, failed: RunOutcome): Shown {
-  if (stepListIn(run.edits) === undefined) return shownLine(run.token);
+function nameOtherRun(run: RunOutcome, failed: RunOutcome): Shown {
+  if (findStepList(run.edits) === undefined) return shownLine(run.token);
   return run.edits === failed.edits ? line`with seed ${run.seed} it` : line`its counterexample`;
 }
 
@@ -32,7 +32,7 @@ const DOUBTS: Readonly<Record<Doubt, Shown>> = {
 };
 
 function doubtText(run: RunOutcome, doubt: Doubt, now?: RunOutcome): Shown {
-  const also = doubt === "none found" || stepListIn(run.edits) !== undefined ? "" : "its counterexample and ";
+  const also = doubt === "none found" || findStepList(run.edits) !== undefined ? "" : "its counterexample and ";
   const passes = now && isHarmless(now) ? "only gives a warning now. Your code passes" : "passes now, and so do";
   return paragraph([
     line`Nothing fails, but the tester can't tell whether the bug is fixed.`,
@@ -41,7 +41,7 @@ function doubtText(run: RunOutcome, doubt: Doubt, now?: RunOutcome): Shown {
   ]);
 }
 
-export function otherStallsText(token: string): Shown {
+export function describeMissedStalls(token: string): Shown {
   return line`No result: ${shownLine(token)} lists delays that didn't happen, so this isn't the run that failed. Your code has changed, or the token is from an older tester. Run the test again.`;
 }
 
@@ -50,7 +50,7 @@ export function whyNoAnswer({ run, now, why }: NoAnswer): Shown {
   if (why === "steps skipped" || why === "by luck" || why === "none found") return doubtText(run, why, now);
   const token = subjectOf(run);
   const reason = shownLine(run.reason ?? "");
-  if (why === "other stalls") return otherStallsText(run.token);
+  if (why === "other stalls") return describeMissedStalls(run.token);
   if (why === "passed before" && run.verdict === "unknown")
     return line`${token} has no verdict with the old code. ${reason}`;
   if (why === "passed before") return line`${token} also passes with the old code, so there is nothing to compare.`;
@@ -60,10 +60,10 @@ export function whyNoAnswer({ run, now, why }: NoAnswer): Shown {
   return line`No result: ${token} has no verdict with the new code. ${reason}`;
 }
 
-export function answerText(found: FixFinding, impl: string, isSameCode: boolean, width = Infinity): Shown {
+export function renderAnswer(found: FixFinding, impl: string, isSameCode: boolean, width = Infinity): Shown {
   const { answer, shows, isSameCause } = found;
-  const head = answer === "masked" && !isSameCause ? line`Still failing.` : line`${HEAD[answer]}`;
-  const lines = [head, wrapHanging(line`  ${sentenceFor(found)}`, width, 2)];
+  const head = answer === "masked" && !isSameCause ? line`Still failing.` : line`${HEADINGS[answer]}`;
+  const lines = [head, wrapHanging(line`  ${explainAnswer(found)}`, width, 2)];
   if (isSameCode) lines.push(line`  The code is the same as when it failed.`);
   else if (answer === "unchanged")
     lines.push(line`  Several mistakes can break one law, so see what the replay says now.`);
@@ -72,7 +72,7 @@ export function answerText(found: FixFinding, impl: string, isSameCode: boolean,
   return paragraph(lines);
 }
 
-const HEAD = {
+const HEADINGS = {
   fixed: "Fixed.",
   masked: "Masked, not fixed.",
   unchanged: "Still failing.",
@@ -81,7 +81,7 @@ const HEAD = {
 } as const;
 
 /** Describes a failure that isn't the original one. */
-function otherFailure(run: RunOutcome, failed: RunOutcome): Record<"how" | "difference", Shown> {
+function describeOtherFailure(run: RunOutcome, failed: RunOutcome): Record<"how" | "difference", Shown> {
   if (run.violation?.law !== failed.violation?.law)
     return { how: line`breaks another law`, difference: line`${titleIn(run)}. No run had the original failure` };
   if (isOwnError(run)) {
@@ -91,24 +91,24 @@ function otherFailure(run: RunOutcome, failed: RunOutcome): Record<"how" | "diff
   return { how: line`fails for another reason`, difference: line`${titleIn(run)}. No run showed the original mistake` };
 }
 
-function sentenceFor({ answer, failed, now, shows, isSameCause, runs, counterexample }: FixFinding): Shown {
+function explainAnswer({ answer, failed, now, shows, isSameCause, runs, counterexample }: FixFinding): Shown {
   const token = subjectOf(failed);
   const isPassing = now.verdict === "pass" || now.edits !== failed.edits;
-  const how = isHarmless(now) ? line`only gives a warning` : otherFailure(now, failed).how;
+  const how = isHarmless(now) ? line`only gives a warning` : describeOtherFailure(now, failed).how;
   const state = isPassing ? line`${token} passes now` : line`${token} ${how} now`;
   switch (answer) {
     case "unchanged":
       return line`${token} still breaks the same law: ${titleIn(failed)}.`;
     case "masked": {
-      const other = otherRun(shows!, failed);
+      const other = nameOtherRun(shows!, failed);
       const law = titleIn(shows!);
       return isSameCause
         ? line`${state}, but ${other} has the same mistake, and breaks the same law: ${law}.`
         : line`${state}, but ${other} breaks a law: ${law}. The tester can't tell whether this is the same bug or another.`;
     }
     case "broken elsewhere": {
-      const { how, difference } = otherFailure(shows!, failed);
-      const other = shows === now && !isPassing ? state : line`${state}, but ${otherRun(shows!, failed)} ${how}`;
+      const { how, difference } = describeOtherFailure(shows!, failed);
+      const other = shows === now && !isPassing ? state : line`${state}, but ${nameOtherRun(shows!, failed)} ${how}`;
       return line`${other}: ${difference}, but the new failure may hide the old one. Fix this failure next.`;
     }
     case "warning":

@@ -5,25 +5,25 @@
 import { checkEdit, type FixPlan } from "../../../search/fixed/with-programs";
 import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
 import type { Program } from "../../../engine/runtime/program";
-import { problemsText } from "../../../report/problems";
-import { progressOn } from "../../../report/terminal/progress";
+import { renderProblems } from "../../../report/problems";
+import { createProgress } from "../../../report/terminal/progress";
 import { chooseJobs } from "../../../run/jobs";
 import { EXIT, isHarmless } from "../../../run/outcome";
 import { gate } from "../../../run/gate/gate";
 import { parseToken, tokenOf } from "../../../course/token";
 import { chooseRun } from "../../choose";
 import { interruptSignal } from "../../interrupt";
-import { answerText, whyNoAnswer } from "./fixed-answer";
-import { chooseFailure, keepLastShown, type FailureAsked } from "./last-shown";
-import { failuresFolder, keepFailure, keptFailure } from "../../kept-failure";
-import { keepRun } from "../../student-suite/kept-tokens";
+import { renderAnswer, whyNoAnswer } from "./fixed-answer";
+import { chooseFailure, saveLastShown, type FailureCommandOptions } from "./last-shown";
+import { failuresFolder, saveFailure, loadSavedFailure } from "../../kept-failure";
+import { saveRun } from "../../student-suite/kept-tokens";
 import { writeJson } from "../../output";
 import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import { submissionFolder } from "../../submission";
-import { keepToken } from "../../failure-files";
+import { saveLongToken } from "../../failure-files";
 
 /** The raw command-line options of `raftlab fixed`. */
-interface FixedOptions extends FailureAsked {
+interface FixedOptions extends FailureCommandOptions {
   jobs?: string;
   json?: string;
 }
@@ -35,23 +35,23 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   const token = tokenOf(run);
   const impl = submissionFolder({ ...options, impl: failure.impl }, run.protocol);
   const jobs = chooseJobs(options.jobs);
-  const kept = keptFailure(impl, token);
+  const saved = loadSavedFailure(impl, token);
   const width = widthOfOutput();
   const gated = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
   if ("problems" in gated) {
-    say(problemsText(gated.problems, impl, paintOfOutput(), width));
+    say(renderProblems(gated.problems, impl, paintOfOutput(), width));
     return EXIT.fail;
   }
   const { program } = gated;
-  const found = await checkWithProgress(kept?.program, program, {
+  const found = await checkWithProgress(saved?.program, program, {
     failed: run,
-    smaller: kept?.smaller === undefined ? undefined : parseToken(kept.smaller),
+    smaller: saved?.smaller === undefined ? undefined : parseToken(saved.smaller),
     seeds: { kind: "tier", tier: "grade" },
     jobs,
     signal: interruptSignal(),
-    foundCounterexample: (smaller, original) => {
-      keepFailure(impl, { verdict: "fail", shown: { token }, smaller: { token: smaller } }, kept?.program);
-      if (!isHarmless(original)) keepRun(impl, smaller);
+    onCounterexample: (smaller, original) => {
+      saveFailure(impl, { verdict: "fail", shown: { token }, smaller: { token: smaller } }, saved?.program);
+      if (!isHarmless(original)) saveRun(impl, smaller);
     },
   });
   if (found.answer === undefined) {
@@ -59,15 +59,15 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     return found.run?.verdict === "not-started" ? EXIT["not-started"] : EXIT.unknown;
   }
   if (found.shows !== undefined) {
-    keepToken(found.shows.token, failuresFolder());
+    saveLongToken(found.shows.token, failuresFolder());
     // The run that still fails is the next one to fix. An unchanged failure keeps its saved code, and its smaller run.
-    if (kept === undefined || found.answer !== "unchanged")
-      keepFailure(impl, { verdict: "fail", shown: found.shows }, program);
-    keepRun(impl, found.shows.token);
-    keepLastShown({ token: found.shows.token, impl });
+    if (saved === undefined || found.answer !== "unchanged")
+      saveFailure(impl, { verdict: "fail", shown: found.shows }, program);
+    saveRun(impl, found.shows.token);
+    saveLastShown({ token: found.shows.token, impl });
   }
-  say(answerText(found, impl, kept?.program.hash === program.hash, width));
-  writeJson(options.json, jsonOf(found));
+  say(renderAnswer(found, impl, saved?.program.hash === program.hash, width));
+  writeJson(options.json, toJson(found));
   return found.shows === undefined ? EXIT.pass : EXIT.fail;
 }
 
@@ -76,8 +76,8 @@ async function checkWithProgress(
   after: Program,
   plan: FixPlan,
 ): Promise<FixFinding | NoAnswer> {
-  const search = progressOn(process.stderr, "(shrinking)");
-  const runs = progressOn(process.stderr);
+  const search = createProgress(process.stderr, "(shrinking)");
+  const runs = createProgress(process.stderr);
   try {
     return await checkEdit(before, after, {
       ...plan,
@@ -97,7 +97,7 @@ async function checkWithProgress(
  * Builds the `--json` output. `runsBefore` is always 1: it counts only the failed run. `failedBefore` is
  * 0 if that run was never seen to fail.
  */
-function jsonOf({ answer, failed, shows, warned, runs }: FixFinding): unknown {
+function toJson({ answer, failed, shows, warned, runs }: FixFinding): unknown {
   return {
     format: "raftlab/fixed/1",
     token: failed.token,

@@ -11,10 +11,10 @@ import { RULES as PAXOS_RULES } from "../../../explain/px/rule";
 import { RULES } from "../../../explain/raft/rule";
 import { runReportOf } from "../../../explain/run-report";
 import { FAILED } from "../../../run/result.fixture";
-import { numberedHint, readmeHint } from "../../../report/readme-hint";
+import { extractNumberedHint, findReadmeHint } from "../../../report/readme-hint";
 import { fieldsOf } from "./hinted-fields";
-import { hintsFor } from "./hints";
-import { chooseFailure, keepLastShown, lastShown } from "./last-shown";
+import { computeHints } from "./hints";
+import { chooseFailure, saveLastShown, loadLastShown } from "./last-shown";
 import { HINTS_FILE, takeHint } from "./taken-hints";
 
 const folder = mkdtempSync(join(tmpdir(), "hints-"));
@@ -25,7 +25,7 @@ const MEMBERS = FORGETFUL.replaceAll("this.term", "this.currentTerm");
 test("a hint lists the changes that ran before the mistake, and doesn't name a field that the report shows", async () => {
   const members = MEMBERS.replace("< 0) return", "< 0) this.currentTerm = 7").replace("currentTerm = 1", "raise()");
   const result = await inspectLines(`${members}\nraise() {\n  this.currentTerm = 1;\n}`);
-  const { rule, hints } = hintsFor(result)!;
+  const { rule, hints } = computeHints(result)!;
   expect(rule).toBe("terms-only-grow");
   expect(hints).toHaveLength(1);
   expect(hints[0].slice(1)).toEqual([
@@ -35,11 +35,11 @@ test("a hint lists the changes that ran before the mistake, and doesn't name a f
     "      this.currentTerm = 0;",
   ]);
   const substitute = { ...result, code: { ...result.code, texts: {} } };
-  expect(hintsFor(substitute)!.hints.join()).not.toContain("raft.ts");
+  expect(computeHints(substitute)!.hints.join()).not.toContain("raft.ts");
 });
 
 test("there is no hint if the report's frame already shows every change", async () => {
-  expect(hintsFor(await inspectLines(MEMBERS))!.hints).toEqual([]);
+  expect(computeHints(await inspectLines(MEMBERS))!.hints).toEqual([]);
 });
 
 test("a README's hint is offered for a broken rule, but not for a mere observation", () => {
@@ -49,7 +49,7 @@ test("a README's hint is offered for a broken rule, but not for a mere observati
   const hintsWith = (broken: Broken[], readAgain = "labs/2a/README.md"): Shown[] => {
     const facts = [{ kind: "votes", text: "" }];
     const runReport = runReportOf({ ...FAILED }, { broken, facts, story: [], waiting: [], hidden: [], readAgain });
-    return hintsFor({ runReport, trace: trace.jsonl() })!.hints.flat();
+    return computeHints({ runReport, trace: trace.jsonl() })!.hints.flat();
   };
   expect(hintsWith([rule])[0]).toMatch(/ \(labs\/2a\/README.md, hint \d+\)$/);
   expect(hintsWith([])).toEqual([]);
@@ -63,7 +63,7 @@ test.each([
   ["one-vote-a-term", "votedFor"],
   ["previous-entry-checked", "What must a follower check"],
   ["vote-for-up-to-date-logs", "§5.4.1"],
-])("the hint for %s is about that rule", (rule, words) => expect(readmeHint(rule, "raft")).toContain(words));
+])("the hint for %s is about that rule", (rule, words) => expect(findReadmeHint(rule, "raft")).toContain(words));
 
 test("a hint names only the field that wasn't saved, and no field of Raft in another protocol", () => {
   const rule = "saved-before-answered";
@@ -74,7 +74,7 @@ test("a hint names only the field that wasn't saved, and no field of Raft in ano
 
 test("a README's hint is quoted whole, on one line", () => {
   const readme = "## Steps\n\n2. No.\n\n## Hints\n\n1. One.\n2. See\n   [the table](a.md).\n3. Three.\n";
-  expect([2, 4].map((number) => numberedHint(readme, number))).toEqual(["See the table.", undefined]);
+  expect([2, 4].map((number) => extractNumberedHint(readme, number))).toEqual(["See the table.", undefined]);
 });
 
 test("an exception proves no rule, so it gets no list of fields", async () => {
@@ -83,11 +83,11 @@ test("an exception proves no rule, so it gets no list of fields", async () => {
     `${members.replace("currentTerm = 1", "raise()")}\nraise() {\n  this.currentTerm = 1;\n}`,
   );
   expect(result.runReport!.run.violation!.law).toBe("submission");
-  expect(hintsFor(result)!.hints).toEqual([]);
+  expect(computeHints(result)!.hints).toEqual([]);
 });
 
 test("there is no hint without a diagnosis", () => {
-  expect(hintsFor(withRunReport({ shown: FAILED, trace: undefined }))).toBeUndefined();
+  expect(computeHints(withRunReport({ shown: FAILED, trace: undefined }))).toBeUndefined();
 });
 
 test("a file tracks how many hints each failure has used, up to the last hint", () => {
@@ -108,15 +108,15 @@ test("a file tracks how many hints each failure has used, up to the last hint", 
 });
 
 test("the last failure shown is remembered with its folder", () => {
-  expect(() => lastShown(folder)).toThrow("There is no recent failure.");
+  expect(() => loadLastShown(folder)).toThrow("There is no recent failure.");
   const failure = { token: "vr-1/x/1+a7.2-0", impl: "starter/vr" };
-  keepLastShown(failure, folder);
-  expect(lastShown(folder)).toEqual(failure);
+  saveLastShown(failure, folder);
+  expect(loadLastShown(folder)).toEqual(failure);
 });
 
 test("without a token, a command takes the last failure shown, and its folder unless another is given", () => {
   const project = join(folder, "project");
-  keepLastShown({ token: "2a/x/1", impl: "mine" }, project);
+  saveLastShown({ token: "2a/x/1", impl: "mine" }, project);
   expect(chooseFailure("", undefined, project)).toEqual({ token: "2a/x/1", impl: "mine" });
   expect(chooseFailure("", "starter", project)).toEqual({ token: "2a/x/1", impl: "starter" });
   expect(chooseFailure(undefined, "other", project)).toEqual({ token: "2a/x/1", impl: "other" });
@@ -127,5 +127,5 @@ test("no hint names a field that the program doesn't have", async () => {
   const result = await inspectLines(FORGETFUL);
   const rule = "applied-once-in-order";
   Object.assign(result.runReport!.diagnosis!.broken[0], { rule, ...RULES[rule] });
-  expect(hintsFor(result)!.hints.join()).not.toContain("changes: lastApplied");
+  expect(computeHints(result)!.hints.join()).not.toContain("changes: lastApplied");
 });

@@ -1,16 +1,16 @@
 /** Works out the hints for a failure. Each one says something that the failure's report doesn't. */
-import { joined, line, shownLine, type Shown } from "../../../base/text/shown";
-import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
+import { joinShown, line, shownLine, type Shown } from "../../../base/text/shown";
+import { nameOf, formatSeconds, type TraceEvent } from "../../../engine/trace/event";
 import { changedField, pathOf } from "../../../explain/replay/names";
 import { RunLines, type RanLine } from "../../../explain/replay/lines-that-ran";
 import { findCode } from "../../../explain/locate/find-code";
 import { traceOf } from "../../../explain/parsed-trace";
 import type { ExplainedResult } from "../../../explain/explain";
-import { codeContextOf, type CodeContext } from "../../../report/code-context";
-import { failureText } from "../../../report/failure";
-import { paintFor } from "../../../report/terminal/paint";
+import { buildCodeContext, type CodeContext } from "../../../report/code-context";
+import { renderFailure } from "../../../report/failure";
+import { createPaint } from "../../../report/terminal/paint";
 import { protocolIn } from "../../../protocols/protocols";
-import { readmeHint } from "../../../report/readme-hint";
+import { findReadmeHint } from "../../../report/readme-hint";
 import { fieldsOf } from "./hinted-fields";
 
 type HintInputs = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
@@ -37,20 +37,20 @@ interface HintSubject {
 const CHANGES_MAX = 6;
 
 /** Returns undefined if the run has no diagnosis. */
-export function hintsFor(result: HintInputs): Hints | undefined {
+export function computeHints(result: HintInputs): Hints | undefined {
   const { failure, diagnosis } = result.runReport ?? {};
   if (failure === undefined || diagnosis === undefined) return undefined;
   const { law, n } = result.runReport!.run.violation!;
   const { rule, n: event } = failure.origin?.isCertain ? diagnosis.broken[0] : { rule: law, n };
-  return { rule, event, hints: [...eachHint(result)] };
+  return { rule, event, hints: [...generateHints(result)] };
 }
 
 export function hasHint(result: HintInputs): boolean {
-  return eachHint(result).next().done !== true;
+  return generateHints(result).next().done !== true;
 }
 
 /** Yields the hints, vaguest first. The later ones take longer to work out. */
-function* eachHint(result: HintInputs): Generator<Shown[]> {
+function* generateHints(result: HintInputs): Generator<Shown[]> {
   const { runReport, trace } = result;
   if (runReport?.diagnosis === undefined || trace === undefined) return;
   // If the report marks a line at which a server is waiting, it already shows what holds the server up, and hints about
@@ -61,28 +61,28 @@ function* eachHint(result: HintInputs): Generator<Shown[]> {
   // A README's hint points to one specific mistake, so it needs an event that shows that mistake. A mere observation
   // could have many causes.
   const isSupported = failure?.origin !== undefined && diagnosis.readAgain !== "";
-  const question = isSupported ? readmeHint(diagnosis.broken[0].rule, protocolIn(events).name) : undefined;
-  if (question !== undefined) yield [question];
+  const readmeText = isSupported ? findReadmeHint(diagnosis.broken[0].rule, protocolIn(events).name) : undefined;
+  if (readmeText !== undefined) yield [readmeText];
   // Without a proven rule, any choice of fields would be a guess.
   const [broken] = diagnosis.broken;
   const fields = failure?.origin?.isCertain ? fieldsOf(broken) : [];
-  if (fields.length > 0 && usesNames(result, fields))
-    yield* fieldHints(result, { fields, server: broken.servers[0], n: broken.n }, codeContextOf(result));
+  if (fields.length > 0 && usesPaperNames(result, fields))
+    yield* fieldHints(result, { fields, server: broken.servers[0], n: broken.n }, buildCodeContext(result));
 }
 
 /** If the student's fields have other names than the paper's, a list of them would be wrong or incomplete. */
-function usesNames({ code }: HintInputs, fields: readonly string[]): boolean {
+function usesPaperNames({ code }: HintInputs, fields: readonly string[]): boolean {
   const names = new Set(code?.probes?.flatMap((probe) => pathOf(probe)).map((name) => name.toLowerCase()));
   return fields.every((field) => names.has(field.toLowerCase()));
 }
 
 function* fieldHints(result: HintInputs, subject: HintSubject, codeContext: CodeContext): Generator<Shown[]> {
   const { fields, n } = subject;
-  const report = failureText(result.runReport!, { impl: "", paint: paintFor(false), codeContext });
-  const names = joined(fields.map(shownLine), ", ");
+  const report = renderFailure(result.runReport!, { impl: "", paint: createPaint(false), codeContext });
+  const names = joinShown(fields.map(shownLine), ", ");
   if (!fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
     yield [line`Find every place in your code that reads or changes: ${names}.`];
-  const changes = lastChanges(result, subject);
+  const changes = findLastChanges(result, subject);
   const isFramed = (each: FieldChange): boolean =>
     each.file === codeContext.site?.file && report.includes(` ${each.line} | `);
   if (changes.every(isFramed)) return;
@@ -92,7 +92,7 @@ function* fieldHints(result: HintInputs, subject: HintSubject, codeContext: Code
 }
 
 /** Returns the latest changes of the subject's fields, oldest turn first. */
-function lastChanges(
+function findLastChanges(
   { runReport, trace, states, code }: HintInputs,
   { fields, server, n }: HintSubject,
 ): FieldChange[] {
@@ -113,5 +113,5 @@ function lastChanges(
 
 function changeLines({ file, line: number, text, within, n, atUs }: FieldChange): Shown[] {
   const place = `${file}:${number}${within.name === undefined ? "" : `, in ${within.name}`}`;
-  return [line`  ${secondsOf(atUs)}, event ${n}: ${shownLine(place)}`, line`      ${shownLine(text.trim())}`];
+  return [line`  ${formatSeconds(atUs)}, event ${n}: ${shownLine(place)}`, line`      ${shownLine(text.trim())}`];
 }

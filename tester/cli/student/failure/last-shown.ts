@@ -1,18 +1,18 @@
 /** Remembers the failure that the student saw last, so that the commands about a failure need no token. */
 import { join, relative, resolve } from "node:path";
 import { BUILT } from "../../../base/outputs";
-import { parsedJson } from "../../../base/text/json";
+import { tryParseJson } from "../../../base/text/json";
 import { projectRoot } from "../../../base/kit-root";
 import { readTextOrEmpty } from "../../../base/read-text";
-import { unlessRefused } from "../../../base/machine-error";
+import { ignoreMachineErrors } from "../../../base/machine-error";
 import { UsageError } from "../../../base/usage-error";
 import { writeWholeFile } from "../../../base/whole-file";
 import { parseToken } from "../../../course/token";
 import { DEFAULT_IMPL } from "../../../report/run-commands";
-import type { SubmissionAsked } from "../../submission";
+import type { SubmissionOptions } from "../../submission";
 
 /** The options of a command whose default submission is that of the last failure. */
-export type FailureAsked = Omit<SubmissionAsked, "impl"> & { impl?: string | undefined };
+export type FailureCommandOptions = Omit<SubmissionOptions, "impl"> & { impl?: string | undefined };
 
 interface ShownFailure {
   token: string;
@@ -25,9 +25,9 @@ const FILE = `${BUILT}/cache/last-shown.json`;
  * Saves the failure that was just shown. It ignores write errors, and skips a live run, whose token is the path of a
  * recording.
  */
-export function keepLastShown({ token, impl }: ShownFailure, project = projectRoot()): void {
+export function saveLastShown({ token, impl }: ShownFailure, project = projectRoot()): void {
   if (parseToken(token) === undefined) return;
-  unlessRefused(() => writeWholeFile(join(project, FILE), JSON.stringify({ token, impl: resolve(impl) })));
+  ignoreMachineErrors(() => writeWholeFile(join(project, FILE), JSON.stringify({ token, impl: resolve(impl) })));
 }
 
 /**
@@ -35,13 +35,13 @@ export function keepLastShown({ token, impl }: ShownFailure, project = projectRo
  *
  * @throws UsageError if no failure is remembered
  */
-export function lastShown(project = projectRoot()): ShownFailure {
-  const kept = parsedJson(readTextOrEmpty(project, FILE));
-  const { token, impl } = (kept ?? {}) as Partial<ShownFailure>;
+export function loadLastShown(project = projectRoot()): ShownFailure {
+  const saved = tryParseJson(readTextOrEmpty(project, FILE));
+  const { token, impl } = (saved ?? {}) as Partial<ShownFailure>;
   if (typeof token !== "string" || typeof impl !== "string")
     throw new UsageError("There is no recent failure. Run the tests first, or add the token of a failure.");
-  const near = relative(process.cwd(), impl).replaceAll("\\", "/") || ".";
-  return { token, impl: near.startsWith("..") ? impl : near };
+  const relativePath = relative(process.cwd(), impl).replaceAll("\\", "/") || ".";
+  return { token, impl: relativePath.startsWith("..") ? impl : relativePath };
 }
 
 /**
@@ -54,6 +54,6 @@ export function chooseFailure(
   project = projectRoot(),
 ): ShownFailure {
   if (token) return { token, impl: impl ?? DEFAULT_IMPL };
-  const last = lastShown(project);
+  const last = loadLastShown(project);
   return { ...last, impl: impl ?? last.impl };
 }

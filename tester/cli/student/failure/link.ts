@@ -2,11 +2,11 @@
 import { currentCourse } from "../../../course/course";
 import { tokenOf } from "../../../course/token";
 import { collectSubmission } from "../../../grade/candidate/submission";
-import { fragmentOf } from "../../../playground/link";
+import { encodeFragment } from "../../../playground/link";
 import { EXIT } from "../../../run/outcome";
 import { chooseRepeatableRun } from "../../choose";
 import { printData } from "../../say";
-import { submissionFolder, type SubmissionAsked } from "../../submission";
+import { submissionFolder, type SubmissionOptions } from "../../submission";
 import { UsageError } from "../../../base/usage-error";
 
 /**
@@ -14,7 +14,7 @@ import { UsageError } from "../../../base/usage-error";
  */
 const ADDRESS_MAX = 32_768;
 
-export interface LinkOptions extends SubmissionAsked {
+export interface LinkOptions extends SubmissionOptions {
   site?: string;
 }
 
@@ -29,11 +29,11 @@ export function link(token: string, options: LinkOptions): number {
     throw new UsageError(
       `The playground can't replay ${token}: it runs lab ${run.lab} with ${scenario.labProtocol}, but this run uses ${run.protocol}.`,
     );
-  const site = siteIn(options.site ?? currentCourse().playground);
+  const site = parseSiteUrl(options.site ?? currentCourse().playground);
   const { files, problem } = collectSubmission(submissionFolder(options, run.protocol));
   if (problem !== undefined) throw new UsageError(problem);
   const texts = Object.fromEntries(files.map(({ name, text }) => [name, text]));
-  const address = `${site}${fragmentOf({ token: tokenOf(run), files: texts })}`;
+  const address = `${site}${encodeFragment({ token: tokenOf(run), files: texts })}`;
   if (address.length > ADDRESS_MAX)
     throw new UsageError(
       `The code is too long for a link: the URL would have ${address.length} characters, and the limit is ${ADDRESS_MAX}. Send the files and the token instead.`,
@@ -42,14 +42,14 @@ export function link(token: string, options: LinkOptions): number {
   return EXIT.pass;
 }
 
-function siteIn(asked: string): string {
-  if (asked === "")
+function parseSiteUrl(text: string): string {
+  if (text === "")
     throw new UsageError(
       "Your course has no playground yet. Give a playground's URL with --site, such as --site http://127.0.0.1:4174/.",
     );
-  if (!/^https?:/.test(asked) || !URL.canParse(asked))
-    throw new UsageError(`"${asked}" is not a valid URL. It must start with https:// or http://.`);
-  const address = new URL(asked);
+  if (!/^https?:/.test(text) || !URL.canParse(text))
+    throw new UsageError(`"${text}" is not a valid URL. It must start with https:// or http://.`);
+  const address = new URL(text);
   address.hash = "";
   return address.href;
 }

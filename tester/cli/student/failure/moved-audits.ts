@@ -13,27 +13,27 @@ import { gate } from "../../../run/gate/gate";
 import { withPool } from "../../../run/child/with-pool";
 import type { ChosenRun } from "../../choose";
 import { interruptSignal } from "../../interrupt";
-import { keptFailure } from "../../kept-failure";
-import { sayAside } from "../../say";
+import { loadSavedFailure } from "../../kept-failure";
+import { sayToStderr } from "../../say";
 
 /**
  * Returns the run that corresponds, with the code in `impl`, to a saved failure of an audit. Any other run stays the
  * same.
  */
-export async function followingPrints(chosen: ChosenRun, impl: string): Promise<ChosenRun> {
+export async function adjustAuditForPrints(chosen: ChosenRun, impl: string): Promise<ChosenRun> {
   const { run, scenario } = chosen;
-  const kept = parseEdits(run.edits).some(isAudit) ? keptFailure(impl, tokenOf(run)) : undefined;
-  if (kept === undefined) return chosen;
+  const saved = parseEdits(run.edits).some(isAudit) ? loadSavedFailure(impl, tokenOf(run)) : undefined;
+  if (saved === undefined) return chosen;
   const gated = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
-  if ("problems" in gated || gated.program.hash === kept.program.hash) return chosen;
+  if ("problems" in gated || gated.program.hash === saved.program.hash) return chosen;
   const plan = { jobs: 1, signal: interruptSignal() };
   const traceOf = async (program: Program, edits: string): Promise<string | undefined> =>
     (await withPool(program, plan, (execute) => execute({ ...run, edits, trace: "always" })))?.trace;
-  const before = await traceOf(kept.program, run.edits);
-  const edits = await renumberedAudits(run.edits, before, (each) => traceOf(gated.program, each));
+  const before = await traceOf(saved.program, run.edits);
+  const edits = await renumberAudits(run.edits, before, (each) => traceOf(gated.program, each));
   if (edits === printEdits(parseEdits(run.edits))) return chosen;
   const moved = { ...run, edits };
-  sayAside(line`tester: Your code's output has changed, so this run's token is ${shownLine(tokenOf(moved))}.`);
+  sayToStderr(line`tester: Your code's output has changed, so this run's token is ${shownLine(tokenOf(moved))}.`);
   return { ...chosen, run: moved };
 }
 
@@ -43,7 +43,7 @@ export async function followingPrints(chosen: ChosenRun, impl: string): Promise<
  *
  * @param trace the run of the original program
  */
-export async function renumberedAudits(
+export async function renumberAudits(
   edits: string,
   trace: string | undefined,
   traceWith: (edits: string) => Promise<string | undefined>,

@@ -2,35 +2,35 @@
  * `raftlab replay`: repeats the run that a token names, or a live cluster's recording. It prints the result, can write
  * the run's log, trace or timeline, and can pause a debugger at an event.
  */
-import { ofKind, parseEdits } from "../../../engine/trace/edit";
+import { filterEdits, parseEdits } from "../../../engine/trace/edit";
 import { traceOf } from "../../../explain/parsed-trace";
 import { withRunReport } from "../../../explain/explain";
-import { logText } from "../../../report/log";
-import { pageOfRun } from "../../../report/timeline/run-page";
-import { pageParts } from "../../../report/page-parts";
-import { runWarnings } from "../../../report/run-warnings";
+import { renderLog } from "../../../report/log";
+import { renderRunPage } from "../../../report/timeline/run-page";
+import { readPageParts } from "../../../report/page-parts";
+import { renderSuiteWarnings } from "../../../report/run-warnings";
 import { EXIT } from "../../../run/outcome";
 import { exitCodeOf } from "../../../run/verdict";
 import { kitIdentity, labHashes } from "../../../run/kit-identity";
 import type { SuiteResult } from "../../../run/result";
 import { line, paragraph, shown, shownLine } from "../../../base/text/shown";
-import { runAgain, runHere, seedsOf, type Rerun } from "../../rerun";
+import { rerunInChild, rerunInThisProcess, seedsOf, type Rerun } from "../../rerun";
 import { chooseRun, type ChosenRun } from "../../choose";
-import { differences, readExpected, type Identity } from "./expect";
-import { printRuns, writeAsked, writeResults } from "../../output";
+import { describeMismatches, readExpected, type Identity } from "./expect";
+import { printRuns, writeRequestedFile, writeResults } from "../../output";
 import { debugLive, isLiveRecord, replayLive } from "../../live/replay";
-import { paintOfOutput, print, say, sayAside, sayWrapped, widthOfOutput } from "../../say";
-import { breakpointChoice } from "./breakpoint-choice";
-import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../../submission";
-import { languageIn } from "../../../submission/sources";
-import { versionDifference } from "../../../submission/course-version";
+import { paintOfOutput, print, say, sayToStderr, sayWrapped, widthOfOutput } from "../../say";
+import { parseBreakpoint } from "./breakpoint-choice";
+import { submissionFolder, withSubmissionHash, type SubmissionOptions } from "../../submission";
+import { detectLanguage } from "../../../submission/sources";
+import { describeVersionMismatch } from "../../../submission/course-version";
 import { passesWithoutItsStalls } from "../../../search/fixed/missed-stalls";
-import { otherStallsText } from "./fixed-answer";
-import { followingPrints } from "./moved-audits";
-import { runWithVariables, variablesOf } from "./with-variables";
+import { describeMissedStalls } from "./fixed-answer";
+import { adjustAuditForPrints } from "./moved-audits";
+import { runWithVariables, parseVariables } from "./with-variables";
 
 /** The raw command-line options of `raftlab replay`. */
-interface ReplayOptions extends SubmissionAsked {
+interface ReplayOptions extends SubmissionOptions {
   trace?: string;
   log?: boolean;
   html?: string;
@@ -48,16 +48,16 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   const { run } = named;
   const impl = submissionFolder(options, run.protocol);
   // A replay that is compared with an earlier one must take its token literally.
-  const chosen = (options.grades ?? options.expect) === undefined ? await followingPrints(named, impl) : named;
+  const chosen = (options.grades ?? options.expect) === undefined ? await adjustAuditForPrints(named, impl) : named;
   const expected = readExpected(options.expect ?? [], token);
-  const choose = options.break === undefined ? undefined : breakpointChoice(options.break);
+  const choose = options.break === undefined ? undefined : parseBreakpoint(options.break);
   // --grades compares the version with that of the grading instead.
-  if (options.grades === undefined) await tellOtherVersion(impl);
-  const isHere = options.inProcess || choose !== undefined;
-  const ran = await (isHere ? runHere(chosen, impl, choose) : inChild(chosen, impl, options));
+  if (options.grades === undefined) await warnOfOtherVersion(impl);
+  const isInProcess = options.inProcess || choose !== undefined;
+  const ran = await (isInProcess ? rerunInThisProcess(chosen, impl, choose) : replayInChild(chosen, impl, options));
   const suite = withSubmissionHash(ran);
   const exitCode = printResult(suite, options);
-  for (const text of runWarnings(suite, impl, widthOfOutput())) say(line`\n${paintOfOutput().doubt(text)}`);
+  for (const text of renderSuiteWarnings(suite, impl, widthOfOutput())) say(line`\n${paintOfOutput().doubt(text)}`);
   writeRun(suite, options);
   printHashes(suite, expected, options.verbose ?? false);
   options.compareWithGrade?.(suite.scenarios);
@@ -66,7 +66,7 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
 }
 
 /** Unlike a walk's token, that of an audit doesn't say which version made it. */
-const OLD_AUDITS = shown(
+const OLD_AUDIT_TOKEN_NOTE = shown(
   "If this token comes from raftlab 0.5 or earlier, it named a different run. Replay it with the version that made it.",
 );
 
@@ -74,33 +74,34 @@ const OLD_AUDITS = shown(
 function printResult(suite: Rerun, { verbose }: ReplayOptions): number {
   const { shown: run, trace } = suite.scenarios[0] ?? {};
   if (run !== undefined && passesWithoutItsStalls(run, trace)) {
-    sayWrapped(otherStallsText(run.token));
+    sayWrapped(describeMissedStalls(run.token));
     return EXIT.unknown;
   }
   printRuns(suite, verbose);
-  if (run?.verdict === "pass" && ofKind(parseEdits(run.edits), "continuation").length > 0) sayWrapped(OLD_AUDITS);
+  if (run?.verdict === "pass" && filterEdits(parseEdits(run.edits), "continuation").length > 0)
+    sayWrapped(OLD_AUDIT_TOKEN_NOTE);
   return exitCodeOf(suite);
 }
 
-async function tellOtherVersion(impl: string): Promise<void> {
-  const language = languageIn(impl);
+async function warnOfOtherVersion(impl: string): Promise<void> {
+  const language = detectLanguage(impl);
   // If the compiler is missing, the build reports that.
   const version = await language?.version().catch(() => undefined);
-  const difference = version && versionDifference(language!, version);
-  if (difference) sayAside(line`tester: ${shown(difference)}`);
+  const difference = version && describeVersionMismatch(language!, version);
+  if (difference) sayToStderr(line`tester: ${shown(difference)}`);
 }
 
-function inChild(chosen: ChosenRun, impl: string, { html, env }: ReplayOptions): Promise<Rerun> {
+function replayInChild(chosen: ChosenRun, impl: string, { html, env }: ReplayOptions): Promise<Rerun> {
   const inspects = html === undefined ? "failed" : "all";
-  const variables = env && variablesOf(env);
-  if (variables === undefined || languageIn(impl) === undefined) return runAgain(chosen, impl, inspects);
+  const variables = env && parseVariables(env);
+  if (variables === undefined || detectLanguage(impl) === undefined) return rerunInChild(chosen, impl, inspects);
   return runWithVariables(chosen, impl, inspects, variables);
 }
 
 /** Replays a live cluster's recording that was given instead of a token. */
 function replayRecord(file: string, options: ReplayOptions): Promise<number> {
   const { impl } = options;
-  if (options.break !== undefined) return debugLive(file, impl, breakpointChoice(options.break));
+  if (options.break !== undefined) return debugLive(file, impl, parseBreakpoint(options.break));
   const isWritten = options.log || (options.trace ?? options.html ?? options.json) !== undefined;
   const write = (suite: SuiteResult): void => {
     writeRun(suite, options);
@@ -119,18 +120,18 @@ function writeTrace({ scenarios }: SuiteResult, options: ReplayOptions): void {
   const { shown: run, trace } = scenarios[0] ?? {};
   if (run === undefined) return;
   if (trace === undefined) {
-    const isAsked = options.log || (options.trace ?? options.html) !== undefined;
-    if (isAsked && run.traceHash !== "") print(line`This run's trace is too large to print or write.`);
+    const isRequested = options.log || (options.trace ?? options.html) !== undefined;
+    if (isRequested && run.traceHash !== "") print(line`This run's trace is too large to print or write.`);
     return;
   }
-  if (options.log) print(line`\n${logText(traceOf(run, trace).events, [run.token], { width: widthOfOutput() })}`);
-  if (options.trace !== undefined) writeAsked(options.trace, trace);
+  if (options.log) print(line`\n${renderLog(traceOf(run, trace).events, [run.token], { width: widthOfOutput() })}`);
+  if (options.trace !== undefined) writeRequestedFile(options.trace, trace);
 }
 
 function writePage({ scenarios, impl, warnings }: Rerun, file: string): void {
   const [result] = scenarios;
-  const page = result && pageOfRun({ ...withRunReport(result), warnings }, impl, pageParts("timeline-page"));
-  if (page !== undefined) writeAsked(file, page);
+  const page = result && renderRunPage({ ...withRunReport(result), warnings }, impl, readPageParts("timeline-page"));
+  if (page !== undefined) writeRequestedFile(file, page);
 }
 
 /** Prints the hashes of the run's inputs and trace, for --verbose or --expect. Equal hashes mean identical replays. */
@@ -153,7 +154,7 @@ function printHashes(
     line`trace       ${run.traceHash === "" ? "none: the run didn't end" : shownLine(run.traceHash)}`,
     line`node        ${nodeMajor}`,
   ];
-  const differing = differences(expected, identity, labHash).map((each) => paint.doubt(shown(each)));
+  const differing = describeMismatches(expected, identity, labHash).map((each) => paint.doubt(shown(each)));
   const hashes = isVerbose || Object.keys(expected).length > 0 ? lines.map((each) => paint.faint(each)) : [];
   if (hashes.length > 0) say(paragraph([line``, ...hashes, ...differing]));
 }

@@ -2,16 +2,16 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import { jsonFile, parsedJson } from "../../../base/text/json";
+import { formatJsonFile, tryParseJson } from "../../../base/text/json";
 import { projectRoot } from "../../../base/kit-root";
 import { readTextOrEmpty } from "../../../base/read-text";
-import { typedText } from "../../../base/typed-path";
+import { readUserText } from "../../../base/typed-path";
 import { UsageError } from "../../../base/usage-error";
 import { writeWholeFile } from "../../../base/whole-file";
 
 export const HINTS_FILE = "hints.json";
 
-const BYTES_MOST = 16 * 1024 * 1024;
+const BYTES_MAX = 16 * 1024 * 1024;
 
 const takenSchema = z.object({
   format: z.literal("raftlab/hints/1"),
@@ -26,25 +26,25 @@ type HintsTaken = z.infer<typeof takenSchema>;
 
 function read(file: string): HintsTaken {
   if (!existsSync(file)) return { format: "raftlab/hints/1", failures: [] };
-  const { data } = takenSchema.safeParse(parsedJson(typedText(file, BYTES_MOST)));
+  const { data } = takenSchema.safeParse(tryParseJson(readUserText(file, BYTES_MAX)));
   if (data !== undefined) return data;
   throw new UsageError(`${HINTS_FILE} is damaged. Restore it, or delete it if your instructor doesn't need it.`);
 }
 
 /** Counts one more hint as used for a failure that has `total` hints. Returns the previous count. */
-export function takeHint(token: string, rule: string, all: number, folder = projectRoot()): number {
+export function takeHint(token: string, rule: string, total: number, folder = projectRoot()): number {
   const file = join(folder, HINTS_FILE);
   const taken = read(file);
   const isThis = (each: HintsTaken["failures"][number]) => each.token === token && each.rule === rule;
   const before = taken.failures.find(isThis)?.hints ?? 0;
-  if (before >= all) return before;
+  if (before >= total) return before;
   const failures = [...taken.failures.filter((each) => !isThis(each)), { token, rule, hints: before + 1 }];
-  writeWholeFile(file, jsonFile({ ...taken, failures }));
+  writeWholeFile(file, formatJsonFile({ ...taken, failures }));
   return before;
 }
 
 /** Whether the course allows hints. `raftlab handout --no-hints` disables them in package.json. */
 export function areHintsAllowed(): boolean {
-  const manifest = parsedJson(readTextOrEmpty(projectRoot(), "package.json"));
+  const manifest = tryParseJson(readTextOrEmpty(projectRoot(), "package.json"));
   return (manifest as { raftlab?: { hints?: boolean } } | undefined)?.raftlab?.hints !== false;
 }

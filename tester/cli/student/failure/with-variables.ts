@@ -6,13 +6,13 @@ import { line } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import type { SuiteResult } from "../../../run/result";
 import type { ChosenRun } from "../../choose";
-import { runAgain } from "../../rerun";
-import { sayAside } from "../../say";
-import { renumberedAudits } from "./moved-audits";
+import { rerunInChild } from "../../rerun";
+import { sayToStderr } from "../../say";
+import { renumberAudits } from "./moved-audits";
 
 type TypedVariables = Readonly<Record<string, string>>;
 
-export function variablesOf(typed: readonly string[]): TypedVariables {
+export function parseVariables(typed: readonly string[]): TypedVariables {
   return Object.fromEntries(
     typed.map((each) => {
       const [, name, value] = /^([A-Za-z_]\w*)=(.*)$/s.exec(each) ?? [];
@@ -32,17 +32,17 @@ export async function runWithVariables(
   inspects: "failed" | "all",
   variables: TypedVariables,
 ): Promise<SuiteResult> {
-  const plain = await runAgain(chosen, impl);
+  const plain = await rerunInChild(chosen, impl);
   const { shown: before, trace } = plain.scenarios[0] ?? {};
   if (before === undefined) return plain;
-  const run = (edits: string, wanted?: typeof inspects): Promise<SuiteResult> =>
-    runAgain({ ...chosen, run: { ...chosen.run, edits } }, impl, wanted, variables);
-  const edits = await renumberedAudits(chosen.run.edits, trace, async (each) => (await run(each)).scenarios[0]?.trace);
+  const run = (edits: string, inspectMode?: typeof inspects): Promise<SuiteResult> =>
+    rerunInChild({ ...chosen, run: { ...chosen.run, edits } }, impl, inspectMode, variables);
+  const edits = await renumberAudits(chosen.run.edits, trace, async (each) => (await run(each)).scenarios[0]?.trace);
   const suite = await run(edits, inspects);
   const after = suite.scenarios[0]?.shown;
   if (after === undefined) return suite;
   after.token = before.token;
   if (after.verdict !== before.verdict || after.violation?.what !== before.violation?.what)
-    sayAside(line`tester: The run ends differently without these variables.`);
+    sayToStderr(line`tester: The run ends differently without these variables.`);
   return suite;
 }

@@ -5,11 +5,11 @@
 import { randomBytes } from "node:crypto";
 import { join, resolve } from "node:path";
 import { projectRoot } from "../../../base/kit-root";
-import { unlessRefused } from "../../../base/machine-error";
+import { ignoreMachineErrors } from "../../../base/machine-error";
 import { BUILT } from "../../../base/outputs";
 import { sha256 } from "../../../base/platform/sha256";
 import { readTextOrEmpty } from "../../../base/read-text";
-import { parsedJson } from "../../../base/text/json";
+import { tryParseJson } from "../../../base/text/json";
 import { writeWholeFile } from "../../../base/whole-file";
 import type { SeenWarning } from "../../../run/outcome";
 
@@ -36,7 +36,7 @@ export function rehearsalFile(impl: string, lab: string): string {
 
 /** Returns a new rehearsal if the file is missing, is damaged or has another subject. */
 export function loadRehearsal(file: string, subject: string): Rehearsal {
-  const saved = (parsedJson(readTextOrEmpty(file)) ?? {}) as Partial<Rehearsal>;
+  const saved = (tryParseJson(readTextOrEmpty(file)) ?? {}) as Partial<Rehearsal>;
   const { salt, passed = NaN, warnings } = saved;
   const isCount = Number.isInteger(passed) && passed >= 0 && passed <= TRIALS;
   if (saved.subject === subject && typeof salt === "string" && isCount)
@@ -46,7 +46,7 @@ export function loadRehearsal(file: string, subject: string): Rehearsal {
 
 /** Ignores write errors. */
 export function saveRehearsal(file: string, rehearsal: Rehearsal): void {
-  unlessRefused(() => writeWholeFile(file, JSON.stringify(rehearsal)));
+  ignoreMachineErrors(() => writeWholeFile(file, JSON.stringify(rehearsal)));
 }
 
 /** Returns the key for the next trial's seeds. It is no secret, so it needs no slow derivation. */

@@ -2,18 +2,18 @@
  * Reports why `raftlab rehearse` stopped before all its trials had passed: a failure, an interruption, or a run without
  * a verdict.
  */
-import { unlessRefused } from "../../../base/machine-error";
+import { ignoreMachineErrors } from "../../../base/machine-error";
 import { line, paragraph, type Shown } from "../../../base/text/shown";
 import { labPart } from "../../../course/registry";
 import { withRunReport, type ExplainedResult } from "../../../explain/explain";
-import { briefFailure } from "../../../report/brief-failure";
-import { codeContextOf } from "../../../report/code-context";
+import { renderBriefFailure } from "../../../report/brief-failure";
+import { buildCodeContext } from "../../../report/code-context";
 import { pageLine } from "../../../report/failure";
-import { harmNote } from "../../../report/harm-note";
-import { warningsText } from "../../../report/problems";
+import { describeHarm } from "../../../report/harm-note";
+import { renderWarnings } from "../../../report/problems";
 import { fixedCommand, hintCommand } from "../../../report/run-commands";
 import { failureName } from "../../../report/terminal/failure-name";
-import { FAILURE_ROWS, rowsOf } from "../../../report/terminal/rows";
+import { FAILURE_ROWS, countRows } from "../../../report/terminal/rows";
 import { briefReplayLine } from "../../../report/terminal/summary";
 import { fitToWidth } from "../../../report/terminal/wrap";
 import { Typecheck } from "../../../run/gate/typecheck";
@@ -21,14 +21,14 @@ import { SHRINK_BUDGET_S } from "../../../run/limits";
 import type { Problem, ScenarioResult, SuiteResult } from "../../../run/result";
 import { UNCONFINED } from "../../../run/sandbox/sandbox";
 import { chooseRun } from "../../choose";
-import { keepToken, writeTimeline } from "../../failure-files";
-import { failuresFolder, keepFailure } from "../../kept-failure";
-import { keepRun } from "../../student-suite/kept-tokens";
+import { saveLongToken, writeTimeline } from "../../failure-files";
+import { failuresFolder, saveFailure } from "../../kept-failure";
+import { saveRun } from "../../student-suite/kept-tokens";
 import { failureFiles, offersHint, printRuns } from "../../output";
-import { runAgain } from "../../rerun";
-import { paintOfOutput, rowsLeft, say, takeAsides, widthOfOutput } from "../../say";
-import { keepLastShown } from "../failure/last-shown";
-import { searchAndKeep } from "../failure/shrink";
+import { rerunInChild } from "../../rerun";
+import { paintOfOutput, rowsLeft, say, takeStderrLines, widthOfOutput } from "../../say";
+import { saveLastShown } from "../failure/last-shown";
+import { searchAndSave } from "../failure/shrink";
 import type { TrialSetup } from "./trial";
 
 /** The rows of the rehearsal's opening line, and of make's error line. */
@@ -46,10 +46,10 @@ export async function showStop(trial: Shown, suite: SuiteResult, setup: TrialSet
 async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSetup): Promise<void> {
   const { impl, program, signal } = setup;
   const { token } = failure.shown!;
-  keepFailure(impl, failure, program);
-  keepRun(impl, token);
-  keepLastShown({ token, impl });
-  unlessRefused(() => keepToken(token, failuresFolder()));
+  saveFailure(impl, failure, program);
+  saveRun(impl, token);
+  saveLastShown({ token, impl });
+  ignoreMachineErrors(() => saveLongToken(token, failuresFolder()));
   const width = widthOfOutput();
   const heading = fitToWidth(line`${trial} FAILED: ${failureName(failure.title, failure.shown!)}`, width);
   say(paintOfOutput().bad(heading));
@@ -58,14 +58,25 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   // The explained run was replayed on its own, so it doesn't know that several extra runs broke the same law. Add that
   // note from the original failure.
   if (failure.shown!.harm === "repeated" && result.shown!.harm !== "repeated")
-    ending.unshift(harmNote(failure.shown!)!);
+    ending.unshift(describeHarm(failure.shown!)!);
   const problems = signal.aborted ? [] : await typeWarnings(failure.lab, setup);
-  const warnings = problems.map((each) => warningsText([each], impl, width));
+  const warnings = problems.map((each) => renderWarnings([each], impl, width));
   const offers = offersHint(result) ? [line`Hint: ${hintCommand()}`] : [];
   const page = pageLine(writeTimeline({ ...result, warnings: problems }, impl, failureFiles()), result);
-  const options = { impl, width, warnings, offers, page, paint: paintOfOutput(), codeContext: codeContextOf(result) };
-  const rows = Math.min(rowsLeft(), FAILURE_ROWS - OTHER_ROWS - rowsOf([heading, ...ending, ...takeAsides()], width));
-  say(paragraph([...briefFailure(result.runReport!, options, rows), ...ending]));
+  const options = {
+    impl,
+    width,
+    warnings,
+    offers,
+    page,
+    paint: paintOfOutput(),
+    codeContext: buildCodeContext(result),
+  };
+  const rows = Math.min(
+    rowsLeft(),
+    FAILURE_ROWS - OTHER_ROWS - countRows([heading, ...ending, ...takeStderrLines()], width),
+  );
+  say(paragraph([...renderBriefFailure(result.runReport!, options, rows), ...ending]));
 }
 
 function typeWarnings(lab: string, { impl, program: { protocol } }: TrialSetup): Promise<Problem[]> {
@@ -80,9 +91,9 @@ async function explainFailure(
   const width = widthOfOutput();
   const { token } = failure.shown!;
   const chosen = chooseRun(token);
-  const { diagnosed } = await searchAndKeep(chosen.run, { impl, program, seconds: SHRINK_BUDGET_S, signal });
+  const { diagnosed } = await searchAndSave(chosen.run, { impl, program, seconds: SHRINK_BUDGET_S, signal });
   if (diagnosed === undefined) {
-    const replayed = signal.aborted ? undefined : (await runAgain(chosen, impl, "failed")).scenarios.at(0);
+    const replayed = signal.aborted ? undefined : (await rerunInChild(chosen, impl, "failed")).scenarios.at(0);
     const result = withRunReport(replayed?.verdict === "fail" ? replayed : failure);
     return { result, ending: [briefReplayLine(token, impl, width)] };
   }

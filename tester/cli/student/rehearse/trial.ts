@@ -44,7 +44,7 @@ export function planTrial(lab: string, key: Buffer): LabPlan {
  * Runs the plan until a test doesn't pass. Like the grader, it starts over if the program turns out to need fresh
  * realms (isolated contexts) instead of shared ones.
  */
-export async function playTrial(plan: LabPlan, setup: TrialSetup, mayShare = true): Promise<SuiteResult> {
+export async function runTrial(plan: LabPlan, setup: TrialSetup, mayShare = true): Promise<SuiteResult> {
   const { impl, program, jobs, children, progress = noProgress, signal } = setup;
   const runner = new Pool(program, jobs, UNCONFINED, undefined, children);
   runner.isShared &&= mayShare;
@@ -61,5 +61,5 @@ export async function playTrial(plan: LabPlan, setup: TrialSetup, mayShare = tru
   };
   const suite = await runSuite(options, { progress: (done, total) => progress.update(done, total) });
   progress.clear();
-  return runner.isMixed ? playTrial(plan, setup, false) : suite;
+  return runner.isMixed ? runTrial(plan, setup, false) : suite;
 }

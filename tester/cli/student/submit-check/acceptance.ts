@@ -1,16 +1,16 @@
 /** Determines, for each lab part, whether the grader will accept a submission. */
 import { realpathSync } from "node:fs";
 import { collectSubmission, type Submission, type SubmittedFile } from "../../../grade/candidate/submission";
-import { chooseForLabs, gapInProtocol, protocolUnder } from "../../../grade/candidate/for-labs";
+import { chooseForLabs, whyProtocolIsUngradable, protocolOverrideFor } from "../../../grade/candidate/for-labs";
 import { stageFiles } from "../../../grade/candidate/candidates";
 import { GAP_ADVICE, KitGap } from "../../../base/fault";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import type { Problem } from "../../../submission/compiler/problem";
 import { compileIn } from "../../../run/gate/compile-in-child";
-import { gapInLab } from "../../../run/gate/gate";
+import { whyUntestableInLab } from "../../../run/gate/gate";
 import { Typecheck } from "../../../run/gate/typecheck";
 import { labPart } from "../../../course/registry";
-import { gapsIn, type RemainingGap } from "../../../submission/gaps";
+import { findGaps, type RemainingGap } from "../../../submission/gaps";
 import type { Program } from "../../../engine/runtime/program";
 
 export interface PartAcceptance {
@@ -34,7 +34,7 @@ type CheckedProgram = Pick<AcceptanceReport, "warnings"> & { problems: Problem[]
 type CheckedLabPart = ReturnType<typeof labPart>;
 
 /** Lab parts with the same role and protocol load the same program. */
-const programOf = ({ role, protocol }: CheckedLabPart): string => `${role} ${protocol}`;
+const programKeyOf = ({ role, protocol }: CheckedLabPart): string => `${role} ${protocol}`;
 
 /** Turns an unsupported lab part into a problem, so that the other parts are still checked. */
 function gapAsProblem(error: unknown): { ok: false; problems: Problem[] } {
@@ -61,14 +61,14 @@ function problemsByProgram(
     stageFiles(files, folder);
     const found = new Map<string, CheckedProgram>();
     for (const part of parts) {
-      if (!found.has(programOf(part))) found.set(programOf(part), await checkProgram(folder, part));
+      if (!found.has(programKeyOf(part))) found.set(programKeyOf(part), await checkProgram(folder, part));
     }
     return found;
   });
 }
 
 /** Checks a folder or zip for these lab parts. `protocol` overrides each lab part's own protocol. */
-export async function acceptanceOf(
+export async function checkAcceptance(
   path: string,
   labs: readonly string[],
   protocol?: string,
@@ -76,14 +76,16 @@ export async function acceptanceOf(
   const collect = (each: string): Submission =>
     collectSubmission(realpathSync(path), protocol ?? each, { looksForRivals: true });
   const submission = chooseForLabs(labs, collect);
-  const protocolIn = (lab: string): string => protocol ?? protocolUnder(lab, submission) ?? labPart(lab).protocol;
+  const protocolIn = (lab: string): string => protocol ?? protocolOverrideFor(lab, submission) ?? labPart(lab).protocol;
   const partOf = (lab: string): CheckedLabPart => ({ ...labPart(lab), protocol: protocolIn(lab) });
   const { files, problem } = submission;
-  const gaps = gapsIn(files);
+  const gaps = findGaps(files);
   const byProgram = problem === undefined ? await problemsByProgram(files, labs.map(partOf)) : undefined;
   const parts = labs.map((lab) => {
-    const found = byProgram?.get(programOf(partOf(lab)));
-    const gap = found?.program && (gapInProtocol(protocolUnder(lab, submission)) ?? gapInLab(found.program, lab));
+    const found = byProgram?.get(programKeyOf(partOf(lab)));
+    const gap =
+      found?.program &&
+      (whyProtocolIsUngradable(protocolOverrideFor(lab, submission)) ?? whyUntestableInLab(found.program, lab));
     const problems = (gap === undefined ? found?.problems : undefined) ?? [{ text: gap ?? problem! }];
     return { lab, isGradable: problems.length === 0, problems, gaps: gaps.filter((gap) => gap.lab === lab) };
   });
@@ -92,11 +94,11 @@ export async function acceptanceOf(
     [...(byProgram?.values() ?? [])].flatMap((each) => each.warnings).map((each) => [JSON.stringify(each), each]),
   );
   // The type check repeats the notes about the submission's files, so drop the duplicates.
-  const ofCode = [...warnings.values()].filter(({ text }) => !submission.notes.includes(text));
-  return { submission, parts, warnings: [...warningsOfDoubt(submission), ...ofCode] };
+  const codeWarnings = [...warnings.values()].filter(({ text }) => !submission.notes.includes(text));
+  return { submission, parts, warnings: [...ambiguityWarnings(submission), ...codeWarnings] };
 }
 
-function warningsOfDoubt({ doubt }: Submission): Problem[] {
+function ambiguityWarnings({ doubt }: Submission): Problem[] {
   if (doubt === undefined) return [];
   const advice = "Submit only the files that you want graded, or your grade may be delayed.";
   return [{ text: `${advice} Your instructor would see: "${doubt}"` }];

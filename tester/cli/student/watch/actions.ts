@@ -2,23 +2,23 @@
 import { openInBrowser } from "../../../base/platform/open-in-browser";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
 import type { ExplainedResult } from "../../../explain/explain";
-import { codeContextOf } from "../../../report/code-context";
-import { failureWithoutCommands, indentLines } from "../../../report/failure";
-import { isListed } from "../../../report/narrative/listed-run";
-import { testNote } from "../../../report/test-note";
+import { buildCodeContext } from "../../../report/code-context";
+import { renderFailureWithoutCommands, indentLines } from "../../../report/failure";
+import { isStepListRun } from "../../../report/narrative/listed-run";
+import { describeTest } from "../../../report/test-note";
 import { SHRINK_BUDGET_S } from "../../../run/limits";
 import { timelinePath } from "../../failure-files";
 import { failuresFolder } from "../../kept-failure";
 import { canShrink, offersHint } from "../../output";
 import { paintOfOutput, sayWrapped, widthOfOutput } from "../../say";
-import { hintsFor } from "../failure/hints";
+import { computeHints } from "../failure/hints";
 import { takeHint } from "../failure/taken-hints";
-import { searchAndKeep } from "../failure/shrink";
-import { headingOf } from "../failure/show-counterexample";
+import { searchAndSave } from "../failure/shrink";
+import { describeCounterexampleSize } from "../failure/show-counterexample";
 import { whyNoCounterexample } from "../failure/find-counterexample";
 import { chooseRepeatableRun } from "../../choose";
-import { compiledFor } from "../../compiled-program";
-import { counterexampleLines } from "../../../report/narrative/counterexample";
+import { compileOrReport } from "../../compiled-program";
+import { renderCounterexample } from "../../../report/narrative/counterexample";
 import { fitToWidth } from "../../../report/terminal/wrap";
 import { serveTimeline } from "./timeline-server";
 
@@ -33,10 +33,10 @@ export interface Action {
  * Returns a function that gives the next hint on each call. It starts at the first hint, because after the code
  * changes, the same run may fail for a different reason.
  */
-function hintTexts(failure: ExplainedResult): () => Shown {
+function createHintCycler(failure: ExplainedResult): () => Shown {
   let presses = 0;
   return () => {
-    const { rule, hints } = hintsFor(failure)!;
+    const { rule, hints } = computeHints(failure)!;
     const number = (presses++ % hints.length) + 1;
     // A hint that was counted before isn't counted again.
     takeHint(failure.shown!.token, rule, number);
@@ -49,21 +49,21 @@ function hintTexts(failure: ExplainedResult): () => Shown {
 /** The suite has already replayed the run, to find its code frame. */
 function replayText(failure: ExplainedResult, impl: string): Shown {
   const width = widthOfOutput();
-  const options = { impl, paint: paintOfOutput(), width, codeContext: codeContextOf(failure) };
-  const note = indentLines([testNote(failure.shown!)]).map((text) => fitToWidth(text, width));
-  return paragraph([...note, failureWithoutCommands(failure.runReport!, options)]);
+  const options = { impl, paint: paintOfOutput(), width, codeContext: buildCodeContext(failure) };
+  const note = indentLines([describeTest(failure.shown!)]).map((text) => fitToWidth(text, width));
+  return paragraph([...note, renderFailureWithoutCommands(failure.runReport!, options)]);
 }
 
 async function counterexampleText(token: string, impl: string, signal: AbortSignal): Promise<Shown | undefined> {
   const { run } = chooseRepeatableRun(token);
-  const program = await compiledFor(run.lab, impl, run.protocol);
+  const program = await compileOrReport(run.lab, impl, run.protocol);
   if (program === undefined) return undefined;
   sayWrapped(line`Searching for a short run that fails in the same way. Ctrl-C ends the search.`);
-  const { searched, diagnosed } = await searchAndKeep(run, { impl, program, seconds: SHRINK_BUDGET_S, signal });
+  const { searched, diagnosed } = await searchAndSave(run, { impl, program, seconds: SHRINK_BUDGET_S, signal });
   const width = widthOfOutput();
   if (diagnosed === undefined) return fitToWidth(whyNoCounterexample(searched), width);
-  const story = counterexampleLines(diagnosed.result, diagnosed.original, { impl, paint: paintOfOutput(), width });
-  return paragraph([fitToWidth(headingOf(searched), width), ...story]);
+  const story = renderCounterexample(diagnosed.result, diagnosed.original, { impl, paint: paintOfOutput(), width });
+  return paragraph([fitToWidth(describeCounterexampleSize(searched), width), ...story]);
 }
 
 async function showTimeline(path: string): Promise<Shown> {
@@ -79,9 +79,9 @@ export function actionsFor(failure: ExplainedResult, impl: string): Action[] {
   const page = timelinePath(failure, impl, failuresFolder());
   const shrink: Action["run"] = (signal) => counterexampleText(run.token, impl, signal);
   return [
-    ...(offersHint(failure) ? [{ key: line`h`, label: line`hint`, run: hintTexts(failure) }] : []),
+    ...(offersHint(failure) ? [{ key: line`h`, label: line`hint`, run: createHintCycler(failure) }] : []),
     { key: line`r`, label: line`replay`, run: () => replayText(failure, impl) },
-    ...(!isListed(run) && canShrink(failure) ? [{ key: line`s`, label: line`shrink`, run: shrink }] : []),
+    ...(!isStepListRun(run) && canShrink(failure) ? [{ key: line`s`, label: line`shrink`, run: shrink }] : []),
     ...(page === undefined ? [] : [{ key: line`t`, label: line`timeline`, run: () => showTimeline(page) }]),
   ];
 }

@@ -2,22 +2,22 @@
 import { defer } from "../../../base/deferred";
 import { line, type Shown } from "../../../base/text/shown";
 import type { ListedScenario } from "../../../course/choose-tests";
-import { AFTER_STEPS, inOrderOfWork, stepOfTest } from "../../../course/order-of-work";
+import { AFTER_STEPS, sortByOrderOfWork, labStepOfTest } from "../../../course/order-of-work";
 import type { ExplainedResult } from "../../../explain/explain";
-import { runWarnings, untriedLocks } from "../../../report/run-warnings";
+import { renderSuiteWarnings, describeUntriedLocks } from "../../../report/run-warnings";
 import { EXIT } from "../../../run/outcome";
 import type { ScenarioResult } from "../../../run/result";
 import type { WarmProcesses } from "../../../run/suite-in-children";
 import { exitCodeOf } from "../../../run/verdict";
-import { keepLatest } from "../../latest-results";
+import { saveLatestResults } from "../../latest-results";
 import { runForStudent, type StudentSuite } from "../../student-suite/student-suite";
-import { terminalReport } from "../../output";
+import { createTerminalReport } from "../../output";
 import { widthOfOutput } from "../../say";
-import { suiteAskedFor, type TestOptions } from "../test";
-import { keepCoverage } from "../../kept-coverage";
+import { buildSuiteOptions, type TestOptions } from "../test";
+import { saveCoverage } from "../../kept-coverage";
 
 /** A part is `undecided` if its code doesn't compile, if a run has no verdict, or if the check was aborted. */
-export type Standing =
+export type PartStatus =
   | { kind: "passed"; warnings: Shown[] }
   | { kind: "unfinished"; first: ExplainedResult; headlines: readonly Shown[] }
   | { kind: "undecided" };
@@ -35,18 +35,18 @@ const FOOTER = line``;
 
 /** Returns the tests that belong to a lab step (a stage in the suggested order of work). */
 export function testsOfSteps(tests: readonly ListedScenario[]): ListedScenario[] {
-  return tests.filter((test) => stepOfTest(test) !== AFTER_STEPS);
+  return tests.filter((test) => labStepOfTest(test) !== AFTER_STEPS);
 }
 
 /** Makes only the tests' own runs, without extra runs (audits and walks). That is much faster than the final check. */
-export function checkOwnRuns(tests: readonly ListedScenario[], context: CheckContext): Promise<Standing> {
-  const suite = suiteAskedFor(inOrderOfWork(tests), context.options);
-  return check({ ...suite, edits: "", kept: [], startsWithLastFailure: false }, context);
+export function checkOwnRuns(tests: readonly ListedScenario[], context: CheckContext): Promise<PartStatus> {
+  const suite = buildSuiteOptions(sortByOrderOfWork(tests), context.options);
+  return check({ ...suite, edits: "", savedRuns: [], startsWithLastFailure: false }, context);
 }
 
 /** Plays all tests with their extra runs, as `raftlab test` does. */
-export function checkAll(tests: readonly ListedScenario[], context: CheckContext): Promise<Standing> {
-  return check(suiteAskedFor(tests, context.options), context);
+export function checkAll(tests: readonly ListedScenario[], context: CheckContext): Promise<PartStatus> {
+  return check(buildSuiteOptions(tests, context.options), context);
 }
 
 function withoutAudits(result: ScenarioResult): ScenarioResult {
@@ -54,35 +54,44 @@ function withoutAudits(result: ScenarioResult): ScenarioResult {
 }
 
 /** After a failure, the suite goes on silently. That keeps its processes warm, and `raftlab progress` up to date. */
-function check(asked: StudentSuite & { protocol: string }, { warm, signal, suites }: CheckContext): Promise<Standing> {
-  const { impl, protocol } = asked;
-  const shown = defer<Standing>();
+function check(
+  suiteOptions: StudentSuite & { protocol: string },
+  { warm, signal, suites }: CheckContext,
+): Promise<PartStatus> {
+  const { impl, protocol } = suiteOptions;
+  const firstShown = defer<PartStatus>();
   const guide = (first: ExplainedResult): void => {
     // A key may end the suite before it stores its results.
-    if (report.keptFailure === undefined) keepLatest({ impl, scenarios: [first] });
-    shown.resolve({ kind: "unfinished", first, headlines: report.headlines });
+    if (report.savedRunFailure === undefined) saveLatestResults({ impl, scenarios: [first] });
+    firstShown.resolve({ kind: "unfinished", first, headlines: report.headlines });
   };
   const hasTimelineKey = process.stdin.isTTY && process.stdout.isTTY;
-  const report = terminalReport(
+  const report = createTerminalReport(
     impl,
     { verbose: false, guide, hasTimelineKey },
     { footer: FOOTER, parts: 1, protocol },
   );
-  const finished = runForStudent({ ...asked, isOneScreen: true, signal }, report, warm).then((suite): Standing => {
-    report.abandon();
-    if (signal.aborted) return { kind: "undecided" };
-    const known = asked.edits === undefined ? suite : { ...suite, scenarios: suite.scenarios.map(withoutAudits) };
-    keepLatest(known);
-    report.endPart();
-    report.tidyUp(known);
-    if (asked.edits === undefined) keepCoverage(suite, widthOfOutput());
-    if (report.firstToFix !== undefined)
-      return { kind: "unfinished", first: report.firstToFix, headlines: report.headlines };
-    if (exitCodeOf(suite) === EXIT.pass)
-      return { kind: "passed", warnings: [...runWarnings(suite, impl, widthOfOutput()), ...untriedLocks(suite)] };
-    report.end(suite);
-    return { kind: "undecided" };
-  });
+  const finished = runForStudent({ ...suiteOptions, isOneScreen: true, signal }, report, warm).then(
+    (suite): PartStatus => {
+      report.abandon();
+      if (signal.aborted) return { kind: "undecided" };
+      const known =
+        suiteOptions.edits === undefined ? suite : { ...suite, scenarios: suite.scenarios.map(withoutAudits) };
+      saveLatestResults(known);
+      report.endPart();
+      report.tidyUp(known);
+      if (suiteOptions.edits === undefined) saveCoverage(suite, widthOfOutput());
+      if (report.firstToFix !== undefined)
+        return { kind: "unfinished", first: report.firstToFix, headlines: report.headlines };
+      if (exitCodeOf(suite) === EXIT.pass)
+        return {
+          kind: "passed",
+          warnings: [...renderSuiteWarnings(suite, impl, widthOfOutput()), ...describeUntriedLocks(suite)],
+        };
+      report.end(suite);
+      return { kind: "undecided" };
+    },
+  );
   suites.push(finished);
-  return Promise.race([shown.promise, finished]);
+  return Promise.race([firstShown.promise, finished]);
 }

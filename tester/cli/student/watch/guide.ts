@@ -5,7 +5,7 @@
 import { line, type Shown } from "../../../base/text/shown";
 import { AFTER_STEPS } from "../../../course/order-of-work";
 import { currentScope, useScope } from "../../../course/registry";
-import { stepOfRun } from "../../../run/order/step-of-run";
+import { labStepOfRun } from "../../../run/order/step-of-run";
 import { EXIT } from "../../../run/outcome";
 import { explain } from "../../ending";
 import { say } from "../../say";
@@ -13,9 +13,17 @@ import { rehearseUntil } from "../rehearse";
 import { onSave } from "../saves";
 import type { TestOptions } from "../test";
 import { actionsFor, type Action } from "./actions";
-import { checkAll, checkOwnRuns, testsOfSteps, type CheckContext, type Standing } from "./check-part";
+import { checkAll, checkOwnRuns, testsOfSteps, type CheckContext, type PartStatus } from "./check-part";
 import { Pages } from "./pages";
-import { currentPart, isBuiltOn, keptRunsOf, partsToRecheck, partsToWatch, programOf, type WatchedPart } from "./parts";
+import {
+  currentPart,
+  isBuiltOn,
+  savedRunsOf,
+  partsToRecheck,
+  partsToWatch,
+  programOf,
+  type WatchedPart,
+} from "./parts";
 import { clearScreen, pageHeading, showKeys, showPassed, showTesting, showWarnings } from "./screen";
 import { onKey, onResize, Session } from "./session";
 import type { ExplainedResult } from "../../../explain/explain";
@@ -28,7 +36,7 @@ class Guide {
   /** What the keys do now. There are none while tests run. */
   private actions: Action[] = [];
   /** The outcome on the screen. There is none while tests run. */
-  private standing: Standing | undefined;
+  private standing: PartStatus | undefined;
   private readonly pages = new Pages();
   private readonly suites: CheckContext["suites"] = [];
   private isActing = false;
@@ -109,19 +117,19 @@ class Guide {
     }
   }
 
-  private async round(context: CheckContext, skipsPassed: boolean): Promise<Standing["kind"]> {
+  private async round(context: CheckContext, skipsPassed: boolean): Promise<PartStatus["kind"]> {
     this.actions = [];
     this.standing = undefined;
     this.pages.beginRound();
     clearScreen();
-    const own = await this.checkPart(context);
-    const standing = own.kind === "passed" ? ((await this.recheckEarlier(context)) ?? own) : own;
+    const partStatus = await this.checkPart(context);
+    const standing = partStatus.kind === "passed" ? ((await this.recheckEarlier(context)) ?? partStatus) : partStatus;
     if (context.signal.aborted) return "undecided";
     this.standing = standing;
     if (standing.kind === "unfinished") {
-      this.inFinalCheck = stepOfRun(standing.first.shown!) === AFTER_STEPS ? this.part : undefined;
+      this.inFinalCheck = labStepOfRun(standing.first.shown!) === AFTER_STEPS ? this.part : undefined;
       this.actions = actionsFor(standing.first, programOf(this.part, this.options).impl);
-      if (this.maySkip(standing.first)) this.actions.push(...this.goOn(line`skip this part`));
+      if (this.canSkip(standing.first)) this.actions.push(...this.nextPartActions(line`skip this part`));
     }
     if (standing.kind === "passed") {
       // The result belongs on a terminal's first page, and at the end of a file.
@@ -131,19 +139,19 @@ class Guide {
       if (process.stdout.isTTY) showWarnings(standing.warnings);
       this.actions = [
         { key: line`g`, label: line`rehearse`, run: (signal) => this.rehearse(signal) },
-        ...this.goOn(line`next part`),
+        ...this.nextPartActions(line`next part`),
       ];
     }
     return standing.kind;
   }
 
-  private async checkPart(context: CheckContext): Promise<Standing> {
+  private async checkPart(context: CheckContext): Promise<PartStatus> {
     const { part } = this;
     showTesting(part.lab, this.options.impl);
-    const ofSteps = testsOfSteps(part.tests);
+    const stepTests = testsOfSteps(part.tests);
     // The final check starts with the saved runs of earlier failures, which would hide a lab step that has broken.
-    if (ofSteps.length > 0 && (this.inFinalCheck !== part || keptRunsOf(part, this.options).length > 0)) {
-      const standing = await checkOwnRuns(ofSteps, context);
+    if (stepTests.length > 0 && (this.inFinalCheck !== part || savedRunsOf(part, this.options).length > 0)) {
+      const standing = await checkOwnRuns(stepTests, context);
       if (standing.kind !== "passed") return standing;
       this.inFinalCheck = part;
       showTesting(part.lab, this.options.impl, line` in full, as a final check`);
@@ -152,7 +160,7 @@ class Guide {
   }
 
   /** If the student's new work has broken an earlier part, goes back to that part and returns its standing. */
-  private async recheckEarlier(context: CheckContext): Promise<Standing | undefined> {
+  private async recheckEarlier(context: CheckContext): Promise<PartStatus | undefined> {
     for (const part of await partsToRecheck(this.part.lab, this.parts, this.options)) {
       showTesting(part.lab, this.options.impl, line` again, because your code has changed`);
       const standing = await checkAll(part.tests, context);
@@ -163,13 +171,13 @@ class Guide {
   }
 
   /** The student's course may leave out a part that the next one doesn't need. */
-  private maySkip({ verdict, shown: run }: ExplainedResult): boolean {
-    const isUntouched = verdict === "not-started" && stepOfRun(run!) === 0;
+  private canSkip({ verdict, shown: run }: ExplainedResult): boolean {
+    const isUntouched = verdict === "not-started" && labStepOfRun(run!) === 0;
     return isUntouched && this.next !== undefined && !isBuiltOn(this.next.lab, this.part.lab, this.options);
   }
 
   /** Returns the key for the next part, if there is one. */
-  private goOn(label: Shown): Action[] {
+  private nextPartActions(label: Shown): Action[] {
     const { next } = this;
     if (next === undefined) return [];
     const run = (): void => {
@@ -189,8 +197,8 @@ class Guide {
 }
 
 /** Never returns. @throws UsageError */
-export function guide(what: readonly string[], options: TestOptions): Promise<never> {
-  const parts = partsToWatch(what, options);
+export function guide(selectors: readonly string[], options: TestOptions): Promise<never> {
+  const parts = partsToWatch(selectors, options);
   const watcher = new Guide(parts, options);
   // Each protocol has its own starter.
   for (const folder of new Set(parts.map((part) => programOf(part, options).impl)))

@@ -2,11 +2,11 @@ import { fullName } from "../../../course/choose-tests";
 import { scenariosOf } from "../../../course/registry";
 import { latestResults } from "../../latest-results";
 import { currentPart, partsToRecheck, partsToWatch } from "./parts";
-import { keptRuns } from "../../student-suite/kept-tokens";
+import { loadSavedRuns } from "../../student-suite/kept-tokens";
 
 jest.mock("../../latest-results");
 jest.mock("../../student-suite/kept-tokens");
-beforeEach(() => void jest.mocked(keptRuns).mockReturnValue([]));
+beforeEach(() => void jest.mocked(loadSavedRuns).mockReturnValue([]));
 
 const OPTIONS = { impl: "starter", base: "1", sandbox: "none" };
 
@@ -35,7 +35,7 @@ test("another protocol's parts come before the service", () => {
 
 test("a failed rehearsal keeps her at its part", () => {
   store({ "2a": "pass" });
-  jest.mocked(keptRuns).mockReturnValue([{ lab: "2a", scenario: "heartbeats", seed: 77, edits: "" }]);
+  jest.mocked(loadSavedRuns).mockReturnValue([{ lab: "2a", scenario: "heartbeats", seed: 77, edits: "" }]);
   expect(currentPart(partsToWatch(["2"], OPTIONS), OPTIONS).lab).toBe("2a");
 });
 

@@ -2,14 +2,14 @@
 import { fullName, labsIn, type ListedScenario } from "../../../course/choose-tests";
 import { allLabsAbout, defaultLabs, defaultProtocol, labNames, labPart, partsBelow } from "../../../course/registry";
 import { chooseProtocol, labsFor } from "../../choose";
-import { protocolFor } from "../../choose-protocol";
+import { resolveProtocol } from "../../choose-protocol";
 import { latestResults, type LatestResult } from "../../latest-results";
 import { CurrentPrograms } from "../../student-suite/current-programs";
 import { submissionFolder } from "../../submission";
-import { testsAskedFor, type TestOptions } from "../test";
-import { editionAt } from "../../course-numbers";
+import { selectTests, type TestOptions } from "../test";
+import { detectEdition } from "../../course-numbers";
 import { isInEdition } from "../../../course/editions";
-import { isList, keptRuns } from "../../student-suite/kept-tokens";
+import { isCounterexampleRun, loadSavedRuns } from "../../student-suite/kept-tokens";
 import type { RunName } from "../../../course/run-name";
 
 export interface WatchedPart {
@@ -19,9 +19,9 @@ export interface WatchedPart {
 
 /** A named protocol has its own lab parts, and another language has only those of the course's protocol. */
 function labsOfSubmission({ impl, protocol }: TestOptions): readonly string[] {
-  const asked = chooseProtocol(protocol);
-  if (asked !== undefined) return labsFor(asked);
-  const edition = editionAt(impl);
+  const requested = chooseProtocol(protocol);
+  if (requested !== undefined) return labsFor(requested);
+  const edition = detectEdition(impl);
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
   return [...new Set([...defaultLabs(), ...all])].filter((lab) => isInEdition(edition, lab));
 }
@@ -32,16 +32,16 @@ function labsOfSubmission({ impl, protocol }: TestOptions): readonly string[] {
  */
 export function partsToWatch(what: readonly string[], options: TestOptions): WatchedPart[] {
   const labs = labsOfSubmission(options);
-  const selected = testsAskedFor(what.length > 0 ? what : labs, options);
+  const selected = selectTests(what.length > 0 ? what : labs, options);
   return [...new Set([...labs, ...labsIn(selected)])].flatMap((lab) => {
     const tests = selected.filter((test) => test.lab === lab);
-    const counted = tests.filter(({ points }) => points > 0);
-    return tests.length === 0 ? [] : { lab, tests: counted.length > 0 ? counted : tests };
+    const graded = tests.filter(({ points }) => points > 0);
+    return tests.length === 0 ? [] : { lab, tests: graded.length > 0 ? graded : tests };
   });
 }
 
 export function programOf({ lab }: WatchedPart, options: TestOptions): { impl: string; protocol: string } {
-  const protocol = protocolFor([lab], options);
+  const protocol = resolveProtocol([lab], options);
   return { impl: submissionFolder(options, protocol), protocol };
 }
 
@@ -54,9 +54,9 @@ function passesOf(part: WatchedPart, options: TestOptions): LatestResult[] {
   return resultsOf(part, options).filter(({ verdict }) => verdict === "pass");
 }
 
-export function keptRunsOf(part: WatchedPart, options: TestOptions): RunName[] {
+export function savedRunsOf(part: WatchedPart, options: TestOptions): RunName[] {
   const { impl, protocol } = programOf(part, options);
-  return keptRuns(impl, part.tests, protocol);
+  return loadSavedRuns(impl, part.tests, protocol);
 }
 
 /**
@@ -64,11 +64,11 @@ export function keptRunsOf(part: WatchedPart, options: TestOptions): RunName[] {
  * after it passes, so any other saved run, such as a rehearsal's, was still failing then.
  */
 function hasPassed(part: WatchedPart, options: TestOptions): boolean {
-  return passesOf(part, options).length === part.tests.length && keptRunsOf(part, options).every(isList);
+  return passesOf(part, options).length === part.tests.length && savedRunsOf(part, options).every(isCounterexampleRun);
 }
 
 export function isBuiltOn(lab: string, earlier: string, options: TestOptions): boolean {
-  const protocol = protocolFor([lab], options);
+  const protocol = resolveProtocol([lab], options);
   const reaches = (from: string): boolean =>
     partsBelow(from, protocol).some((each) => each === earlier || reaches(each));
   return reaches(lab);
@@ -76,10 +76,10 @@ export function isBuiltOn(lab: string, earlier: string, options: TestOptions): b
 
 /** Returns the first part that hasn't passed. A course may skip some, so one that the student began comes first. */
 export function currentPart(parts: readonly WatchedPart[], options: TestOptions): WatchedPart {
-  const open = parts.filter((part) => !hasPassed(part, options));
-  const ready = open.filter(({ lab }) => !open.some((earlier) => isBuiltOn(lab, earlier.lab, options)));
+  const unpassed = parts.filter((part) => !hasPassed(part, options));
+  const ready = unpassed.filter(({ lab }) => !unpassed.some((earlier) => isBuiltOn(lab, earlier.lab, options)));
   const begun = ready.find((part) => resultsOf(part, options).some(({ verdict }) => verdict !== "not-started"));
-  return begun ?? open.at(0) ?? parts.at(-1)!;
+  return begun ?? unpassed.at(0) ?? parts.at(-1)!;
 }
 
 /** Returns the parts that the current code hasn't passed, among those that `lab` needs or the student did earlier. */

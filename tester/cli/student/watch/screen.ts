@@ -1,13 +1,13 @@
 /** The lines that `make watch` prints around a failure's report, and in place of one. */
 import { counted } from "../../../base/text/counted";
-import { joined, line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
-import { numbersIn } from "../../../course/editions";
-import { labPart, pointsElsewhere, scenariosOf } from "../../../course/registry";
+import { joinShown, line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
+import { editionLabNumbers } from "../../../course/editions";
+import { labPart, hiddenTestPoints, scenariosOf } from "../../../course/registry";
 import type { ExplainedResult } from "../../../explain/explain";
 import { clipToRows } from "../../../report/terminal/rows";
 import { hiddenLines } from "../../../report/terminal/summary";
 import { labTitle } from "../../../report/terminal/test-lines";
-import { editionAt } from "../../course-numbers";
+import { detectEdition } from "../../course-numbers";
 import { rehearsalOffer, submitOffer } from "../../rehearsal-offer";
 import { takeReminder } from "../../reminder";
 import { paintOfOutput, print, say, sayWrapped, widthOfOutput } from "../../say";
@@ -17,7 +17,7 @@ import { turnPage } from "./pages";
 import { programOf, type WatchedPart } from "./parts";
 
 function titleOf(lab: string, impl: string): Shown {
-  return labTitle(lab, numbersIn(editionAt(impl)));
+  return labTitle(lab, editionLabNumbers(detectEdition(impl)));
 }
 
 /** A terminal starts each round on an empty screen. */
@@ -41,12 +41,12 @@ export function pageHeading(headlines: readonly Shown[], { shown: run }: Explain
 export function showKeys(actions: readonly Pick<Action, "key" | "label">[]): void {
   const { strong } = paintOfOutput();
   const keys = actions.map(({ key, label }) => line`${strong(key)} ${label}   `);
-  const offer = process.stdin.isTTY ? line`${joined(keys, "")}${strong(line`q`)} quit` : line`Ctrl-C quit`;
+  const offer = process.stdin.isTTY ? line`${joinShown(keys, "")}${strong(line`q`)} quit` : line`Ctrl-C quit`;
   say(line`Save to rerun.   ${offer}`);
 }
 
 function nextLine(lab: string, impl: string): Shown {
-  const text = editionAt(impl) === undefined ? line`labs/${shownLine(lab)}/README.md` : line`your course's handout`;
+  const text = detectEdition(impl) === undefined ? line`labs/${shownLine(lab)}/README.md` : line`your course's handout`;
   return line`Next: ${titleOf(lab, impl)}, ${shownLine(labPart(lab).title)}. Read ${text}.`;
 }
 
@@ -66,7 +66,7 @@ export function showPassed(
     ? line`The grader may use other seeds. Press g to rehearse your grade on new ones.`
     : rehearsalOffer([lab], impl, protocol);
   const reminder = isWhole && isStaying ? takeReminder(programOf(part, options).impl, [lab]) : [];
-  say(paragraph([...hiddenLines(lab, pointsElsewhere(lab)), offer, ...reminder]));
+  say(paragraph([...hiddenLines(lab, hiddenTestPoints(lab)), offer, ...reminder]));
   if (next !== undefined) sayWrapped(nextLine(next.lab, impl));
   else if (isWhole) say(submitOffer(lab, impl));
   say(line``);

@@ -3,7 +3,7 @@ import { emitKeypressEvents, type Key } from "node:readline";
 import { system } from "../../../base/platform/system";
 import { line } from "../../../base/text/shown";
 import { WarmChecker } from "../../../run/gate/warm-checker";
-import { confinementFrom } from "../../../run/sandbox/choose-confinement";
+import { chooseConfinement } from "../../../run/sandbox/choose-confinement";
 import { EXIT } from "../../../run/outcome";
 import { WarmProcesses } from "../../../run/suite-in-children";
 import { INTERRUPTED } from "../../interrupt";
@@ -19,12 +19,12 @@ export class Session {
   /** Resolves when the latest task has finished. */
   private ended = Promise.resolve();
   private isEnding = false;
-  private readonly interrupted = (): void => this.end();
+  private readonly onInterrupt = (): void => this.end();
 
   constructor({ sandbox, memory }: TestOptions) {
-    this.warm = new WarmProcesses(confinementFrom(sandbox, memory).confinement, new WarmChecker());
-    process.on("SIGINT", this.interrupted);
-    process.on("SIGTERM", this.interrupted);
+    this.warm = new WarmProcesses(chooseConfinement(sandbox, memory).confinement, new WarmChecker());
+    process.on("SIGINT", this.onInterrupt);
+    process.on("SIGTERM", this.onInterrupt);
   }
 
   /** Aborts the current task, and starts this one once that has finished. */
@@ -37,16 +37,16 @@ export class Session {
   }
 
   /** Handles the keys that quit or suspend. Quitting is how a watch mode should end, so make reports no error. */
-  press(key: string, resumed: () => void): void {
+  press(key: string, onResumed: () => void): void {
     if (["q", "ctrl-c", "ctrl-d"].includes(key)) this.end(EXIT.pass);
     if (key !== "ctrl-z" || !system.canStopProcesses) return;
     // The current task ends first, or its time limits would count the pause.
     this.start(() => {
       // In the background, the return to raw mode stops the job again, so no listener would ever run.
-      process.off("SIGINT", this.interrupted).off("SIGTERM", this.interrupted);
+      process.off("SIGINT", this.onInterrupt).off("SIGTERM", this.onInterrupt);
       suspend();
-      process.on("SIGINT", this.interrupted).on("SIGTERM", this.interrupted);
-      resumed();
+      process.on("SIGINT", this.onInterrupt).on("SIGTERM", this.onInterrupt);
+      onResumed();
       return Promise.resolve();
     });
   }
@@ -72,18 +72,18 @@ function suspend(): void {
 /** Dragging a window's edge resizes it many times. */
 const RESIZE_MS = 200;
 
-export function onResize(resized: () => void): void {
+export function onResize(onResized: () => void): void {
   let timer: NodeJS.Timeout | undefined;
   process.stdout.on("resize", () => {
     clearTimeout(timer);
-    timer = setTimeout(resized, RESIZE_MS);
+    timer = setTimeout(onResized, RESIZE_MS);
   });
 }
 
 /** Reports each key by a name such as `q`, `return` or `ctrl-c`. Without a terminal, there are no keys. */
-export function onKey(pressed: (name: string) => void): void {
+export function onKey(onPressed: (name: string) => void): void {
   if (!process.stdin.isTTY) return;
   process.stdin.setRawMode(true);
   emitKeypressEvents(process.stdin);
-  process.stdin.on("keypress", (_: string, { name = "", ctrl }: Key) => pressed(ctrl ? `ctrl-${name}` : name));
+  process.stdin.on("keypress", (_: string, { name = "", ctrl }: Key) => onPressed(ctrl ? `ctrl-${name}` : name));
 }

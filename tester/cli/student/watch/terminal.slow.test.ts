@@ -63,8 +63,8 @@ class Terminal {
   /** A progress line is drawn between the codes that save and restore the cursor, and is then erased. */
   private get printed(): string {
     const [first, ...later] = this.text.split("\x1b7");
-    const kept = [first, ...later.map((part) => part.split("\x1b8").at(-1))];
-    return stripVTControlCharacters(kept.join("")).replaceAll("\r", "");
+    const savedRuns = [first, ...later.map((part) => part.split("\x1b8").at(-1))];
+    return stripVTControlCharacters(savedRuns.join("")).replaceAll("\r", "");
   }
 }
 

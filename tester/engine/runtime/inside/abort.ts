@@ -4,7 +4,7 @@ import { queueMicrotask, setTimeout } from "./timers";
 
 type AbortListener = (event: { type: "abort"; target: AbortSignal }) => void;
 
-function errorNamed(name: string, message: string): Error {
+function newNamedError(name: string, message: string): Error {
   const error = new ErrorBuiltin(message);
   hide(error, "name", name);
   return error;
@@ -22,7 +22,7 @@ class AbortSignal {
   readonly #callOnabort: AbortListener = (event) => this.#onabort?.(event);
 
   static {
-    abort = (signal, reason = errorNamed("AbortError", "This operation was aborted")): void => {
+    abort = (signal, reason = newNamedError("AbortError", "This operation was aborted")): void => {
       if (signal.#reason !== undefined) return;
       signal.#reason = reason;
       signal.#dispatch();
@@ -38,7 +38,7 @@ class AbortSignal {
 
   static timeout(delayMs: number): AbortSignal {
     const signal = new AbortSignal();
-    setTimeout(() => abort(signal, errorNamed("TimeoutError", "The operation timed out")), delayMs);
+    setTimeout(() => abort(signal, newNamedError("TimeoutError", "The operation timed out")), delayMs);
     return signal;
   }
 

@@ -26,7 +26,7 @@ export const slice = uncurry<(text: string, from: number, to?: number) => string
 export const charCodeAt = uncurry<(text: string, at: number) => number>(String.prototype.charCodeAt);
 
 /** The original `RegExp.prototype.exec`, which keeps working if a submission patches `test` or `exec`. */
-export const execOf = uncurry<(pattern: RegExp, text: string) => RegExpExecArray | null>(RegExp.prototype.exec);
+export const regExpExec = uncurry<(pattern: RegExp, text: string) => RegExpExecArray | null>(RegExp.prototype.exec);
 
 export const mapGet = uncurry<<K, V>(map: Map<K, V>, key: K) => V | undefined>(Map.prototype.get);
 export const mapSet = uncurry<<K, V>(map: Map<K, V>, key: K, value: V) => void>(Map.prototype.set);
@@ -64,9 +64,9 @@ export const kindOf = (value: object): string => slice(toStringOf(value), 8, -1)
 
 /** Whether `prototype` is in the value's prototype chain. Unlike `instanceof`, this can't be patched. */
 export function inherits(value: object, prototype: object): boolean {
-  let above = getPrototypeOf(value) as object | null;
-  while (above !== null && above !== prototype) above = getPrototypeOf(above) as object | null;
-  return above === prototype;
+  let ancestor = getPrototypeOf(value) as object | null;
+  while (ancestor !== null && ancestor !== prototype) ancestor = getPrototypeOf(ancestor) as object | null;
+  return ancestor === prototype;
 }
 
 /** Returns an own property, or undefined if it is missing. A plain read would fall back to `Object.prototype`. */
@@ -94,21 +94,33 @@ export function bare<T>(): Bare<T> {
   return create(null) as Bare<T>;
 }
 
-const listed = { __proto__: null, value: undefined as unknown, writable: true, enumerable: true, configurable: true };
-const hidden = { __proto__: null, value: undefined as unknown, writable: true, enumerable: false, configurable: true };
+const enumerableDescriptor = {
+  __proto__: null,
+  value: undefined as unknown,
+  writable: true,
+  enumerable: true,
+  configurable: true,
+};
+const hiddenDescriptor = {
+  __proto__: null,
+  value: undefined as unknown,
+  writable: true,
+  enumerable: false,
+  configurable: true,
+};
 
 /** Defines a property or an array element. A plain assignment could trigger a setter on a prototype. */
 export function put(holder: object, key: string | number, value: unknown): void {
-  listed.value = value;
-  defineProperty(holder, key, listed as PropertyDescriptor);
-  listed.value = undefined;
+  enumerableDescriptor.value = value;
+  defineProperty(holder, key, enumerableDescriptor as PropertyDescriptor);
+  enumerableDescriptor.value = undefined;
 }
 
 /** Like {@link put}, but the property isn't enumerable. */
 export function hide(holder: object, key: string, value: unknown): void {
-  hidden.value = value;
-  defineProperty(holder, key, hidden as PropertyDescriptor);
-  hidden.value = undefined;
+  hiddenDescriptor.value = value;
+  defineProperty(holder, key, hiddenDescriptor as PropertyDescriptor);
+  hiddenDescriptor.value = undefined;
 }
 
 /**
@@ -119,14 +131,14 @@ export function hide(holder: object, key: string, value: unknown): void {
  */
 export async function follow(
   value: unknown,
-  fulfilled: (value: unknown) => void,
-  rejected: (reason: unknown) => void,
+  onFulfilled: (value: unknown) => void,
+  onRejected: (reason: unknown) => void,
 ): Promise<void> {
   let settled: unknown;
   try {
     settled = await value;
   } catch (error) {
-    return rejected(error);
+    return onRejected(error);
   }
-  fulfilled(settled);
+  onFulfilled(settled);
 }

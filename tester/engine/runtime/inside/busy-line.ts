@@ -4,7 +4,7 @@
  */
 import { ErrorBuiltin, floor } from "./builtins";
 import { currentTimeUs } from "./clock";
-import { framesOf } from "./thrown";
+import { extractFrames } from "./thrown";
 import { node } from "./node";
 
 /** Sampling starts after this many timers, or RPCs, in one second of virtual time. Quieter seconds need no sample. */
@@ -15,9 +15,9 @@ const SAMPLE_AT = 250;
  */
 const TIMER_FLOOD = 15_000;
 /** How many more timers to try if a sample has no stack, as happens when an interval rearms itself. */
-const TRIED = 20;
+const SAMPLE_RETRIES = 20;
 
-function thisSecond(): typeof node.busy {
+function currentSecondCounts(): typeof node.busy {
   const { busy } = node;
   if (currentTimeUs() < busy.secondEndsUs) return busy;
   busy.secondEndsUs = (floor(currentTimeUs() / 1_000_000) + 1) * 1_000_000;
@@ -28,20 +28,20 @@ function thisSecond(): typeof node.busy {
 }
 
 export function countCall(): void {
-  const busy = thisSecond();
+  const busy = currentSecondCounts();
   if (++busy.calls !== SAMPLE_AT) return;
-  busy.frames = framesOf(new ErrorBuiltin());
+  busy.frames = extractFrames(new ErrorBuiltin());
   busy.hasSentMany = true;
   busy.hasTimerSample = false;
 }
 
 /** @param knownFrames the stack that set the timer, if it was recorded */
-export function countTimer(known = ""): void {
-  const busy = thisSecond();
+export function countTimer(knownFrames = ""): void {
+  const busy = currentSecondCounts();
   const from = busy.hasSentMany ? TIMER_FLOOD : SAMPLE_AT;
-  if (++busy.timers < from || busy.hasTimerSample || busy.timers > from + TRIED) return;
-  const seen = known === "" ? framesOf(new ErrorBuiltin()) : known;
-  if (seen === "") return;
-  busy.frames = seen;
+  if (++busy.timers < from || busy.hasTimerSample || busy.timers > from + SAMPLE_RETRIES) return;
+  const frames = knownFrames === "" ? extractFrames(new ErrorBuiltin()) : knownFrames;
+  if (frames === "") return;
+  busy.frames = frames;
   busy.hasTimerSample = true;
 }

@@ -30,10 +30,16 @@ function onChannel(channel: object): void {
 }
 
 /** While the server boots, any object that a constructor gets as its fourth argument may be the replica's `applyCh`. */
-function onNew(target: { prototype: unknown }, given: unknown): void {
-  if (!node.reportsChannels || node.replica !== undefined || typeof given !== "object" || given === null) return;
-  put(node.constructed, node.constructed.length, { prototype: target.prototype, given });
-  if (weakHas(node.channels, given)) node.applyChannel = given;
+function onNew(target: { prototype: unknown }, fourthArgument: unknown): void {
+  if (
+    !node.reportsChannels ||
+    node.replica !== undefined ||
+    typeof fourthArgument !== "object" ||
+    fourthArgument === null
+  )
+    return;
+  put(node.constructed, node.constructed.length, { prototype: target.prototype, given: fourthArgument });
+  if (weakHas(node.channels, fourthArgument)) node.applyChannel = fourthArgument;
 }
 
 /** Chooses the channel to watch, once the replica exists: the one that its own constructor received. */

@@ -1,6 +1,6 @@
 import { STEPS_MAX } from "../wire";
 import { clockReadings, currentTimeUs, dateNowMs, markBoot, setNow, sinceBootMs } from "./clock";
-import { takeSteps } from "./steps";
+import { registerStepSetter } from "./steps";
 
 test("the date counts whole milliseconds from 2020, and the uptime counts microseconds from the boot", () => {
   setNow(1_000);
@@ -11,7 +11,7 @@ test("the date counts whole milliseconds from 2020, and the uptime counts micros
 
 test.each([dateNowMs, sinceBootMs])("%p counts as stuck only after 500,000 reads in one event", (read) => {
   const setSteps = jest.fn();
-  takeSteps(setSteps);
+  registerStepSetter(setSteps);
   setNow(0);
   read();
   setNow(0);

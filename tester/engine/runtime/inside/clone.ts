@@ -3,7 +3,7 @@
  * references.
  */
 import { ErrorBuiltin, hasOwn, hide, install, isArray, keys, kindOf, mapGet, mapSet, put, realm } from "./builtins";
-import { execOf, MapBuiltin, setAdd, SetBuiltin, StringBuiltin, timeOf, uncurry } from "./builtins";
+import { regExpExec, MapBuiltin, setAdd, SetBuiltin, StringBuiltin, timeOf, uncurry } from "./builtins";
 import { BytesBuiltin, elementsOf, isView, byteRangeOf, sizeOfBuffer, typedArrayName } from "./views";
 
 const ObjectBuiltin = Object;
@@ -65,14 +65,14 @@ const VIEWS: readonly (NewView | undefined)[] = [
  */
 const UNCLONEABLE = /^(Promise|WeakMap|WeakSet|Symbol|Arguments|(Async)?Generator|.+ Iterator|Iterator Helper)$/;
 
-function findByName<T>(name: unknown, names: readonly string[], things: readonly T[]): T | undefined {
-  for (let i = 0; i < names.length; i++) if (names[i] === name) return things[i];
+function findByName<T>(name: unknown, names: readonly string[], values: readonly T[]): T | undefined {
+  for (let i = 0; i < names.length; i++) if (names[i] === name) return values[i];
   return undefined;
 }
 
 type Clones = Map<object, unknown>;
 
-function refuse(what: string): never {
+function throwCloneError(what: string): never {
   const error = new ErrorBuiltin(`${what} could not be cloned`);
   put(error, "name", "DataCloneError");
   throw error;
@@ -122,7 +122,7 @@ function cloneSet(from: object, copies: Clones): Set<unknown> {
 }
 
 function cloneBuffer(from: object, copies: Clones): ArrayBuffer {
-  const size = sizeOfBuffer(from) ?? refuse("an object that only claims to be an ArrayBuffer");
+  const size = sizeOfBuffer(from) ?? throwCloneError("an object that only claims to be an ArrayBuffer");
   const to = remember(copies, from, new BufferBuiltin(size));
   const source = new BytesBuiltin(from as ArrayBuffer);
   const target = new BytesBuiltin(to);
@@ -135,7 +135,7 @@ function cloneView(from: ArrayBufferView, copies: Clones): unknown {
   const copy = clone(buffer, copies) as ArrayBuffer;
   const name = typedArrayName(from);
   if (name === undefined) return remember(copies, from, new DataViewBuiltin(copy, offset, bytes));
-  const View = findByName(name, VIEW_NAMES, VIEWS) ?? refuse(`a ${name}`);
+  const View = findByName(name, VIEW_NAMES, VIEWS) ?? throwCloneError(`a ${name}`);
   return remember(copies, from, new View(copy, offset, elementsOf(from)));
 }
 
@@ -168,7 +168,7 @@ function cloneObject(from: object, copies: Clones): unknown {
     default: {
       const unboxed = findByName(kind, BOX_NAMES, UNBOXED);
       if (unboxed !== undefined) return remember(copies, from, ObjectBuiltin(unboxed(from)) as unknown);
-      if (kind !== "Object" && execOf(UNCLONEABLE, kind) !== null) refuse(`a ${kind}`);
+      if (kind !== "Object" && regExpExec(UNCLONEABLE, kind) !== null) throwCloneError(`a ${kind}`);
       const to = remember(copies, from, {});
       cloneMembers(from, to, copies);
       return to;
@@ -179,9 +179,9 @@ function cloneObject(from: object, copies: Clones): unknown {
 function clone(value: unknown, copies: Clones): unknown {
   if (typeof value === "function") {
     const { name } = value as { name?: unknown };
-    refuse(typeof name === "string" && name !== "" ? `function ${name}` : "a function");
+    throwCloneError(typeof name === "string" && name !== "" ? `function ${name}` : "a function");
   }
-  if (typeof value === "symbol") refuse(StringBuiltin(value));
+  if (typeof value === "symbol") throwCloneError(StringBuiltin(value));
   if (typeof value !== "object" || value === null) return value;
   // A copy is never `undefined`, so `??` is safe here.
   return mapGet(copies, value) ?? cloneObject(value, copies);

@@ -3,7 +3,7 @@ import { ErrorBuiltin, install, indexOf, inherits, mapDelete, mapGet, mapSet, Nu
 import { slice, StringBuiltin, stringify, timeOf, uncurry } from "./builtins";
 import { sinceBootMs } from "./clock";
 import { emit } from "./outbox";
-import { framesOf } from "./thrown";
+import { extractFrames } from "./thrown";
 import { node } from "./node";
 
 type Inspect = typeof import("object-inspect");
@@ -51,11 +51,11 @@ function log(level: Level, text: string): void {
 let places: string | undefined;
 
 function firstFrame(): string {
-  const frames = framesOf(new ErrorBuiltin()) + "\n";
+  const frames = extractFrames(new ErrorBuiltin()) + "\n";
   return slice(frames, 0, indexOf(frames, "\n"));
 }
 
-export function notePlaces(): void {
+export function startRecordingPlaces(): void {
   places = "";
 }
 
@@ -73,7 +73,7 @@ const parseIntBuiltin = parseInt;
 const parseFloatBuiltin = parseFloat;
 
 /** Formats a date. Returns undefined if the value isn't a real Date, whatever its prototype. */
-function dateText(value: object): string | undefined {
+function formatDate(value: object): string | undefined {
   try {
     const ms = timeOf(value);
     return ms === ms ? toISOString(value) : "Invalid Date";
@@ -89,15 +89,15 @@ function dateText(value: object): string | undefined {
  * That is safe, because it only formats the submission's values for the submission's log, and its result is used only
  * if it is a string.
  */
-function inspectedByLibrary(value: unknown, depth: number): string {
+function inspectWithLibrary(value: unknown, depth: number): string {
   const options = { __proto__: null, depth, quoteStyle: "single", customInspect: false } as const;
   const text: unknown = loadInspect()(value, options);
   return typeof text === "string" ? text : "a value that can't be shown";
 }
 
-function inspectedObject(value: object, depth: number): string {
-  if (inherits(value, DatePrototype)) return dateText(value) ?? inspectedByLibrary(value, depth);
-  if (!inherits(value, ErrorPrototype)) return inspectedByLibrary(value, depth);
+function inspectObject(value: object, depth: number): string {
+  if (inherits(value, DatePrototype)) return formatDate(value) ?? inspectWithLibrary(value, depth);
+  if (!inherits(value, ErrorPrototype)) return inspectWithLibrary(value, depth);
   const { stack } = value as { stack?: unknown };
   return typeof stack === "string" ? stack : StringBuiltin(value);
 }
@@ -114,9 +114,9 @@ function inspectValue(value: unknown, depth: number): string {
     case "symbol":
       return StringBuiltin(value);
     case "object":
-      return value === null ? "null" : inspectedObject(value, depth);
+      return value === null ? "null" : inspectObject(value, depth);
     default:
-      return inspectedByLibrary(value, depth);
+      return inspectWithLibrary(value, depth);
   }
 }
 
@@ -128,7 +128,7 @@ function showValue(value: unknown): string {
  * Formats a value for `%j`. As in Node, a cycle prints as `[Circular]`. Only the error's message distinguishes a cycle
  * from other failures.
  */
-function jsonText(value: unknown): string {
+function formatJson(value: unknown): string {
   try {
     return (stringify(value) as string | undefined) ?? "undefined";
   } catch (error) {
@@ -150,7 +150,7 @@ function formatDirective(directive: string, value: unknown): string {
     case "%f":
       return "" + parseFloatBuiltin(StringBuiltin(value));
     case "%j":
-      return jsonText(value);
+      return formatJson(value);
     case "%c":
       return "";
     default:

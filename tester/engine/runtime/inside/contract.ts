@@ -30,10 +30,10 @@ export function isViolation(error: unknown): error is ContractViolation {
 
 export function requireClass(
   exports: Record<string, unknown>,
-  demand: RequiredClass,
+  required: RequiredClass,
 ): new (...args: unknown[]) => object {
-  const found = exports[demand.className];
-  if (typeof found !== "function") throw newViolation(`${demand.file} exports no class ${demand.className}`);
+  const found = exports[required.className];
+  if (typeof found !== "function") throw newViolation(`${required.file} exports no class ${required.className}`);
   return found as new (...args: unknown[]) => object;
 }
 

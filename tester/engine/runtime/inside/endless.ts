@@ -6,7 +6,7 @@
 import { charCodeAt, ErrorBuiltin, mapGet, mapSet } from "./builtins";
 import { clockReadings } from "./clock";
 import { endSteps } from "./steps";
-import { framesOf, reportEndless } from "./thrown";
+import { extractFrames, reportEndless } from "./thrown";
 import { node, type RunningCode } from "./node";
 
 /** The number of steps to observe after the limit is exceeded. */
@@ -21,7 +21,7 @@ function depthOf(frames: string): number {
 
 function newPlace(number: number, header: string): RunningCode {
   const { overrun } = node;
-  const frames = framesOf(new ErrorBuiltin());
+  const frames = extractFrames(new ErrorBuiltin());
   overrun.latest = { number, header, frames, depth: depthOf(frames), last: 0, before: overrun.latest };
   mapSet(overrun.places, number, overrun.latest);
   return overrun.latest;
@@ -30,13 +30,13 @@ function newPlace(number: number, header: string): RunningCode {
 /**
  * Returns the outermost loop or function, which contains or calls all the others and is the one that never finishes.
  */
-function outermostPlace(): RunningCode {
+function findOutermostPlace(): RunningCode {
   const { overrun } = node;
   let found = overrun.latest!;
   for (let place = overrun.latest; place !== undefined; place = place.before) {
-    const isOver = place.last < WATCHED_STEPS / 2;
-    const isFurtherOut = place.depth < found.depth || (place.depth === found.depth && place.number < found.number);
-    if (!isOver && isFurtherOut) found = place;
+    const hasFinished = place.last < WATCHED_STEPS / 2;
+    const isOuter = place.depth < found.depth || (place.depth === found.depth && place.number < found.number);
+    if (!hasFinished && isOuter) found = place;
   }
   return found;
 }
@@ -45,18 +45,18 @@ function outermostPlace(): RunningCode {
  * Called for each step beyond the limit. Once the loop is reported, every step throws, so catching the error doesn't
  * help.
  */
-export function stepOver(number: number, header: string): void {
-  if (!node.isStopped) watch(number, header);
+export function onStepBeyondLimit(number: number, header: string): void {
+  if (!node.isStopped) observeStep(number, header);
   if (node.isStopped) throw new ErrorBuiltin("this event has taken too many steps");
 }
 
-function watch(number: number, header: string): void {
+function observeStep(number: number, header: string): void {
   const { overrun } = node;
   if (overrun.steps === 0) overrun.readingsBefore = clockReadings();
   const place = mapGet(overrun.places, number) ?? newPlace(number, header);
   place.last = ++overrun.steps;
   if (overrun.steps < WATCHED_STEPS) return;
   endSteps();
-  const { header: loop, frames } = outermostPlace();
+  const { header: loop, frames } = findOutermostPlace();
   reportEndless(clockReadings() > overrun.readingsBefore ? "busy-wait" : "endless", loop, frames);
 }

@@ -5,7 +5,7 @@
  * A write to a built-in then fails the run, even if `try` or a promise's handler hides the error. The tester repeats
  * such a run in separate contexts, where the write works.
  */
-import { apply, execOf, getOwnPropertyDescriptor, inherits, own, put, TypeErrorBuiltin } from "./builtins";
+import { apply, regExpExec, getOwnPropertyDescriptor, inherits, own, put, TypeErrorBuiltin } from "./builtins";
 import { loadInspect } from "./console";
 import { reportViolation } from "./thrown";
 
@@ -80,7 +80,7 @@ export function installFrozen(roots: unknown[]): void {
 let isFrozen = false;
 
 const TypeErrorPrototype = TypeError.prototype;
-const REFUSED = "this server may have tried to change a built-in";
+const BUILTIN_WRITE_MESSAGE = "this server may have tried to change a built-in";
 
 /** Matches the messages of the errors that freezing can cause. */
 const DUE_TO_FREEZING = /read.only|extensible|configurable|(define|delete) property|frozen|sealed|on proxy|last match/;
@@ -89,7 +89,7 @@ function mayBeDueToFreezing(error: unknown): boolean {
   if (typeof error !== "object" || error === null || !inherits(error, TypeErrorPrototype)) return false;
   const descriptor = getOwnPropertyDescriptor(error, "message");
   const message: unknown = descriptor && own(descriptor, "value");
-  return typeof message === "string" && execOf(DUE_TO_FREEZING, message) !== null;
+  return typeof message === "string" && regExpExec(DUE_TO_FREEZING, message) !== null;
 }
 
 /**
@@ -97,7 +97,7 @@ function mayBeDueToFreezing(error: unknown): boolean {
  * and returns the error.
  */
 export function noteCaught(error: unknown): unknown {
-  if (isFrozen && mayBeDueToFreezing(error)) reportViolation(REFUSED);
+  if (isFrozen && mayBeDueToFreezing(error)) reportViolation(BUILTIN_WRITE_MESSAGE);
   return error;
 }
 
@@ -110,15 +110,15 @@ function installRefusalChecks(): void {
     const write = reflect[name];
     reflect[name] = (...args) => {
       const isDone = apply(write, undefined, args);
-      if (!isDone) reportViolation(REFUSED);
+      if (!isDone) reportViolation(BUILTIN_WRITE_MESSAGE);
       return isDone;
     };
   }
   // `catch`, `finally` and the methods that combine promises all call `then`.
   const { then } = promises;
   promises["then"] = function (onValue, onError) {
-    const noting = (error: unknown): unknown => (onError as Builtin)(noteCaught(error));
-    return apply(then, this, [onValue, typeof onError === "function" ? noting : onError]);
+    const onErrorChecked = (error: unknown): unknown => (onError as Builtin)(noteCaught(error));
+    return apply(then, this, [onValue, typeof onError === "function" ? onErrorChecked : onError]);
   };
 }
 

@@ -21,7 +21,7 @@ import { clearTimer, queueMicrotask, setImmediate, setInterval, setTimeout } fro
  * Built-ins that expose the host's clock, garbage collector, locale or threads, or that run code the kit didn't
  * compile.
  */
-const ABSENT = [
+const REMOVED_GLOBALS = [
   "Atomics",
   "FinalizationRegistry",
   "Intl",
@@ -71,6 +71,6 @@ export function installGlobals(): void {
   installBuffers();
   installClone();
   installTextEncoding();
-  for (const name of ABSENT) Reflect.deleteProperty(globalThis, name);
+  for (const name of REMOVED_GLOBALS) Reflect.deleteProperty(globalThis, name);
   Reflect.deleteProperty(Date.prototype, "toTemporalInstant");
 }

@@ -1,7 +1,7 @@
 /**
  * Serializes values that leave a realm. If a value isn't valid JSON, the error gives the path to the offending part.
  */
-import { execOf, getPrototypeOf, indexOf, isArray, isFinite, keys, kindOf } from "./builtins";
+import { regExpExec, getPrototypeOf, indexOf, isArray, isFinite, keys, kindOf } from "./builtins";
 import { ObjectPrototype, slice, stringify } from "./builtins";
 import { JSON_DEPTH_MAX } from "../../trace/json-depth";
 import { misuse } from "./thrown";
@@ -48,19 +48,19 @@ function areMembersJson(value: object, depth: number): boolean {
 const IDENTIFIER = /^[\p{L}_$][\p{L}\p{N}_$]*$/u;
 
 /** Formats one step of a path: `.when`, or `["a b"]` if the key isn't an identifier. */
-function step(key: string): string {
-  return execOf(IDENTIFIER, key) !== null ? "." + key : "[" + stringify(key) + "]";
+function formatPathKey(key: string): string {
+  return regExpExec(IDENTIFIER, key) !== null ? "." + key : "[" + stringify(key) + "]";
 }
 
 /** Adds the indefinite article: `an Error`, `a Map`, `a Uint8Array`. */
-function article(noun: string): string {
+function withArticle(noun: string): string {
   const isVowel = noun !== "" && indexOf("AEIOU", slice(noun, 0, 1)) >= 0;
   const soundsLikeYou = slice(noun, 0, 4) === "Uint" || slice(noun, 0, 3) === "Uni";
   return (isVowel && !soundsLikeYou ? "an " : "a ") + noun;
 }
 
 /** Describes why the value itself isn't JSON, or returns "" if it is fine. Its members aren't checked. */
-function faultOf(value: unknown): string {
+function describeNonJson(value: unknown): string {
   switch (typeof value) {
     case "number":
       return isFinite(value) ? "" : "" + value;
@@ -75,7 +75,7 @@ function faultOf(value: unknown): string {
     case "object": {
       if (value === null || isArray(value)) return "";
       const kind = kindOf(value);
-      if (kind !== "Object") return article(kind);
+      if (kind !== "Object") return withArticle(kind);
       return typeof (value as { toJSON?: unknown }).toJSON === "function" ? "an object with a toJSON method" : "";
     }
     default:
@@ -84,25 +84,25 @@ function faultOf(value: unknown): string {
 }
 
 /** An object, the chain of objects that contain it, and its nesting depth. */
-interface Nest {
+interface Ancestry {
   value: object;
-  above: Nest | undefined;
+  above: Ancestry | undefined;
   depth: number;
 }
 
 /** Describes the first part of `value` that isn't JSON, in key order: `args.entries[2].when is a Date`. */
-function findNonJson(value: unknown, path: string, above: Nest | undefined): string | undefined {
-  const fault = faultOf(value);
-  if (fault !== "") return path + " is " + fault;
+function findNonJson(value: unknown, path: string, above: Ancestry | undefined): string | undefined {
+  const problem = describeNonJson(value);
+  if (problem !== "") return path + " is " + problem;
   if (typeof value !== "object" || value === null) return undefined;
   for (let at = above; at !== undefined; at = at.above) if (at.value === value) return path + " contains itself";
   const depth = above === undefined ? 0 : above.depth;
   if (depth >= JSON_DEPTH_MAX) return path + " is nested more than " + JSON_DEPTH_MAX + " levels deep";
-  const nest: Nest = { value, above, depth: depth + 1 };
+  const ancestry: Ancestry = { value, above, depth: depth + 1 };
   const names = keys(value);
   if (isArray(value)) {
     for (let i = 0; i < value.length; i++) {
-      const found = findNonJson(value[i], path + "[" + i + "]", nest);
+      const found = findNonJson(value[i], path + "[" + i + "]", ancestry);
       if (found !== undefined) return found;
     }
     return undefined;
@@ -111,7 +111,7 @@ function findNonJson(value: unknown, path: string, above: Nest | undefined): str
     const key = names[i]!;
     const member = (value as Record<string, unknown>)[key];
     if (member === undefined) continue;
-    const found = findNonJson(member, path + step(key), nest);
+    const found = findNonJson(member, path + formatPathKey(key), ancestry);
     if (found !== undefined) return found;
   }
   return undefined;

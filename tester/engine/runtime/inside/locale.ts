@@ -7,42 +7,42 @@ const ZONE = "UTC";
 type LocaleMethod = (this: unknown, ...args: unknown[]) => unknown;
 
 /** Wraps the method `prototype[name]`. `fillDefaults` fills in the arguments that a caller omits. */
-function installCompleted(prototype: object, name: string, completed: (args: unknown[]) => unknown[]): void {
+function installWithDefaults(prototype: object, name: string, fillDefaults: (args: unknown[]) => unknown[]): void {
   const members = prototype as Record<string, LocaleMethod>;
   const original = members[name]!;
   const { [name]: replacement } = {
     [name](this: unknown, ...args: unknown[]): unknown {
-      return apply(original, this, completed(args));
+      return apply(original, this, fillDefaults(args));
     },
   };
   members[name] = replacement!;
 }
 
 /** Sets `args[at]` to `fallback` if it is missing, and returns `args`. */
-function filledIn(args: unknown[], at: number, fallback: unknown): unknown[] {
+function fillArgument(args: unknown[], at: number, fallback: unknown): unknown[] {
   while (args.length < at) put(args, args.length, undefined);
   if (args.length === at || args[at] === undefined) put(args, at, fallback);
   return args;
 }
 
-const localeFirst = (args: unknown[]): unknown[] => filledIn(args, 0, LOCALE);
-const localeSecond = (args: unknown[]): unknown[] => filledIn(args, 1, LOCALE);
+const localeFirst = (args: unknown[]): unknown[] => fillArgument(args, 0, LOCALE);
+const localeSecond = (args: unknown[]): unknown[] => fillArgument(args, 1, LOCALE);
 
 function addTimeZone(args: unknown[]): unknown[] {
   const options = args.length > 1 ? (args[1] as { timeZone?: string } | undefined) : undefined;
-  put(filledIn(args, 0, LOCALE), 1, { __proto__: null, ...options, timeZone: options?.timeZone ?? ZONE });
+  put(fillArgument(args, 0, LOCALE), 1, { __proto__: null, ...options, timeZone: options?.timeZone ?? ZONE });
   return args;
 }
 
 export function installLocale(): void {
   for (const name of ["toLocaleString", "toLocaleDateString", "toLocaleTimeString"]) {
-    installCompleted(Date.prototype, name, addTimeZone);
+    installWithDefaults(Date.prototype, name, addTimeZone);
   }
-  installCompleted(Number.prototype, "toLocaleString", localeFirst);
-  installCompleted(BigInt.prototype, "toLocaleString", localeFirst);
-  installCompleted(String.prototype, "toLocaleLowerCase", localeFirst);
-  installCompleted(String.prototype, "toLocaleUpperCase", localeFirst);
-  installCompleted(String.prototype, "localeCompare", localeSecond);
-  installCompleted(Array.prototype, "toLocaleString", localeFirst);
-  installCompleted(Object.getPrototypeOf(Uint8Array.prototype) as object, "toLocaleString", localeFirst);
+  installWithDefaults(Number.prototype, "toLocaleString", localeFirst);
+  installWithDefaults(BigInt.prototype, "toLocaleString", localeFirst);
+  installWithDefaults(String.prototype, "toLocaleLowerCase", localeFirst);
+  installWithDefaults(String.prototype, "toLocaleUpperCase", localeFirst);
+  installWithDefaults(String.prototype, "localeCompare", localeSecond);
+  installWithDefaults(Array.prototype, "toLocaleString", localeFirst);
+  installWithDefaults(Object.getPrototypeOf(Uint8Array.prototype) as object, "toLocaleString", localeFirst);
 }

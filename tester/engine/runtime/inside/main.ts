@@ -23,7 +23,7 @@ import { writeStack, type CallSite } from "./stack";
 import { resetSteps, takeRan } from "./steps";
 import {
   ask,
-  askState,
+  pollState,
   boot,
   callMethod,
   inspectReplica,
@@ -75,7 +75,7 @@ function deliver(nowUs: number, kind: EventIn[0], a: WireField, b: WireField, c:
 
 /** Ends an event, and returns how many effects the outbox holds. */
 function collect(): number {
-  askState();
+  pollState();
   return takeEffects();
 }
 
@@ -91,9 +91,9 @@ const entryPoints = {
   takeEffects,
   /** Only a shared context has more than one node. */
   newNode(notesBranches: boolean): NodeState {
-    const made = new NodeState();
-    made.notesBranches = notesBranches;
-    return made;
+    const created = new NodeState();
+    created.notesBranches = notesBranches;
+    return created;
   },
   enter,
   freeze: installSharedContext,

@@ -9,14 +9,14 @@ import {
   outbox,
   takeEffects,
 } from "./outbox";
-import { takeSteps } from "./steps";
+import { registerStepSetter } from "./steps";
 
 const setSteps = jest.fn();
 const HALF = "x".repeat(EFFECTS_MAX / 2);
 
 beforeEach(() => {
   takeEffects();
-  takeSteps(setSteps.mockClear());
+  registerStepSetter(setSteps.mockClear());
 });
 
 test("each event may fill the outbox to its last character", () => {

@@ -1,6 +1,6 @@
 import { ofKind, serverWith, throwsIn } from "../lone-server.fixture";
 import { takeEffects, outbox } from "./outbox";
-import { connectAmong, openCallsTo, peersOf } from "./rpc";
+import { createConnect, setCallableClasses, createPeers } from "./rpc";
 
 test("a call is sent, and settles with its reply", async () => {
   const server = await serverWith(`begin() { this.go(); }
@@ -144,14 +144,14 @@ test("an argument or a reply that JSON can't carry is reported", async () => {
 });
 
 test("a group's peers start at its first server, and connect reaches any server by name", () => {
-  openCallsTo("Raft", ["Shard"]);
+  setCallableClasses("Raft", ["Shard"]);
   takeEffects();
-  for (const peer of [...peersOf(2, 3), ...["S0", "S11"].map(connectAmong(12))]) void peer.call("Shard.get", 1);
+  for (const peer of [...createPeers(2, 3), ...["S0", "S11"].map(createConnect(12))]) void peer.call("Shard.get", 1);
   expect(Array.from({ length: takeEffects() }, (_, i) => outbox[i]![2])).toEqual([3, 4, 0, 11]);
 });
 
 test.each(["S3", "S-1", "S1.5", "S01", "C1", "T1", "S", 1])("connect(%p) is a misuse among three servers", (name) => {
-  expect(() => connectAmong(3)(name)).toThrow(`from "S0" to "S2", but got ${JSON.stringify(name)}`);
+  expect(() => createConnect(3)(name)).toThrow(`from "S0" to "S2", but got ${JSON.stringify(name)}`);
 });
 
 test("each reply carries the id of its own request, and may be falsy", async () => {

@@ -10,7 +10,7 @@ import {
 } from "./builtins";
 import { ObjectPrototype, own, parse, PromiseBuiltin, put, setAdd, setHas, slice } from "./builtins";
 import { didYouMean } from "../near-name";
-import { isMethod, KILL_IS_NO_RPC, USUAL_SERVER } from "../wire";
+import { isValidMethodName, KILL_IS_NO_RPC, USUAL_SERVER } from "../wire";
 import { toJson } from "./json";
 import { countCall } from "./busy-line";
 import { emit } from "./outbox";
@@ -21,13 +21,13 @@ let className = "";
 let serverNames: readonly string[] = [];
 
 /** Sets the classes that RPCs may name. Call it before the submission's modules run. */
-export function openCallsTo(replica: string, servers: readonly string[] | undefined): void {
+export function setCallableClasses(replica: string, servers: readonly string[] | undefined): void {
   serverNames = servers ?? [USUAL_SERVER];
   className = replica;
 }
 
 function checkMethod(method: unknown): void {
-  if (typeof method !== "string" || !isMethod(method, className, serverNames)) {
+  if (typeof method !== "string" || !isValidMethodName(method, className, serverNames)) {
     throw misuse(`call needs a method name such as "${className}.x" or "${serverNames[0]}.x", but got ${show(method)}`);
   }
   const dot = indexOf(method, ".");
@@ -36,12 +36,12 @@ function checkMethod(method: unknown): void {
   if (target === undefined) return; // a clerk or a half-built server can't check the name, so the receiver will
   const name = slice(method, dot + 1);
   if (handlerOf(target, name) === undefined)
-    throw misuse(`calls "${method}", but ${noMethod(target, owner, name)}`, "no-such-method");
+    throw misuse(`calls "${method}", but ${describeMissingMethod(target, owner, name)}`, "no-such-method");
   setAdd(node.methods, method);
 }
 
 /** Returns the end of an error message: `class Raft has no public method requestVotes. Did you mean requestVote?` */
-function noMethod(target: object, owner: string, name: string): string {
+function describeMissingMethod(target: object, owner: string, name: string): string {
   if (name === "kill") return KILL_IS_NO_RPC;
   const names: string[] = [];
   for (let each = target; each !== ObjectPrototype && each !== null; each = getPrototypeOf(each) as object) {
@@ -71,14 +71,14 @@ function peerAt(to: number): PeerHandle {
 }
 
 /** Returns the submission's `peers` array. `servers` is its length, and `first` is the number of its first server. */
-export function peersOf(servers: number, first = 0): PeerHandle[] {
+export function createPeers(servers: number, first = 0): PeerHandle[] {
   const peers: PeerHandle[] = [];
   for (let i = 0; i < servers; i++) put(peers, i, peerAt(first + i));
   return peers;
 }
 
 /** Returns the submission's `connect` function, which looks up a server by its name. */
-export function connectAmong(servers: number): (name: unknown) => PeerHandle {
+export function createConnect(servers: number): (name: unknown) => PeerHandle {
   return (name) => {
     const to = typeof name === "string" ? +slice(name, 1) : -1;
     if (isSafeInteger(to) && to >= 0 && to < servers && name === "S" + to) return peerAt(to);
@@ -103,7 +103,7 @@ function isPromiseLike(value: unknown): boolean {
 }
 
 /** Whether the method is public but must not be called as an RPC. */
-function isClosed(name: string): boolean {
+function isReservedMethod(name: string): boolean {
   return name === "constructor" || name === "kill";
 }
 
@@ -112,7 +112,7 @@ function isFromObjectPrototype(name: string, found: unknown): boolean {
 }
 
 function handlerOf(target: object, name: string): ((args: unknown) => unknown) | undefined {
-  if (isClosed(name)) return undefined;
+  if (isReservedMethod(name)) return undefined;
   const found = (target as Record<string, unknown>)[name];
   return typeof found === "function" && !isFromObjectPrototype(name, found)
     ? (found as (args: unknown) => unknown)
@@ -120,7 +120,7 @@ function handlerOf(target: object, name: string): ((args: unknown) => unknown) |
 }
 
 /** Returns the class that has this handler, or else the replica's class. */
-function ownerOf(name: string): string {
+function findOwnerClass(name: string): string {
   const owners = getOwnPropertyNames(node.targets);
   for (let i = 0; i < owners.length; i++) if (handlerOf(node.targets[owners[i]]!, name) !== undefined) return owners[i];
   return className;
@@ -129,7 +129,7 @@ function ownerOf(name: string): string {
 /**
  * Splits `Raft.x`. The parts are cached, because V8 finds a property faster if it has seen the very same string before.
  */
-function partsOf(method: string): MethodParts {
+function splitMethod(method: string): MethodParts {
   const dot = indexOf(method, ".");
   return (node.methodParts[method] ??= {
     className: slice(method, 0, dot),
@@ -142,16 +142,16 @@ function partsOf(method: string): MethodParts {
  * knows and prepends later.
  */
 export function serve(id: number, method: string, args: string): void {
-  const { className, name } = partsOf(method);
+  const { className, name } = splitMethod(method);
   if (name === undefined)
     return reportNoHandler(
-      `called "${method}", but the name must start with its class, as in "${ownerOf(method)}.${method}"`,
+      `called "${method}", but the name must start with its class, as in "${findOwnerClass(method)}.${method}"`,
     );
   const target = node.targets[className];
   if (target === undefined) return reportNoHandler(`called "${method}", but this server has no ${className}`);
   const handler = handlerOf(target, name);
   if (handler === undefined) {
-    return reportNoHandler(`called "${method}", but ${noMethod(target, className, name)}`);
+    return reportNoHandler(`called "${method}", but ${describeMissingMethod(target, className, name)}`);
   }
   const reply = (target as Record<string, (args: unknown) => unknown>)[name]!(parse(args));
   if (!isPromiseLike(reply)) return answer(id, method, reply);

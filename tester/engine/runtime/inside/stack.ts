@@ -19,7 +19,7 @@ const KIT_LINE = 1;
  */
 const RECORDED_FRAMES = 50;
 /** The maximum number of frames in a formatted stack. */
-const KEPT_FRAMES = 12;
+const FRAMES_MAX = 12;
 
 export interface CallSite {
   getFileName(): string | null;
@@ -35,13 +35,13 @@ export interface CallSite {
 /**
  * Returns an error's first line, such as `TypeError: x is not a function`, or undefined for a non-error. Never throws.
  */
-export function headOf(error: unknown): string | undefined {
+export function formatErrorHead(error: unknown): string | undefined {
   try {
     if (typeof error !== "object" || error === null) return undefined;
     const { name, message } = error as { name?: unknown; message?: unknown };
     if (typeof message !== "string") return undefined;
-    const shown = typeof name === "string" && name !== "" ? name : "Error";
-    return message === "" ? shown : shown + ": " + message;
+    const label = typeof name === "string" && name !== "" ? name : "Error";
+    return message === "" ? label : label + ": " + message;
   } catch {
     return undefined;
   }
@@ -59,7 +59,7 @@ function nameOf(site: CallSite): string {
   return type === "" || type === "Object" || name === type ? name : type + "." + name;
 }
 
-function frameOf(site: CallSite): string {
+function formatFrame(site: CallSite): string {
   const at = SCRIPT_NAME + ":" + (site.getLineNumber() ?? 0) + ":" + (site.getColumnNumber() ?? 0);
   const name = nameOf(site);
   const prefix = site.isAsync() ? "at async " : "at ";
@@ -67,13 +67,13 @@ function frameOf(site: CallSite): string {
 }
 
 export function writeStack(error: unknown, sites: readonly CallSite[]): string {
-  let text = headOf(error) ?? "Error";
-  let kept = 0;
-  for (let i = 0; i < sites.length && kept < KEPT_FRAMES; i++) {
+  let text = formatErrorHead(error) ?? "Error";
+  let frameCount = 0;
+  for (let i = 0; i < sites.length && frameCount < FRAMES_MAX; i++) {
     const site = sites[i]!;
     if (site.getFileName() !== SCRIPT_NAME || site.getLineNumber() === KIT_LINE) continue;
-    text += "\n    " + frameOf(site);
-    kept++;
+    text += "\n    " + formatFrame(site);
+    frameCount++;
   }
   return text;
 }

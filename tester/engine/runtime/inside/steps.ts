@@ -11,7 +11,7 @@ type SetSteps = (steps: number) => void;
 
 let set: SetSteps = () => undefined;
 
-export function takeSteps(setSteps: SetSteps): void {
+export function registerStepSetter(setSteps: SetSteps): void {
   set = setSteps;
 }
 

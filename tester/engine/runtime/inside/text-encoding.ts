@@ -1,5 +1,5 @@
 /** Implements `TextEncoder` and `TextDecoder`, which a bare realm lacks, and measures strings in UTF-8. */
-import { charCodeAt, execOf, install, realm, TypeErrorBuiltin } from "./builtins";
+import { charCodeAt, regExpExec, install, realm, TypeErrorBuiltin } from "./builtins";
 import { BytesBuiltin, elementsOf, isView, byteRangeOf, sizeOfBuffer } from "./views";
 
 const { fromCharCode } = String;
@@ -11,7 +11,7 @@ const REPLACEMENT = 0xfffd;
 /** Returns a string's length in UTF-8 bytes. A lone surrogate counts as U+FFFD, which has 3 bytes. */
 export function utf8Length(text: string): number {
   // Fast path: a service checks the size of its state after each entry, and the loop below is slow in a new realm.
-  if (execOf(BEYOND_ASCII, text) === null) return text.length;
+  if (regExpExec(BEYOND_ASCII, text) === null) return text.length;
   let bytes = text.length;
   for (let i = 0; i < text.length; i++) {
     const unit = charCodeAt(text, i);
@@ -91,13 +91,13 @@ interface ReadPoint {
 }
 
 /** Returns the number of continuation bytes after a lead byte, or 0 if it isn't a valid lead byte. */
-function followers(lead: number): number {
+function continuationBytes(lead: number): number {
   if (lead < 0xc2 || lead >= 0xf5) return 0;
   return lead < 0xe0 ? 1 : lead < 0xf0 ? 2 : 3;
 }
 
 /** Whether `next` may follow `lead`. This excludes overlong forms, surrogates, and code points above U+10FFFF. */
-function isSecond(lead: number, next: number): boolean {
+function isValidSecondByte(lead: number, next: number): boolean {
   const low = lead === 0xe0 ? 0xa0 : lead === 0xf0 ? 0x90 : 0x80;
   const high = lead === 0xed ? 0x9f : lead === 0xf4 ? 0x8f : 0xbf;
   return next >= low && next <= high;
@@ -106,12 +106,12 @@ function isSecond(lead: number, next: number): boolean {
 function readPoint(bytes: Uint8Array, at: number): ReadPoint {
   const lead = bytes[at]!;
   if (lead < 0x80) return { point: lead, size: 1 };
-  const more = followers(lead);
+  const more = continuationBytes(lead);
   if (more === 0) return { point: -1, size: 1 };
   let point = lead & (0x3f >> more);
   for (let i = 1; i <= more; i++) {
     const next = bytes[at + i];
-    const fits = next !== undefined && (i === 1 ? isSecond(lead, next) : next >= 0x80 && next <= 0xbf);
+    const fits = next !== undefined && (i === 1 ? isValidSecondByte(lead, next) : next >= 0x80 && next <= 0xbf);
     if (!fits) return { point: -1, size: i };
     point = (point << 6) | (next & 0x3f);
   }
@@ -133,7 +133,7 @@ class TextDecoder {
   readonly ignoreBOM: boolean;
 
   constructor(label = "utf-8", options?: { fatal?: boolean; ignoreBOM?: boolean }) {
-    if (execOf(LABEL, label) === null) throw new RangeErrorBuiltin(`TextDecoder supports only utf-8, not ${label}`);
+    if (regExpExec(LABEL, label) === null) throw new RangeErrorBuiltin(`TextDecoder supports only utf-8, not ${label}`);
     this.fatal = options?.fatal === true;
     this.ignoreBOM = options?.ignoreBOM === true;
   }

@@ -3,39 +3,39 @@ import { THROWN_TEXT_MAX } from "../wire";
 import type { ThrownHow } from "../mailbox";
 import { indexOf, slice, stringify, TypeErrorBuiltin, weakAdd, weakHas } from "./builtins";
 import { emit } from "./outbox";
-import { headOf, SCRIPT_NAME } from "./stack";
+import { formatErrorHead, SCRIPT_NAME } from "./stack";
 import { node } from "./node";
 
-function cut(text: string): string {
+function truncate(text: string): string {
   if (text.length <= THROWN_TEXT_MAX) return text;
   return slice(text, 0, THROWN_TEXT_MAX) + "… (" + (text.length - THROWN_TEXT_MAX) + " more)";
 }
 
 function emitThrow(how: ThrownHow, text: string, frames: string, todo?: { lab: string; what: string }): void {
   node.hasThrown = true;
-  emit("throw", how, cut(text), frames, todo && cut(todo.lab), todo && cut(todo.what));
+  emit("throw", how, truncate(text), frames, todo && truncate(todo.lab), todo && truncate(todo.what));
 }
 
 /**
  * The maximum number and length of the frames kept from an error's stack, which the submission may have overwritten.
  */
-const KEPT_FRAMES = 12;
-const FRAME_MAX = 500;
+const FRAMES_MAX = 12;
+const FRAME_CHARS_MAX = 500;
 
 /** Returns the submission's frames from an error's stack, one per line, or "" if the stack has none. */
-export function framesOf(error: unknown): string {
+export function extractFrames(error: unknown): string {
   let frames = "";
   try {
     const { stack } = error as { stack?: unknown };
     if (typeof stack !== "string") return "";
-    for (let at = 0, kept = 0; at < stack.length && kept < KEPT_FRAMES;) {
+    for (let at = 0, frameCount = 0; at < stack.length && frameCount < FRAMES_MAX;) {
       const found = indexOf(stack, "\n", at);
       const end = found < 0 ? stack.length : found;
       const line = slice(stack, at, end);
       at = end + 1;
       if (slice(line, 0, 7) !== "    at " || indexOf(line, SCRIPT_NAME + ":") <= 0) continue;
-      frames += (frames === "" ? "" : "\n") + slice(line, 4, FRAME_MAX);
-      kept++;
+      frames += (frames === "" ? "" : "\n") + slice(line, 4, FRAME_CHARS_MAX);
+      frameCount++;
     }
   } catch {
     return "";
@@ -80,7 +80,7 @@ export function show(value: unknown): string {
 }
 
 function describeThrown(error: unknown): string {
-  return headOf(error) ?? show(error) + ", which is not an Error";
+  return formatErrorHead(error) ?? show(error) + ", which is not an Error";
 }
 
 /** Reports an error that escaped from the submission's code, unless it has already been reported. */
@@ -91,7 +91,7 @@ export function reportError(how: "throw" | "rejection", error: unknown): void {
   if (weakHas(node.errors, error)) return;
   weakAdd(node.errors, error);
   const todo = todoOf(error);
-  emitThrow(todo === undefined ? how : "todo", describeThrown(error), framesOf(error), todo);
+  emitThrow(todo === undefined ? how : "todo", describeThrown(error), extractFrames(error), todo);
 }
 
 /** Reports a contract violation, which has no stack because no single line causes it. */
@@ -106,7 +106,7 @@ export function reportViolation(text: string, how: ThrownHow = "contract"): void
 export function misuse(text: string, how: ThrownHow = "misuse"): TypeError {
   const error = new TypeErrorBuiltin(text);
   weakAdd(node.errors, error);
-  emitThrow(how, text, framesOf(error));
+  emitThrow(how, text, extractFrames(error));
   return error;
 }
 

@@ -13,17 +13,17 @@ import {
 import { IMMEDIATE_US, TIMER_MAX_MS } from "../wire";
 import { countTimer } from "./busy-line";
 import { emit, emitArm } from "./outbox";
-import { framesOf, reportError } from "./thrown";
+import { extractFrames, reportError } from "./thrown";
 import { node, type Callback, type Timer } from "./node";
 
 /** The minimum delay. As in Node, it replaces any delay that is out of range. */
-const LEAST_DELAY_MS = 1;
+const MIN_DELAY_MS = 1;
 /** An interval with this delay or less counts as fast. It may fire up to a thousand times per second. */
-const QUICK_US = 5_000;
+const FAST_INTERVAL_US = 5_000;
 
 function delayUsOf(delayMs: unknown): number {
   const ms = typeof delayMs === "number" ? delayMs : NumberBuiltin(delayMs ?? 0);
-  return ms >= LEAST_DELAY_MS && ms <= TIMER_MAX_MS ? trunc(ms * 1000) : LEAST_DELAY_MS * 1000;
+  return ms >= MIN_DELAY_MS && ms <= TIMER_MAX_MS ? trunc(ms * 1000) : MIN_DELAY_MS * 1000;
 }
 
 function arm(timer: Timer): void {
@@ -35,7 +35,7 @@ function arm(timer: Timer): void {
 
 function newTimer(what: string, callback: unknown, delayUs: number, args: unknown[], repeats: boolean): Timer {
   if (typeof callback !== "function") throw new TypeErrorBuiltin(what + " needs a function to call");
-  const frames = repeats && delayUs <= QUICK_US ? framesOf(new ErrorBuiltin()) : "";
+  const frames = repeats && delayUs <= FAST_INTERVAL_US ? extractFrames(new ErrorBuiltin()) : "";
   const timer: Timer = { handle: 0, armed: 0, callback: callback as Callback, args, delayUs, repeats, frames };
   arm(timer);
   timer.handle = timer.armed;

@@ -8,7 +8,7 @@ type Caught = { error: unknown } | undefined;
 
 type Expectation = [expected?: unknown, message?: AssertionMessage];
 
-function caughtFrom(work: () => unknown): Caught {
+function catchError(work: () => unknown): Caught {
   if (typeof work !== "function") throw wrongType("fn", "a function");
   try {
     work();
@@ -20,7 +20,7 @@ function caughtFrom(work: () => unknown): Caught {
 
 type Pending = PromiseLike<unknown> | (() => PromiseLike<unknown>);
 
-function rejectionOf(work: Pending): PromiseLike<Caught> {
+function catchRejection(work: Pending): PromiseLike<Caught> {
   const promise = typeof work === "function" ? work() : work;
   if (typeof promise?.then !== "function") throw wrongType("promiseFn", "a promise, or a function that returns one");
   return promise.then(
@@ -31,8 +31,10 @@ function rejectionOf(work: Pending): PromiseLike<Caught> {
 
 function hasFields(error: unknown, expected: Record<string, unknown>): boolean {
   const keys = [...Object.keys(expected), ...(expected instanceof Error ? ["name", "message"] : [])];
-  const isLike = (found: unknown, wanted: unknown): boolean =>
-    typeof found === "string" && wanted instanceof RegExp ? wanted.test(found) : isDeepStrictEqual(found, wanted);
+  const isLike = (found: unknown, expectedValue: unknown): boolean =>
+    typeof found === "string" && expectedValue instanceof RegExp
+      ? expectedValue.test(found)
+      : isDeepStrictEqual(found, expectedValue);
   return isObject(error) && keys.every((key) => key in error && isLike(error[key], expected[key]));
 }
 
@@ -67,11 +69,11 @@ function forbidError(operator: string, caught: Caught, expectation: Expectation)
 }
 
 export const errorAssertions = {
-  throws: (work: () => unknown, ...rest: Expectation): void => requireError("throws", caughtFrom(work), rest),
+  throws: (work: () => unknown, ...rest: Expectation): void => requireError("throws", catchError(work), rest),
   doesNotThrow: (work: () => unknown, ...rest: Expectation): void =>
-    forbidError("doesNotThrow", caughtFrom(work), rest),
+    forbidError("doesNotThrow", catchError(work), rest),
   rejects: async (work: Pending, ...rest: Expectation): Promise<void> =>
-    requireError("rejects", await rejectionOf(work), rest),
+    requireError("rejects", await catchRejection(work), rest),
   doesNotReject: async (work: Pending, ...rest: Expectation): Promise<void> =>
-    forbidError("doesNotReject", await rejectionOf(work), rest),
+    forbidError("doesNotReject", await catchRejection(work), rest),
 };

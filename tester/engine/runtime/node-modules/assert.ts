@@ -11,10 +11,14 @@ import { wrongType } from "./errors";
 type Relation = (actual: unknown, expected: unknown) => boolean;
 type Assertion = (actual: unknown, expected: unknown, message?: AssertionMessage) => void;
 
-function assertion(operator: string, words: string, holds: Relation): Assertion {
+function assertion(operator: string, relationText: string, holds: Relation): Assertion {
   return (actual, expected, message) => {
     if (!holds(actual, expected))
-      throw failure(message, `Expected ${show(actual)} ${words} ${show(expected)}`, { actual, expected, operator });
+      throw failure(message, `Expected ${show(actual)} ${relationText} ${show(expected)}`, {
+        actual,
+        expected,
+        operator,
+      });
   };
 }
 

@@ -21,31 +21,31 @@ function subscribe(
   source: EventOrigin,
   name: Name,
   { signal }: Abortable,
-  take: (...args: unknown[]) => void,
-  fail: (error: unknown) => void,
+  onEvent: (...args: unknown[]) => void,
+  onError: (error: unknown) => void,
 ): () => void {
-  const stopListening = onAbort(signal, fail);
+  const stopListening = onAbort(signal, onError);
   if ("on" in source) {
-    source.on(name, take);
-    if (name !== "error") source.on("error", fail);
-  } else source.addEventListener(name as string, take);
+    source.on(name, onEvent);
+    if (name !== "error") source.on("error", onError);
+  } else source.addEventListener(name as string, onEvent);
   return () => {
     stopListening();
     if ("on" in source) {
-      source.removeListener(name, take);
-      source.removeListener("error", fail);
-    } else source.removeEventListener(name as string, take);
+      source.removeListener(name, onEvent);
+      source.removeListener("error", onError);
+    } else source.removeEventListener(name as string, onEvent);
   };
 }
 
 async function once(source: EventOrigin, name: Name, options: Abortable = {}): Promise<unknown[]> {
   throwIfAborted(options.signal);
   return new Promise((resolve, reject) => {
-    const take = (...args: unknown[]): void => {
+    const onEvent = (...args: unknown[]): void => {
       unsubscribe();
       resolve(args);
     };
-    const unsubscribe = subscribe(source, name, options, take, (error) => {
+    const unsubscribe = subscribe(source, name, options, onEvent, (error) => {
       unsubscribe();
       reject(error);
     });
@@ -62,8 +62,8 @@ class EventQueue implements AsyncIterableIterator<unknown[]> {
   #unsubscribe: (() => void) | undefined;
 
   constructor(source: EventOrigin, name: Name, options: Abortable) {
-    const take = (...value: unknown[]): void => this.#add(() => ({ value, done: false }));
-    this.#unsubscribe = subscribe(source, name, options, take, (error) => {
+    const onEvent = (...value: unknown[]): void => this.#add(() => ({ value, done: false }));
+    this.#unsubscribe = subscribe(source, name, options, onEvent, (error) => {
       this.#add(() => Promise.reject(error));
       void this.return();
     });

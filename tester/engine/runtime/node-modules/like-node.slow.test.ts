@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import fc from "fast-check";
 import { endOfEvent } from "../../../base/platform/end-of-event";
-import { inQuickJS } from "../../../run/quickjs";
+import { loadInQuickJS } from "../../../run/quickjs";
 import { Randomness } from "../../sim/random";
 import { ofKind, programOf, raftWith, throwsIn } from "../lone-server.fixture";
 import type { EventIn, Mailbox } from "../mailbox";
@@ -139,5 +139,5 @@ test("the modules behave as Node's do, in every form of import", async () => {
   expect(node).toHaveLength(CASES.length);
   const program = await programOf({ "raft.ts": raftWith("", PROGRAM) });
   expect(labeled(await printedIn(new LoadedProgram(program).realm()))).toEqual(labeled(node));
-  expect(labeled(await printedIn((await inQuickJS(program)).realm()))).toEqual(labeled(node));
+  expect(labeled(await printedIn((await loadInQuickJS(program)).realm()))).toEqual(labeled(node));
 });

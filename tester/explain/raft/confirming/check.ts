@@ -27,8 +27,8 @@ export function check(situation: string, isFit: boolean): Check {
  * the field.
  */
 export function isConfirmed(checks: readonly Check[]): boolean {
-  return [...groupBy(checks, ({ situation }) => situation).values()].every((own) => {
-    const count = (wanted: Check["result"]): number => own.filter(({ result }) => result === wanted).length;
+  return [...groupBy(checks, ({ situation }) => situation).values()].every((inSituation) => {
+    const count = (expected: Check["result"]): number => inSituation.filter(({ result }) => result === expected).length;
     return count("recovered") === 0 && (count("acted on") > 0 || count("fits") > count("differs"));
   });
 }

@@ -30,7 +30,7 @@ export class ConfirmedParse extends TraceIndex {
   /** What we read before any confirmation. Detectors use `read`, `requestOf` and `replyOf` instead. */
   readonly parsed: ParsedRun;
   /** Caches the last parsed state, because several detectors read the same save in a row. */
-  private newest: { state: string; saved: SavedState | undefined } | undefined;
+  private lastParsed: { state: string; saved: SavedState | undefined } | undefined;
 
   constructor(trace: readonly TraceEvent[]) {
     const parsed = parseRun(trace, (trace[0] as EventOf<"run">).servers);
@@ -56,8 +56,8 @@ export class ConfirmedParse extends TraceIndex {
 
   /** Returns undefined if the state can't be read. */
   read(state: string): SavedState | undefined {
-    if (this.newest?.state !== state) this.newest = { state, saved: this.parse(state) };
-    return this.newest.saved;
+    if (this.lastParsed?.state !== state) this.lastParsed = { state, saved: this.parse(state) };
+    return this.lastParsed.saved;
   }
 
   private parse(state: string): SavedState | undefined {

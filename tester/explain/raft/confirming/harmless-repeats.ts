@@ -18,8 +18,8 @@ export function withoutHarmlessRepeats(
   violation: Violation,
 ): RaftFinding[] {
   const healthyUntil = lastHealthyEvents(events.slice(0, violation.n));
-  const outlived = found.filter(({ servers, n }) => n < (healthyUntil.get(servers[0]) ?? 0));
-  const byRule = groupBy(outlived, ({ rule }) => rule);
+  const inHealthyPart = found.filter(({ servers, n }) => n < (healthyUntil.get(servers[0]) ?? 0));
+  const byRule = groupBy(inHealthyPart, ({ rule }) => rule);
   const isHarmlessRepeat = ({ rule }: RaftFinding): boolean =>
     new Set(byRule.get(rule)?.map(({ atUs }) => atUs)).size > 1;
   const confirmed = new Set(found.filter((each) => isAtViolation(each, events, violation)).map(({ rule }) => rule));

@@ -14,7 +14,7 @@ import { check, type Check } from "./check";
 export function prevIndexChecks(parsed: ParsedRun): Check[] {
   const checks = new Map<string, Check>();
   for (const event of parsed.events) {
-    const request = event.kind === "answer" ? acceptedBy(event, parsed) : undefined;
+    const request = event.kind === "answer" ? acceptedRequestOf(event, parsed) : undefined;
     if (request === undefined) continue;
     const { prevLogIndex: prev, prevLogTerm, entries, term } = request;
     if (checks.size === 0 && prevLogTerm === 0) checks.set("", check("empty log", prev === 0));
@@ -25,9 +25,9 @@ export function prevIndexChecks(parsed: ParsedRun): Check[] {
   return [...checks.values()];
 }
 
-function acceptedBy(answer: EventOf<"answer">, { messages, replies }: ParsedRun): AppendRequest | undefined {
+function acceptedRequestOf(answer: EventOf<"answer">, { messages, replies }: ParsedRun): AppendRequest | undefined {
   const request = messages.requestOf(answer.call);
-  return request?.kind === "append" && replies.read(answer).yes !== false ? request : undefined;
+  return request?.kind === "append" && replies.read(answer).isSuccess !== false ? request : undefined;
 }
 
 /** A commit index should be 0 until a leader sends entries, and later reach what both sender and receiver apply. */
@@ -58,8 +58,8 @@ export function snapshotIndexChecks({ events, messages, evidence }: ParsedRun): 
     const request = event.kind === "send" ? messages.requestOf(event.call) : undefined;
     if (request?.kind !== "install") continue;
     const { lastIncludedIndex: index, texts } = request;
-    const own = texts.flatMap((text) => evidence.endsOf(text));
-    const ends = own.length > 0 ? own : [...evidence.snapshots];
+    const endsOfThisSnapshot = texts.flatMap((text) => evidence.endsOf(text));
+    const ends = endsOfThisSnapshot.length > 0 ? endsOfThisSnapshot : [...evidence.snapshots];
     if (ends.some((end) => isNear(index, end))) checks.set(index, check("snapshot", ends.includes(index)));
   }
   return [...checks.values()];
@@ -67,7 +67,7 @@ export function snapshotIndexChecks({ events, messages, evidence }: ParsedRun): 
 
 /** A candidate's last index should be the end of its saved log or, without one, of the entries that it has accepted. */
 export function lastIndexChecks(parsed: ParsedRun, read: (state: string) => SavedState | undefined): Check[] {
-  return candidaciesIn(parsed).flatMap(({ index, term, state = "", accepted = 0 }) => {
+  return collectReportedLogEnds(parsed).flatMap(({ index, term, state = "", accepted = 0 }) => {
     const disk = read(state);
     const end = disk === undefined ? accepted : lastIndex(disk);
     if (end === 0 && term === 0) return check("empty log", index === 0);
@@ -81,7 +81,7 @@ interface ReportedLogEnd extends LogEnd {
   accepted: number | undefined;
 }
 
-function candidaciesIn(parsed: ParsedRun): ReportedLogEnd[] {
+function collectReportedLogEnds(parsed: ParsedRun): ReportedLogEnd[] {
   const states = new Map<NodeId, string>();
   const accepted = new Map<NodeId, number>();
   const found = new Map<string, ReportedLogEnd>();
@@ -89,7 +89,7 @@ function candidaciesIn(parsed: ParsedRun): ReportedLogEnd[] {
     const { server } = event;
     if (event.kind === "save") states.set(server, event.state);
     if (event.kind === "started" && event.isLeader) accepted.set(server, event.index);
-    const upTo = event.kind === "answer" ? endOf(acceptedBy(event, parsed)) : undefined;
+    const upTo = event.kind === "answer" ? endOf(acceptedRequestOf(event, parsed)) : undefined;
     if (upTo) accepted.set(server, upTo);
     const request = event.kind === "send" ? parsed.messages.requestOf(event.call) : undefined;
     if (request?.kind !== "vote" || request.log === undefined) continue;

@@ -27,7 +27,7 @@ export function successChecks({ events, messages, replies }: ParsedRun): Check[]
     if (event.kind === "return") {
       const link = `${event.server} ${event.from}`;
       const answer = answers.get(event.call);
-      if (answer && replies.read(answer).yes) accepted.set(link, { request, reply: answer.reply });
+      if (answer && replies.read(answer).isSuccess) accepted.set(link, { request, reply: answer.reply });
       else accepted.delete(link);
     }
     if (event.kind !== "send") continue;
@@ -71,6 +71,6 @@ function voteIn(event: TraceEvent, { messages, replies, evidence }: ParsedRun): 
   if (event.kind !== "send" && event.kind !== "answer") return undefined;
   const request = messages.requestOf(event.call);
   if (request?.kind !== "vote") return undefined;
-  const isCast = event.kind === "send" ? evidence.at(event.n).term === request.term : replies.read(event).yes;
+  const isCast = event.kind === "send" ? evidence.at(event.n).term === request.term : replies.read(event).isSuccess;
   return isCast === true ? request : undefined;
 }

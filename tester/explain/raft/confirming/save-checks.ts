@@ -26,9 +26,9 @@ class DiskHistory {
   private disk: SavedState | undefined;
   private snapshot = "";
   /** The indices at which the snapshot on disk may end. */
-  private ends: readonly number[] = [];
+  private snapshotEnds: readonly number[] = [];
   /** The index of the last snapshot that the service made, or that a leader sent. */
-  private given: number | undefined;
+  private lastSnapshotIndex: number | undefined;
   private applied = 0;
   /** Which of the numbers that we don't read are in use: they are neither 0 nor the start of the log. */
   private extras = "";
@@ -44,43 +44,47 @@ class DiskHistory {
     const request = event.kind === "deliver" ? this.parsed.messages.requestOf(event.call) : undefined;
     const { snapshots } = this.parsed.evidence;
     if (request?.kind === "install" && (snapshots.size === 0 || snapshots.has(request.lastIncludedIndex)))
-      this.given = request.lastIncludedIndex;
-    if (event.kind === "snapshot") this.given = event.index;
+      this.lastSnapshotIndex = request.lastIncludedIndex;
+    if (event.kind === "snapshot") this.lastSnapshotIndex = event.index;
     if (event.kind === "boot") this.applied = 0;
-    if (event.kind === "save") this.takeSave(event);
-    if (event.kind === "apply" && this.applied === 0) this.takeFirstApply(event.index);
+    if (event.kind === "save") this.onSave(event);
+    if (event.kind === "apply" && this.applied === 0) this.onFirstApply(event.index);
     if (event.kind === "apply" || event.kind === "applySnapshot") this.applied = event.index;
   }
 
   /** The first entry that a restarted server applies shows where the program itself thinks that its snapshot ends. */
-  private takeFirstApply(index: number): void {
+  private onFirstApply(index: number): void {
     const last = this.checks.at(-1);
-    if (last?.result !== "differs" || this.disk === undefined || this.ends.includes(this.disk.base)) return;
-    if (this.ends.includes(index - 1)) last.result = "recovered";
-    else if (this.disk.base === index - 1 && this.ends.every((end) => end >= index) && !this.extras.includes("true"))
+    if (last?.result !== "differs" || this.disk === undefined || this.snapshotEnds.includes(this.disk.base)) return;
+    if (this.snapshotEnds.includes(index - 1)) last.result = "recovered";
+    else if (
+      this.disk.base === index - 1 &&
+      this.snapshotEnds.every((end) => end >= index) &&
+      !this.extras.includes("true")
+    )
       last.result = "acted on";
   }
 
-  private takeSave({ state, snapshot = this.snapshot }: EventOf<"save">): void {
+  private onSave({ state, snapshot = this.snapshot }: EventOf<"save">): void {
     const { savedStates, evidence } = this.parsed;
-    const had = this.disk;
-    const has = savedStates.read(state);
+    const previous = this.disk;
+    const current = savedStates.read(state);
     const isNew = snapshot !== this.snapshot && snapshot !== "";
-    this.disk = has;
+    this.disk = current;
     this.snapshot = snapshot;
     // The tester doesn't see a student's service make a snapshot. Most services make one right after they apply an
     // entry.
-    if (isNew) this.ends = evidence.endsOf(snapshot).length > 0 ? evidence.endsOf(snapshot) : [this.applied];
-    if (has === undefined || (has.base === 0 && snapshot === "")) return;
+    if (isNew) this.snapshotEnds = evidence.endsOf(snapshot).length > 0 ? evidence.endsOf(snapshot) : [this.applied];
+    if (current === undefined || (current.base === 0 && snapshot === "")) return;
     this.states.push(state);
     const numbers = savedStates.unreadNumbers(state);
-    const extras = numbers.map((value) => value !== 0 && value !== has.base).join();
-    const moved = has.base - (had?.base ?? 0);
+    const extras = numbers.map((value) => value !== 0 && value !== current.base).join();
+    const moved = current.base - (previous?.base ?? 0);
     const isChanged = isNew || moved > 0 || (moved === 0 && extras !== this.extras);
     this.extras = extras;
     if (!isChanged) return;
-    const situation = [isNew, this.ends.some((end) => end <= this.applied), extras].join();
-    this.checks.push({ situation, result: this.resultOf(has, had, numbers) });
+    const situation = [isNew, this.snapshotEnds.some((end) => end <= this.applied), extras].join();
+    this.checks.push({ situation, result: this.resultOf(current, previous, numbers) });
   }
 
   /**
@@ -89,14 +93,14 @@ class DiskHistory {
    */
   private resultOf(
     { base, baseTerm, entries }: SavedState,
-    had: SavedState | undefined,
+    previous: SavedState | undefined,
     numbers: readonly number[],
   ): Check["result"] {
     const { evidence } = this.parsed;
-    const isItsTerm = (term: number): boolean =>
-      evidence.hasTerm(base, term) ?? term === (had && termOfEntry(had, base));
-    if (!isItsTerm(baseTerm) && numbers.some(isItsTerm)) return "recovered";
-    const isAtSnapshot = this.ends.includes(base) || base === this.given;
+    const isSnapshotTerm = (term: number): boolean =>
+      evidence.hasTerm(base, term) ?? term === (previous && termOfEntry(previous, base));
+    if (!isSnapshotTerm(baseTerm) && numbers.some(isSnapshotTerm)) return "recovered";
+    const isAtSnapshot = this.snapshotEnds.includes(base) || base === this.lastSnapshotIndex;
     return isAtSnapshot && evidence.isPlacedAfter(base, entries) !== false ? "fits" : "differs";
   }
 }

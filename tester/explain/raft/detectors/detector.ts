@@ -37,28 +37,28 @@ export abstract class Detector implements Observer {
   /** Called for a reply to one of Raft's requests, unless that is a pre-vote request. */
   protected onAnswer?(answered: Answered, scene: Scene): void;
   /** Called for a save that can be parsed, as `saved`. The save before it is `scene.now.disk`. */
-  protected onSave?(save: EventOf<"save">, has: SavedState, scene: Scene): void;
+  protected onSave?(save: EventOf<"save">, saved: SavedState, scene: Scene): void;
   protected onState?(state: EventOf<"state">, scene: Scene): void;
   protected onApply?(apply: EventOf<"apply">, scene: Scene): void;
   protected onApplySnapshot?(apply: EventOf<"applySnapshot">, scene: Scene): void;
 
   effect(effect: TraceEvent, scene: Scene): void {
     if (effect.kind === "send") this.onSend?.(effect, scene);
-    else if (effect.kind === "answer") this.takeAnswer(effect, scene);
-    else if (effect.kind === "save") this.takeSave(effect, scene);
+    else if (effect.kind === "answer") this.dispatchAnswer(effect, scene);
+    else if (effect.kind === "save") this.dispatchSave(effect, scene);
     else if (effect.kind === "state") this.onState?.(effect, scene);
     else if (effect.kind === "apply") this.onApply?.(effect, scene);
     else if (effect.kind === "applySnapshot") this.onApplySnapshot?.(effect, scene);
   }
 
-  private takeAnswer(answer: EventOf<"answer">, scene: Scene): void {
+  private dispatchAnswer(answer: EventOf<"answer">, scene: Scene): void {
     const answered = this.onAnswer && answerOf(answer, scene);
-    if (answered?.call.isProbe === false) this.onAnswer!(answered, scene);
+    if (answered?.call.mayBePreVote === false) this.onAnswer!(answered, scene);
   }
 
-  private takeSave(save: EventOf<"save">, scene: Scene): void {
-    const has = this.onSave && scene.world.read(save.state);
-    if (has !== undefined) this.onSave!(save, has, scene);
+  private dispatchSave(save: EventOf<"save">, scene: Scene): void {
+    const saved = this.onSave && scene.world.read(save.state);
+    if (saved !== undefined) this.onSave!(save, saved, scene);
   }
 
   protected name(node: NodeId): string {
@@ -70,6 +70,9 @@ export abstract class Detector implements Observer {
   }
 }
 
-export function firstIn<Kind extends TraceEvent["kind"]>({ effects }: Turn, kind: Kind): EventOf<Kind> | undefined {
+export function firstEffectOf<Kind extends TraceEvent["kind"]>(
+  { effects }: Turn,
+  kind: Kind,
+): EventOf<Kind> | undefined {
   return effects.find((each): each is EventOf<Kind> => each.kind === kind);
 }

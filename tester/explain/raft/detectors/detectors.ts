@@ -34,7 +34,7 @@ import { TermsGrow } from "./terms/terms-grow";
 import type { RaftFindings } from "../rule";
 
 /** Creates the detectors for one run. If two report the same event, the one listed earlier takes priority. */
-export function detectorsFor(findings: RaftFindings): Detector[] {
+export function createDetectors(findings: RaftFindings): Detector[] {
   const oneVote = new OneVote(findings);
   const appendSuccess = new AppendSuccess(findings);
   const leaderCommits = new LeaderCommits(findings);

@@ -3,10 +3,10 @@
  * that names no cause, such as "No server ever asked for a vote."
  */
 import { counted } from "../../../base/text/counted";
-import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
+import { formatSeconds, type TraceEvent } from "../../../engine/trace/event";
 import type { Observation, Fact } from "../../diagnosis";
 import type { ObservedNode, ObservedCall } from "../observed-node";
-import { ms, REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
+import { ms, REPEATS_MIN, fact, IN_LAST_2_S, type Ending } from "./ending";
 import { pendingTimers } from "../../trace-index";
 import { voteFacts } from "./votes";
 import { groupBy } from "../../../base/group-by";
@@ -14,27 +14,29 @@ import { groupBy } from "../../../base/group-by";
 /**
  * How many elections must have the same timing to rule out coincidence, even if a coarse ticker rounds the timeouts.
  */
-const ELECTIONS = 6;
+const ELECTIONS_MIN = 6;
 const TIMEOUT_MIN_US = 150_000;
 /** Intervals that differ by at most this much count as equal, because timers fire up to a millisecond late. */
 const SAME_US = 2_000;
 
 export function electionFacts(end: Ending): Fact[] {
-  if (end.rpcs.length === 0) return nobodyAsks(end);
-  const asked = end.rpcs.filter(({ request }) => request?.kind === "vote");
-  const lately = asked.filter(({ send }) => end.isLate(send));
+  if (end.rpcs.length === 0) return describeNoCandidate(end);
+  const voteCalls = end.rpcs.filter(({ request }) => request?.kind === "vote");
+  const recent = voteCalls.filter(({ send }) => end.isRecent(send));
   const waiting = end.up.filter(({ id, isLeader }) => !isLeader && end.violation.servers.includes(id));
-  const silent = waiting.flatMap((server) => silence(end, server)).slice(0, 1);
+  const silent = waiting.flatMap((server) => findSilence(end, server)).slice(0, 1);
   return [
-    ...sameTimeouts(end, asked),
-    ...sameTerm(end, lately),
-    ...oneByOne(end, lately),
+    ...findSameTimeouts(end, voteCalls),
+    ...findRepeatedTerm(end, recent),
+    ...findSequentialRequests(end, recent),
     ...silent,
-    ...voteFacts(end, asked).flatMap((each) => (each.kind === "split-votes" ? [each, ...timeoutRange(end)] : each)),
+    ...voteFacts(end, voteCalls).flatMap((each) =>
+      each.kind === "split-votes" ? [each, ...describeTimeoutRange(end)] : each,
+    ),
   ];
 }
 
-function nobodyAsks(end: Ending): Fact[] {
+function describeNoCandidate(end: Ending): Fact[] {
   const timers = end.eventsOf("arm").length;
   const fired = end.eventsOf("fire").length;
   const term = Math.max(0, ...end.up.map((server) => server.term));
@@ -67,10 +69,14 @@ function timeoutsOf(end: Ending): number[] {
  * Finds election timeouts that are far too short. It ignores short timers that rarely start an election: those just
  * poll.
  */
-export function shortTimeouts(end: Ending): Fact[] {
+export function findShortTimeouts(end: Ending): Fact[] {
   const timeouts = timeoutsOf(end);
   const longest = timeouts.reduce((most, each) => Math.max(most, each), 0);
-  if (timeouts.length < ELECTIONS || longest >= TIMEOUT_MIN_US || 2 * timeouts.length <= end.eventsOf("fire").length)
+  if (
+    timeouts.length < ELECTIONS_MIN ||
+    longest >= TIMEOUT_MIN_US ||
+    2 * timeouts.length <= end.eventsOf("fire").length
+  )
     return [];
   return fact("short-timeouts", `All ${timeouts.length} elections began when a timer of at most ${ms(longest)} fired`);
 }
@@ -79,16 +85,16 @@ export function shortTimeouts(end: Ending): Fact[] {
  * Gives the range of the election timeouts. It skips short timers, which may just poll, and equal ones, which
  * `findSameTimeouts` reports.
  */
-function timeoutRange(end: Ending): Fact[] {
+function describeTimeoutRange(end: Ending): Fact[] {
   const timeouts = timeoutsOf(end).sort((a, b) => a - b);
   if (new Set(timeouts).size < 2 || timeouts[0] < TIMEOUT_MIN_US) return [];
   return fact("timeouts", `The timers that began elections were set for ${ms(timeouts[0])} to ${ms(timeouts.at(-1)!)}`);
 }
 
-function sameTimeouts(end: Ending, asked: readonly ObservedCall[]): Fact[] {
+function findSameTimeouts(end: Ending, voteCalls: readonly ObservedCall[]): Fact[] {
   const timeouts = timeoutsOf(end);
-  if (timeouts.length < ELECTIONS || new Set(timeouts).size > 1 || timeouts[0] < TIMEOUT_MIN_US)
-    return samePace(end, asked);
+  if (timeouts.length < ELECTIONS_MIN || new Set(timeouts).size > 1 || timeouts[0] < TIMEOUT_MIN_US)
+    return findSameInterval(end, voteCalls);
   return fact(
     "same-timeouts",
     `All ${timeouts.length} elections began when a timer of exactly ${ms(timeouts[0])} fired`,
@@ -96,29 +102,31 @@ function sameTimeouts(end: Ending, asked: readonly ObservedCall[]): Fact[] {
 }
 
 /** Finds servers that all start elections at the same fixed interval, regardless of which timers they use. */
-function samePace(end: Ending, asked: readonly ObservedCall[]): Fact[] {
+function findSameInterval(end: Ending, voteCalls: readonly ObservedCall[]): Fact[] {
   const paces = end.up.flatMap(({ id }) => {
-    const own = asked.filter(({ send, isProbe }) => send.server === id && !isProbe).map(({ send }) => send.atUs);
-    const times = [...new Set(own)].slice(-ELECTIONS);
-    return times.length < ELECTIONS ? [] : [times.slice(1).map((atUs, i) => atUs - times[i])];
+    const own = voteCalls
+      .filter(({ send, mayBePreVote }) => send.server === id && !mayBePreVote)
+      .map(({ send }) => send.atUs);
+    const times = [...new Set(own)].slice(-ELECTIONS_MIN);
+    return times.length < ELECTIONS_MIN ? [] : [times.slice(1).map((atUs, i) => atUs - times[i])];
   });
   const gaps = paces.flat();
   if (paces.length < 2 || Math.max(...gaps) - Math.min(...gaps) > SAME_US) return [];
   return fact(
     "same-timeouts",
-    `${paces.length} servers each asked for votes exactly every ${ms(gaps[0])} in their last ${ELECTIONS} elections`,
+    `${paces.length} servers each asked for votes exactly every ${ms(gaps[0])} in their last ${ELECTIONS_MIN} elections`,
   );
 }
 
-function sameTerm(end: Ending, lately: readonly ObservedCall[]): Fact[] {
+function findRepeatedTerm(end: Ending, recent: readonly ObservedCall[]): Fact[] {
   for (const { id } of end.up) {
-    const own = lately.filter(({ send, isProbe }) => send.server === id && !isProbe);
+    const own = recent.filter(({ send, mayBePreVote }) => send.server === id && !mayBePreVote);
     // One round may ask the peers one after another.
     const rounds = Math.max(0, ...Array.from(groupBy(own, ({ send }) => send.to).values(), ({ length }) => length));
     if (rounds < REPEATS_MIN || own.some(({ request }) => request!.term !== own[0].request!.term)) continue;
     return fact(
       "same-term",
-      `${end.name(id)} asked for votes ${rounds} times ${LATELY}, always in term ${own[0].request!.term}`,
+      `${end.name(id)} asked for votes ${rounds} times ${IN_LAST_2_S}, always in term ${own[0].request!.term}`,
       [id],
     );
   }
@@ -126,8 +134,8 @@ function sameTerm(end: Ending, lately: readonly ObservedCall[]): Fact[] {
 }
 
 /** Finds vote requests that are sent only after an RPC to another server has timed out. */
-function oneByOne(end: Ending, lately: readonly ObservedCall[]): Fact[] {
-  const requests = new Set<TraceEvent>(lately.map(({ send }) => send));
+function findSequentialRequests(end: Ending, recent: readonly ObservedCall[]): Fact[] {
+  const requests = new Set<TraceEvent>(recent.map(({ send }) => send));
   const delayed = end.turns.flatMap(({ trigger, effects }) => {
     const send = trigger.kind === "noreply" ? effects.find((each) => requests.has(each)) : undefined;
     return trigger.kind === "noreply" && send?.kind === "send" && send.to !== trigger.to ? [{ send, trigger }] : [];
@@ -135,31 +143,36 @@ function oneByOne(end: Ending, lately: readonly ObservedCall[]): Fact[] {
   if (delayed.length < REPEATS_MIN) return [];
   const [{ send, trigger }] = delayed;
   const text = `${end.name(send.server)} asked ${end.name(send.to)} for its vote only after its RPC to ${end.name(trigger.to)} had failed without a reply`;
-  return fact("one-by-one", `${text}. ${delayed.length} requests were delayed like this ${LATELY}`, [send.server], {
-    at: [send.n],
-  });
+  return fact(
+    "one-by-one",
+    `${text}. ${delayed.length} requests were delayed like this ${IN_LAST_2_S}`,
+    [send.server],
+    {
+      at: [send.n],
+    },
+  );
 }
 
 /** Finds a server whose election timeout should have expired long ago, but that hasn't started an election. */
-function silence(end: Ending, server: ObservedNode): Fact[] {
-  const { id, term, led, stood } = server;
+function findSilence(end: Ending, server: ObservedNode): Fact[] {
+  const { id, term, led, candidateTerms } = server;
   const reasons = end.rpcs.flatMap(({ send, request, delivery, isByLeader, reply }): TraceEvent[] => {
     if (send.server === id) return [send];
     if (send.to !== id || delivery === undefined) return [];
     if (request === undefined) return isByLeader ? [delivery.at] : [];
-    const counts = request.kind === "vote" ? reply?.yes !== false : request.term >= delivery.before.term;
+    const counts = request.kind === "vote" ? reply?.isSuccess !== false : request.term >= delivery.before.term;
     return counts ? [delivery.at] : [];
   });
   const since = reasons.reduce((a, b) => (b.n > a.n ? b : a), end.last(id, "boot", "resume")!);
-  if (end.isLate(since)) return [];
-  const hasLed = led.size > 0 && Math.max(...led) >= Math.max(...stood);
-  const was = hasLed
+  if (end.isRecent(since)) return [];
+  const hasLed = led.size > 0 && Math.max(...led) >= Math.max(...candidateTerms);
+  const formerRole = hasLed
     ? `, which led term ${Math.max(...led)},`
-    : stood.has(term)
+    : candidateTerms.has(term)
       ? `, a candidate in term ${term},`
       : "";
-  const text = `${end.name(id)}${was} has neither heard from a current leader nor asked for votes since ${secondsOf(since.atUs)}`;
-  const timers = timersSince(end, server, since);
+  const text = `${end.name(id)}${formerRole} has neither heard from a current leader nor asked for votes since ${formatSeconds(since.atUs)}`;
+  const timers = describeTimersSince(end, server, since);
 
   return fact("silent-server", `${text}. ${timers.text}`, [id], {
     subcase: timers.subcase,
@@ -168,7 +181,7 @@ function silence(end: Ending, server: ObservedNode): Fact[] {
 }
 
 /** Describes what a server's timers have done since an event. */
-function timersSince(end: Ending, { id }: ObservedNode, { n }: TraceEvent): Observation {
+function describeTimersSince(end: Ending, { id }: ObservedNode, { n }: TraceEvent): Observation {
   const [fired, cleared] = (["fire", "disarm"] as const).map((kind) => end.eventsOf(kind, id, n).length);
   const pending = pendingTimers(end.between(id));
   if (pending.length === 0) return { text: "It has no pending timer" };

@@ -9,7 +9,7 @@ import type { ObservedNode, ObservedCall } from "../observed-node";
 import type { World } from "../world";
 import { RECENT_US, TraceIndex } from "../../trace-index";
 
-export const LATELY = "in the last 2 s";
+export const IN_LAST_2_S = "in the last 2 s";
 /** Something that happens this many times isn't a coincidence. */
 export const REPEATS_MIN = 3;
 
@@ -25,16 +25,16 @@ export class Ending extends TraceIndex {
     readonly violation: Violation,
   ) {
     super(world.events, world.items);
-    const { calls, seen, servers } = world;
+    const { calls, observedNodes, servers } = world;
     this.rpcs = [...calls.values()].filter(({ send }) => send.server < servers && send.to < servers);
     const isPaused = (id: NodeId): boolean => this.last(id, "pause", "resume", "boot")?.kind === "pause";
-    this.up = [...seen.values()]
+    this.up = [...observedNodes.values()]
       .filter(({ id, isUp, isKilled }) => id < servers && isUp && !isKilled && !isPaused(id))
       .sort((a, b) => a.id - b.id);
   }
 
   /** Whether an event happened in the last 2 s before the violation. */
-  isLate({ atUs }: { atUs: number }): boolean {
+  isRecent({ atUs }: { atUs: number }): boolean {
     return atUs > this.violation.atUs - RECENT_US;
   }
 

@@ -3,41 +3,41 @@
  * from the trace that names no cause, such as "No server ever asked for a vote."
  */
 import { brief } from "../../../engine/trace/brief";
-import { secondsOf, type NodeId, type TraceEvent } from "../../../engine/trace/event";
+import { formatSeconds, type NodeId, type TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
 import { absencesAt } from "../../absent-servers";
 import type { Fact } from "../../diagnosis";
-import { sentForeignSnapshot } from "../../foreign-snapshot";
+import { findForeignSnapshot } from "../../foreign-snapshot";
 import type { World } from "../world";
-import { electionFacts, shortTimeouts } from "./elections";
+import { electionFacts, findShortTimeouts } from "./elections";
 import { Ending, fact } from "./ending";
 import { compactionFacts, trafficFacts } from "./excess";
-import { lostEntry } from "./lost-entry";
+import { describeLostEntry } from "./lost-entry";
 import { lostLeaderFacts } from "./lost-leaders";
-import { otherVoters } from "./other-voters";
-import { replicationFacts, silentLeader } from "./replication";
+import { findVoterMismatch } from "./other-voters";
+import { replicationFacts, findSilentLeader } from "./replication";
 
 type FactFinder = (end: Ending) => Fact[];
 
-const PROGRESS_COUNTERS: readonly FactFinder[] = [describeUnsettled, replicationFacts];
+const PROGRESS_FINDERS: readonly FactFinder[] = [describeUnsettled, replicationFacts];
 
-const COUNTERS: Readonly<Partial<Record<string, readonly FactFinder[]>>> = {
-  leader: [shortTimeouts, lostLeaderFacts, electionFacts],
-  calm: [shortTimeouts, lostLeaderFacts],
-  "same-term": [shortTimeouts, lostLeaderFacts, silentLeader],
-  agreement: PROGRESS_COUNTERS,
-  operation: PROGRESS_COUNTERS,
-  "longest-wait": PROGRESS_COUNTERS,
+const FINDERS_BY_LAW: Readonly<Partial<Record<string, readonly FactFinder[]>>> = {
+  leader: [findShortTimeouts, lostLeaderFacts, electionFacts],
+  calm: [findShortTimeouts, lostLeaderFacts],
+  "same-term": [findShortTimeouts, lostLeaderFacts, findSilentLeader],
+  agreement: PROGRESS_FINDERS,
+  operation: PROGRESS_FINDERS,
+  "longest-wait": PROGRESS_FINDERS,
   traffic: [trafficFacts],
   budget: [overrunFacts],
   "state-size": [compactionFacts],
   "shows-its-point": [(end) => (end.violation.point === "compaction" ? compactionFacts(end) : [])],
-  "one-leader-a-term": [votesOfTerm],
+  "one-leader-a-term": [describeVotesOfTerm],
   "elected-by-a-majority": [
     (end) => (end.rpcs.length === 0 ? fact("no-candidate", "No server ever asked for a vote") : []),
   ],
-  "same-command-same-index": [lostEntry],
-  "only-started-commands": [takenAtIndex],
+  "same-command-same-index": [describeLostEntry],
+  "only-started-commands": [describeStartAtIndex],
   "snapshots-cover-what-was-applied": [foreignSnapshot],
 };
 
@@ -55,12 +55,12 @@ const INDEX_FACTS = [
 ];
 
 /** @param isRenumbered whether the service and the log give a command different indices */
-export function factsOf(world: World, violation: Violation, isRenumbered: boolean): Fact[] {
+export function collectFacts(world: World, violation: Violation, isRenumbered: boolean): Fact[] {
   const end = new Ending(world, violation);
   const facts = [
-    ...otherVoters(end),
+    ...findVoterMismatch(end),
     ...misplacedLog(end),
-    ...(COUNTERS[violation.law] ?? []).flatMap((count) => count(end)),
+    ...(FINDERS_BY_LAW[violation.law] ?? []).flatMap((find) => find(end)),
   ];
   return facts.filter(({ kind }) => !isRenumbered || !INDEX_FACTS.includes(kind));
 }
@@ -69,45 +69,47 @@ export function factsOf(world: World, violation: Violation, isRenumbered: boolea
  * Says why a leader was challenged, if a law about elections broke in a run without faults. That election shouldn't
  * have begun, so whatever went wrong in it is the second mistake.
  */
-export function needlessElection(world: World, violation: Violation): Fact[] {
+export function describeNeedlessElection(world: World, violation: Violation): Fact[] {
   const hasFaults = world.events.some(({ kind }) => FAULTS.includes(kind));
   return hasFaults || !ELECTION_LAWS.includes(violation.law) ? [] : lostLeaderFacts(new Ending(world, violation));
 }
 
 /** Returns facts about elections, but only if the run ends with no leader or with leadership still changing. */
 function describeUnsettled(end: Ending): Fact[] {
-  if (end.eventsOf("state").some((state) => state.isLeader && end.isLate(state))) return lostLeaderFacts(end);
+  if (end.eventsOf("state").some((state) => state.isLeader && end.isRecent(state))) return lostLeaderFacts(end);
   const { events, violation, world } = end;
-  const top = Math.max(...end.up.map(({ id, term }) => (violation.servers.includes(id) ? term : 0)));
+  const highestTerm = Math.max(...end.up.map(({ id, term }) => (violation.servers.includes(id) ? term : 0)));
   // Where the voters may change, a leader rightly ignores candidates with higher terms.
-  const isHeard = (id: NodeId): boolean =>
+  const isReachable = (id: NodeId): boolean =>
     world.voters.mayChange && !absencesAt(events, events.length, violation.servers[0]).has(id);
-  return end.up.some(({ id, isLeader, term }) => isLeader && (term >= top || isHeard(id))) ? [] : electionFacts(end);
+  return end.up.some(({ id, isLeader, term }) => isLeader && (term >= highestTerm || isReachable(id)))
+    ? []
+    : electionFacts(end);
 }
 
 function overrunFacts(end: Ending): Fact[] {
   const overrun = end.events[end.violation.n];
-  return overrun?.kind === "overrun" && end.rpcs.filter(({ send }) => end.isLate(send)).length > overrun.limit / 4
+  return overrun?.kind === "overrun" && end.rpcs.filter(({ send }) => end.isRecent(send)).length > overrun.limit / 4
     ? trafficFacts(end)
     : [];
 }
 
 /** Lists the votes of a term that has two leaders. */
-function votesOfTerm(end: Ending): Fact[] {
+function describeVotesOfTerm(end: Ending): Fact[] {
   const last = end.events[end.violation.n];
   if (last?.kind !== "state") return [];
   const granted = end.rpcs.filter(
-    ({ request, reply, isProbe }) =>
-      request?.kind === "vote" && request.term === last.term && reply?.yes === true && !isProbe,
+    ({ request, reply, mayBePreVote }) =>
+      request?.kind === "vote" && request.term === last.term && reply?.isSuccess === true && !mayBePreVote,
   );
   const votes = granted.map(
-    ({ send, answer }) => `${end.name(send.to)} voted for ${end.name(send.server)} at ${secondsOf(answer!.atUs)}`,
+    ({ send, answer }) => `${end.name(send.to)} voted for ${end.name(send.server)} at ${formatSeconds(answer!.atUs)}`,
   );
   return votes.length === 0 ? [] : fact("votes", `In term ${last.term}, ${votes.join(", ")}`);
 }
 
 /** Quotes the command that a leader accepted at an index where a different command was applied. */
-function takenAtIndex(end: Ending): Fact[] {
+function describeStartAtIndex(end: Ending): Fact[] {
   const applied = end.events[end.violation.n];
   if (applied?.kind !== "apply") return [];
   const started = end.eventsOf("started").findLast(({ isLeader, index }) => isLeader && index === applied.index);
@@ -122,7 +124,7 @@ function takenAtIndex(end: Ending): Fact[] {
 }
 
 function foreignSnapshot({ world, violation }: Ending): Fact[] {
-  const sent = sentForeignSnapshot(world, violation);
+  const sent = findForeignSnapshot(world, violation);
   return sent === undefined ? [] : fact("other-snapshot", sent.what, sent.servers, { at: [sent.n] });
 }
 

@@ -5,7 +5,7 @@ import type { Fact } from "../../diagnosis";
 import { savedEntry, type SavedState } from "../saved-state";
 import { fact, type Ending } from "./ending";
 
-export function lostEntry(end: Ending): Fact[] {
+export function describeLostEntry(end: Ending): Fact[] {
   const { world } = end;
   const { n } = end.violation;
   const last = world.events[n];

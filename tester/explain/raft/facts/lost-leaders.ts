@@ -21,32 +21,37 @@ export function lostLeaderFacts(end: Ending): Fact[] {
     if (lost === undefined || isExplainedByFault(end, won, lost)) continue;
     const turn = end.turnOf(lost)!;
     const found =
-      lost.server === won.server ? steppedDown(end, won, lost, turn) : describeChallenge(end, won, lost, turn);
+      lost.server === won.server ? describeStepDown(end, won, lost, turn) : describeChallenge(end, won, lost, turn);
     if (found.length > 0) return found;
   }
   return [];
 }
 
 function isExplainedByFault({ world }: Ending, won: State, lost: State): boolean {
-  const isOfBoth = (id: NodeId): boolean => id === lost.server || lost.server === won.server;
+  const isAffectedPeer = (id: NodeId): boolean => id === lost.server || lost.server === won.server;
   return world.events.slice(won.n, lost.n).some((event) => {
     if (event.kind === "lose" || event.kind === "held")
-      return (event.from === won.server && isOfBoth(event.to)) || (event.to === won.server && isOfBoth(event.from));
+      return (
+        (event.from === won.server && isAffectedPeer(event.to)) ||
+        (event.to === won.server && isAffectedPeer(event.from))
+      );
     const isServerFault = ["crash", "boot", "pause", "resume", "kill"].includes(event.kind);
     return isServerFault && "server" in event && (event.server === won.server || event.server === lost.server);
   });
 }
 
-function steppedDown(end: Ending, won: State, lost: State, { trigger }: Turn): Fact[] {
+function describeStepDown(end: Ending, won: State, lost: State, { trigger }: Turn): Fact[] {
   const call = "call" in trigger ? end.world.calls.get(trigger.call) : undefined;
   const term = termOfTrigger(trigger, call);
   if (lost.term > won.term && trigger.kind !== "fire" && (term ?? Infinity) > won.term) return [];
   const stopped = `${end.name(won.server)} stopped leading term ${won.term} after ${ms(lost.atUs - won.atUs)}`;
   const entered = lost.term > won.term ? `, and entered term ${lost.term}` : "";
-  return fact("steps-down", `${stopped}, ${occasionOf(end, trigger, term)}${entered}`, [won.server], { at: [lost.n] });
+  return fact("steps-down", `${stopped}, ${describeTrigger(end, trigger, term)}${entered}`, [won.server], {
+    at: [lost.n],
+  });
 }
 
-function occasionOf(end: Ending, trigger: Trigger, term: number | undefined): string {
+function describeTrigger(end: Ending, trigger: Trigger, term: number | undefined): string {
   if (trigger.kind === "fire") return "when one of its timers fired";
   if (trigger.kind === "resume") return "after a pause";
   if (!("from" in trigger)) return "without receiving a message";
@@ -72,24 +77,24 @@ function describeChallenge(end: Ending, won: State, lost: State, { trigger }: Tu
     const text = `${leader}, sent ${what} for ${ms(gapUs)}. Then ${follower} started an election`;
     return fact("no-heartbeat", text, [won.server, lost.server], { at: [lost.n, (sent.at(-1)?.send ?? won).n] });
   }
-  const heard = sent.findLast(({ delivery }) => delivery !== undefined && delivery.at.n < lost.n);
-  if (heard === undefined) return [];
-  const refused = heard.reply?.yes === false ? "rejected" : "received";
-  const text = `${follower} started an election ${ms(lost.atUs - heard.delivery!.at.atUs)} after it ${refused} a message from ${leader}`;
-  const old = oldTimer(end, trigger, heard);
+  const lastDelivered = sent.findLast(({ delivery }) => delivery !== undefined && delivery.at.n < lost.n);
+  if (lastDelivered === undefined) return [];
+  const refused = lastDelivered.reply?.isSuccess === false ? "rejected" : "received";
+  const text = `${follower} started an election ${ms(lost.atUs - lastDelivered.delivery!.at.atUs)} after it ${refused} a message from ${leader}`;
+  const old = describeOldTimer(end, trigger, lastDelivered);
   const [kind, whole] = old === undefined ? ["needless-election", text] : ["old-timer", `${text}. ${old}`];
   return fact(kind, whole, [lost.server], { at: [trigger.n] });
 }
 
 /** Reports an election timer that was set before the leader's last message arrived. */
-function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: ObservedCall): string | undefined {
+function describeOldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: ObservedCall): string | undefined {
   const pending = pendingTimers(end.between(fire.server, 0, fire.n));
   const timer = pending.find((each) => each.timer === fire.timer);
   // A timer shorter than `GAP_US` isn't an election timeout. It only polls to see whether an election is due.
   if (timer === undefined || timer.delayUs < GAP_US || timer.n > delivery!.at.n) return undefined;
-  const alike = pending.filter(({ delayUs }) => delayUs >= GAP_US).length;
+  const longTimers = pending.filter(({ delayUs }) => delayUs >= GAP_US).length;
   // A single long timer that is never cleared may belong to a correct loop that sleeps and then checks a flag.
-  if (alike === 1 && end.eventsOf("disarm").length === 0) return undefined;
-  const more = alike > 1 ? `. ${end.name(fire.server)} had ${alike} long timers pending` : "";
+  if (longTimers === 1 && end.eventsOf("disarm").length === 0) return undefined;
+  const more = longTimers > 1 ? `. ${end.name(fire.server)} had ${longTimers} long timers pending` : "";
   return `Its ${ms(timer.delayUs)} timer was set before that message arrived, and was never cleared${more}`;
 }

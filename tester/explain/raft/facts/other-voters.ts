@@ -3,34 +3,34 @@
  * cluster's membership changes. The failure report lists this fact before the others.
  */
 import { listed } from "../../../base/text/shown";
-import { configurationText } from "../../../engine/trace/configurations";
+import { formatConfiguration } from "../../../engine/trace/configurations";
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
 import { Majority } from "../../../engine/trace/majority";
-import { votersIn } from "../../../engine/trace/voters";
+import { parseVoterChange } from "../../../engine/trace/voters";
 import { absencesAt } from "../../absent-servers";
 import type { Fact } from "../../diagnosis";
 import { isAboutProgress } from "../../ranking";
 import { isVoteCall } from "../detectors/elections/vote-calls";
 import { appliedBy, type ObservedCall, type ObservedNode } from "../observed-node";
 import { termOfEntry } from "../saved-state";
-import { fact, LATELY, type Ending } from "./ending";
+import { fact, IN_LAST_2_S, type Ending } from "./ending";
 import { confirmedBy } from "./replication";
 
 /** A server, and the newest voters in its saved log or snapshot. */
 interface Member {
   server: ObservedNode;
-  named: Majority;
+  savedVoters: Majority;
   /** Its requests since its last boot. */
   sent: readonly ObservedCall[];
 }
 
 /** A check returns what a server did that its voters don't explain, as the words that follow "But it". */
 const CHECKS = new Map([
-  ["elected-by-a-majority", wonWithTooFew],
-  ["committed-by-a-majority", committedWithTooFew],
+  ["elected-by-a-majority", checkWin],
+  ["committed-by-a-majority", checkCommit],
 ]);
 
-export function otherVoters(end: Ending): Fact[] {
+export function findVoterMismatch(end: Ending): Fact[] {
   const { world, events, violation } = end;
   if (!world.voters.haveChanged) return [];
   const isStuck = isAboutProgress(violation);
@@ -39,78 +39,80 @@ export function otherVoters(end: Ending): Fact[] {
   for (const server of suspects.sort((a, b) => Number(b.isLeader) - Number(a.isLeader))) {
     const { id, savedLog, incarnation } = server;
     if (savedLog === undefined || savedLog.entries.some(({ command }) => command === undefined)) continue;
-    const logged = savedLog.entries.map(({ command }) => votersIn(command!)).findLast(Boolean);
-    const named = logged
+    const logged = savedLog.entries.map(({ command }) => parseVoterChange(command!)).findLast(Boolean);
+    const savedVoters = logged
       ? new Majority(logged)
       : world.voters.history.findLast(({ index }) => index <= savedLog.base)!.majority;
     const sent = end.rpcs.filter((call) => call.send.server === id && call.incarnation === incarnation);
-    const check = isStuck ? (server.isLeader ? stuckLeader : stuckCandidate) : CHECKS.get(violation.law);
-    const did = check?.(end, { server, named, sent });
+    const check = isStuck ? (server.isLeader ? checkStuckLeader : checkStuckCandidate) : CHECKS.get(violation.law);
+    const deviation = check?.(end, { server, savedVoters, sent });
     const unlogged =
       savedLog.base > 0 ? `snapshot ends at index ${savedLog.base}, where` : "saved log has no change, so";
     const source = logged ? "saved log names the voters" : `${unlogged} the voters are`;
-    const voters = configurationText(end.run, named.voters);
-    if (did) return fact("other-voters", `${server.name}'s ${source} ${voters}. But it ${did}`, [id]);
+    const voters = formatConfiguration(end.run, savedVoters.voters);
+    if (deviation) return fact("other-voters", `${server.name}'s ${source} ${voters}. But it ${deviation}`, [id]);
   }
   return [];
 }
 
-function stuckLeader(end: Ending, member: Member): string | undefined {
-  const { server, named, sent } = member;
-  if (end.isLate(end.last(server.id, "state")!)) return undefined;
+function checkStuckLeader(end: Ending, member: Member): string | undefined {
+  const { server, savedVoters, sent } = member;
+  if (end.isRecent(end.last(server.id, "state")!)) return undefined;
   // A leader may wait for a reply before it sends again.
-  const receivers = receiversOf(sent.filter(({ send, isSettled }) => end.isLate(send) || !isSettled));
-  const missingVoters = named.voters.filter((id) => id !== server.id && !receivers.includes(id));
+  const receivers = receiversOf(sent.filter(({ send, isSettled }) => end.isRecent(send) || !isSettled));
+  const missingVoters = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));
   if (missingVoters.length > 0 && receivers.length > 0)
-    return `leads, and sent ${namesOf(end, missingVoters)} nothing ${LATELY}. It called ${namesOf(end, receivers)}`;
-  const index = Math.max(0, ...sent.filter(({ send }) => !end.isLate(send)).map(confirmedBy));
+    return `leads, and sent ${namesOf(end, missingVoters)} nothing ${IN_LAST_2_S}. It called ${namesOf(end, receivers)}`;
+  const index = Math.max(0, ...sent.filter(({ send }) => !end.isRecent(send)).map(confirmedBy));
   const holders = holdersOf(member, index);
   const isDue = index > appliedBy(server) && termOfEntry(server.savedLog!, index) === server.term;
-  if (!isDue || !named.isMadeBy(holders)) return undefined;
-  const others = receivers.filter((id) => !named.voters.includes(id));
+  if (!isDue || !savedVoters.isMadeBy(holders)) return undefined;
+  const others = receivers.filter((id) => !savedVoters.voters.includes(id));
   const extra = others.length === 0 ? "" : `. It still calls ${namesOf(end, others)}`;
   return `hasn't applied index ${index}, although it knows that ${namesOf(end, holders)}, a majority of them, stored that entry${extra}`;
 }
 
 /** Checks the server's last finished election. In the current one, requests may still be on their way. */
-function stuckCandidate(end: Ending, member: Member): string | undefined {
-  const { server, named, sent } = member;
-  const last = sent.filter(isVoteCall).findLast(({ request, send }) => request.term < server.term && end.isLate(send));
+function checkStuckCandidate(end: Ending, member: Member): string | undefined {
+  const { server, savedVoters, sent } = member;
+  const last = sent
+    .filter(isVoteCall)
+    .findLast(({ request, send }) => request.term < server.term && end.isRecent(send));
   if (last === undefined || server.led.has(last.request.term)) return undefined;
   const { term } = last.request;
   const receivers = receiversOf(sent.filter(({ request }) => request?.kind === "vote" && request.term === term));
-  const missingVoters = named.voters.filter((id) => id !== server.id && !receivers.includes(id));
+  const missingVoters = savedVoters.voters.filter((id) => id !== server.id && !receivers.includes(id));
   if (missingVoters.length > 0)
     return `didn't ask ${namesOf(end, missingVoters)} for a vote in term ${term}. It asked ${namesOf(end, receivers)}`;
   const votes = votesOf(end, member, term);
-  return named.isMadeBy(votes)
+  return savedVoters.isMadeBy(votes)
     ? `didn't win term ${term} with the votes of ${namesOf(end, votes)}, a majority of them`
     : undefined;
 }
 
-function wonWithTooFew(end: Ending, member: Member): string | undefined {
+function checkWin(end: Ending, member: Member): string | undefined {
   const votes = votesOf(end, member, member.server.term);
-  return member.named.isMadeBy(votes) || !end.world.hasVotes
+  return member.savedVoters.isMadeBy(votes) || !end.world.canReadVoteReplies
     ? undefined
-    : `won when ${shareOf(end, votes)} had voted for it`;
+    : `won when ${describeTooFew(end, votes)} had voted for it`;
 }
 
-function committedWithTooFew(end: Ending, member: Member): string | undefined {
+function checkCommit(end: Ending, member: Member): string | undefined {
   const last = end.events[end.violation.n];
-  if (last.kind !== "apply" || !member.server.isLeader || !end.world.hasSuccesses) return undefined;
+  if (last.kind !== "apply" || !member.server.isLeader || !end.world.canReadAppendReplies) return undefined;
   const holders = holdersOf(member, last.index);
-  return member.named.isMadeBy(holders)
+  return member.savedVoters.isMadeBy(holders)
     ? undefined
-    : `applied index ${last.index} when ${shareOf(end, holders)} had confirmed it`;
+    : `applied index ${last.index} when ${describeTooFew(end, holders)} had confirmed it`;
 }
 
 /** Returns the voters whose votes reached a candidate within its term, including itself. */
-function votesOf(end: Ending, { server: { id }, named, sent }: Member, term: number): NodeId[] {
+function votesOf(end: Ending, { server: { id }, savedVoters, sent }: Member, term: number): NodeId[] {
   const termByThen = ({ n }: TraceEvent): number | undefined => end.eventsOf("state", id, 0, n).at(-1)?.term;
   const granted = sent
     .filter(isVoteCall)
-    .filter(({ request, reply, isReturned }) => request.term === term && reply?.yes && isReturned);
-  return named.votersAmong(
+    .filter(({ request, reply, isReturned }) => request.term === term && reply?.isSuccess && isReturned);
+  return savedVoters.votersAmong(
     receiversOf(
       granted.filter((call) => termByThen(end.returnOf(call)!) === term),
       id,
@@ -119,18 +121,18 @@ function votesOf(end: Ending, { server: { id }, named, sent }: Member, term: num
 }
 
 /** Returns the voters that have confirmed an index to a leader in its term, including itself. */
-function holdersOf({ server, named, sent }: Member, index: number): NodeId[] {
+function holdersOf({ server, savedVoters, sent }: Member, index: number): NodeId[] {
   const confirmations = sent.filter(
     (call) => call.request?.term === server.term && call.isReturned && confirmedBy(call) >= index,
   );
-  return named.votersAmong(receiversOf(confirmations, server.id));
+  return savedVoters.votersAmong(receiversOf(confirmations, server.id));
 }
 
 function receiversOf(calls: readonly ObservedCall[], ...more: NodeId[]): NodeId[] {
   return [...new Set([...more, ...calls.map(({ send }) => send.to)])].sort((a, b) => a - b);
 }
 
-function shareOf(end: Ending, voters: readonly NodeId[]): string {
+function describeTooFew(end: Ending, voters: readonly NodeId[]): string {
   return voters.length === 0 ? "none of them" : `only ${namesOf(end, voters)}`;
 }
 

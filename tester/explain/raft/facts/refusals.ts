@@ -2,27 +2,28 @@
  * For the report on a stuck Raft run, counts the AppendEntries that a follower recently rejected, and quotes what it
  * has saved or confirmed at prevLogIndex.
  */
-import { fieldsOf } from "../../../engine/trace/json-text";
+import { parseFields } from "../../../engine/trace/json-text";
 import type { Fact, Observation } from "../../diagnosis";
-import { endOf, previousWords, type AppendRequest } from "../message";
+import { endOf, describePrevious, type AppendRequest } from "../message";
 import { lastIndex, termOfEntry } from "../saved-state";
 import type { ObservedNode, ObservedCall } from "../observed-node";
-import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
+import { REPEATS_MIN, fact, IN_LAST_2_S, type Ending } from "./ending";
 
 type Refused = ObservedCall & { request: AppendRequest };
 
 /** @param link a follower, and the RPCs that its leader sent it */
-export function refusals(end: Ending, link: { follower: ObservedNode; sent: readonly ObservedCall[] }): Fact[] {
+export function describeRefusals(end: Ending, link: { follower: ObservedNode; sent: readonly ObservedCall[] }): Fact[] {
   const { follower, sent } = link;
   const refused = sent.filter(
-    (call): call is Refused => call.request?.kind === "append" && call.reply?.yes === false && end.isLate(call.answer!),
+    (call): call is Refused =>
+      call.request?.kind === "append" && call.reply?.isSuccess === false && end.isRecent(call.answer!),
   );
   if (refused.length < REPEATS_MIN) return [];
   const { send, request, reply, delivery, answer } = refused.at(-1)!;
   const prev = request.prevLogIndex;
   const nodes = [follower.id, send.server];
   const at = [delivery!.at.n];
-  const count = `${follower.name} rejected ${refused.length} AppendEntries from ${end.name(send.server)} ${LATELY}`;
+  const count = `${follower.name} rejected ${refused.length} AppendEntries from ${end.name(send.server)} ${IN_LAST_2_S}`;
   if (reply!.term !== undefined && reply!.term !== request.term)
     return fact(
       "refusals",
@@ -34,13 +35,13 @@ export function refusals(end: Ending, link: { follower: ObservedNode; sent: read
   if (same < REPEATS_MIN)
     return fact(
       "refusals",
-      `${count}, while prevLogIndex went from ${end.world.numberWords(refused[0].request.prevLogIndex, "index")} to ${end.world.numberWords(prev, "index")}`,
+      `${count}, while prevLogIndex went from ${end.world.describeNumber(refused[0].request.prevLogIndex, "index")} to ${end.world.describeNumber(prev, "index")}`,
       nodes,
       { at },
     );
-  const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${previousWords(request)}`;
-  const { text, subcase } = ownEntry(end, follower, request);
-  const hints = Object.entries(fieldsOf(answer!.reply)).filter(([name]) => !/term/i.test(name));
+  const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${describePrevious(request)}`;
+  const { text, subcase } = describeOwnEntry(end, follower, request);
+  const hints = Object.entries(parseFields(answer!.reply)).filter(([name]) => !/term/i.test(name));
   const isSameHint = hints.some(([, value]) => typeof value === "number" && value > prev);
   return fact("refusals", `${count}, ${where}${text}`, nodes, {
     at,
@@ -48,7 +49,7 @@ export function refusals(end: Ending, link: { follower: ObservedNode; sent: read
   });
 }
 
-function ownEntry(
+function describeOwnEntry(
   end: Ending,
   follower: ObservedNode,
   { prevLogIndex: prev, prevLogTerm, term }: AppendRequest,
@@ -60,7 +61,7 @@ function ownEntry(
       : { text: ". No log has an entry at that index", subcase: "impossible-entry" };
   if (disk === undefined) {
     const confirmed = end.rpcs.filter(
-      ({ send, request, reply }) => send.to === id && request?.term === term && reply?.yes === true,
+      ({ send, request, reply }) => send.to === id && request?.term === term && reply?.isSuccess === true,
     );
     const upTo = confirmed.reduce((most, { request }) => Math.max(most, endOf(request) ?? 0), 0);
     return upTo >= prev
@@ -69,7 +70,7 @@ function ownEntry(
   }
   const own = termOfEntry(disk, prev);
   if (prev < disk.base) return { text: `. Its saved snapshot covers up to index ${disk.base}`, subcase: "has-entry" };
-  if (own === undefined) return shortLog(end, follower);
+  if (own === undefined) return describeShortLog(end, follower);
   if (own !== prevLogTerm) return { text: `. Its saved entry at that index has term ${own}` };
   if (prev === disk.base) return { text: ". That is the last entry of its saved snapshot", subcase: "has-entry" };
   return incarnation > 1 && !hasSaved
@@ -78,11 +79,11 @@ function ownEntry(
 }
 
 /** Says where a follower's saved log ends, and mentions the last snapshot that it received if that goes further. */
-function shortLog(end: Ending, { id, disk }: ObservedNode): Observation {
-  const got = end.rpcs.filter(
+function describeShortLog(end: Ending, { id, disk }: ObservedNode): Observation {
+  const installs = end.rpcs.filter(
     ({ send, request, delivery }) => send.to === id && request?.kind === "install" && delivery,
   );
-  const index = endOf(got.at(-1)?.request) ?? 0;
+  const index = endOf(installs.at(-1)?.request) ?? 0;
   const text = `. Its saved log ends at index ${lastIndex(disk!)}`;
   if (index <= lastIndex(disk!)) return { text };
   return { text: `${text}, although it received a snapshot up to index ${index}`, subcase: "lost-snapshot" };

@@ -7,14 +7,14 @@ import { listed } from "../../../base/text/shown";
 import { counted } from "../../../base/text/counted";
 import { brief } from "../../../engine/trace/brief";
 import { canonical } from "../../../engine/trace/canonical";
-import { secondsOf, type EventOf, type TraceEvent } from "../../../engine/trace/event";
-import { votersIn } from "../../../engine/trace/voters";
+import { formatSeconds, type EventOf, type TraceEvent } from "../../../engine/trace/event";
+import { parseVoterChange } from "../../../engine/trace/voters";
 import type { Fact } from "../../diagnosis";
 import { hasFollowerApplied } from "../../trace-index";
 import { endOf } from "../message";
 import { appliedBy, type ObservedNode, type ObservedCall } from "../observed-node";
-import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
-import { refusals } from "./refusals";
+import { REPEATS_MIN, fact, IN_LAST_2_S, type Ending } from "./ending";
+import { describeRefusals } from "./refusals";
 
 /** A leader that sends heartbeats at all sends them more often than this. */
 const SILENCE_US = 700_000;
@@ -25,7 +25,7 @@ interface FollowerCalls {
   follower: ObservedNode;
   sent: readonly ObservedCall[];
   /** The RPCs that the follower received recently. */
-  lately: readonly ObservedCall[];
+  recent: readonly ObservedCall[];
 }
 
 /** The facts that say that a follower is behind what its leader has applied. */
@@ -36,30 +36,33 @@ const FOLLOWER_BEHIND = ["not-offered", "commit-not-told", "not-applied", "follo
  * saying so.
  */
 export function replicationFacts(end: Ending): Fact[] {
-  const isNever = !hasFollowerApplied(end.events);
-  return stuckStep(end).map((each, i) =>
-    isNever && i === 0 && FOLLOWER_BEHIND.includes(each.kind)
+  const noFollowerApplied = !hasFollowerApplied(end.events);
+  return findStuckStage(end).map((each, i) =>
+    noFollowerApplied && i === 0 && FOLLOWER_BEHIND.includes(each.kind)
       ? { ...each, text: `No follower has ever applied an entry. ${each.text}` }
       : each,
   );
 }
 
-function stuckStep(end: Ending): Fact[] {
+function findStuckStage(end: Ending): Fact[] {
   const leader = newestLeader(end);
-  if (leader === undefined || end.isLate(end.last(leader.id, "state")!)) return [];
+  if (leader === undefined || end.isRecent(end.last(leader.id, "state")!)) return [];
   const links = end.up.filter((each) => each !== leader).map((follower) => linkOf(end, leader, follower));
-  const owed = links.filter(({ follower, lately }) => lately.length > 0 || end.violation.servers.includes(follower.id));
-  const first = (count: (end: Ending, link: FollowerCalls) => Fact[]): Fact[] =>
-    owed.flatMap((link) => count(end, link)).slice(0, 1);
-  const taking = notTaken(end, leader);
-  const unheard = first(noMessages);
-  const refused = first(refusals);
-  const orElse = (facts: Fact[]): Fact[] => (facts.length > 0 ? facts : stillWaiting(end, leader, owed));
-  if (!end.world.hasSuccesses) return orElse([...taking, ...unheard]);
-  const sending = [...taking, ...unheard, ...refused, ...first(sameSnapshot)];
-  const stuck = [...notSent(end, leader, owed), ...notApplied(end, leader, links)];
+  const relevantLinks = links.filter(
+    ({ follower, recent }) => recent.length > 0 || end.violation.servers.includes(follower.id),
+  );
+  const first = (findFacts: (end: Ending, link: FollowerCalls) => Fact[]): Fact[] =>
+    relevantLinks.flatMap((link) => findFacts(end, link)).slice(0, 1);
+  const startRefusals = findRefusedStart(end, leader);
+  const silences = first(findMissingMessages);
+  const refused = first(describeRefusals);
+  const orElse = (facts: Fact[]): Fact[] =>
+    facts.length > 0 ? facts : describeWaitingServer(end, leader, relevantLinks);
+  if (!end.world.canReadAppendReplies) return orElse([...startRefusals, ...silences]);
+  const sending = [...startRefusals, ...silences, ...refused, ...first(findRepeatedSnapshot)];
+  const stuck = [...findUnsentCommand(end, leader, relevantLinks), ...findUnappliedEntry(end, leader, links)];
   if (sending.length + stuck.length > 0) return [...sending, ...stuck];
-  return orElse([...first(notOffered), ...first(followerBehind)]);
+  return orElse([...first(findUnofferedEntries), ...first(findFollowerBehind)]);
 }
 
 function linkOf(end: Ending, leader: ObservedNode, follower: ObservedNode): FollowerCalls {
@@ -71,14 +74,14 @@ function linkOf(end: Ending, leader: ObservedNode, follower: ObservedNode): Foll
     leader,
     follower,
     sent,
-    lately: sent.filter(({ delivery }) => delivery !== undefined && end.isLate(delivery.at)),
+    recent: sent.filter(({ delivery }) => delivery !== undefined && end.isRecent(delivery.at)),
   };
 }
 
-function notTaken(end: Ending, { id, term }: ObservedNode): Fact[] {
+function findRefusedStart(end: Ending, { id, term }: ObservedNode): Fact[] {
   const last = end.eventsOf("started", id).at(-1);
   // A leader may refuse a change of voters.
-  if (votersIn(end.eventsOf("start", id).at(-1)?.command ?? "null") !== undefined) return [];
+  if (parseVoterChange(end.eventsOf("start", id).at(-1)?.command ?? "null") !== undefined) return [];
   if (last === undefined || last.isLeader || last.n < end.last(id, "state")!.n) return [];
   return fact(
     "start-refuses",
@@ -89,13 +92,13 @@ function notTaken(end: Ending, { id, term }: ObservedNode): Fact[] {
 }
 
 /** Reports the newest leader, if it has stopped sending to a server that the violation names. */
-export function silentLeader(end: Ending): Fact[] {
+export function findSilentLeader(end: Ending): Fact[] {
   const leader = newestLeader(end);
   if (leader === undefined) return [];
   const others = end.up.filter((each) => each !== leader && end.violation.servers.includes(each.id));
   const links = others.map((follower) => linkOf(end, leader, follower));
   const link = links.find((each) => end.violation.atUs - lastSend(end, each).atUs > SILENCE_US);
-  return link === undefined ? [] : silence(end, link);
+  return link === undefined ? [] : describeSilence(end, link);
 }
 
 function newestLeader(end: Ending): ObservedNode | undefined {
@@ -109,31 +112,31 @@ function lastSend(end: Ending, { leader, sent }: FollowerCalls): TraceEvent {
   return sent.at(-1)?.send ?? end.last(leader.id, "state")!;
 }
 
-function silence(end: Ending, link: FollowerCalls): Fact[] {
+function describeSilence(end: Ending, link: FollowerCalls): Fact[] {
   const { leader, follower } = link;
   const since = lastSend(end, link);
-  const text = `${leader.name}, leader of term ${leader.term}, has sent ${follower.name} nothing since ${secondsOf(since.atUs)}`;
+  const text = `${leader.name}, leader of term ${leader.term}, has sent ${follower.name} nothing since ${formatSeconds(since.atUs)}`;
   return fact("no-heartbeat", text, [leader.id, follower.id], { at: [end.violation.n, since.n] });
 }
 
-function noMessages(end: Ending, { leader, follower, sent, lately }: FollowerCalls): Fact[] {
-  if (!sent.some(({ send }) => end.isLate(send))) return silence(end, { leader, follower, sent, lately });
-  if (lately.length < REPEATS_MIN || end.world.isOneWay || lately.some(({ answer }) => answer !== undefined)) return [];
-  const text = `${follower.name} received ${lately.length} requests from ${leader.name} ${LATELY} and replied to none`;
-  return fact("no-reply", text, [follower.id], { at: [end.violation.n, lately[0].delivery!.at.n] });
+function findMissingMessages(end: Ending, { leader, follower, sent, recent }: FollowerCalls): Fact[] {
+  if (!sent.some(({ send }) => end.isRecent(send))) return describeSilence(end, { leader, follower, sent, recent });
+  if (recent.length < REPEATS_MIN || end.world.isOneWay || recent.some(({ answer }) => answer !== undefined)) return [];
+  const text = `${follower.name} received ${recent.length} requests from ${leader.name} ${IN_LAST_2_S} and replied to none`;
+  return fact("no-reply", text, [follower.id], { at: [end.violation.n, recent[0].delivery!.at.n] });
 }
 
-function sameSnapshot(_: Ending, { leader, follower, lately }: FollowerCalls): Fact[] {
-  const index = endOf(lately.at(-1)?.request);
-  const same = lately.filter(({ request }) => request?.kind === "install" && request.lastIncludedIndex === index);
+function findRepeatedSnapshot(_: Ending, { leader, follower, recent }: FollowerCalls): Fact[] {
+  const index = endOf(recent.at(-1)?.request);
+  const same = recent.filter(({ request }) => request?.kind === "install" && request.lastIncludedIndex === index);
   if (same.length < REPEATS_MIN) return [];
   const to = follower.name;
-  const isTaken = appliedBy(follower) >= index!;
+  const isInstalled = appliedBy(follower) >= index!;
   return fact(
     "same-snapshot",
-    `${to} received the same snapshot (up to index ${index}) from ${leader.name} ${same.length} times ${LATELY}. ${to} has applied up to index ${appliedBy(follower)}`,
-    [isTaken ? leader.id : follower.id],
-    isTaken ? {} : { at: [same.at(-1)!.delivery!.at.n] },
+    `${to} received the same snapshot (up to index ${index}) from ${leader.name} ${same.length} times ${IN_LAST_2_S}. ${to} has applied up to index ${appliedBy(follower)}`,
+    [isInstalled ? leader.id : follower.id],
+    isInstalled ? {} : { at: [same.at(-1)!.delivery!.at.n] },
   );
 }
 
@@ -143,7 +146,7 @@ function acceptedBy(end: Ending, { id, term }: ObservedNode): EventOf<"started">
 }
 
 /** Reports a leader that never sent the last command it accepted. */
-function notSent(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
+function findUnsentCommand(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
   const started = acceptedBy(end, leader).at(-1);
   const start = end.eventsOf("start", leader.id, 0, started?.n).at(-1);
   if (started === undefined || start === undefined) return [];
@@ -158,7 +161,7 @@ function notSent(end: Ending, leader: ObservedNode, links: readonly FollowerCall
   const last = since.at(-1)!.request!;
   const form =
     last.kind === "append"
-      ? `. The last one has ${counted(last.entries.length, "entry", "entries")} after index ${end.world.numberWords(last.prevLogIndex, "index")}`
+      ? `. The last one has ${counted(last.entries.length, "entry", "entries")} after index ${end.world.describeNumber(last.prevLogIndex, "index")}`
       : "";
   return fact(
     "not-sent",
@@ -169,8 +172,8 @@ function notSent(end: Ending, leader: ObservedNode, links: readonly FollowerCall
 }
 
 /** Reports an entry from the leader's term that a majority has confirmed, but that the leader hasn't applied. */
-function notApplied(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
-  const heard = links.map(({ sent }) =>
+function findUnappliedEntry(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
+  const confirmedIndices = links.map(({ sent }) =>
     highest(
       sent.filter(({ isReturned }) => isReturned),
       confirmedBy,
@@ -180,10 +183,10 @@ function notApplied(end: Ending, leader: ObservedNode, links: readonly FollowerC
   const started = acceptedBy(end, leader);
   const { possible } = end.world.voters;
   const holdersOf = (at: number): ObservedNode[] =>
-    links.filter((_, i) => heard[i] >= at).map(({ follower }) => follower);
+    links.filter((_, i) => confirmedIndices[i] >= at).map(({ follower }) => follower);
   const isAlone = possible.isMadeBy([leader.id]);
   const isStored = (at: number): boolean => possible.isMadeBy([leader, ...holdersOf(at)].map(({ id }) => id));
-  const index = isAlone ? (started.at(-1)?.index ?? 0) : Math.max(0, ...heard.filter(isStored));
+  const index = isAlone ? (started.at(-1)?.index ?? 0) : Math.max(0, ...confirmedIndices.filter(isStored));
   const isOwn = ({ request }: ObservedCall): boolean =>
     request?.kind === "append" && request.entries[index - request.prevLogIndex - 1]?.term === leader.term;
   const name = leader.name;
@@ -197,17 +200,17 @@ function notApplied(end: Ending, leader: ObservedNode, links: readonly FollowerC
     );
   // Replicating an entry from an earlier term doesn't commit it (Raft §5.4.2).
   if (!sent.some(isOwn)) return [];
-  const who = holdersOf(index).map((follower) => follower.name);
+  const holderNames = holdersOf(index).map((follower) => follower.name);
   const confirmations = sent.filter((call) => call.isReturned && confirmedBy(call) >= index);
   const firsts = links.flatMap(({ follower }) => confirmations.find(({ send }) => send.to === follower.id) ?? []);
   const [lastReply] = firsts.map((call) => end.returnOf(call)!).sort((a, b) => b.n - a.n);
   const sentCommit = highest(sent, commitIn);
   const commit = Number.isNaN(sentCommit)
     ? ""
-    : `, and its highest leaderCommit is ${end.world.numberWords(sentCommit, "commit")}`;
+    : `, and its highest leaderCommit is ${end.world.describeNumber(sentCommit, "commit")}`;
   return fact(
     "not-committed",
-    `${listed(who)} confirmed index ${index} to ${name}, leader of term ${leader.term}. ${name} has applied up to index ${applied}${commit}`,
+    `${listed(holderNames)} confirmed index ${index} to ${name}, leader of term ${leader.term}. ${name} has applied up to index ${applied}${commit}`,
     [leader.id],
     { index, at: [lastReply.n], subcase: sentCommit > applied ? "commit-announced" : undefined },
   );
@@ -216,46 +219,46 @@ function notApplied(end: Ending, leader: ObservedNode, links: readonly FollowerC
 /**
  * Reports a leader that has applied entries but doesn't send them to a follower, or doesn't report them as committed.
  */
-function notOffered(end: Ending, { leader, follower, sent, lately }: FollowerCalls): Fact[] {
+function findUnofferedEntries(end: Ending, { leader, follower, sent, recent }: FollowerCalls): Fact[] {
   const from = leader.name;
   const to = follower.name;
   const applied = appliedBy(leader);
-  if (lately.length < REPEATS_MIN) return [];
+  if (recent.length < REPEATS_MIN) return [];
   // The leader has had no chance to report what it applied after its last request.
-  const since = end.eventsOf("apply", leader.id, lately.at(-1)!.send.n).at(0);
+  const since = end.eventsOf("apply", leader.id, recent.at(-1)!.send.n).at(0);
   const due = since === undefined ? applied : since.index - 1;
   if (appliedBy(follower) >= due) return [];
-  const has = `${from} has applied up to index ${applied}, but`;
+  const sentenceStart = `${from} has applied up to index ${applied}, but`;
   const offered = highest(
-    lately,
+    recent,
     ({ request }) => endOf(request) ?? (request?.kind === "heartbeat" && !request.isLoaded ? 0 : NaN),
   );
   if (Math.max(offered, highest(sent, confirmedBy)) < due)
     return fact(
       "not-offered",
-      `${has} its ${lately.length} requests that reached ${to} ${LATELY} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
+      `${sentenceStart} its ${recent.length} requests that reached ${to} ${IN_LAST_2_S} ${offered === 0 ? "had no entries" : `went only up to index ${offered}`}`,
       [leader.id],
     );
-  const sentCommit = highest(lately, commitIn);
+  const sentCommit = highest(recent, commitIn);
   return sentCommit < due
     ? fact(
         "commit-not-told",
-        `${has} ${LATELY} ${to} received no leaderCommit above ${end.world.numberWords(sentCommit, "commit")}`,
+        `${sentenceStart} ${IN_LAST_2_S} ${to} received no leaderCommit above ${end.world.describeNumber(sentCommit, "commit")}`,
         [leader.id],
       )
     : [];
 }
 
-function followerBehind(end: Ending, { follower, lately }: FollowerCalls): Fact[] {
-  const accepted = lately.filter(
-    ({ reply, delivery }) => reply?.yes === true && delivery!.incarnation === follower.incarnation,
+function findFollowerBehind(end: Ending, { follower, recent }: FollowerCalls): Fact[] {
+  const accepted = recent.filter(
+    ({ reply, delivery }) => reply?.isSuccess === true && delivery!.incarnation === follower.incarnation,
   );
   const confirmed = highest(accepted, confirmedBy);
   const sentCommit = highest(accepted, commitIn);
   if (accepted.length < REPEATS_MIN || !(Math.min(confirmed, sentCommit) > appliedBy(follower))) return [];
   return fact(
     "not-applied",
-    `${follower.name} confirmed index ${confirmed} and received leaderCommit ${end.world.numberWords(sentCommit, "commit")}, but has applied only up to index ${appliedBy(follower)}`,
+    `${follower.name} confirmed index ${confirmed} and received leaderCommit ${end.world.describeNumber(sentCommit, "commit")}, but has applied only up to index ${appliedBy(follower)}`,
     [follower.id],
     { at: [accepted.at(-1)!.delivery!.at.n] },
   );
@@ -264,22 +267,22 @@ function followerBehind(end: Ending, { follower, lately }: FollowerCalls): Fact[
 /**
  * Names the server that is behind, if its messages don't show why. It relies only on `start` and on what was applied.
  */
-function stillWaiting(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
+function describeWaitingServer(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
   const name = leader.name;
   const applied = appliedBy(leader);
   const own = acceptedBy(end, leader);
-  const open = own.find((each) => each.index > applied && !end.isLate(each));
+  const open = own.find((each) => each.index > applied && !end.isRecent(each));
   const reply = end.last(leader.id, "return");
   if (open !== undefined && reply !== undefined) {
-    const text = `${name}, leader of term ${leader.term}, accepted a command for index ${open.index} at ${secondsOf(open.atUs)}, but has applied only up to index ${applied}`;
+    const text = `${name}, leader of term ${leader.term}, accepted a command for index ${open.index} at ${formatSeconds(open.atUs)}, but has applied only up to index ${applied}`;
     return fact("leader-waits", text, [leader.id], { at: [reply.n], index: open.index });
   }
-  const due = end.eventsOf("apply", leader.id, leader.bootAt).findLast((each) => !end.isLate(each))?.index ?? 0;
-  const behind = links.find(({ follower, lately }) => appliedBy(follower) < due && lately.length > 0);
+  const due = end.eventsOf("apply", leader.id, leader.bootAt).findLast((each) => !end.isRecent(each))?.index ?? 0;
+  const behind = links.find(({ follower, recent }) => appliedBy(follower) < due && recent.length > 0);
   if (behind === undefined) return [];
-  const { follower, lately } = behind;
+  const { follower, recent: recent } = behind;
   const text = `${follower.name} waits to apply index ${appliedBy(follower) + 1}. It hears from ${name}, the leader, which has applied up to index ${applied}`;
-  return fact("follower-waits", text, [follower.id], { at: [lately.at(-1)!.delivery!.at.n] });
+  return fact("follower-waits", text, [follower.id], { at: [recent.at(-1)!.delivery!.at.n] });
 }
 
 /**
@@ -291,7 +294,7 @@ function highest(calls: readonly ObservedCall[], numberOf: (call: ObservedCall) 
 
 /** Returns the last index that a call's reply confirms, or 0 unless it is a successful AppendEntries. */
 export function confirmedBy({ request, reply }: ObservedCall): number {
-  return request?.kind === "append" && reply?.yes === true ? endOf(request)! : 0;
+  return request?.kind === "append" && reply?.isSuccess === true ? endOf(request)! : 0;
 }
 
 function commitIn({ request }: ObservedCall): number {

@@ -2,14 +2,14 @@
  * Describes the membership changes in a failed Raft run, for its report: who the voters were, and what became of a
  * change that wasn't committed.
  */
-import { configurationText } from "../../../engine/trace/configurations";
+import { formatConfiguration } from "../../../engine/trace/configurations";
 import type { Voters } from "../../../engine/trace/voters";
 import type { Violation } from "../../../laws/violation";
 import { votersAtStart } from "../../../protocols/protocols";
 import type { TraceIndex } from "../../trace-index";
 
 /** Says who the voters were, and which change was open or lost. Returns undefined if no leader has accepted one. */
-export function votersText(run: TraceIndex, violation: Violation): string | undefined {
+export function describeVoters(run: TraceIndex, violation: Violation): string | undefined {
   const voters = votersAtStart(run.events);
   if (!voters.mayChange) return undefined;
   // Skip the turn of the violation, which may have wrongly accepted or committed a change.
@@ -17,23 +17,23 @@ export function votersText(run: TraceIndex, violation: Violation): string | unde
   const end = (last && run.turnOf(last)?.trigger.n) ?? violation.n;
   for (const event of run.events.slice(0, end)) voters.see(event);
   return voters.haveChanged
-    ? [committedText(run, voters), ...laterChange(run, voters, violation)].join(" ")
+    ? [describeCommittedVoters(run, voters), ...describeLaterChange(run, voters, violation)].join(" ")
     : undefined;
 }
 
-function committedText({ run }: TraceIndex, { history }: Voters): string {
+function describeCommittedVoters({ run }: TraceIndex, { history }: Voters): string {
   const { index, majority } = history.at(-1)!;
   const since = index === 0 ? "as at the start" : `since index ${index}`;
-  return `The voters are ${configurationText(run, majority.voters)}, ${since}.`;
+  return `The voters are ${formatConfiguration(run, majority.voters)}, ${since}.`;
 }
 
 /** Describes a change after the last committed one. It prefers the newest change of a server in the violation. */
-function laterChange(run: TraceIndex, { changes, open, history }: Voters, { servers }: Violation): string[] {
+function describeLaterChange(run: TraceIndex, { changes, open, history }: Voters, { servers }: Violation): string[] {
   const later = changes.filter(({ index }) => index > history.at(-1)!.index && index < Infinity);
   const change = later.findLast(({ server }) => servers.includes(server)) ?? later.at(-1);
   if (change === undefined) return [];
   const { server, index, majority } = change;
   const isOpen = open.includes(change);
-  const name = `${run.name(server)}'s change to ${configurationText(run.run, majority.voters)} at index ${index}`;
+  const name = `${run.name(server)}'s change to ${formatConfiguration(run.run, majority.voters)} at index ${index}`;
   return [`${name} ${isOpen ? "is open" : "lost to a later leader's entry"}.`];
 }

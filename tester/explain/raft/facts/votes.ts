@@ -5,36 +5,40 @@
 import { groupBy } from "../../../base/group-by";
 import { listed } from "../../../base/text/shown";
 import type { Fact } from "../../diagnosis";
-import { isBehind, positionWords, type LogEnd } from "../message";
+import { isBehind, describePosition, type LogEnd } from "../message";
 import { logEnd } from "../saved-state";
 import type { ObservedCall } from "../observed-node";
-import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
+import { REPEATS_MIN, fact, IN_LAST_2_S, type Ending } from "./ending";
 
-export function voteFacts(end: Ending, asked: readonly ObservedCall[]): Fact[] {
-  const got = asked.filter(({ delivery }) => delivery !== undefined && end.isLate(delivery.at));
-  if (got.length >= REPEATS_MIN && !end.world.isOneWay && got.every(({ answer }) => answer === undefined)) {
-    const { send, delivery } = got[0];
-    const text = `${waitingIn(end, got[0])}. Servers received ${got.length} vote requests ${LATELY} and replied to none`;
+export function voteFacts(end: Ending, voteCalls: readonly ObservedCall[]): Fact[] {
+  const delivered = voteCalls.filter(({ delivery }) => delivery !== undefined && end.isRecent(delivery.at));
+  if (delivered.length >= REPEATS_MIN && !end.world.isOneWay && delivered.every(({ answer }) => answer === undefined)) {
+    const { send, delivery } = delivered[0];
+    const text = `${describeCandidate(end, delivered[0])}. Servers received ${delivered.length} vote requests ${IN_LAST_2_S} and replied to none`;
     return fact("no-reply", text, [send.to], { at: [end.violation.n, delivery!.at.n] });
   }
-  const returned = asked.filter((call) => call.isReturned && end.isLate(end.returnOf(call)!));
-  const answered = returned.filter(({ reply }) => reply?.yes !== undefined);
+  const returned = voteCalls.filter((call) => call.isReturned && end.isRecent(end.returnOf(call)!));
+  const answered = returned.filter(({ reply }) => reply?.isSuccess !== undefined);
   if (answered.length < REPEATS_MIN) return [];
-  const granted = answered.filter(({ reply }) => reply!.yes).length;
-  const [most, did] = 2 * granted > answered.length ? [granted, "granted"] : [answered.length - granted, "refused"];
-  const outcome = answered.length < returned.length ? `at least ${most} ${did}` : `${granted || "none"} granted`;
-  const count = `Candidates received ${returned.length} replies ${LATELY}, and ${outcome} the vote`;
-  const found = [...ignoredVotes(end, answered), ...refusedVote(end, answered), ...splitVotes(end, asked)];
-  const refusals = answered.filter(({ reply }) => !reply!.yes);
+  const granted = answered.filter(({ reply }) => reply!.isSuccess).length;
+  const [most, verb] = 2 * granted > answered.length ? [granted, "granted"] : [answered.length - granted, "refused"];
+  const outcome = answered.length < returned.length ? `at least ${most} ${verb}` : `${granted || "none"} granted`;
+  const count = `Candidates received ${returned.length} replies ${IN_LAST_2_S}, and ${outcome} the vote`;
+  const found = [
+    ...findIgnoredVotes(end, answered),
+    ...findRefusedVote(end, answered),
+    ...findSplitVotes(end, voteCalls),
+  ];
+  const refusals = answered.filter(({ reply }) => !reply!.isSuccess);
   const last = refusals.findLast(isRefusalOfNewTerm) ?? refusals.at(-1) ?? answered.at(-1)!;
   if (found.length > 0) return [found[0], ...fact("votes", count)];
   // A late copy of a request is rightly refused, so the first arrival shows the reason.
   const arrival = end.eventsOf("deliver", last.send.to).find(({ call }) => call === last.send.call)!;
-  const refusal = isRefusalOfNewTerm(last) ? ` ${refusalText(end, last)}.` : "";
-  return fact("few-votes", `${waitingIn(end, last)}.${refusal} ${count}`, [last.send.to], { at: [arrival.n] });
+  const refusal = isRefusalOfNewTerm(last) ? ` ${describeRefusal(end, last)}.` : "";
+  return fact("few-votes", `${describeCandidate(end, last)}.${refusal} ${count}`, [last.send.to], { at: [arrival.n] });
 }
 
-function waitingIn(end: Ending, { send, request }: ObservedCall): string {
+function describeCandidate(end: Ending, { send, request }: ObservedCall): string {
   const hasMovedOn = end.world.server(send.server).term > request!.term;
   return `${end.name(send.server)} ${hasMovedOn ? "asked" : "waits"} for votes in term ${request!.term}`;
 }
@@ -42,13 +46,13 @@ function waitingIn(end: Ending, { send, request }: ObservedCall): string {
 /**
  * Finds a candidate that received a majority of the votes while it was still in their term, but never led that term.
  */
-function ignoredVotes(end: Ending, answered: readonly ObservedCall[]): Fact[] {
+function findIgnoredVotes(end: Ending, answered: readonly ObservedCall[]): Fact[] {
   const isInTime = (call: ObservedCall): boolean => {
     const { n } = end.returnOf(call)!;
     const state = end.eventsOf("state", call.send.server, 0, n).at(-1);
     return state?.term === call.request!.term && end.world.server(call.send.server).incarnation === call.incarnation;
   };
-  const grants = answered.filter((call) => call.reply!.yes && !call.isProbe && isInTime(call));
+  const grants = answered.filter((call) => call.reply!.isSuccess && !call.mayBePreVote && isInTime(call));
   for (const calls of groupBy(grants, ({ send, request }) => `${send.server} ${request!.term}`).values()) {
     const [{ send, request }] = calls;
     const voters = [...new Set(calls.map((call) => call.send.to))].filter((id) => id !== send.server);
@@ -67,10 +71,10 @@ function ignoredVotes(end: Ending, answered: readonly ObservedCall[]): Fact[] {
   return [];
 }
 
-function refusedVote(end: Ending, answered: readonly ObservedCall[]): Fact[] {
+function findRefusedVote(end: Ending, answered: readonly ObservedCall[]): Fact[] {
   const refused = answered.find((call) => isRefusalOfNewTerm(call) && compareLogs(end, call)?.isAhead === false);
   if (refused === undefined) return [];
-  const text = `${waitingIn(end, refused)}. ${refusalText(end, refused)}`;
+  const text = `${describeCandidate(end, refused)}. ${describeRefusal(end, refused)}`;
   return fact("refused-vote", text, [refused.send.to], { at: [refused.delivery!.at.n] });
 }
 
@@ -89,18 +93,18 @@ function byTerm(calls: readonly ObservedCall[]): ObservedCall[][] {
 }
 
 /** Reports that candidates collided in all recent terms. */
-function splitVotes(end: Ending, asked: readonly ObservedCall[]): Fact[] {
-  const real = asked.filter(({ isProbe }) => !isProbe);
-  const terms = byTerm(real.filter(({ send }) => end.isLate(send))).slice(1, -1);
+function findSplitVotes(end: Ending, voteCalls: readonly ObservedCall[]): Fact[] {
+  const real = voteCalls.filter(({ mayBePreVote }) => !mayBePreVote);
+  const terms = byTerm(real.filter(({ send }) => end.isRecent(send))).slice(1, -1);
   if (terms.length < 2 || !terms.every(isCollision)) return [];
   const last = terms.at(-1)!.at(-1)!;
   const contested = byTerm(real).filter((calls) => calls.some(({ send }) => send.server !== calls[0].send.server));
-  const text = `${waitingIn(end, last)}, one of ${contested.length} terms with several candidates`;
+  const text = `${describeCandidate(end, last)}, one of ${contested.length} terms with several candidates`;
   return fact("split-votes", text, [last.send.server]);
 }
 
 function isRefusalOfNewTerm({ request, reply, delivery }: ObservedCall): boolean {
-  return reply?.yes === false && delivery!.before.term < request!.term;
+  return reply?.isSuccess === false && delivery!.before.term < request!.term;
 }
 
 /** A voter's log, beside the log that the request describes. */
@@ -125,10 +129,10 @@ function compareLogs({ world }: Ending, { request, delivery }: ObservedCall): Co
 }
 
 /** Says why a refusal in a new term may be right, as far as the voter's log is known. */
-function refusalText(end: Ending, call: ObservedCall): string {
+function describeRefusal(end: Ending, call: ObservedCall): string {
   const refused = `${end.name(call.send.to)} was in term ${call.delivery!.before.term} and refused`;
   const logs = compareLogs(end, call);
   if (logs === undefined) return refused;
   if (!logs.isAhead) return `${refused}, although the term was new to it and its ${logs.name} wasn't ahead`;
-  return `${refused}. Its ${logs.name} ended at index ${positionWords(logs.own)}, and the request said index ${positionWords(logs.offered)}`;
+  return `${refused}. Its ${logs.name} ended at index ${describePosition(logs.own)}, and the request said index ${describePosition(logs.offered)}`;
 }

@@ -46,8 +46,8 @@ test("one-way messages are read as acknowledgments of earlier requests", () => {
   const builder = new AcknowledgedLog();
   builder.acknowledges(1);
   builder.acknowledges(2);
-  const { calls, hasSuccesses, events } = new World(builder.events);
-  expect(hasSuccesses).toBe(true);
+  const { calls, canReadAppendReplies, events } = new World(builder.events);
+  expect(canReadAppendReplies).toBe(true);
   expect(calls.size).toBe(0);
   expect(events.filter(({ kind }) => kind === "return")).toHaveLength(2);
   expect(listFindings(builder)).toEqual([]);

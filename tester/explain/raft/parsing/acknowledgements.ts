@@ -3,14 +3,14 @@
  * message, and this module treats that message as the reply. A message's form is its method, plus its kind if the
  * method carries several.
  */
-import { isTurn, turnsOf } from "../../../engine/trace/turns";
+import { isTurn, splitIntoTurns } from "../../../engine/trace/turns";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
-import { MOST, type Evidence } from "./evidence";
+import { MIN_SHARE, type Evidence } from "./evidence";
 import { isInteger, scalarsIn, varies } from "./json";
 import { endOf, type RaftRequest } from "../message";
 import type { Messages } from "./messages";
-import { answeredBy, isNothing } from "./one-way";
+import { rewriteAsReplies, isEmptyReply } from "./one-way";
 import { groupBy } from "../../../base/group-by";
 
 /** A message from a follower to its leader that may be an acknowledgment. */
@@ -38,14 +38,14 @@ export function withAcknowledgements(
   messages: Messages,
   evidence: Evidence,
 ): readonly TraceEvent[] {
-  const candidates = candidatesIn(events, servers, messages, evidence);
+  const candidates = findCandidates(events, servers, messages, evidence);
   if (candidates.size === 0) return events;
-  const commits = commitsOn(events, candidates);
+  const commits = collectCommits(events, candidates);
   const answered = new Map<number, number>();
-  for (const own of groupBy(candidates.values(), ({ form }) => form).values()) {
-    const path = indexPathOf(own, commits);
+  for (const sameForm of groupBy(candidates.values(), ({ form }) => form).values()) {
+    const path = findIndexPath(sameForm, commits);
     if (path === undefined) continue;
-    for (const { call, numbers, ends, last } of own) {
+    for (const { call, numbers, ends, last } of sameForm) {
       // If a follower claims more entries than it was sent, treat the message as the reply to the request that went
       // furthest.
       const isBeyond = (numbers.get(path) ?? 0) > last.end;
@@ -53,17 +53,17 @@ export function withAcknowledgements(
       if (request !== undefined) answered.set(call, request);
     }
   }
-  return answered.size === 0 ? events : answeredBy(events, answered, (call) => messages.formOf(call)!);
+  return answered.size === 0 ? events : rewriteAsReplies(events, answered, (call) => messages.formOf(call)!);
 }
 
-function candidatesIn(
+function findCandidates(
   events: readonly TraceEvent[],
   servers: number,
   messages: Messages,
   evidence: Evidence,
 ): ReadonlyMap<number, PossibleAcknowledgement> {
   const replied = new Set(
-    events.flatMap((event) => (event.kind === "answer" && !isNothing(event.reply) ? [event.call] : [])),
+    events.flatMap((event) => (event.kind === "answer" && !isEmptyReply(event.reply) ? [event.call] : [])),
   );
   /** Keyed by `leader follower`. */
   const sent = new Map<string, Unanswered>();
@@ -71,9 +71,10 @@ function candidatesIn(
   for (const event of events) {
     if (event.kind === "deliver") noteDelivery(sent, event, messages.requestOf(event.call), replied.has(event.call));
     if (event.kind !== "send" || event.server >= servers || messages.requestOf(event.call) !== undefined) continue;
-    const own = sent.get(`${event.to} ${event.server}`);
-    if (own === undefined || own.ends.size === 0 || own.term !== evidence.at(event.n).term) continue;
-    candidates.set(event.call, candidateOf(event, messages.formOf(event.call)!, own.ends));
+    const unanswered = sent.get(`${event.to} ${event.server}`);
+    if (unanswered === undefined || unanswered.ends.size === 0 || unanswered.term !== evidence.at(event.n).term)
+      continue;
+    candidates.set(event.call, candidateOf(event, messages.formOf(event.call)!, unanswered.ends));
   }
   return candidates;
 }
@@ -96,10 +97,10 @@ function noteDelivery(
   const end = endOf(request);
   if (request === undefined || end === undefined) return;
   const known = sent.get(`${from} ${server}`);
-  const own: Unanswered =
+  const unanswered: Unanswered =
     known !== undefined && known.term >= request.term ? known : { term: request.term, ends: new Map() };
-  sent.set(`${from} ${server}`, own);
-  if (own.term === request.term && !isReplied) own.ends.set(end, call);
+  sent.set(`${from} ${server}`, unanswered);
+  if (unanswered.term === request.term && !isReplied) unanswered.ends.set(end, call);
 }
 
 function candidateOf(
@@ -117,28 +118,28 @@ function candidateOf(
 }
 
 /** Returns the JSON path at which these messages, all of one form, report the last index received from the leader. */
-function indexPathOf(
-  own: readonly PossibleAcknowledgement[],
+function findIndexPath(
+  sameForm: readonly PossibleAcknowledgement[],
   commits: ReadonlyMap<number, number>,
 ): string | undefined {
-  const committing = own.filter(({ call }) => commits.has(call));
-  return [...new Set(own.flatMap(({ ends }) => [...ends.keys()]))].find((path) => {
-    const fitting = own.filter(({ ends }) => ends.has(path));
-    const isSeveral = varies(fitting, ({ numbers }) => numbers.get(path));
+  const committing = sameForm.filter(({ call }) => commits.has(call));
+  return [...new Set(sameForm.flatMap(({ ends }) => [...ends.keys()]))].find((path) => {
+    const fitting = sameForm.filter(({ ends }) => ends.has(path));
+    const hasSeveralValues = varies(fitting, ({ numbers }) => numbers.get(path));
     // Leaders must commit on receiving such messages, and usually no further than the index in the message.
     const explained = committing.filter(({ call, numbers }) => commits.get(call)! <= (numbers.get(path) ?? -1));
-    const isCommitted = explained.length > 0 && explained.length >= MOST * committing.length;
-    return isSeveral && fitting.length >= MOST * own.length && isCommitted;
+    const isCommitted = explained.length > 0 && explained.length >= MIN_SHARE * committing.length;
+    return hasSeveralValues && fitting.length >= MIN_SHARE * sameForm.length && isCommitted;
   });
 }
 
 /** Returns the highest index that a server applies when it receives each possible acknowledgment. */
-function commitsOn(
+function collectCommits(
   events: readonly TraceEvent[],
   candidates: ReadonlyMap<number, PossibleAcknowledgement>,
 ): ReadonlyMap<number, number> {
   const commits = new Map<number, number>();
-  for (const item of turnsOf(events)) {
+  for (const item of splitIntoTurns(events)) {
     if (!isTurn(item) || item.trigger.kind !== "deliver" || !candidates.has(item.trigger.call)) continue;
     const indices = item.effects.flatMap((each) => (each.kind === "apply" ? each.index : []));
     if (indices.length > 0) commits.set(item.trigger.call, Math.max(...indices));

@@ -5,8 +5,8 @@
  */
 import { parseJson } from "../../../engine/trace/json-text";
 import type { ObservedEntry } from "../message";
-import { MOST, type Evidence } from "./evidence";
-import { commonest, isInteger, isObject, valueAt, varies, type List } from "./json";
+import { MIN_SHARE, type Evidence } from "./evidence";
+import { mostCommon, isInteger, isObject, valueAt, varies, type List } from "./json";
 
 /** Common names for an entry's fields, used when the run doesn't show which field is the command or the term. */
 const COMMAND = /^(command|cmd|data|value|payload|op|operation|entry)$/i;
@@ -38,33 +38,37 @@ function fieldsOf(item: unknown): [name: string, value: unknown][] {
  * Infers the layout of entries from lists that may contain some. Returns undefined if no item has both a term and a
  * command.
  */
-export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryShape | undefined {
+export function inferEntryShape(lists: readonly List[], evidence: Evidence): EntryShape | undefined {
   const items = lists.flatMap((list) => list.items.map(([, item]) => item));
   if (items.length === 0) return { command: "command", term: "term" };
-  const plain = provenBy(items, evidence, (value) => value);
-  const proven = plain.length > 0 ? plain : provenBy(items, evidence, decodeJson);
+  const plain = findProvenItems(items, evidence, (value) => value);
+  const proven = plain.length > 0 ? plain : findProvenItems(items, evidence, decodeJson);
   const names = new Set(items.flatMap((item) => fieldsOf(item).map(([name]) => name)));
   const command =
-    commonest(proven.map(({ name }) => name))?.value ??
+    mostCommon(proven.map(({ name }) => name))?.value ??
     [...names].find((name) => COMMAND.test(name)) ??
-    startedIn(items, names, evidence);
+    findStartedField(items, names, evidence);
   if (command === undefined) return undefined;
   const others = [...names].filter((name) => name !== command);
-  const term = termFieldOf(others, proven, evidence);
+  const term = inferTermField(others, proven, evidence);
   if (term === undefined) return undefined;
   const isRead =
-    plain.length > 0 || !evidence.knowsCommands || startedIn(items, new Set([command]), evidence) !== undefined;
+    plain.length > 0 || !evidence.knowsCommands || findStartedField(items, new Set([command]), evidence) !== undefined;
   return { command, term, code: isRead ? undefined : proven.length > 0 ? "text" : "unknown" };
 }
 
 /** Chooses the field that holds an entry's term, from the fields that don't hold its command. */
-function termFieldOf(others: readonly string[], proven: readonly Proven[], evidence: Evidence): string | undefined {
+function inferTermField(
+  others: readonly string[],
+  proven: readonly ProvenItem[],
+  evidence: Evidence,
+): string | undefined {
   const isTerm = (name: string): boolean => {
     const matches = proven.flatMap(({ item, command: value, index }) => {
       const term = index === undefined ? undefined : evidence.termOf(value, index);
       return term === undefined ? [] : [valueAt(item, name) === term];
     });
-    return matches.length === 0 ? TERM.test(name) : matches.filter(Boolean).length >= MOST * matches.length;
+    return matches.length === 0 ? TERM.test(name) : matches.filter(Boolean).length >= MIN_SHARE * matches.length;
   };
   const sole = others.length === 1 && proven.length === 0 ? others[0] : undefined;
   // A field called `term` is the term even if the program puts wrong values into it.
@@ -73,7 +77,7 @@ function termFieldOf(others: readonly string[], proven: readonly Proven[], evide
 }
 
 /** An item of a list that holds a known command, and so must be a log entry. */
-interface Proven {
+interface ProvenItem {
   item: unknown;
   /** The field that holds the command. */
   name: string;
@@ -82,7 +86,11 @@ interface Proven {
 }
 
 /** Returns the items that have a field whose value, decoded with `read`, is a known command. */
-function provenBy(items: readonly unknown[], evidence: Evidence, read: (value: unknown) => unknown): Proven[] {
+function findProvenItems(
+  items: readonly unknown[],
+  evidence: Evidence,
+  read: (value: unknown) => unknown,
+): ProvenItem[] {
   return items.flatMap((item) => {
     const found = fieldsOf(item).find(([, value]) => evidence.isCommand(read(value)));
     const command = found && read(found[1]);
@@ -103,7 +111,11 @@ export function commandOf(item: unknown, { command, code }: EntryShape): unknown
 }
 
 /** Finds the field whose values were all passed to `start`. It must have at least two distinct values. */
-function startedIn(items: readonly unknown[], names: ReadonlySet<string>, evidence: Evidence): string | undefined {
+function findStartedField(
+  items: readonly unknown[],
+  names: ReadonlySet<string>,
+  evidence: Evidence,
+): string | undefined {
   const found = [...names].filter((name) => {
     const values = items.map((item) => valueAt(item, name));
     return values.every((value) => evidence.wasStarted(value)) && varies(values, (value) => JSON.stringify(value));
@@ -112,7 +124,7 @@ function startedIn(items: readonly unknown[], names: ReadonlySet<string>, eviden
 }
 
 /** Returns undefined if the item isn't an entry with this layout. */
-export function entryOf(item: unknown, shape: EntryShape): ObservedEntry | undefined {
+export function parseEntry(item: unknown, shape: EntryShape): ObservedEntry | undefined {
   if (typeof item !== "object" || item === null) return undefined;
   const own = valueAt(item, shape.term);
   const value = commandOf(item, shape);
@@ -121,12 +133,12 @@ export function entryOf(item: unknown, shape: EntryShape): ObservedEntry | undef
 }
 
 /** Returns the offset from a position in this list to its index, or undefined if no command shows it. */
-export function shiftOf({ items }: List, shape: EntryShape, evidence: Evidence): number | undefined {
+export function inferShift({ items }: List, shape: EntryShape, evidence: Evidence): number | undefined {
   const shifts = items.flatMap(([position, item]) => {
     const index = evidence.indexOf(commandOf(item, shape));
     return index === undefined ? [] : [index - position];
   });
-  return commonest(shifts)?.value;
+  return mostCommon(shifts)?.value;
 }
 
 /**

@@ -12,7 +12,7 @@ import type { ObservedEntry } from "../message";
  * The fraction of the evidence that an inferred layout must explain. It is below 1 because bugs can contradict the
  * layout.
  */
-export const MOST = 0.8;
+export const MIN_SHARE = 0.8;
 
 /**
  * The minimum length of a recognizable command. Shorter values, such as `0`, appear in too many places to prove
@@ -28,7 +28,7 @@ interface TurnContext {
   /** The term at the start of the turn. */
   termBefore?: number | undefined;
   /** Whether the term increased during the turn. */
-  hasRisen: boolean;
+  hasTermRisen: boolean;
   /** Whether the message may be a reply, because its sender is handling a request from its receiver. */
   isAnswering: boolean;
   /** The highest applied index before the turn, and after it. */
@@ -50,7 +50,7 @@ export class Evidence {
   readonly snapshotTexts = new Set<string>();
   /** The last index of each snapshot that a service made, keyed by the snapshot's content. */
   readonly snapshotEnds = new Map<string, number>();
-  private readonly labels = new Map<string, number[]>();
+  private readonly indicesBySnapshot = new Map<string, number[]>();
   /** The event in which the first command appears. Before it, all logs are empty. */
   readonly firstCommandAt: number;
   /** The first event in which each server made or had a snapshot. */
@@ -83,12 +83,12 @@ export class Evidence {
     this.snapshotTexts.add(text);
     if (event.kind === "save") return;
     this.snapshots.add(event.index);
-    this.labels.set(text, [...this.endsOf(text), event.index]);
+    this.indicesBySnapshot.set(text, [...this.endsOf(text), event.index]);
   }
 
   /** Returns the indices with which a service has made or received this snapshot. */
   endsOf(snapshot: string): readonly number[] {
-    return this.labels.get(snapshot) ?? [];
+    return this.indicesBySnapshot.get(snapshot) ?? [];
   }
 
   private learn(command: JsonText | undefined, { index, term }: { index: number; term?: number }): void {
@@ -115,7 +115,7 @@ export class Evidence {
       const highest = trigger.kind === "boot" ? 0 : (applied.get(server) ?? 0);
       applied.set(server, Math.max(highest, ...indices));
       const { term, isLeader = false } = after ?? {};
-      const context = { term, isLeader, hasRisen: (term ?? 0) > before, applied: [highest, applied.get(server)!] };
+      const context = { term, isLeader, hasTermRisen: (term ?? 0) > before, applied: [highest, applied.get(server)!] };
       for (const effect of effects) {
         const to = effect.kind === "send" ? effect.to : undefined;
         const isAnswering = [trigger, ...waited].some((each) => each.kind === "deliver" && each.from === to);
@@ -142,7 +142,7 @@ export class Evidence {
 
   /** Returns the context of a send, a reply or a save, given its event number. */
   at(n: number): TurnContext {
-    return this.contexts.get(n) ?? { isLeader: false, hasRisen: false, isAnswering: false, applied: [] };
+    return this.contexts.get(n) ?? { isLeader: false, hasTermRisen: false, isAnswering: false, applied: [] };
   }
 
   /** Returns the log index of a command, or undefined if the value isn't a command or appears at several indices. */

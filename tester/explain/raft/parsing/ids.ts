@@ -1,6 +1,6 @@
 import { groupBy } from "../../../base/group-by";
 import type { NodeId } from "../../../engine/trace/event";
-import { commonest } from "./json";
+import { mostCommon } from "./json";
 
 /** The values that programs use for "no server". */
 const NOBODY: readonly unknown[] = [null, undefined, -1, "", false];
@@ -16,7 +16,7 @@ export class Ids {
   /** @param claims an (ID, node) pair for each time that a server identified itself */
   constructor(claims: readonly (readonly [id: unknown, node: NodeId])[]) {
     for (const [key, uses] of groupBy(claims, ([id]) => JSON.stringify(id)))
-      this.nodes.set(key, commonest(uses.map(([, node]) => node))!.value);
+      this.nodes.set(key, mostCommon(uses.map(([, node]) => node))!.value);
     this.areNumbers = claims.length > 0 && claims.every(([id]) => typeof id === "number");
   }
 

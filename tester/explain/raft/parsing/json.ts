@@ -11,7 +11,7 @@ export interface List {
 }
 
 /** The maximum nesting depth at which we look for lists and fields. */
-const DEPTH = 3;
+const DEPTH_MAX = 3;
 const WHOLE_NUMBER = /^\d+$/;
 
 export type Fields = { readonly [name: string]: unknown };
@@ -24,7 +24,7 @@ export function isInteger(value: unknown): value is number {
   return typeof value === "number" && Number.isInteger(value);
 }
 
-function below(path: string, name: string): string {
+function joinPath(path: string, name: string): string {
   return path === "" ? name : `${path}.${name}`;
 }
 
@@ -47,12 +47,12 @@ function listAt(path: string, value: object): List | undefined {
 }
 
 /** Returns the outermost lists in a value. A list that is nested in another list isn't included. */
-export function listsIn(value: unknown, path = "", depth = DEPTH): List[] {
+export function listsIn(value: unknown, path = "", depth = DEPTH_MAX): List[] {
   if (typeof value !== "object" || value === null) return [];
   const own = isTuple(value) ? undefined : listAt(path, value);
   if (own !== undefined) return [own];
   if (depth === 0) return [];
-  return Object.entries(value).flatMap(([name, member]) => listsIn(member, below(path, name), depth - 1));
+  return Object.entries(value).flatMap(([name, member]) => listsIn(member, joinPath(path, name), depth - 1));
 }
 
 const TUPLE_MAX = 8;
@@ -63,10 +63,15 @@ function isTuple(value: unknown): value is readonly unknown[] {
 }
 
 /** Returns the numbers, strings, booleans and nulls in a value, by path. It skips those inside lists. */
-export function scalarsIn(value: unknown, path = "", depth = DEPTH, found = new Map<string, unknown>()): typeof found {
+export function scalarsIn(
+  value: unknown,
+  path = "",
+  depth = DEPTH_MAX,
+  found = new Map<string, unknown>(),
+): typeof found {
   if (typeof value !== "object" || value === null) found.set(path, value);
   else if (depth > 0 && (isTuple(value) || listAt(path, value) === undefined)) {
-    for (const [name, member] of Object.entries(value)) scalarsIn(member, below(path, name), depth - 1, found);
+    for (const [name, member] of Object.entries(value)) scalarsIn(member, joinPath(path, name), depth - 1, found);
   }
   return found;
 }
@@ -92,7 +97,7 @@ export function listUnder(root: unknown, path: string): List | undefined {
 /**
  * Like {@link listUnder}, but for messages, where `[1, command]` is an entry with term 1 rather than a pair from a Map.
  */
-export function rowOf(root: unknown, path: string): List | undefined {
+export function messageListAt(root: unknown, path: string): List | undefined {
   const value = valueAt(root, path);
   if (!Array.isArray(value)) return listUnder(root, path);
   return { path, isKeyed: false, items: value.map((item: unknown, position) => [position, item] as const) };
@@ -103,7 +108,7 @@ export function nameAt(path: string): string {
 }
 
 /** Returns the most frequent value and the fraction of items that have it, or undefined for an empty list. */
-export function commonest<T>(values: readonly T[]): { value: T; share: number } | undefined {
+export function mostCommon<T>(values: readonly T[]): { value: T; share: number } | undefined {
   const counts = new Map<T, number>();
   for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
   const [best] = [...counts].sort((a, b) => b[1] - a[1]);

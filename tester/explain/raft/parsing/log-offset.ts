@@ -4,19 +4,19 @@
  * 1, or the entry after `lastIncludedIndex`.
  */
 import type { NodeId } from "../../../engine/trace/event";
-import { commandOf, entryOf, shiftOf, type EntryShape } from "./entries";
-import { MOST, type Evidence } from "./evidence";
-import { commonest, isInteger, isObject, listUnder, nameAt, scalarsIn, valueAt, type Fields, type List } from "./json";
+import { commandOf, parseEntry, inferShift, type EntryShape } from "./entries";
+import { MIN_SHARE, type Evidence } from "./evidence";
+import { mostCommon, isInteger, isObject, listUnder, nameAt, scalarsIn, valueAt, type Fields, type List } from "./json";
 
 /**
  * The number of early saves used to find where an uncompacted log starts. A buggy program may misplace entries later.
  */
-export const EARLY = 20;
+export const EARLY_SAVES = 20;
 
 /** Matches the most common names for the last index of a snapshot. */
-export const BASE = /^(last_?included_?index|snapshot_?(last_?)?index)$/i;
+export const SNAPSHOT_INDEX_NAME = /^(last_?included_?index|snapshot_?(last_?)?index)$/i;
 /** A path with this prefix refers to a field of the log's first item. */
-const IN_FIRST = "^";
+const FIRST_ITEM_PREFIX = "^";
 
 /** One save, used to infer the layout of saved states. */
 export interface SaveSample {
@@ -44,25 +44,25 @@ export interface IndexOffset {
 
 /** Returns the integer at a path in the state, or in the log's first item. */
 function numberAt(root: unknown, list: List, path: string): number | undefined {
-  const isInFirst = path.startsWith(IN_FIRST);
+  const isInFirst = path.startsWith(FIRST_ITEM_PREFIX);
   const value = isInFirst ? valueAt(list.items[0]?.[1], path.slice(1)) : valueAt(root, path);
   return isInteger(value) ? value : undefined;
 }
 
 /** Whether an item is a dummy entry. We recognize one by its term of 0, which no real entry can have. */
-function isBlank(item: unknown, entry: EntryShape): boolean {
-  return (entryOf(item, entry)?.term ?? 0) === 0;
+function isDummy(item: unknown, entry: EntryShape): boolean {
+  return (parseEntry(item, entry)?.term ?? 0) === 0;
 }
 
 /** Returns the number to add to a position to get its log index. */
-export function shiftIn(root: unknown, list: List, place: IndexOffset): number {
-  const { path, add, whole } = place;
+export function shiftIn(root: unknown, list: List, offset: IndexOffset): number {
+  const { path, add, whole } = offset;
   const savedOffset = path === undefined ? undefined : numberAt(root, list, path);
-  return savedOffset === undefined || isBeforeFirstCut(root, list, place) ? whole : add + savedOffset;
+  return savedOffset === undefined || isBeforeFirstCompaction(root, list, offset) ? whole : add + savedOffset;
 }
 
 /** Whether the program's numbering changes at the first compaction, and this log hasn't been compacted yet. */
-export function isBeforeFirstCut(root: unknown, list: List, { path, changesNumbering }: IndexOffset): boolean {
+export function isBeforeFirstCompaction(root: unknown, list: List, { path, changesNumbering }: IndexOffset): boolean {
   return changesNumbering === true && (numberAt(root, list, path!) ?? 0) <= 0;
 }
 
@@ -76,7 +76,7 @@ export interface Misplaced {
 
 /** Infers the mapping from positions in a saved log to log indices. */
 export class IndexMapper {
-  private readonly known: { sample: SaveSample; list: List; shift: number | undefined }[];
+  private readonly logs: { sample: SaveSample; list: List; shift: number | undefined }[];
 
   constructor(
     samples: readonly SaveSample[],
@@ -84,20 +84,20 @@ export class IndexMapper {
     readonly entry: EntryShape,
     private readonly evidence: Evidence,
   ) {
-    this.known = samples.flatMap((sample) => {
+    this.logs = samples.flatMap((sample) => {
       const list = listUnder(sample.root, path);
-      return list === undefined ? [] : [{ sample, list, shift: shiftOf(list, entry, evidence) }];
+      return list === undefined ? [] : [{ sample, list, shift: inferShift(list, entry, evidence) }];
     });
   }
 
   /** Returns the number to add to a position before the first snapshot, or undefined if the saves disagree. */
   first(): number | undefined {
-    const early = this.known.filter(({ sample }) => this.evidence.isBeforeSnapshots(sample.n));
+    const early = this.logs.filter(({ sample }) => this.evidence.isBeforeSnapshots(sample.n));
     const shifts = early.flatMap(({ shift }) => (shift === undefined ? [] : [shift]));
-    const proven = commonest(shifts.slice(0, EARLY));
-    if (proven !== undefined) return proven.share >= MOST ? proven.value : undefined;
+    const proven = mostCommon(shifts.slice(0, EARLY_SAVES));
+    if (proven !== undefined) return proven.share >= MIN_SHARE ? proven.value : undefined;
     const filled = early.find(({ list }) => list.items.length > 0);
-    return filled !== undefined && !filled.list.isKeyed && isBlank(filled.list.items[0][1], this.entry) ? 0 : 1;
+    return filled !== undefined && !filled.list.isKeyed && isDummy(filled.list.items[0][1], this.entry) ? 0 : 1;
   }
 
   /**
@@ -105,27 +105,27 @@ export class IndexMapper {
    * log.
    */
   place(add: number): IndexOffset | undefined {
-    const isKeyed = this.known.every(({ list }) => list.isKeyed);
-    const hasSnapshot = ({ sample }: (typeof this.known)[0]): boolean =>
+    const isKeyed = this.logs.every(({ list }) => list.isKeyed);
+    const hasSnapshot = ({ sample }: (typeof this.logs)[0]): boolean =>
       this.evidence.hasSnapshot(sample.server, sample.n);
-    if (isKeyed || !this.known.some(hasSnapshot)) return { add, whole: add };
-    const proven = this.known.filter(({ shift }) => shift !== undefined);
+    if (isKeyed || !this.logs.some(hasSnapshot)) return { add, whole: add };
+    const proven = this.logs.filter(({ shift }) => shift !== undefined);
     const moved = proven.filter(({ shift }) => shift !== add);
-    const paths = [...new Set(this.known.flatMap(({ sample, list }) => pathsOfNumbers(sample.root, list)))];
-    const isTerm = (path: string): boolean => path === IN_FIRST + this.entry.term;
-    const usual = paths.find((path) => BASE.test(nameAt(path)));
-    const named = usual ?? paths.find((path) => this.isCovered(path));
+    const paths = [...new Set(this.logs.flatMap(({ sample, list }) => pathsOfNumbers(sample.root, list)))];
+    const isTerm = (path: string): boolean => path === FIRST_ITEM_PREFIX + this.entry.term;
+    const usual = paths.find((path) => SNAPSHOT_INDEX_NAME.test(nameAt(path)));
+    const named = usual ?? paths.find((path) => this.tracksSnapshotIndex(path));
     if (named !== undefined && this.changesNumbering(named, add))
       return { path: named, add: 1 - add, whole: add, changesNumbering: true };
     const fitting =
       moved.length === 0 ? [] : paths.flatMap((path) => (isTerm(path) ? [] : (this.fitOf(path, proven) ?? [])));
     const best = fitting.find(({ path }) => path === usual) ?? fitting.sort((a, b) => b.share - a.share)[0];
     if (best !== undefined) return { path: best.path, add: best.add, whole: add };
-    const own = this.known.every(({ list }) => list.items.length > 0) ? this.ownIndex() : undefined;
-    if (own !== undefined) return { path: IN_FIRST + own, add: 0, whole: add };
-    const isUncut = moved.length === 0 && proven.some(hasSnapshot);
+    const own = this.logs.every(({ list }) => list.items.length > 0) ? this.findIndexField() : undefined;
+    if (own !== undefined) return { path: FIRST_ITEM_PREFIX + own, add: 0, whole: add };
+    const isUncompacted = moved.length === 0 && proven.some(hasSnapshot);
     // If a snapshot index advances but the log doesn't seem to be compacted, we can't tell where the log starts.
-    if (isUncut) return named === undefined ? { add, whole: add } : undefined;
+    if (isUncompacted) return named === undefined ? { add, whole: add } : undefined;
     return named === undefined ? undefined : { path: named, add, whole: add };
   }
 
@@ -133,8 +133,8 @@ export class IndexMapper {
   findMisplaced(): Misplaced | undefined {
     const add = this.first();
     if (add === undefined) return undefined;
-    for (const { sample, list, shift } of this.known) {
-      const path = pathsOfNumbers(sample.root, list).find((each) => BASE.test(nameAt(each)));
+    for (const { sample, list, shift } of this.logs) {
+      const path = pathsOfNumbers(sample.root, list).find((each) => SNAPSHOT_INDEX_NAME.test(nameAt(each)));
       const base = path === undefined ? undefined : numberAt(sample.root, list, path);
       if (!base || shift === undefined || shift === add || shift === base + add) continue;
       if (!this.evidence.snapshots.has(base)) continue;
@@ -145,7 +145,7 @@ export class IndexMapper {
 
   /** Whether the number at `path` is the term of the entry just before the log, wherever that term is known. */
   isTermBefore(path: string, place: IndexOffset): boolean {
-    const matches = this.known.flatMap(({ sample: { root }, list }) => {
+    const matches = this.logs.flatMap(({ sample: { root }, list }) => {
       const first = (list.items[0]?.[0] ?? 0) + shiftIn(root, list, place);
       return first < 2 ? [] : (this.evidence.hasTerm(first - 1, valueAt(root, path)) ?? []);
     });
@@ -165,23 +165,24 @@ export class IndexMapper {
   private beginsWithSentinel(): boolean {
     const { snapshots } = this.evidence;
     // Only a keyed log can start at a position above 0.
-    const firsts = this.known.flatMap(({ list }) => list.items[0]?.[0] ?? []);
-    const cut = snapshots.size === 0 ? [] : firsts.filter((first) => first > 0);
-    if (cut.length > 0) return cut.filter((first) => snapshots.has(first)).length >= MOST * cut.length;
+    const firsts = this.logs.flatMap(({ list }) => list.items[0]?.[0] ?? []);
+    const compacted = snapshots.size === 0 ? [] : firsts.filter((first) => first > 0);
+    if (compacted.length > 0)
+      return compacted.filter((first) => snapshots.has(first)).length >= MIN_SHARE * compacted.length;
     return firsts.includes(0);
   }
 
   /** Whether compacted logs start right after the snapshot, because the first compaction removed the dummy entry. */
   private dropsSentinel(place: IndexOffset): boolean {
     const { snapshots } = this.evidence;
-    const telling = this.known.flatMap(({ sample, list }) => {
+    const unambiguousStarts = this.logs.flatMap(({ sample, list }) => {
       const first = list.isKeyed ? 0 : shiftIn(sample.root, list, place);
       // If snapshots end at both `first` and `first - 1`, a log with entries fits either layout.
       const isAmbiguous = list.items.length > 0 && snapshots.has(first) && snapshots.has(first - 1);
       return first > 0 && !isAmbiguous ? first : [];
     });
-    const after = telling.filter((first) => snapshots.has(first - 1));
-    return after.length > 0 && after.length >= MOST * telling.length;
+    const after = unambiguousStarts.filter((first) => snapshots.has(first - 1));
+    return after.length > 0 && after.length >= MIN_SHARE * unambiguousStarts.length;
   }
 
   /**
@@ -190,7 +191,7 @@ export class IndexMapper {
    */
   private changesNumbering(path: string, add: number): boolean {
     if (add !== 0 && add !== 1) return false;
-    const cut = this.known.flatMap(({ sample: { root, server }, list }) => {
+    const compacted = this.logs.flatMap(({ sample: { root, server }, list }) => {
       const base = numberAt(root, list, path) ?? 0;
       if (base <= 0) return [];
       const fits = list.items.map(([position, item]) => {
@@ -199,14 +200,14 @@ export class IndexMapper {
       });
       return [{ log: `${server} ${base}`, fits }];
     });
-    const lengthAtFirst = (log: string): number => cut.find((each) => each.log === log)!.fits.length;
-    const hasGrown = cut.some(({ log, fits }) => fits.includes(true, lengthAtFirst(log)));
-    return hasGrown && !cut.some(({ fits }) => fits.includes(false));
+    const lengthAtFirst = (log: string): number => compacted.find((each) => each.log === log)!.fits.length;
+    const hasGrown = compacted.some(({ log, fits }) => fits.includes(true, lengthAtFirst(log)));
+    return hasGrown && !compacted.some(({ fits }) => fits.includes(false));
   }
 
   /** Whether the field is named like an index, and is always 0 or the last index of some snapshot. */
-  private isCovered(path: string): boolean {
-    const savedEnds = this.known.flatMap(({ sample, list }) => numberAt(sample.root, list, path) || []);
+  private tracksSnapshotIndex(path: string): boolean {
+    const savedEnds = this.logs.flatMap(({ sample, list }) => numberAt(sample.root, list, path) || []);
     return (
       /index|idx|base|snap|incl/i.test(path) &&
       savedEnds.length > 0 &&
@@ -215,8 +216,8 @@ export class IndexMapper {
   }
 
   /** Returns the field in which entries store their own index, if there is one. */
-  private ownIndex(): string | undefined {
-    const indexed = this.known.flatMap(({ list }) => {
+  private findIndexField(): string | undefined {
+    const indexed = this.logs.flatMap(({ list }) => {
       return list.items.flatMap(([, item]) => {
         const index = isObject(item) ? this.evidence.indexOf(commandOf(item, this.entry)) : undefined;
         return index === undefined ? [] : [{ index, item: item as Fields }];
@@ -230,10 +231,10 @@ export class IndexMapper {
    * Tests whether the number at `path` tracks the log's start. It must match two different starts, to rule out a
    * constant.
    */
-  private fitOf(path: string, proven: typeof this.known): { path: string; add: number; share: number } | undefined {
+  private fitOf(path: string, proven: typeof this.logs): { path: string; add: number; share: number } | undefined {
     const differences = proven.map(({ sample, list, shift }) => shift! - (numberAt(sample.root, list, path) ?? NaN));
-    const best = commonest(differences);
-    if (best === undefined || Number.isNaN(best.value) || best.share < MOST) return undefined;
+    const best = mostCommon(differences);
+    if (best === undefined || Number.isNaN(best.value) || best.share < MIN_SHARE) return undefined;
     const explained = new Set(proven.flatMap(({ shift }, i) => (differences[i] === best.value ? [shift] : [])));
     return explained.size > 1 ? { path, add: best.value, share: best.share } : undefined;
   }
@@ -241,6 +242,6 @@ export class IndexMapper {
 
 function pathsOfNumbers(root: unknown, { items }: List): string[] {
   const first = items[0]?.[1];
-  const inFirst = isObject(first) ? [...scalarsIn(first).keys()].map((name) => IN_FIRST + name) : [];
+  const inFirst = isObject(first) ? [...scalarsIn(first).keys()].map((name) => FIRST_ITEM_PREFIX + name) : [];
   return [...scalarsIn(root).keys(), ...inFirst];
 }

@@ -15,11 +15,11 @@ const WORD = /^(?=.*\p{L})[^"{}[\]]{1,30}$/u;
  * Matches the names of fields that give the message kind. There may be several: `{ callType: "request", procedure:
  * "vote" }`.
  */
-export const KIND = /type|kind|method|procedure|action|rpc/i;
+export const KIND_FIELD_NAME = /type|kind|method|procedure|action|rpc/i;
 
 /** Whether a number with this name may be a code for a message's kind, rather than a serial number such as `rpcId`. */
 function isCode(name: string): boolean {
-  return KIND.test(name) && !/(rpc|action)_?(id|seq|no|num|count|index)/i.test(name);
+  return KIND_FIELD_NAME.test(name) && !/(rpc|action)_?(id|seq|no|num|count|index)/i.test(name);
 }
 
 export class MessageForms {
@@ -30,7 +30,7 @@ export class MessageForms {
     const snapshots = new Set<unknown>(events.flatMap((event) => ("snapshot" in event ? (event.snapshot ?? []) : [])));
     for (const [method, own] of groupBy(sends, ({ send }) => send.method)) {
       const holdsSnapshot = (path: string): boolean => own.some(({ root }) => snapshots.has(valueAt(root, path)));
-      this.paths.set(method, kindPaths(own, holdsSnapshot));
+      this.paths.set(method, findKindPaths(own, holdsSnapshot));
     }
   }
 
@@ -45,7 +45,7 @@ export class MessageForms {
  * distinct values. A word that is constant on each link may just be a server's name, so it counts only if its field
  * name matches `KIND_FIELD_NAME`.
  */
-function kindPaths(
+function findKindPaths(
   sends: readonly { send: EventOf<"send">; root: unknown }[],
   isData: (path: string) => boolean,
 ): string[] {
@@ -63,7 +63,7 @@ function kindPaths(
       isChanged ||= byLink.has(link) && byLink.get(link) !== value;
       byLink.set(link, value);
     }
-    return isChanged || (values.size > 1 && KIND.test(nameAt(path)));
+    return isChanged || (values.size > 1 && KIND_FIELD_NAME.test(nameAt(path)));
   });
-  return changing.filter((path) => !isData(path)).filter((path, i) => i === 0 || KIND.test(nameAt(path)));
+  return changing.filter((path) => !isData(path)).filter((path, i) => i === 0 || KIND_FIELD_NAME.test(nameAt(path)));
 }

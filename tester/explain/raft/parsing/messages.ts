@@ -8,12 +8,12 @@ import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { LogEnd, RaftRequest, ObservedEntry } from "../message";
 import type { SavedState } from "../saved-state";
-import { entryOf } from "./entries";
+import { parseEntry } from "./entries";
 import type { Evidence } from "./evidence";
 import { MessageForms } from "./message-forms";
 import { Ids } from "./ids";
-import { isInteger, isObject, listsIn, nameAt, rowOf, scalarsIn, valueAt } from "./json";
-import { remembering } from "./remembering";
+import { isInteger, isObject, listsIn, nameAt, messageListAt, scalarsIn, valueAt } from "./json";
+import { memoizeByText } from "./remembering";
 import { RequestReader, type RequestSample, type RequestShape } from "./request-reader";
 
 export class Messages {
@@ -35,7 +35,7 @@ export class Messages {
     private readonly evidence: Evidence,
     read: (state: string) => SavedState | undefined,
   ) {
-    const samples = samplesOf(events, servers, read);
+    const samples = collectSamples(events, servers, read);
     const forms = new MessageForms(samples, events);
     const byForm = groupBy(samples, ({ send, root }) => forms.formOf(send.method, root));
     for (const [form, own] of byForm) {
@@ -46,7 +46,7 @@ export class Messages {
     for (const [form, reader] of readers) this.learn(form, reader.shape());
     const known = [...this.shapes.values()].map(({ term }) => nameAt(term))[0] ?? commonTermName(readers);
     for (const [form, reader] of readers) if (!this.shapes.has(form)) this.learn(form, reader.shape(known));
-    this.shift = this.countFromOne(readers);
+    this.shift = this.inferIndexShift(readers);
     this.ids = new Ids(this.candidates(byForm));
     for (const { send, root } of samples) {
       const request = this.read(send, root);
@@ -63,7 +63,7 @@ export class Messages {
    * higher index if the log starts with a non-command entry. We assume that all of a program's messages count the same
    * way.
    */
-  private countFromOne(readers: readonly (readonly [form: string, reader: RequestReader])[]): number {
+  private inferIndexShift(readers: readonly (readonly [form: string, reader: RequestReader])[]): number {
     const own = readers.flatMap(([form, reader]) => {
       const shape = this.shapes.get(form);
       return shape === undefined ? [] : [{ reader, shape }];
@@ -107,12 +107,12 @@ export class Messages {
     return this.forms.get(call);
   }
 
-  private get tellsCommits(): boolean {
+  private get hasCommitField(): boolean {
     return [...this.shapes.values()].some(({ commit }) => typeof commit === "string");
   }
 
   /** Whether leaders ever send this form of message. If they don't, it can't carry entries. */
-  isOfLeaders(call: number): boolean {
+  isSentByLeaders(call: number): boolean {
     return this.formsOfLeaders.has(this.forms.get(call)!);
   }
 
@@ -135,9 +135,9 @@ export class Messages {
       case "heartbeat":
         return { kind: "heartbeat", term, isLoaded: this.isLoaded(root), leaderCommit: this.commitIn(root, shape) };
       case "vote": {
-        const asked = shape.candidate === undefined ? server : this.ids.nodeOf(valueAt(root, shape.candidate));
+        const namedCandidate = shape.candidate === undefined ? server : this.ids.nodeOf(valueAt(root, shape.candidate));
 
-        return { kind: "vote", term, candidate: asked ?? server, log: position };
+        return { kind: "vote", term, candidate: namedCandidate ?? server, log: position };
       }
       case "install": {
         if (position === undefined) return undefined;
@@ -153,7 +153,7 @@ export class Messages {
     const position = this.positionIn(root, shape);
     const { entries: path, entry } = shape;
     const isBare = path === undefined || lacksList(root, path);
-    const entries = isBare ? [] : rowOf(root, path)?.items.map(([, item]) => entryOf(item, entry!));
+    const entries = isBare ? [] : messageListAt(root, path)?.items.map(([, item]) => parseEntry(item, entry!));
     if (position === undefined || entries === undefined || entries.includes(undefined)) {
       this.hasGaps = true;
       return { kind: "heartbeat", term, isLoaded: this.isLoaded(root) };
@@ -179,14 +179,14 @@ export class Messages {
   }
 
   /** Describes a number that was read from a request. If the program counts differently, it adds the number as sent. */
-  numberWords(value: number, field: "index" | "commit"): string {
+  describeNumber(value: number, field: "index" | "commit"): string {
     const shift = field === "index" ? this.shift : [...this.shapes.values()].find(({ commit }) => commit)?.commitShift;
     return shift ? `${value} (sent as ${value - shift})` : `${value}`;
   }
 
   private commitIn(root: unknown, { commit, commitShift = 0 }: RequestShape): number | null | undefined {
     // This form has no commit index. Unless another form has one, assume that we just failed to find the field.
-    if (commit === null) return this.tellsCommits ? null : undefined;
+    if (commit === null) return this.hasCommitField ? null : undefined;
     const sentCommit = integerAt(root, commit);
     return sentCommit === undefined ? undefined : Math.max(0, sentCommit + commitShift);
   }
@@ -205,12 +205,12 @@ function lacksList(root: unknown, path: string): boolean {
 }
 
 /** Lists the messages between servers, each with its sender's last save. */
-function samplesOf(
+function collectSamples(
   events: readonly TraceEvent[],
   servers: number,
   read: (state: string) => SavedState | undefined,
 ): RequestSample[] {
-  const parse = remembering(parseJson);
+  const parse = memoizeByText(parseJson);
   const disks = new Map<NodeId, RequestSample["disk"]>();
   return events.flatMap((event) => {
     if (event.kind === "save") disks.set(event.server, lazily(read, event.state));
@@ -221,8 +221,8 @@ function samplesOf(
 
 /** Defers parsing a saved state until it is first needed, because most never are. */
 function lazily(read: (state: string) => SavedState | undefined, state: string): RequestSample["disk"] {
-  let done: { value: SavedState | undefined } | undefined;
-  return () => (done ??= { value: read(state) }).value;
+  let cached: { value: SavedState | undefined } | undefined;
+  return () => (cached ??= { value: read(state) }).value;
 }
 
 function integerAt(root: unknown, path: string | undefined): number | undefined {

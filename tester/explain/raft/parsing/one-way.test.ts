@@ -1,6 +1,6 @@
 import { brokenRules } from "../diagnose";
 import { TraceBuilder } from "../trace-builder.fixture";
-import { withAnswers } from "./one-way";
+import { withOneWayReplies } from "./one-way";
 
 const NOTHING = null as unknown as object;
 
@@ -51,6 +51,8 @@ test("after a pause, a one-way reply is matched to the right kind of request", (
   builder.deliver(second);
   builder.record({ kind: "resume", server: 1 });
   send("stored", 0);
-  const answers = withAnswers(builder.events, 3).filter((event) => event.kind === "answer" && event.reply !== "null");
+  const answers = withOneWayReplies(builder.events, 3).filter(
+    (event) => event.kind === "answer" && event.reply !== "null",
+  );
   expect(answers.map((event) => (event as { call: number }).call)).toEqual([first, second]);
 });

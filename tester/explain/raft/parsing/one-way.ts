@@ -10,11 +10,11 @@ import { isObject, scalarsIn, valueAt } from "./json";
 import { TraceIndex } from "../../trace-index";
 
 /** The fraction of replies that must be empty for a program to count as one-way. */
-const MOST = 0.9;
+const EMPTY_SHARE_MIN = 0.9;
 const NO_TIMER = -1;
 
 /** Whether a reply comes from a handler that returns nothing. In the Go labs, that is an empty struct. */
-export function isNothing(reply: string): boolean {
+export function isEmptyReply(reply: string): boolean {
   return reply === "null" || reply === "{}";
 }
 
@@ -35,19 +35,19 @@ interface PossibleReply {
  * Returns the trace with each one-way reply replacing the empty reply to its request. Events keep their numbers. The
  * trace is unchanged if the servers use ordinary replies.
  */
-export function withAnswers(events: readonly TraceEvent[], servers: number): readonly TraceEvent[] {
+export function withOneWayReplies(events: readonly TraceEvent[], servers: number): readonly TraceEvent[] {
   const replies = events.filter((event) => event.kind === "answer" && event.server < servers && event.to < servers);
-  const empty = replies.filter((event) => event.kind === "answer" && isNothing(event.reply));
-  if (replies.length === 0 || empty.length < MOST * replies.length) return events;
-  const { answered, formOf } = answersIn(events, servers);
-  return answered.size === 0 ? events : answeredBy(events, answered, formOf);
+  const empty = replies.filter((event) => event.kind === "answer" && isEmptyReply(event.reply));
+  if (replies.length === 0 || empty.length < EMPTY_SHARE_MIN * replies.length) return events;
+  const { answered, formOf } = findOneWayReplies(events, servers);
+  return answered.size === 0 ? events : rewriteAsReplies(events, answered, formOf);
 }
 
 /**
  * Returns the trace with each call in `answered` turned into the reply to its request. If a request form gets one-way
  * replies, the empty replies to all requests of that form are replaced with no-op events.
  */
-export function answeredBy(
+export function rewriteAsReplies(
   events: readonly TraceEvent[],
   answered: ReadonlyMap<number, number>,
   formOf: (call: number) => string,
@@ -55,7 +55,7 @@ export function answeredBy(
   const forms = new Set([...answered.values()].map(formOf));
   const empty = new Set(
     events.flatMap((event) => {
-      const isEmpty = event.kind === "answer" && isNothing(event.reply) && !answered.has(event.call);
+      const isEmpty = event.kind === "answer" && isEmptyReply(event.reply) && !answered.has(event.call);
       return isEmpty && forms.has(formOf(event.call)) ? [event.call] : [];
     }),
   );
@@ -66,7 +66,7 @@ export function answeredBy(
 }
 
 /** Maps each call that is a one-way reply to the call that it replies to. */
-function answersIn(
+function findOneWayReplies(
   events: readonly TraceEvent[],
   servers: number,
 ): { answered: ReadonlyMap<number, number>; formOf: (call: number) => string } {
@@ -76,13 +76,13 @@ function answersIn(
   const forms = new MessageForms(samples, events);
   const known = new Map(samples.map(({ send, root }) => [send.call, forms.formOf(send.method, root)]));
   const formOf = (call: number): string => known.get(call) ?? "";
-  const answers = run.turns.filter(({ server }) => server < servers).flatMap(answersOf);
+  const answers = run.turns.filter(({ server }) => server < servers).flatMap(possibleRepliesOf);
   const answering = new Set(answers.map(({ send }) => send.call));
   /** The forms that were sent unprompted at least once, such as requests. */
-  const unasked = new Set(sends.filter(({ call }) => !answering.has(call)).map(({ call }) => formOf(call)));
+  const unpromptedForms = new Set(sends.filter(({ call }) => !answering.has(call)).map(({ call }) => formOf(call)));
   const open = answers
-    .filter(({ send }) => !unasked.has(formOf(send.call)))
-    .map(({ send, asked }) => ({ send, asked: asked.filter(({ call }) => unasked.has(formOf(call))) }));
+    .filter(({ send }) => !unpromptedForms.has(formOf(send.call)))
+    .map(({ send, asked }) => ({ send, asked: asked.filter(({ call }) => unpromptedForms.has(formOf(call))) }));
   const roots = new Map(samples.map(({ send, root }) => [send.call, root]));
   return { answered: pairReplies(open, formOf, roots), formOf };
 }
@@ -99,7 +99,7 @@ function pairReplies(
 ): ReadonlyMap<number, number> {
   const alone = answers.filter(({ asked }) => asked.length === 1);
   const known = new Set(alone.map(({ send, asked }) => `${formOf(send.call)} ${formOf(asked[0].call)}`));
-  const echo = echoIn(alone.map(({ send, asked }) => [roots.get(send.call), roots.get(asked[0].call)] as const));
+  const echo = findEcho(alone.map(({ send, asked }) => [roots.get(send.call), roots.get(asked[0].call)] as const));
   const pairs = new Map<number, number>();
   for (const { send, asked } of answers) {
     const echoed = echo && valueAt(roots.get(send.call), echo.answer);
@@ -117,27 +117,27 @@ function pairReplies(
 const ECHOES = { most: 200, least: 5 } as const;
 
 /** Finds a request ID: a value that is unique to each request, and that its reply repeats. */
-function echoIn(pairs: readonly (readonly [answer: unknown, request: unknown])[]): Echo | undefined {
-  const looked = pairs.slice(0, ECHOES.most);
-  if (looked.length < ECHOES.least) return undefined;
-  const [[answer, request]] = looked;
+function findEcho(pairs: readonly (readonly [answer: unknown, request: unknown])[]): Echo | undefined {
+  const sampled = pairs.slice(0, ECHOES.most);
+  if (sampled.length < ECHOES.least) return undefined;
+  const [[answer, request]] = sampled;
   const echoes = [...scalarsIn(answer)].flatMap(([path, value]) => {
     const same = [...scalarsIn(request)].filter(([, other]) => other === value);
     return same.map(([other]) => ({ answer: path, request: other }));
   });
   return echoes.find((echo) => {
-    const isRepeated = looked.every(([a, b]) => valueAt(a, echo.answer) === valueAt(b, echo.request));
-    const requests = new Set(looked.map(([, each]) => each));
+    const isRepeated = sampled.every(([a, b]) => valueAt(a, echo.answer) === valueAt(b, echo.request));
+    const requests = new Set(sampled.map(([, each]) => each));
     return isRepeated && new Set([...requests].map((each) => valueAt(each, echo.request))).size === requests.size;
   });
 }
 
-function answersOf({ trigger, waited, effects }: Turn): PossibleReply[] {
+function possibleRepliesOf({ trigger, waited, effects }: Turn): PossibleReply[] {
   const handled = [trigger, ...waited].filter((each): each is EventOf<"deliver"> => each.kind === "deliver");
   return effects.flatMap((send) => {
     if (send.kind !== "send") return [];
-    const asked = handled.filter(({ from }) => from === send.to);
-    return asked.length === 0 ? [] : [{ send, asked }];
+    const requests = handled.filter(({ from }) => from === send.to);
+    return requests.length === 0 ? [] : [{ send, asked: requests }];
   });
 }
 

@@ -83,7 +83,7 @@ test("ids 0 and 1 in replies aren't mistaken for booleans", () => {
   );
   const world = new World(builder.events);
   const answers = builder.events.filter((event) => event.kind === "answer");
-  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([undefined, undefined]);
+  expect(answers.map((answer) => world.replyOf(answer).isSuccess)).toEqual([undefined, undefined]);
 });
 
 test("a log that is saved as a Map, with a sentinel at index 0, holds what its leader sends", () => {
@@ -163,7 +163,7 @@ test("a reply may say who the server voted for, and ids 0 and 1 aren't mistaken 
   asks(2, 0, 3, 1, false);
   const world = new World(builder.events);
   const answers = builder.events.filter((event) => event.kind === "answer");
-  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true, false]);
+  expect(answers.map((answer) => world.replyOf(answer).isSuccess)).toEqual([true, true, false]);
 });
 
 test("indexes may include a sentinel entry, and messages may name both servers", () => {
@@ -266,7 +266,7 @@ test("a hint's default isn't read as a yes if a refusal may leave it unset", () 
   builder.apply(0, 1);
   exchange([5, 1], [], { code: 2, conflict: 0 });
   const world = new World(builder.events);
-  expect(world.replyOf(builder.events.findLast((event) => event.kind === "answer")!).yes).not.toBe(true);
+  expect(world.replyOf(builder.events.findLast((event) => event.kind === "answer")!).isSuccess).not.toBe(true);
 });
 
 test("a number that signals success or failure is ignored in a reply from a later term", () => {
@@ -286,7 +286,7 @@ test("a number that signals success or failure is ignored in a reply from a late
   builder.answer(late, { term: 2, has: null, retryAt: 0 });
   const world = new World(builder.events);
   const answers = builder.events.filter((event) => event.kind === "answer");
-  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([false, true, undefined]);
+  expect(answers.map((answer) => world.replyOf(answer).isSuccess)).toEqual([false, true, undefined]);
 });
 
 test.each([
@@ -330,7 +330,7 @@ test("a null match index in a follower's reply means rejection", () => {
   }
   const world = new World(builder.events);
   const answers = builder.events.filter((event) => event.kind === "answer");
-  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([false, true, false, false, true]);
+  expect(answers.map((answer) => world.replyOf(answer).isSuccess)).toEqual([false, true, false, false, true]);
 });
 
 test("0 in an AppendEntries reply may be an index rather than a rejection", () => {
@@ -345,7 +345,7 @@ test("0 in an AppendEntries reply may be an index rather than a rejection", () =
   }
   const world = new World(builder.events);
   const answers = builder.events.filter((event) => event.kind === "answer");
-  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true]);
+  expect(answers.map((answer) => world.replyOf(answer).isSuccess)).toEqual([true, true]);
 });
 
 test("a term isn't mistaken for a follower's last index, even if the values match", () => {
@@ -377,7 +377,7 @@ test("a number that means rejection still does in a reply from a later term", ()
   ask(3, 1, 0, 5);
   const world = new World(builder.events);
   const answers = builder.events.filter((event) => event.kind === "answer");
-  expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true, false]);
+  expect(answers.map((answer) => world.replyOf(answer).isSuccess)).toEqual([true, true, false]);
 });
 
 test("a message's kind may end with punctuation", () => {

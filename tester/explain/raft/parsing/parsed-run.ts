@@ -2,16 +2,16 @@
  * The entry point for parsing a Raft run. Students choose their own formats for messages and saved state, so the
  * diagnosis infers those formats from the trace. This file runs the parsers of this folder in order.
  */
-import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
+import { isTurn, splitIntoTurns, type Turn } from "../../../engine/trace/turns";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { withAcknowledgements } from "./acknowledgements";
 import { Evidence } from "./evidence";
 import { Messages } from "./messages";
-import { withAnswers } from "./one-way";
+import { withOneWayReplies } from "./one-way";
 import { Replies } from "./replies";
 import { SavedStates } from "./saves";
-import { withNumbers } from "./text-numbers";
-import { together } from "./simultaneous-turns";
+import { withPlainNumbers } from "./text-numbers";
+import { mergeSimultaneousTurns } from "./simultaneous-turns";
 
 export interface ParsedRun {
   /** The trace, rewritten as if all servers used RPCs with replies. */
@@ -33,38 +33,40 @@ export interface ParsedRun {
 const parsedRuns = new WeakMap<readonly TraceEvent[], { length: number; parsed: ParsedRun }>();
 
 export function parseRun(trace: readonly TraceEvent[], servers: number): ParsedRun {
-  const known = parsedRuns.get(trace);
-  const parsed = known?.length === trace.length ? known.parsed : parse(trace, servers);
+  const cached = parsedRuns.get(trace);
+  const parsed = cached?.length === trace.length ? cached.parsed : parse(trace, servers);
   parsedRuns.set(trace, { length: trace.length, parsed });
   return parsed;
 }
 
 function parse(trace: readonly TraceEvent[], servers: number): ParsedRun {
-  const numbered = withNumbers(trace);
-  const events = withAnswers(numbered, servers);
-  const parsed = learn(events, servers);
+  const numbered = withPlainNumbers(trace);
+  const events = withOneWayReplies(numbered, servers);
+  const parsed = inferFormats(events, servers);
   const acknowledged = withAcknowledgements(events, servers, parsed.messages, parsed.evidence);
   const isOneWay = acknowledged !== numbered;
-  return { ...(acknowledged === events ? parsed : learn(acknowledged, servers)), isOneWay };
+  return { ...(acknowledged === events ? parsed : inferFormats(acknowledged, servers)), isOneWay };
 }
 
-function learn(events: readonly TraceEvent[], servers: number): Omit<ParsedRun, "isOneWay"> {
-  const items = together(turnsOf(events));
+function inferFormats(events: readonly TraceEvent[], servers: number): Omit<ParsedRun, "isOneWay"> {
+  const items = mergeSimultaneousTurns(splitIntoTurns(events));
   const evidence = new Evidence(events, items.filter(isTurn));
   const saves = events.filter((event): event is EventOf<"save"> => event.kind === "save");
   const savedStates = new SavedStates(saves, evidence);
   const messages = new Messages(events, servers, evidence, (state) => savedStates.read(state));
-  savedStates.learnVotes(votesIn(items, messages), messages.ids);
+  savedStates.learnVotes(collectCandidateSaves(items, messages), messages.ids);
   const replies = new Replies(events, messages, evidence);
   return { events, items, evidence, savesNothing: saves.length === 0, savedStates, messages, replies };
 }
 
 /** Returns the states that servers saved when they started an election, each with the candidate. */
-function votesIn(items: ParsedRun["items"], messages: Messages): { state: string; candidate: NodeId }[] {
+function collectCandidateSaves(items: ParsedRun["items"], messages: Messages): { state: string; candidate: NodeId }[] {
   return items.flatMap((item) => {
     if (!isTurn(item)) return [];
     const save = item.effects.findLast((each) => each.kind === "save");
-    const stands = item.effects.some((each) => each.kind === "send" && messages.requestOf(each.call)?.kind === "vote");
-    return save !== undefined && stands ? [{ state: save.state, candidate: item.server }] : [];
+    const startsElection = item.effects.some(
+      (each) => each.kind === "send" && messages.requestOf(each.call)?.kind === "vote",
+    );
+    return save !== undefined && startsElection ? [{ state: save.state, candidate: item.server }] : [];
   });
 }

@@ -10,7 +10,7 @@ import type { Evidence } from "./evidence";
 type RequestOf = (call: number) => RaftRequest | undefined;
 
 /** Returns, for each call whose outcome is proven, whether its reply was a yes. */
-export function provenAnswersIn(
+export function findProvenAnswers(
   events: readonly TraceEvent[],
   requestOf: RequestOf,
   evidence: Evidence,

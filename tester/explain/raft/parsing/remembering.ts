@@ -4,10 +4,10 @@ import { getOrInsert } from "../../../base/get-or-insert";
 const TEXTS_MAX = 64;
 
 /** Returns `read` with a cache of recent texts. Callers share its results, so they must not change them. */
-export function remembering<Value>(read: (text: string) => Value): (text: string) => Value {
-  const known = new Map<string, Value>();
+export function memoizeByText<Value>(read: (text: string) => Value): (text: string) => Value {
+  const cache = new Map<string, Value>();
   return (text) => {
-    if (known.size > TEXTS_MAX) known.clear();
-    return getOrInsert(known, text, () => read(text));
+    if (cache.size > TEXTS_MAX) cache.clear();
+    return getOrInsert(cache, text, () => read(text));
   };
 }

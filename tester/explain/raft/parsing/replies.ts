@@ -6,16 +6,16 @@
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { endOf, type RaftReply, type RaftRequest } from "../message";
-import { MOST, type Evidence } from "./evidence";
-import { commonest, isInteger, scalarsIn, isId, varies } from "./json";
+import { MIN_SHARE, type Evidence } from "./evidence";
+import { mostCommon, isInteger, scalarsIn, isId, varies } from "./json";
 import type { Messages } from "./messages";
-import { IS_NO, NAMES, pathBy } from "./request-reader";
-import { provenAnswersIn } from "./proven-answers";
+import { REFUSAL_NAME, FIELD_NAMES, findPathByName } from "./request-reader";
+import { findProvenAnswers } from "./proven-answers";
 import { groupBy } from "../../../base/group-by";
 import { sumBy } from "../../../base/sum";
 
 /** Matches words that mean no. We rely on it only after another value of the same field is proven to mean yes. */
-const NO_WORD =
+const REFUSAL_WORD =
   /^"(no|nope|false|nack|ko|.*(refus|reject|declin|den[iy]|fail|conflict|mismatch|stale|behind|old).*)"$/i;
 /** The maximum number of distinct values of a verdict. A field with more is an index or a term. */
 const VALUES_MAX = 8;
@@ -37,15 +37,15 @@ interface ReplyShape {
   /**
    * The path of the ID that the server voted for, and the offset: that ID minus the kit's number for the same server.
    */
-  voted?: { path: string; above: number } | undefined;
+  voted?: { path: string; offset: number } | undefined;
   /**
    * The path at which a follower reports its last matching index, and the offset: the reported number minus the real
    * index.
    */
-  upTo?: { path: string; above: number } | undefined;
+  upTo?: { path: string; offset: number } | undefined;
 }
 
-interface ReadReply {
+interface ObservedReply {
   call: number;
   server: NodeId;
   scalars: Scalars;
@@ -70,23 +70,23 @@ export class Replies {
     private readonly requests: Pick<Messages, "requestOf" | "formOf">,
     evidence: Evidence,
   ) {
-    const verdicts = provenAnswersIn(events, (call) => requests.requestOf(call), evidence);
-    const replies = events.flatMap((event): ReadReply[] => {
+    const verdicts = findProvenAnswers(events, (call) => requests.requestOf(call), evidence);
+    const replies = events.flatMap((event): ObservedReply[] => {
       const request = event.kind === "answer" && requests.requestOf(event.call);
       if (!request) return [];
       const { server, call, reply, n } = event;
       const { term, termBefore } = evidence.at(n);
       const scalars = this.scalarsOf(reply);
       const isYes = verdicts.get(call);
-      const asked = { requestTerm: request.term, end: endOf(request), candidate: candidateOf(request) };
-      return [{ call, server, scalars, isYes, term, termBefore, ...asked }];
+      const requestFields = { requestTerm: request.term, end: endOf(request), candidate: candidateOf(request) };
+      return [{ call, server, scalars, isYes, term, termBefore, ...requestFields }];
     });
     const byForm = groupBy(replies, ({ call }) => requests.formOf(call)!);
-    const shapes = [...byForm].map(([form, observed]) => ({ form, observed, shape: shapeOf(observed) }));
+    const shapes = [...byForm].map(([form, observed]) => ({ form, observed, shape: inferShape(observed) }));
     for (const { form, observed, shape } of shapes) {
       // Replies to another form of request may have revealed the meaning of the same field.
       const verdict = shape.verdict ?? shapes.find((other) => fits(other.shape, observed))?.shape.verdict;
-      this.shapes.set(form, { ...shape, verdict, upTo: upToIn(observed, { ...shape, verdict }) });
+      this.shapes.set(form, { ...shape, verdict, upTo: inferLastIndexField(observed, { ...shape, verdict }) });
     }
     // A reply to a heartbeat may also report the last matching index, under the same name.
     const upTo = [...this.shapes.values()].find((shape) => shape.upTo !== undefined)?.upTo;
@@ -99,16 +99,16 @@ export class Replies {
     const scalars = this.scalarsOf(reply);
     const shape = this.shapes.get(this.requests.formOf(call) ?? "") ?? {};
     const paths = [...scalars.keys()];
-    const termPath = pathBy(paths, NAMES.term) ?? shape.term ?? (paths[0] === "0" ? "0" : undefined);
+    const termPath = findPathByName(paths, FIELD_NAMES.term) ?? shape.term ?? (paths[0] === "0" ? "0" : undefined);
     const term = termPath === undefined ? undefined : scalars.get(termPath);
     const request = this.requests.requestOf(call);
     const isOfLaterTerm = isInteger(term) && request !== undefined && term > request.term;
     return {
       term: isInteger(term) && term >= 0 ? term : undefined,
-      yes:
-        verdictOf(scalars, isOfLaterTerm ? certain(shape) : shape) ??
+      isSuccess:
+        verdictOf(scalars, isOfLaterTerm ? withoutNumericYes(shape) : shape) ??
         isVoteFor(candidateOf(request), scalars, shape) ??
-        hasAll(scalars, shape, request),
+        verdictFromIndex(scalars, shape, request),
       upTo: upToOf(scalars, shape),
     };
   }
@@ -128,7 +128,7 @@ export class Replies {
  */
 function isVoteFor(candidate: NodeId | undefined, scalars: Scalars, { voted }: ReplyShape): boolean | undefined {
   if (voted === undefined || candidate === undefined) return undefined;
-  return scalars.has(voted.path) ? scalars.get(voted.path) === candidate + voted.above : undefined;
+  return scalars.has(voted.path) ? scalars.get(voted.path) === candidate + voted.offset : undefined;
 }
 
 function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
@@ -139,28 +139,28 @@ function candidateOf(request: RaftRequest | undefined): NodeId | undefined {
  * Finds the field that holds the candidate's ID in every reply that was certainly a yes, for at least two candidates.
  * A field that holds it in all replies may just be their address.
  */
-function votedIn(all: readonly ReadReply[], term: string | undefined): ReplyShape["voted"] {
+function inferVotedField(all: readonly ObservedReply[], term: string | undefined): ReplyShape["voted"] {
   const yesses = all.filter(({ isYes, candidate }) => isYes === true && candidate !== undefined);
   for (const path of pathsIn(yesses)) {
     if (isTermAt(path, term)) continue;
-    const aboves = new Set(yesses.map(({ scalars, candidate }) => (scalars.get(path) as number) - candidate!));
-    const [above] = aboves;
+    const offsets = new Set(yesses.map(({ scalars, candidate }) => (scalars.get(path) as number) - candidate!));
+    const [offset] = offsets;
     const isSeveral = varies(yesses, ({ candidate }) => candidate);
-    const isAddress = all.every(({ scalars, candidate }) => scalars.get(path) === candidate! + above);
-    if (aboves.size === 1 && (above === 0 || above === 1) && isSeveral && !isAddress) return { path, above };
+    const isAddress = all.every(({ scalars, candidate }) => scalars.get(path) === candidate! + offset);
+    if (offsets.size === 1 && (offset === 0 || offset === 1) && isSeveral && !isAddress) return { path, offset };
   }
   return undefined;
 }
 
-function pathsIn(all: readonly ReadReply[]): string[] {
+function pathsIn(all: readonly ObservedReply[]): string[] {
   return [...new Set(all.flatMap(({ scalars }) => [...scalars.keys()]))];
 }
 
 function isTermAt(path: string, term: string | undefined): boolean {
-  return path === term || pathBy([path], NAMES.term) !== undefined;
+  return path === term || findPathByName([path], FIELD_NAMES.term) !== undefined;
 }
 
-function numbersIn(all: readonly ReadReply[]): ReadonlySet<string> {
+function findNonFlagPaths(all: readonly ObservedReply[]): ReadonlySet<string> {
   const found = new Set<string>();
   for (const { scalars, isYes } of all) {
     for (const [path, value] of scalars) {
@@ -172,11 +172,11 @@ function numbersIn(all: readonly ReadReply[]): ReadonlySet<string> {
 
 function upToOf(scalars: Scalars, { upTo }: ReplyShape): number | undefined {
   const value = upTo && scalars.get(upTo.path);
-  return upTo !== undefined && isInteger(value) ? value - upTo.above : undefined;
+  return upTo !== undefined && isInteger(value) ? value - upTo.offset : undefined;
 }
 
 /** Infers the verdict from the reported index: the request's last index means yes, and null means no. */
-function hasAll(scalars: Scalars, shape: ReplyShape, request: RaftRequest | undefined): boolean | undefined {
+function verdictFromIndex(scalars: Scalars, shape: ReplyShape, request: RaftRequest | undefined): boolean | undefined {
   if (shape.upTo !== undefined && scalars.get(shape.upTo.path) === null) return false;
   const upTo = upToOf(scalars, shape);
   return upTo !== undefined && upTo === endOf(request) ? true : undefined;
@@ -186,7 +186,7 @@ function hasAll(scalars: Scalars, shape: ReplyShape, request: RaftRequest | unde
  * Finds the field that holds the request's last index when the reply is a yes, and usually something else when it is a
  * no.
  */
-function upToIn(all: readonly ReadReply[], shape: ReplyShape): ReplyShape["upTo"] {
+function inferLastIndexField(all: readonly ObservedReply[], shape: ReplyShape): ReplyShape["upTo"] {
   const observed = all
     .filter(({ end }) => end !== undefined)
     .map((each) => ({ ...each, isYes: verdictOf(each.scalars, shape) ?? each.isYes }));
@@ -196,12 +196,12 @@ function upToIn(all: readonly ReadReply[], shape: ReplyShape): ReplyShape["upTo"
     // Skip replies in which the field is null, because they mean that the request was rejected.
     const filled = yesses.filter(({ scalars }) => scalars.get(path) !== null);
     const differences = filled.map(({ scalars, end }) => (scalars.get(path) as number) - end!);
-    const best = commonest(differences);
-    if (best === undefined || !(best.value === 0 || best.value === 1) || best.share < MOST) continue;
-    const isSame = ({ scalars, end }: ReadReply): boolean => scalars.get(path) === end! + best.value;
+    const best = mostCommon(differences);
+    if (best === undefined || !(best.value === 0 || best.value === 1) || best.share < MIN_SHARE) continue;
+    const isSame = ({ scalars, end }: ObservedReply): boolean => scalars.get(path) === end! + best.value;
     const isSeveral = varies(yesses.filter(isSame), ({ end }) => end);
     const noes = observed.filter(({ isYes }) => isYes === false);
-    if (isSeveral && noes.filter(isSame).length <= noes.length / 2) return { path, above: best.value };
+    if (isSeveral && noes.filter(isSame).length <= noes.length / 2) return { path, offset: best.value };
   }
   return undefined;
 }
@@ -210,62 +210,63 @@ function upToIn(all: readonly ReadReply[], shape: ReplyShape): ReplyShape["upTo"
  * Returns a shape in which no number counts as a yes. A numeric field may be a backtracking hint, which keeps its
  * default value both on success and when a server in a later term rejects the request.
  */
-function certain(shape: ReplyShape): ReplyShape {
+function withoutNumericYes(shape: ReplyShape): ReplyShape {
   if (shape.verdict === undefined) return shape;
   const { path, values } = shape.verdict;
-  const left = [...values].filter(([value, isYes]) => !isYes || !/^\d/.test(value));
-  return { ...shape, verdict: { path, values: new Map(left) } };
+  const remaining = [...values].filter(([value, isYes]) => !isYes || !/^\d/.test(value));
+  return { ...shape, verdict: { path, values: new Map(remaining) } };
 }
 
 /** Reads a flag with a usual name, or a value whose meaning the run proves. Any other reply is unreadable. */
 function verdictOf(scalars: Scalars, { verdict, numbers }: ReplyShape): boolean | undefined {
-  const named = pathBy(
+  const named = findPathByName(
     [...scalars.keys()].filter((path) => {
-      return FLAGS.includes(scalars.get(path)) && !IS_NO.test(path) && numbers?.has(path) !== true;
+      return FLAGS.includes(scalars.get(path)) && !REFUSAL_NAME.test(path) && numbers?.has(path) !== true;
     }),
-    NAMES.yes,
+    FIELD_NAMES.isSuccess,
   );
   if (named !== undefined) return Boolean(scalars.get(named));
   // A flag that is named like a no, such as `{ reject: false }`.
-  const refusal = [...scalars].find(([path, value]) => typeof value === "boolean" && IS_NO.test(path));
+  const refusal = [...scalars].find(([path, value]) => typeof value === "boolean" && REFUSAL_NAME.test(path));
   const isOnlyFlag = [...scalars.values()].filter((value) => typeof value === "boolean").length === 1;
   if (verdict === undefined) return refusal && isOnlyFlag ? !refusal[1] : undefined;
   return verdict.values.get(JSON.stringify(scalars.get(verdict.path)));
 }
 
 /** Whether a verdict field that was learned from other replies also fits all of these replies. */
-function fits({ verdict }: ReplyShape, all: readonly ReadReply[]): boolean {
+function fits({ verdict }: ReplyShape, all: readonly ObservedReply[]): boolean {
   return (
     verdict !== undefined && all.every(({ scalars }) => verdict.values.has(JSON.stringify(scalars.get(verdict.path))))
   );
 }
 
-function shapeOf(all: readonly ReadReply[]): ReplyShape {
+function inferShape(all: readonly ObservedReply[]): ReplyShape {
   const paths = pathsIn(all);
   const known = all.filter((each) => each.term !== undefined);
   const shares = paths
     .filter((path) => !outrunsTerm(path, known))
     .map((path) => ({ path, count: known.filter((each) => each.scalars.get(path) === each.term).length }));
   const [best] = shares.sort((a, b) => b.count - a.count);
-  const term = best !== undefined && best.count >= MOST * known.length ? best.path : undefined;
-  const telling = paths.filter((path) => path !== term && !mayBeTerm(path, all) && !isNameOfServer(path, all));
-  const verdicts = telling
-    .flatMap((path) => verdictAt(path, all) ?? [])
+  const term = best !== undefined && best.count >= MIN_SHARE * known.length ? best.path : undefined;
+  const verdictPaths = paths.filter((path) => path !== term && !mayBeTerm(path, all) && !mayBeServerId(path, all));
+  const verdicts = verdictPaths
+    .flatMap((path) => inferVerdictAt(path, all) ?? [])
     // A string that never changes is the verdict only if no other field qualifies.
     .filter(
-      ({ path, values }) => values.size > 1 || typeof all[0].scalars.get(path) !== "string" || telling.length === 1,
+      ({ path, values }) =>
+        values.size > 1 || typeof all[0].scalars.get(path) !== "string" || verdictPaths.length === 1,
     )
-    .filter(({ path, values }) => values.get("0") !== true || !mayBeDefault(path, telling, all));
+    .filter(({ path, values }) => values.get("0") !== true || !mayBeDefault(path, verdictPaths, all));
   // If several fields explain the verdicts equally well, choose the one that says yes least often.
   const [verdict] = verdicts.sort((a, b) => b.explained - a.explained || a.yesses - b.yesses);
-  return { term, verdict, numbers: numbersIn(all), voted: votedIn(all, term) };
+  return { term, verdict, numbers: findNonFlagPaths(all), voted: inferVotedField(all, term) };
 }
 
 /**
  * Whether a field ever exceeds every term that its server knows, so that it can't be the term. This rules out an index,
  * which keeps pace with the term while each leader appends one entry.
  */
-function outrunsTerm(path: string, known: readonly ReadReply[]): boolean {
+function outrunsTerm(path: string, known: readonly ObservedReply[]): boolean {
   return known.some(({ scalars, term, requestTerm }) => Number(scalars.get(path)) > Math.max(term!, requestTerm));
 }
 
@@ -273,17 +274,17 @@ function outrunsTerm(path: string, known: readonly ReadReply[]): boolean {
  * Whether a 0 may only be the default value of a backtracking hint, which some refusals leave unset too. That is so if
  * a reply with the 0 differs in another field from all the replies that are proven to be a yes.
  */
-function mayBeDefault(path: string, others: readonly string[], all: readonly ReadReply[]): boolean {
+function mayBeDefault(path: string, others: readonly string[], all: readonly ObservedReply[]): boolean {
   const zeros = all.filter(({ scalars, term = 0, requestTerm }) => scalars.get(path) === 0 && term <= requestTerm);
   const yesses = zeros.filter(({ isYes }) => isYes === true);
   return others.some((other) => {
-    const valueOf = ({ scalars }: ReadReply): unknown => scalars.get(other);
+    const valueOf = ({ scalars }: ObservedReply): unknown => scalars.get(other);
     return !varies(yesses, valueOf) && varies(zeros, valueOf);
   });
 }
 
 /** Terms 0 and 1 look like no and yes. A reply may hold the term that its server had before the request. */
-function mayBeTerm(path: string, all: readonly ReadReply[]): boolean {
+function mayBeTerm(path: string, all: readonly ObservedReply[]): boolean {
   return all.every(({ scalars, termBefore }) => scalars.get(path) === termBefore);
 }
 
@@ -291,8 +292,8 @@ function mayBeTerm(path: string, all: readonly ReadReply[]): boolean {
  * Whether a field may be the replying server's ID, which matters because IDs 0 and 1 look like no and yes. A field
  * qualifies if it is named like an ID, or if it is constant for each server but differs between servers.
  */
-function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
-  if (pathBy([path], NAMES.sender) !== undefined) return true;
+function mayBeServerId(path: string, all: readonly ObservedReply[]): boolean {
+  if (findPathByName([path], FIELD_NAMES.sender) !== undefined) return true;
   const pairs = all.map(({ server, scalars }) => [server, scalars.get(path)] as const);
   return isId(pairs) && pairs.every(([, name]) => typeof name !== "boolean");
 }
@@ -300,16 +301,16 @@ function isNameOfServer(path: string, all: readonly ReadReply[]): boolean {
 type VerdictField = NonNullable<ReplyShape["verdict"]> & { explained: number; yesses: number };
 
 /** Infers what the values at a path mean. Returns undefined if they don't distinguish yes from no. */
-function verdictAt(path: string, all: readonly ReadReply[]): VerdictField | undefined {
+function inferVerdictAt(path: string, all: readonly ObservedReply[]): VerdictField | undefined {
   const counts = groupBy(all, ({ scalars }) => JSON.stringify(scalars.get(path)) ?? "");
   if (counts.size > VALUES_MAX) return undefined;
   let explained = 0;
   const values = new Map<string, boolean>();
   for (const [value, replies] of counts) {
-    const [yes, no] = [true, false].map((meaning) => replies.filter(({ isYes }) => isYes === meaning).length);
-    explained += Math.max(yes, no);
-    if (Math.max(yes, no) < MOST * (yes + no)) return undefined;
-    if (yes + no > 0) values.set(value, yes > no);
+    const [isSuccess, no] = [true, false].map((meaning) => replies.filter(({ isYes }) => isYes === meaning).length);
+    explained += Math.max(isSuccess, no);
+    if (Math.max(isSuccess, no) < MIN_SHARE * (isSuccess + no)) return undefined;
+    if (isSuccess + no > 0) values.set(value, isSuccess > no);
   }
   if (![...values.values()].includes(true)) return undefined;
   const isOfFlags = all.every(({ scalars }) => FLAGS.includes(scalars.get(path)));
@@ -320,7 +321,7 @@ function verdictAt(path: string, all: readonly ReadReply[]): VerdictField | unde
   // If a flag has two values, one means yes and the other no. A string field may have a third value that we haven't
   // seen yet.
   const isBinary = counts.size === 2 && isOfFlags && !mayBeIndex;
-  const noes = [...counts.keys()].filter((value) => !values.has(value) && (isBinary || NO_WORD.test(value)));
+  const noes = [...counts.keys()].filter((value) => !values.has(value) && (isBinary || REFUSAL_WORD.test(value)));
   for (const value of noes) values.set(value, false);
   const isProven = [...values.values()].includes(false);
   if (!isProven && ![...counts.keys()].every((value) => value.startsWith('"') || value === "true")) return undefined;

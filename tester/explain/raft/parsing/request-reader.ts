@@ -6,14 +6,14 @@
 import type { EventOf } from "../../../engine/trace/event";
 import type { RaftRequest } from "../message";
 import { lastIndex, logEnd, type SavedState } from "../saved-state";
-import { entryShapeOf, shiftOf, type EntryShape } from "./entries";
-import { MOST, type Evidence } from "./evidence";
+import { inferEntryShape, inferShift, type EntryShape } from "./entries";
+import { MIN_SHARE, type Evidence } from "./evidence";
 import {
-  commonest,
+  mostCommon,
   isInteger,
   listsIn,
   nameAt,
-  rowOf,
+  messageListAt,
   scalarPaths,
   scalarsIn,
   valueAt,
@@ -21,7 +21,7 @@ import {
   varies,
   type List,
 } from "./json";
-import { KIND } from "./message-forms";
+import { KIND_FIELD_NAME } from "./message-forms";
 import { namedLikeTerm, withoutEntryTerms } from "./term-names";
 
 /** The maximum number of requests to sample for each form, spread evenly over the run. */
@@ -54,7 +54,7 @@ export interface RequestSample {
 }
 
 /** Patterns for the name of each field, most reliable first. */
-export const NAMES = {
+export const FIELD_NAMES = {
   term: [/^term$/i, /^(current|my|leader|candidate)_?term$/i, /^t$/i],
   candidate: [/candidate/i],
   sender: [/^(from|id|me|sender|source|src|server|peer|node)(_?id)?$/i],
@@ -64,20 +64,20 @@ export const NAMES = {
   prevTerm: [/prev.*term/i],
   commit: [/commit/i],
   entries: [/^(entries|logs?|log_?entries|new_?entries)$/i],
-  yes: [/^vote_?granted$/i, /^success$/i, /grant/i, /success|accept|^ok$|^yes$|^voted?$/i],
+  isSuccess: [/^vote_?granted$/i, /^success$/i, /grant/i, /success|accept|^ok$|^yes$|^voted?$/i],
 } as const;
 
 /** Matches the names of flags for which true means no. */
-export const IS_NO = /refus|reject|den[iy]|fail|conflict|stale/i;
+export const REFUSAL_NAME = /refus|reject|den[iy]|fail|conflict|stale/i;
 
 /** Matches other words for "term". Such a name is only a hint. */
 const LIKE_TERM = /term|epoch|era|round|generation|^gen$|ballot|view/i;
 
-const IS_VOTE = /vote|elect|ballot/i;
-const IS_SNAPSHOT = /snap|install/i;
-const IS_APPEND = /append|replicat|heart_?beat|entries/i;
+const VOTE_METHOD = /vote|elect|ballot/i;
+const SNAPSHOT_METHOD = /snap|install/i;
+const APPEND_METHOD = /append|replicat|heart_?beat|entries/i;
 export const APPEND_ENTRIES = /(^|\.)appendEntries$/i;
-const IS_PRE_VOTE = /^pre|pre_?vote/i;
+const PRE_VOTE_METHOD = /^pre|pre_?vote/i;
 
 /**
  * In a short run, an index, its term and the commit index often have the same value, so only their names tell them
@@ -95,7 +95,7 @@ function mayBeTerm(path: string): boolean {
   return !/index|idx/i.test(nameAt(path));
 }
 
-export function pathBy(paths: readonly string[], names: readonly RegExp[]): string | undefined {
+export function findPathByName(paths: readonly string[], names: readonly RegExp[]): string | undefined {
   for (const name of names) {
     const found = paths.find((path) => name.test(nameAt(path)));
     if (found !== undefined) return found;
@@ -120,9 +120,9 @@ export class RequestReader {
     private readonly evidence: Evidence,
   ) {
     // Drop duplicates, because most messages are identical heartbeats.
-    const news = [...new Map(all.map((sample) => [`${sample.send.server} ${sample.send.args}`, sample])).values()];
-    const every = Math.ceil(news.length / SAMPLES);
-    this.samples = news.filter(({ root }, i) => i % every === 0 && typeof root === "object" && root !== null);
+    const distinct = [...new Map(all.map((sample) => [`${sample.send.server} ${sample.send.args}`, sample])).values()];
+    const stride = Math.ceil(distinct.length / SAMPLES);
+    this.samples = distinct.filter(({ root }, i) => i % stride === 0 && typeof root === "object" && root !== null);
     this.scalars = scalarPaths(this.samples);
     this.integers = this.scalars.filter((path) =>
       this.samples.every(({ root }) => isInteger(valueAt(root, path) ?? 0)),
@@ -136,7 +136,7 @@ export class RequestReader {
    */
   shape(knownTerm?: string): RequestShape | undefined {
     this.knownTerm = knownTerm;
-    if (this.hasVerdict() || IS_PRE_VOTE.test(this.name)) return undefined;
+    if (this.hasVerdict() || PRE_VOTE_METHOD.test(this.name)) return undefined;
     const term = this.termPath();
     if (term === undefined) return undefined;
     const shape = this.snapshot(term) ?? this.append(term) ?? this.vote(term) ?? this.heartbeat(term);
@@ -151,7 +151,8 @@ export class RequestReader {
     const flags = this.scalars.filter((path) =>
       this.samples.some(({ root }) => typeof valueAt(root, path) === "boolean" && !/pre|force|transfer/i.test(path)),
     );
-    if (flags.some((path) => IS_NO.test(path) || pathBy([path], NAMES.yes) !== undefined)) return true;
+    if (flags.some((path) => REFUSAL_NAME.test(path) || findPathByName([path], FIELD_NAMES.isSuccess) !== undefined))
+      return true;
     return flags.length > 0 && this.shareOf(({ send }) => this.evidence.at(send.n).isAnswering) >= 0.5;
   }
 
@@ -179,15 +180,15 @@ export class RequestReader {
       return { path, share: values.size > 1 ? share : 0 };
     });
     const [best] = shares.sort((a, b) => b.share - a.share);
-    return best !== undefined && best.share >= MOST ? best.path : undefined;
+    return best !== undefined && best.share >= MIN_SHARE ? best.path : undefined;
   }
 
   private termPath(): string | undefined {
-    const named = pathBy(withoutEntryTerms(this.integers), NAMES.term);
+    const named = findPathByName(withoutEntryTerms(this.integers), FIELD_NAMES.term);
     if (named !== undefined) return named;
     const best = this.termsBySender();
     const byName = best.find((path) => LIKE_TERM.test(nameAt(path)) || nameAt(path) === this.knownTerm);
-    return byName ?? best.find((path) => this.isNoConstant(path));
+    return byName ?? best.find((path) => this.isVaryingNumber(path));
   }
 
   /** Returns the paths whose numbers match the sender's term most often, provided that they nearly always do. */
@@ -207,26 +208,26 @@ export class RequestReader {
   termNames(): string[] {
     return this.termsBySender()
       .map(nameAt)
-      .filter((name) => pathBy([name], NAMES.sender) === undefined);
+      .filter((name) => findPathByName([name], FIELD_NAMES.sender) === undefined);
   }
 
   /** Whether a number varies, and isn't just the sender's ID. */
-  private isNoConstant(path: string): boolean {
+  private isVaryingNumber(path: string): boolean {
     const valueOf = ({ root }: RequestSample): number => valueAt(root, path) as number;
     return varies(this.samples, valueOf) && varies(this.samples, (each) => valueOf(each) - each.send.server);
   }
 
   /** Whether a field is the sender's or the receiver's ID: constant for each server, and different between servers. */
-  private isName(path: string, whose: "server" | "to"): boolean {
+  private isServerId(path: string, whose: "server" | "to"): boolean {
     return isId(this.samples.map(({ root, send }) => [send[whose], valueAt(root, path)]));
   }
 
   private isSender(path: string): boolean {
-    return this.isName(path, "server");
+    return this.isServerId(path, "server");
   }
 
   private isByLeaders(): boolean {
-    return this.shareOf(({ send: { n } }) => this.evidence.at(n).isLeader) >= MOST;
+    return this.shareOf(({ send: { n } }) => this.evidence.at(n).isLeader) >= MIN_SHARE;
   }
 
   /**
@@ -234,44 +235,52 @@ export class RequestReader {
    */
   private isByCandidates(): boolean {
     const { evidence } = this;
-    return this.shareOf(({ send: { n } }) => evidence.at(n).hasRisen && !evidence.at(n).isAnswering) >= MOST;
+    return this.shareOf(({ send: { n } }) => evidence.at(n).hasTermRisen && !evidence.at(n).isAnswering) >= MIN_SHARE;
   }
 
   private vote(term: string): RequestShape | undefined {
-    const candidate = pathBy(this.scalars.filter(mayBeId), NAMES.candidate);
-    const isVote = IS_VOTE.test(this.name) || (!this.isByLeaders() && this.isByCandidates());
+    const candidate = findPathByName(this.scalars.filter(mayBeId), FIELD_NAMES.candidate);
+    const isVote = VOTE_METHOD.test(this.name) || (!this.isByLeaders() && this.isByCandidates());
     if (candidate === undefined && !isVote) return undefined;
     const sender = (): string | undefined =>
-      pathBy(this.scalars, NAMES.sender) ?? this.scalars.find((path) => path !== term && this.isSender(path));
+      findPathByName(this.scalars, FIELD_NAMES.sender) ??
+      this.scalars.find((path) => path !== term && this.isSender(path));
     const own = candidate ?? sender();
     const others = this.integers.filter((path) => path !== term && path !== own);
-    const index = pathBy(others, NAMES.lastIndex) ?? this.pathOnDisk(others.filter(mayBeIndex), lastIndex);
+    const index =
+      findPathByName(others, FIELD_NAMES.lastIndex) ?? this.pathOnDisk(others.filter(mayBeIndex), lastIndex);
     const rest = others.filter((path) => path !== index && mayBeTerm(path));
     const indexTerm =
-      pathBy(rest, NAMES.lastTerm) ?? namedLikeTerm(term, rest) ?? this.pathOnDisk(rest, (saved) => logEnd(saved).term);
+      findPathByName(rest, FIELD_NAMES.lastTerm) ??
+      namedLikeTerm(term, rest) ??
+      this.pathOnDisk(rest, (saved) => logEnd(saved).term);
     return { kind: "vote", term, candidate: own, index, indexTerm };
   }
 
   /** Returns the path whose number matches the value that `readValue` reads from the sender's saved state. */
-  private pathOnDisk(paths: readonly string[], shown: (saved: SavedState) => number): string | undefined {
+  private pathOnDisk(paths: readonly string[], readValue: (saved: SavedState) => number): string | undefined {
     return this.provenPath(paths, (value, { disk }) => {
       const saved = disk();
-      return saved && value === shown(saved);
+      return saved && value === readValue(saved);
     });
   }
 
   private snapshot(term: string): RequestShape | undefined {
-    const named = pathBy(this.integers, [/includ.*(index|idx)/i, /snap.*(index|idx)/i, ...NAMES.lastIndex]);
+    const named = findPathByName(this.integers, [
+      /includ.*(index|idx)/i,
+      /snap.*(index|idx)/i,
+      ...FIELD_NAMES.lastIndex,
+    ]);
     const { snapshotTexts } = this.evidence;
     const isText = (value: unknown): boolean => typeof value === "string" && snapshotTexts.has(value);
-    const carriesOne = this.shareOf(({ root }) => [...scalarsIn(root).values()].some(isText)) >= MOST;
-    if (!/includ/i.test(named ?? "") && !IS_SNAPSHOT.test(this.name) && !carriesOne) return undefined;
+    const carriesOne = this.shareOf(({ root }) => [...scalarsIn(root).values()].some(isText)) >= MIN_SHARE;
+    if (!/includ/i.test(named ?? "") && !SNAPSHOT_METHOD.test(this.name) && !carriesOne) return undefined;
     const others = this.integers.filter((path) => path !== term && !this.isSender(path));
     const index = named ?? this.snapshotEnd(others);
     const indexTerm =
-      pathBy(this.integers, [/includ.*term/i, /snap.*term/i, ...NAMES.lastTerm]) ??
+      findPathByName(this.integers, [/includ.*term/i, /snap.*term/i, ...FIELD_NAMES.lastTerm]) ??
       namedLikeTerm(term, others) ??
-      this.termOfIndex(index, others);
+      this.indexTermPath(index, others);
     if (index === undefined || indexTerm === undefined) return undefined;
     return { kind: "install", term, index, indexTerm };
   }
@@ -283,42 +292,44 @@ export class RequestReader {
       [...scalarsIn(root).values()].some((text) => snapshotEnds.get(text as string) === index);
     const tests = [endsAt, (_: RequestSample, index: unknown) => snapshots.has(index as number)];
     for (const test of tests) {
-      const end = paths.find((path) => this.shareOf((sample) => test(sample, valueAt(sample.root, path))) >= MOST);
+      const end = paths.find((path) => this.shareOf((sample) => test(sample, valueAt(sample.root, path))) >= MIN_SHARE);
       if (end !== undefined) return end;
     }
     return undefined;
   }
 
   private append(term: string): RequestShape | undefined {
-    const lists = this.samples.flatMap(({ root }) => listsIn(root).map(({ path }) => rowOf(root, path)!));
+    const lists = this.samples.flatMap(({ root }) => listsIn(root).map(({ path }) => messageListAt(root, path)!));
     const entries = this.entriesPath(lists);
-    if (entries === undefined) return lists.length === 0 ? this.withoutEntries(term) : undefined;
+    if (entries === undefined) return lists.length === 0 ? this.shapeWithoutEntries(term) : undefined;
     const own = lists.filter(({ path }) => path === entries);
-    const entry = entryShapeOf(own, this.evidence);
+    const entry = inferEntryShape(own, this.evidence);
     if (entry === undefined) return undefined;
     const others = this.integers.filter((path) => path !== term);
-    const index = pathBy(others, NAMES.prevIndex) ?? this.pathBefore(others.filter(mayBeIndex), entries, entry);
-    const indexTerm = pathBy(others, NAMES.prevTerm) ?? namedLikeTerm(term, others) ?? this.termOfIndex(index, others);
+    const index =
+      findPathByName(others, FIELD_NAMES.prevIndex) ?? this.prevIndexPath(others.filter(mayBeIndex), entries, entry);
+    const indexTerm =
+      findPathByName(others, FIELD_NAMES.prevTerm) ?? namedLikeTerm(term, others) ?? this.indexTermPath(index, others);
     if (index === undefined || indexTerm === undefined) return undefined;
     const explained = [term, index, indexTerm];
     const commit = this.commitPath(others.filter((path) => !explained.includes(path)));
-    const hasMore = this.withoutNames(this.scalars).some((path) => !explained.includes(path));
+    const hasMore = this.withoutIdsAndKind(this.scalars).some((path) => !explained.includes(path));
     return { kind: "append", term, index, indexTerm, entries, entry, commit: commit ?? (hasMore ? undefined : null) };
   }
 
   /** Recognizes a heartbeat that has a log position but never carries entries. */
-  private withoutEntries(term: string): RequestShape | undefined {
-    const index = pathBy(this.integers, NAMES.prevIndex);
-    const indexTerm = pathBy(this.integers, NAMES.prevTerm);
+  private shapeWithoutEntries(term: string): RequestShape | undefined {
+    const index = findPathByName(this.integers, FIELD_NAMES.prevIndex);
+    const indexTerm = findPathByName(this.integers, FIELD_NAMES.prevTerm);
     if (index === undefined || indexTerm === undefined) return undefined;
-    const commit = pathBy(this.integers, NAMES.commit);
+    const commit = findPathByName(this.integers, FIELD_NAMES.commit);
     return { kind: "append", term, index, indexTerm, commit };
   }
 
   /** Finds the list of entries by its name, by the method's name, or by the commands in it. */
   private entriesPath(lists: readonly List[]): string | undefined {
     const paths = [...new Set(lists.map(({ path }) => path))];
-    const named = pathBy(paths, NAMES.entries) ?? (IS_APPEND.test(this.name) ? paths[0] : undefined);
+    const named = findPathByName(paths, FIELD_NAMES.entries) ?? (APPEND_METHOD.test(this.name) ? paths[0] : undefined);
     if (named !== undefined || !this.isByLeaders()) return named;
     const holdsCommands = ({ items }: List): boolean =>
       items.some(([, item]) => Object.values(item ?? {}).some((value) => this.evidence.isCommand(value)));
@@ -326,16 +337,16 @@ export class RequestReader {
   }
 
   private commitPath(paths: readonly string[]): string | undefined {
-    const named = pathBy(paths, NAMES.commit);
+    const named = findPathByName(paths, FIELD_NAMES.commit);
     return named ?? this.provenPath(paths, (value, { send: { n } }) => this.evidence.at(n).applied.includes(value));
   }
 
   /** Returns the path that holds the index just before the first entry, counting from 1 or from 0. */
-  private pathBefore(paths: readonly string[], entries: string, entry: EntryShape): string | undefined {
+  private prevIndexPath(paths: readonly string[], entries: string, entry: EntryShape): string | undefined {
     const pathWith = (shift: number): string | undefined =>
       this.provenPath(paths, (value, { root }) => {
-        const list = rowOf(root, entries);
-        const first = list && shiftOf(list, entry, this.evidence);
+        const list = messageListAt(root, entries);
+        const first = list && inferShift(list, entry, this.evidence);
         return first === undefined ? undefined : first - 1 === value + shift;
       });
     return pathWith(0) ?? pathWith(1);
@@ -345,35 +356,36 @@ export class RequestReader {
    * Returns the path that holds the term of the entry at `index`. Ties go to a field that is named like a term, and
    * then to one in the same object as the index.
    */
-  private termOfIndex(index: string | undefined, paths: readonly string[]): string | undefined {
+  private indexTermPath(index: string | undefined, paths: readonly string[]): string | undefined {
     if (index === undefined) return undefined;
     const shares = paths
       .filter((path) => path !== index && !this.isSender(path))
       .map((path) => {
-        const likeness = 2 * Number(LIKE_TERM.test(nameAt(path))) + Number(above(path) === above(index));
+        const likeness = 2 * Number(LIKE_TERM.test(nameAt(path))) + Number(parentPath(path) === parentPath(index));
         const share = this.shareOf(({ root }) =>
           this.evidence.hasTerm(valueAt(root, index) as number, valueAt(root, path)),
         );
         return { path, likeness, share };
       })
       .sort((a, b) => b.share - a.share || b.likeness - a.likeness);
-    return shares.length > 0 && shares[0].share >= MOST ? shares[0].path : undefined;
+    return shares.length > 0 && shares[0].share >= MIN_SHARE ? shares[0].path : undefined;
   }
 
   /** Recognizes a leader's message that has no log position. */
   private heartbeat(term: string): RequestShape | undefined {
-    if (!IS_APPEND.test(this.name) && !this.isByLeaders()) return undefined;
-    const others = this.withoutNames(this.integers).filter((path) => path !== term);
+    if (!APPEND_METHOD.test(this.name) && !this.isByLeaders()) return undefined;
+    const others = this.withoutIdsAndKind(this.integers).filter((path) => path !== term);
     // Look for the commit index only if it is the sole number besides the term. Other numbers may affect its meaning.
     const commit = others.length === 1 ? this.commitPath(others) : undefined;
     return { kind: "heartbeat", term, commit };
   }
 
   /** Drops the paths of server IDs and of the message's kind. */
-  private withoutNames(paths: readonly string[]): string[] {
+  private withoutIdsAndKind(paths: readonly string[]): string[] {
     return paths.filter((path) => {
-      const isNamed = pathBy([path], [...NAMES.sender, /^leader(_?id)?$/i, KIND]) !== undefined;
-      return !isNamed && !this.isSender(path) && !this.isName(path, "to");
+      const isNamed =
+        findPathByName([path], [...FIELD_NAMES.sender, /^leader(_?id)?$/i, KIND_FIELD_NAME]) !== undefined;
+      return !isNamed && !this.isSender(path) && !this.isServerId(path, "to");
     });
   }
 
@@ -398,17 +410,17 @@ export class RequestReader {
   wireShift({ index, entries, entry }: RequestShape): number | undefined {
     if (index === undefined || entries === undefined || entry === undefined) return undefined;
     const shifts = this.samples.flatMap(({ root }) => {
-      const list = rowOf(root, entries);
-      const first = list && shiftOf(list, entry, this.evidence);
+      const list = messageListAt(root, entries);
+      const first = list && inferShift(list, entry, this.evidence);
       return first === undefined ? [] : [first - 1 - (valueAt(root, index) as number)];
     });
-    const best = commonest(shifts);
-    return best !== undefined && best.share >= MOST ? best.value : undefined;
+    const best = mostCommon(shifts);
+    return best !== undefined && best.share >= MIN_SHARE ? best.value : undefined;
   }
 
   /** Returns the number of the first sampled event that sends entries, or Infinity. */
   firstEntryAt({ entries }: RequestShape): number {
-    const filled = entries && this.samples.find(({ root }) => (rowOf(root, entries)?.items.length ?? 0) > 0);
+    const filled = entries && this.samples.find(({ root }) => (messageListAt(root, entries)?.items.length ?? 0) > 0);
     return filled ? filled.send.n : Infinity;
   }
 
@@ -434,6 +446,6 @@ export class RequestReader {
   }
 }
 
-function above(path: string): string {
+function parentPath(path: string): string {
   return path.slice(0, path.length - nameAt(path).length);
 }

@@ -4,7 +4,7 @@
  */
 import { parseJson } from "../../../engine/trace/json-text";
 
-const BETWEEN = /[\s,;|:=]/;
+const SEPARATOR = /[\s,;|:=]/;
 const OPENS = /[[{]/;
 const CLOSES = /[\]}]/;
 
@@ -14,25 +14,25 @@ const CLOSES = /[\]}]/;
  *
  * @returns undefined if a JSON value is unterminated
  */
-export function linesOf(text: string): unknown {
+export function parseLines(text: string): unknown {
   const lines = text.split("\n").filter((line) => line !== "");
-  const pieces = lines.map(piecesOf);
+  const pieces = lines.map(parsePieces);
   if (!pieces.every((own) => own !== undefined) || pieces.length === 0) return undefined;
-  const alone = pieces.findIndex((own) => own.length > 1 || typeof own[0] === "object");
+  const firstCompoundLine = pieces.findIndex((own) => own.length > 1 || typeof own[0] === "object");
   // The leading numbers may each be on their own line.
-  const heads = alone === 0 ? 1 : alone < 0 ? pieces.length : alone;
-  const own = pieces.slice(0, heads).flat();
+  const headLineCount = firstCompoundLine === 0 ? 1 : firstCompoundLine < 0 ? pieces.length : firstCompoundLine;
+  const own = pieces.slice(0, headLineCount).flat();
   const head = own.length === 1 ? own[0] : own;
   if (own.some((piece) => Array.isArray(piece))) return { head };
-  return { head, log: pieces.slice(heads).map((line) => (line.length === 1 ? line[0] : { ...line })) };
+  return { head, log: pieces.slice(headLineCount).map((line) => (line.length === 1 ? line[0] : { ...line })) };
 }
 
-function piecesOf(line: string): unknown[] | undefined {
+function parsePieces(line: string): unknown[] | undefined {
   const pieces: unknown[] = [];
   for (let at = 0; at < line.length;) {
-    if (BETWEEN.test(line[at])) at++;
+    if (SEPARATOR.test(line[at])) at++;
     else {
-      const end = endOf(line, at);
+      const end = findPieceEnd(line, at);
       if (end === undefined) return undefined;
       const piece = line.slice(at, end);
       const value = parseJson(piece);
@@ -44,20 +44,20 @@ function piecesOf(line: string): unknown[] | undefined {
 }
 
 /** Returns the end of the word, quoted string, array or object that starts at `from`. */
-function endOf(line: string, from: number): number | undefined {
+function findPieceEnd(line: string, from: number): number | undefined {
   let depth = 0;
   let isQuoted = false;
   const isWord = line[from] !== '"' && !OPENS.test(line[from]);
   for (let at = from; at < line.length; at++) {
-    const sign = line[at];
+    const char = line[at];
     if (isWord) {
-      if (BETWEEN.test(sign)) return at;
+      if (SEPARATOR.test(char)) return at;
     } else if (isQuoted) {
-      if (sign === "\\") at++;
-      else if (sign === '"') isQuoted = false;
-    } else if (sign === '"') isQuoted = true;
-    else if (OPENS.test(sign)) depth++;
-    else if (CLOSES.test(sign)) depth--;
+      if (char === "\\") at++;
+      else if (char === '"') isQuoted = false;
+    } else if (char === '"') isQuoted = true;
+    else if (OPENS.test(char)) depth++;
+    else if (CLOSES.test(char)) depth--;
     if (!isWord && !isQuoted && depth === 0) return at + 1;
   }
   return isWord ? line.length : undefined;

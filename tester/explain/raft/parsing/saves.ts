@@ -4,10 +4,10 @@
  */
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
-import { bytesOf } from "../../../base/text/base64";
+import { decodeBase64 } from "../../../base/text/base64";
 import type { SavedState } from "../saved-state";
-import { entryOf, entryShapeOf, isSupported, type EntryShape } from "./entries";
-import { MOST, type Evidence } from "./evidence";
+import { parseEntry, inferEntryShape, isSupported, type EntryShape } from "./entries";
+import { MIN_SHARE, type Evidence } from "./evidence";
 import type { Ids } from "./ids";
 import {
   isInteger,
@@ -21,12 +21,12 @@ import {
   varies,
   type List,
 } from "./json";
-import { linesOf } from "./saved-text";
+import { parseLines } from "./saved-text";
 import { namedLikeTerm, withoutEntryTerms } from "./term-names";
 import {
-  BASE,
-  EARLY,
-  isBeforeFirstCut,
+  SNAPSHOT_INDEX_NAME,
+  EARLY_SAVES,
+  isBeforeFirstCompaction,
   IndexMapper,
   shiftIn,
   type Misplaced,
@@ -37,12 +37,12 @@ import {
 /** The approximate number of saves to sample, spread evenly over the run. */
 const SAMPLES = 200;
 
-const OWN_TERM = /^(current_?term|term)$/i;
-const OTHER_TERM = /last|snap|incl|base|prev|log/i;
-const VOTE = /vote|voting/i;
-const LOG = /^(log|logs|entries|log_?entries)$/i;
-const START = /(incl|snap|base|first|start).*(index|idx)$|(base|offset|start)$/i;
-const BASE_TERM = /(incl|snap|base|last|offset|start).*term/i;
+const OWN_TERM_NAME = /^(current_?term|term)$/i;
+const OTHER_TERM_NAME = /last|snap|incl|base|prev|log/i;
+const VOTE_NAME = /vote|voting/i;
+const LOG_NAME = /^(log|logs|entries|log_?entries)$/i;
+const LOG_START_NAME = /(incl|snap|base|first|start).*(index|idx)$|(base|offset|start)$/i;
+const BASE_TERM_NAME = /(incl|snap|base|last|offset|start).*term/i;
 
 /** The layout of a program's saved states. */
 interface SaveShape {
@@ -70,43 +70,43 @@ const BASE64 = /^(?:[A-Za-z0-9+/]{4})+(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$
  * Parses a saved state, which may be JSON or lines of text, optionally in base64. Its fields may themselves be JSON
  * strings.
  */
-function rootOf(state: string): unknown {
-  const text = BASE64.test(state) ? new TextDecoder().decode(bytesOf(state)) : state;
-  const root = parseJson(text) ?? linesOf(text);
+function parseState(state: string): unknown {
+  const text = BASE64.test(state) ? new TextDecoder().decode(decodeBase64(state)) : state;
+  const root = parseJson(text) ?? parseLines(text);
   if (!isObject(root)) return root;
   const packed = Object.entries(root).filter(([, part]) => typeof part === "string" && /^[[{]/.test(part));
   const parts = packed.map(([name, part]) => [name, parseJson(part as string) ?? part] as const);
   return parts.length === 0 ? root : { ...root, ...Object.fromEntries(parts) };
 }
 
-function samplesOf(saves: readonly EventOf<"save">[], evidence: Evidence): SaveSample[] {
-  const every = Math.ceil(saves.length / SAMPLES);
+function sampleSaves(saves: readonly EventOf<"save">[], evidence: Evidence): SaveSample[] {
+  const stride = Math.ceil(saves.length / SAMPLES);
   return saves.flatMap(({ n, server, state }, i) => {
-    if (i % every !== 0 && i < saves.length - 5) return [];
-    const root = rootOf(state);
+    if (i % stride !== 0 && i < saves.length - 5) return [];
+    const root = parseState(state);
     return typeof root === "object" && root !== null ? [{ server, n, root, term: evidence.at(n).term }] : [];
   });
 }
 
-function termPathOf(samples: readonly SaveSample[]): string | undefined {
+function inferTermPath(samples: readonly SaveSample[]): string | undefined {
   const paths = scalarPaths(samples);
   const share = (path: string): number => {
     const known = samples.filter(({ term }) => term !== undefined);
     return known.filter(({ root, term }) => valueAt(root, path) === term).length / Math.max(1, known.length);
   };
-  const named = withoutEntryTerms(paths).find((path) => OWN_TERM.test(nameAt(path)));
+  const named = withoutEntryTerms(paths).find((path) => OWN_TERM_NAME.test(nameAt(path)));
   if (named !== undefined) return named;
-  const likely = paths.filter((path) => /term|epoch/i.test(nameAt(path)) && !OTHER_TERM.test(nameAt(path)));
+  const likely = paths.filter((path) => /term|epoch/i.test(nameAt(path)) && !OTHER_TERM_NAME.test(nameAt(path)));
   // A vote can equal the term by chance, as with server 1 in term 1, so choose the field that matches the term most
   // often.
-  const most = Math.max(MOST, ...paths.map(share));
+  const most = Math.max(MIN_SHARE, ...paths.map(share));
   const fitting = [...likely, ...paths].filter((path) => share(path) >= most);
   const isVarying = (path: string): boolean => varies(samples, ({ root }) => valueAt(root, path));
   return fitting.find(isVarying) ?? (new Set(fitting).size === 1 ? fitting[0] : undefined);
 }
 
 /** Returns the path of the list with the most commands, or else of one that is named like a log. */
-function logPathOf(samples: readonly SaveSample[], evidence: Evidence): string | undefined {
+function inferLogPath(samples: readonly SaveSample[], evidence: Evidence): string | undefined {
   const hits = new Map<string, number>();
   for (const { root } of samples) {
     for (const { path, items } of listsIn(root)) {
@@ -117,31 +117,31 @@ function logPathOf(samples: readonly SaveSample[], evidence: Evidence): string |
   }
   const [best] = [...hits].sort((a, b) => b[1] - a[1]);
   if (best !== undefined && best[1] > 0) return best[0];
-  return [...hits.keys()].find((path) => LOG.test(nameAt(path)));
+  return [...hits.keys()].find((path) => LOG_NAME.test(nameAt(path)));
 }
 
-function shapeOf(samples: readonly SaveSample[], term: string, log: LogShape | undefined): SaveShape {
+function inferSaveShape(samples: readonly SaveSample[], term: string, log: LogShape | undefined): SaveShape {
   const scalars = scalarPaths(samples);
-  const named = scalars.find((path) => VOTE.test(nameAt(path)));
+  const named = scalars.find((path) => VOTE_NAME.test(nameAt(path)));
   const explained = [term, log?.place.path, log?.baseTerm];
-  const isExplained = scalars.every((path) => explained.includes(path) || BASE.test(nameAt(path)));
+  const isExplained = scalars.every((path) => explained.includes(path) || SNAPSHOT_INDEX_NAME.test(nameAt(path)));
   // A program may store its votes in a separate list, indexed by term.
   const hasMore = samples.some(({ root }) => listsIn(root).some(({ path }) => path !== log?.path));
   return { term, vote: named ?? (isExplained && !hasMore ? undefined : UNKNOWN), log };
 }
 
 /** Finds the log's entries in the sampled saves, before their indices are known. */
-function entriesIn(samples: readonly SaveSample[], evidence: Evidence): IndexMapper | undefined {
-  const path = logPathOf(samples, evidence);
+function findEntries(samples: readonly SaveSample[], evidence: Evidence): IndexMapper | undefined {
+  const path = inferLogPath(samples, evidence);
   if (path === undefined) return undefined;
-  const entry = entryShapeOf(
+  const entry = inferEntryShape(
     samples.flatMap(({ root }) => listUnder(root, path) ?? []),
     evidence,
   );
   return entry && new IndexMapper(samples, path, entry, evidence);
 }
 
-function logShapeOf(
+function inferLogShape(
   samples: readonly SaveSample[],
   term: string | undefined,
   found: IndexMapper,
@@ -149,9 +149,9 @@ function logShapeOf(
   const add = found.first();
   const place = add === undefined ? undefined : found.place(add);
   if (place === undefined) return undefined;
-  const others = scalarPaths(samples).filter((each) => each !== term && !VOTE.test(nameAt(each)));
+  const others = scalarPaths(samples).filter((each) => each !== term && !VOTE_NAME.test(nameAt(each)));
   const baseTerm =
-    others.find((each) => BASE_TERM.test(each)) ??
+    others.find((each) => BASE_TERM_NAME.test(each)) ??
     others.find((each) => each !== place.path && found.isTermBefore(each, place)) ??
     namedLikeTerm(term, others);
   return { path: found.path, entry: found.entry, place, hasSentinel: found.hasSentinel(place), baseTerm };
@@ -164,7 +164,7 @@ function isPossible(
   { firstCommandAt, hasCommands }: Evidence,
 ): boolean {
   return samples.every(({ root, n }) => {
-    const { base, entries } = (log && logIn(root, log)) ?? NO_LOG;
+    const { base, entries } = (log && parseLog(root, log)) ?? NO_LOG;
     return (base === 0 || n > firstCommandAt || !hasCommands) && entries.every(({ term }) => term > 0);
   });
 }
@@ -183,17 +183,17 @@ export class SavedStates {
   private ids: Ids | undefined;
 
   constructor(saves: readonly EventOf<"save">[], evidence: Evidence) {
-    const samples = samplesOf(saves, evidence);
+    const samples = sampleSaves(saves, evidence);
     this.samples = samples;
-    const term = termPathOf(samples);
-    const found = entriesIn(samples, evidence);
-    const log = found && logShapeOf(samples, term, found);
+    const term = inferTermPath(samples);
+    const found = findEntries(samples, evidence);
+    const log = found && inferLogShape(samples, term, found);
     const isFound = term !== undefined && (log !== undefined || !evidence.hasCommands);
-    const rows = log === undefined ? [] : samples.flatMap(({ root }) => logIn(root, log) ?? []);
+    const rows = log === undefined ? [] : samples.flatMap(({ root }) => parseLog(root, log) ?? []);
     const placed = rows.map(({ base, entries }) => ({ first: base + 1, entries }));
-    const telling = log?.place.path === undefined ? placed.slice(0, EARLY) : placed;
-    if (isFound && isSupported(telling, evidence) && isPossible(samples, log, evidence))
-      this.shape = shapeOf(samples, term, log);
+    const checkedRows = log?.place.path === undefined ? placed.slice(0, EARLY_SAVES) : placed;
+    if (isFound && isSupported(checkedRows, evidence) && isPossible(samples, log, evidence))
+      this.shape = inferSaveShape(samples, term, log);
     const isUnread = this.shape === undefined && found !== undefined;
     this.isUnplaced = isUnread && term !== undefined;
     this.misplaced = isUnread ? found.findMisplaced() : undefined;
@@ -206,30 +206,30 @@ export class SavedStates {
    */
   learnVotes(candidacies: readonly { state: string; candidate: NodeId }[], ids: Ids): void {
     this.ids = ids;
-    const roots = candidacies.map(({ state, candidate }) => ({ root: rootOf(state), candidate }));
-    const isOthers = ({ root, candidate }: (typeof roots)[number]): boolean =>
+    const roots = candidacies.map(({ state, candidate }) => ({ root: parseState(state), candidate }));
+    const votesForOther = ({ root, candidate }: (typeof roots)[number]): boolean =>
       (this.voteIn(root) ?? candidate) !== candidate;
     // If candidates seem to vote for others, then saves and messages use different server IDs.
-    if (this.shape !== undefined && 2 * roots.filter(isOthers).length > roots.length) this.shape.vote = UNKNOWN;
+    if (this.shape !== undefined && 2 * roots.filter(votesForOther).length > roots.length) this.shape.vote = UNKNOWN;
     if (this.shape?.vote !== UNKNOWN) return;
     const paths = scalarPaths(roots);
     const isVote = (path: string): boolean => {
       const own = roots.filter(({ root, candidate }) => ids.nodeOf(valueAt(root, path)) === candidate);
-      return own.length >= MOST * roots.length && varies(own, ({ candidate }) => candidate);
+      return own.length >= MIN_SHARE * roots.length && varies(own, ({ candidate }) => candidate);
     };
     // A server sometimes votes for others, so a field that always holds the saving server's ID isn't the vote.
-    const isOwnName = (path: string): boolean =>
+    const isOwnId = (path: string): boolean =>
       this.samples.every(({ root, server }) => ids.nodeOf(valueAt(root, path)) === server);
     const { term } = this.shape;
-    this.shape.vote = paths.find((path) => path !== term && isVote(path) && !isOwnName(path)) ?? UNKNOWN;
+    this.shape.vote = paths.find((path) => path !== term && isVote(path) && !isOwnId(path)) ?? UNKNOWN;
   }
 
   /** Whether a state has an unidentified number that may be a saved commit index of at least `index`. */
-  mayTellCommit(state: string, index: number): boolean {
+  mayHoldCommitIndex(state: string, index: number): boolean {
     const { shape } = this;
     const known = [shape?.term, shape?.vote, shape?.log?.baseTerm, shape?.log?.place.path];
     // `index - 1` suffices, because the program may count from 0.
-    return [...scalarsIn(rootOf(state))].some(
+    return [...scalarsIn(parseState(state))].some(
       ([path, value]) => !known.includes(path) && isInteger(value) && value >= index - 1 && value > 0,
     );
   }
@@ -238,17 +238,17 @@ export class SavedStates {
   unreadNumbers(state: string): number[] {
     const { term, vote, log } = this.shape ?? {};
     const known = [term, vote, log?.place.path, log?.hasSentinel ? undefined : log?.baseTerm];
-    const unread = [...scalarsIn(rootOf(state))].filter(([path]) => !known.includes(path));
+    const unread = [...scalarsIn(parseState(state))].filter(([path]) => !known.includes(path));
     return unread.flatMap(([, value]) => (isInteger(value) || typeof value === "boolean" ? Number(value) : []));
   }
 
   /** Returns undefined if the state can't be read. */
   read(state: string): SavedState | undefined {
     const { shape } = this;
-    const root = shape && rootOf(state);
+    const root = shape && parseState(state);
     const term = shape && valueAt(root, shape.term);
     if (shape === undefined || !isInteger(term)) return undefined;
-    const log = shape.log === undefined ? NO_LOG : logIn(root, shape.log);
+    const log = shape.log === undefined ? NO_LOG : parseLog(root, shape.log);
     if (log === undefined || (log.base === 0 && this.hasMovedStart(root))) return undefined;
     return { term, votedFor: this.voteIn(root), ...log };
   }
@@ -259,7 +259,7 @@ export class SavedStates {
    */
   private hasMovedStart(root: unknown): boolean {
     return [...scalarsIn(this.samples[0].root)].some(
-      ([path, first]) => START.test(path) && isInteger(first) && (valueAt(root, path) ?? first) !== first,
+      ([path, first]) => LOG_START_NAME.test(path) && isInteger(first) && (valueAt(root, path) ?? first) !== first,
     );
   }
 
@@ -270,7 +270,7 @@ export class SavedStates {
     const value = valueAt(root, vote);
     // Another function may save the vote under another name.
     const known = [term, log?.place.path, log?.baseTerm];
-    const mayBeVote = (path: string): boolean => !known.includes(path) && !OTHER_TERM.test(path);
+    const mayBeVote = (path: string): boolean => !known.includes(path) && !OTHER_TERM_NAME.test(path);
     return value === undefined && [...scalarsIn(root).keys()].some(mayBeVote) ? undefined : this.ids?.nodeOf(value);
   }
 }
@@ -279,17 +279,17 @@ type SavedLog = Omit<SavedState, "term" | "votedFor">;
 
 const NO_LOG: SavedLog = { entries: [], base: 0, baseTerm: 0 };
 
-function logIn(root: unknown, { path, entry, place, hasSentinel, baseTerm }: LogShape): SavedLog | undefined {
+function parseLog(root: unknown, { path, entry, place, hasSentinel, baseTerm }: LogShape): SavedLog | undefined {
   const list = listUnder(root, path);
   if (list === undefined || !isGapless(list)) return undefined;
   const shift = shiftIn(root, list, place);
-  const isStanding = hasSentinel && list.items.length > 0 && !isBeforeFirstCut(root, list, place);
-  const items = isStanding ? list.items.slice(1) : list.items.filter(([position]) => position + shift > 0);
-  const entries = items.map(([, item]) => entryOf(item, entry));
+  const startsWithSentinel = hasSentinel && list.items.length > 0 && !isBeforeFirstCompaction(root, list, place);
+  const items = startsWithSentinel ? list.items.slice(1) : list.items.filter(([position]) => position + shift > 0);
+  const entries = items.map(([, item]) => parseEntry(item, entry));
   if (!isInteger(shift) || !entries.every((each) => each !== undefined)) return undefined;
-  const first = firstIn(root, list, shift);
-  const base = Math.max(0, isStanding ? first : first - 1);
-  const sentinel = isStanding ? entryOf(list.items[0][1], entry)?.term : undefined;
+  const first = firstIndexOf(root, list, shift);
+  const base = Math.max(0, startsWithSentinel ? first : first - 1);
+  const sentinel = startsWithSentinel ? parseEntry(list.items[0][1], entry)?.term : undefined;
   const termBefore = base === 0 ? 0 : termInUse(sentinel, valueAt(root, baseTerm ?? UNKNOWN));
   return isInteger(termBefore) ? { entries, base, baseTerm: termBefore } : undefined;
 }
@@ -303,8 +303,8 @@ function termInUse(ofSentinel: number | undefined, ofField: unknown): unknown {
  * Returns the index of the log's first item. An empty keyed log has no keys to show it, so we use the saved snapshot
  * index.
  */
-function firstIn(root: unknown, { items, isKeyed }: List, shift: number): number {
+function firstIndexOf(root: unknown, { items, isKeyed }: List, shift: number): number {
   if (items.length > 0 || !isKeyed) return (items[0]?.[0] ?? 0) + shift;
-  const named = [...scalarsIn(root)].find(([path]) => BASE.test(nameAt(path)));
+  const named = [...scalarsIn(root)].find(([path]) => SNAPSHOT_INDEX_NAME.test(nameAt(path)));
   return 1 + (isInteger(named?.[1]) ? named[1] : 0);
 }

@@ -1,6 +1,6 @@
-import { turnsOf } from "../../../engine/trace/turns";
+import { splitIntoTurns } from "../../../engine/trace/turns";
 import { TraceBuilder } from "../trace-builder.fixture";
-import { together } from "./simultaneous-turns";
+import { mergeSimultaneousTurns } from "./simultaneous-turns";
 
 test("events that arrive at the same time, before the server acts on them, form one turn", () => {
   const builder = new TraceBuilder();
@@ -12,7 +12,9 @@ test("events that arrive at the same time, before the server acts on them, form 
   builder.fire(0);
   const atOnce = builder.events.map((event) => (event.n < length ? event : { ...event, atUs: length * 1_000 }));
   const kinds = (events: typeof atOnce): string[] =>
-    together(turnsOf(events.slice(length))).map((item) => ("trigger" in item ? item.trigger.kind : item.kind));
+    mergeSimultaneousTurns(splitIntoTurns(events.slice(length))).map((item) =>
+      "trigger" in item ? item.trigger.kind : item.kind,
+    );
   expect(kinds(atOnce)).toEqual(["resume", "fire"]);
   expect(kinds([...builder.events])).toEqual(["deliver", "deliver", "fire"]);
 });

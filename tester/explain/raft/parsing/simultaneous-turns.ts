@@ -11,7 +11,7 @@ const WAKES: readonly Trigger["kind"][] = ["deliver", "return", "noreply", "fire
  * Merges triggers that reach a server at the same time if it hasn't acted in between, because the trace doesn't show
  * which effect belongs to which trigger. The merged turn is represented as if the server had resumed after a pause.
  */
-export function together(items: readonly (Turn | TraceEvent)[]): readonly (Turn | TraceEvent)[] {
+export function mergeSimultaneousTurns(items: readonly (Turn | TraceEvent)[]): readonly (Turn | TraceEvent)[] {
   const last = new Map<number, { turn: Turn; at: number }>();
   const joined: (Turn | TraceEvent | undefined)[] = [...items];
   items.forEach((item, at) => {
@@ -19,7 +19,7 @@ export function together(items: readonly (Turn | TraceEvent)[]): readonly (Turn 
     const { server, trigger } = item;
     const before = last.get(server);
     let turn = item;
-    if (before !== undefined && isOneWith(before.turn, trigger)) {
+    if (before !== undefined && canMerge(before.turn, trigger)) {
       const waited = before.turn.waited.length > 0 ? before.turn.waited : [before.turn.trigger];
       turn = {
         ...item,
@@ -34,7 +34,7 @@ export function together(items: readonly (Turn | TraceEvent)[]): readonly (Turn 
   return joined.filter((item) => item !== undefined);
 }
 
-function isOneWith({ trigger, waited, effects }: Turn, next: Trigger): boolean {
+function canMerge({ trigger, waited, effects }: Turn, next: Trigger): boolean {
   const isWake = WAKES.includes(trigger.kind) || (trigger.kind === "resume" && waited.length > 0);
   return isWake && effects.length === 0 && trigger.atUs === next.atUs && WAKES.includes(next.kind);
 }

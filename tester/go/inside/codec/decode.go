@@ -31,7 +31,7 @@ func Decode(json, shape string, target reflect.Value) (err error) {
 	if shape != "" {
 		p.checkFit(shape)
 	}
-	if inner := p.target(); inner.kind != reflect.Struct || inner.isOwn {
+	if inner := p.target(); inner.kind != reflect.Struct || inner.hasCustomCodec {
 		p.decode(&scanner{json}, target)
 	} else if count, matched := inner.decodeStruct(&scanner{json}, allocated(target)); count > 0 && matched == 0 && inner.typ.NumField() > 0 {
 		fail("type mismatch: no fields matched compiling decoder for %s", inner.typ.Name())
@@ -50,8 +50,8 @@ func allocated(v reflect.Value) reflect.Value {
 }
 
 func (p *plan) decode(s *scanner, v reflect.Value) {
-	if p.isOwn {
-		decodeOwn(BytesOf(s.text()), v)
+	if p.hasCustomCodec {
+		decodeCustom(BytesOf(s.text()), v)
 		return
 	}
 	switch p.kind {
@@ -109,7 +109,7 @@ func decodeWord(word string, v reflect.Value) {
 	fail("decoding into local type %s, received %.30s", v.Type(), word)
 }
 
-func decodeOwn(written []byte, v reflect.Value) {
+func decodeCustom(written []byte, v reflect.Value) {
 	var err error
 	switch own := v.Addr().Interface().(type) {
 	case gobDecoder:
@@ -159,7 +159,7 @@ func (p *plan) fieldAt(s *scanner, position int, v reflect.Value) (*field, refle
 }
 
 func (p *plan) decodeField(s *scanner, each *field, v reflect.Value) {
-	if !each.plan.target().takeUnsent(s) {
+	if !each.plan.target().takeOmitted(s) {
 		each.plan.decode(s, v)
 	} else if kind := each.plan.kind; kind <= reflect.Float64 || kind == reflect.String {
 		if !v.IsZero() {
@@ -171,8 +171,8 @@ func (p *plan) decodeField(s *scanner, each *field, v reflect.Value) {
 
 // takeOmitted consumes the next value if gob would have omitted it for a field of this type, and reports whether it
 // did.
-func (p *plan) takeUnsent(s *scanner) bool {
-	if p.isOwn || p.kind == reflect.Interface || p.kind == reflect.Map || p.kind == reflect.Array {
+func (p *plan) takeOmitted(s *scanner) bool {
+	if p.hasCustomCodec || p.kind == reflect.Interface || p.kind == reflect.Map || p.kind == reflect.Array {
 		return s.take("null")
 	}
 	return s.takeZero()

@@ -54,8 +54,8 @@ func addressOf(value reflect.Value) unsafe.Pointer {
 // encode reads common kinds directly from memory. Every save encodes the whole log, and reflect would double the cost.
 func (p *plan) encode(out []byte, at unsafe.Pointer) []byte {
 	switch {
-	case p.isOwn:
-		return encodeOwn(out, reflect.NewAt(p.typ, at).Interface())
+	case p.hasCustomCodec:
+		return encodeCustom(out, reflect.NewAt(p.typ, at).Interface())
 	case p.kind == reflect.Int || p.kind == reflect.Int64:
 		return encodeInt(out, *(*int64)(at))
 	case p.kind == reflect.String:
@@ -76,10 +76,10 @@ func (p *plan) encode(out []byte, at unsafe.Pointer) []byte {
 	case p.kind == reflect.Pointer && *(*unsafe.Pointer)(at) != nil:
 		return p.elem.encode(out, *(*unsafe.Pointer)(at))
 	}
-	return p.encodeRare(out, reflect.NewAt(p.typ, at).Elem())
+	return p.encodeByReflection(out, reflect.NewAt(p.typ, at).Elem())
 }
 
-func (p *plan) encodeRare(out []byte, v reflect.Value) []byte {
+func (p *plan) encodeByReflection(out []byte, v reflect.Value) []byte {
 	switch {
 	case v.CanInt():
 		return encodeInt(out, v.Int())
@@ -128,7 +128,7 @@ func encodeString(out []byte, text string) []byte {
 	return append(append(append(out, '"'), text...), '"')
 }
 
-func encodeOwn(out []byte, pointer any) []byte {
+func encodeCustom(out []byte, pointer any) []byte {
 	var written []byte
 	var err error
 	switch own := pointer.(type) {
@@ -145,7 +145,7 @@ func encodeOwn(out []byte, pointer any) []byte {
 
 func (p *plan) encodeFields(out []byte, at unsafe.Pointer) []byte {
 	if len(p.lost) > 0 {
-		p.checkLost(reflect.NewAt(p.typ, at).Elem())
+		p.warnOfLostFields(reflect.NewAt(p.typ, at).Elem())
 	}
 	for i := range p.fields {
 		each := &p.fields[i]
@@ -153,7 +153,7 @@ func (p *plan) encodeFields(out []byte, at unsafe.Pointer) []byte {
 			out = append(out, ',')
 		}
 		out = append(out, each.label...)
-		if own := each.plan; own.isOwn && !own.needsAddress && reflect.NewAt(own.typ, unsafe.Add(at, each.offset)).Elem().IsZero() {
+		if own := each.plan; own.hasCustomCodec && !own.needsAddress && reflect.NewAt(own.typ, unsafe.Add(at, each.offset)).Elem().IsZero() {
 			out = append(out, "null"...)
 		} else {
 			out = own.encode(out, unsafe.Add(at, each.offset))
@@ -162,7 +162,7 @@ func (p *plan) encodeFields(out []byte, at unsafe.Pointer) []byte {
 	return out
 }
 
-func (p *plan) checkLost(v reflect.Value) {
+func (p *plan) warnOfLostFields(v reflect.Value) {
 	for _, each := range p.lost {
 		if !v.Field(each.index).IsZero() {
 			host.Warn("The field " + each.name + " of " + p.typ.String() +
@@ -185,9 +185,9 @@ func (p *plan) encodeList(out []byte, first unsafe.Pointer, length int) []byte {
 
 func (p *plan) encodeElement(out []byte, at unsafe.Pointer) []byte {
 	for ; p.kind == reflect.Pointer; p = p.elem {
-		if at = *(*unsafe.Pointer)(at); at == nil && p.elem.isOwn {
+		if at = *(*unsafe.Pointer)(at); at == nil && p.elem.hasCustomCodec {
 			// Gob calls the type's custom encoder even on a nil pointer.
-			return encodeOwn(out, reflect.Zero(p.typ).Interface())
+			return encodeCustom(out, reflect.Zero(p.typ).Interface())
 		} else if at == nil {
 			fail("encodeArray: nil element")
 		}
@@ -269,7 +269,7 @@ func encodeDynamic(out []byte, value any) []byte {
 
 func (p *plan) encodeHeld(out []byte, at unsafe.Pointer) []byte {
 	switch {
-	case p.kind == reflect.Struct && !p.isOwn:
+	case p.kind == reflect.Struct && !p.hasCustomCodec:
 		return p.encodeFields(out, at)
 	case p.kind != reflect.Pointer:
 		return p.encode(append(out, ","+valueLabel...), at)

@@ -29,7 +29,7 @@ func (f *Fingerprint) Take(value any) {
 		return
 	}
 	p := planOf(reflect.TypeOf(value))
-	if p.kind == reflect.Pointer && !p.isOwn {
+	if p.kind == reflect.Pointer && !p.hasCustomCodec {
 		p = p.elem
 	} else if p.typ.Size() <= unsafe.Sizeof(f.at) {
 		return
@@ -52,7 +52,7 @@ func (f *Fingerprint) Changed() string {
 
 // hash represents a string or an interface by the address of its contents, and a map by its size.
 func (p *plan) hash(at unsafe.Pointer, depth int) (sum uint64) {
-	if p.isOwn || depth == 0 || at == nil {
+	if p.hasCustomCodec || depth == 0 || at == nil {
 		return 0
 	}
 	switch p.kind {

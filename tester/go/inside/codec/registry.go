@@ -45,7 +45,7 @@ func Register(name string, typ reflect.Type) {
 		panic(fmt.Sprintf("gob: registering duplicate names for %s: %q != %q", typ, known, name))
 	}
 	registeredNames[base(typ)], registeredTypes[name] = name, typ
-	learn(typ)
+	addTypeName(typ)
 }
 
 // Expect allows a type that is registered anywhere in the source code, even if only the clerk or only the server registers it.
@@ -53,11 +53,11 @@ func Expect(value any) {
 	mu.Lock()
 	defer mu.Unlock()
 	if typ := reflect.TypeOf(value); typ != nil && names[base(typ)] == "" {
-		learn(typ)
+		addTypeName(typ)
 	}
 }
 
-func learn(typ reflect.Type) {
+func addTypeName(typ reflect.Type) {
 	// Two packages may have the same name.
 	name := typ.String()
 	for byName[name] != nil && byName[name] != typ {

@@ -19,7 +19,7 @@ type plan struct {
 	// A struct's encoded fields, and the fields that are lost because they are unexported.
 	fields, lost []field
 	// The type has its own encoding method, as time.Time does.
-	isOwn bool
+	hasCustomCodec bool
 	// The encoding method of the type, or of one of its parts, has a pointer receiver. Gob can't call it on a copy.
 	needsAddress bool
 	// The cached result of shapeOf, and the last shape that was found to fit this type.
@@ -50,25 +50,25 @@ var (
 
 func planOf(typ reflect.Type) *plan {
 	mu.Lock()
-	found := planned(typ)
+	found := planOfLocked(typ)
 	mu.Unlock()
 	return found
 }
 
-func planned(typ reflect.Type) *plan {
+func planOfLocked(typ reflect.Type) *plan {
 	if known := plans[typ]; known != nil {
 		return known
 	}
-	p := &plan{kind: typ.Kind(), typ: typ, isOwn: writerOf(typ) != ""}
+	p := &plan{kind: typ.Kind(), typ: typ, hasCustomCodec: writerOf(typ) != ""}
 	p.isAny = p.kind == reflect.Interface && typ.NumMethod() == 0
 	plans[typ] = p
 	switch {
-	case p.isOwn:
+	case p.hasCustomCodec:
 		p.needsAddress = writerAmong(typ) != writerOf(typ)
 	case p.kind == reflect.Map:
-		p.key, p.elem = planned(typ.Key()), planned(typ.Elem())
+		p.key, p.elem = planOfLocked(typ.Key()), planOfLocked(typ.Elem())
 	case p.kind == reflect.Pointer || p.kind == reflect.Slice || p.kind == reflect.Array:
-		p.elem = planned(typ.Elem())
+		p.elem = planOfLocked(typ.Elem())
 		p.needsAddress = p.kind == reflect.Array && typ.Len() > 0 && p.elem.needsAddress
 	case p.kind == reflect.Struct:
 		p.addFields()
@@ -106,8 +106,8 @@ func (p *plan) addFields() {
 		switch kind := base(each.Type).Kind(); {
 		case kind == reflect.Chan || kind == reflect.Func:
 		case each.IsExported():
-			p.fields = append(p.fields, field{each.Name, `"` + each.Name + `":`, i, each.Offset, planned(each.Type)})
-			p.needsAddress = p.needsAddress || planned(each.Type).needsAddress
+			p.fields = append(p.fields, field{each.Name, `"` + each.Name + `":`, i, each.Offset, planOfLocked(each.Type)})
+			p.needsAddress = p.needsAddress || planOfLocked(each.Type).needsAddress
 		default:
 			p.lost = append(p.lost, field{name: each.Name, index: i})
 		}
@@ -120,7 +120,7 @@ func (p *plan) isBytes() bool {
 
 // hasNames reports whether a map is encoded as a JSON object. Other maps are encoded as lists of pairs.
 func (p *plan) hasNames() bool {
-	return !p.key.isOwn && (p.key.kind == reflect.String || reflect.Int <= p.key.kind && p.key.kind <= reflect.Uintptr)
+	return !p.key.hasCustomCodec && (p.key.kind == reflect.String || reflect.Int <= p.key.kind && p.key.kind <= reflect.Uintptr)
 }
 
 // target returns the plan of the type after dereferencing all pointers.

@@ -48,7 +48,7 @@ func operate(number int, op, key, value string) {
 // KVServer registers a Lab 3 server and its Raft as RPC receivers.
 func KVServer(made any) any {
 	if found := raftIn(reflect.Indirect(reflect.ValueOf(made))); found != nil && isWatching {
-		adopt(found)
+		registerRaft(found)
 	} else {
 		host.Tell(host.Breach, "StartKVServer must call raft.Make, and keep the Raft in the field rf")
 	}

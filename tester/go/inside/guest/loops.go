@@ -10,7 +10,7 @@ import (
 // run so long that it must be waiting for the clock or another goroutine. Here, a turn is one iteration of a loop.
 const (
 	// The maximum number of loop iterations in one event.
-	turnsMax = 5_000_000
+	iterationsMax = 5_000_000
 	// After this many iterations in one event, any loop without a counter is treated as waiting.
 	computingMax = 4_000_000
 	// A loop that checks the clock, a lock, a channel or an atomic is treated as waiting after this many iterations in one event.
@@ -40,7 +40,7 @@ type Loop struct {
 
 // Turn counts one loop iteration, and ends the run if the event has too many.
 func Turn() {
-	if turns++; turns == turnsMax {
+	if turns++; turns == iterationsMax {
 		endless()
 	}
 }
@@ -65,15 +65,15 @@ func Poll(loop *Loop) {
 	}
 }
 
-func (loop *Loop) count(patience int) {
+func (loop *Loop) count(limit int) {
 	Turn()
 	if loop.event != events {
 		loop.event, loop.turns = events, 0
 	}
 	if loop.hasWaited {
-		patience = spinsAtFirst
+		limit = spinsAtFirst
 	}
-	if loop.turns++; loop.turns < patience && turns < computingMax {
+	if loop.turns++; loop.turns < limit && turns < computingMax {
 		return
 	}
 	// The iterations of a waiting loop don't count against other loops.

@@ -34,5 +34,5 @@ func Hold(made any) {
 		host.Tell(host.Breach, "the server's constructor must call raft.Make, and return that Raft among its services")
 		return
 	}
-	adopt(made)
+	registerRaft(made)
 }

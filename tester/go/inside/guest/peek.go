@@ -35,7 +35,7 @@ func findLocks(v reflect.Value, depth int) {
 // peek calls GetState with the locks released. It trusts only the result "not the leader", because the lock holder may be
 // mid-update.
 func peek() {
-	restore := openLocks()
+	restore := releaseLocks()
 	if restore == nil {
 		return
 	}
@@ -57,11 +57,11 @@ func peek() {
 
 // holdTimers stops or resumes timers. A goroutine that woke up during a peek could enter a critical section that is occupied.
 func holdTimers(isHeld bool) {
-	host.Emit(host.HoldTimers, flag(isHeld), 0, 0, "", "")
+	host.Emit(host.HoldTimers, boolToInt(isHeld), 0, 0, "", "")
 }
 
 // releaseLocks unlocks all held locks. It returns a function that restores them, or nil if none was held.
-func openLocks() (restore func()) {
+func releaseLocks() (restore func()) {
 	var held, copies []reflect.Value
 	for _, lock := range locks {
 		if !lock.IsZero() {

@@ -21,7 +21,7 @@ func NeedPredecessors() {
 
 // copiesTimeout limits the wait for the copies. A copy may wait for a server that the real client could reach, but this
 // one can't.
-const copiesMax = 2 * time.Second
+const copiesTimeout = 2 * time.Second
 
 const copyFailed = "The tester repeats the constructors of earlier clients to keep ids unique, and such a copy didn't finish. " +
 	"That may cause this failure: use random ids and no global in a constructor, or tell your instructor."
@@ -57,7 +57,7 @@ func runCopies(count int, construct func(int)) bool {
 			hasReturned = true
 		}()
 	}
-	timeout := time.NewTimer(copiesMax)
+	timeout := time.NewTimer(copiesTimeout)
 	defer timeout.Stop()
 	haveReturned := true
 	for range count {

@@ -32,11 +32,11 @@ var (
 	// The latest result of GetState, and the latest result reported to the host.
 	latest, reported = state{term: -1}, state{term: -1}
 	// The number of the pending call to GetState, or 0.
-	asking int32
-	asks   = make(chan struct{}, 1)
+	pendingGetState  int32
+	getStateRequests = make(chan struct{}, 1)
 )
 
-func adopt(made any) {
+func registerRaft(made any) {
 	ownRaft = made
 	raft, _ = as[peer](made)
 	if adapter, is := made.(interface{ RaftlabAdapts() any }); is {
@@ -48,7 +48,7 @@ func adopt(made any) {
 		findLocks(reflect.ValueOf(made), lockDepth)
 	}
 	go func() {
-		for range asks {
+		for range getStateRequests {
 			Pass(testerCalls)
 			before := latest
 			term, isLeader := raft.GetState()
@@ -61,19 +61,19 @@ func adopt(made any) {
 			if latest == before || term >= latest.term {
 				latest = state{term, isLeader}
 			}
-			end(asking)
-			asking = 0
+			end(pendingGetState)
+			pendingGetState = 0
 		}
 	}()
 }
 
 // getStateCallsMax is the maximum number of calls to GetState after one event. Reading the clock advances it, so a
 // timer may fire during a call. If that causes effects, the result may be stale, and GetState is called again.
-const asksMax = 4
+const getStateCallsMax = 4
 
 // reportState calls GetState after an event, and reports the result if it has changed.
 func reportState(mayBeReleased bool) {
-	if mayBeReleased && asking == 0 {
+	if mayBeReleased && pendingGetState == 0 {
 		// The laws must see the result of a stalled call. It may be outdated, so this timer causes another event and another call.
 		time.AfterFunc(time.Millisecond, func() {})
 		host.Idle()
@@ -82,18 +82,18 @@ func reportState(mayBeReleased bool) {
 	}
 	if latest != reported {
 		reported = latest
-		host.Emit(host.State, latest.term, flag(latest.isLeader), 0, "", "")
+		host.Emit(host.State, latest.term, boolToInt(latest.isLeader), 0, "", "")
 	}
 }
 
 func askForState() {
-	for tries, emitted := 0, -1; asking == 0 && emitted != host.Emitted && tries < asksMax; tries++ {
-		emitted, asking = host.Emitted, begin()
-		asks <- struct{}{}
+	for tries, emitted := 0, -1; pendingGetState == 0 && emitted != host.Emitted && tries < getStateCallsMax; tries++ {
+		emitted, pendingGetState = host.Emitted, begin()
+		getStateRequests <- struct{}{}
 		host.Idle()
 	}
 	// A stalled goroutine may be anywhere in its critical section, so a peek could see any state.
-	if asking != 0 && len(stalled) == 0 {
+	if pendingGetState != 0 && len(stalled) == 0 {
 		mayStall = false
 		peek()
 	}
@@ -108,7 +108,7 @@ func startCommand(json string) {
 		if isLeader && index < 1 {
 			host.Tell(host.Breach, Skeleton.Start+"'s index must be at least 1, but is "+strconv.Itoa(index))
 		}
-		host.Emit(host.Started, max(index, -1), max(term, -1), flag(isLeader), "", "")
+		host.Emit(host.Started, max(index, -1), max(term, -1), boolToInt(isLeader), "", "")
 	})
 }
 
@@ -172,7 +172,7 @@ func jsonOf(command any) string {
 	return host.View(json)
 }
 
-func flag(is bool) int {
+func boolToInt(is bool) int {
 	if is {
 		return 1
 	}

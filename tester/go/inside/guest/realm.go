@@ -37,7 +37,7 @@ const stackMax = 1 << 19
 
 // initialStackSize is the initial stack size of a goroutine. With Go's default, growing stacks takes a tenth of a run's
 // time.
-const stackAtFirst = 8 << 10
+const initialStackSize = 8 << 10
 
 // If a later Go version removes this variable, runs get slower but still work.
 //
@@ -96,7 +96,7 @@ func step(kind int32, a, b, c float64, withStalls bool) int32 {
 		return 0
 	}
 	mayStall = withStalls
-	wasAsking := asking != 0
+	wasAsking := pendingGetState != 0
 	wakeSpinners()
 	handle(kind, int(a), int(b), int(c))
 	host.Idle()
@@ -155,7 +155,7 @@ func handle(kind int32, a, b, c int) {
 
 func boot(construct func()) {
 	debug.SetMaxStack(stackMax)
-	startingStackSize = stackAtFirst
+	startingStackSize = initialStackSize
 	spawn(func() {
 		construct()
 		isConstructed = true

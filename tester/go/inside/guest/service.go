@@ -26,7 +26,7 @@ func Raft[Peers ~[]*labrpc.ClientEnd, Persister, Msg any, Channel ~chan Msg | ~c
 	applyCh := make(chan Msg)
 	go serve(applyCh, boot.Limit)
 	made := construct(boot.Peers, boot.Me, persister.(Persister), Channel(applyCh))
-	adopt(made)
+	registerRaft(made)
 	return made
 }
 

@@ -11,9 +11,9 @@ func as[Methods any](value any) (methods Methods, is bool) {
 	if methods, is = value.(Methods); is || value == nil {
 		return methods, is
 	}
-	receiver, wanted := reflect.ValueOf(value), reflect.TypeFor[Methods]()
-	for i := range wanted.NumMethod() {
-		each := wanted.Method(i)
+	receiver, expected := reflect.ValueOf(value), reflect.TypeFor[Methods]()
+	for i := range expected.NumMethod() {
+		each := expected.Method(i)
 		found := receiver.MethodByName(each.Name)
 		if !found.IsValid() || !takesArguments(found.Type(), each.Type) || !givesResults(found.Type(), each.Type) {
 			return methods, false
@@ -22,22 +22,22 @@ func as[Methods any](value any) (methods Methods, is bool) {
 	return any(reflected{receiver}).(Methods), true
 }
 
-func takesArguments(found, wanted reflect.Type) bool {
-	required := found.NumIn() - flag(found.IsVariadic())
-	fits := required <= wanted.NumIn()
-	for i := range wanted.NumIn() {
+func takesArguments(found, expected reflect.Type) bool {
+	required := found.NumIn() - boolToInt(found.IsVariadic())
+	fits := required <= expected.NumIn()
+	for i := range expected.NumIn() {
 		if i < required {
-			fits = fits && wanted.In(i).AssignableTo(found.In(i))
+			fits = fits && expected.In(i).AssignableTo(found.In(i))
 		} else {
-			fits = fits && found.IsVariadic() && wanted.In(i).AssignableTo(found.In(required).Elem())
+			fits = fits && found.IsVariadic() && expected.In(i).AssignableTo(found.In(required).Elem())
 		}
 	}
 	return fits
 }
 
-func givesResults(found, wanted reflect.Type) bool {
-	for i := range wanted.NumOut() {
-		if found.NumOut() != wanted.NumOut() || found.Out(i).Kind() != wanted.Out(i).Kind() {
+func givesResults(found, expected reflect.Type) bool {
+	for i := range expected.NumOut() {
+		if found.NumOut() != expected.NumOut() || found.Out(i).Kind() != expected.Out(i).Kind() {
 			return false
 		}
 	}

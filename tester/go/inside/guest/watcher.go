@@ -14,7 +14,7 @@ import (
 type watcher struct {
 	fields reader
 	// The latest message since the last command that could have been a snapshot.
-	unplaced *applyMsg
+	possibleSnapshot *applyMsg
 	// Whether a stale snapshot has been delivered since the last new command.
 	isRolledBack bool
 	// The indexes of the empty messages after the last command, which may be no-ops.
@@ -32,12 +32,12 @@ func (w *watcher) watch(message reflect.Value) {
 			reportSnapshot(m)
 		}
 		if !w.fields.hasSnapshots() {
-			w.unplaced = &m
+			w.possibleSnapshot = &m
 		}
-	case m.command == nil && m.index > 0 && !hasMark(message, true) && (w.fields.hasSnapshots() || disk.reportedSnapshot == ""):
+	case m.command == nil && m.index > 0 && !hasSnapshotMark(message, true) && (w.fields.hasSnapshots() || disk.reportedSnapshot == ""):
 		w.skipped[m.index] = true
 	case hasLimit:
-		w.unplaced = &m
+		w.possibleSnapshot = &m
 	}
 }
 
@@ -52,25 +52,25 @@ func (w *watcher) command(m applyMsg) {
 	// In 2020, a snapshot may reach the service without going through applyCh. After a boot from a snapshot, the host trusts the
 	// first applied index.
 	mayBeUnseen := !w.fields.hasSnapshots() && disk.reportedSnapshot != "" && (applied > 0 || disk.bootSnapshot == "")
-	if first-1 > applied && (w.unplaced != nil || mayBeUnseen) {
+	if first-1 > applied && (w.possibleSnapshot != nil || mayBeUnseen) {
 		reportSnapshot(applyMsg{snapshotIndex: first - 1, snapshot: w.snapshot()})
 	}
 	for index := first; index < m.index; index++ {
 		reportCommand(applyMsg{index: index})
 	}
-	w.unplaced, w.isRolledBack = nil, false
+	w.possibleSnapshot, w.isRolledBack = nil, false
 	clear(w.skipped)
 	reportCommand(m)
 }
 
 // isRepeating reports whether a snapshot may have rolled the service back, so that it needs entries again.
 func (w *watcher) isRepeating() bool {
-	return w.isRolledBack || w.unplaced != nil && !w.fields.hasSnapshots()
+	return w.isRolledBack || w.possibleSnapshot != nil && !w.fields.hasSnapshots()
 }
 
 func (w *watcher) snapshot() []byte {
-	if w.unplaced != nil && len(w.unplaced.snapshot) > 0 {
-		return w.unplaced.snapshot
+	if w.possibleSnapshot != nil && len(w.possibleSnapshot.snapshot) > 0 {
+		return w.possibleSnapshot.snapshot
 	}
 	return []byte(disk.reportedSnapshot)
 }
@@ -84,13 +84,13 @@ func isCommand(m applyMsg, message reflect.Value) bool {
 	switch {
 	case typ == nil:
 		// A leader's no-op has the next index and no other content.
-		return !hasMark(message, true) && (m.index == applied+1 || applied == 0 && disk.bootSnapshot != "" && m.index > 0)
+		return !hasSnapshotMark(message, true) && (m.index == applied+1 || applied == 0 && disk.bootSnapshot != "" && m.index > 0)
 	case !codec.WasHeld(typ):
 		// This isn't a command: the type of every log command has already been encoded or decoded in a save or an RPC.
 		return false
 	case typ.Kind() == reflect.String || isBytes(typ):
 		// A service may encode its commands itself, in which case a snapshot can have the same type.
-		return !hasMark(message, false) && !isSaved(reflect.ValueOf(m.command))
+		return !hasSnapshotMark(message, false) && !isSaved(reflect.ValueOf(m.command))
 	}
 	return true
 }
@@ -101,7 +101,7 @@ func isSaved(command reflect.Value) bool {
 
 // hasSnapshotMark reports whether a field other than the command marks the message as a snapshot. A numeric message
 // kind can't be interpreted without its constants, so it counts only if the message has no command.
-func hasMark(message reflect.Value, isEmpty bool) bool {
+func hasSnapshotMark(message reflect.Value, isEmpty bool) bool {
 	for i := range message.NumField() {
 		field, name := message.Field(i), strings.ToLower(message.Type().Field(i).Name)
 		isMark := false

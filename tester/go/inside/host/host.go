@@ -103,15 +103,15 @@ var (
 
 // Warn emits a warning. Each distinct warning is emitted once per boot.
 func Warn(text string) {
-	tellOnce(Warning, text)
+	emitOnce(Warning, text)
 }
 
 // WarnOfDoubt emits a warning that the kit may cause a failure of this program. The grader then withholds the grade.
 func WarnOfDoubt(text string) {
-	tellOnce(Doubt, text)
+	emitOnce(Doubt, text)
 }
 
-func tellOnce(kind Kind, text string) {
+func emitOnce(kind Kind, text string) {
 	if !warned[text] {
 		warned[text] = true
 		Tell(kind, text)

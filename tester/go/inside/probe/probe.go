@@ -24,41 +24,41 @@ const (
 //go:noescape
 func note(kind, number, goroutine int32, address unsafe.Pointer)
 
-func tell(kind, number int32, address unsafe.Pointer) {
+func emitNote(kind, number int32, address unsafe.Pointer) {
 	note(kind, number, int32(goroutine.Current()), address)
 }
 
 // Ran begins a branch.
 func Ran(branch int32) {
-	tell(ran, branch, nil)
+	emitNote(ran, branch, nil)
 }
 
 // Read returns its argument, after the host has read it from memory.
 func Read[T any](probe int32, value T) T {
-	tell(read, probe, unsafe.Pointer(&value))
+	emitNote(read, probe, unsafe.Pointer(&value))
 	return value
 }
 
 // Step reports a probe that has no value. It returns true, so that it can be part of a condition.
 func Step(probe int32) bool {
-	tell(read, probe, nil)
+	emitNote(read, probe, nil)
 	return true
 }
 
 // Wait precedes an operation that may block.
 func Wait(probe int32) int32 {
-	tell(wait, probe, nil)
+	emitNote(wait, probe, nil)
 	return probe
 }
 
 // WaitFor precedes an operation that ends with a lock held. The lock is a pointer.
 func WaitFor(probe int32, lock any) {
-	tell(wait, probe, (*[2]unsafe.Pointer)(unsafe.Pointer(&lock))[1])
+	emitNote(wait, probe, (*[2]unsafe.Pointer)(unsafe.Pointer(&lock))[1])
 }
 
 // Woke follows an operation that may block.
 func Woke(probe int32) {
-	tell(woke, probe, nil)
+	emitNote(woke, probe, nil)
 }
 
 // After is Woke for an operation with a result: After(Wait(7), <-ch).
@@ -69,15 +69,15 @@ func After[T any](probe int32, result T) T {
 
 // Enter begins a function that may take a lock.
 func Enter() {
-	tell(enter, 0, nil)
+	emitNote(enter, 0, nil)
 }
 
 // Exit precedes each return, break and continue in such a function, and its closing brace.
 func Exit(line int32) {
-	tell(exit, line, nil)
+	emitNote(exit, line, nil)
 }
 
 // Leave ends such a function, after its own deferred calls.
 func Leave() {
-	tell(leave, 0, nil)
+	emitNote(leave, 0, nil)
 }

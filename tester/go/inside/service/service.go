@@ -51,7 +51,7 @@ type Constructor struct {
 func Run(constructors []Constructor, serverArguments func(Node) []any) {
 	guest.Ask = ask
 	guest.BootNode = func(nodeJSON string) any {
-		learn(nodeJSON)
+		loadSelf(nodeJSON)
 		construct := constructorOf(Self.Class, constructors)
 		switch {
 		case construct == nil:
@@ -85,7 +85,7 @@ func makeClient(all []Constructor) {
 	counters.Spread(Self.Serial)
 }
 
-func learn(nodeJSON string) {
+func loadSelf(nodeJSON string) {
 	must(json.Unmarshal([]byte(nodeJSON), &Self))
 	for _, group := range Self.Groups {
 		labrpc.GroupSizes = append(labrpc.GroupSizes, group.Size)

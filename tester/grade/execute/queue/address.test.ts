@@ -1,4 +1,4 @@
-import { queueAddress, withoutPassword } from "./redis";
+import { parseQueueAddress, withoutPassword } from "./redis";
 
 test.each([
   ["redis://host:6379", "redis://host:6379", undefined],
@@ -12,7 +12,7 @@ test.each([
   ["//:sesame@host", "redis://host", "sesame"],
   ["/run/redis.sock?password=sesame", "/run/redis.sock", "sesame"],
   ["6379", "6379", undefined],
-])("%s is shown as %s", (url, shown, password) => expect(queueAddress(url)).toEqual({ url, shown, password }));
+])("%s is shown as %s", (url, shown, password) => expect(parseQueueAddress(url)).toEqual({ url, shown, password }));
 
 test.each([
   "redis://:ses/ame@host",
@@ -25,16 +25,16 @@ test.each([
   "http://:sesame@host",
   "",
 ])("%j is rejected without being echoed", (url) => {
-  expect(() => queueAddress(url)).toThrow(/^--queue takes an address such as/);
-  expect(() => queueAddress(url)).not.toThrow(/ses.?ame/);
+  expect(() => parseQueueAddress(url)).toThrow(/^--queue takes an address such as/);
+  expect(() => parseQueueAddress(url)).not.toThrow(/ses.?ame/);
 });
 
 test("a password in the address overrides one given separately", () => {
-  expect(queueAddress("redis://host", "beside").password).toBe("beside");
-  expect(queueAddress("redis://:own@host", "beside").password).toBe("own");
+  expect(parseQueueAddress("redis://host", "beside").password).toBe("beside");
+  expect(parseQueueAddress("redis://:own@host", "beside").password).toBe("own");
 });
 
 test("the password is redacted from a reply that echoes it", () => {
   const answer = "ERR unknown command 'HELLO', with args beginning with: 'AUTH' 'sesame'";
-  expect(withoutPassword(answer, queueAddress("redis://:sesame@host"))).toBe(answer.replace("sesame", "…"));
+  expect(withoutPassword(answer, parseQueueAddress("redis://:sesame@host"))).toBe(answer.replace("sesame", "…"));
 });

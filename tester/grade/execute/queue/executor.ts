@@ -10,33 +10,33 @@
 import { sha256 } from "../../../base/platform/sha256";
 import type { Job, JobsOptions, JobType, Queue } from "bullmq";
 import type { Redis } from "ioredis";
-import { faultText } from "../../../run/suite/suite";
-import { stagedFiles } from "../../candidate/candidates";
+import { describeFault } from "../../../run/suite/suite";
+import { readStagedFiles } from "../../candidate/candidates";
 import type { Done } from "../grader";
 import type { Candidate } from "../../candidate/candidate";
 import type { LabPlan } from "../../plan";
 import { planMismatch } from "../journal";
 import type { EarlierResult } from "../reuse";
 import { doneSchema } from "../../result";
-import { faultGrade, withoutGrade } from "../unit";
+import { faultGrade, faultedUnit } from "../unit";
 import {
   type QueueAddress,
-  briefly,
+  awaitBriefly,
   connect,
   inMinutes,
   packages,
   PATIENCE_MS,
-  refusalReporter,
-  type Tell,
+  makeRedisErrorReporter,
+  type ReportMessage,
 } from "./redis";
 import { queueName, type GradingJob } from "./job";
 import { versionsIn, type GraderKit } from "../grader-kit";
 
 const POLL_EVERY_MS = 250;
 /** How often the grader checks that a worker is connected. */
-const COUNT_EVERY_MS = 10_000;
+const COUNT_WORKERS_EVERY_MS = 10_000;
 /** How long Redis keeps a result that no grader collects, in seconds. */
-const KEPT_S = 7 * 24 * 3_600;
+const RESULT_RETENTION_S = 7 * 24 * 3_600;
 /**
  * The limit on earlier results in a job. Only this submission's results are sent: those of a class would be too large.
  */
@@ -48,29 +48,29 @@ const TIMER_MAX_MS = 2 ** 31 - 1;
 const JOB_OPTIONS: JobsOptions = {
   // A job is retried if it fails because of the machine or the kit.
   attempts: 3,
-  removeOnComplete: { age: KEPT_S },
-  removeOnFail: { age: KEPT_S },
+  removeOnComplete: { age: RESULT_RETENTION_S },
+  removeOnFail: { age: RESULT_RETENTION_S },
 };
 
-const ENDED: JobType[] = ["completed", "failed"];
-const ANYWHERE: JobType[] = ["waiting", "active", "delayed", ...ENDED];
+const FINISHED_STATES: JobType[] = ["completed", "failed"];
+const ALL_STATES: JobType[] = ["waiting", "active", "delayed", ...FINISHED_STATES];
 
 interface WaitingJob {
   job: GradingJob;
   /** True if this grader added the job. Otherwise the job may be left over from an interrupted grader. */
-  isHandedOut: boolean;
+  isEnqueued: boolean;
   settle(done: Done | undefined): void;
 }
 
 /** Returns how long to wait for progress: time for every attempt at a lab part, and for replacing a dead worker. */
-export function patienceFor(timeoutMs: number): number {
+export function progressTimeoutFor(timeoutMs: number): number {
   return Math.min(Math.max(4 * timeoutMs, PATIENCE_MIN_MS), TIMER_MAX_MS);
 }
 
 export class QueueExecutor {
   private readonly waiting = new Map<string, WaitingJob>();
   private readonly timers: NodeJS.Timeout[];
-  private readonly refused: (error: unknown) => void;
+  private readonly reportRedisError: (error: unknown) => void;
   /**
    * Fires when the queue has made no progress for too long. It is independent of polling, which hangs while Redis does.
    */
@@ -80,7 +80,7 @@ export class QueueExecutor {
   /** Why the grader stopped waiting, if it has. */
   private fault: string | undefined;
   private isPolling = false;
-  private isAlone = false;
+  private hasNoWorkers = false;
 
   private constructor(
     private readonly queue: Queue<GradingJob, Done>,
@@ -88,10 +88,10 @@ export class QueueExecutor {
     address: QueueAddress,
     private readonly kit: GraderKit,
     private readonly signal: AbortSignal,
-    private readonly tell: Tell,
+    private readonly report: ReportMessage,
     patienceMs: number,
   ) {
-    this.refused = refusalReporter(address, tell);
+    this.reportRedisError = makeRedisErrorReporter(address, report);
     // The connection already reports its errors.
     queue.on("error", () => undefined);
     const noProgress = `The queue at ${address.shown} made no progress for ${inMinutes(patienceMs)}. Check Redis and the workers, and run the same command again.`;
@@ -99,9 +99,9 @@ export class QueueExecutor {
     this.timers = [
       this.watchdog,
       setInterval(() => void this.poll(), POLL_EVERY_MS),
-      setInterval(() => void this.countWorkers(), COUNT_EVERY_MS),
+      setInterval(() => void this.countWorkers(), COUNT_WORKERS_EVERY_MS),
     ];
-    signal.addEventListener("abort", () => this.giveUp());
+    signal.addEventListener("abort", () => this.cancelAll());
   }
 
   /**
@@ -112,12 +112,12 @@ export class QueueExecutor {
     address: QueueAddress,
     kit: GraderKit,
     signal: AbortSignal,
-    tell: Tell,
+    report: ReportMessage,
     patienceMs = PATIENCE_MS,
   ): Promise<QueueExecutor> {
-    const redis = await connect(address, tell);
+    const redis = await connect(address, report);
     const queue = new (packages().bull.Queue)<GradingJob, Done>(queueName(kit), { connection: redis });
-    const executor = new QueueExecutor(queue, redis, address, kit, signal, tell, patienceMs);
+    const executor = new QueueExecutor(queue, redis, address, kit, signal, report, patienceMs);
     await executor.countWorkers();
     return executor;
   }
@@ -135,23 +135,23 @@ export class QueueExecutor {
   ): Promise<Done | undefined> {
     const { name: submission, hash, problem } = candidate;
     if (this.signal.aborted) return undefined;
-    if (this.fault !== undefined) return withoutGrade(lab, this.fault);
+    if (this.fault !== undefined) return faultedUnit(lab, this.fault);
     const read = readStaged(candidate);
-    if ("fault" in read) return withoutGrade(lab, read.fault);
+    if ("fault" in read) return faultedUnit(lab, read.fault);
     const own = earlier.filter(({ isOwn }) => isOwn).slice(0, EARLIER_MAX);
     const job: GradingJob = { submission, hash, files: read.files, problem, lab, earlier: own };
     const id = sha256([key]);
     this.watchdog.refresh();
-    return new Promise((settle) => this.waiting.set(id, { job, isHandedOut: false, settle }));
+    return new Promise((settle) => this.waiting.set(id, { job, isEnqueued: false, settle }));
   }
 
   async close(): Promise<void> {
     for (const timer of this.timers) clearInterval(timer);
-    await briefly(this.queue.close());
+    await awaitBriefly(this.queue.close());
     this.redis.disconnect();
   }
 
-  private giveUp(): void {
+  private cancelAll(): void {
     for (const { settle } of this.waiting.values()) settle(undefined);
     this.waiting.clear();
   }
@@ -160,8 +160,8 @@ export class QueueExecutor {
   private failAll(fault: string): void {
     if (this.waiting.size === 0) return;
     this.fault = fault;
-    this.tell(fault);
-    for (const { job, settle } of this.waiting.values()) settle(withoutGrade(job.lab, fault));
+    this.report(fault);
+    for (const { job, settle } of this.waiting.values()) settle(faultedUnit(job.lab, fault));
     this.waiting.clear();
   }
 
@@ -172,7 +172,7 @@ export class QueueExecutor {
   }
 
   private async countWorkers(): Promise<void> {
-    const count = await briefly(this.queue.getWorkersCount());
+    const count = await awaitBriefly(this.queue.getWorkersCount());
     // Some Redis servers don't allow listing their clients.
     if (count === undefined) return;
     const versions = versionsIn(this.kit).join(" and ");
@@ -180,38 +180,38 @@ export class QueueExecutor {
       versions === ""
         ? "this kit and this major version of Node"
         : `this kit, this major version of Node and ${versions}`;
-    if (count === 0 && !this.isAlone)
-      this.tell(`No worker with ${needs} is connected. Start one: raftlab worker --queue URL`);
-    this.isAlone = count === 0;
+    if (count === 0 && !this.hasNoWorkers)
+      this.report(`No worker with ${needs} is connected. Start one: raftlab worker --queue URL`);
+    this.hasNoWorkers = count === 0;
   }
 
   private async poll(): Promise<void> {
     if (this.isPolling || this.waiting.size === 0) return;
     this.isPolling = true;
     try {
-      await this.takeEnded();
+      await this.collectFinished();
       await this.addMissing();
       await this.noteStarted();
     } catch (error) {
       // No job is lost, because the next poll works from the grader's own list of pending jobs.
-      this.refused(error);
+      this.reportRedisError(error);
     } finally {
       this.isPolling = false;
     }
   }
 
   /** Collects results. It lists all finished jobs, because a partial list might contain only other graders' jobs. */
-  private async takeEnded(): Promise<void> {
-    for (const id of await this.queue.getRanges(ENDED, 0, -1)) {
+  private async collectFinished(): Promise<void> {
+    for (const id of await this.queue.getRanges(FINISHED_STATES, 0, -1)) {
       const waiter = this.waiting.get(id);
       const job = waiter && (await this.queue.getJob(id));
       if (waiter === undefined) continue;
       // If the job has lost its record, or failed under an earlier grader, just remove it, so that `addMissing` queues
       // it again.
-      if (job?.finishedOn !== undefined && (waiter.isHandedOut || job.returnvalue !== null)) {
+      if (job?.finishedOn !== undefined && (waiter.isEnqueued || job.returnvalue !== null)) {
         this.waiting.delete(id);
         this.watchdog.refresh();
-        waiter.settle(resultOf(job, waiter.job.lab));
+        waiter.settle(validateResult(job, waiter.job.lab));
       }
       await this.queue.remove(id);
     }
@@ -220,12 +220,12 @@ export class QueueExecutor {
   /** Adds the jobs that are new, and those that Redis has lost. */
   private async addMissing(): Promise<void> {
     const waiters = [...this.waiting];
-    const there = new Set(await this.queue.getRanges(ANYWHERE, 0, -1));
-    for (const [jobId, waiter] of waiters.filter(([id]) => !there.has(id))) {
+    const queuedIds = new Set(await this.queue.getRanges(ALL_STATES, 0, -1));
+    for (const [jobId, waiter] of waiters.filter(([id]) => !queuedIds.has(id))) {
       // If Redis still has the job's record although no list holds it, `add` would do nothing.
       await this.queue.remove(jobId);
       await this.queue.add("lab part", waiter.job, { ...JOB_OPTIONS, jobId });
-      waiter.isHandedOut = true;
+      waiter.isEnqueued = true;
     }
   }
 }
@@ -233,14 +233,14 @@ export class QueueExecutor {
 /** Returns the files of a submission, or why they can't be read. */
 function readStaged(candidate: Candidate): Pick<GradingJob, "files"> | { fault: string } {
   try {
-    return { files: stagedFiles(candidate) };
+    return { files: readStagedFiles(candidate) };
   } catch (error) {
-    return { fault: faultText(error) };
+    return { fault: describeFault(error) };
   }
 }
 
 /** Returns a worker's result after validating it against the plan. */
-function resultOf(job: Job<GradingJob, Done>, lab: LabPlan): Done {
+function validateResult(job: Job<GradingJob, Done>, lab: LabPlan): Done {
   const done = doneSchema.safeParse(job.returnvalue);
   const mismatch = done.success ? planMismatch(done.data.result, lab) : undefined;
   if (done.success && mismatch === undefined) return done.data;

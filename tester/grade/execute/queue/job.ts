@@ -28,7 +28,7 @@ export function queueName(kit: GraderKit): string {
 /**
  * Returns the queues that a worker serves: one for each subset of its compilers, since a class may not need them all.
  */
-export function queuesOf(kit: GraderKit): string[] {
+export function queueNamesForWorker(kit: GraderKit): string[] {
   const kits = LANGUAGES.reduce((all, { id }) => all.flatMap((each) => [{ ...each, [id]: undefined }, each]), [kit]);
   return [...new Set(kits.map(queueName))];
 }

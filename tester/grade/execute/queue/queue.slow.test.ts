@@ -15,7 +15,7 @@ import type { Candidate } from "../../candidate/candidate";
 import type { LabPlan } from "../../plan";
 import type { EarlierResult } from "../reuse";
 import { makeUngraded } from "../unit";
-import { queueAddress, type QueueAddress } from "./redis";
+import { parseQueueAddress, type QueueAddress } from "./redis";
 import { QueueExecutor } from "./executor";
 import { work } from "./worker";
 
@@ -32,7 +32,7 @@ let server: ChildProcess;
 let printed: string[];
 let cleanups: (() => unknown)[];
 
-const address = (password = PASSWORD): QueueAddress => queueAddress(`redis://:${password}@127.0.0.1:${port}`);
+const address = (password = PASSWORD): QueueAddress => parseQueueAddress(`redis://:${password}@127.0.0.1:${port}`);
 const tell = (sentence: string): void => void printed.push(sentence);
 const doneFor = (name: string): Done => ({
   result: makeUngraded(LAB, "rejected", `This is the result of ${name}.`),
@@ -73,7 +73,14 @@ function startWorker(
     check,
     close: () => undefined,
   });
-  const end = work(address(), { kit: { ...KIT, go }, atOnce, executorFor, signal: stopped.signal, tell, patienceMs });
+  const end = work(address(), {
+    kit: { ...KIT, go },
+    atOnce,
+    executorFor,
+    signal: stopped.signal,
+    report: tell,
+    patienceMs,
+  });
   cleanups.push(() => {
     stopped.abort();
     return end.catch(() => undefined);
@@ -137,7 +144,7 @@ withRedis("every result arrives even if Redis loses its data three times with jo
 
 withRedis("a worker gets the submission's earlier results and reports which program it graded", async () => {
   const program = { compiled: "c1", sources: "s1" };
-  const own: EarlierResult = { result: doneFor("ada").result, program, isOwn: true, hasThisKitsWords: true };
+  const own: EarlierResult = { result: doneFor("ada").result, program, isOwn: true, hasCurrentMessages: true };
   let got: unknown;
   startWorker(async (name, _signal, earlier) => {
     got = earlier;
@@ -236,8 +243,8 @@ withRedis("a wrong password, a missing password and an unreachable Redis each gi
   const open = (at: QueueAddress) => QueueExecutor.open(at, KIT, new AbortController().signal, tell);
   const plain = `redis://127.0.0.1:${port}`;
   await expect(open(address("wrong"))).rejects.toThrow(`Redis at ${plain} rejected the password.`);
-  await expect(open(queueAddress(plain))).rejects.toThrow(`Redis at ${plain} needs a password`);
-  await (await open(queueAddress(`redis://default@127.0.0.1:${port}`, PASSWORD))).close();
+  await expect(open(parseQueueAddress(plain))).rejects.toThrow(`Redis at ${plain} needs a password`);
+  await (await open(parseQueueAddress(`redis://default@127.0.0.1:${port}`, PASSWORD))).close();
   await endProcess(server, "SIGKILL");
   await expect(open(address())).rejects.toThrow(`Can't connect to Redis at ${plain} (ECONNREFUSED).`);
 });

@@ -14,7 +14,7 @@ export interface QueueAddress {
   shown: string;
 }
 
-const UNREADABLE =
+const BAD_ADDRESS_MESSAGE =
   "--queue takes an address such as redis://host:6379 or redis://:PASSWORD@host:6379. " +
   "In a password, write # as %23, % as %25, / as %2F and ? as %3F.";
 
@@ -24,12 +24,12 @@ const UNREADABLE =
  * @param password used if the address has none
  * @throws UsageError, which doesn't quote the address, because any part of it may be the password
  */
-export function queueAddress(url: string, password?: string): QueueAddress {
+export function parseQueueAddress(url: string, password?: string): QueueAddress {
   if (/^(\d+$|\/(?!\/))/.test(url)) {
     const [place, query] = url.split("?");
     return { url, password: new URLSearchParams(query).get("password") ?? password, shown: place };
   }
-  const parsed = parsedUrl(url);
+  const parsed = parseRedisUrl(url);
   const own = decodeUrlPart(parsed.password) || parsed.searchParams.get("password");
   return { url, password: own || password, shown: `${parsed.protocol}//${parsed.host}` };
 }
@@ -39,14 +39,14 @@ export function withoutPassword(text: string, { password }: QueueAddress): strin
   return password ? text.replaceAll(password, "…") : text;
 }
 
-function parsedUrl(url: string): URL {
+function parseRedisUrl(url: string): URL {
   const whole = /^rediss?:\/\//i.test(url) ? url : `redis://${url.replace(/^\/\//, "")}`;
-  if (!URL.canParse(whole)) throw new UsageError(UNREADABLE);
+  if (!URL.canParse(whole)) throw new UsageError(BAD_ADDRESS_MESSAGE);
   const parsed = new URL(whole);
   const others = [...parsed.searchParams].filter(([name]) => name !== "password" && name !== "username");
   // A #, / or ? in a password ends the host early, so the start of the password would be parsed as the host.
   const isCut = [parsed.pathname, parsed.hash, ...others.flat()].some((part) => part.includes("@"));
-  if (isCut || parsed.hostname === "") throw new UsageError(UNREADABLE);
+  if (isCut || parsed.hostname === "") throw new UsageError(BAD_ADDRESS_MESSAGE);
   decodeUrlPart(parsed.username);
   return parsed;
 }
@@ -55,7 +55,7 @@ function decodeUrlPart(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {
-    throw new UsageError(UNREADABLE);
+    throw new UsageError(BAD_ADDRESS_MESSAGE);
   }
 }
 
@@ -69,7 +69,7 @@ const ANSWER_MS = 2_000;
 /** How long a worker waits for Redis to come back, and by default how long a grader waits for progress. */
 export const PATIENCE_MS = 3_600_000;
 
-export type Tell = (sentence: string) => void;
+export type ReportMessage = (sentence: string) => void;
 
 /** @throws UsageError if the packages aren't installed */
 export function packages(): { bull: typeof import("bullmq"); redis: typeof import("ioredis") } {
@@ -86,19 +86,19 @@ export function packages(): { bull: typeof import("bullmq"); redis: typeof impor
  *
  * @throws UsageError if the first attempt fails
  */
-export async function connect(address: QueueAddress, tell: Tell): Promise<Redis> {
-  await tryOnce(address);
-  const redis = client(address, { maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS });
-  const refused = refusalReporter(address, tell);
-  let isAway = false;
-  redis.on("error", refused);
+export async function connect(address: QueueAddress, report: ReportMessage): Promise<Redis> {
+  await checkConnection(address);
+  const redis = createClient(address, { maxRetriesPerRequest: null, retryStrategy: () => RETRY_MS });
+  const reportRedisError = makeRedisErrorReporter(address, report);
+  let isDown = false;
+  redis.on("error", reportRedisError);
   redis.on("reconnecting", () => {
-    if (!isAway) tell(`Redis at ${address.shown} is unreachable. Waiting for it to come back.`);
-    isAway = true;
+    if (!isDown) report(`Redis at ${address.shown} is unreachable. Waiting for it to come back.`);
+    isDown = true;
   });
   redis.on("ready", () => {
-    if (isAway) tell(`Redis at ${address.shown} is back.`);
-    isAway = false;
+    if (isDown) report(`Redis at ${address.shown} is back.`);
+    isDown = false;
   });
   return redis;
 }
@@ -118,19 +118,19 @@ export function inMinutes(ms: number): string {
 }
 
 /** Returns a listener that reports each kind of Redis error once, such as running out of memory. */
-export function refusalReporter(address: QueueAddress, tell: Tell): (error: unknown) => void {
+export function makeRedisErrorReporter(address: QueueAddress, report: ReportMessage): (error: unknown) => void {
   const reported = new Set<string>();
   return (error) => {
-    if (!isRefusal(error)) return;
+    if (!isReplyError(error)) return;
     // The first word gives the kind of error. The rest can vary, for example by naming a line of a Redis script.
     const [kind] = error.message.split(" ");
-    if (!reported.has(kind)) tell(`${refusalSentence(error, address)} Retrying.`);
+    if (!reported.has(kind)) report(`${describeReplyError(error, address)} Retrying.`);
     reported.add(kind);
   };
 }
 
 /** Waits for `work` with a timeout, because Redis may be down. Returns undefined on a timeout or an error. */
-export async function briefly<T>(work: Promise<T>): Promise<T | undefined> {
+export async function awaitBriefly<T>(work: Promise<T>): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), ANSWER_MS)));
   const answer = await Promise.race([work.catch(() => undefined), timeout]);
@@ -140,15 +140,19 @@ export async function briefly<T>(work: Promise<T>): Promise<T | undefined> {
 
 type RetryOptions = Omit<RedisOptions, "replyMapping">;
 
-function client({ url, password }: QueueAddress, options: RetryOptions): Redis {
+function createClient({ url, password }: QueueAddress, options: RetryOptions): Redis {
   const redis = new (packages().redis.Redis)(url, { ...options, lazyConnect: true, disconnectTimeout: DISCONNECT_MS });
   // A URL with a user name but no password sets an empty password, so override it here.
   if (password !== undefined) redis.options.password = password;
   return redis;
 }
 
-async function tryOnce(address: QueueAddress): Promise<void> {
-  const redis = client(address, { retryStrategy: () => null, connectTimeout: CONNECT_MS, commandTimeout: CONNECT_MS });
+async function checkConnection(address: QueueAddress): Promise<void> {
+  const redis = createClient(address, {
+    retryStrategy: () => null,
+    connectTimeout: CONNECT_MS,
+    commandTimeout: CONNECT_MS,
+  });
   // Only the error event has the real cause. The rejected promise just says that the connection is closed.
   let cause: unknown;
   redis.on("error", (error) => (cause ??= error));
@@ -156,29 +160,29 @@ async function tryOnce(address: QueueAddress): Promise<void> {
     await redis.connect();
     await redis.ping();
   } catch (error) {
-    throw new UsageError(failureSentence((cause ?? error) as Error, address));
+    throw new UsageError(describeConnectionFailure((cause ?? error) as Error, address));
   } finally {
     redis.disconnect();
   }
 }
 
-function failureSentence(error: Error, address: QueueAddress): string {
-  if (isRefusal(error)) return refusalSentence(error, address);
-  const why = (error as NodeJS.ErrnoException).code ?? clauseOf(error, address);
+function describeConnectionFailure(error: Error, address: QueueAddress): string {
+  if (isReplyError(error)) return describeReplyError(error, address);
+  const why = (error as NodeJS.ErrnoException).code ?? cleanErrorMessage(error, address);
   return `Can't connect to Redis at ${address.shown} (${why}).`;
 }
 
-function isRefusal(error: unknown): error is Error {
+function isReplyError(error: unknown): error is Error {
   return (error as Error | undefined)?.name === "ReplyError";
 }
 
-function refusalSentence(error: Error, address: QueueAddress): string {
+function describeReplyError(error: Error, address: QueueAddress): string {
   const redis = `Redis at ${address.shown}`;
   if (error.message.startsWith("WRONGPASS")) return `${redis} rejected the password.`;
   if (error.message.startsWith("NOAUTH")) return `${redis} needs a password: set RAFTLAB_QUEUE_PASSWORD.`;
-  return `${redis} reported an error: ${clauseOf(error, address)}.`;
+  return `${redis} reported an error: ${cleanErrorMessage(error, address)}.`;
 }
 
-function clauseOf({ message }: Error, address: QueueAddress): string {
+function cleanErrorMessage({ message }: Error, address: QueueAddress): string {
   return withoutPassword(message, address).replace(/\.?( script: .*)?$/s, "");
 }

@@ -7,22 +7,22 @@ import pLimit from "p-limit";
 import { once } from "node:events";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import { MachineFault } from "../../../base/fault";
-import { machineSentence } from "../../../base/machine-error";
+import { describeMachineError } from "../../../base/machine-error";
 import type { Done } from "../grader";
 import type { LocalExecutor } from "../local";
 import { stageFiles } from "../../candidate/candidates";
 import {
   type QueueAddress,
-  briefly,
+  awaitBriefly,
   connect,
   inMinutes,
   limitOutages,
   packages,
   PATIENCE_MS,
-  refusalReporter,
-  type Tell,
+  makeRedisErrorReporter,
+  type ReportMessage,
 } from "./redis";
-import { queuesOf, type GradingJob } from "./job";
+import { queueNamesForWorker, type GradingJob } from "./job";
 import type { GraderKit } from "../grader-kit";
 
 /** A worker that is silent for this long is presumed dead, and another worker gets its job. */
@@ -41,7 +41,7 @@ interface WorkerContext {
   /** Creates the local executor, which stops when `signal` aborts. */
   executorFor(signal: AbortSignal): WorkerExecutor;
   signal: AbortSignal;
-  tell: Tell;
+  report: ReportMessage;
   /** How long to wait for Redis to come back. */
   patienceMs?: number | undefined;
 }
@@ -54,11 +54,11 @@ interface WorkerContext {
  * @throws MachineFault if a control run fails or Redis stays down, or a system error; its jobs return to the queue
  */
 export async function work(address: QueueAddress, context: WorkerContext): Promise<void> {
-  const redis = await connect(address, context.tell);
+  const redis = await connect(address, context.report);
   const runner = new JobRunner(context);
   const { patienceMs = PATIENCE_MS } = context;
   const outage = `Redis at ${address.shown} has been unreachable for ${inMinutes(patienceMs)}. Start the worker again when it is back.`;
-  limitOutages(redis, patienceMs, () => runner.broken.abort(new MachineFault(outage)));
+  limitOutages(redis, patienceMs, () => runner.machineFailure.abort(new MachineFault(outage)));
   try {
     await runner.executor.check();
     const options = {
@@ -68,36 +68,36 @@ export async function work(address: QueueAddress, context: WorkerContext): Promi
       stalledInterval: LOCK_MS / 2,
       maxStalledCount: STALLED_MAX,
     };
-    const workers = queuesOf(context.kit).map(
+    const workers = queueNamesForWorker(context.kit).map(
       (name) => new (packages().bull.Worker)<GradingJob, Done>(name, (job, token) => runner.take(job, token), options),
     );
-    const refused = refusalReporter(address, context.tell);
-    for (const worker of workers) worker.on("error", refused);
-    context.tell(`Waiting for lab parts from ${address.shown}, ${context.atOnce} at a time. Press Ctrl-C to stop.`);
+    const reportRedisError = makeRedisErrorReporter(address, context.report);
+    for (const worker of workers) worker.on("error", reportRedisError);
+    context.report(`Waiting for lab parts from ${address.shown}, ${context.atOnce} at a time. Press Ctrl-C to stop.`);
     if (!runner.signal.aborted) await once(runner.signal, "abort");
     // A job that isn't released in time goes back to the queue when its lock expires.
-    const isAway = redis.status !== "ready";
-    await briefly(Promise.all(workers.map((worker) => worker.close(isAway))));
+    const isRedisDown = redis.status !== "ready";
+    await awaitBriefly(Promise.all(workers.map((worker) => worker.close(isRedisDown))));
   } finally {
     runner.executor.close();
     redis.disconnect();
   }
-  runner.broken.signal.throwIfAborted();
+  runner.machineFailure.signal.throwIfAborted();
 }
 
 /** Runs a worker's jobs until the worker is stopped or its machine fails. */
 class JobRunner {
   readonly executor: WorkerExecutor;
-  readonly broken = new AbortController();
+  readonly machineFailure = new AbortController();
   readonly signal: AbortSignal;
   /** The jobs in progress. If Redis loses a job and the grader adds it again, a worker can receive it twice. */
-  private readonly underWay = new Map<string, Promise<Done | undefined>>();
+  private readonly inProgress = new Map<string, Promise<Done | undefined>>();
   /** One concurrency limit for all queues. */
   private readonly limit: pLimit.Limit;
 
   constructor(private readonly context: WorkerContext) {
     this.limit = pLimit(context.atOnce);
-    this.signal = AbortSignal.any([context.signal, this.broken.signal]);
+    this.signal = AbortSignal.any([context.signal, this.machineFailure.signal]);
     this.executor = context.executorFor(this.signal);
   }
 
@@ -105,8 +105,8 @@ class JobRunner {
   async take(job: Job<GradingJob, Done>, token: string | undefined): Promise<Done> {
     const id = `${job.queueName} ${job.id}`;
     const grading =
-      this.underWay.get(id) ?? this.limit(() => this.grade(job.data)).finally(() => this.underWay.delete(id));
-    this.underWay.set(id, grading);
+      this.inProgress.get(id) ?? this.limit(() => this.grade(job.data)).finally(() => this.inProgress.delete(id));
+    this.inProgress.set(id, grading);
     const done = await grading;
     if (done !== undefined) return done;
     // Return the job to the queue. This doesn't use up one of its attempts.
@@ -120,8 +120,8 @@ class JobRunner {
     try {
       return await inScratchFolder((impl) => this.gradeIn(impl, job));
     } catch (error) {
-      if (machineSentence(error) === undefined) throw error;
-      this.broken.abort(error);
+      if (describeMachineError(error) === undefined) throw error;
+      this.machineFailure.abort(error);
       return undefined;
     }
   }
@@ -135,7 +135,7 @@ class JobRunner {
     if (done === undefined) return undefined;
     if (done.result.isUnsupported) return done;
     if (done.result.status === "fault") throw new Error(done.result.because);
-    this.context.tell(`${submission} ${lab.lab}: ${done.result.earned} of ${done.result.points} points`);
+    this.context.report(`${submission} ${lab.lab}: ${done.result.earned} of ${done.result.points} points`);
     return done;
   }
 }

@@ -2,7 +2,7 @@
 import { counted } from "../../../base/text/counted";
 import { escape, table } from "../../../report/markup";
 import { hiddenTitle, isMasked } from "../../hidden";
-import { type LabGrade, type TestGrade, isAwaited, testsOf } from "../../result";
+import { type LabGrade, type TestGrade, isPending, testsOf } from "../../result";
 import { keepsPoints } from "../../sheet";
 import { labsInWords, markFor } from "./words";
 import { SEEDS_MAX } from "../../../course/tiers";
@@ -13,7 +13,7 @@ import { cell, headCells, tableRow } from "../sections/section";
 const HEAD = headCells(["Test", "Seeds", "Lab part", "Points"]);
 
 /** Returns "" if no test ran. */
-export function allTests(labs: readonly LabGrade[]): string {
+export function renderAllTests(labs: readonly LabGrade[]): string {
   const graded = labs.filter(({ status }) => status === "graded");
   const rows = graded.flatMap((lab) => lab.tests.map((test) => testRow(lab, test)));
   if (rows.length === 0) return "";
@@ -34,7 +34,7 @@ function testRow(lab: LabGrade, test: TestGrade): string {
     `<th scope="row"><span class="swatch mark-${mark}">${sign}</span>${testTitle(lab, test)} <small>${word}</small></th>`,
     cell(escape(seedsInWords(test)), "faint"),
     cell(escape(labsInWords([lab]))),
-    cell(`${isAwaited(test) ? "at least " : ""}${test.earned} of ${test.points}`),
+    cell(`${isPending(test) ? "at least " : ""}${test.earned} of ${test.points}`),
   );
 }
 

@@ -7,7 +7,7 @@ import { gradesCsv } from "../../formats/grades-csv";
 import { withoutHiddenTests } from "../../hidden";
 import { gradesFileSchema, type Grade } from "../../result";
 import { sheetOf } from "../../sheet";
-import { studentPage } from "../student-page";
+import { renderStudentPage } from "../student-page";
 import { anyScoredGrade } from "./scored-grades.fixture";
 import { visibleLines } from "./visible-text.fixture";
 import { shareOf } from "../../../dev/sample.fixture";
@@ -25,7 +25,7 @@ interface ArithmeticRow {
 
 function renderLines(grade: Grade): string[] {
   return visibleLines(
-    studentPage(withoutHiddenTests(grade), { style: "", showHidden: false, timelineOf: () => undefined }),
+    renderStudentPage(withoutHiddenTests(grade), { style: "", showHidden: false, timelineOf: () => undefined }),
   );
 }
 

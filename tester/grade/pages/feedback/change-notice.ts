@@ -5,12 +5,12 @@ import type { History } from "../../changes/history";
 export type DatedChange = History["lastChanges"][number];
 
 /** The clauses that a student may read as they are. The others may name hidden tests, seeds or other people. */
-const PUBLIC = /^(new files|time|extension|deadline|penalty|adjustment:)/;
+const PUBLIC_CLAUSE = /^(new files|time|extension|deadline|penalty|adjustment:)/;
 
 function publicClause(clause: string): string[] {
   if (clause.startsWith("tests: ")) return ["the tests or their points changed"];
   if (clause.startsWith("adjustment removed: ")) return ["an adjustment was removed"];
-  return PUBLIC.test(clause) ? [clause] : [];
+  return PUBLIC_CLAUSE.test(clause) ? [clause] : [];
 }
 
 export function changeNotice({ before, after, inputs, on }: DatedChange): string {

@@ -2,23 +2,23 @@
  * Renders the explanation of a group of failed tests with one cause, for the student's page: one run in full, and how
  * to replay the others.
  */
-import { secondsOf } from "../../../engine/trace/event";
-import { frameHtml } from "../../../report/html-frame";
-import { asDemand, ruleHtml } from "../../../report/rule-text";
+import { formatSeconds } from "../../../engine/trace/event";
+import { renderFrame } from "../../../report/html-frame";
+import { phraseAsRequirement, renderRule } from "../../../report/rule-text";
 import type { Excerpt } from "../excerpt";
-import { isOnline } from "../../../course/registry";
+import { isInPlayground } from "../../../course/registry";
 import { implOption, linkCommand } from "../../../report/run-commands";
 import { escape, escapeLines, isolate } from "../../../report/markup";
-import { COUNTEREXAMPLE_WORDS, counterexampleCommand } from "../../counterexamples";
-import { EXTRA_RUN_WORDS, extraRunName } from "../../extra-runs";
-import { inFolder, ownPath, partsOfMessage } from "../../own-paths";
+import { COUNTEREXAMPLE_INTRO, counterexampleCommand } from "../../counterexamples";
+import { EXTRA_RUN_EXPLANATION, extraRunName } from "../../extra-runs";
+import { rewritePaths, ownPath, splitMessage } from "../../own-paths";
 import { bestExplained } from "../best-explained";
-import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_WORDS, isMasked } from "../../hidden";
+import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_EXPLANATION, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
 import { commandMarkup, replayMarkup } from "../markup";
 import type { FailedTests } from "./losses";
 import { markFor, testAnchor } from "./words";
-import { harmNote } from "../../../report/harm-note";
+import { describeHarm } from "../../../report/harm-note";
 
 export interface FailedTestOptions {
   /** The submission's folder in commands, and in the paths of its files. */
@@ -49,16 +49,16 @@ export function explainTests({ lab, tests }: FailedTests, options: FailedTestOpt
   // Prefer a replayed run, which has a code frame and a timeline. The counterexamples of all tests are shown anyway.
   const mainTest = bestExplained(replayedAmong(tests, options)) ?? bestExplained(tests)!;
   const { failure } = mainTest;
-  const others = tests.filter((test) => test !== mainTest).map((test) => otherTest(lab, test, options));
+  const others = tests.filter((test) => test !== mainTest).map((test) => renderOtherTest(lab, test, options));
   const excerpt = failure && !isWithheld(mainTest, options) ? options.excerptOf?.(mainTest) : undefined;
-  const headline = inFolder(excerpt?.headline || headlineOf(lab, mainTest, options), options.folder);
+  const headline = rewritePaths(excerpt?.headline || headlineOf(lab, mainTest, options), options.folder);
   const body = [
     ...ruleAndRemarks(mainTest, excerpt),
     ...(excerpt ? excerptParts(excerpt, failure!, options.folder) : []),
     ...tests.flatMap((test) => counterexampleParts(test, options)),
     ...(failure ? runParts(lab, mainTest, options) : []),
-    deductedRun(mainTest),
-    folded(`The ${others.length === 1 ? "other test" : `other ${others.length} tests`}`, others.join("\n"), "ul"),
+    deductedRunNote(mainTest),
+    renderFolded(`The ${others.length === 1 ? "other test" : `other ${others.length} tests`}`, others.join("\n"), "ul"),
   ];
   const hasMark = excerpt?.frame?.lines.some(({ look }) => look === "marked") === true;
   const isDiagnosed = !!failure && (hasMark || failure.cause !== failure.violation.title);
@@ -76,14 +76,14 @@ function headlineOf(lab: LabGrade, test: TestGrade, options: FailedTestOptions):
   if (failure === undefined) return `The result of “${title}” is: ${markFor(lab, test).word}.`;
   const { what, atUs } = failure.violation;
   if (!isWithheld(test, options)) return what;
-  return failure.counterexample?.story.at(-1) ?? `A run with a hidden seed fails at ${secondsOf(atUs)}.`;
+  return failure.counterexample?.story.at(-1) ?? `A run with a hidden seed fails at ${formatSeconds(atUs)}.`;
 }
 
 function ruleAndRemarks(test: TestGrade, excerpt: Excerpt | undefined): string[] {
   const { failure, verdict, note, reason } = test;
-  const remarks = [isMasked(test) ? HIDDEN_TEST_WORDS : undefined, note, reason];
+  const remarks = [isMasked(test) ? HIDDEN_TEST_EXPLANATION : undefined, note, reason];
   return [
-    ...(failure && verdict === "fail" ? [ruleHtml(excerpt?.rule ?? storedRule(failure))] : []),
+    ...(failure && verdict === "fail" ? [renderRule(excerpt?.rule ?? storedRule(failure))] : []),
     ...remarks.flatMap((each) => (each === undefined ? [] : `<p>${isolate(each)}</p>`)),
   ];
 }
@@ -92,10 +92,10 @@ function ruleAndRemarks(test: TestGrade, excerpt: Excerpt | undefined): string[]
  * Returns the broken rule from the stored grade, which has a reference to the Raft paper only if the cause is a law.
  */
 function storedRule({ cause, violation }: Failure): { text: string; source: string } {
-  return { text: asDemand(cause), source: cause === violation.title ? violation.source : "" };
+  return { text: phraseAsRequirement(cause), source: cause === violation.title ? violation.source : "" };
 }
 
-function folded(summary: string, markup: string, tag = "div"): string {
+function renderFolded(summary: string, markup: string, tag = "div"): string {
   return markup && `<details><summary>${summary}</summary><${tag}>${markup}</${tag}></details>`;
 }
 
@@ -105,10 +105,12 @@ function excerptParts(excerpt: Excerpt, { violation }: Failure, folder: string):
     ["Also", facts.join(" ")],
     ["What followed", headline && headline !== violation.what ? violation.what : ""],
     ["Hint", hint ?? ""],
-  ].flatMap(([title, text]) => (text ? `<div><dt>${title}</dt><dd>${isolate(inFolder(text, folder))}</dd></div>` : []));
+  ].flatMap(([title, text]) =>
+    text ? `<div><dt>${title}</dt><dd>${isolate(rewritePaths(text, folder))}</dd></div>` : [],
+  );
   return [
-    frame ? `<div class="card">${frameHtml({ ...frame, place: ownPath(folder, frame.place) })}</div>` : "",
-    textBlock(inFolder(frameText, folder)),
+    frame ? `<div class="card">${renderFrame({ ...frame, place: ownPath(folder, frame.place) })}</div>` : "",
+    textBlock(rewritePaths(frameText, folder)),
     notes.length === 0 ? "" : `<dl>${notes.join("")}</dl>`,
   ];
 }
@@ -131,7 +133,7 @@ function counterexampleParts({ failure }: TestGrade, { impl }: FailedTestOptions
   const counterexample = failure?.counterexample;
   if (counterexample === undefined) return [];
   return [
-    `<p><b>A counterexample.</b> ${COUNTEREXAMPLE_WORDS}</p>`,
+    `<p><b>A counterexample.</b> ${COUNTEREXAMPLE_INTRO}</p>`,
     `<ol class="story">\n${counterexample.story.map((sentence) => `<li>${isolate(sentence)}</li>`).join("\n")}\n</ol>`,
     `<p>To replay it, click this command, which selects all of it:</p>`,
     `<pre class="command">${escape(counterexampleCommand(counterexample, impl))}</pre>`,
@@ -139,19 +141,19 @@ function counterexampleParts({ failure }: TestGrade, { impl }: FailedTestOptions
 }
 
 /** Names the run that counts against the whole lab part, if it isn't the one that is shown. */
-function deductedRun({ cappedBy: run, failure }: TestGrade): string {
+function deductedRunNote({ cappedBy: run, failure }: TestGrade): string {
   if (run === undefined || [failure?.token, HIDDEN_TOKEN].includes(run.token)) return "";
   return `<p>Another run of this test counts against the whole lab part: <code>${escape(run.token)}</code>.</p>`;
 }
 
 /** Returns one line for a failed test whose cause is already explained under another test. */
-function otherTest({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string {
+function renderOtherTest({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string {
   const isHidden = isWithheld(test, options);
   const timeline = isHidden ? undefined : options.timelineOf(test);
   const run = isHidden ? "a hidden seed" : replayMarkup(test.failure!.token, options.impl);
   const link = timeline === undefined ? "" : ` <a href="${escape(timeline)}">Timeline</a>`;
-  const free = test.points === 0 ? " (worth 0 points, so it costs nothing)" : "";
-  return `<li id="${escape(testAnchor(lab, test))}">${runName(test)}${free}: ${run}${link}${deductedRun(test)}</li>`;
+  const zeroPointsNote = test.points === 0 ? " (worth 0 points, so it costs nothing)" : "";
+  return `<li id="${escape(testAnchor(lab, test))}">${runName(test)}${zeroPointsNote}: ${run}${link}${deductedRunNote(test)}</li>`;
 }
 
 function textBlock(text: string): string {
@@ -161,28 +163,29 @@ function textBlock(text: string): string {
 /** Returns the ways to see the run again, followed by its folded report. */
 function runParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
   const { token, message, outline = "", counterexample, isRepeated } = test.failure!;
-  const extra = (extraRunName(test) ?? test.failedFamilies) ? [`<p class="faint">${escape(EXTRA_RUN_WORDS)}</p>`] : [];
+  const extra =
+    (extraRunName(test) ?? test.failedFamilies) ? [`<p class="faint">${escape(EXTRA_RUN_EXPLANATION)}</p>`] : [];
   if (isWithheld(test, options)) {
     const more = commandMarkup(`npx raftlab test ${lab}/${test.scenario} --seeds 1000${implOption(options.impl)}`);
     return [
       ...extra,
-      ...(isRepeated ? [`<p>${harmNote({ harm: "repeated" })}</p>`] : []),
+      ...(isRepeated ? [`<p>${describeHarm({ harm: "repeated" })}</p>`] : []),
       `<p class="foot">${counterexample ? "The points were lost in another run. Its" : "This run’s"} seed is hidden, and so is everything that the program printed or threw in it.${counterexample ? "" : ` To look for the same failure, run more seeds: ${more}`}</p>`,
-      folded("The report", textBlock(outline)),
+      renderFolded("The report", textBlock(outline)),
     ];
   }
   const timeline = options.timelineOf(test);
   const replay = replayMarkup(token, options.impl);
-  const ways =
+  const replayOptions =
     timeline === undefined
       ? `Replay it: ${replay}`
       : `<a class="button" href="${escape(timeline)}">See how it happened</a> or replay it: ${replay}`;
   const browser =
-    isOnline(lab) && !test.hidden ? `<br>In a browser: ${commandMarkup(linkCommand(token, options.impl))}` : "";
-  const report = textBlock(inFolder(partsOfMessage({ message, token }).report, options.folder));
+    isInPlayground(lab) && !test.hidden ? `<br>In a browser: ${commandMarkup(linkCommand(token, options.impl))}` : "";
+  const report = textBlock(rewritePaths(splitMessage({ message, token }).report, options.folder));
   return [
     ...extra,
-    `<p class="foot">${ways}${browser}</p>`,
-    folded(`The full report of ${extraRunName(test) ? runName(test) : `“${runName(test)}”`}`, report),
+    `<p class="foot">${replayOptions}${browser}</p>`,
+    renderFolded(`The full report of ${extraRunName(test) ? runName(test) : `“${runName(test)}”`}`, report),
   ];
 }

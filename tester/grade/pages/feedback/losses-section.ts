@@ -9,7 +9,7 @@ import { ownPath } from "../../own-paths";
 import { HIDDEN_TOKEN } from "../../hidden";
 import type { GradeSheet } from "../../sheet";
 import { easiestToStudy, explainTests, type Explanation, type FailedTestOptions } from "./failed-tests";
-import { lossesOf, type FailedTests, type Loss, type UntestedLabs } from "./losses";
+import { groupLosses, type FailedTests, type Loss, type UntestedLabs } from "./losses";
 import type { LinksTo } from "./points-table";
 import { labAnchor, labsInWords, pointsInWords } from "./words";
 import { section, replayMarkup } from "../markup";
@@ -27,7 +27,7 @@ export function lossCards(
   sheet: GradeSheet,
   options: FailedTestOptions,
 ): { cards: string[]; linksTo: LinksTo } {
-  const cards = bestExplainedFirst(lossesOf(grade.labs, sheet), options).map((loss, i): Card => {
+  const cards = bestExplainedFirst(groupLosses(grade.labs, sheet), options).map((loss, i): Card => {
     const explained = loss.kind === "tests" ? explainTests(loss, options) : explainLabs(loss, options.folder);
     return { ...explained, loss, name: `${explained.isDiagnosed ? "Mistake" : "Failure"} ${i + 1}` };
   });

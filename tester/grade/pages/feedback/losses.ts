@@ -4,7 +4,7 @@
 import { groupBy } from "../../../base/group-by";
 import { sumBy } from "../../../base/sum";
 import { isHandGraded } from "../../hand-graded";
-import { type LabGrade, type TestGrade, isAwaited } from "../../result";
+import { type LabGrade, type TestGrade, isPending } from "../../result";
 import type { GradeSheet, LabSheet } from "../../sheet";
 
 /** The failed tests of one lab part that have the same cause. */
@@ -29,8 +29,8 @@ export interface UntestedLabs {
 export type Loss = FailedTests | UntestedLabs;
 
 /** Returns the losses, the most expensive first. Those with equal costs stay in the order of the tests. */
-export function lossesOf(labs: readonly LabGrade[], { parts }: GradeSheet): Loss[] {
-  const tested = parts.flatMap((part, i) => lossesIn(labs[i], part));
+export function groupLosses(labs: readonly LabGrade[], { parts }: GradeSheet): Loss[] {
+  const tested = parts.flatMap((part, i) => groupLossesInLab(labs[i], part));
   return [...tested, ...untestedLabs(labs, parts)].sort((a, b) => b.cost - a.cost);
 }
 
@@ -38,15 +38,15 @@ export function lossesOf(labs: readonly LabGrade[], { parts }: GradeSheet): Loss
  * A deduction that several failures caused is counted with the first of them. Deductions aren't final while runs are
  * missing.
  */
-function lossesIn(lab: LabGrade, part: LabSheet): Loss[] {
-  const failed = part.tests.filter((test) => test.verdict !== "pass" && !isAwaited(test));
+function groupLossesInLab(lab: LabGrade, part: LabSheet): Loss[] {
+  const failed = part.tests.filter((test) => test.verdict !== "pass" && !isPending(test));
   const causes = (part.certainty === "final" ? part.deductions : []).map((deduction) => ({
     deduction,
     by: deduction.tests.flatMap((name) => failed.filter(({ scenario }) => scenario === name)),
   }));
   return [...groupBy(failed, keyOf).values()].map((tests): FailedTests => {
-    const caused = causes.filter(({ by }) => by.some((test) => tests.includes(test)));
-    const own = caused.filter(({ by }) => tests.includes(by[0]));
+    const caused = causes.filter(({ by: causingTests }) => causingTests.some((test) => tests.includes(test)));
+    const own = caused.filter(({ by: causingTests }) => tests.includes(causingTests[0]));
     const lost =
       sumBy(tests, ({ points, earned }) => points - earned) + sumBy(own, ({ deduction }) => deduction.points);
     return { kind: "tests", cost: lost * part.weight, lab, part, tests, sharesDeduction: caused.length > own.length };

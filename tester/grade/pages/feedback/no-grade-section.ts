@@ -14,7 +14,7 @@ import {
   rowProblemsOf,
   type Grade,
   type LabGrade,
-  isAwaited,
+  isPending,
 } from "../../result";
 import { waitsForTime } from "../../students/missing-time";
 import { labsInWords, NO_GRADE_ANCHOR } from "./words";
@@ -31,7 +31,7 @@ const GRADES_AGAIN = "The instructor will run the grader again. You don’t need
 const CORRECT_UPLOAD =
   "Correct that, check your files with <code>npx --no-install raftlab submit-check</code>, and submit again. If you can’t, tell the instructor.";
 
-const OPEN: Readonly<Record<OpenKind, Cause>> = {
+const OPEN_CAUSES: Readonly<Record<OpenKind, Cause>> = {
   unreadable: {
     why: "The grader couldn’t read your upload, or couldn’t pick out the source files in it.",
     next: "The instructor will look at it, and may ask you for your files. Run <code>npx --no-install raftlab submit-check</code> on them first.",
@@ -51,17 +51,17 @@ const OPEN: Readonly<Record<OpenKind, Cause>> = {
 };
 
 /** Grades of versions up to 0.5 don't say in which way a submission is open. */
-const OPEN_SOMEHOW: Cause = {
+const UNKNOWN_OPEN_CAUSE: Cause = {
   why: "It is unclear which files should be graded.",
   next: "The instructor will settle that, and then grade them.",
 };
 
-const SEVERAL: Cause = {
+const SEVERAL_SUBMISSIONS: Cause = {
   why: "You have several submissions, and only one can count.",
   next: "The instructor will choose one. Tell the instructor which one you meant.",
 };
 
-const WITHHELD: Cause = {
+const MISSING_TIME: Cause = {
   why: "The platform flags this submission as late, but the grader doesn’t know when it was made.",
   next: "The instructor will enter the time. You don’t need to do anything.",
 };
@@ -78,23 +78,23 @@ export function noGradeSection(grade: Grade, reader: { isInstructor: boolean }):
   if (hasTotal(grade)) return [];
   const causes = [
     ...faultCauses(grade.labs),
-    ...awaitedTests(grade.labs),
-    ...(isOneOfSeveral(grade) ? [SEVERAL] : []),
-    ...(waitsForTime(grade) ? [WITHHELD] : []),
+    ...noVerdictCauses(grade.labs),
+    ...(isOneOfSeveral(grade) ? [SEVERAL_SUBMISSIONS] : []),
+    ...(waitsForTime(grade) ? [MISSING_TIME] : []),
     ...(rowProblemsOf(grade).length > 0 ? [UNUSABLE_ROW] : []),
   ];
   const paragraphs = [...groupBy(causes, ({ next }) => next)].flatMap(([next, same]) => [
     ...same.map(({ why }) => `<p>${why}</p>`),
     `<p><b>What happens next:</b> ${next}</p>`,
   ]);
-  const reasons = reader.isInstructor ? ownReasons(grade.labs) : [];
+  const reasons = reader.isInstructor ? instructorOnlyReasons(grade.labs) : [];
   return [section(NO_GRADE_ANCHOR, `Why there is ${noGradeWords(grade)}`, ...paragraphs, ...reasons)];
 }
 
 function faultCauses(labs: readonly LabGrade[]): Cause[] {
   const open = labs.find(({ isOpen }) => isOpen);
   if (open?.objection !== undefined) return [{ why: isolate(open.objection), next: CORRECT_UPLOAD }];
-  if (open !== undefined) return [open.openKind === undefined ? OPEN_SOMEHOW : OPEN[open.openKind]];
+  if (open !== undefined) return [open.openKind === undefined ? UNKNOWN_OPEN_CAUSE : OPEN_CAUSES[open.openKind]];
   const faults = labs.filter(({ status }) => status === "fault");
   return [...groupBy(faults, ({ isUnsupported }) => isUnsupported).values()].map((same) => {
     const names = escape(labsInWords(same));
@@ -112,9 +112,9 @@ function faultCauses(labs: readonly LabGrade[]): Cause[] {
 /**
  * Returns a cause for each reason why tests have no verdict. The kit writes these reasons, and a masked test has none.
  */
-function awaitedTests(labs: readonly LabGrade[]): Cause[] {
+function noVerdictCauses(labs: readonly LabGrade[]): Cause[] {
   const all = labs.flatMap((lab) =>
-    lab.tests.filter(isAwaited).map(({ title, reason }) => ({ name: `“${title}” (${labsInWords([lab])})`, reason })),
+    lab.tests.filter(isPending).map(({ title, reason }) => ({ name: `“${title}” (${labsInWords([lab])})`, reason })),
   );
   return [...groupBy(all, ({ reason }) => reason)].map(([reason, same]) => {
     const names = same.map(({ name }) => escape(name));
@@ -144,7 +144,7 @@ function reasonsOf(labs: readonly LabGrade[]): string[] {
   return [...new Set(labs.flatMap(({ because }) => because ?? []))].map((reason) => isolate(reason));
 }
 
-function ownReasons(labs: readonly LabGrade[]): string[] {
+function instructorOnlyReasons(labs: readonly LabGrade[]): string[] {
   const faults = labs.filter((lab) => lab.status === "fault" && !hasPublicReason(lab));
   return reasonsOf(faults).map((reason) => `<p><b>For the instructor:</b> ${reason}</p>`);
 }

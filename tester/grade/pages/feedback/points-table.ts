@@ -6,7 +6,7 @@ import { roundPoints } from "../../../score/round-points";
 import type { Certainty } from "../../../score/sheet";
 import type { Correction } from "../../../score/corrections";
 import { isHandGraded } from "../../hand-graded";
-import { isAwaited, noGradeWords, type LabGrade } from "../../result";
+import { isPending, noGradeWords, type LabGrade } from "../../result";
 import type { GradeSheet, LabSheet } from "../../sheet";
 import { seedsInWords, testTitle } from "./all-tests";
 import { labsInWords, markFor, NO_GRADE_ANCHOR, weightInWords } from "./words";
@@ -29,26 +29,26 @@ const HEAD = ["Item", "Why", "From", "Points"].map((title) => `<th scope="col">$
 
 const CORRECTIONS = { lateness: "Late penalty", adjustment: "Adjustment" };
 
-const ROUNDED = `<p class="foot">The points are rounded so that they add up, which can change a row by 0.01.</p>`;
+const ROUNDING_NOTE = `<p class="foot">The points are rounded so that they add up, which can change a row by 0.01.</p>`;
 
 /** Each lab part that lost points has its own rows. The last rows add up the lab parts, if there is more to add. */
 export function pointsTable(labs: readonly LabGrade[], sheet: GradeSheet, linksTo: LinksTo): string {
   const { parts, earned, certainty } = sheet;
   const isSingle = parts.length === 1 && parts[0].weight === 1 && labs[0].status === "graded";
-  const own = parts.flatMap((part, i) =>
+  const labRows = parts.flatMap((part, i) =>
     labs[i].status === "graded" && (isSingle || part.earned !== part.points) ? partRows(part, labs[i], linksTo) : [],
   );
   const changes = correctionsToList(sheet).map(({ kind, reason, points }): Row => {
     return { kind: "change", item: CORRECTIONS[kind], why: isolate(reason), points };
   });
   const terms = isSingle ? [] : parts.map((part, i) => weightedRow(part, labs[i], linksTo));
-  const isTotalShown = isSingle && changes.length === 0 && parts[0].certainty === certainty;
-  const total: Row[] = isTotalShown ? [] : [{ kind: "sum", item: "Total", points: earned, certainty }];
-  const rows = [...own, ...terms, ...changes, ...total];
+  const isTotalAlreadyShown = isSingle && changes.length === 0 && parts[0].certainty === certainty;
+  const total: Row[] = isTotalAlreadyShown ? [] : [{ kind: "sum", item: "Total", points: earned, certainty }];
+  const rows = [...labRows, ...terms, ...changes, ...total];
   const decimals = rows.every(({ points }) => Number.isInteger(roundPoints(points))) ? 0 : 2;
   const isRounded = parts.some((part) => roundPoints(part.earned * part.weight) !== part.weighted.earned);
   const markup = rows.map((row) => rowMarkup(row, decimals));
-  return table('class="rows arithmetic"', HEAD, markup) + (isRounded ? ROUNDED : "");
+  return table('class="rows arithmetic"', HEAD, markup) + (isRounded ? ROUNDING_NOTE : "");
 }
 
 /** Returns the corrections that the table lists. Without a total, there is nothing to correct. */
@@ -71,7 +71,7 @@ function partRows(part: LabSheet, lab: LabGrade, linksTo: LinksTo): Row[] {
       kind: "change",
       item: `Test “${testTitle(lab, test)}”`,
       why: `${markFor(lab, test).word}; seeds: ${escape(seedsInWords(test))}`,
-      from: isAwaited(test) ? `<a href="#${NO_GRADE_ANCHOR}">No verdict</a>` : linksTo(part.lab, [test.scenario]),
+      from: isPending(test) ? `<a href="#${NO_GRADE_ANCHOR}">No verdict</a>` : linksTo(part.lab, [test.scenario]),
       points: test.earned - test.points,
     }));
   const deductions = part.deductions.map(({ name: what, reason, points, tests: causes }): Row => ({

@@ -1,8 +1,8 @@
 /** For tests: generates final grades that use every step of the score sheet, with the notes that the grader stores. */
 import fc from "fast-check";
-import { latenessInWords } from "../../../score/corrections";
+import { describeLateness } from "../../../score/corrections";
 import { roundPoints } from "../../../score/round-points";
-import { scoredLab } from "../../execute/unit";
+import { scoreLab } from "../../execute/unit";
 import { applyAdjustments } from "../../students/adjustments/adjustments-file";
 import { FAILED_TEST, gradeWith, labWith, REJECTED_LAB, testWith } from "../../grade.fixture";
 import type { Grade, LabGrade, TestGrade } from "../../result";
@@ -42,7 +42,7 @@ const anyTests = fc.array(anyTest, { minLength: 1, maxLength: 8 }).map((drawn) =
 
 const anyCappedLab = fc
   .tuple(anyTests, sometimes(fc.constantFrom(50, 80, "scale" as const)))
-  .map(([tests, safetyCap]) => scoredLab("2a", tests, { credit: "fraction", safetyCap }));
+  .map(([tests, safetyCap]) => scoreLab("2a", tests, { credit: "fraction", safetyCap }));
 
 /**
  * A lab part under a rule that the pages don't know, which makes several deductions. Each takes a share of what is
@@ -84,7 +84,7 @@ export const anyScoredGrade: fc.Arbitrary<Grade> = fc
   })
   .map(({ labs, worth, lateness, adjustments }) => {
     const named = labs.map((lab, i) => ({ ...lab, lab: LABS[i] }));
-    const grade = gradeWith(named, { worth, lateness, notes: lateness ? [latenessInWords(lateness)] : [] });
+    const grade = gradeWith(named, { worth, lateness, notes: lateness ? [describeLateness(lateness)] : [] });
     const own = adjustments?.map(({ kind, points }, i) => ({
       kind,
       points: kind === "total" ? Math.abs(points) : points,

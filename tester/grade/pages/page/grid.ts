@@ -25,7 +25,7 @@ const SMALLEST = { widthPx: 1, heightPx: 2 };
 /** The smallest row height or column width at which a label is legible. */
 export const LEGIBLE_PX = 11;
 
-export function gridFor(
+export function layOutGrid(
   size: GridSize,
   view: { widthPx: number; heightPx: number },
   rows: number,
@@ -34,7 +34,7 @@ export function gridFor(
   const namesPx = Math.min(200, Math.round(view.widthPx * 0.35));
   if (size === "names")
     return { widthPx: CELL_PX, heightPx: CELL_PX, leftPx: namesPx, topPx: LABELS_PX, rows, columns };
-  const fit = (roomPx: number, count: number, least: number) => Math.min(CELL_PX, Math.max(least, roomPx / count));
+  const fit = (roomPx: number, count: number, minPx: number) => Math.min(CELL_PX, Math.max(minPx, roomPx / count));
   const isTall = (view.heightPx - 24) / rows >= LEGIBLE_PX;
   const leftPx = isTall && namesPx + columns * SMALLEST.widthPx < view.widthPx ? namesPx : 8;
   const widthPx = fit(view.widthPx - leftPx - 1, columns, SMALLEST.widthPx);

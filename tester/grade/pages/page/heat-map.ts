@@ -10,12 +10,12 @@ import {
   type RowOrder,
   type SubmissionData,
 } from "../class-data";
-import { cellAt, gridFor, type Grid, type GridSize, type GridCell } from "./grid";
+import { cellAt, layOutGrid, type Grid, type GridSize, type GridCell } from "./grid";
 import { HeatPainter } from "./heat-painter";
 import { linkTo } from "./names";
 
 /** How far each key moves the selection, in rows and columns. */
-const STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
+const KEY_MOVES: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
   ArrowUp: [-1, 0],
   ArrowDown: [1, 0],
   ArrowLeft: [0, -1],
@@ -35,7 +35,7 @@ export class HeatMap {
   private rows: number[] = [];
   private columns: number[] = [];
   private grid!: Grid;
-  private chosen = { row: 0, column: 0 };
+  private selected = { row: 0, column: 0 };
   private isScheduled = false;
 
   constructor(private readonly data: ClassData) {
@@ -43,10 +43,10 @@ export class HeatMap {
     for (const id of ["heat-rows", "heat-columns", "heat-size"])
       find(id).addEventListener("change", () => this.arrange());
     this.viewport.addEventListener("scroll", () => this.drawSoon(), { passive: true });
-    this.viewport.addEventListener("pointermove", (event) => this.point(event, "hover"));
-    this.viewport.addEventListener("click", (event) => this.point(event, "choose"));
-    this.viewport.addEventListener("keydown", (event) => this.key(event));
-    this.viewport.addEventListener("focus", () => this.choose(this.chosen));
+    this.viewport.addEventListener("pointermove", (event) => this.handlePointer(event, "hover"));
+    this.viewport.addEventListener("click", (event) => this.handlePointer(event, "choose"));
+    this.viewport.addEventListener("keydown", (event) => this.handleKey(event));
+    this.viewport.addEventListener("focus", () => this.select(this.selected));
     this.viewport.addEventListener("blur", () => this.drawSoon());
     new ResizeObserver(() => this.arrange()).observe(this.viewport);
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.arrange());
@@ -63,7 +63,7 @@ export class HeatMap {
     this.rows = rowsBy(value("heat-rows") as RowOrder, data);
     this.columns = columnsBy(value("heat-columns") as ColumnOrder, data);
     const gridIn = (heightPx: number) =>
-      gridFor(
+      layOutGrid(
         value("heat-size") as GridSize,
         { widthPx: viewport.clientWidth, heightPx },
         this.rows.length,
@@ -98,18 +98,18 @@ export class HeatMap {
       xPx: viewport.scrollLeft,
       yPx: viewport.scrollTop,
     };
-    const chosen = document.activeElement === viewport ? this.chosen : undefined;
+    const selected = document.activeElement === viewport ? this.selected : undefined;
     this.painter.draw({
       grid,
       view,
       rows,
       columns,
-      chosen,
+      chosen: selected,
       isByLab: find<HTMLSelectElement>("heat-columns").value === "lab",
     });
   }
 
-  private point(event: MouseEvent, how: "hover" | "choose"): void {
+  private handlePointer(event: MouseEvent, how: "hover" | "choose"): void {
     const { left, top } = this.viewport.getBoundingClientRect();
     const x = event.clientX - left - this.viewport.clientLeft;
     const y = event.clientY - top - this.viewport.clientTop;
@@ -117,31 +117,31 @@ export class HeatMap {
     if (x < this.grid.leftPx || y < this.grid.topPx) return;
     const cell = cellAt(this.grid, x + this.viewport.scrollLeft, y + this.viewport.scrollTop);
     if (cell === undefined) return;
-    if (how === "choose") this.choose(cell);
-    else this.describe(cell);
+    if (how === "choose") this.select(cell);
+    else this.showDetails(cell);
   }
 
-  private key(event: KeyboardEvent): void {
-    if (event.key === "Enter") location.href = this.submissionAt(this.chosen.row).page;
-    const step = STEPS[event.key];
-    if (step === undefined || event.ctrlKey || event.altKey || event.metaKey) return;
+  private handleKey(event: KeyboardEvent): void {
+    if (event.key === "Enter") location.href = this.submissionAt(this.selected.row).page;
+    const move = KEY_MOVES[event.key];
+    if (move === undefined || event.ctrlKey || event.altKey || event.metaKey) return;
     event.preventDefault();
 
-    const { row, column } = this.chosen;
-    this.choose({
-      row: clamp(row + step[0], 0, this.rows.length - 1),
-      column: clamp(column + step[1], 0, this.columns.length - 1),
+    const { row, column } = this.selected;
+    this.select({
+      row: clamp(row + move[0], 0, this.rows.length - 1),
+      column: clamp(column + move[1], 0, this.columns.length - 1),
     });
   }
 
-  private choose(cell: GridCell): void {
-    this.chosen = cell;
+  private select(cell: GridCell): void {
+    this.selected = cell;
     const { viewport, grid } = this;
     const xPx = grid.leftPx + cell.column * grid.widthPx;
     const yPx = grid.topPx + cell.row * grid.heightPx;
     viewport.scrollLeft = clamp(viewport.scrollLeft, xPx + grid.widthPx - viewport.clientWidth, xPx - grid.leftPx);
     viewport.scrollTop = clamp(viewport.scrollTop, yPx + grid.heightPx - viewport.clientHeight, yPx - grid.topPx);
-    this.describe(cell);
+    this.showDetails(cell);
     this.drawSoon();
   }
 
@@ -149,7 +149,7 @@ export class HeatMap {
     return this.data.submissions[this.rows[row]];
   }
 
-  private describe({ row, column }: GridCell): void {
+  private showDetails({ row, column }: GridCell): void {
     const submission = this.submissionAt(row);
     const number = this.columns[column];
     const { lab, scenario, title, ran, passed } = this.data.tests[number];
@@ -157,13 +157,13 @@ export class HeatMap {
     const failure = submission.failures.find(([test]) => test === number);
     const why = failure === undefined ? "" : `: ${this.data.causes[failure[1]]} (${lab}/${scenario}/${failure[2]})`;
     const points = submission.noGrade ?? `${submission.points} points`;
-    const of = ran === 0 ? "" : ` Submissions that passed this test: ${passed} of ${ran}.`;
+    const passCount = ran === 0 ? "" : ` Submissions that passed this test: ${passed} of ${ran}.`;
     const strong = element("b", "", `${sign} ${word}`);
     find("heat-cell").replaceChildren(
       linkTo(submission),
       ` (${points}), ${lab}/${scenario} “${title}”: `,
       strong,
-      `${why}.${of}`,
+      `${why}.${passCount}`,
     );
   }
 }

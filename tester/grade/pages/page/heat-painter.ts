@@ -44,10 +44,10 @@ export class HeatPainter {
 
   draw(picture: HeatPicture): void {
     this.readColours();
-    this.fit(picture.view);
-    this.cells(picture);
-    this.columnNames(picture);
-    this.rowNames(picture);
+    this.resizeCanvas(picture.view);
+    this.drawCells(picture);
+    this.drawColumnNames(picture);
+    this.drawRowNames(picture);
     this.context.fillStyle = this.page.paper;
     this.context.fillRect(0, 0, picture.grid.leftPx, picture.grid.topPx);
   }
@@ -61,7 +61,7 @@ export class HeatPainter {
     this.page = { paper: style.backgroundColor, ink: style.color, focus: style.outlineColor };
   }
 
-  private fit({ widthPx, heightPx }: Box): void {
+  private resizeCanvas({ widthPx, heightPx }: Box): void {
     const { canvas, context } = this;
     const scale = devicePixelRatio;
     const width = Math.round(widthPx * scale);
@@ -75,17 +75,17 @@ export class HeatPainter {
     context.fillRect(0, 0, widthPx, heightPx);
   }
 
-  private cells({ grid, view, rows, columns, chosen }: HeatPicture): void {
+  private drawCells({ grid, view, rows, columns, chosen }: HeatPicture): void {
     const { context } = this;
     const { widthPx, heightPx, leftPx, topPx } = grid;
     context.textAlign = "center";
     context.textBaseline = "middle";
     context.font = "12px ui-monospace, monospace";
-    for (const row of inView(rows.length, heightPx, view.yPx, view.heightPx - topPx)) {
+    for (const row of visibleIndexes(rows.length, heightPx, view.yPx, view.heightPx - topPx)) {
       const yPx = topPx + row * heightPx - view.yPx;
-      for (const column of inView(columns.length, widthPx, view.xPx, view.widthPx - leftPx)) {
+      for (const column of visibleIndexes(columns.length, widthPx, view.xPx, view.widthPx - leftPx)) {
         const mark = this.data.submissions[rows[row]].marks[columns[column]] as GradeMark;
-        this.cell(mark, { xPx: leftPx + column * widthPx - view.xPx, yPx, widthPx, heightPx });
+        this.drawCell(mark, { xPx: leftPx + column * widthPx - view.xPx, yPx, widthPx, heightPx });
       }
     }
     if (chosen === undefined) return;
@@ -99,7 +99,7 @@ export class HeatPainter {
     context.strokeRect(xPx - 1, yPx - 1, widthPx + 2, heightPx + 2);
   }
 
-  private cell(mark: GradeMark, { xPx, yPx, widthPx, heightPx }: Box): void {
+  private drawCell(mark: GradeMark, { xPx, yPx, widthPx, heightPx }: Box): void {
     const { context } = this;
     const { paper, ink } = this.colours.get(mark)!;
 
@@ -115,7 +115,7 @@ export class HeatPainter {
     context.fillText(MARKS[mark].sign, xPx + widthPx / 2 - 0.5, yPx + heightPx / 2);
   }
 
-  private rowNames({ grid, view, rows, chosen }: HeatPicture): void {
+  private drawRowNames({ grid, view, rows, chosen }: HeatPicture): void {
     const { context } = this;
     const { heightPx, leftPx, topPx } = grid;
     context.fillStyle = this.page.paper;
@@ -124,17 +124,17 @@ export class HeatPainter {
     context.textAlign = "right";
     context.direction = "ltr";
     context.fillStyle = this.page.ink;
-    for (const row of inView(rows.length, heightPx, view.yPx, view.heightPx - topPx)) {
+    for (const row of visibleIndexes(rows.length, heightPx, view.yPx, view.heightPx - topPx)) {
       const { name, points } = this.data.submissions[rows[row]];
       const yPx = topPx + (row + 0.5) * heightPx - view.yPx;
       context.font = `${chosen?.row === row ? "bold " : ""}12px system-ui, sans-serif`;
       const number = points === null ? "?" : String(points);
       context.fillText(number, leftPx - 6, yPx);
-      context.fillText(this.cut(name, leftPx - POINTS_PX - 10), leftPx - POINTS_PX, yPx);
+      context.fillText(this.truncate(name, leftPx - POINTS_PX - 10), leftPx - POINTS_PX, yPx);
     }
   }
 
-  private columnNames({ grid, view, columns, chosen, isByLab }: HeatPicture): void {
+  private drawColumnNames({ grid, view, columns, chosen, isByLab }: HeatPicture): void {
     const { context } = this;
     const { widthPx, leftPx, topPx } = grid;
     context.fillStyle = this.page.paper;
@@ -143,11 +143,11 @@ export class HeatPainter {
     const isNamed = widthPx >= LEGIBLE_PX;
     let last = "";
     let freePx = -Infinity;
-    for (const column of inView(columns.length, widthPx, view.xPx, view.widthPx - leftPx)) {
+    for (const column of visibleIndexes(columns.length, widthPx, view.xPx, view.widthPx - leftPx)) {
       const { lab, scenario } = this.data.tests[columns[column]];
       const xPx = leftPx + column * widthPx - view.xPx;
       if (isNamed) {
-        this.upright(
+        this.drawVerticalText(
           isByLab ? scenario : `${lab}/${scenario}`,
           xPx + widthPx / 2,
           topPx - 5,
@@ -156,14 +156,14 @@ export class HeatPainter {
         );
       }
       if (!isByLab || lab === last || xPx < freePx) continue;
-      freePx = this.labName(lab, Math.max(xPx, leftPx));
+      freePx = this.drawHeading(lab, Math.max(xPx, leftPx));
       last = lab;
     }
-    if (!isByLab && !isNamed) this.labName("most failed first →", leftPx);
+    if (!isByLab && !isNamed) this.drawHeading("most failed first →", leftPx);
   }
 
   /** Draws a heading, and returns the position from which there is room for the next. */
-  private labName(text: string, xPx: number): number {
+  private drawHeading(text: string, xPx: number): number {
     const { context } = this;
     context.font = "bold 13px system-ui, sans-serif";
     context.textAlign = "left";
@@ -171,19 +171,19 @@ export class HeatPainter {
     return xPx + context.measureText(`${text} `).width;
   }
 
-  private upright(text: string, xPx: number, yPx: number, roomPx: number, isChosen: boolean): void {
+  private drawVerticalText(text: string, xPx: number, yPx: number, roomPx: number, isChosen: boolean): void {
     const { context } = this;
     context.save();
     context.translate(xPx, yPx);
     context.rotate(-Math.PI / 2);
     context.textAlign = "left";
     context.font = `${isChosen ? "bold " : ""}12px system-ui, sans-serif`;
-    context.fillText(this.cut(text, roomPx), 0, 0);
+    context.fillText(this.truncate(text, roomPx), 0, 0);
     context.restore();
   }
 
   /** Shortens text to fit `roomPx`, and isolates it so that right-to-left text doesn't reorder its surroundings. */
-  private cut(text: string, roomPx: number): string {
+  private truncate(text: string, roomPx: number): string {
     const isolated = (part: string) => `\u2068${part}\u2069`;
     if (this.context.measureText(text).width <= roomPx) return isolated(text);
     const letters = [...text];
@@ -199,7 +199,7 @@ export class HeatPainter {
   }
 }
 
-function inView(count: number, sizePx: number, scrolledPx: number, viewPx: number): number[] {
+function visibleIndexes(count: number, sizePx: number, scrolledPx: number, viewPx: number): number[] {
   const first = Math.max(0, Math.floor(scrolledPx / sizePx));
   const end = Math.min(count, Math.ceil((scrolledPx + viewPx) / sizePx));
   return Array.from({ length: Math.max(0, end - first) }, (_, i) => first + i);

@@ -10,14 +10,15 @@ export function enableMoreButtons(data: ClassData): void {
   for (const button of document.querySelectorAll<HTMLButtonElement>("button.more")) {
     button.addEventListener("click", () => {
       const { cause, test } = button.dataset;
-      const isOf = ({ failures }: SubmissionData) =>
+      const hasThisFailure = ({ failures }: SubmissionData) =>
         failures.some(
-          ([number, of]) => of === Number(cause) && (test === undefined || test === nameOfNumber(data, number)),
+          ([number, causeIndex]) =>
+            causeIndex === Number(cause) && (test === undefined || test === testNameAt(data, number)),
         );
       const place = button.parentElement!;
       place.replaceChildren(
         ...data.submissions
-          .filter(isOf)
+          .filter(hasThisFailure)
           .flatMap((each) => [linkTo(each), ", "])
           .slice(0, -1),
       );
@@ -26,7 +27,7 @@ export function enableMoreButtons(data: ClassData): void {
   }
 }
 
-function nameOfNumber({ tests }: ClassData, number: number): string {
+function testNameAt({ tests }: ClassData, number: number): string {
   return `${tests[number].lab}/${tests[number].scenario}`;
 }
 

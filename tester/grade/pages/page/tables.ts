@@ -32,17 +32,17 @@ export function filterSubmissions(): void {
   const counter = find("filter-count");
   const rows = [...find<HTMLTableElement>("submissions-table").tBodies[0].rows];
   const show = (): void => {
-    const wanted = name.value.trim().toLowerCase();
-    let shown = 0;
+    const query = name.value.trim().toLowerCase();
+    let shownCount = 0;
     for (const row of rows) {
       const kinds = row.dataset.kinds!.split(",");
       const isShown =
         (status.value === "all" || kinds.includes(status.value)) &&
-        row.cells[0].dataset.value!.toLowerCase().includes(wanted);
+        row.cells[0].dataset.value!.toLowerCase().includes(query);
       row.hidden = !isShown;
-      if (isShown) shown++;
+      if (isShown) shownCount++;
     }
-    counter.textContent = shown === rows.length ? "" : `${shown} of ${rows.length} shown`;
+    counter.textContent = shownCount === rows.length ? "" : `${shownCount} of ${rows.length} shown`;
   };
   name.addEventListener("input", show);
   status.addEventListener("change", show);

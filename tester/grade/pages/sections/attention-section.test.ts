@@ -1,4 +1,4 @@
-import { NOTE } from "../../execute/repetition";
+import { UNREPEATABLE_NOTE } from "../../execute/repetition";
 import { FAULT_LAB, FULL_GRADE, gradeOf, labWith, LOST_TEST, REJECTED_LAB, testWith } from "../../grade.fixture";
 import { attentionSection } from "./attention-section";
 
@@ -10,7 +10,7 @@ test("each submission is listed once, under its most urgent concern", () => {
     gradeOf("broken", [REJECTED_LAB]),
     gradeOf("retry", [FAULT_LAB]),
     gradeOf("old-go", [{ ...FAULT_LAB, isUnsupported: true }]),
-    gradeOf("flaky", [labWith([{ ...LOST_TEST, note: NOTE }])]),
+    gradeOf("flaky", [labWith([{ ...LOST_TEST, note: UNREPEATABLE_NOTE }])]),
     gradeOf("hunter", [labWith([testWith({ note: "You named one-vote." })])]),
   ];
   const section = attentionSection(grades, [{ name: "Dov", id: "", login: "", section: "" }]);

@@ -7,7 +7,7 @@ import { dependsOnMachine } from "../../execute/repetition";
 import {
   hasTotal,
   isGraded,
-  unsupportedLabs,
+  untaken,
   whyOpen,
   type Grade,
   isOneOfSeveral,
@@ -22,7 +22,7 @@ import { cell, headCells, tableRow } from "./section";
 import { labelOf } from "../../students/match/match";
 import { shownLine } from "../../../base/text/shown";
 import type { Caution } from "../../listener";
-import { isStray, type FolderFacts } from "./next-section";
+import { hasNoStudent, type FolderFacts } from "./next-section";
 
 interface Concern {
   title: string;
@@ -43,12 +43,12 @@ const CONCERNS: readonly Concern[] = [
   {
     title: "No student",
     advice: "The grade reaches nobody. Add <code>--match SUBMISSION=LOGIN</code>, and grade again.",
-    applies: (grade, { knowsStudents = false }) => knowsStudents && isStray(grade),
+    applies: (grade, { knowsStudents = false }) => knowsStudents && hasNoStudent(grade),
   },
   {
     title: "No grade",
     advice: `raftlab can’t test a lab part, so grading again won’t help. ${DETAILS}`,
-    applies: (grade) => unsupportedLabs(grade).length > 0,
+    applies: (grade) => untaken(grade).length > 0,
   },
   {
     title: "No grade yet",
@@ -96,7 +96,7 @@ const CONCERNS: readonly Concern[] = [
 const NAMES_SHOWN = 8;
 
 /** A longer list of warnings, or of one warning's details, starts collapsed. */
-const CAUTIONS_OPEN = 20;
+const EXPANDED_WARNINGS_MAX = 20;
 
 const HEAD = headCells(["why", "who"]);
 
@@ -129,12 +129,12 @@ function cautionList(cautions: readonly Caution[]): string[] {
   const textOf = (sentence: string): string => escape(shownLine(sentence));
   const items = cautions.map(([first, ...details]) => {
     const more = details.map((each) => `<li>${textOf(each)}</li>`).join("");
-    if (details.length > CAUTIONS_OPEN)
+    if (details.length > EXPANDED_WARNINGS_MAX)
       return `<li><details><summary>${textOf(first)}</summary><ul>${more}</ul></details></li>`;
     return `<li>${textOf(first)}${more && `<ul>${more}</ul>`}</li>`;
   });
   return [
-    `<details class="cautions"${cautions.length <= CAUTIONS_OPEN ? " open" : ""}>
+    `<details class="cautions"${cautions.length <= EXPANDED_WARNINGS_MAX ? " open" : ""}>
 <summary><b>What the command warned about: ${cautions.length}</b></summary>
 <ul>
 ${items.join("\n")}

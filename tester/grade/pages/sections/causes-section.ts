@@ -1,7 +1,7 @@
 /** The class report's section "What to teach again": the most common causes of failures, and who has them. */
 import { counted } from "../../../base/text/counted";
 import { escape } from "../../../report/markup";
-import { asDemand } from "../../../report/rule-text";
+import { phraseAsRequirement } from "../../../report/rule-text";
 import type { Grade } from "../../result";
 import type { FailureCluster, TestCluster } from "../failure-clusters";
 import { testMarkup } from "./tests-section";
@@ -26,7 +26,7 @@ interface CausesContext {
 
 /** Lists the class's failures by cause and then by test, with the affected submissions and an example run. */
 export function causesSection(clusters: readonly FailureCluster[], context: CausesContext): string {
-  const items = clusters.slice(0, CAUSES_SHOWN).map((cluster, number) => clusterMarkup(cluster, number, context));
+  const items = clusters.slice(0, CAUSES_SHOWN).map((cluster, index) => clusterMarkup(cluster, index, context));
   const list = (own: readonly string[]): string => `<ol class="clusters">\n${own.join("\n")}\n</ol>`;
   const omitted = clusters.length - items.length;
   const folded = `<details><summary>${counted(clusters.length - CAUSES_OPEN, "more mistake")}</summary>
@@ -40,14 +40,14 @@ ${list(items.slice(CAUSES_OPEN))}${omitted === 0 ? "" : `<p>The list leaves out 
   );
 }
 
-function clusterMarkup(cluster: FailureCluster, number: number, context: CausesContext): string {
+function clusterMarkup(cluster: FailureCluster, index: number, context: CausesContext): string {
   const { cause, sources, submissions, failures, tests } = cluster;
   const { grades } = context;
   const source = sources.length === 1 ? ` · ${escape(sources[0])}` : "";
-  const items = tests.slice(0, TESTS_SHOWN).map((test) => testItem(test, number, context));
+  const items = tests.slice(0, TESTS_SHOWN).map((test) => testItem(test, index, context));
   const example = `${pageLink(grades[tests[0].example.submission].submission)}#${testAnchor(tests[0].lab, tests[0])}`;
   return `<li class="cluster"><span><b>${submissions.length}</b> <small>of ${grades.length}</small></span>
-<div>${escape(asDemand(cause))}<br><small>${whoMarkup(submissions, { cause: number }, context)}</small>
+<div>${escape(phraseAsRequirement(cause))}<br><small>${whoMarkup(submissions, { cause: index }, context)}</small>
 <details><summary>${counted(failures, "failed test")}${source}</summary><ul>${items.join("\n")}</ul>${otherTests(tests.slice(TESTS_SHOWN))}</details></div>
 <a href="${escape(example)}">Example</a></li>`;
 }
@@ -67,12 +67,12 @@ function otherTests(tests: readonly TestCluster[]): string {
 
 function whoMarkup(
   submissions: readonly number[],
-  of: { cause: number; test?: string },
+  filter: { cause: number; test?: string },
   { grades }: CausesContext,
 ): string {
-  const names = submissions.slice(0, NAMES_SHOWN).map((number) => nameLink(grades[number].submission));
+  const names = submissions.slice(0, NAMES_SHOWN).map((index) => nameLink(grades[index].submission));
   const rest = submissions.length - names.length;
   if (rest === 0) return names.join(", ");
-  const test = of.test === undefined ? "" : ` data-test="${escape(of.test)}"`;
-  return `${names.join(", ")} <button type="button" class="more" data-cause="${of.cause}"${test}>and ${rest} more</button>`;
+  const test = filter.test === undefined ? "" : ` data-test="${escape(filter.test)}"`;
+  return `${names.join(", ")} <button type="button" class="more" data-cause="${filter.cause}"${test}>and ${rest} more</button>`;
 }

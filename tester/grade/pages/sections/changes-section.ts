@@ -2,7 +2,7 @@
 import { shownLine } from "../../../base/text/shown";
 import { escape, isolate, table } from "../../../report/markup";
 import type { Change, ChangeList } from "../../changes/change-list";
-import { causesInWords, NOTHING_UNUSUAL } from "../../changes/change-text";
+import { formatCauses, NOTHING_UNUSUAL } from "../../changes/change-text";
 import { roundPoints } from "../../../score/round-points";
 import { nameMarkup, pageLink, section } from "../markup";
 import { cell, headCells, scrollable, tableRow } from "./section";
@@ -19,7 +19,7 @@ function rowOf(change: Change, { isFirst }: ChangeList): string {
     submission === undefined ? nameMarkup(who) : `<a href="${escape(pageLink(submission))}">${nameMarkup(who)}</a>`;
   const now = cell(`<b>${after}</b>`, "number");
   const points = isFirst ? [now] : [cell(before, "number faint"), now, differenceCell(change)];
-  return tableRow(cell(name, "name"), ...points, cell(isolate(shownLine(causesInWords(change))), "faint because"));
+  return tableRow(cell(name, "name"), ...points, cell(isolate(shownLine(formatCauses(change))), "faint because"));
 }
 
 /** @param date the day of the command that made the list */

@@ -35,7 +35,7 @@ const LISTS: readonly [title: string, consequence: string, reasonsIn: (grade: Gr
 ];
 
 export function leftOutSection(grades: readonly Grade[]): string {
-  const lists = LISTS.map((each) => list(grades, each)).filter((markup) => markup !== "");
+  const lists = LISTS.map((each) => renderReasonList(grades, each)).filter((markup) => markup !== "");
   return lists.length === 0 ? "" : section("left-out", "Why some results are missing", ...lists);
 }
 
@@ -66,7 +66,7 @@ function unrepeatableIn({ lab, tests }: LabGrade): Reason[] {
   return runs.length === 0 ? [] : [[lab, runs.join(", ")]];
 }
 
-function list(grades: readonly Grade[], [title, consequence, reasonsIn]: (typeof LISTS)[number]): string {
+function renderReasonList(grades: readonly Grade[], [title, consequence, reasonsIn]: (typeof LISTS)[number]): string {
   const affected = grades.filter((grade) => reasonsIn(grade).length > 0);
   if (affected.length === 0) return "";
   const rows = affected.flatMap((grade) =>
@@ -96,13 +96,13 @@ export function absentSection(absent: readonly Student[]): string {
 /** A row names this many submissions, and counts the rest. */
 const NAMES_MAX = 5;
 
-interface Miss {
+interface MissedGoal {
   test: string;
   goal: string;
   submission: string;
 }
 
-function missesOf({ submission, labs }: Grade): Miss[] {
+function missedGoalsOf({ submission, labs }: Grade): MissedGoal[] {
   return labs.flatMap(({ lab, tests }) =>
     tests.flatMap(({ scenario, notExercised = [] }) =>
       notExercised.map((goal) => ({ test: `${lab}/${scenario}`, goal, submission })),
@@ -110,7 +110,7 @@ function missesOf({ submission, labs }: Grade): Miss[] {
   );
 }
 
-function rowOf(misses: readonly Miss[]): string {
+function rowOf(misses: readonly MissedGoal[]): string {
   const [{ test, goal }] = misses;
   const names = misses.slice(0, NAMES_MAX).map(({ submission }) => nameMarkup(submission));
   const more = misses.length > NAMES_MAX ? ` and ${misses.length - NAMES_MAX} more` : "";
@@ -118,7 +118,7 @@ function rowOf(misses: readonly Miss[]): string {
 }
 
 export function goalsSection(grades: readonly Grade[]): string {
-  const groups = [...groupBy(grades.flatMap(missesOf), ({ test, goal }) => `${test} ${goal}`).values()];
+  const groups = [...groupBy(grades.flatMap(missedGoalsOf), ({ test, goal }) => `${test} ${goal}`).values()];
   if (groups.length === 0) return "";
   const rows = groups.sort((a, b) => b.length - a.length).map(rowOf);
   return section(

@@ -1,7 +1,7 @@
 import { FAULT_LAB, FULL_GRADE, gradeOf, MIXED_GRADE, UNJUDGED_GRADE } from "../../grade.fixture";
 import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import type { Grade } from "../../result";
-import { classPage } from "../class-page";
+import { renderClassPage } from "../class-page";
 import { nextSection, type FolderFacts } from "./next-section";
 
 const OPEN = gradeOf("open", [{ ...FAULT_LAB, isOpen: true }]);
@@ -33,9 +33,9 @@ test("only the submissions that a retry can help are counted for it", () => {
 
 test("the report folds all views but the causes, and has the next step near the top unless it is anonymous", () => {
   const options = { script: "", style: "", implOf: () => undefined };
-  const page = classPage([MIXED_GRADE], options);
+  const page = renderClassPage([MIXED_GRADE], options);
   const idsOf = (pattern: RegExp): string[] => [...page.matchAll(pattern)].map(([, id]) => id);
   expect(idsOf(/<section id="(\w+)">\n<details class="fold">/g)).toEqual(["labs", "tests", "laws", "heat"]);
   expect(idsOf(/<section id="(\w+)">/g).slice(0, 4)).toContain("next");
-  expect(classPage([MIXED_GRADE], { ...options, isAnonymous: true })).not.toContain("What to do next");
+  expect(renderClassPage([MIXED_GRADE], { ...options, isAnonymous: true })).not.toContain("What to do next");
 });

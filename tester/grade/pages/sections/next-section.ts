@@ -6,7 +6,7 @@ import { listed } from "../../../base/text/shown";
 import { escape } from "../../../report/markup";
 import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
-import { isGraded, unsupportedLabs, whyOpen, type Grade, isOneOfSeveral, rowProblemsOf } from "../../result";
+import { isGraded, untaken, whyOpen, type Grade, isOneOfSeveral, rowProblemsOf } from "../../result";
 import { MISSING_TIME_ADVICE, waitsForTime } from "../../students/missing-time";
 import { section } from "../markup";
 import type { ChangeList } from "../../changes/change-list";
@@ -37,7 +37,7 @@ export interface FolderFacts {
 }
 
 /** Whether a submission has no student, although nothing else is open about it. */
-export function isStray(grade: Grade): boolean {
+export function hasNoStudent(grade: Grade): boolean {
   return grade.students === undefined && !grade.isForNobody && whyOpen(grade) === undefined;
 }
 
@@ -52,11 +52,15 @@ export function nextSection(grades: readonly Grade[], facts: FolderFacts): strin
 function stepsToFinish(grades: readonly Grade[], { shard, waiting = 0, knowsStudents }: FolderFacts): string[] {
   if (grades.length === 0 && shard === undefined)
     return ["<b>Check the class folder.</b> The grader found no submission in it."];
-  const decisions = [...settleOpen(grades, waiting), ...chooseAmongSeveral(grades), ...settleUnsupported(grades)];
-  const strays = knowsStudents ? grades.filter(isStray).length : 0;
-  if (strays > 0)
+  const decisions = [
+    ...stepsForOpenEntries(grades, waiting),
+    ...stepsForSeveralSubmissions(grades),
+    ...stepsForUnsupportedLabs(grades),
+  ];
+  const unmatched = knowsStudents ? grades.filter(hasNoStudent).length : 0;
+  if (unmatched > 0)
     decisions.push(
-      `<b>Match ${counted(strays, "submission")} to a student,</b> with <code>--match SUBMISSION=LOGIN</code>. If one isn’t from your class, remove it, or leave out the login.`,
+      `<b>Match ${counted(unmatched, "submission")} to a student,</b> with <code>--match SUBMISSION=LOGIN</code>. If one isn’t from your class, remove it, or leave out the login.`,
     );
   if (grades.some((grade) => rowProblemsOf(grade).length > 0))
     decisions.push("<b>Correct the rows that can’t be used.</b> The warnings above name each cell.");
@@ -74,7 +78,7 @@ function needsRetry({ labs }: Grade): boolean {
   return !isGraded({ labs: labs.filter(({ isOpen, isUnsupported }) => !isOpen && !isUnsupported) });
 }
 
-function settleOpen(grades: readonly Grade[], waiting: number): string[] {
+function stepsForOpenEntries(grades: readonly Grade[], waiting: number): string[] {
   const open = grades.filter((grade) => whyOpen(grade) !== undefined).length;
   const facts = [
     ...(open > 0 ? [`${counted(open, "submission has", "submissions have")} no grade until you do.`] : []),
@@ -88,15 +92,15 @@ function settleOpen(grades: readonly Grade[], waiting: number): string[] {
   ];
 }
 
-function chooseAmongSeveral(grades: readonly Grade[]): string[] {
+function stepsForSeveralSubmissions(grades: readonly Grade[]): string[] {
   if (!grades.some(isOneOfSeveral)) return [];
   return [
     `<b>Keep one submission for each student.</b> <code>${LEDGER_FILE}</code> lists the students who have several.`,
   ];
 }
 
-function settleUnsupported(grades: readonly Grade[]): string[] {
-  const affected = grades.map(unsupportedLabs).filter((labs) => labs.length > 0);
+function stepsForUnsupportedLabs(grades: readonly Grade[]): string[] {
+  const affected = grades.map(untaken).filter((labs) => labs.length > 0);
   if (affected.length === 0) return [];
   const labs = [...new Set(affected.flat())].sort();
   const names = escape(listed(labs));

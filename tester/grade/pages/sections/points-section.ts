@@ -3,7 +3,7 @@ import { displayStatusOf } from "../../hand-graded";
 import { escape } from "../../../report/markup";
 import { counted } from "../../../base/text/counted";
 import { hasTotal, type Grade, isLabGraded } from "../../result";
-import { distributionOf, medianOf } from "../distribution";
+import { buildHistogram, medianOf } from "../distribution";
 import { sheetOf } from "../../sheet";
 import { roundPoints } from "../../../score/round-points";
 import { section } from "../markup";
@@ -12,9 +12,9 @@ import { foldedSection } from "./section";
 /** Returns the histogram of the totals, or "" if there is none. */
 export function pointsSection(grades: readonly Grade[]): string {
   const totals = grades.filter(hasTotal).map((grade) => sheetOf(grade).earned);
-  const most = totals.length === 0 ? 0 : sheetOf(grades[0]).points;
-  if (most === 0) return "";
-  return section("points", "Points <small>submissions in each range</small>", histogram(totals, most));
+  const maxPoints = totals.length === 0 ? 0 : sheetOf(grades[0]).points;
+  if (maxPoints === 0) return "";
+  return section("points", "Points <small>submissions in each range</small>", histogram(totals, maxPoints));
 }
 
 /** Returns a histogram for each lab part, or "" unless there are several. */
@@ -34,14 +34,14 @@ export function labPointsSection(grades: readonly Grade[]): string {
     : foldedSection("labs", "Points by lab part", `<div class="panels">${panels.join("\n")}</div>`);
 }
 
-function histogram(values: readonly number[], most: number): string {
-  const bins = distributionOf(values, most);
+function histogram(values: readonly number[], maxPoints: number): string {
+  const bins = buildHistogram(values, maxPoints);
   const highest = Math.max(1, ...bins.map(({ count }) => count));
   const median = medianOf(values) ?? NaN;
-  const middle = values.length === 0 ? -1 : distributionOf([median], most).findIndex(({ count }) => count > 0);
+  const medianBin = values.length === 0 ? -1 : buildHistogram([median], maxPoints).findIndex(({ count }) => count > 0);
   const columns = bins.map(({ label, count }, i) => {
     const range = escape(label).replace(/–.*/, "<i>$&</i>");
-    const note = i === middle ? `<small>median ${roundPoints(median)}</small>` : "";
+    const note = i === medianBin ? `<small>median ${roundPoints(median)}</small>` : "";
     const bar = `<span class="column" style="--share:${(count / highest).toFixed(3)}"></span>`;
     return `<li aria-label="${counted(count, "submission")} with ${escape(label)} points"><span>${range}</span>${bar}<b>${count || ""}</b>${note}</li>`;
   });

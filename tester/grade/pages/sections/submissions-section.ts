@@ -2,12 +2,12 @@
 import { displayStatusOf } from "../../hand-graded";
 import { escape, isolate, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
-import { TOGETHER } from "../../submission-names";
+import { TEAM_SEPARATOR } from "../../submission-names";
 import { hasTotal, noGradeWords, type Grade, type LabGrade, isLabGraded } from "../../result";
 import { nameLink, visibleName, section, faint } from "../markup";
 import { hasAllPoints, sheetOf } from "../../sheet";
 import { cell, headCells, numberCell, scrollable, sortHead, tableRow } from "./section";
-import { adjustmentInWords } from "../../../score/corrections";
+import { describeAdjustment } from "../../../score/corrections";
 import { groupBy } from "../../../base/group-by";
 
 export function submissionsSection(grades: readonly Grade[]): string {
@@ -16,8 +16,8 @@ export function submissionsSection(grades: readonly Grade[]): string {
   const heads = columns.map(({ title, most }) => sortHead(title, "number", `of ${most}`));
   const hasSections = grades.some(({ students = [] }) => students.some(({ section }) => section !== ""));
   const hasLate = grades.some(({ lateness }) => lateness !== undefined);
-  const more = [...(hasSections ? [sectionCell] : []), ...(hasLate ? [lateCell] : [])];
-  const moreHeads = [
+  const extraCells = [...(hasSections ? [sectionCell] : []), ...(hasLate ? [lateCell] : [])];
+  const extraHeads = [
     ...(hasSections ? [sortHead("section", "")] : []),
     ...(hasLate ? [sortHead("days late", "number")] : []),
   ];
@@ -26,11 +26,11 @@ export function submissionsSection(grades: readonly Grade[]): string {
 <label>Show <select id="filter-status">${filterOptions(grades)}</select></label>
 <span id="filter-count" class="faint" aria-live="polite"></span>
 </div>`;
-  const head = [sortHead("name", "", "", "ascending"), ...heads, sortHead("status", ""), ...moreHeads].join("");
+  const head = [sortHead("name", "", "", "ascending"), ...heads, sortHead("status", ""), ...extraHeads].join("");
   const rows = table(
     'class="sortable lines" id="submissions-table"',
     head,
-    grades.map((grade) => rowOf(grade, more)),
+    grades.map((grade) => rowOf(grade, extraCells)),
   );
   return section("submissions", "Points per submission", controls, scrollable("Submissions", rows));
 }
@@ -55,7 +55,7 @@ function kindsOf(grade: Grade): string[] {
 
 /** Returns the students' names from the roster, which may differ from the submission's name. */
 function studentsOf({ students = [] }: Grade): string {
-  return students.map(({ name }) => name).join(TOGETHER);
+  return students.map(({ name }) => name).join(TEAM_SEPARATOR);
 }
 
 function sectionCell({ students = [] }: Grade): string {
@@ -66,7 +66,7 @@ function lateCell({ lateness }: Grade): string {
   return lateness === undefined ? numberCell(0, "") : numberCell(lateness.days ?? 1, String(lateness.days ?? "late"));
 }
 
-function rowOf(grade: Grade, more: readonly ((grade: Grade) => string)[]): string {
+function rowOf(grade: Grade, extraCells: readonly ((grade: Grade) => string)[]): string {
   const kinds = kindsOf(grade);
   const { earned } = sheetOf(grade);
   const total = hasTotal(grade)
@@ -74,7 +74,7 @@ function rowOf(grade: Grade, more: readonly ((grade: Grade) => string)[]): strin
     : numberCell(-1, "?");
   const student = studentsOf(grade);
   const name = `<td class="name" data-value="${escape(`${visibleName(grade.submission)} ${student}`.trim())}">${nameLink(grade.submission)}${student === "" ? "" : ` ${faint(student)}`}</td>`;
-  return `<tr data-kinds="${kinds.join(",")}">${name}${total}${grade.labs.map(labCell).join("")}<td>${kinds[0]}${grade.adjustments === undefined ? "" : ", adjusted"}</td>${more.map((cellOf) => cellOf(grade)).join("")}</tr>`;
+  return `<tr data-kinds="${kinds.join(",")}">${name}${total}${grade.labs.map(labCell).join("")}<td>${kinds[0]}${grade.adjustments === undefined ? "" : ", adjusted"}</td>${extraCells.map((cellOf) => cellOf(grade)).join("")}</tr>`;
 }
 
 function labCell(lab: LabGrade): string {
@@ -96,6 +96,6 @@ function adjustmentRow(grade: Grade): string {
   const totals = [{ ...grade, adjustments: [] }, grade].map((each) =>
     cell(hasTotal(each) ? sheetOf(each).earned : "?", "number"),
   );
-  const why = grade.adjustments!.map((each) => isolate(adjustmentInWords(each))).join("<br>");
+  const why = grade.adjustments!.map((each) => isolate(describeAdjustment(each))).join("<br>");
   return tableRow(cell(nameLink(grade.submission), "name"), ...totals, cell(why, "because"));
 }

@@ -8,7 +8,7 @@ import { type TestColumn, failureRate, mostFailedFirst, MARKS } from "../class-d
 import { nameOfTest } from "../test-column";
 import { faint } from "../markup";
 import type { Grade } from "../../result";
-import { clustersOf } from "../failure-clusters";
+import { clusterFailures } from "../failure-clusters";
 import { counted } from "../../../base/text/counted";
 
 /** Returns the table of tests, sorted by failure rate, and lists the tests that everyone or no one passed. */
@@ -20,7 +20,7 @@ export function testsSection(tests: readonly TestColumn[]): string {
   const head = [sortHead("not passed", "number", "", "descending"), sortHead("test", ""), ...heads].join("");
   const body = [
     '<p class="faint">Each row counts only the submissions that the test ran on.</p>',
-    extremes(tests),
+    listExtremes(tests),
     scrollable("Tests", table('class="sortable lines"', head, mostFailedFirst(tests).map(rowOf))),
   ].join("\n");
   return foldedSection("tests", "Failures by test", body);
@@ -46,7 +46,7 @@ export function testMarkup(test: Pick<TestColumn, "lab" | "scenario" | "title">)
   return `<span class="test">${escape(nameOfTest(test))}</span> ${faint(test.title)}`;
 }
 
-function extremes(tests: readonly TestColumn[]): string {
+function listExtremes(tests: readonly TestColumn[]): string {
   const run = tests.filter(({ ran }) => ran > 0);
   const all = run.filter(({ ran, passed }) => passed === ran);
   const none = run.filter(({ passed }) => passed === 0);
@@ -60,15 +60,15 @@ const OPEN_MAX = 12;
 function listTests(title: string, tests: readonly TestColumn[]): string {
   if (tests.length === 0) return `<p><b>${title}:</b> none.</p>`;
   const names = tests.map((test) => `<span class="test">${escape(nameOfTest(test))}</span>`);
-  const said = `${names.join(", ")}.`;
+  const nameList = `${names.join(", ")}.`;
   const head = `<b>${title} (${tests.length})</b>`;
   return tests.length > OPEN_MAX
-    ? `<details><summary>${head}</summary><p>${said}</p></details>`
-    : `<p>${head}: ${said}</p>`;
+    ? `<details><summary>${head}</summary><p>${nameList}</p></details>`
+    : `<p>${head}: ${nameList}</p>`;
 }
 
 export function lawsSection(grades: readonly Grade[]): string {
-  const laws = clustersOf(grades, ({ violation }) => violation.title);
+  const laws = clusterFailures(grades, ({ violation }) => violation.title);
   if (laws.length === 0) return "";
   const rows = laws.map(({ cause, sources: [source = ""], submissions, failures, tests }) =>
     tableRow(cell(`${escape(cause)} ${faint(source)}`), countCells([submissions.length, failures, tests.length])),

@@ -1,4 +1,4 @@
-import { forStudents } from "../../hidden";
+import { withoutHiddenRuns } from "../../hidden";
 import type { Grade } from "../../result";
 import { thoroughnessSection } from "./thoroughness-section";
 
@@ -14,5 +14,5 @@ test("a lab part's row has the median and the worst of those who passed", () => 
 });
 
 test("students don't see these figures, which a program could use to leak a hidden seed", () => {
-  expect(thoroughnessSection([forStudents(grade(0.01))])).toBe("");
+  expect(thoroughnessSection([withoutHiddenRuns(grade(0.01))])).toBe("");
 });

@@ -3,7 +3,7 @@
  * clicked.
  */
 import { escape, table } from "../../../report/markup";
-import { unseenText, type Thoroughness } from "../../../run/thoroughness";
+import { formatUnseen, type Thoroughness } from "../../../run/thoroughness";
 import type { Grade } from "../../result";
 import { medianOf } from "../distribution";
 import { cell, headCells, scrollable, tableRow } from "./section";
@@ -36,7 +36,7 @@ export function thoroughnessSection(grades: readonly Grade[]): string {
 function rowOf(lab: string, all: readonly Thoroughness[]): string {
   const median = (field: keyof Thoroughness): number => medianOf(all.map((each) => each[field]))!;
   const counts = [all.length, median("runs"), median("situations"), median("once")].map(Math.round);
-  const shares = [median("unseen"), Math.max(...all.map(({ unseen }) => unseen))].map(unseenText);
+  const shares = [median("unseen"), Math.max(...all.map(({ unseen }) => unseen))].map(formatUnseen);
   const cells = [...counts, ...shares].map((each) => cell(each, "number"));
   return tableRow(cell(escape(lab.toUpperCase())), ...cells);
 }

@@ -3,10 +3,10 @@
  * so they are recognized by their shape.
  */
 import type { GradeColumn, Platform, PlatformTable } from "../platform";
-import { blackboardNames } from "./names";
+import { parseBlackboardNames } from "./names";
 
 /** Captures the maximum in `Lab 2 [Total Pts: 50 Score] |123456`. */
-const GRADE = /\[[^[\]:：]*[:：][^[\]\d]*(\d(?:[\d.,\s]*\d)?)[^[\]]*\] ?\|\d+$/;
+const GRADE_HEADER = /\[[^[\]:：]*[:：][^[\]\d]*(\d(?:[\d.,\s]*\d)?)[^[\]]*\] ?\|\d+$/;
 const SUFFIX = /(\[[^[\]]*\] ?)?\|\d+$/;
 /** Matches the headers with which Blackboard expects something other than points. */
 const NOT_POINTS = /\[Total Pts:(?![^\]]*(Score|\d)\])|\d (Prozent|Po(u?)rcent|Percent)[^[]*\] ?\|\d+$/i;
@@ -16,20 +16,20 @@ const PERCENT_OF_100 = /: 100([.,]0+)? (Prozent|Po(u?)rcent|Percent)/i;
 /** Blackboard groups digits, as in `1,000` or, in German, `1.000`. */
 function maximumIn(header: string): string | undefined {
   const separator = header.includes("[Total Pts:") ? /,/g : /[.,](?=\d\d0$)/;
-  return GRADE.exec(header)?.[1].replace(separator, "");
+  return GRADE_HEADER.exec(header)?.[1].replace(separator, "");
 }
 
 /** The student's columns come before the first grade. */
 function columnsBeside({ columns }: PlatformTable): GradeColumn["columnsBeside"] {
-  const firstGrade = columns.findIndex(({ name }) => GRADE.test(name));
+  const firstGrade = columns.findIndex(({ name }) => GRADE_HEADER.test(name));
   return (read) =>
     columns.filter((each) => (each.index < firstGrade || read.includes(each)) && !SUFFIX.test(each.name));
 }
 
 export const BLACKBOARD: Platform = {
   name: "Blackboard",
-  names: { read: blackboardNames, account: /^(.+)_\d{4}(?:-\d\d){5}/ },
-  stepsBack: ({ gradebook, pages }) => [
+  names: { read: parseBlackboardNames, account: /^(.+)_\d{4}(?:-\d\d){5}/ },
+  publishingSteps: ({ gradebook, pages }) => [
     ...(gradebook === undefined ? [] : [`In the gradebook, choose "Upload", and ${gradebook}.`]),
     ...(pages === undefined ? [] : [`Attach each student's own page from ${pages} to her feedback.`]),
   ],
@@ -43,7 +43,7 @@ export const BLACKBOARD: Platform = {
         maximum: maximumIn(name),
         holdsNoPoints: NOT_POINTS.test(name) && !PERCENT_OF_100.test(name),
         columnsBeside: columnsBeside(table),
-        awaitedIn: (text) => /^needs (?:grading|marking)[ (]*([^)]*)/i.exec(text)?.[1],
+        pendingPointsIn: (text) => /^needs (?:grading|marking)[ (]*([^)]*)/i.exec(text)?.[1],
       };
     },
   },

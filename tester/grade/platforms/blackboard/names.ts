@@ -1,16 +1,16 @@
 /** Parses the names in a download from Blackboard, which dates each attempt. The dates have no time zone. */
 import { groupBy } from "../../../base/group-by";
-import { sharedStart } from "../../submission-names";
+import { sharedPrefix } from "../../submission-names";
 import type { Upload } from "../platform";
 
 /**
  * Matches `Lab 2_ada_attempt_2026-12-07-21-12-05_raft.ts`. Blackboard translates the word "attempt". An attempt's
  * receipt has `.txt` in place of a file's name.
  */
-const BLACKBOARD = /^((.+?)_([^_]+)_(\d{4}(?:-\d\d){5}))(?:_(.+)|(\.txt))?$/s;
+const BLACKBOARD_NAME = /^((.+?)_([^_]+)_(\d{4}(?:-\d\d){5}))(?:_(.+)|(\.txt))?$/s;
 
 /** Matches how other platforms start a name: with a user's and a file's number, or with the kind of submission. */
-const NUMBERED = /_\d+_\d+_.|anon_[A-Za-z0-9]{5}_\d+_.|._assignsubmission_[a-z]/s;
+const OTHER_PLATFORM_NAME = /_\d+_\d+_.|anon_[A-Za-z0-9]{5}_\d+_.|._assignsubmission_[a-z]/s;
 
 interface BlackboardName {
   name: string;
@@ -24,8 +24,8 @@ interface BlackboardName {
   isReceipt: boolean;
 }
 
-function partsOf(name: string): BlackboardName[] {
-  const [, attempt, owner, word, time, file = "", receipt] = BLACKBOARD.exec(name) ?? [];
+function parseName(name: string): BlackboardName[] {
+  const [, attempt, owner, word, time, file = "", receipt] = BLACKBOARD_NAME.exec(name) ?? [];
   return owner === undefined ? [] : [{ name, attempt, owner, word, time, file, isReceipt: receipt !== undefined }];
 }
 
@@ -37,9 +37,9 @@ function distinct(names: readonly BlackboardName[], part: "owner" | "word"): str
  * Keeps the names in which the word before the date means "attempt". The same shape also fits `lab_2_ada_2026-…`, where
  * that word is the student, and an upload to Canvas or Moodle that its author has dated.
  */
-function fromBlackboard(all: readonly BlackboardName[]): BlackboardName[] {
+function filterBlackboardNames(all: readonly BlackboardName[]): BlackboardName[] {
   const owners = distinct(all, "owner");
-  const assignment = sharedStart(owners);
+  const assignment = sharedPrefix(owners);
   const byOwner = groupBy(all, ({ owner }) => owner);
   const byWord = groupBy(all, ({ word }) => word);
   const shared = new Set([...byWord].filter(([, own]) => distinct(own, "owner").length > 1).map(([word]) => word));
@@ -50,14 +50,14 @@ function fromBlackboard(all: readonly BlackboardName[]): BlackboardName[] {
     const words = distinct(own, "word");
     if (!owner.includes("_") || !/\D/.test(word) || (words.length > 1 && !words.some(isCommon))) return false;
     if (own.some(({ isReceipt }) => isReceipt) || owner.startsWith(`${assignment}_`)) return true;
-    return (owners.length === 1 || isCommon(word)) && !NUMBERED.test(attempt);
+    return (owners.length === 1 || isCommon(word)) && !OTHER_PLATFORM_NAME.test(attempt);
   });
 }
 
-export function blackboardNames(names: readonly string[]): [string, Upload][] {
-  const all = fromBlackboard(names.flatMap(partsOf));
+export function parseBlackboardNames(names: readonly string[]): [string, Upload][] {
+  const all = filterBlackboardNames(names.flatMap(parseName));
   // Both the assignment's name and a login may contain underscores.
-  const shared = `${sharedStart(distinct(all, "owner"))}_`;
+  const shared = `${sharedPrefix(distinct(all, "owner"))}_`;
   return all.map(({ name, attempt, owner, time, file, isReceipt }) => {
     const author = owner.startsWith(shared) ? owner.slice(shared.length) : owner.replace(/^[^_]*(_\d[a-z]?)?_/i, "");
     const [year, month, ...rest] = time.split("-").map(Number);

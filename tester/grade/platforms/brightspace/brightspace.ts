@@ -4,7 +4,7 @@
  */
 import { keyOf } from "../../roster/table/columns";
 import type { GradeColumn, Platform, PlatformTable, Recipient } from "../platform";
-import { brightspaceNames } from "./names";
+import { parseBrightspaceNames } from "./names";
 import { withoutArchiveEnding } from "../../../submission/file-name";
 import { isSameName } from "../../roster/spellings";
 
@@ -42,9 +42,9 @@ function feedbackPaths(recipients: readonly Recipient[]): (string | undefined)[]
 
 export const BRIGHTSPACE: Platform = {
   name: "Brightspace",
-  names: { read: brightspaceNames, account: /^(\d+-\d+) - / },
+  names: { read: parseBrightspaceNames, account: /^(\d+-\d+) - / },
   feedback: { zip: "brightspace-feedback.zip", pathsOf: feedbackPaths },
-  stepsBack: ({ gradebook, feedback, pages }) => [
+  publishingSteps: ({ gradebook, feedback, pages }) => [
     ...(feedback === undefined
       ? []
       : [`In the assignment's submissions, choose "Add Feedback Files", and ${feedback}. Then publish the feedback.`]),

@@ -6,7 +6,7 @@
 import { groupBy } from "../../../base/group-by";
 import { withoutArchiveEnding } from "../../../submission/file-name";
 import type { Upload } from "../platform";
-import { DATE_ORDERS, daysFrom, type DateOrder, type Day } from "../../time/day";
+import { DATE_ORDERS, parseDays, type DateOrder, type Day } from "../../time/day";
 
 const BEFORE_NOON = "am fm öö sa ص पूर्वाह्न 午前 오전 上午 凌晨 清晨 早上".split(" ");
 const AFTER_NOON = "pm em ös ch م अपराह्न 午後 오후 下午 中午 傍晚 晚上".split(" ");
@@ -25,7 +25,7 @@ interface WrittenTime {
   seconds: number | undefined;
 }
 
-function secondsIn(text: string): number | undefined {
+function parseTimeOfDay(text: string): number | undefined {
   const [, before, hour, minute, second = "0", after] = CLOCK.exec(text.toLowerCase().replace(/[\s.,،]/g, "")) ?? [];
   if (hour === undefined) return undefined;
   const half = before + after;
@@ -46,14 +46,14 @@ function withPlainDigits(text: string): string {
 }
 
 /** Returns undefined unless the text starts with a date. */
-function writtenTimeIn(written: string): WrittenTime | undefined {
+function parseWrittenTime(written: string): WrittenTime | undefined {
   const text = withPlainDigits(written);
   for (const { index, 0: number } of text.matchAll(/\d+[日일]?/g)) {
     const end = index + number.length;
-    const days = daysFrom(text.slice(0, end).replaceAll("_", "/")).filter(
+    const days = parseDays(text.slice(0, end).replaceAll("_", "/")).filter(
       ({ month, day, isShort }) => !isShort && month <= 12 && day <= 31,
     );
-    if (days.length > 0) return { days, seconds: secondsIn(text.slice(end)) };
+    if (days.length > 0) return { days, seconds: parseTimeOfDay(text.slice(end)) };
   }
   return undefined;
 }
@@ -88,8 +88,8 @@ function dateOrdersOf(times: readonly (WrittenTime | undefined)[]): readonly Dat
 function ordersOf(times: readonly (WrittenTime | undefined)[], dateOrders: readonly DateOrder[]): number[] {
   const [one, other = one] = dateOrders.map((dateOrder) => {
     const days = times.map((time) => dayStartOf(time, dateOrder));
-    const vague = new Set(days.filter((_, i) => times[i]?.seconds === undefined));
-    return days.map((day, i) => day + (vague.has(day) ? 0 : times[i]!.seconds!));
+    const daysWithoutTime = new Set(days.filter((_, i) => times[i]?.seconds === undefined));
+    return days.map((day, i) => day + (daysWithoutTime.has(day) ? 0 : times[i]!.seconds!));
   });
   const agrees = one.every((_, i) => one.every((_, j) => one[i] < one[j] === other[i] < other[j]));
   return agrees ? one : one.map(() => NaN);
@@ -110,7 +110,7 @@ function mayBeDate(text: string): boolean {
 }
 
 /** The author's name and the file's name may contain the separator too, so the date divides them. */
-function partsOf(name: string): BrightspaceName[] {
+function parseName(name: string): BrightspaceName[] {
   const [start, number] = /^(\d+-\d+) - /.exec(name) ?? [];
   if (start === undefined) return [];
   const fields = [...name.slice(start.length).matchAll(/ ?- (.+?)(?= ?- |$)/gs)].map(({ index, 0: whole, 1: text }) => {
@@ -118,14 +118,14 @@ function partsOf(name: string): BrightspaceName[] {
     const author = name.slice(start.length, start.length + index);
     const attempt = name.slice(0, end);
     const file = name.slice(end).replace(/^ ?- /, "");
-    return { text, author, attempt, file, time: writtenTimeIn(withoutArchiveEnding(text)) };
+    return { text, author, attempt, file, time: parseWrittenTime(withoutArchiveEnding(text)) };
   });
   const date = fields.find(({ time }) => time !== undefined) ?? fields.find(({ text }) => mayBeDate(text));
   return date === undefined ? [] : [{ ...date, name, owner: `${number} - ${date.author}` }];
 }
 
-export function brightspaceNames(names: readonly string[]): [string, Upload][] {
-  const all = names.flatMap(partsOf);
+export function parseBrightspaceNames(names: readonly string[]): [string, Upload][] {
+  const all = names.flatMap(parseName);
   const timesOf = (parts: readonly BrightspaceName[]): BrightspaceName["time"][] => parts.map(({ time }) => time);
   const dateOrders = dateOrdersOf(timesOf(all));
   return [...groupBy(all, ({ owner }) => owner).values()].flatMap((own) => {

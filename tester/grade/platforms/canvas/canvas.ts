@@ -2,15 +2,15 @@
  * The adapter for the course platform Canvas: its downloads, tables and gradebook. Its download flags late uploads, but
  * has no times.
  */
-import { assignmentIn, IDENTITY, keyOf, type Column } from "../../roster/table/columns";
+import { parseCanvasAssignment, IDENTITY, keyOf, type Column } from "../../roster/table/columns";
 import { NO_ACCOUNT, type GradeColumn, type Platform, type PlatformTable } from "../platform";
-import { canvasNames } from "./names";
+import { parseCanvasNames } from "./names";
 
 /** If a student uploads the same name again, Canvas appends `-1` to `-7`, and after that a UUID. */
-const VERSION = /-(\d+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(?=(\.[a-z][a-z0-9]*)+$)/i;
+const VERSION_SUFFIX = /-(\d+|[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12})(?=(\.[a-z][a-z0-9]*)+$)/i;
 
 /** Matches the names in Canvas's special rows: the maximum points, and the test student. */
-const NOBODY = /^(points possible|student, test|test student)$/i;
+const NON_STUDENT_ROW = /^(points possible|student, test|test student)$/i;
 
 function columnCalled({ columns }: PlatformTable, key: string): Column | undefined {
   return columns.find(({ name }) => keyOf(name) === key);
@@ -26,21 +26,23 @@ function isGradebook(table: PlatformTable): boolean {
 /** Canvas reads the columns up to the section by their position, and imports the rest (lib/gradebook_importer.rb). */
 function columnsBeside(table: PlatformTable, assignment: Column): GradeColumn["columnsBeside"] {
   const section = table.columnsOf("section").at(0);
-  if (assignmentIn(assignment.name) === undefined || section === undefined) return undefined;
+  if (parseCanvasAssignment(assignment.name) === undefined || section === undefined) return undefined;
   return (read, { isForImport }) =>
     table.columns.filter((column) => {
-      const isKept = column.index <= section.index || (!isForImport && read.includes(column));
-      return IDENTITY.some((meaning) => meaning === column.meaning) || (isKept && !assignmentIn(column.name));
+      const isNeeded = column.index <= section.index || (!isForImport && read.includes(column));
+      return (
+        IDENTITY.some((meaning) => meaning === column.meaning) || (isNeeded && !parseCanvasAssignment(column.name))
+      );
     });
 }
 
 export const CANVAS: Platform = {
   name: "Canvas",
   names: {
-    read: canvasNames,
+    read: parseCanvasNames,
     account: /(?<!^anon)_(\d+)$/,
     number: "user",
-    versionSuffix: VERSION,
+    versionSuffix: VERSION_SUFFIX,
     flagsLateWork: true,
   },
   table: {
@@ -48,17 +50,19 @@ export const CANVAS: Platform = {
     accountIn(table, row, name) {
       const own = columnCalled(table, "canvasuserid");
       const column = own === undefined || columnCalled(table, "sisloginid") ? columnCalled(table, "id") : own;
-      return NOBODY.test(name) ? undefined : { ...NO_ACCOUNT, canvasId: column ? table.text(row, column) : "" };
+      return NON_STUDENT_ROW.test(name)
+        ? undefined
+        : { ...NO_ACCOUNT, canvasId: column ? table.text(row, column) : "" };
     },
   },
-  stepsBack: ({ gradebook, pages }) => [
+  publishingSteps: ({ gradebook, pages }) => [
     ...(gradebook === undefined ? [] : [`In Grades, choose "Import", and ${gradebook}.`]),
     ...(pages === undefined ? [] : [`In SpeedGrader, attach each student's own page from ${pages} to a comment.`]),
   ],
   gradebook: {
     open(table, column) {
       const maxima = table.rows.find(({ cells }) => cells.some(({ text }) => keyOf(text) === "pointspossible"));
-      if (table.platform !== CANVAS && maxima === undefined && assignmentIn(column.name) === undefined)
+      if (table.platform !== CANVAS && maxima === undefined && parseCanvasAssignment(column.name) === undefined)
         return undefined;
       return {
         maximum: maxima && table.peek(maxima, column),

@@ -16,7 +16,7 @@ const CANVAS_NUMBERED = /^(?<who>.*?_\d+)_(?<user>\d+)_(?<attachment>\d+)_(?<fil
 const CANVAS_ANONYMOUS = /^(?<late>LATE_)?(?<who>anon)_(?<user>[A-Za-z0-9]{5})_(?<attachment>\d+)_(?<file>.+)$/s;
 const CANVAS_TEXT = /^(?<late>LATE_)?(?<who>.+?)_(?:LATE_)?(?<user>\d+|(?<=anon_)\w{5})_(?<file>text|link)\.html$/s;
 
-function canvasName(pattern: RegExp, name: string): Upload | undefined {
+function parseWithPattern(pattern: RegExp, name: string): Upload | undefined {
   const groups = pattern.exec(name)?.groups as Partial<Record<string, string>> | undefined;
   if (groups === undefined) return undefined;
   const { who, late, user, attachment = "0", file = "" } = groups;
@@ -34,19 +34,19 @@ function canvasName(pattern: RegExp, name: string): Upload | undefined {
  * Returns a name's possible parses. With three numbers in a row, one belongs either to the team's name or to the
  * file's.
  */
-function readingsOf(name: string): Upload[] {
-  const certain = canvasName(CANVAS_ANONYMOUS, name) ?? canvasName(CANVAS_LATE, name);
+function possibleParses(name: string): Upload[] {
+  const certain = parseWithPattern(CANVAS_ANONYMOUS, name) ?? parseWithPattern(CANVAS_LATE, name);
   if (certain !== undefined) return [certain];
-  const plain = canvasName(CANVAS, name);
-  if (plain === undefined) return [canvasName(CANVAS_TEXT, name) ?? []].flat();
-  return /^\d+_./s.test(plain.file) ? [plain, canvasName(CANVAS_NUMBERED, name)!] : [plain];
+  const plain = parseWithPattern(CANVAS, name);
+  if (plain === undefined) return [parseWithPattern(CANVAS_TEXT, name) ?? []].flat();
+  return /^\d+_./s.test(plain.file) ? [plain, parseWithPattern(CANVAS_NUMBERED, name)!] : [plain];
 }
 
 /**
  * Picks the parse whose attachment id is closer to the typical one in this download. If the download has no unambiguous
  * ids, a number of up to three digits is taken as part of the team's name.
  */
-function likelier([plain, numbered]: readonly Upload[], usualOrder: number | undefined): Upload {
+function pickLikelierParse([plain, numbered]: readonly Upload[], usualOrder: number | undefined): Upload {
   if (usualOrder === undefined) return /_\d{1,3}$/.test(plain.owner) && numbered.order > plain.order ? numbered : plain;
   const distance = ({ order }: Upload): number => Math.abs(Math.log((order + 1) / (usualOrder + 1)));
   return distance(numbered) < distance(plain) ? numbered : plain;
@@ -54,10 +54,15 @@ function likelier([plain, numbered]: readonly Upload[], usualOrder: number | und
 
 /** Parses the names that have Canvas's pattern, and skips all others. */
 function parseNames(names: readonly string[]): [string, Upload][] {
-  const all = names.map((name) => ({ name, readings: readingsOf(name) })).filter(({ readings }) => readings.length > 0);
+  const all = names
+    .map((name) => ({ name, readings: possibleParses(name) }))
+    .filter(({ readings: parses }) => parses.length > 0);
   const orders = all.flatMap(({ readings: [{ order }, other] }) => (other === undefined && order > 0 ? [order] : []));
   const median = orders.sort((a, b) => a - b).at(orders.length >> 1);
-  return all.map(({ name, readings }) => [name, readings.length > 1 ? likelier(readings, median) : readings[0]]);
+  return all.map(({ name, readings: parses }) => [
+    name,
+    parses.length > 1 ? pickLikelierParse(parses, median) : parses[0],
+  ]);
 }
 
 /** One student is unlikely to give archives more different names than this. */
@@ -79,8 +84,8 @@ function isWholeClass(uploads: readonly Upload[], classmates: Classmates | undef
   const who = owner.replace(/(_\d+)+$/, "");
   if (/team|group|gruppe/i.test(who)) return false;
   if (isAssignmentName(who)) return true;
-  const wholes = uploads.filter(({ file }) => archiveEnding(file) !== undefined || !file.includes("."));
-  const stems = new Set(wholes.map(({ file }) => withoutArchiveEnding(file).replace(/-\d$/, "")));
+  const archivesAndFolders = uploads.filter(({ file }) => archiveEnding(file) !== undefined || !file.includes("."));
+  const stems = new Set(archivesAndFolders.map(({ file }) => withoutArchiveEnding(file).replace(/-\d$/, "")));
   // A course's code, a lab's number or a year stands where Canvas has the user.
   const isCourse = /\d|^.{1,4}$/.test(who) || /_(\d{1,3}|20\d\d)$/.test(owner);
   return stems.size > (isCourse ? 1 : OWN_NAMES_MAX);
@@ -89,11 +94,13 @@ function isWholeClass(uploads: readonly Upload[], classmates: Classmates | undef
 /** Canvas marks late and anonymous uploads unmistakably. Otherwise, the majority of the names decides. */
 function isFromCanvas(uploads: readonly Upload[], classmates: Classmates | undefined): boolean {
   if (uploads.some(({ isLate, owner }) => isLate || owner.startsWith("anon_"))) return true;
-  const against = [...groupBy(uploads, ({ owner }) => owner).values()].filter((own) => isWholeClass(own, classmates));
-  return 2 * against.flat().length <= uploads.length;
+  const nonCanvasGroups = [...groupBy(uploads, ({ owner }) => owner).values()].filter((own) =>
+    isWholeClass(own, classmates),
+  );
+  return 2 * nonCanvasGroups.flat().length <= uploads.length;
 }
 
-export function canvasNames(names: readonly string[], classmates: Classmates | undefined): [string, Upload][] {
+export function parseCanvasNames(names: readonly string[], classmates: Classmates | undefined): [string, Upload][] {
   const parsed = parseNames(names);
   const uploads = parsed.map(([, upload]) => upload);
   return isFromCanvas(uploads, classmates) ? parsed : [];

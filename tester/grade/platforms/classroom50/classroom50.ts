@@ -4,7 +4,7 @@
  */
 import type { Column } from "../../roster/table/columns";
 import type { Platform, PlatformTable } from "../platform";
-import { isScores, scoresAsRoster } from "./scores";
+import { isScoreExport, scoresAsRoster } from "./scores";
 
 function flagColumns({ columns }: PlatformTable): Column[] {
   const hasScores = columns.some(({ name }) => /^max.?score$/i.test(name));
@@ -14,7 +14,7 @@ function flagColumns({ columns }: PlatformTable): Column[] {
 export const CLASSROOM_50: Platform = {
   name: "Classroom 50",
   table: {
-    fits: (table) => isScores(table) || flagColumns(table).length > 0,
+    fits: (table) => isScoreExport(table) || flagColumns(table).length > 0,
     asRoster: scoresAsRoster,
     flagColumns,
     statusIn(table, row) {

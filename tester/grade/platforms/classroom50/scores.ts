@@ -3,7 +3,7 @@
  * repository, and that of `gh teacher download` has one for each attempt of each student.
  */
 import { groupBy } from "../../../base/group-by";
-import { handleOf } from "../../roster/spellings";
+import { normalizeHandle } from "../../roster/spellings";
 import { keyOf } from "../../roster/table/columns";
 import type { Cell, Row, TableSheet } from "../../roster/table/sheet";
 import type { PlatformTable } from "../platform";
@@ -20,17 +20,18 @@ const COMMIT = /(?:\/commit\/|\.\.\.|Z-)([0-9a-f]{7,})(?=\s|$)/;
 
 const cellOf = (text: string): Cell => ({ text, quoted: false });
 
-export function isScores({ columns }: PlatformTable): boolean {
-  const has = (...wanted: string[]): boolean => wanted.every((key) => columns.some(({ name }) => keyOf(name) === key));
+export function isScoreExport({ columns }: PlatformTable): boolean {
+  const has = (...requiredKeys: string[]): boolean =>
+    requiredKeys.every((key) => columns.some(({ name }) => keyOf(name) === key));
   return has("usernames", "submittedat") || has("username", "datetime", "submissiontag");
 }
 
 /** Returns undefined for any other table. Columns that an instructor has added stay. */
 export function scoresAsRoster(table: PlatformTable): TableSheet | undefined {
-  if (!isScores(table)) return undefined;
+  if (!isScoreExport(table)) return undefined;
   const keys = table.columns.map(({ name }) => keyOf(name));
-  const textIn = (row: Row, ...wanted: string[]): string =>
-    table.columns.flatMap((column, i) => (wanted.includes(keys[i]) ? table.peek(row, column) : [])).join(" ");
+  const textIn = (row: Row, ...columnKeys: string[]): string =>
+    table.columns.flatMap((column, i) => (columnKeys.includes(keys[i]) ? table.peek(row, column) : [])).join(" ");
   const attempts = table.rows.flatMap((row) => {
     const logins = textIn(row, "username", "usernames").split(/[,;\s]+/);
     const links = textIn(row, "commit", "review", "release", "reviewurl");
@@ -49,7 +50,7 @@ export function scoresAsRoster(table: PlatformTable): TableSheet | undefined {
   // A student's newest attempt wins. If the times are unreadable, her top row wins, because the file lists the newest
   // attempt first.
   const byTime = attempts.reverse().sort((a, b) => a.timeMs - b.timeMs);
-  const newest = new Map(byTime.map((each) => [handleOf(each.login) || each.row, each]));
+  const newest = new Map(byTime.map((each) => [normalizeHandle(each.login) || each.row, each]));
   const teams = groupBy([...newest.values()], ({ work }) => work);
   const rows = [...teams.values()].flatMap((members) => {
     const logins = members.map(({ login }) => login).sort();

@@ -1,7 +1,7 @@
 /** The file that `raftlab download` writes beside the submissions. It has what the platform knows about them. */
 import * as z from "zod";
 import { FileError } from "../../../base/platform/text-file";
-import { parsedJson } from "../../../base/text/json";
+import { tryParseJson } from "../../../base/text/json";
 
 export const CLASS_FILE = "raftlab-download.json";
 
@@ -49,7 +49,7 @@ export type ClassFile = z.infer<typeof classFileSchema>;
 
 /** @param file its name, for a message @throws FileError */
 export function parseClassFile(text: string, file: string): ClassFile {
-  const read = classFileSchema.safeParse(parsedJson(text));
+  const read = classFileSchema.safeParse(tryParseJson(text));
   if (read.success) return read.data;
   throw new FileError(`${file} is damaged. Run raftlab download again, into a new folder.`);
 }

@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { isFolder, namesIn } from "../../../base/disk";
+import { isFolder, listFolder } from "../../../base/disk";
 import { groupBy } from "../../../base/group-by";
 import { isDocument } from "../../../submission/file-name";
 import type { ListedSubmission, Manifest, Platform } from "../platform";
@@ -13,7 +13,7 @@ import { CLASS_FILE, CLASS_FILE_BYTES_MAX, originSchema, parseClassFile } from "
 export const DOWNLOADED: Platform = {
   name: "raftlab download",
   manifest: { isFile: (name) => name === CLASS_FILE, bytesMax: CLASS_FILE_BYTES_MAX, read: readClassFile },
-  stepsBack: ({ out }) => [`Run npx raftlab upload ${out === "." ? "on this folder" : out}`],
+  publishingSteps: ({ out }) => [`Run npx raftlab upload ${out === "." ? "on this folder" : out}`],
 };
 
 /** The platforms show a deadline without seconds, so it includes its whole minute, as one that is typed does. */
@@ -51,7 +51,7 @@ function whyIncomplete(folder: string, missing: readonly string[]): string | und
   const path = missing.find((each) => !isDocument(each) && !existsSync(join(folder, each)));
   if (path !== undefined)
     return `The download lacks its file "${path}". Run raftlab download again, or put that file there yourself.`;
-  const isEmpty = isFolder(folder) && namesIn(folder).length === 0;
+  const isEmpty = isFolder(folder) && listFolder(folder).length === 0;
   return isEmpty
     ? "It has no file, so it may be typed text or a link. Look on the platform, and put its code into its folder."
     : undefined;

@@ -13,7 +13,7 @@ function latenessColumns({ columns }: PlatformTable): Column[] {
 }
 
 /** Reads Gradescope's lateness, such as `26:10:05`. */
-function daysIn(text: string): number | undefined {
+function parseLateDays(text: string): number | undefined {
   const [, hours, minutes, seconds] = (/^(\d+):(\d\d):(\d\d)$/.exec(text) ?? []).map(Number);
   return hours === undefined ? undefined : Math.ceil((hours + minutes / 60 + seconds / 3_600) / 24);
 }
@@ -33,7 +33,7 @@ export const GRADESCOPE: Platform = {
     fits: (table) => latenessColumns(table).length > 0,
     flagColumns: latenessColumns,
     statusIn(table, row) {
-      const days = daysIn(table.peek(row, latenessColumns(table)[0]));
+      const days = parseLateDays(table.peek(row, latenessColumns(table)[0]));
       return days === undefined ? undefined : { hasSubmitted: true, isLate: days > 0, days };
     },
   },

@@ -4,8 +4,8 @@ import { parseDocument } from "yaml";
 import * as z from "zod";
 import { FileError } from "../../../base/platform/text-file";
 import { withPlainLineEnds } from "../../../base/text/decode";
-import { momentFrom } from "../../time/parse-date";
-import { TOGETHER } from "../../submission-names";
+import { parseMoment } from "../../time/parse-date";
+import { TEAM_SEPARATOR } from "../../submission-names";
 import type { ListedSubmission, Manifest } from "../platform";
 
 /** The maximum number of lines, not counting results and history. A student needs about ten. */
@@ -35,27 +35,27 @@ type NumberedLine = [number: number, text: string];
  * Returns only the lines that we need. It drops the results and the history, which make up nearly all of the file. It
  * also drops `...` and `---`, which Gradescope writes between some submissions.
  */
-function linesRead(yaml: string, file: string): NumberedLine[] {
+function extractNeededLines(yaml: string, file: string): NumberedLine[] {
   const indent = /^( +)["']?:?submitters["']?:/m.exec(yaml)?.[1] ?? "  ";
   const key = new RegExp(`^${indent}["']?:?(\\w+)["']?:(?: |$)`);
   const lines: NumberedLine[] = [];
-  let isRead = true;
+  let isNeeded = true;
   let number = 0;
   for (const [line] of yaml.matchAll(/^[^\n]*$/gm)) {
     number++;
     const name = key.exec(line)?.[1];
-    if (name !== undefined) isRead = name === "submitters" || name === "created_at";
+    if (name !== undefined) isNeeded = name === "submitters" || name === "created_at";
     // Only an unindented key starts the next submission. Other unindented lines may be the end of a multi-line string.
-    else if (/^["']?\w[^\n]*:(\s|$)/.test(line)) isRead = true;
-    if (isRead && !/^(\.\.\.|---|%YAML)(\s|$)/.test(line)) lines.push([number, line]);
+    else if (/^["']?\w[^\n]*:(\s|$)/.test(line)) isNeeded = true;
+    if (isNeeded && !/^(\.\.\.|---|%YAML)(\s|$)/.test(line)) lines.push([number, line]);
     if (lines.length > LINES_MAX)
       throw new FileError(`${file} is too large: the limit is ${LINES_MAX} lines of names and times.`);
   }
   return lines;
 }
 
-function entriesIn(yaml: string, file: string): [string, unknown][] {
-  const lines = linesRead(withPlainLineEnds(yaml), file);
+function parseEntries(yaml: string, file: string): [string, unknown][] {
+  const lines = extractNeededLines(withPlainLineEnds(yaml), file);
   // Parse every value as a string, so that student numbers keep their leading zeros.
   const document = parseDocument(lines.map(([, line]) => line).join("\n"), { schema: "failsafe" });
   const [error] = document.errors;
@@ -80,7 +80,7 @@ function makeExportError(place: string, what: string): FileError {
 
 /** @param file its name, for error messages @throws FileError */
 export function readMetadata(yaml: string, file: string): Manifest {
-  const entries = entriesIn(yaml, file);
+  const entries = parseEntries(yaml, file);
   return {
     submissions: new Map(entries.map(([name, entry]) => [name, readExportEntry(name, entry, `${file}, ${name}`)])),
   };
@@ -92,11 +92,11 @@ function readExportEntry(folder: string, entry: unknown, place: string): ListedS
     throw makeExportError(place, `Its ${String(read.error.issues[0].path[0] ?? "entry")} can't be read`);
   const { submitters, created_at: time = "" } = read.data;
   // In YAML, a time without a zone is in UTC.
-  const submittedAtMs = momentFrom(`${time} Z`) ?? momentFrom(time);
+  const submittedAtMs = parseMoment(`${time} Z`) ?? parseMoment(time);
   if (time !== "" && submittedAtMs === undefined) throw makeExportError(place, `"${time}" is not a time`);
   // If a student has no student number, use the submission's number, because two students may have the same name.
   const number = folder.replace(/^submission_/, "");
-  const owner = submitters.map(({ name, sid }) => `${name || "submission"}_${sid || number}`).join(TOGETHER);
+  const owner = submitters.map(({ name, sid }) => `${name || "submission"}_${sid || number}`).join(TEAM_SEPARATOR);
   const listed = submitters.map(({ name, sid, email }) => ({ name, id: sid, login: email }));
   return { owner: owner || folder, submitters: listed, submittedAtMs };
 }

@@ -3,7 +3,7 @@
  * number up among the participants, but among the groups if students submit in groups
  * (mod/assign/feedback/file/importziplib.php).
  */
-import { isSameName, teamOf } from "../../roster/spellings";
+import { isSameName, normalizeTeamName } from "../../roster/spellings";
 import { participantNumberOf, type Recipient } from "../platform";
 
 /**
@@ -19,7 +19,9 @@ function ownerOf({ upload }: Recipient): { name: string; number: string } | unde
 function groupOf(recipient: Recipient): ReturnType<typeof ownerOf> {
   const owner = ownerOf(recipient);
   if (owner === undefined || isSameName(owner.name, recipient.name)) return undefined;
-  return [recipient.group, recipient.team].some((team) => teamOf(team) === teamOf(owner.name)) ? owner : undefined;
+  return [recipient.group, recipient.team].some((team) => normalizeTeamName(team) === normalizeTeamName(owner.name))
+    ? owner
+    : undefined;
 }
 
 /** Without the worksheet, her number comes from the download, if the folder there is named after her. */

@@ -1,5 +1,5 @@
 /** Recognizes Moodle's grading worksheet (an assignment's exported table of grades) by its header, in any language. */
-import { keyOf, knownAs, remarkIn, type Column, type Meaning } from "../../roster/table/columns";
+import { keyOf, lookUpColumnName, remarkIn, type Column, type Meaning } from "../../roster/table/columns";
 import type { PlatformTable } from "../platform";
 
 /** Moodle's names for a worksheet's first column. In some languages it is just `ID`. */
@@ -14,18 +14,18 @@ function hasWorksheetTimes({ columns }: PlatformTable): boolean {
     .map(({ name }) => name.normalize("NFKC"))
     .filter((name) => /^\D+$/.test(remarkIn(name)))
     .map((name) => name.replace(/[([].*/s, ""))
-    .filter((stem) => knownAs(stem) === undefined);
+    .filter((stem) => lookUpColumnName(stem) === undefined);
   return new Set(stems).size < stems.length;
 }
 
 /** Returns the column with Moodle's identifiers. It comes first in a worksheet, but an instructor may move it. */
-export function participantsIn(table: PlatformTable): Column {
+export function findParticipantColumn(table: PlatformTable): Column {
   const ids = table.columns.filter(({ meaning }) => meaning === "id");
   return ids.find(({ name }) => IDENTIFIER.test(name) || keyOf(name) === "id") ?? table.columns[0];
 }
 
 export function isWorksheet(table: PlatformTable): boolean {
-  const { name, meaning } = participantsIn(table);
+  const { name, meaning } = findParticipantColumn(table);
   const has = (...meanings: Meaning[]): boolean => meanings.some((each) => table.columnsOf(each).length > 0);
   if (meaning === undefined) return hasWorksheetTimes(table) && (has("grade", "status") || !has("name", "login"));
   if (table.columns.some((each) => keyOf(each.name).includes("github"))) return false;

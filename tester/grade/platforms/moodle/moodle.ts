@@ -6,7 +6,7 @@ import type { Row } from "../../roster/table/sheet";
 import { NO_ACCOUNT, type Platform, type PlatformTable, type SubmissionStatus, type Upload } from "../platform";
 import { partsOfStatus, readStatus } from "../status";
 import { feedbackPaths } from "./feedback";
-import { isWorksheet, participantsIn } from "./header";
+import { isWorksheet, findParticipantColumn } from "./header";
 import { openWorksheet } from "./worksheet";
 
 /** Matches a folder such as `Ada Lovelace_40213_assignsubmission_file`, optionally followed by a file name. */
@@ -45,7 +45,7 @@ export const MOODLE: Platform = {
   },
   table: {
     fits: isWorksheet,
-    accountIn: (table, row) => ({ ...NO_ACCOUNT, participant: table.text(row, participantsIn(table)) }),
+    accountIn: (table, row) => ({ ...NO_ACCOUNT, participant: table.text(row, findParticipantColumn(table)) }),
     statusIn,
     extension: DATE,
     zoneNote: "Moodle writes the worksheet's times in the zone of your profile, which --time-zone must name.",
@@ -53,7 +53,7 @@ export const MOODLE: Platform = {
   },
   gradebook: { open: (table, column) => (table.platform === MOODLE ? openWorksheet(table, column) : undefined) },
   feedback: { zip: "moodle-feedback.zip", pathsOf: feedbackPaths },
-  stepsBack: ({ gradebook, feedback, pages }) => [
+  publishingSteps: ({ gradebook, feedback, pages }) => [
     ...(gradebook === undefined
       ? []
       : [

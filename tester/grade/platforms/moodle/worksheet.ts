@@ -10,7 +10,7 @@ import type { GradeColumn, PlatformTable } from "../platform";
 
 const ENGLISH = { changeable: "gradecanbechanged", modified: "lastmodifiedgrade", feedback: "feedbackcomments" };
 
-const NO = new Set(
+const WORDS_FOR_NO = new Set(
   "no nein non não nee nie nej nei ei ne nu nem ez hayır όχι нет ні не לא لا خیر नहीं ไม่ không tidak いいえ 否 아니오 아니요".split(
     " ",
   ),
@@ -74,7 +74,7 @@ class Worksheet {
 }
 
 function isNo(text: string): boolean {
-  return NO.has(text.toLowerCase());
+  return WORDS_FOR_NO.has(text.toLowerCase());
 }
 
 /** The last words of the score sheet that versions up to 0.11 added to a comment. */
@@ -103,8 +103,8 @@ export function openWorksheet(table: PlatformTable, grade: Column): GradeColumn 
         : `${earned} of ${points} points isn't on the assignment's scale in Moodle`,
     whenAbove:
       maximum &&
-      ((value, most) =>
-        `Moodle skips ${value}, which is above the maximum of ${most}: lower the total, or enter it by hand`),
+      ((value, maxPoints) =>
+        `Moodle skips ${value}, which is above the maximum of ${maxPoints}: lower the total, or enter it by hand`),
     // Newer versions of mod/assign/feedback/offline take a 0 for an empty cell.
     whenZero: "Moodle may skip a 0, so enter it by hand",
     whenEmptied: WHEN_EMPTIED,

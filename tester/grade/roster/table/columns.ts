@@ -4,7 +4,7 @@
  * The column names for each meaning (`most` is the maximum grade). If a row has values in several such columns, the
  * name listed first wins.
  */
-const NAMES = {
+const NAMES_BY_MEANING = {
   name: `name, student, student name, full name, display name, sortable name, vollständiger name, nom complet, nom,
     nombre completo, nome completo, nome, volledige naam, naam, imię i nazwisko, fullständigt namn, namn, navn, koko nimi,
     celý název, полное имя, фио, 氏名, 姓名, last name/first name, first name/last name, surname/first name,
@@ -50,7 +50,7 @@ const NAMES = {
     maximumcijfer`,
 } as const;
 
-export type Meaning = keyof typeof NAMES;
+export type Meaning = keyof typeof NAMES_BY_MEANING;
 
 export interface Column {
   readonly index: number;
@@ -82,7 +82,7 @@ interface KnownColumn {
 }
 
 const KNOWN: ReadonlyMap<string, KnownColumn> = new Map(
-  Object.entries(NAMES).flatMap(([meaning, names]) =>
+  Object.entries(NAMES_BY_MEANING).flatMap(([meaning, names]) =>
     names.split(",").map((name, rank): [string, KnownColumn] => [keyOf(name), { meaning: meaning as Meaning, rank }]),
   ),
 );
@@ -91,7 +91,7 @@ const KNOWN: ReadonlyMap<string, KnownColumn> = new Map(
 const ASSIGNMENT = /^(?!.*(?:Current|Final|Override) (?:Score|Points|Grade) )(.*)\((\d+)\)$/s;
 
 /** Returns the name and the number of a Canvas assignment, or undefined for any other column. */
-export function assignmentIn(name: string): [name: string, number: string] | undefined {
+export function parseCanvasAssignment(name: string): [name: string, number: string] | undefined {
   const found = ASSIGNMENT.exec(name.replace("（", "(").replace("）", ")"));
   return found === null ? undefined : [found[1].trim(), found[2]];
 }
@@ -108,8 +108,8 @@ const NAME_CHARS_MAX = 200;
 const OTHER_PERSON = /\b(partner|teammate|reviewer|reviewee|peer|tutor|ta|grader|mentor|advis[eo]r|parent)s?\b/i;
 
 /** Looks up a column name, ignoring case, accents, punctuation and any remark in parentheses. */
-export function knownAs(name: string): KnownColumn | undefined {
-  if (name.length > NAME_CHARS_MAX || assignmentIn(name) !== undefined) return undefined;
+export function lookUpColumnName(name: string): KnownColumn | undefined {
+  if (name.length > NAME_CHARS_MAX || parseCanvasAssignment(name) !== undefined) return undefined;
   const known = KNOWN.get(keyOf(name)) ?? KNOWN.get(keyOf(name.replace(/[([].*/s, "")));
   return known && IDENTITY.includes(known.meaning) && OTHER_PERSON.test(remarkIn(name)) ? undefined : known;
 }

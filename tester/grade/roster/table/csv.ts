@@ -2,7 +2,7 @@
 import { CsvError, parse, type Options } from "csv-parse/sync";
 import {
   CELLS_MAX,
-  overLimit,
+  limitError,
   RowError,
   ROWS_MAX,
   type Cell,
@@ -35,19 +35,19 @@ const QUOTINGS: readonly Options[] = [{}, { trim: true }, { trim: true, relax_qu
  * @param scoreOf rates how much a row looks like the header; the separator that gives the best row wins
  * @throws TableError
  */
-export function csvSheet(text: string, scoreOf: (cells: readonly string[]) => number): TableSheet {
+export function parseCsv(text: string, scoreOf: (cells: readonly string[]) => number): TableSheet {
   const mark = text.startsWith("\uFEFF") ? "\uFEFF" : "";
   const [line = "", named] = SEPARATOR_LINE.exec(text.slice(mark.length)) ?? [];
   const whole = text.slice(mark.length + line.length);
-  const separator = named ?? separatorIn(whole, scoreOf);
+  const separator = named ?? detectSeparator(whole, scoreOf);
   const body = withoutEmptyEnd(whole, separator);
   checkSize(body, separator);
   const lineEnd = /\r*\n|\r/.exec(whole.replace(/"[^"]*"/g, ""))?.[0] ?? "\n";
   const layout = { mark, separator, lineEnd, closing: whole.slice(body.length) };
-  return { rows: rowsIn(body, separator, line === "" ? 1 : 2), layout };
+  return { rows: parseRows(body, separator, line === "" ? 1 : 2), layout };
 }
 
-function separatorIn(text: string, scoreOf: (cells: readonly string[]) => number): string {
+function detectSeparator(text: string, scoreOf: (cells: readonly string[]) => number): string {
   const lines = text.slice(0, SAMPLE_CHARS).split(/[\r\n]+/);
   const best = (measure: (cells: string[]) => number): number[] =>
     SEPARATORS.map((separator) => Math.max(...lines.map((line) => measure(line.split(separator)))));
@@ -69,10 +69,10 @@ function checkSize(text: string, separator: string): void {
   let cells = 1;
   for (let at = 0; at < text.length; at++)
     if (text[at] === separator || text[at] === "\n" || (text[at] === "\r" && text[at + 1] !== "\n")) cells++;
-  if (cells > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
+  if (cells > CELLS_MAX) throw limitError(CELLS_MAX, "cells");
 }
 
-function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
+function parseRows(text: string, delimiter: string, firstNumber: number): Row[] {
   const cast = (value: string, { quoting }: { quoting: boolean }): Cell => ({ text: value, quoted: quoting });
   const options = { delimiter, record_delimiter: LINE_ENDS, relax_column_count: true, cast, to: ROWS_MAX + 1 };
   let rowsRead = 0;
@@ -80,7 +80,7 @@ function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
     try {
       // The library's types don't reflect that `cast` returns cells.
       const records = parse(text, { ...options, ...quoting }) as unknown as Cell[][];
-      if (records.length > ROWS_MAX) throw overLimit(ROWS_MAX, "rows");
+      if (records.length > ROWS_MAX) throw limitError(ROWS_MAX, "rows");
       return records.map((cells, i) => ({ number: firstNumber + i, cells }));
     } catch (error) {
       if (!(error instanceof CsvError)) throw error;
@@ -93,8 +93,11 @@ function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
 /**
  * Formats rows as CSV in the original file's layout. A cell is quoted if it was quoted before, or if it needs to be.
  */
-export function csvText(rows: readonly (readonly Cell[])[], { mark, separator, lineEnd, closing }: CsvLayout): string {
-  const written = ({ text, quoted }: Cell): string =>
+export function formatCsv(
+  rows: readonly (readonly Cell[])[],
+  { mark, separator, lineEnd, closing }: CsvLayout,
+): string {
+  const formatCell = ({ text, quoted }: Cell): string =>
     quoted || text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
-  return mark + rows.map((cells) => cells.map(written).join(separator)).join(lineEnd) + closing;
+  return mark + rows.map((cells) => cells.map(formatCell).join(separator)).join(lineEnd) + closing;
 }

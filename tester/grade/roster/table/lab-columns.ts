@@ -2,11 +2,11 @@
  * Recognizes lab parts in the column names of a roster or a gradebook. Among columns such as `Team (2A)` and `Team
  * (2B)`, only those of the graded lab parts count.
  */
-import { assignmentIn, keyOf, knownAs, remarkIn, type Meaning } from "./columns";
+import { parseCanvasAssignment, keyOf, lookUpColumnName, remarkIn, type Meaning } from "./columns";
 import { teamKey } from "./person";
 import { inQuotes, RowError } from "./sheet";
 import type { Column, Table } from "./table";
-import { withSeriesInFull } from "./lab-series";
+import { expandLabSeries } from "./lab-series";
 
 export interface Labs {
   graded: readonly string[];
@@ -19,7 +19,7 @@ export interface LabColumns {
 }
 
 /** Matches `2A`, `Lab 2`, or another assignment's name, such as `HW3`. */
-const NUMBERED =
+const ASSIGNMENT_NAME =
   /(?<!\p{L})(?:hw|homework|assignment|project|pset)[ _-]?\d+|(?<!\p{L})lab[ _-]?\d+[a-z]?|(?<![\d+])\d[a-z]/u;
 
 const LAB_HEADER = /^(lab|labpart|part|assignment|homework|project|exercise|task)(name|title)?$/;
@@ -29,16 +29,16 @@ export class LabNames {
 
   constructor(private readonly labs: Labs) {
     const known = labs.all.map((lab) => `(?<![\\p{L}\\d])(?:lab[ _-]?)?${lab.replace(/[^\p{L}\d]+/gu, "[ _-]?")}`);
-    this.pattern = new RegExp(`(?:${[...known, NUMBERED.source].join("|")})(?![\\p{L}\\d])`, "giu");
+    this.pattern = new RegExp(`(?:${[...known, ASSIGNMENT_NAME.source].join("|")})(?![\\p{L}\\d])`, "giu");
   }
 
   /** Returns whether a column's name mentions a lab part or another assignment. */
-  isSpecial(column: Pick<Column, "name">): boolean {
+  namesAssignment(column: Pick<Column, "name">): boolean {
     return this.namedBy(column).length > 0;
   }
 
   withoutLabs(name: string): string {
-    return withSeriesInFull(name).replace(this.pattern, " ");
+    return expandLabSeries(name).replace(this.pattern, " ");
   }
 
   partsNamedBy(column: Pick<Column, "name">): string[] {
@@ -50,7 +50,7 @@ export class LabNames {
     const all = table.columns.filter((column) => this.meaningOf(column) === meaning);
     return this.labs.graded.map((lab) => ({
       lab,
-      columns: all.filter((column) => !this.isSpecial(column) || this.isFor(column, lab)),
+      columns: all.filter((column) => !this.namesAssignment(column) || this.isFor(column, lab)),
     }));
   }
 
@@ -58,7 +58,9 @@ export class LabNames {
   labColumnsIn(table: Table): Column[] {
     return table.columns.filter((column) => {
       if (this.meaningOf(column) !== undefined || !LAB_HEADER.test(keyOf(column.name))) return false;
-      const cells = table.rows.map((row) => ({ name: table.peek(row, column) })).filter((cell) => this.isSpecial(cell));
+      const cells = table.rows
+        .map((row) => ({ name: table.peek(row, column) }))
+        .filter((cell) => this.namesAssignment(cell));
       const real = cells.filter((cell) => this.partsNamedBy(cell).length > 0);
       // "Lab" may also list sections, some of which happen to have a lab part's name.
       return real.length > 0 && (keyOf(column.name) !== "lab" || real.length === cells.length);
@@ -66,7 +68,7 @@ export class LabNames {
   }
 
   /** Makes a table read the teams, submissions and dialects of the graded lab parts. @throws TableError */
-  narrow(table: Table): void {
+  selectColumnsForGradedLabs(table: Table): void {
     for (const meaning of ["team", "submission", "dialect"] as const) {
       const [first, ...others] = this.labs.graded.map((lab) => this.preferredColumns(table, meaning, lab));
       for (const other of others) checkSame(table, first, other, "grade these lab parts separately");
@@ -78,21 +80,21 @@ export class LabNames {
   private preferredColumns(table: Table, meaning: Meaning, lab: string): Column[] {
     const own = table.columns.filter((column) => this.meaningOf(column) === meaning && this.isFor(column, lab));
     const exact = own.filter((column) => this.namedBy(column).includes(keyOf(lab)));
-    const general = table.columnsOf(meaning).filter((column) => !this.isSpecial(column));
+    const general = table.columnsOf(meaning).filter((column) => !this.namesAssignment(column));
     const [labelled, ...others] = general.filter(({ name }) => remarkIn(name) !== "");
-    for (const other of others.filter(({ name }) => knownAs(name) === knownAs(labelled.name)))
+    for (const other of others.filter(({ name }) => lookUpColumnName(name) === lookUpColumnName(labelled.name)))
       checkSame(table, [labelled], [other], `name the lab part in each, as in "${meaning} (2A)"`);
     return [...new Set([...exact, ...own, ...general])];
   }
 
   /** Returns a column's meaning, ignoring any lab part in its name. */
   meaningOf({ name, meaning }: Column): Meaning | undefined {
-    if (meaning !== undefined || assignmentIn(name) !== undefined) return meaning;
-    return knownAs(this.withoutLabs(name))?.meaning;
+    if (meaning !== undefined || parseCanvasAssignment(name) !== undefined) return meaning;
+    return lookUpColumnName(this.withoutLabs(name))?.meaning;
   }
 
   private namedBy({ name }: Pick<Column, "name">): string[] {
-    return (withSeriesInFull(name).match(this.pattern) ?? []).map((text) => keyOf(text).replace(/^lab/, ""));
+    return (expandLabSeries(name).match(this.pattern) ?? []).map((text) => keyOf(text).replace(/^lab/, ""));
   }
 
   /** A column for `Lab 2` applies to all parts of that lab. */

@@ -15,7 +15,7 @@ function lettersIn(series: string): string[] {
   return letters.match(/[a-f]/g) ?? [];
 }
 
-export function withSeriesInFull(header: string): string {
+export function expandLabSeries(header: string): string {
   return header.replace(SERIES, (whole, number: string, series: string) => {
     const letters = lettersIn(series);
     const ascends = letters.every((letter, i) => i === 0 || letter > letters[i - 1]);

@@ -24,11 +24,11 @@ export function checkLayout(table: Layout, shifted?: Map<number, RowError>): voi
   checkTitles(table);
   // Only CSV has separators and quotation marks to get wrong.
   if (table.sheet.name !== undefined) return;
-  for (const [row, error] of shiftsIn(table)) if (!shifted?.set(row.number, error)) throw error;
+  for (const [row, error] of findShiftedRows(table)) if (!shifted?.set(row.number, error)) throw error;
   for (const row of table.rows) checkQuotes(table, row);
 }
 
-export function aboveHeader({ number }: Row): RowError {
+export function rowAboveHeaderError({ number }: Row): RowError {
   return new RowError(`row ${number} looks like a student's, but is above the header: move it down, or remove it`);
 }
 
@@ -52,11 +52,11 @@ function checkTitles({ header, columns, rows, skipped }: Layout): void {
   const usual = new Set(titles.length === 0 ? [] : rows.map(shapesIn));
   const hasHandle = (row: Row): boolean => identity.some(({ index }) => HANDLE.test(textsOf(row).at(index) ?? ""));
   const stray = titles.find((row) => hasHandle(row) && usual.has(shapesIn(row)));
-  if (stray !== undefined) throw aboveHeader(stray);
+  if (stray !== undefined) throw rowAboveHeaderError(stray);
 }
 
 /** Detects an unquoted separator in a cell, which shifts all later cells of the row to the right. */
-function* shiftsIn({ sheet, columns, rows }: Layout): Generator<[Row, RowError]> {
+function* findShiftedRows({ sheet, columns, rows }: Layout): Generator<[Row, RowError]> {
   const { separator } = sheet.layout;
   const width = columns.map(({ name }) => name !== "").lastIndexOf(true) + 1;
   // If every row has an extra cell, assume a trailing separator. But a leading space suggests an unquoted name:

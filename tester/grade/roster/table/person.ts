@@ -1,5 +1,5 @@
 /** Reads the person in a row of a roster or a gradebook. */
-import { handleOf } from "../spellings";
+import { normalizeHandle } from "../spellings";
 import { keyOf, type Meaning } from "./columns";
 import { NO_ACCOUNT, type Account } from "../../platforms/platform";
 import type { Row } from "./sheet";
@@ -61,7 +61,7 @@ const NO_TEAM = new Set(
  * Other punctuation counts, because `C++` and `C#` may be two teams.
  */
 export function teamKey(team: string): string {
-  return handleOf(team.normalize("NFKC").replace(/\s|\.$/g, ""));
+  return normalizeHandle(team.normalize("NFKC").replace(/\s|\.$/g, ""));
 }
 
 export function isNoTeam(team: string): boolean {
@@ -101,7 +101,7 @@ export function accountOf(table: Table, row: Row, name: string): Account | undef
 }
 
 /** Returns undefined if the row isn't a person. @throws RowError */
-export function personIn(table: Table, row: Row): Person | undefined {
+export function parsePerson(table: Table, row: Row): Person | undefined {
   const all = (meaning: Meaning): string[] =>
     table
       .columnsOf(meaning)
@@ -115,8 +115,8 @@ export function personIn(table: Table, row: Row): Person | undefined {
   if (account === undefined || (name === "" && handles.length === 0)) return undefined;
   const { canvasId, participant } = account;
   const group = table.value(row, "team");
-  const sure = teamColumns(table);
-  const team = sure.length === 0 ? group : table.valueIn(row, sure);
+  const certainTeamColumns = teamColumns(table);
+  const team = certainTeamColumns.length === 0 ? group : table.valueIn(row, certainTeamColumns);
   const github = table.valueIn(
     row,
     table.columnsOf("login").filter((column) => keyOf(column.name).includes("github")),

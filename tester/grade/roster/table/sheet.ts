@@ -60,13 +60,13 @@ export class RowError extends TableError {
 }
 
 /** Reads a row without its unreadable cells. `problem` is the message for the first of them. @throws RowError */
-export function readAround<T>(row: Row, read: (row: Row) => T): T & { problem?: string } {
+export function readSkippingBadCells<T>(row: Row, read: (row: Row) => T): T & { problem?: string } {
   try {
     return read(row) as T & object;
   } catch (error) {
     if (!(error instanceof RowError) || !row.cells[error.column ?? NaN]?.text) throw error;
     const cells = row.cells.map((cell, i) => (i === error.column ? { text: "", quoted: false } : cell));
-    return { ...readAround({ ...row, cells }, read), problem: error.message };
+    return { ...readSkippingBadCells({ ...row, cells }, read), problem: error.message };
   }
 }
 
@@ -75,13 +75,13 @@ export function readAround<T>(row: Row, read: (row: Row) => T): T & { problem?: 
  *
  * @throws RowError if all rows have a problem, or if most rows do and there are at least three such rows
  */
-export function checkMostRows(rows: readonly { problem?: string | undefined }[]): void {
+export function checkMostRowsAreReadable(rows: readonly { problem?: string | undefined }[]): void {
   const problems = rows.flatMap(({ problem }) => problem ?? []);
   if (problems.length >= Math.min(rows.length, Math.max(3, (rows.length + 1) / 2)) && problems.length > 0)
     throw new RowError(problems[0]);
 }
 
-export function overLimit(limit: number, what: string): TableError {
+export function limitError(limit: number, what: string): TableError {
   return new TableError(`it exceeds the limit of ${limit.toLocaleString("en-US")} ${what}`);
 }
 
@@ -95,8 +95,8 @@ export function cleanCell(text: string): string {
 }
 
 /** Returns the letters that a spreadsheet shows above a column: A for 0, AA for 26. */
-export function lettersOf(column: number): string {
-  return (column < 26 ? "" : lettersOf(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26));
+export function columnLetters(column: number): string {
+  return (column < 26 ? "" : columnLetters(Math.floor(column / 26) - 1)) + String.fromCharCode(65 + (column % 26));
 }
 
 const QUOTED_MAX = 60;

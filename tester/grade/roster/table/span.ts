@@ -17,7 +17,7 @@ function unitIn(words: readonly string[]): (typeof UNITS)[number] | undefined {
 }
 
 /** Parses `3`, `+3 days` or `48 h`. A bare number uses the unit in the column's name, or else days. */
-export function spanFrom(text: string, { name }: Column): string | undefined {
+export function parseExtensionLength(text: string, { name }: Column): string | undefined {
   const [, number, word] = /^\+? ?(\d{1,3}(?:[.,]\d\d?)?) ?(\p{L}*)\.?$/u.exec(text) ?? [];
   if (number === undefined || (word === "" && OTHER_UNIT.test(name))) return undefined;
   const named = name

@@ -2,7 +2,7 @@
  * Reads the status column of a platform's table, for the extensions in texts such as `Submitted for grading - Extension
  * granted until: …`.
  */
-import { readingsOf } from "../../time/readings";
+import { parseTimeReadings } from "../../time/readings";
 import type { Row } from "./sheet";
 import type { Column, Table } from "./table";
 import { TimeColumn, type TimeOptions } from "./time-column";
@@ -18,7 +18,7 @@ const WORDS_MAX = 12;
 /** Returns the date and time at the end of a text, or "" if there is none. */
 function timeAtEnd(text: string, { zone }: TimeOptions): string {
   const words = text.split(/:\s+|：|\s+/).slice(-WORDS_MAX);
-  return words.map((_, i) => words.slice(i).join(" ")).find((end) => readingsOf(end, zone).length > 0) ?? "";
+  return words.map((_, i) => words.slice(i).join(" ")).find((end) => parseTimeReadings(end, zone).length > 0) ?? "";
 }
 
 function statusColumnOf(table: Table): Column | undefined {

@@ -3,14 +3,14 @@
  * whose cells may have shifted.
  */
 import { few } from "../../../base/text/few";
-import { assignmentIn, IDENTITY, keyOf, knownAs, type Column, type Meaning } from "./columns";
-import { csvSheet } from "./csv";
+import { parseCanvasAssignment, IDENTITY, keyOf, lookUpColumnName, type Column, type Meaning } from "./columns";
+import { parseCsv } from "./csv";
 import {
   CELLS_MAX,
   cleanCell,
   inQuotes,
-  lettersOf,
-  overLimit,
+  columnLetters,
+  limitError,
   RowError,
   ROWS_MAX,
   TableError,
@@ -49,17 +49,17 @@ function isEmpty(row: Row): boolean {
 }
 
 /** Counts the known column names in a row. Returns 0 unless one of them identifies a student. */
-function scoreOf(texts: readonly string[], named: readonly string[]): number {
+function scoreAsHeader(texts: readonly string[], named: readonly string[]): number {
   const names = texts.map((text) => cleanCell(text).replace(/^"|"$/g, ""));
-  const meanings = names.map((name) => (named.includes(keyOf(name)) ? "id" : knownAs(name)?.meaning));
+  const meanings = names.map((name) => (named.includes(keyOf(name)) ? "id" : lookUpColumnName(name)?.meaning));
   const known = meanings.filter((meaning) => meaning !== undefined);
   return known.some((meaning) => IDENTITY.includes(meaning)) ? known.length : 0;
 }
 
 /** Returns the row with the most known column names. The first row wins a tie. */
-function headerOf({ rows }: TableSheet, named: readonly string[]): Row | undefined {
+function findHeader({ rows }: TableSheet, named: readonly string[]): Row | undefined {
   const top = rows.slice(0, TOP_ROWS);
-  const scores = top.map((row) => scoreOf(textsOf(row), named));
+  const scores = top.map((row) => scoreAsHeader(textsOf(row), named));
   const best = Math.max(0, ...scores);
   return best === 0 ? undefined : top[scores.indexOf(best)];
 }
@@ -68,7 +68,7 @@ function headerOf({ rows }: TableSheet, named: readonly string[]): Row | undefin
 function columnNamesOf({ name, rows }: TableSheet, header: Row): string[] {
   const names = textsOf(header);
   const below = name === undefined ? [] : rows.filter(({ number }) => number > header.number);
-  const length = below.reduce((most, row) => Math.max(most, textsOf(row).findLastIndex(Boolean) + 1), names.length);
+  const length = below.reduce((widest, row) => Math.max(widest, textsOf(row).findLastIndex(Boolean) + 1), names.length);
   return Array.from({ length }, (_, i) => names.at(i) ?? "");
 }
 
@@ -76,7 +76,7 @@ function columnNamesOf({ name, rows }: TableSheet, header: Row): string[] {
 function areAlike(one: Column, other: Column): boolean {
   const kindOf = ({ name, meaning }: Column): string => {
     const bare = name.replace(/(lab[ _-]?)?\d+([a-z](?![a-z]))?/gi, " ");
-    return meaning ?? (assignmentIn(name) ? "grade" : (knownAs(bare)?.meaning ?? keyOf(bare)));
+    return meaning ?? (parseCanvasAssignment(name) ? "grade" : (lookUpColumnName(bare)?.meaning ?? keyOf(bare)));
   };
   return other.name !== "" && kindOf(one) === kindOf(other);
 }
@@ -86,7 +86,7 @@ export function quotedList(names: readonly string[]): string {
   return few(names.map(inQuotes), COLUMNS_SHOWN).join(", ");
 }
 
-function withoutHeader(sheets: readonly TableSheet[]): TableError {
+function missingHeaderError(sheets: readonly TableSheet[]): TableError {
   const top = sheets.flatMap(({ rows }) => rows.slice(0, TOP_ROWS)).map((row) => textsOf(row).filter(Boolean));
   const widest = top.reduce((best, texts) => (texts.length > best.length ? texts : best), []);
   if (widest.length === 0) return new TableError("it has no students in it");
@@ -113,25 +113,25 @@ export class Table {
    */
   constructor(source: TableSource, named: readonly string[] = [], shifted?: Map<number, RowError>) {
     const keys = named.map(keyOf).filter(Boolean);
-    const sheets = typeof source === "string" ? [csvSheet(source, (cells) => scoreOf(cells, keys))] : source;
-    const tables = sheets.filter((sheet) => headerOf(sheet, keys) !== undefined);
-    if (tables.length === 0) throw withoutHeader(sheets);
+    const sheets = typeof source === "string" ? [parseCsv(source, (cells) => scoreAsHeader(cells, keys))] : source;
+    const tables = sheets.filter((sheet) => findHeader(sheet, keys) !== undefined);
+    if (tables.length === 0) throw missingHeaderError(sheets);
     if (tables.length > 1) {
       const names = quotedList(tables.map(({ name = "" }) => name));
       throw new TableError(`several of its sheets have students (${names}): save the right one as a separate file`);
     }
     this.sheet = tables[0];
     this.otherSheets = sheets.filter((sheet) => sheet !== this.sheet && !sheet.rows.every(isEmpty));
-    this.header = headerOf(this.sheet, keys)!;
+    this.header = findHeader(this.sheet, keys)!;
     this.columns = columnNamesOf(this.sheet, this.header).map((name, index) => ({
       index,
       name,
-      meaning: knownAs(name)?.meaning,
+      meaning: lookUpColumnName(name)?.meaning,
     }));
     const filled = this.sheet.rows.filter((row) => row !== this.header && !isEmpty(row));
-    if (filled.length > ROWS_MAX) throw overLimit(ROWS_MAX, "rows");
+    if (filled.length > ROWS_MAX) throw limitError(ROWS_MAX, "rows");
     // Short rows count as if they were as wide as the header, because each column is looked up in each row.
-    if (this.columns.length * filled.length > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
+    if (this.columns.length * filled.length > CELLS_MAX) throw limitError(CELLS_MAX, "cells");
     const skipped = new Set(filled.filter((row) => this.isSkipped(row)));
     this.skipped = [...skipped];
     this.rows = filled.filter((row) => !skipped.has(row));
@@ -143,20 +143,20 @@ export class Table {
   columnsOf(meaning: Meaning): readonly Column[] {
     if (!this.byMeaning.has(meaning)) {
       const columns = this.columns.filter((column) => column.meaning === meaning);
-      columns.sort((a, b) => knownAs(a.name)!.rank - knownAs(b.name)!.rank);
+      columns.sort((a, b) => lookUpColumnName(a.name)!.rank - lookUpColumnName(b.name)!.rank);
       this.byMeaning.set(meaning, columns);
     }
     return this.byMeaning.get(meaning)!;
   }
 
   /** @throws TableError unless exactly one column has this name */
-  columnNamed(wanted: string): Column {
-    const found = this.columns.filter(({ name }) => name !== "" && keyOf(name) === keyOf(wanted));
+  columnNamed(columnName: string): Column {
+    const found = this.columns.filter(({ name }) => name !== "" && keyOf(name) === keyOf(columnName));
     if (found.length === 1) return found[0];
     if (found.length > 1)
-      throw new TableError(`it has ${found.length} columns named ${inQuotes(wanted)}: remove all but one`);
+      throw new TableError(`it has ${found.length} columns named ${inQuotes(columnName)}: remove all but one`);
     const names = quotedList(this.columns.map(({ name }) => name).filter(Boolean));
-    throw new TableError(`it has no column ${inQuotes(wanted)}; its columns are ${names}`);
+    throw new TableError(`it has no column ${inQuotes(columnName)}; its columns are ${names}`);
   }
 
   /** From now on, exactly these columns have this meaning, in this order of priority. */
@@ -209,33 +209,33 @@ export class Table {
    *
    * @param clause the words that follow the cell's text
    */
-  sentenceAt(row: Row, column: Column, clause: string): string {
-    const place = `cell ${lettersOf(column.index)}${row.number} (${inQuotes(column.name)})`;
+  describeCell(row: Row, column: Column, clause: string): string {
+    const place = `cell ${columnLetters(column.index)}${row.number} (${inQuotes(column.name)})`;
     return `${place}: ${inQuotes(this.peek(row, column))} ${clause}`;
   }
 
   errorAt(row: Row, column: Column, clause: string): RowError {
-    return new RowError(this.sentenceAt(row, column, clause), column.index);
+    return new RowError(this.describeCell(row, column, clause), column.index);
   }
 
   /** Returns the error for two cells of a row that contradict each other. */
   conflictAt(row: Row, column: Column, other: Column): RowError {
-    const cell = `${inQuotes(this.peek(row, other))} in cell ${lettersOf(other.index)}${row.number}`;
+    const cell = `${inQuotes(this.peek(row, other))} in cell ${columnLetters(other.index)}${row.number}`;
     return this.errorAt(row, column, `differs from ${cell}: keep only one of the two`);
   }
 
   /** Returns sentences that report which columns were used and what was ignored. */
   summary(used: readonly Column[]): string[] {
-    const nameOf = ({ name, index }: Column): string => name || `column ${lettersOf(index)}`;
-    const isThere = (column: Column): boolean => column.name !== "" || this.hasCell(column, /./s);
+    const nameOf = ({ name, index }: Column): string => name || `column ${columnLetters(index)}`;
+    const hasContent = (column: Column): boolean => column.name !== "" || this.hasCell(column, /./s);
     const isUsed = new Set(used);
-    const taken = this.columns.filter((column) => isUsed.has(column));
-    const ignored = this.columns.filter((column) => !isUsed.has(column) && isThere(column));
+    const usedColumns = this.columns.filter((column) => isUsed.has(column));
+    const ignored = this.columns.filter((column) => !isUsed.has(column) && hasContent(column));
     const sheet = this.sheet.name === undefined ? "" : ` of the sheet ${inQuotes(this.sheet.name)}`;
     const skipped = this.skipped.map((row) => textsOf(row).filter(Boolean).join(", "));
     const sheets = this.otherSheets.map(({ name = "" }) => name);
     return [
-      `Columns used${sheet}: ${quotedList(taken.map(nameOf))}.`,
+      `Columns used${sheet}: ${quotedList(usedColumns.map(nameOf))}.`,
       ...listUnder("Columns ignored", quotedList(ignored.map(nameOf))),
       ...listUnder("Rows skipped", quotedList(skipped)),
       ...listUnder('Sheets ignored, because they have no column "name", "id" or "login"', quotedList(sheets)),

@@ -1,24 +1,24 @@
 /** Reads a roster's extensions and submission times. An unreadable cell is an error, and never counts as empty. */
 import { SystemZone, type DateTime } from "luxon";
 import { few } from "../../../base/text/few";
-import { extendedTo, latenessOf } from "../../time/deadline";
+import { extendDeadline, latenessOf } from "../../time/deadline";
 import { deadlineOf, type TimeReading } from "../../time/readings";
 import { listUnder } from "../../listener";
-import { assignmentIn, isForTimes, keyOf, type Meaning } from "./columns";
+import { parseCanvasAssignment, isForTimes, keyOf, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
 import { TimeColumn, type TimeOptions } from "./time-column";
 import { inQuotes, RowError, type Row } from "./sheet";
 import { StatusColumn, statusExtensions, statusIn } from "./status-column";
 import type { SubmissionStatus } from "../../platforms/platform";
 import { quotedList, type Column, type Table } from "./table";
-import { personIn } from "./person";
-import { OTHER_UNIT, spanFrom } from "./span";
+import { parsePerson } from "./person";
+import { OTHER_UNIT, parseExtensionLength } from "./span";
 
 /** Matches the ways in which users and platforms write "no value". */
-const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
+const NO_VALUE = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
 
 /** Matches an explicit "no", which overrides a more general column, unlike an empty cell. */
-const DENIAL = /^(none|no|false|keine|nein)$/i;
+const EXPLICIT_NO = /^(none|no|false|keine|nein)$/i;
 
 const ROWS_SHOWN = 5;
 
@@ -47,16 +47,16 @@ export interface UnreadColumn {
   cells: string[];
 }
 
-interface ForLab {
+interface LabTimeColumns {
   lab: string;
   columns: readonly TimeColumn[];
 }
 
 export class RosterTimes {
   private readonly labNames: LabNames;
-  private readonly extensions: readonly ForLab[];
-  private readonly deadlines: readonly ForLab[];
-  private readonly submissions: readonly ForLab[];
+  private readonly extensions: readonly LabTimeColumns[];
+  private readonly deadlines: readonly LabTimeColumns[];
+  private readonly submissions: readonly LabTimeColumns[];
   private readonly status: StatusColumn | undefined;
   /** The rows whose extension ends before the class's deadline. */
   private readonly expired = new Set<Row>();
@@ -67,14 +67,16 @@ export class RosterTimes {
     private readonly table: Table,
     private readonly options: TimeOptions,
   ) {
-    const isDue = options.dueMs !== undefined;
+    const hasDeadline = options.dueMs !== undefined;
     this.labNames = new LabNames(options.labs ?? { graded: [""], all: [] });
     // A grading without a deadline needs no extensions, but `raftlab dialects` copies them.
-    const general = table.columnsOf("extension").filter((column) => !options.labs && !this.labNames.isSpecial(column));
-    this.extensions = isDue ? this.columnsOf("extension") : this.openColumns([{ lab: "", columns: general }]);
-    this.deadlines = isDue ? this.deadlineColumns() : [];
-    this.submissions = isDue ? this.columnsOf("submitted") : [];
-    this.status = isDue ? StatusColumn.of(table, options) : undefined;
+    const general = table
+      .columnsOf("extension")
+      .filter((column) => !options.labs && !this.labNames.namesAssignment(column));
+    this.extensions = hasDeadline ? this.columnsOf("extension") : this.openColumns([{ lab: "", columns: general }]);
+    this.deadlines = hasDeadline ? this.deadlineColumns() : [];
+    this.submissions = hasDeadline ? this.columnsOf("submitted") : [];
+    this.status = hasDeadline ? StatusColumn.of(table, options) : undefined;
   }
 
   get columns(): Column[] {
@@ -85,10 +87,11 @@ export class RosterTimes {
   }
 
   /** Whether a column that names no lab part has times, which then apply to whatever is graded. */
-  get hasGeneral(): boolean {
+  get hasGeneralTimes(): boolean {
     return (
-      this.timeColumns().some((column) => !this.labNames.isSpecial(column) && this.table.hasCell(column, /[1-9]/)) ||
-      this.status !== undefined
+      this.timeColumns().some(
+        (column) => !this.labNames.namesAssignment(column) && this.table.hasCell(column, /[1-9]/),
+      ) || this.status !== undefined
     );
   }
 
@@ -100,16 +103,16 @@ export class RosterTimes {
    * Returns the time columns that weren't parsed (for example, because there is no deadline), with their cells from
    * `rows`.
    */
-  unread(rows: readonly Row[]): UnreadColumn[] {
+  unparsedColumns(rows: readonly Row[]): UnreadColumn[] {
     const read = this.columns;
-    const unread = this.timeColumns()
+    const unparsedColumns = this.timeColumns()
       .filter((column) => !read.includes(column))
       .map((column) => ({
         name: column.name,
-        cells: rows.map((row) => this.table.peek(row, column).replace(NOTHING, "")),
+        cells: rows.map((row) => this.table.peek(row, column).replace(NO_VALUE, "")),
       }));
     const cells = this.status === undefined ? statusExtensions(this.table, rows) : [];
-    return cells.some((cell) => cell !== "") ? [...unread, { name: "status", cells }] : unread;
+    return cells.some((cell) => cell !== "") ? [...unparsedColumns, { name: "status", cells }] : unparsedColumns;
   }
 
   /** Returns sentences about the columns and the extensions that have no effect. Call this after the last row. */
@@ -117,7 +120,7 @@ export class RosterTimes {
     const unused = quotedList(this.unusedColumns().map(({ name }) => name));
     const why = this.options.dueMs === undefined ? "without --due" : 'unless you name one "submitted" or "extension"';
     const expired = few(
-      [...this.expired].map((row) => placeOf(this.table, row)),
+      [...this.expired].map((row) => describeRow(this.table, row)),
       ROWS_SHOWN,
     );
     return [
@@ -140,7 +143,9 @@ export class RosterTimes {
       (hasOwnTimes && column.meaning !== "submitted" ? [LOOKS_EXTENDED] : [LOOKS_EXTENDED, LOOKS_SUBMITTED]).some(
         ([header, cell]) => header.test(keyOf(column.name)) && table.hasCell(column, cell),
       );
-    return table.columns.filter((column) => !isCovered(column) && !assignmentIn(column.name) && looksTimed(column));
+    return table.columns.filter(
+      (column) => !isCovered(column) && !parseCanvasAssignment(column.name) && looksTimed(column),
+    );
   }
 
   /** Returns a sentence that names the time zone, if any time that was read has none. */
@@ -167,7 +172,9 @@ export class RosterTimes {
   /** Returns the later of an extension and the student's own deadline, because neither may take time away. */
   private laterOf(granted: string | undefined, own: string | undefined): string {
     if (granted === undefined || own === undefined) return granted ?? own ?? "";
-    const [grantedMs, ownMs] = [granted, own].map((each) => extendedTo(each, this.options.dueMs!, this.options.zone));
+    const [grantedMs, ownMs] = [granted, own].map((each) =>
+      extendDeadline(each, this.options.dueMs!, this.options.zone),
+    );
     return ownMs > grantedMs ? own : granted;
   }
 
@@ -182,18 +189,18 @@ export class RosterTimes {
   }
 
   /** Beside a roster, a due date counts only if it is a student's own, and so an extension. */
-  private deadlineColumns(): ForLab[] {
+  private deadlineColumns(): LabTimeColumns[] {
     const all = this.columnsOf("deadline");
-    const isUsable = ({ columns }: ForLab): boolean => columns.some((column) => column.extendedRows.size > 0);
+    const isUsable = ({ columns }: LabTimeColumns): boolean => columns.some((column) => column.extendedRows.size > 0);
     return !this.options.isBesideRoster || all.some(isUsable) ? all : [];
   }
 
-  private columnsOf(meaning: Meaning): ForLab[] {
+  private columnsOf(meaning: Meaning): LabTimeColumns[] {
     return this.openColumns(this.labNames.columnsOf(this.table, meaning));
   }
 
   /** Creates the readers for each lab part's columns. Lab parts with identical columns share one entry. */
-  private openColumns(all: readonly LabColumns[]): ForLab[] {
+  private openColumns(all: readonly LabColumns[]): LabTimeColumns[] {
     const distinct = new Map(all.map((each) => [each.columns.map(({ index }) => index).join(), each]));
     return [...distinct.values()].map(({ lab, columns }) => ({
       lab,
@@ -205,13 +212,17 @@ export class RosterTimes {
    * Returns the row's value, which must be the same for all lab parts, since a grade has one late penalty. @throws
    * RowError
    */
-  private readCommonValue<T>(row: Row, labs: readonly ForLab[], read: (column: TimeColumn) => T): T | undefined {
+  private readCommonValue<T>(
+    row: Row,
+    labs: readonly LabTimeColumns[],
+    read: (column: TimeColumn) => T,
+  ): T | undefined {
     const values = labs.map(({ columns }) => this.valueIn(row, columns, read));
     const [first, ...others] = values.map((value) => (/^0 /.test(String(value)) ? undefined : value));
     const other = others.findIndex((value) => value !== first) + 1;
     if (other === 0) return values.at(0);
     const [one, another] = [labs[0], labs[other]].map(
-      ({ columns }) => (columns.find(({ column }) => this.labNames.isSpecial(column)) ?? columns[0]).column,
+      ({ columns }) => (columns.find(({ column }) => this.labNames.namesAssignment(column)) ?? columns[0]).column,
     );
     throw new RowError(
       `row ${row.number}: ${inQuotes(one.name)} and ${inQuotes(another.name)} differ, but a grade has only one late penalty: grade these lab parts separately, for example with --labs ${labs[other].lab}`,
@@ -220,19 +231,21 @@ export class RosterTimes {
   }
 
   /** Whether a lab part's own cell says that there is no extension. That is the same as 0 days. */
-  private isDenied(row: Row, column: Column): boolean {
+  private saysNoExtension(row: Row, column: Column): boolean {
     const { labNames, table } = this;
     return (
-      labNames.isSpecial(column) && labNames.meaningOf(column) === "extension" && DENIAL.test(table.text(row, column))
+      labNames.namesAssignment(column) &&
+      labNames.meaningOf(column) === "extension" &&
+      EXPLICIT_NO.test(table.text(row, column))
     );
   }
 
   /** Returns the row's value in these columns, of which a lab's own come first. @throws RowError if they differ */
   private valueIn<T>(row: Row, columns: readonly TimeColumn[], read: (column: TimeColumn) => T): T | undefined {
     const filled = columns.filter(
-      ({ column }) => !NOTHING.test(this.table.text(row, column)) || this.isDenied(row, column),
+      ({ column }) => !NO_VALUE.test(this.table.text(row, column)) || this.saysNoExtension(row, column),
     );
-    const own = filled.filter(({ column }) => this.labNames.isSpecial(column));
+    const own = filled.filter(({ column }) => this.labNames.namesAssignment(column));
     const counting = own.length > 0 ? own : filled;
     const values = counting.map(read);
     const other = values.findIndex((value) => value !== values[0]);
@@ -246,7 +259,9 @@ export class RosterTimes {
    */
   private extensionIn(row: Row, times: TimeColumn, { isGranted }: { isGranted: boolean }): string {
     const { column } = times;
-    const span = this.isDenied(row, column) ? "0 days" : spanFrom(this.table.text(row, column), column);
+    const span = this.saysNoExtension(row, column)
+      ? "0 days"
+      : parseExtensionLength(this.table.text(row, column), column);
     if (span !== undefined) return span;
     const problem = OTHER_UNIT.test(column.name)
       ? "is in a unit that isn't supported: write days, hours or weeks, such as 2 hours"
@@ -264,9 +279,9 @@ export class RosterTimes {
    * @param errorClause the end of the message for a cell without a time
    * @throws RowError
    */
-  private timeIn(row: Row, times: TimeColumn, otherwise: string): TimeReading {
+  private timeIn(row: Row, times: TimeColumn, errorClause: string): TimeReading {
     const reading = times.read(row);
-    if (reading === undefined) throw this.table.errorAt(row, times.column, otherwise);
+    if (reading === undefined) throw this.table.errorAt(row, times.column, errorClause);
     this.hasReadLocalTime ||= !reading.hasZone;
     return reading;
   }
@@ -288,7 +303,7 @@ export class RosterTimes {
   }
 }
 
-function placeOf(table: Table, row: Row): string {
-  const person = personIn(table, row);
+function describeRow(table: Table, row: Row): string {
+  const person = parsePerson(table, row);
   return `row ${row.number}${person ? ` (${person.name || person.login || person.id})` : ""}`;
 }

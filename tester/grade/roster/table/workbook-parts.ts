@@ -1,7 +1,7 @@
 /** Unpacks an Excel workbook and checks its size, because the library has no limits of its own. */
 import { Unzip, UnzipInflate } from "fflate";
 import { sumBy } from "../../../base/sum";
-import { CELLS_MAX, overLimit, TableError } from "./sheet";
+import { CELLS_MAX, limitError, TableError } from "./sheet";
 
 export const UNPACKED_BYTES_MAX = 32 * 2 ** 20;
 const SHEETS_MAX = 200;
@@ -14,8 +14,8 @@ const EXCEL_ROWS = 2 ** 20;
  */
 const PIECE_BYTES = 4_096;
 
-export function tooLargeUnpacked(): TableError {
-  return overLimit(UNPACKED_BYTES_MAX / 2 ** 20, "MB when unpacked");
+export function unpackedSizeError(): TableError {
+  return limitError(UNPACKED_BYTES_MAX / 2 ** 20, "MB when unpacked");
 }
 
 interface WorkbookParts {
@@ -26,14 +26,14 @@ interface WorkbookParts {
 }
 
 /** @throws TableError */
-export function workbookParts(bytes: Uint8Array): WorkbookParts {
+export function unpackWorkbook(bytes: Uint8Array): WorkbookParts {
   const parts = unpackParts(bytes);
   if (!parts.has("xl/workbook.xml"))
     throw new TableError("it is neither CSV nor an Excel workbook: save it as .xlsx or as “CSV UTF-8”");
   checkSheets(parts.get("xl/workbook.xml")!, parts.get("xl/_rels/workbook.xml.rels") ?? "");
-  if (sumBy([...parts.values()], cellsIn) > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
+  if (sumBy([...parts.values()], countCells) > CELLS_MAX) throw limitError(CELLS_MAX, "cells");
   const bytesOf = (xml: string): Uint8Array =>
-    new Uint8Array(Buffer.from(withMarkedDigitsApart(withoutRanges(xml)), "latin1"));
+    new Uint8Array(Buffer.from(separateMarkedDigits(withoutRanges(xml)), "latin1"));
   return {
     files: Object.fromEntries([...parts].map(([name, xml]) => [name, bytesOf(xml)])),
     isUncomputed: parts.get("xl/workbook.xml")!.includes('fullCalcOnLoad="1"'),
@@ -60,8 +60,8 @@ function unpackParts(bytes: Uint8Array): Map<string, string> {
   unzip.register(UnzipInflate);
   for (let at = 0; at < bytes.length; at += PIECE_BYTES) {
     unzip.push(bytes.subarray(at, at + PIECE_BYTES), at + PIECE_BYTES >= bytes.length);
-    if (unpackedBytes > UNPACKED_BYTES_MAX) throw tooLargeUnpacked();
-    if (parts.size > PARTS_MAX) throw overLimit(PARTS_MAX, "parts");
+    if (unpackedBytes > UNPACKED_BYTES_MAX) throw unpackedSizeError();
+    if (parts.size > PARTS_MAX) throw limitError(PARTS_MAX, "parts");
   }
   const texts = [...parts].filter(([name]) => /\.(xml|rels|vml)$/i.test(name));
   return new Map(texts.map(([name, pieces]) => [name, Buffer.concat(pieces).toString("latin1")]));
@@ -70,7 +70,7 @@ function unpackParts(bytes: Uint8Array): Map<string, string> {
 /** Limits the number of sheets. The library parses a part again for each sheet that refers to it. @throws TableError */
 function checkSheets(workbook: string, relations: string): void {
   const ids = (workbook.match(/<(?:\w+:)?sheet\s[^<>]*>/g) ?? []).map((tag) => /\s\w+:id=["']([^"']*)/.exec(tag)?.[1]);
-  if (ids.length > SHEETS_MAX) throw overLimit(SHEETS_MAX, "sheets");
+  if (ids.length > SHEETS_MAX) throw limitError(SHEETS_MAX, "sheets");
   const targets = new Map(
     (relations.match(/<(?:\w+:)?Relationship\s[^<>]*>/g) ?? []).map((tag) => [
       /\sId=["']([^"']*)/.exec(tag)?.[1],
@@ -83,7 +83,7 @@ function checkSheets(workbook: string, relations: string): void {
 }
 
 /** Counts a sheet's cells as if it were a CSV file: the empty cells before each row's last cell count too. */
-function cellsIn(xml: string): number {
+function countCells(xml: string): number {
   let cells = 0;
   let column = 0;
   for (const [, name, attributes] of xml.matchAll(/<(?:\w+:)?(row|c)(?=[\s/>])([^<>]*)>/g)) {
@@ -111,7 +111,7 @@ function withoutRanges(xml: string): string {
 const MARKED = /<(\w+:)?(strike\b(?!\s+val=["'](0|false))|vertAlign\s+val=["']su)/;
 
 /** Puts a `|` between a marked digit and a plain one. Otherwise, a struck 3 before a 5 would read as 35. */
-function withMarkedDigitsApart(xml: string): string {
+function separateMarkedDigits(xml: string): string {
   // Each fourth piece is a run of text, and nothing lies between two runs of one cell.
   const pieces = xml.split(/(<\/?(?:\w+:)?r>)/);
   const isAtBorder = (run: string, i: number): boolean =>

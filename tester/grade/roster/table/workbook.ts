@@ -6,9 +6,9 @@
  */
 import { zipSync } from "fflate";
 import type { Range, SheetJSWorkSheet } from "node-xlsx";
-import { CELLS_MAX, overLimit, TableError, type Cell, type CsvLayout, type Row, type TableSheet } from "./sheet";
-import { tooLargeUnpacked, UNPACKED_BYTES_MAX, workbookParts } from "./workbook-parts";
-import { isAmbiguousZone, zoneFrom } from "../../time/zone";
+import { CELLS_MAX, limitError, TableError, type Cell, type CsvLayout, type Row, type TableSheet } from "./sheet";
+import { unpackedSizeError, UNPACKED_BYTES_MAX, unpackWorkbook } from "./workbook-parts";
+import { isAmbiguousZone, parseZone } from "../../time/zone";
 
 /** The CSV layout for writing a gradebook that was read from a workbook. */
 const LAYOUT: CsvLayout = { mark: "", separator: ",", lineEnd: "\n", closing: "\n" };
@@ -26,7 +26,7 @@ interface CellValue {
   f?: string;
 }
 
-export function workbookSheets(bytes: Uint8Array): TableSheet[] {
+export function readWorkbookSheets(bytes: Uint8Array): TableSheet[] {
   // oxlint-disable-next-line typescript/no-require-imports -- it is large, and only a workbook needs it
   const { parse } = require("node-xlsx") as typeof import("node-xlsx");
   const sheets: SheetJSWorkSheet[] = [];
@@ -38,12 +38,12 @@ export function workbookSheets(bytes: Uint8Array): TableSheet[] {
   };
   try {
     const options = { range, dense: true, cellDates: true, cellNF: true, UTC: true, sheetStubs: true, nodim: true };
-    const { files, isUncomputed } = workbookParts(bytes);
+    const { files, isUncomputed } = unpackWorkbook(bytes);
     const names = parse(Buffer.from(zipSync(files, { level: 0 })), options).map(({ name }) => name);
     const size = new WorkbookSize();
     return sheets.map((sheet, i) => ({
       name: names[i],
-      rows: rowsOf(sheet, size, isUncomputed),
+      rows: readRows(sheet, size, isUncomputed),
       layout: LAYOUT,
     }));
   } catch (error) {
@@ -58,14 +58,14 @@ class WorkbookSize {
 
   add(cells: number, chars = 0): void {
     this.cells += cells;
-    if (this.cells > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
+    if (this.cells > CELLS_MAX) throw limitError(CELLS_MAX, "cells");
     // A workbook stores a repeated string only once, so the total text of its cells can be much larger than the file.
     this.chars += chars;
-    if (this.chars > UNPACKED_BYTES_MAX) throw tooLargeUnpacked();
+    if (this.chars > UNPACKED_BYTES_MAX) throw unpackedSizeError();
   }
 }
 
-function rowsOf(sheet: SheetJSWorkSheet, size: WorkbookSize, isUncomputed: boolean): Row[] {
+function readRows(sheet: SheetJSWorkSheet, size: WorkbookSize, isUncomputed: boolean): Row[] {
   // Both the rows and their cells are arrays with holes.
   const values = (sheet["!data"] ?? []) as CellValue[][];
   const lacksResults = isUncomputed && !values.some((row) => row.some(({ f, v }) => f !== undefined && v));
@@ -100,44 +100,48 @@ function fillMerged(rows: Cell[][], { s: start, e: end }: Range, size: WorkbookS
   });
 }
 
-function formatCell({ t: type, v: value, w: shown = "", f: formula, z: format = "" }: CellValue): string {
+function formatCell({ t: type, v: value, w: displayed = "", f: formula, z: format = "" }: CellValue): string {
   // A formula that was never computed must not look like an empty cell.
   if (type === "z" || value === undefined) return formula === undefined ? "" : `=${formula}`;
-  if (type === "e") return shown || "#VALUE!";
-  if (typeof value === "object") return timeOf(value, shown);
+  if (type === "e") return displayed || "#VALUE!";
+  if (typeof value === "object") return formatDateCell(value, displayed);
   if (typeof value !== "number") return String(value);
   // The library drops the text in a format such as `General" hours"`.
   const unit = /^General(["\\ ][^;]*)$/i.exec(format)?.[1].replace(/["\\]/g, "");
-  if (unit !== undefined) return numberText(value, "") + unit;
+  if (unit !== undefined) return formatNumberCell(value, "") + unit;
   // A percent sign in quotes is only text, and doesn't scale the value.
-  return /"%"|\\%/.test(format) ? `${numberText(value, "")}%` : numberText(value, shown.trim());
+  return /"%"|\\%/.test(format) ? `${formatNumberCell(value, "")}%` : formatNumberCell(value, displayed.trim());
 }
 
 /** Any further digits are a formula's rounding error, as in 100 - 99.9. */
-const DIGITS = 12;
+const SIGNIFICANT_DIGITS = 12;
 
 /**
  * Returns a number's value, whatever its format rounds or hides. The format still gives the unit, as in `80%` or
  * `3 days`, and the spelling of an id, as in `007-1234`.
  */
-function numberText(value: number, shown: string): string {
+function formatNumberCell(value: number, displayed: string): string {
   const exactly = (number: number): string =>
-    String(Number.isInteger(number) ? number : Number(number.toPrecision(DIGITS)));
-  if (shown.includes("%")) return `${exactly(value * 100)}%`;
-  if (/^[\p{L}\d][\p{L}\d -]*$/u.test(shown) && /\d/.test(shown) && Number(shown.replace(/\D/g, "")) === value)
-    return shown;
-  return exactly(value) + (/^[^\d]*[\d.,]+( ?\p{L}[\p{L} ]*\.?)$/u.exec(shown)?.[1] ?? "");
+    String(Number.isInteger(number) ? number : Number(number.toPrecision(SIGNIFICANT_DIGITS)));
+  if (displayed.includes("%")) return `${exactly(value * 100)}%`;
+  if (
+    /^[\p{L}\d][\p{L}\d -]*$/u.test(displayed) &&
+    /\d/.test(displayed) &&
+    Number(displayed.replace(/\D/g, "")) === value
+  )
+    return displayed;
+  return exactly(value) + (/^[^\d]*[\d.,]+( ?\p{L}[\p{L} ]*\.?)$/u.exec(displayed)?.[1] ?? "");
 }
 
 /** A time is stored as a fraction of a day, which may fall this far short of its second. */
 const ROUNDING_MS = 100;
 
 /** Formats a date. It has a zone, or a time of midnight, only if the cell displays that. */
-function timeOf(value: Date, shown: string): string {
+function formatDateCell(value: Date, displayed: string): string {
   // A duration is stored as a date soon after 1900 or 1904.
-  if (value.getUTCFullYear() <= 1904 && shown !== "") return shown;
+  if (value.getUTCFullYear() <= 1904 && displayed !== "") return displayed;
   const text = new Date(value.getTime() + ROUNDING_MS).toISOString().slice(0, 19).replace("T", " ");
-  const [, word = ""] = /[\d ]\(?([A-Z][A-Za-z]*(?:[+-][\d:]+)?)\)?$/.exec(shown) ?? [];
-  const zone = word !== "" && (isAmbiguousZone(word) || zoneFrom(word) !== undefined) ? ` ${word}` : "";
-  return (shown.includes(":") ? text : text.replace(" 00:00:00", "")) + zone;
+  const [, word = ""] = /[\d ]\(?([A-Z][A-Za-z]*(?:[+-][\d:]+)?)\)?$/.exec(displayed) ?? [];
+  const zone = word !== "" && (isAmbiguousZone(word) || parseZone(word) !== undefined) ? ` ${word}` : "";
+  return (displayed.includes(":") ? text : text.replace(" 00:00:00", "")) + zone;
 }

@@ -33,7 +33,7 @@ function read(text: string, list = LIST, parts?: string[]): Adjustments {
 
 test.each(["quillada_77", "QuillAda_77", "Ada Quill", "quill, ada", "201", "AQ1"])(
   "%s names Ada's submission",
-  (name) => expect(LIST.meantBy(name)).toMatchObject({ entries: [{ submission: "quillada_77" }] }),
+  (name) => expect(LIST.resolveName(name)).toMatchObject({ entries: [{ submission: "quillada_77" }] }),
 );
 
 test("adjustment rows add up, a total overrides the score, and each reason appears in the notes", () => {

@@ -9,13 +9,13 @@ import { type Grade } from "../../result";
 import { labNames } from "../../../course/registry";
 import { LabNames } from "../../roster/table/lab-columns";
 import { keyOf } from "../../roster/table/columns";
-import { inQuotes, lettersOf, RowError, TableError, type Row } from "../../roster/table/sheet";
+import { inQuotes, columnLetters, RowError, TableError, type Row } from "../../roster/table/sheet";
 import { quotedList, Table, type Column, type TableSource } from "../../roster/table/table";
 import { type ClassList, type NameKind, type NameLookup } from "./class-list";
-import { adjustmentInWords, type Adjustment } from "../../../score/corrections";
+import { describeAdjustment, type Adjustment } from "../../../score/corrections";
 import { listUnder } from "../../listener";
 import { teamAdjustments, type MemberRows } from "./team-rows";
-import { aboveHeader } from "../../roster/table/layout";
+import { rowAboveHeaderError } from "../../roster/table/layout";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 
@@ -49,7 +49,7 @@ export class AdjustmentsTable {
   /** The names in the rows that were skipped, because their students aren't in the class. */
   readonly skipped = new Set<string>();
   private readonly table: Table;
-  private readonly who: readonly Column[];
+  private readonly whoColumns: readonly Column[];
   private readonly amounts: readonly Column[];
   private readonly reason: Column;
   private readonly labs: readonly Column[];
@@ -66,16 +66,16 @@ export class AdjustmentsTable {
     const shifted = new Map<number, RowError>();
     this.table = new Table(source, [SUBMISSION], shifted);
     const people = (["name", "id", "login"] as const).flatMap((meaning) => this.table.columnsOf(meaning));
-    this.who = this.requireColumns([...this.findColumns(SUBMISSION), ...people], '"student"');
+    this.whoColumns = this.requireColumns([...this.findColumns(SUBMISSION), ...people], '"student"');
     this.amounts = this.requireColumns([...this.findAmounts("add"), ...this.findAmounts("total")], '"add" or "total"');
     [this.reason] = this.requireColumns(this.findColumns("reason"), '"reason"');
-    const used = [...this.who, this.reason];
+    const used = [...this.whoColumns, this.reason];
     const labs = new LabNames({ graded: [], all: labNames() }).labColumnsIn(this.table);
     this.labs = [...this.findColumns("lab"), ...labs].filter((column) => !used.includes(column));
-    this.checkSkipped();
+    this.checkRowsAboveHeader();
     const rows = this.table.rows.filter((row) => shifted.has(row.number) || !this.isBlank(row));
     const read = new Set(rows.flatMap((row, i) => this.read(row, rows[i - 1], shifted.get(row.number))));
-    this.enterMembers();
+    this.addTeamRows();
     const filled = new Set(rows);
     const reasons = this.table.rows.filter((row) => !filled.has(row)).map((row) => this.table.peek(row, this.reason));
     this.cautions = [
@@ -85,10 +85,10 @@ export class AdjustmentsTable {
       ),
       ...listUnder("One member's row counts for the whole team", quotedList([...this.members.keys()])),
     ];
-    const texts = rows.flatMap((row) => this.who.map((column) => this.table.peek(row, column)));
+    const texts = rows.flatMap((row) => this.whoColumns.map((column) => this.table.peek(row, column)));
     this.words = new Map(texts.filter(Boolean).map((text) => [text, list.keysOf(text) ?? []]));
     const amounts = this.amounts.filter((column) => isPlainAmount(column) || read.has(column));
-    this.summary = this.table.summary([...this.who, ...amounts, this.reason, ...this.labs]);
+    this.summary = this.table.summary([...this.whoColumns, ...amounts, this.reason, ...this.labs]);
   }
 
   /**
@@ -113,18 +113,20 @@ export class AdjustmentsTable {
   private read(row: Row, above: Row | undefined, shift: RowError | undefined): Column[] {
     try {
       if (shift !== undefined) throw shift;
-      this.enter(row, above);
+      this.addRow(row, above);
       return this.amountsIn(row);
     } catch (error) {
       if (!(error instanceof RowError)) throw error;
-      const lookups = this.who.map((column) => this.list.meantBy(this.table.peek(row, column), kindOf(column)));
+      const lookups = this.whoColumns.map((column) =>
+        this.list.resolveName(this.table.peek(row, column), kindOf(column)),
+      );
       const entries = lookups.flatMap((each) => ("entries" in each ? each.entries : (each.among ?? [])));
       this.problems.push({ text: error.message, submissions: entries.map(({ submission }) => submission) });
       return [];
     }
   }
 
-  private enterMembers(): void {
+  private addTeamRows(): void {
     for (const [submission, members] of this.members) {
       const all = teamAdjustments([...members.values()], this.adjustments.get(submission));
       const words = quotedList([...members.values()].map(({ word }) => word));
@@ -136,7 +138,7 @@ export class AdjustmentsTable {
 
   /** Returns the list that a row adds to: its submission's, or that of the team member whom it names. */
   private listFor(row: Row, submission: string): Adjustment[] {
-    const filled = this.who.filter((column) => this.table.peek(row, column) !== "");
+    const filled = this.whoColumns.filter((column) => this.table.peek(row, column) !== "");
     const members = filled.map((column) => this.list.memberNamed(this.table.peek(row, column), kindOf(column)));
     if (members.includes(undefined)) return getOrInsert(this.adjustments, submission, () => []);
     const { key, isNewcomer } = members[0]!;
@@ -146,13 +148,13 @@ export class AdjustmentsTable {
   }
 
   /** @throws RowError if a row above the header is a whole adjustment */
-  private checkSkipped(): void {
+  private checkRowsAboveHeader(): void {
     const { table } = this;
-    const isWhole = (row: Row): boolean =>
-      this.who.some((column) => !("isUnknown" in this.list.meantBy(table.peek(row, column)))) &&
+    const isCompleteAdjustment = (row: Row): boolean =>
+      this.whoColumns.some((column) => !("isUnknown" in this.list.resolveName(table.peek(row, column)))) &&
       this.amounts.some((column) => POINTS.test(table.peek(row, column)));
-    const stray = table.skipped.find((row) => row.number < table.header.number && isWhole(row));
-    if (stray !== undefined) throw aboveHeader(stray);
+    const stray = table.skipped.find((row) => row.number < table.header.number && isCompleteAdjustment(row));
+    if (stray !== undefined) throw rowAboveHeaderError(stray);
   }
 
   private findColumns(key: string): Column[] {
@@ -189,7 +191,7 @@ export class AdjustmentsTable {
     );
   }
 
-  private enter(row: Row, above: Row | undefined): void {
+  private addRow(row: Row, above: Row | undefined): void {
     const submission = this.submissionIn(row);
     if (submission === undefined) return;
     const [column, other] = this.amountsIn(row);
@@ -246,20 +248,22 @@ export class AdjustmentsTable {
     const found = columns.filter((column) => this.table.text(row, column) !== "");
     if (found.length > 0) return found;
     const [{ index, name }] = columns;
-    throw new RowError(`cell ${lettersOf(index)}${row.number} (${inQuotes(name)}) is empty: ${advice}`);
+    throw new RowError(`cell ${columnLetters(index)}${row.number} (${inQuotes(name)}) is empty: ${advice}`);
   }
 
   /** Returns undefined if the row's student isn't in the class. */
   private submissionIn(row: Row): string | undefined {
-    const filled = this.findFilled(row, this.who, "enter the student or the submission");
-    const lookUp = (column: Column): NameLookup => this.list.meantBy(this.table.text(row, column), kindOf(column));
+    const filled = this.findFilled(row, this.whoColumns, "enter the student or the submission");
+    const lookUp = (column: Column): NameLookup => this.list.resolveName(this.table.text(row, column), kindOf(column));
     const columns = filled.filter((column) => !("isOutside" in lookUp(column)));
     if (columns.length === 0) this.skipped.add(this.table.text(row, filled[0]));
     const lookups = columns.map(lookUp);
     // If a name has several meanings, another column may tell them apart.
-    const [sure] = lookups.flatMap((each) => ("entries" in each ? each.entries : []));
+    const [unambiguousEntry] = lookups.flatMap((each) => ("entries" in each ? each.entries : []));
     const names = lookups.map((each, i) =>
-      "among" in each && each.among?.includes(sure) ? sure.submission : this.submissionAt(row, columns[i], each),
+      "among" in each && each.among?.includes(unambiguousEntry)
+        ? unambiguousEntry.submission
+        : this.submissionAt(row, columns[i], each),
     );
     const other = names.findIndex((name) => name !== names[0]);
     if (other >= 0) throw this.table.conflictAt(row, columns[other], columns[0]);
@@ -267,13 +271,13 @@ export class AdjustmentsTable {
   }
 
   private submissionAt(row: Row, column: Column, lookup: NameLookup): string {
-    const refused = (clause: string): RowError => this.table.errorAt(row, column, clause);
+    const cellError = (clause: string): RowError => this.table.errorAt(row, column, clause);
     // Matching ignores Brightspace's leading `#`, but here that would apply a row that was commented out.
     if (this.table.text(row, column).startsWith("#") && !this.list.names.some((name) => name.startsWith("#")))
-      throw refused("starts with #, but this table can't have comments: remove the row, or the #");
-    if ("objection" in lookup) throw refused(lookup.objection);
+      throw cellError("starts with #, but this table can't have comments: remove the row, or the #");
+    if ("objection" in lookup) throw cellError(lookup.objection);
     const names = lookup.entries.map(({ submission }) => submission);
-    if (names.length > 1) throw refused(`has several submissions: name one of ${quotedList(names)}`);
+    if (names.length > 1) throw cellError(`has several submissions: name one of ${quotedList(names)}`);
     return names[0];
   }
 
@@ -311,7 +315,7 @@ export function isSameAdjustment(one: Adjustment, other: Adjustment): boolean {
   return (["kind", "points", "reason", "lab"] as const).every((field) => one[field] === other[field]);
 }
 
-export function areSame(one: readonly Adjustment[] = [], other: readonly Adjustment[] = []): boolean {
+export function areSameAdjustments(one: readonly Adjustment[] = [], other: readonly Adjustment[] = []): boolean {
   return one.length === other.length && one.every((each, i) => isSameAdjustment(each, other[i]));
 }
 
@@ -326,6 +330,6 @@ export function applyAdjustments(grades: readonly Grade[], all: Adjustments): Gr
     const adjustments = all.get(grade.submission);
     const notes = grade.notes.slice(0, grade.notes.length - before.length);
     if (adjustments === undefined) return { ...grade, notes };
-    return { ...grade, notes: [...notes, ...adjustments.map(adjustmentInWords)], adjustments: [...adjustments] };
+    return { ...grade, notes: [...notes, ...adjustments.map(describeAdjustment)], adjustments: [...adjustments] };
   });
 }

@@ -12,14 +12,14 @@ import { withWaiver } from "../missing-time";
 import { absenteeName, studentKey } from "../../student";
 import { applyAdjustments, type Adjustments } from "./adjustments-file";
 
-const NOTHING = "Nothing was submitted.";
+const NOTHING_SUBMITTED = "Nothing was submitted.";
 
 /** Returns the class with these adjustments instead of its old ones. */
 export function withAdjustments(file: GradesFile, adjustments: Adjustments): GradesFile {
   const submitted = file.grades.filter(({ isAbsent }) => !isAbsent);
   const earlier = file.grades.flatMap(({ isAbsent, students = [] }) => (isAbsent ? students : []));
   const absent: Absent[] = [...earlier, ...(file.absent ?? [])];
-  const mayHaveWork = unmatchedWorkIn(file);
+  const mayHaveWork = makeMayHaveWorkCheck(file);
   const named = absent.filter((student) => {
     const own = adjustments.get(absenteeName(student));
     if (own === undefined || submitted.length === 0 || student.open !== undefined) return false;
@@ -34,10 +34,10 @@ export function withAdjustments(file: GradesFile, adjustments: Adjustments): Gra
 }
 
 /** Returns a function that says whether a student without a submission may have made one. */
-function unmatchedWorkIn({ grades, students = [] }: GradesFile): (student: Absent) => boolean {
-  const hasStray = grades.some((grade) => grade.students === undefined && !grade.isForNobody);
+function makeMayHaveWorkCheck({ grades, students = [] }: GradesFile): (student: Absent) => boolean {
+  const hasUnmatchedSubmission = grades.some((grade) => grade.students === undefined && !grade.isForNobody);
   const missing = new Set(students.filter(({ isMissing }) => isMissing).map(({ key }) => key));
-  return (student) => hasStray || missing.has(studentKey(student));
+  return (student) => hasUnmatchedSubmission || missing.has(studentKey(student));
 }
 
 function withProblems(grade: Grade, { problems = [] }: Adjustments): Grade {
@@ -51,7 +51,7 @@ function emptyGrade(student: Absent, classmate: Grade): Grade {
   return {
     submission: absenteeName(student),
     submissionHash: "",
-    notes: [NOTHING],
+    notes: [NOTHING_SUBMITTED],
     labs: classmate.labs.map(emptyLab),
     students: [student],
     isAbsent: true,
@@ -60,5 +60,14 @@ function emptyGrade(student: Absent, classmate: Grade): Grade {
 }
 
 function emptyLab({ lab, points }: LabGrade): LabGrade {
-  return { lab, status: "rejected", points, earned: 0, because: NOTHING, isByHand: true, problems: [], tests: [] };
+  return {
+    lab,
+    status: "rejected",
+    points,
+    earned: 0,
+    because: NOTHING_SUBMITTED,
+    isByHand: true,
+    problems: [],
+    tests: [],
+  };
 }

@@ -6,11 +6,11 @@ import { groupBy } from "../../../base/group-by";
 import type { GradesFile, LedgerRow } from "../../result";
 import { Directory, type KnownStudent } from "../match/directory";
 import { fullLabelsOf, headcountOf } from "../match/match";
-import { handleOf } from "../../roster/spellings";
+import { normalizeHandle } from "../../roster/spellings";
 import { isNoTeam } from "../../roster/table/person";
 import { absenteeName, studentKey } from "../../student";
-import { withTable } from "../join/convert";
-import { pastOfRow, personOf } from "../table";
+import { withStudentTable } from "../join/convert";
+import { historyOfRow, personOf } from "../table";
 
 interface ClassEntry {
   submission: string;
@@ -35,10 +35,10 @@ export type NameKind = "submission" | "student" | "either";
  * Returns the keys of the students whom a name matched in an earlier grading, or undefined if it never matched
  * anything.
  */
-export type Recall = (word: string) => readonly string[] | undefined;
+export type EarlierNameLookup = (word: string) => readonly string[] | undefined;
 
 /** Marks a name as that of a submission. The graded folder has its copy under the same path. */
-const PREFIX = "submissions/";
+const SUBMISSION_PREFIX = "submissions/";
 
 export class ClassList {
   private readonly directory: Directory<KnownStudent>;
@@ -55,12 +55,12 @@ export class ClassList {
     private readonly absent: readonly KnownStudent[] = [],
     private readonly others: readonly KnownStudent[] = [],
     private readonly ledger: readonly LedgerRow[] = [],
-    private readonly recall: Recall = () => undefined,
+    private readonly lookUpEarlier: EarlierNameLookup = () => undefined,
   ) {
     for (const student of [...absent, ...others]) this.byStudent.set(student, []);
     for (const entry of entries)
       for (const student of entry.students) this.byStudent.set(student, [...this.entriesOf(student), entry]);
-    this.bySubmission = groupBy(entries, ({ submission }) => handleOf(submission));
+    this.bySubmission = groupBy(entries, ({ submission }) => normalizeHandle(submission));
     this.directory = new Directory([...this.byStudent.keys()]);
   }
 
@@ -68,16 +68,16 @@ export class ClassList {
    * Returns the list with an entry for each student who submitted nothing, and with a lookup of the names in earlier
    * gradings.
    */
-  forAdjustments(recall?: Recall): ClassList {
+  forAdjustments(lookUpEarlier?: EarlierNameLookup): ClassList {
     const added = this.absent.map((student) => ({ submission: absenteeName(student), students: [student] }));
-    return new ClassList([...this.entries, ...added], [], this.others, this.ledger, recall);
+    return new ClassList([...this.entries, ...added], [], this.others, this.ledger, lookUpEarlier);
   }
 
   /** Returns the keys of the students whom a text fits, or undefined if it has never fitted anything. */
   keysOf(text: string): readonly string[] | undefined {
-    const lookup = this.meantBy(text);
+    const lookup = this.resolveName(text);
     if ("entries" in lookup) return lookup.entries.flatMap(({ students }) => students.map(studentKey));
-    return lookup.isUnknown ? undefined : (this.recall(text) ?? this.directory.lookUp(text).map(studentKey));
+    return lookup.isUnknown ? undefined : (this.lookUpEarlier(text) ?? this.directory.lookUp(text).map(studentKey));
   }
 
   /** All known names, for "did you mean" suggestions. */
@@ -98,16 +98,17 @@ export class ClassList {
 
   /** Returns the student whom a text names, if she shares her submission. It may be named after her. */
   memberNamed(text: string, kind: NameKind): { key: string; isNewcomer: boolean } | undefined {
-    const lookup = this.meantBy(text, kind);
+    const lookup = this.resolveName(text, kind);
     const [student] = kind === "submission" ? [] : this.directory.lookUp(text);
     const [entry] = "entries" in lookup ? lookup.entries : [];
     if (!entry?.students.includes(student) || entry.students.length < 2) return undefined;
-    const isNewcomer = !this.hadBefore(student, entry) && entry.students.some((each) => this.hadBefore(each, entry));
+    const isNewcomer =
+      !this.wasGradedFor(student, entry) && entry.students.some((each) => this.wasGradedFor(each, entry));
     return { key: studentKey(student), isNewcomer };
   }
 
   /** Whether a student's last grade was for this submission. On Gradescope, a new partner changes its name. */
-  private hadBefore({ lastSubmission, lastEntry }: KnownStudent, { submission }: ClassEntry): boolean {
+  private wasGradedFor({ lastSubmission, lastEntry }: KnownStudent, { submission }: ClassEntry): boolean {
     return (
       lastSubmission === submission ||
       this.ledger.some((row) => row.entry === lastEntry && row.submission === submission)
@@ -115,8 +116,8 @@ export class ClassList {
   }
 
   /** Looks up a name from a table. It never guesses: a text that could mean two students gets an objection. */
-  meantBy(text: string, kind: NameKind = "either"): NameLookup {
-    if (text.startsWith(PREFIX)) return this.meantBy(text.slice(PREFIX.length), "submission");
+  resolveName(text: string, kind: NameKind = "either"): NameLookup {
+    if (text.startsWith(SUBMISSION_PREFIX)) return this.resolveName(text.slice(SUBMISSION_PREFIX.length), "submission");
     const namedEntries = this.submissionsNamed(text);
     const namedStudents = this.directory.lookUp(text);
     const own = namedStudents.flatMap((student) => this.entriesOf(student));
@@ -128,12 +129,12 @@ export class ClassList {
         among: [...own, ...namedEntries],
       };
     return namedStudents.length === 0
-      ? this.meantByEntry(text)
-      : this.meantByStudent(namedStudents[0], namedEntries, kind);
+      ? this.resolveOtherName(text)
+      : this.resolveStudent(namedStudents[0], namedEntries, kind);
   }
 
   /** @param namedEntries the submissions that have the same name as the student */
-  private meantByStudent(student: KnownStudent, namedEntries: readonly ClassEntry[], kind: NameKind): NameLookup {
+  private resolveStudent(student: KnownStudent, namedEntries: readonly ClassEntry[], kind: NameKind): NameLookup {
     const own = this.entriesOf(student);
     const isOutside = own.length === 0 && this.others.includes(student);
     if (namedEntries.length === 1 && (own.includes(namedEntries[0]) || isOutside))
@@ -153,16 +154,16 @@ export class ClassList {
   }
 
   /** Looks for a file of the download, then for a team, and then for the students whom the text used to fit. */
-  private meantByEntry(text: string): NameLookup {
+  private resolveOtherName(text: string): NameLookup {
     const submission = this.ledger.find(({ entry }) => entry === text)?.submission;
     const members = isNoTeam(text) ? [] : this.directory.team(text);
-    const keys = members.length > 0 ? members.map(studentKey) : this.recall(text);
+    const keys = members.length > 0 ? members.map(studentKey) : this.lookUpEarlier(text);
     const namedEntries = this.entries.filter((each) => each.submission === submission);
     // The adjustment still applies if a new partner has joined these students. It must not apply if they have joined
     // somebody else's submission.
     const isTheirs = (entry: ClassEntry): boolean =>
       members.length > 0 ||
-      entry.students.every((each) => keys!.includes(studentKey(each)) || !this.hadBefore(each, entry));
+      entry.students.every((each) => keys!.includes(studentKey(each)) || !this.wasGradedFor(each, entry));
     const entries = namedEntries.length > 0 ? namedEntries : this.entriesWith(keys ?? []).filter(isTheirs);
     if (entries.length > 0) return { entries, isByStudent: false };
     if (keys !== undefined) return { objection: "is no longer in the class", isOutside: true };
@@ -179,7 +180,7 @@ export class ClassList {
 
   /** Case counts only if it tells two submissions apart. */
   private submissionsNamed(text: string): ClassEntry[] {
-    const alike = this.bySubmission.get(handleOf(text)) ?? [];
+    const alike = this.bySubmission.get(normalizeHandle(text)) ?? [];
     const exact = alike.filter(({ submission }) => submission === text);
     return exact.length > 0 ? exact : alike;
   }
@@ -191,9 +192,9 @@ export class ClassList {
     const choices = students.slice(0, CHOICES_SHOWN).map((student) => {
       const { login, name, id, handles = [] } = student;
       const own = this.entriesOf(student).at(0)?.submission ?? absenteeName(student);
-      return `"${[login, name, id, ...handles].find(isClear) ?? PREFIX + own}" for ${fullLabelsOf([student])}`;
+      return `"${[login, name, id, ...handles].find(isClear) ?? SUBMISSION_PREFIX + own}" for ${fullLabelsOf([student])}`;
     });
-    const files = namedEntries.map(({ submission }) => `"${PREFIX}${submission}" for that submission`);
+    const files = namedEntries.map(({ submission }) => `"${SUBMISSION_PREFIX}${submission}" for that submission`);
     return `write ${[...choices, ...files].join(", or ")}`;
   }
 }
@@ -201,13 +202,13 @@ export class ClassList {
 const CHOICES_SHOWN = 3;
 
 /** @param ungraded further submissions, such as those of other shards */
-export function classListOf(file: GradesFile, ungraded: readonly string[] = []): ClassList {
-  const { grades, absent = [], students = [] } = withTable(file);
+export function buildClassList(file: GradesFile, ungraded: readonly string[] = []): ClassList {
+  const { grades, absent = [], students = [] } = withStudentTable(file);
   const submitted = grades.filter(({ isAbsent }) => !isAbsent).map(({ submission }) => submission);
   const entries = new Map([...submitted, ...ungraded].map((submission) => [submission, [] as KnownStudent[]]));
   const people = students.map((row) => ({
     ...personOf(row),
-    ...pastOfRow(row),
+    ...historyOfRow(row),
     key: row.key,
     submissions: row.submissions,
   }));

@@ -5,7 +5,7 @@ import { noListener } from "../../listener";
 import { applyAdjustments, type Adjustments } from "./adjustments-file";
 import { ClassList } from "./class-list";
 import { folderWith } from "../../folder/files.fixture";
-import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "./folder-adjustments";
+import { collectAdjustments, reportUnusedAdjustments, mergeShardAdjustments, type Shard } from "./folder-adjustments";
 import { AssignmentCheck } from "../../folder/one-assignment";
 import type { Adjustment } from "../../../score/corrections";
 
@@ -34,7 +34,7 @@ describe("a folder", () => {
   ) {
     const memory = { ...MEMORY, carried: carried && adding(carried) };
     const check = new AssignmentCheck("out", { before: undefined, memory }, [lab]);
-    return adjustmentsIn(
+    return collectAdjustments(
       { out: folderAdding(table), memory, ...(shards && { fromShards: adding(shards) }) },
       LIST,
       check,
@@ -85,7 +85,7 @@ describe("shards", () => {
     const before = grades && { format: "raftlab/grades/1" as const, grades };
     return { folder: folderAdding(table), before, memory: undefined, written: new Map(), isOfSubmission: () => false };
   }
-  const merged = (...shards: Shard[]): Adjustments => adjustmentsOfShards(shards, LIST, listener);
+  const merged = (...shards: Shard[]): Adjustments => mergeShardAdjustments(shards, LIST, listener);
 
   test("without a table keep their stored adjustments", () => {
     expect([merged(shardOf({ ada: 1 }), shardOf(undefined)), said]).toEqual([adding({ ada: 1 }), []]);
@@ -112,7 +112,7 @@ describe("shards", () => {
     broken.forAdjustments = () => {
       throw new TypeError("a bug");
     };
-    expect(() => adjustmentsOfShards([shardOf({}, { ada: 1 })], broken, listener)).toThrow("a bug");
+    expect(() => mergeShardAdjustments([shardOf({}, { ada: 1 })], broken, listener)).toThrow("a bug");
   });
 
   test("may hold their roster", () => {
@@ -131,7 +131,7 @@ test("an adjustment is reported if it reaches no student's total", () => {
     { ...gradeOf("cy"), students: [unsettled] },
     { ...gradeOf("team"), students: [settled, unsettled] },
   ];
-  tellUnusedAdjustments(adding({ ada: 1, bob: 1, cy: 1, team: 1, gone: 1 }), grades, listener);
+  reportUnusedAdjustments(adding({ ada: 1, bob: 1, cy: 1, team: 1, gone: 1 }), grades, listener);
   expect(said).toEqual([
     expect.stringMatching(/no grade yet: "bob", "cy", "team"\.$/),
     expect.stringContaining('no longer in the class: "gone".'),

@@ -5,33 +5,39 @@
  */
 import { counted } from "../../../base/text/counted";
 import { groupBy, indexBy } from "../../../base/group-by";
-import { isFile, namesIn } from "../../../base/disk";
+import { isFile, listFolder } from "../../../base/disk";
 import { realPath } from "../../../base/real-path";
 import { UsageError } from "../../../base/usage-error";
-import { type Listener, noListener, tell, tellList, tellSummary, warning, warnOfAll } from "../../listener";
-import { hasTotal, rowProblemsOf, ungradedIn, type Grade, type GradesFile } from "../../result";
+import { type Listener, noListener, emitNotice, reportList, noteSummary, warning, warnOfAll } from "../../listener";
+import { hasTotal, rowProblemsOf, submissionsOfOtherShards, type Grade, type GradesFile } from "../../result";
 import { EXIT } from "../../../run/outcome";
-import { NO_SUBMISSION } from "../../student";
+import { NO_SUBMISSION_PREFIX } from "../../student";
 import { quotedList, Table } from "../../roster/table/table";
-import { areSame, type Adjustments, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable } from "./adjustments-file";
+import {
+  areSameAdjustments,
+  type Adjustments,
+  adjustmentsOf,
+  ADJUSTMENTS_FILES,
+  AdjustmentsTable,
+} from "./adjustments-file";
 import { isConverted } from "../shards/shard-tables";
 import type { RememberedOptions } from "../../folder/memory-file";
-import { classListOf, type ClassList, type Recall } from "./class-list";
+import { buildClassList, type ClassList, type EarlierNameLookup } from "./class-list";
 import { gradedPartsOf, type AssignmentCheck } from "../../folder/one-assignment";
 import type { EarlierGrading } from "../../folder/graded-folder";
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { LEDGER_FILE } from "../../intake/ledger";
 import { readTable, tableHeading } from "../../roster/roster-options";
-import { spreadsheetIn } from "../../roster/spreadsheet";
+import { readSpreadsheet } from "../../roster/spreadsheet";
 import { keyOf } from "../../roster/table/columns";
-import { type Choices, namesWith } from "../../options";
-import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs } from "../../folder/outputs";
+import { type Choices, optionsWithTrait } from "../../options";
+import { CANVAS_FILE, GRADEBOOK_FILE, readOutputList } from "../../folder/outputs";
 import { rowsBySubmission } from "../table";
 import type { StudentRow } from "../row";
 import { type Adjustment } from "../../../score/corrections";
 
-const TABLE = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;
+const TABLE_FILE_NAME = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;
 /** Matches hidden files, and the lock file of an open workbook. */
 const HIDDEN = /^(\.|~\$)/;
 const OUTPUTS = ["grades.csv", LEDGER_FILE, GRADEBOOK_FILE, CANVAS_FILE];
@@ -42,8 +48,8 @@ const OUTPUTS = ["grades.csv", LEDGER_FILE, GRADEBOOK_FILE, CANVAS_FILE];
  * @param choices the options, which may name tables in the folder
  * @throws UsageError if it is unclear which table has the adjustments
  */
-export function adjustmentsFileIn(folder: string, choices: Choices, listener: Listener): string | undefined {
-  const names = tablesIn(folder, choices);
+export function findAdjustmentsFile(folder: string, choices: Choices, listener: Listener): string | undefined {
+  const names = findUnaccountedTables(folder, choices);
   const [name, twin] = names.filter((each) => ADJUSTMENTS_FILES.includes(each.toLowerCase()));
   if (twin !== undefined)
     throw new UsageError(
@@ -58,7 +64,8 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
     );
   const unused = quotedList(others);
   const text = `These tables in ${folder} change no grade, because they are not adjustments.csv, the --roster or the --gradebook: ${unused}.`;
-  if (others.length > 0) tell({ stream: "note", text, key: `Unused tables: ${unused}`, isWarning: true }, listener);
+  if (others.length > 0)
+    emitNotice({ stream: "note", text, key: `Unused tables: ${unused}`, isWarning: true }, listener);
   return name && join(folder, name);
 }
 
@@ -68,8 +75,8 @@ type Memory = Pick<RememberedOptions, "fitted">;
  * Returns a function that looks up a name in a folder's last grades, and then among the names that the folder has
  * saved.
  */
-function recallIn(memory: Memory | undefined, before: GradesFile | undefined): Recall {
-  const earlier = before && classListOf(before, ungradedIn(before)).forAdjustments();
+function makeEarlierLookup(memory: Memory | undefined, before: GradesFile | undefined): EarlierNameLookup {
+  const earlier = before && buildClassList(before, submissionsOfOtherShards(before)).forAdjustments();
   return (word) => earlier?.keysOf(word) ?? memory?.fitted?.get(word);
 }
 
@@ -79,7 +86,7 @@ function recallIn(memory: Memory | undefined, before: GradesFile | undefined): R
  * @param folder the graded lab parts, and the state of the table's folder
  * @throws UsageError
  */
-export function adjustmentsFrom(
+export function readAdjustmentsFile(
   file: string | undefined,
   list: ClassList,
   listener: Listener,
@@ -87,16 +94,16 @@ export function adjustmentsFrom(
 ): Pick<AdjustmentsTable, "adjustments" | "words" | "problems"> {
   if (file === undefined || (isFile(file) && statSync(file).size === 0))
     return { adjustments: new Map(), words: new Map(), problems: [] };
-  const known = list.forAdjustments(recallIn(folder.memory, folder.before));
+  const known = list.forAdjustments(makeEarlierLookup(folder.memory, folder.before));
   const { table, summary, cautions } = readTable(
     file,
     "table of adjustments",
     (source) => new AdjustmentsTable(source, known, folder.parts),
   );
   const count = counted(table.adjustments.size, "grade");
-  tellSummary({ ...tableHeading("Adjustments", file, count), details: summary }, listener);
+  noteSummary({ ...tableHeading("Adjustments", file, count), details: summary }, listener);
   warnOfAll("In the adjustments:", cautions, listener);
-  tellList(
+  reportList(
     warning(listener).note,
     "These adjustments are skipped, because their students aren't in the class",
     quotedList([...table.skipped]),
@@ -105,24 +112,24 @@ export function adjustmentsFrom(
   return { adjustments: table.adjustments, words: table.words, problems };
 }
 
-function tablesIn(folder: string, choices: Choices): string[] {
-  const inputs = namesWith("file")
+function findUnaccountedTables(folder: string, choices: Choices): string[] {
+  const inputs = optionsWithTrait("file")
     .flatMap((name) => choices[name] ?? [])
     .filter(isFile)
     .map((file) => realPath(file));
-  const outputs = new Set([...OUTPUTS, ...(listedOutputs(folder)?.keys() ?? [])]);
+  const outputs = new Set([...OUTPUTS, ...(readOutputList(folder)?.keys() ?? [])]);
   const isAccounted = (name: string): boolean =>
     outputs.has(name) ||
     (!ADJUSTMENTS_FILES.includes(name.toLowerCase()) && inputs.includes(realPath(join(folder, name))));
-  return namesIn(folder)
-    .filter((name) => TABLE.test(name) && !HIDDEN.test(name) && !isAccounted(name))
+  return listFolder(folder)
+    .filter((name) => TABLE_FILE_NAME.test(name) && !HIDDEN.test(name) && !isAccounted(name))
     .sort();
 }
 
 function hasAdjustments(file: string): boolean {
   if (!isFile(file)) return false;
   try {
-    const keys = new Table(spreadsheetIn(file).source, ["submission"], new Map()).columns.map(({ name }) =>
+    const keys = new Table(readSpreadsheet(file).source, ["submission"], new Map()).columns.map(({ name }) =>
       keyOf(name),
     );
     return keys.includes("reason") && (keys.includes("add") || keys.includes("total"));
@@ -150,23 +157,25 @@ interface Folder {
  * @returns the adjustments that apply, and the folder's memory with those that are still carried
  * @throws UsageError
  */
-export function adjustmentsIn(
+export function collectAdjustments(
   { out, memory, fromShards, students = [], before }: Folder,
   list: ClassList,
   check: AssignmentCheck,
   listener: Listener,
 ): { adjustments: Adjustments; memory: RememberedOptions } {
-  const file = adjustmentsFileIn(out, memory.choices, listener);
+  const file = findAdjustmentsFile(out, memory.choices, listener);
   const {
     adjustments: own,
     words,
     problems,
-  } = adjustmentsFrom(file, list, listener, { parts: check.parts, memory, before });
+  } = readAdjustmentsFile(file, list, listener, { parts: check.parts, memory, before });
   check.checkAdjustments(own, `move ${file} out of this one`);
-  const old = followingStudents(fromShards ?? memory.carried ?? new Map(), students, list);
+  const old = withCurrentSubmissionNames(fromShards ?? memory.carried ?? new Map(), students, list);
   const carried = new Map(old.filter(([name]) => !own.has(name)));
   if (fromShards === undefined) check.checkAdjustments(carried, "add --forget adjustments");
-  const replaced = old.filter(([name, each]) => own.has(name) && !areSame(own.get(name), each)).map(([name]) => name);
+  const replaced = old
+    .filter(([name, each]) => own.has(name) && !areSameAdjustments(own.get(name), each))
+    .map(([name]) => name);
   if (carried.size > 0)
     listener.note(`Adjustments are carried over from another folder for ${quotedList([...carried.keys()])}.`);
   if (replaced.length > 0)
@@ -183,7 +192,7 @@ export function adjustmentsIn(
 }
 
 /** Returns carried adjustments under the names that their submissions have now. A new attempt may rename one. */
-export function followingStudents(
+export function withCurrentSubmissionNames(
   carried: Adjustments,
   students: readonly StudentRow[],
   list: ClassList,
@@ -196,7 +205,11 @@ export function followingStudents(
 }
 
 /** Reports the adjustments that reach no total, and the unusable rows that withhold none. @returns the exit code */
-export function tellUnusedAdjustments(adjustments: Adjustments, grades: readonly Grade[], listener: Listener): number {
+export function reportUnusedAdjustments(
+  adjustments: Adjustments,
+  grades: readonly Grade[],
+  listener: Listener,
+): number {
   const byName = indexBy(grades, "submission");
   const strays = (adjustments.problems ?? []).filter(
     ({ submissions }) => !submissions.some((name) => byName.has(name)),
@@ -209,7 +222,7 @@ export function tellUnusedAdjustments(adjustments: Adjustments, grades: readonly
 }
 
 function whyUnused(name: string, grade: Grade | undefined): string | undefined {
-  if (grade === undefined && name.startsWith(NO_SUBMISSION))
+  if (grade === undefined && name.startsWith(NO_SUBMISSION_PREFIX))
     return "it isn't settled which submission is this student's";
   if (grade === undefined) return "the submission is in another shard, or no longer in the class";
   if (grade.isForNobody) return "the submission counts for nobody";
@@ -221,16 +234,16 @@ export interface Shard extends EarlierGrading {
 }
 
 /** If the shards disagree, the one that graded the submission wins, or else the last one. @throws UsageError */
-export function adjustmentsOfShards(shards: readonly Shard[], list: ClassList, listener: Listener): Adjustments {
-  const tables = shards.map((shard) => ({ shard, rows: [...currentIn(shard, list, listener)] }));
+export function mergeShardAdjustments(shards: readonly Shard[], list: ClassList, listener: Listener): Adjustments {
+  const tables = shards.map((shard) => ({ shard, rows: [...readCurrentAdjustments(shard, list, listener)] }));
   const own = tables.flatMap(({ shard, rows }) => {
     const graded = new Set(shard.before?.grades.map(({ submission }) => submission));
     return rows.filter(([name]) => graded.has(name));
   });
   const all = new Map([...tables.flatMap(({ rows }) => rows), ...own]);
   for (const { shard, rows } of tables) {
-    const lost = rows.filter(([name, each]) => !areSame(all.get(name), each)).map(([name]) => name);
-    tellList(
+    const lost = rows.filter(([name, each]) => !areSameAdjustments(all.get(name), each)).map(([name]) => name);
+    reportList(
       warning(listener).note,
       `These adjustments in ${shard.folder} have no effect, because another shard's replace them`,
       quotedList(lost),
@@ -245,16 +258,16 @@ function knowsAllAliases(grades: Shard["before"]): boolean {
 }
 
 /** Returns the adjustments that another folder has now. @throws UsageError */
-export function currentIn(
+export function readCurrentAdjustments(
   { folder, before, memory }: Pick<Shard, "folder" | "before" | "memory">,
   list: ClassList,
   listener: Listener,
 ): Adjustments {
-  const file = adjustmentsFileIn(folder, memory?.choices ?? {}, listener);
+  const file = findAdjustmentsFile(folder, memory?.choices ?? {}, listener);
   const stored = adjustmentsOf(before?.grades ?? []);
   if (file === undefined) return stored;
   try {
-    const own = adjustmentsFrom(file, list, noListener, { parts: before && gradedPartsOf(before), memory, before });
+    const own = readAdjustmentsFile(file, list, noListener, { parts: before && gradedPartsOf(before), memory, before });
     if (own.problems.length > 0) throw new UsageError(own.problems[0].text);
     return new Map([...(memory?.carried ?? []), ...own.adjustments]);
   } catch (error) {

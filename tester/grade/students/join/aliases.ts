@@ -1,10 +1,11 @@
 /** Selects the ids and logins of a person that can be compared between a roster and a gradebook. */
-import { handleOf, mailboxOf } from "../../roster/spellings";
+import { normalizeHandle, mailboxOf } from "../../roster/spellings";
 import type { Person } from "../../roster/table/person";
 
-export const idsOf = ({ ids }: Person): string[] => ids.map(handleOf);
+export const idsOf = ({ ids }: Person): string[] => ids.map(normalizeHandle);
 
-export const loginsOf = ({ logins }: Person): string[] => logins.map((login) => mailboxOf(login) || handleOf(login));
+export const loginsOf = ({ logins }: Person): string[] =>
+  logins.map((login) => mailboxOf(login) || normalizeHandle(login));
 
 const FULL_NAME = /^[^\d@]+[\s,][^\d@]+$/;
 
@@ -13,7 +14,7 @@ const FULL_NAME = /^[^\d@]+[\s,][^\d@]+$/;
  * is left out, because students choose it, so it may be a classmate's login. The identifier beside it may be a number,
  * a login or her name.
  */
-export function atSchool(person: Person): Person | undefined {
+export function schoolIdentityOf(person: Person): Person | undefined {
   const { id, github } = person;
   const logins = person.logins.filter((each, i, all) => each !== github || all.indexOf(each) !== i);
   const login = logins.at(0) ?? "";

@@ -6,11 +6,11 @@ import * as z from "zod";
 import { groupBy } from "../../../base/group-by";
 import { hasTotal, type Grade, type GradesFile } from "../../result";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
-import type { Confirmed } from "../match/confirmed";
+import type { ConfirmedMatches } from "../match/confirmed";
 import { asPerson, NO_PERSON, type Person } from "../../roster/table/person";
-import { NO_SUBMISSION, studentKey, studentSchema, type Student } from "../../student";
+import { NO_SUBMISSION_PREFIX, studentKey, studentSchema, type Student } from "../../student";
 import { attemptOf, withFirstMatch } from "./first-match";
-import { gradeFinder, isByHand, pointsOfBoth, withGradesPublished } from "../published";
+import { gradeFinder, isByHand, mergePublishedPoints, withGradesPublished } from "../published";
 import { NEW_ROW, withKeys } from "../table";
 import type { Published, StudentRow } from "../row";
 
@@ -40,7 +40,7 @@ export interface OlderRecords {
   /** The gradebook that the folder wrote last, with each student's cell. */
   written: ReadonlyMap<GradebookEntry, LastCell>;
   placements: readonly Placement[];
-  matches: Confirmed;
+  matches: ConfirmedMatches;
 }
 
 const textOf = ({ name, id, login }: Student | Person): string => JSON.stringify([name, id, login]);
@@ -70,7 +70,7 @@ export function personFrom({ name, id, login, section, aliases = [] }: Student):
 }
 
 /** Returns the grades with a table of the students that they list. */
-export function withTable(file: GradesFile, roster: readonly Person[] = []): GradesFile {
+export function withStudentTable(file: GradesFile, roster: readonly Person[] = []): GradesFile {
   if (file.students !== undefined) return file;
   const listed = [
     ...file.grades.flatMap((grade) => (grade.students ?? []).map((student) => ({ student, grade }))),
@@ -91,14 +91,17 @@ export function withTable(file: GradesFile, roster: readonly Person[] = []): Gra
 }
 
 /** Like {@link withStudentTable}, but the table also has the gradebook's students and the points in their cells. */
-export function converted(file: GradesFile, { roster, written, placements, matches }: OlderRecords): GradesFile {
+export function convertOlderGrades(
+  file: GradesFile,
+  { roster, written, placements, matches }: OlderRecords,
+): GradesFile {
   const cells = new Map([...written].map(([{ person }, cell]) => [person, cell]));
   const listed = new Set([...cells.keys()].flatMap(oldKeysOf));
   const byRow = groupBy(placements, ({ row }) => row);
   const unlisted = [...byRow].filter(([row]) => !listed.has(row)).map(([, [first]]) => entryFor(first));
   const entries = [...written.keys(), ...unlisted];
-  if (entries.length === 0) return withTable(file, roster);
-  const { graded } = withFirstMatch(withTable(file, roster), entries, matches);
+  if (entries.length === 0) return withStudentTable(file, roster);
+  const { graded } = withFirstMatch(withStudentTable(file, roster), entries, matches);
   const gradeOf = gradeFinder(graded.grades);
   const students = withGradesPublished(graded).map((row): StudentRow => {
     if (row.gradebook === undefined) return row;
@@ -119,12 +122,14 @@ function publishedIn(
   const state = grade && isByHand(grade) ? "by hand" : "tested";
   const last: Published["points"] = cell && !isNaN(cell.value) ? [{ value: cell.value, state }] : [];
   // Version 0.8 left the points of a lost submission in their cell.
-  const standing = own.find(({ isWithdrawn, submission }) => !isWithdrawn && !submission.startsWith(NO_SUBMISSION));
+  const standing = own.find(
+    ({ isWithdrawn, submission }) => !isWithdrawn && !submission.startsWith(NO_SUBMISSION_PREFIX),
+  );
   return {
     submission: row.published?.submission ?? standing?.submission,
     team: row.published?.team,
     cells: cell ? { [cell.column]: cell.text } : {},
-    points: pointsOfBoth(last, pointsIn(own)),
+    points: mergePublishedPoints(last, pointsIn(own)),
   };
 }
 
@@ -144,10 +149,10 @@ function entryFor({ row, students = [] }: Placement): GradebookEntry {
 /** Points that were withdrawn still stand if another placement has the same. */
 function pointsIn(placements: readonly Placement[]): Published["points"] {
   const all = placements.flatMap(({ points, submission, isWithdrawn, hasSetTotal }): Published["points"] => {
-    const state = hasSetTotal || submission.startsWith(NO_SUBMISSION) ? "by hand" : "tested";
+    const state = hasSetTotal || submission.startsWith(NO_SUBMISSION_PREFIX) ? "by hand" : "tested";
     return points.map((value) => ({ value, state: isWithdrawn ? "withdrawn" : state }));
   });
-  return pointsOfBoth(
+  return mergePublishedPoints(
     all.filter(({ state }) => state !== "withdrawn"),
     all,
   );

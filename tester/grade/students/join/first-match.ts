@@ -1,17 +1,17 @@
 /** Matches stored grades to a gradebook's students, once, for a folder that has no table of students. */
 import { indexBy } from "../../../base/group-by";
 import type { AuthorInfo } from "../../intake/author-info";
-import { sharedStart } from "../../submission-names";
-import { readNames } from "../../intake/read-names";
+import { sharedPrefix } from "../../submission-names";
+import { parseUploadNames } from "../../intake/read-names";
 import type { Caution } from "../../listener";
 import type { Grade, GradesFile } from "../../result";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
-import type { Confirmed } from "../match/confirmed";
+import type { ConfirmedMatches } from "../match/confirmed";
 import { isExact, matchInWords } from "../match/match";
-import { matchOf } from "../match/owners";
-import { classTableOf, NO_LISTING } from "../enrollment";
+import { matchSubmission } from "../match/owners";
+import { buildClassTable, NO_LISTING } from "../enrollment";
 import { joinStudents } from "./join";
-import { linksBy } from "./links";
+import { inferLinks } from "./links";
 import { sourcesOf, withStudents, type WithExport } from "./stored";
 import { rowsBySubmission } from "../table";
 import type { Attempt } from "../row";
@@ -19,8 +19,8 @@ import type { Attempt } from "../row";
 type StoredSubmission = AuthorInfo & { name: string; grade: Grade };
 
 /** Returns the submissions, with what the ledger's file names and the saved matches say about their authors. */
-function submissionsIn({ grades, provenance, ledger = [] }: GradesFile, matches: Confirmed): StoredSubmission[] {
-  const read = readNames(
+function submissionsIn({ grades, provenance, ledger = [] }: GradesFile, matches: ConfirmedMatches): StoredSubmission[] {
+  const read = parseUploadNames(
     ledger.map(({ entry }) => entry),
     undefined,
   );
@@ -29,7 +29,7 @@ function submissionsIn({ grades, provenance, ledger = [] }: GradesFile, matches:
     "submission",
   );
   const submitted = grades.filter(({ isAbsent }) => !isAbsent);
-  const start = sharedStart(
+  const start = sharedPrefix(
     provenance?.submissions.map(({ name }) => name) ?? submitted.map((each) => each.submission),
   );
   return submitted.map((grade) => {
@@ -43,19 +43,23 @@ function submissionsIn({ grades, provenance, ledger = [] }: GradesFile, matches:
  * Matches the submissions to the gradebook's students.
  *
  * @param file has no table of students, or only the one that its grades imply. A submission that has students there
- * keeps them.
+ *   keeps them.
  */
-export function withFirstMatch(file: GradesFile, entries: readonly GradebookEntry[], matches: Confirmed): WithExport {
+export function withFirstMatch(
+  file: GradesFile,
+  entries: readonly GradebookEntry[],
+  matches: ConfirmedMatches,
+): WithExport {
   const submissions = submissionsIn(file, matches);
   const sources = { ...sourcesOf(file, entries), trustsUsernames: true };
   // Older versions filled in the row that a match named, whatever name it had.
-  const links = linksBy(submissions, classTableOf(joinStudents(sources).rows, NO_LISTING), () => true);
+  const links = inferLinks(submissions, buildClassTable(joinStudents(sources).rows, NO_LISTING), () => true);
   const { rows, refusals } = joinStudents(sources, links);
   const cautions = refusals.map((each): Caution => [each]);
-  const { directory } = classTableOf(rows, NO_LISTING);
+  const { directory } = buildClassTable(rows, NO_LISTING);
   const owned = rowsBySubmission(rows);
   for (const each of submissions.filter(({ name }) => !owned.has(name))) {
-    const match = matchOf(directory, each.name, each);
+    const match = matchSubmission(directory, each.name, each);
     const attempt = attemptOf(each.grade, each.confirmed ? "match" : isExact(match) ? "id" : "guess");
     const guessedBecause = match.reasons.join(", and ") || undefined;
     for (const { row } of match.owners) row.submissions = [...row.submissions, { ...attempt, guessedBecause }];

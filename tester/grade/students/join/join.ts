@@ -5,9 +5,9 @@
 import { groupBy, indexBy } from "../../../base/group-by";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
 import { fullLabelOf } from "../match/match";
-import { handleOf } from "../../roster/spellings";
+import { normalizeHandle } from "../../roster/spellings";
 import { asPerson, type Person } from "../../roster/table/person";
-import { atSchool } from "./aliases";
+import { schoolIdentityOf } from "./aliases";
 import { Pairs, RULES } from "./pair-up";
 import { NEW_ROW, personOf, withKeys } from "../table";
 import type { StudentRow } from "../row";
@@ -45,7 +45,7 @@ export function joinStudents(sources: Sources, links: readonly Link[] = []): Joi
     ...roster.map((person) => rowOf(person, pairs.rightOf.get(person), pairs.reasons.get(person))),
     ...entries.filter((entry) => !pairs.leftOf.has(entry)).map((entry) => rowOf(undefined, entry)),
   ];
-  return { rows: withHistory(current, sources), refusals: refusalsIn(pairs).sort() };
+  return { rows: withHistory(current, sources), refusals: describeUnpaired(pairs).sort() };
 }
 
 function rowOf(
@@ -62,7 +62,7 @@ function rowOf(
   };
 }
 
-function refusalsIn({ doubts, rightOf }: Pairs<Person, GradebookEntry>): string[] {
+function describeUnpaired({ doubts, rightOf }: Pairs<Person, GradebookEntry>): string[] {
   return [...doubts]
     .filter(([student]) => !rightOf.has(student))
     .map(
@@ -82,8 +82,8 @@ function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, Gra
     [entries, ({ compared }: GradebookEntry) => compared],
   ] as const;
   const school = [
-    [roster, atSchool],
-    [entries, ({ compared }: GradebookEntry) => atSchool(compared)],
+    [roster, schoolIdentityOf],
+    [entries, ({ compared }: GradebookEntry) => schoolIdentityOf(compared)],
   ] as const;
   const pairs = new Pairs<Person, GradebookEntry>().add(RULES.certain, ...school);
   pairs.add(RULES.github, ...sides);
@@ -101,17 +101,18 @@ function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, Gra
     }
   }
   pairs.add(RULES.guessed, ...school);
-  if (![...roster, ...entries.map(({ compared }) => compared)].some((each) => atSchool(each) !== each)) return pairs;
-  const isTrusted = usernameChecker(sources);
+  if (![...roster, ...entries.map(({ compared }) => compared)].some((each) => schoolIdentityOf(each) !== each))
+    return pairs;
+  const isTrusted = makeUsernameCheck(sources);
   const lastResortOf = (person: Person): Person | undefined => (isTrusted(person) ? person : undefined);
-  const singles = roster.filter((student) => !pairs.rightOf.has(student));
+  const unpairedStudents = roster.filter((student) => !pairs.rightOf.has(student));
   pairs.add(
     [...RULES.certain, ...RULES.guessed],
     [roster, lastResortOf],
     [entries, ({ compared }) => lastResortOf(compared)],
   );
   // If nothing else joins the tables, the course uses GitHub usernames as its logins.
-  if (singles.length < roster.length) markUsernames(pairs, singles);
+  if (unpairedStudents.length < roster.length) markUsernameGuesses(pairs, unpairedStudents);
   return pairs;
 }
 
@@ -120,8 +121,14 @@ function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, Gra
  * join most of the class, a student whom they don't join is probably missing from the other table. Her username then
  * counts only if a grade was already published with it.
  */
-function usernameChecker({ roster = [], entries = [], stored, trustsUsernames }: Sources): (person: Person) => boolean {
-  const identify = (person: Person): Person | undefined => atSchool(person.github ? { ...person, name: "" } : person);
+function makeUsernameCheck({
+  roster = [],
+  entries = [],
+  stored,
+  trustsUsernames,
+}: Sources): (person: Person) => boolean {
+  const identify = (person: Person): Person | undefined =>
+    schoolIdentityOf(person.github ? { ...person, name: "" } : person);
   const { rightOf } = new Pairs<Person, GradebookEntry>().add(
     [...RULES.certain, ...RULES.guessed],
     [roster, identify],
@@ -133,7 +140,7 @@ function usernameChecker({ roster = [], entries = [], stored, trustsUsernames }:
   return (person) => !person.github || identify(person) === undefined || published.has(person.github);
 }
 
-function markUsernames({ rightOf, reasons }: Pairs<Person, GradebookEntry>, students: readonly Person[]): void {
+function markUsernameGuesses({ rightOf, reasons }: Pairs<Person, GradebookEntry>, students: readonly Person[]): void {
   for (const student of students) {
     const entry = rightOf.get(student);
     if (entry && (student.github ?? entry.person.github))
@@ -168,7 +175,7 @@ export function pairRows(now: readonly StudentRow[], before: readonly StudentRow
 function withHistory(current: readonly StudentRow[], { roster, stored }: Sources): StudentRow[] {
   const pairs = pairRows(current, stored);
   // The earlier table may have had one student as two rows, one from the roster and one from the gradebook.
-  const halves = new Pairs<StudentRow, StudentRow>().add(
+  const rosterHalves = new Pairs<StudentRow, StudentRow>().add(
     RULES.overTime,
     [current, (row) => (pairs.rightOf.has(row) && !pairs.rightOf.get(row)!.roster ? row.roster : undefined)],
     [stored, (row) => (pairs.leftOf.has(row) || row.gradebook ? undefined : row.roster)],
@@ -176,18 +183,18 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
   const rows = current.map((row): StudentRow => {
     const was = pairs.rightOf.get(row);
     if (was === undefined) return row;
-    const half = halves.rightOf.get(row);
+    const half = rosterHalves.rightOf.get(row);
     const { key } = was.published ? was : (half ?? was);
     const published = was.published ?? half?.published;
     // An export may cover only one section, so a student's row there is kept.
-    const kept = row.gradebook === undefined && { gradebook: was.gradebook, isGuess: was.isGuess };
+    const retainedGradebookRow = row.gradebook === undefined && { gradebook: was.gradebook, isGuess: was.isGuess };
     const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
     const submissions = [...indexBy([...was.submissions, ...(half?.submissions ?? [])], "name").values()];
     const isWaiting = was.isWaiting ?? half?.isWaiting;
     const { extension, isMissing, closedColumns } = was;
     return {
       ...row,
-      ...kept,
+      ...retainedGradebookRow,
       key,
       formerLogins,
       submissions,
@@ -198,23 +205,25 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
       published,
     };
   });
-  const unlisted = stored.filter((row) => !pairs.leftOf.has(row) && !halves.leftOf.has(row));
+  const unlisted = stored.filter((row) => !pairs.leftOf.has(row) && !rosterHalves.leftOf.has(row));
   return withKeys([...rows, ...unlisted.map((row) => ({ ...row, listedBy: [] }))]);
 }
 
 /** Drops the students who have left, unless they had a grade or may have submitted. */
-export function stillKnown(rows: readonly StudentRow[]): StudentRow[] {
+export function withoutDeparted(rows: readonly StudentRow[]): StudentRow[] {
   return rows.filter(({ listedBy, published, isWaiting }) => listedBy.length > 0 || published || isWaiting);
 }
 
 /** Returns what remains of the rows of students who have left. */
-export function leftOver(rows: readonly StudentRow[]): StudentRow[] {
-  const unlisted = stillKnown(rows.map((row) => ({ ...row, listedBy: [] })));
+export function rowsOfDeparted(rows: readonly StudentRow[]): StudentRow[] {
+  const unlisted = withoutDeparted(rows.map((row) => ({ ...row, listedBy: [] })));
   return unlisted.map(({ isWaiting, isMissing, extension, ...row }) => ({ ...row, submissions: [] }));
 }
 
 function formerLoginsOf(was: StudentRow, row: StudentRow, more: readonly string[] = []): string[] {
   const replaced = (["roster", "gradebook"] as const).flatMap((table) => (row[table] && was[table]?.logins) ?? []);
-  const own = new Set(personOf(row).handles.map(handleOf));
-  return [...new Set([...was.formerLogins, ...replaced, ...more])].filter((login) => !own.has(handleOf(login))).sort();
+  const own = new Set(personOf(row).handles.map(normalizeHandle));
+  return [...new Set([...was.formerLogins, ...replaced, ...more])]
+    .filter((login) => !own.has(normalizeHandle(login)))
+    .sort();
 }

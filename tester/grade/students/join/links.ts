@@ -3,13 +3,13 @@
  * submission to a student of the gradebook, the two rows may be one person.
  */
 import type { AuthorInfo } from "../../intake/author-info";
-import { confirmedOwners, matchOf } from "../match/owners";
-import { isSameName, mayBeOne } from "../../roster/spellings";
+import { confirmedOwners, matchSubmission } from "../match/owners";
+import { isSameName, mayBeSamePerson } from "../../roster/spellings";
 import { groupBy } from "../../../base/group-by";
-import type { ClassTable, Member } from "../enrollment";
+import type { ClassTable, ClassMember } from "../enrollment";
 import type { Link } from "./join";
 
-function isOnlyIn(table: "roster" | "gradebook"): (student: Member) => boolean {
+function isOnlyIn(table: "roster" | "gradebook"): (student: ClassMember) => boolean {
   return ({ row: { listedBy } }) => listedBy.length === 1 && listedBy[0] === table;
 }
 
@@ -19,20 +19,20 @@ function isOnlyIn(table: "roster" | "gradebook"): (student: Member) => boolean {
  *
  * @param namesFit decides that if there is only one student on each side
  */
-export function linksBy(
+export function inferLinks(
   submissions: readonly (AuthorInfo & { name: string })[],
   { directory, students }: ClassTable,
-  namesFit: (one: string, other: string) => boolean = mayBeOne,
+  namesFit: (one: string, other: string) => boolean = mayBeSamePerson,
 ): Link[] {
   const earlier = groupBy(students, ({ row }) => row.published?.submission ?? row.submissions.at(0)?.name);
   return submissions.flatMap((each) => {
     const named = each.confirmed ? confirmedOwners(directory, each.confirmed) : [];
     const rows = [...new Set(named.filter(isOnlyIn("gradebook")))];
     if (rows.length === 0) return [];
-    const { owners, candidates } = matchOf(directory, each.name, { ...each, confirmed: undefined });
-    const meant = new Set([...owners, ...(earlier.get(each.name) ?? [])]);
-    const enrolled = [...meant].filter(isOnlyIn("roster")).filter((student) => !named.includes(student));
-    const fits = rows.length === 1 && enrolled.length === 1 ? namesFit : mayBeOne;
+    const { owners, candidates } = matchSubmission(directory, each.name, { ...each, confirmed: undefined });
+    const likelyOwners = new Set([...owners, ...(earlier.get(each.name) ?? [])]);
+    const enrolled = [...likelyOwners].filter(isOnlyIn("roster")).filter((student) => !named.includes(student));
+    const fits = rows.length === 1 && enrolled.length === 1 ? namesFit : mayBeSamePerson;
     return rows.flatMap((member): Link[] => {
       const { name, row } = member;
       const found = new Set([

@@ -6,27 +6,27 @@
 import { groupBy } from "../../../base/group-by";
 import { Directory } from "../match/directory";
 import { participantNumberOf } from "../../platforms/platform";
-import { exact, isExact, NOBODY, type Match } from "../match/match";
-import { sameStudent } from "../match/same-student";
-import { handleOf, isSameName, wordsOf } from "../../roster/spellings";
+import { exactMatch, isExact, NOBODY, type Match } from "../match/match";
+import { findSameStudent } from "../match/same-student";
+import { normalizeHandle, isSameName, wordsOf } from "../../roster/spellings";
 import type { Person } from "../../roster/table/person";
 import { idsOf, loginsOf } from "./aliases";
 
 /** Returns a function that looks for a person among `others`. */
 type Rule = (others: readonly Person[]) => (person: Person) => Match<Person>;
 
-type Test = (one: Person, other: Person) => boolean;
+type PairCheck = (one: Person, other: Person) => boolean;
 
 /** A value that more people share is a placeholder. */
 const HOLDERS_MAX = 50;
 
-function byValue(valuesOf: (person: Person) => readonly string[], fits: Test = () => true): Rule {
+function byValue(valuesOf: (person: Person) => readonly string[], fits: PairCheck = () => true): Rule {
   return (others) => {
     const values = others.flatMap((other) => valuesOf(other).map((value) => ({ value, other })));
     const holders = groupBy(values, ({ value }) => value);
     return (person) => {
       const found = valuesOf(person).flatMap((value) => (value && holders.get(value)?.slice(0, HOLDERS_MAX)) || []);
-      return exact([...new Set(found.map(({ other }) => other))].filter((other) => fits(person, other))) ?? NOBODY;
+      return exactMatch([...new Set(found.map(({ other }) => other))].filter((other) => fits(person, other))) ?? NOBODY;
     };
   };
 }
@@ -35,14 +35,14 @@ function byLikeness(accepts: (match: Match<Person>) => boolean): Rule {
   return (others) => {
     const directory = new Directory(others);
     return (person) => {
-      const match = sameStudent(directory, person);
+      const match = findSameStudent(directory, person);
       return accepts(match) ? match : NOBODY;
     };
   };
 }
 
 const BY_ACCOUNT: readonly Rule[] = [
-  byValue(({ canvasId }) => [handleOf(canvasId)]),
+  byValue(({ canvasId }) => [normalizeHandle(canvasId)]),
   // Moodle translates the word before the number.
   byValue(
     (person) => [participantNumberOf(person)],
@@ -61,7 +61,7 @@ const GUESS = byLikeness(() => true);
 const BY_NAME: Rule = (others) => {
   const directory = new Directory(others);
   return ({ name, ids }) =>
-    exact(directory.byName(name).filter((other) => ids.length === 0 || other.ids.length === 0)) ?? NOBODY;
+    exactMatch(directory.byName(name).filter((other) => ids.length === 0 || other.ids.length === 0)) ?? NOBODY;
 };
 
 function compare(one: readonly string[], other: readonly string[]): "same" | "different" | "unknown" {
@@ -73,7 +73,7 @@ function compare(one: readonly string[], other: readonly string[]): "same" | "di
 const LASTING_ID_LENGTH = 4;
 
 /** Whether enough has stayed the same to rule out that one student has left, and another has taken her place. */
-function isStillHer(one: Person, other: Person): boolean {
+function isStillSamePerson(one: Person, other: Person): boolean {
   const ids = compare(idsOf(one), idsOf(other));
   const logins = compare(loginsOf(one), loginsOf(other));
   const namesFit = compare(wordsOf(one.name), wordsOf(other.name)) !== "different";
@@ -88,7 +88,7 @@ function overTime(rule: Rule): Rule {
     const find = rule(others);
     return (person) => {
       const match = find(person);
-      return match.owners.length === 1 && !isStillHer(person, match.owners[0]) ? NOBODY : match;
+      return match.owners.length === 1 && !isStillSamePerson(person, match.owners[0]) ? NOBODY : match;
     };
   };
 }
@@ -101,7 +101,7 @@ export const RULES = {
   github: [
     byValue(loginsOf, (one, other) =>
       one.github && other.github
-        ? handleOf(one.github) === handleOf(other.github)
+        ? normalizeHandle(one.github) === normalizeHandle(other.github)
         : Boolean(one.github ?? other.github) && isSameName(one.name, other.name),
     ),
   ],
@@ -129,9 +129,9 @@ export class Pairs<Left, Right> {
 
   add(rules: readonly Rule[], left: Side<Left>, right: Side<Right>): this {
     for (const rule of rules) {
-      const others = singlesOf(right, this.leftOf);
+      const others = unpairedOf(right, this.leftOf);
       const find = rule([...others.keys()]);
-      const claims = [...singlesOf(left, this.rightOf)].flatMap(([person, item]) => {
+      const claims = [...unpairedOf(left, this.rightOf)].flatMap(([person, item]) => {
         const { owners, reasons } = find(person);
         if (owners.length === 0 && reasons.length > 0) this.doubts.set(item, reasons);
         return owners.length === 1 && !haveTwoAccounts(person, owners[0]) ? [{ item, other: owners[0], reasons }] : [];
@@ -146,16 +146,18 @@ export class Pairs<Left, Right> {
   }
 }
 
-function singlesOf<T>([items, personOf]: Side<T>, paired: ReadonlyMap<T, unknown>): Map<Person, T> {
-  const singles = new Map<Person, T>();
+function unpairedOf<T>([items, personOf]: Side<T>, paired: ReadonlyMap<T, unknown>): Map<Person, T> {
+  const unpaired = new Map<Person, T>();
   for (const item of items) {
     const person = paired.has(item) ? undefined : personOf(item);
-    if (person !== undefined) singles.set({ ...person }, item);
+    if (person !== undefined) unpaired.set({ ...person }, item);
   }
-  return singles;
+  return unpaired;
 }
 
 /** Canvas's number never changes. Moodle's belongs to one assignment, so a different one proves nothing. */
 function haveTwoAccounts(one: Person, other: Person): boolean {
-  return one.canvasId !== "" && other.canvasId !== "" && handleOf(one.canvasId) !== handleOf(other.canvasId);
+  return (
+    one.canvasId !== "" && other.canvasId !== "" && normalizeHandle(one.canvasId) !== normalizeHandle(other.canvasId)
+  );
 }

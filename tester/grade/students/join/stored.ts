@@ -5,7 +5,7 @@
 import type { Caution } from "../../listener";
 import type { GradesFile } from "../../result";
 import type { GradebookEntry } from "../../roster/gradebook-rows";
-import { NO_SUBMISSION, studentKey } from "../../student";
+import { NO_SUBMISSION_PREFIX, studentKey } from "../../student";
 import { joinStudents, type Sources } from "./join";
 import { personFinder, rowsBySubmission, studentOf } from "../table";
 import type { StudentRow } from "../row";
@@ -25,8 +25,10 @@ export function withExport(file: GradesFile, entries: readonly GradebookEntry[])
   const { rows, refusals } = joinStudents(sourcesOf(file, entries));
   const known = new Set(file.students?.map(({ key }) => key));
   const owners = rowsBySubmission(rows);
-  const hasStray = file.grades.some((grade) => !grade.isAbsent && !grade.isForNobody && !owners.has(grade.submission));
-  const advice = hasStray && rows.some(({ key }) => !known.has(key)) ? [NEW_STUDENTS] : [];
+  const hasUnmatchedSubmission = file.grades.some(
+    (grade) => !grade.isAbsent && !grade.isForNobody && !owners.has(grade.submission),
+  );
+  const advice = hasUnmatchedSubmission && rows.some(({ key }) => !known.has(key)) ? [NEW_STUDENTS] : [];
   return { graded: withStudents(file, rows), cautions: [...refusals, ...advice].map((each) => [each]) };
 }
 
@@ -52,7 +54,7 @@ export function withStudents(file: GradesFile, students: StudentRow[]): GradesFi
   const known = new Set([...submitters, ...(absent ?? []).map(studentKey)]);
   const added = students.filter(
     ({ key, listedBy, isWaiting }) =>
-      listedBy.length > 0 && !isWaiting && !known.has(key) && !names.has(NO_SUBMISSION + key),
+      listedBy.length > 0 && !isWaiting && !known.has(key) && !names.has(NO_SUBMISSION_PREFIX + key),
   );
   return { ...file, grades, absent: [...(absent ?? []), ...added.map(listed)], students };
 }

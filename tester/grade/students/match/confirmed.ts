@@ -3,7 +3,7 @@
  *
  * The grades folder saves them, because a column in the roster would be lost with the next export.
  */
-import { nearest, UsageError } from "../../../base/usage-error";
+import { findNearestName, UsageError } from "../../../base/usage-error";
 import { shownLine } from "../../../base/text/shown";
 import type { AuthorInfo } from "../../intake/author-info";
 import { accountIn } from "../../platforms/platforms";
@@ -18,23 +18,23 @@ function keyOf(submission: string): string {
   return shownLine(submission.normalize("NFC"));
 }
 
-function partsOf(text: string): [submission: string, who: string] {
+function parseMatch(text: string): [submission: string, who: string] {
   const at = text.lastIndexOf("=");
   return [keyOf(text.slice(0, Math.max(0, at))), text.slice(at + 1).trim()];
 }
 
 /** Keeps the last value for each submission. */
-export function latestOf(texts: readonly string[]): string[] {
+export function latestMatches(texts: readonly string[]): string[] {
   return [...bySubmission(texts).values()];
 }
 
 /** Returns the values for the submissions that `accepts` selects. */
-export function matchesFor(texts: readonly string[], isKept: (submission: string) => boolean): string[] {
-  return texts.filter((text) => isKept(partsOf(text)[0]));
+export function filterMatches(texts: readonly string[], accepts: (submission: string) => boolean): string[] {
+  return texts.filter((text) => accepts(parseMatch(text)[0]));
 }
 
 function bySubmission(texts: readonly string[]): Map<string, string> {
-  return new Map(texts.map((text) => [partsOf(text)[0], text]));
+  return new Map(texts.map((text) => [parseMatch(text)[0], text]));
 }
 
 /** Returns the names that a match may have: those of the submissions, and of their discarded attempts. */
@@ -44,7 +44,7 @@ export function matchableNames(
   return submissions.flatMap(({ name, discarded = [] }) => [name, ...discarded]);
 }
 
-export class Confirmed {
+export class ConfirmedMatches {
   private readonly texts: ReadonlyMap<string, string>;
 
   /** @param matches the values as typed */
@@ -55,14 +55,14 @@ export class Confirmed {
   /** Returns a submission's student as typed, "" for no one, or undefined if the instructor gave no match. */
   of(submission: string): string | undefined {
     const text = this.texts.get(keyOf(submission));
-    return text === undefined ? undefined : partsOf(text)[1];
+    return text === undefined ? undefined : parseMatch(text)[1];
   }
 
   /**
    * Returns the submissions, each with the instructor's match added to its author information. A match for a replaced
    * attempt passes to the next one from the same account.
    */
-  addedTo<T extends AuthorInfo & { name: string }>(submissions: readonly T[]): (T & AuthorInfo)[] {
+  applyTo<T extends AuthorInfo & { name: string }>(submissions: readonly T[]): (T & AuthorInfo)[] {
     const replaced = [...this.unknownAmong(matchableNames(submissions))].reverse();
     const inherited = ({ name, platform }: T): string | undefined => {
       const account = accountIn(name, platform);
@@ -87,9 +87,9 @@ export class Confirmed {
     for (const [submission, text] of this.texts) {
       if (submission === "")
         throw new UsageError(`--match takes a submission and a student, such as ada-2=ada, not "${text}".`);
-      if (!known.has(submission) && !(gone.has(submission) && partsOf(text)[1] === ""))
+      if (!known.has(submission) && !(gone.has(submission) && parseMatch(text)[1] === ""))
         throw new UsageError(
-          `--match ${text}: there is no submission "${submission}". Did you mean ${nearest(submission, names)}?`,
+          `--match ${text}: there is no submission "${submission}". Did you mean ${findNearestName(submission, names)}?`,
         );
     }
   }

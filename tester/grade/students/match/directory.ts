@@ -13,17 +13,17 @@ import type { Student } from "../../student";
 import type { Person } from "../../roster/table/person";
 import { participantNumberOf } from "../../platforms/platform";
 import {
-  handleOf,
+  normalizeHandle,
   mailboxOf,
   plainSpellingsOf,
   keepAlphanumerics,
-  teamOf,
+  normalizeTeamName,
   rotationsOf,
   wordsOf,
 } from "../../roster/spellings";
 
 /** What a graded folder remembers about a student. */
-export interface Past {
+export interface StudentHistory {
   formerLogins: readonly string[];
   /** The tables that list the student. If none does, the id and the login may be someone else's by now. */
   listedBy: readonly ("roster" | "gradebook")[];
@@ -37,7 +37,7 @@ export interface Past {
 
 /** A student from a roster has all of these fields. One from a grade has only name, id, login and aliases. */
 export type KnownStudent = Pick<Student, "name" | "id" | "login" | "aliases" | "key" | "hasNamesake"> &
-  Partial<Person & Past & Record<"exportedTeam" | "formerTeam", string | undefined>>;
+  Partial<Person & StudentHistory & Record<"exportedTeam" | "formerTeam", string | undefined>>;
 
 /** The limit on people with the same name. Each submission is compared with all of them, so this bounds the work. */
 const NAMESAKES_MAX = 50;
@@ -45,25 +45,25 @@ const NAMESAKES_MAX = 50;
 /**
  * Returns a function that finds people by a key. Each index is built on first use, as most classes need only one index.
  */
-function indexOf<T>(
+function lazyIndex<T>(
   people: readonly T[],
   keysOf: (person: T) => readonly string[],
   keyFor: (text: string) => string,
-  most = Infinity,
+  maxPerKey = Infinity,
 ): (text: string) => readonly T[] {
   let lists: Map<string, T[]> | undefined;
-  const built = (): Map<string, T[]> => {
+  const build = (): Map<string, T[]> => {
     const all = new Map<string, T[]>();
     for (const person of people)
       for (const key of keysOf(person)) {
         const list = all.get(key);
         if (list === undefined) all.set(key, [person]);
-        else if (list.at(-1) !== person && list.length < most) list.push(person);
+        else if (list.at(-1) !== person && list.length < maxPerKey) list.push(person);
       }
     all.delete("");
     return all;
   };
-  return (text) => (text === "" ? [] : ((lists ??= built()).get(keyFor(text)) ?? []));
+  return (text) => (text === "" ? [] : ((lists ??= build()).get(keyFor(text)) ?? []));
 }
 
 function hasLeft({ listedBy }: KnownStudent): boolean {
@@ -103,27 +103,35 @@ export class Directory<T extends KnownStudent> {
       ...(person.formerLogins ?? []),
       ...(hasLeft(person) ? handles(person) : []),
     ];
-    const byPresent = indexOf(people, (person) => (hasLeft(person) ? [] : handles(person).map(handleOf)), handleOf);
-    const byFormer = indexOf(people, (person) => former(person).map(handleOf), handleOf);
+    const byPresent = lazyIndex(
+      people,
+      (person) => (hasLeft(person) ? [] : handles(person).map(normalizeHandle)),
+      normalizeHandle,
+    );
+    const byFormer = lazyIndex(people, (person) => former(person).map(normalizeHandle), normalizeHandle);
     this.byHandle = (text: string): readonly T[] => (byPresent(text).length > 0 ? byPresent(text) : byFormer(text));
     const mailboxes = (person: T): string[] => [...handlesOf(person), ...former(person)].map(mailboxOf);
-    this.byMailbox = indexOf(people, mailboxes, handleOf, NAMESAKES_MAX);
-    this.byUserNumber = indexOf(people, ({ canvasId = "" }) => [handleOf(canvasId)], handleOf);
-    this.byParticipant = indexOf(
+    this.byMailbox = lazyIndex(people, mailboxes, normalizeHandle, NAMESAKES_MAX);
+    this.byUserNumber = lazyIndex(people, ({ canvasId = "" }) => [normalizeHandle(canvasId)], normalizeHandle);
+    this.byParticipant = lazyIndex(
       people,
       ({ participant }) => (participant ? [keepAlphanumerics(participant)] : []),
       keepAlphanumerics,
     );
-    this.bySubmission = indexOf(people, ({ submissionNames = [] }) => submissionNames.map(handleOf), handleOf);
-    this.bySpelling = indexOf(people, ({ name }) => rotationsOf(name), keepAlphanumerics, NAMESAKES_MAX);
-    this.byPlainSpelling = indexOf(
+    this.bySubmission = lazyIndex(
+      people,
+      ({ submissionNames = [] }) => submissionNames.map(normalizeHandle),
+      normalizeHandle,
+    );
+    this.bySpelling = lazyIndex(people, ({ name }) => rotationsOf(name), keepAlphanumerics, NAMESAKES_MAX);
+    this.byPlainSpelling = lazyIndex(
       people,
       ({ name }) => plainSpellingsOf(name).flatMap(rotationsOf),
       keepAlphanumerics,
       NAMESAKES_MAX,
     );
-    this.byWord = indexOf(people, ({ name }) => wordsOf(name), String);
-    this.byTeam = indexOf(people, ({ team }) => (team ? [teamOf(team)] : []), teamOf);
+    this.byWord = lazyIndex(people, ({ name }) => wordsOf(name), String);
+    this.byTeam = lazyIndex(people, ({ team }) => (team ? [normalizeTeamName(team)] : []), normalizeTeamName);
     this.hasUserNumbers = people.some(({ canvasId }) => canvasId);
   }
 
@@ -140,9 +148,9 @@ export class Directory<T extends KnownStudent> {
 
   /** Returns a string for which {@link lookUp} finds only this person, if the table has one. */
   uniqueNameOf(person: T): string | undefined {
-    const isHers = (text: string): boolean =>
+    const isUnique = (text: string): boolean =>
       this.lookUp(text).length === 1 && this.lookUp(text)[0] === person && !this.isOtherTeam(text, person);
-    return [person.login, ...handlesOf(person), person.name].find(isHers);
+    return [person.login, ...handlesOf(person), person.name].find(isUnique);
   }
 
   /** If only one table lists a student, returns those whom only the other lists, with her GitHub username as login. */
@@ -160,8 +168,8 @@ export class Directory<T extends KnownStudent> {
   /** Returns a team's members. If several teams have similar names, only an exact match counts. */
   team(name: string): readonly T[] {
     const members = this.byTeam(name);
-    const spelling = ({ team = "" }: T): string => handleOf(team);
+    const spelling = ({ team = "" }: T): string => normalizeHandle(team);
     if (new Set(members.map(spelling)).size === 1) return members;
-    return members.filter((member) => spelling(member) === handleOf(name));
+    return members.filter((member) => spelling(member) === normalizeHandle(name));
   }
 }

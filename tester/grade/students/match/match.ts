@@ -21,7 +21,7 @@ export const NOBODY: Match<never> = { owners: [], candidates: [], reasons: [] };
  * Returns an exact match. Like the two functions below, it returns undefined for an empty list, so that the next rule
  * can run.
  */
-export function exact<T extends KnownStudent>(owners: readonly T[]): Match<T> | undefined {
+export function exactMatch<T extends KnownStudent>(owners: readonly T[]): Match<T> | undefined {
   return owners.length === 0 ? undefined : { ...NOBODY, owners };
 }
 
@@ -34,18 +34,18 @@ export function doubt<T>(candidates: readonly T[], reason: string): Match<T> | u
  * Returns an inexact match: the one person found gets the grade, and `reason` says why. If several are found, no one
  * gets it.
  */
-export function guess<T extends KnownStudent>(found: readonly T[], reason: string): Match<T> | undefined {
+export function guessedMatch<T extends KnownStudent>(found: readonly T[], reason: string): Match<T> | undefined {
   if (found.length !== 1) return doubt(found, `${headcountOf(found)} match it equally well`);
   return { owners: found, candidates: [], reasons: [reason] };
 }
 
 /** Returns a guessed match among students who have the right name. */
 export function guessByName<T extends KnownStudent>(namesakes: readonly T[]): Match<T> | undefined {
-  const match = guess(namesakes, "the name is the same");
+  const match = guessedMatch(namesakes, "the name is the same");
   return match?.owners.length === 1 ? { ...match, isByNameAlone: true } : match;
 }
 
-export function together<T>(matches: readonly Match<T>[]): Match<T> {
+export function combineMatches<T>(matches: readonly Match<T>[]): Match<T> {
   const all = <V>(of: (match: Match<T>) => readonly V[]): V[] => [...new Set(matches.flatMap(of))];
   return {
     owners: all(({ owners }) => owners),

@@ -1,9 +1,9 @@
 import type { AuthorInfo } from "../../intake/author-info";
-import { sharedStart } from "../../submission-names";
+import { sharedPrefix } from "../../submission-names";
 import { Roster } from "../../roster/roster";
-import { Confirmed } from "./confirmed";
+import { ConfirmedMatches } from "./confirmed";
 import { matchInWords } from "./match";
-import { matchOf } from "./owners";
+import { matchSubmission } from "./owners";
 import { CANVAS } from "../../platforms/canvas/canvas";
 import { MOODLE } from "../../platforms/moodle/moodle";
 
@@ -17,7 +17,7 @@ Jo Wu,4,jw4,,
 
 /** Returns the logins of the owners, with a `?` if the match is a guess, and those of the candidates in brackets. */
 function describeMatch(submission: string, authorInfo?: AuthorInfo): string {
-  const { owners, candidates, reasons } = matchOf(directory, submission, authorInfo);
+  const { owners, candidates, reasons } = matchSubmission(directory, submission, authorInfo);
   const mark = reasons.length > 0 ? "?" : "";
   return [...owners.map(({ login }) => login + mark), ...candidates.map(({ login }) => `(${login})`)].join(" ");
 }
@@ -66,11 +66,12 @@ test.each(CASES.map(([name, expected, authorInfo = {}]) => [name, expected, auth
 );
 
 test("a prefix shared by most submission names is treated as the assignment name", () => {
-  expect(sharedStart(["ds-raft-ada", "ds-raft-mary-ann", "ds-raft-mary-jo", "ds-raft-bo", "eve"])).toBe("ds-raft");
-  expect([sharedStart(["mary-ann"]), sharedStart(["mary-ann", "mary-jo", "ada", "bo"])]).toEqual(["", ""]);
+  expect(sharedPrefix(["ds-raft-ada", "ds-raft-mary-ann", "ds-raft-mary-jo", "ds-raft-bo", "eve"])).toBe("ds-raft");
+  expect([sharedPrefix(["mary-ann"]), sharedPrefix(["mary-ann", "mary-jo", "ada", "bo"])]).toEqual(["", ""]);
 });
 
-const words = (submission: string): string[] => matchInWords(submission, matchOf(directory, submission), directory);
+const words = (submission: string): string[] =>
+  matchInWords(submission, matchSubmission(directory, submission), directory);
 
 test("each inexact match is listed with the option that resolves it", () => {
   expect(["mary-ann", "Ann Reed", "Ann $(Reed)"].flatMap(words)).toEqual([
@@ -85,15 +86,15 @@ test("each inexact match is listed with the option that resolves it", () => {
 });
 
 test("a later --match overrides an earlier one, and accepts a name as printed", () => {
-  const confirmed = new Confirmed(["a=b=ann", "a=b=jw4", "Zoë\\u200b=", "c=Kim Lee"]);
+  const confirmed = new ConfirmedMatches(["a=b=ann", "a=b=jw4", "Zoë\\u200b=", "c=Kim Lee"]);
   expect(["a=b", "Zoe\u0308\u200b", "d"].map((name) => confirmed.of(name))).toEqual(["jw4", "", undefined]);
   expect(() => confirmed.checkStudents(["c"], directory, () => true)).toThrow('2 students match "Kim Lee"');
   expect(() => confirmed.checkSubmissions(["a=c"])).toThrow('there is no submission "a=b". Did you mean a=c?');
-  expect(() => new Confirmed(["ann"]).checkSubmissions(["ann"])).toThrow("takes a submission and a student");
+  expect(() => new ConfirmedMatches(["ann"]).checkSubmissions(["ann"])).toThrow("takes a submission and a student");
 });
 
 test("only a new match must fit somebody, because an older one may name a student who has left", () => {
-  const check = (isNew: boolean) => () => new Confirmed(["a=gone"]).checkStudents(["a"], directory, () => isNew);
+  const check = (isNew: boolean) => () => new ConfirmedMatches(["a=gone"]).checkStudents(["a"], directory, () => isNew);
   expect(check(true)).toThrow('no student matches "gone"');
   expect(check(false)).not.toThrow();
 });
@@ -124,7 +125,7 @@ René Roy,rr,,
     ["Joerg Weiss", "jw", "the name is the same"],
     ["René Roy", "rr", "the name is the same"],
   ])("%s goes to %s, and is listed", (name, login, reason) => {
-    expect(matchOf(roster.directory, name)).toMatchObject({
+    expect(matchSubmission(roster.directory, name)).toMatchObject({
       owners: [{ login }],
       reasons: [expect.stringContaining(reason)],
     });

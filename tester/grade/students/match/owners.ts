@@ -4,42 +4,42 @@
  * until the instructor confirms it.
  */
 import { groupBy } from "../../../base/group-by";
-import { isAssignmentName, TOGETHER } from "../../submission-names";
+import { isAssignmentName, TEAM_SEPARATOR } from "../../submission-names";
 import type { AuthorInfo } from "../../intake/author-info";
 import { accountIn } from "../../platforms/platforms";
 import { participantNumberOf } from "../../platforms/platform";
 import type { Directory, KnownStudent } from "./directory";
 import {
   doubt,
-  exact,
+  exactMatch,
   fullLabelOf,
   fullLabelsOf,
-  guess,
+  guessedMatch,
   guessByName,
   isExact,
   labelOf,
   NOBODY,
-  together,
+  combineMatches,
   type Match,
 } from "./match";
-import { sameStudent, splitIdentity } from "./same-student";
-import { handleOf, isSameName, mayBeOne, teamOf, wordsOf } from "../../roster/spellings";
+import { findSameStudent, findIdLoginConflict } from "./same-student";
+import { normalizeHandle, isSameName, mayBeSamePerson, normalizeTeamName, wordsOf } from "../../roster/spellings";
 import { isNoTeam } from "../../roster/table/person";
 
 /** Matches what GitHub Classroom, a browser or a person appends to the name of a second copy. */
-const COPY = /( ?\(\d+\)|[-_ ]+(v?\d\d?|copy|new|final|late|main|master))$/i;
+const COPY_SUFFIX = /( ?\(\d+\)|[-_ ]+(v?\d\d?|copy|new|final|late|main|master))$/i;
 
 /**
  * Returns the students whom a submission belongs to, or may belong to.
  *
  * @param authorInfo additional information from the download and from the instructor
  */
-export function matchOf<T extends KnownStudent>(
+export function matchSubmission<T extends KnownStudent>(
   directory: Directory<T>,
   submission: string,
   authorInfo: AuthorInfo = {},
 ): Match<T> {
-  if (authorInfo.confirmed !== undefined) return exact(confirmedOwners(directory, authorInfo.confirmed)) ?? NOBODY;
+  if (authorInfo.confirmed !== undefined) return exactMatch(confirmedOwners(directory, authorInfo.confirmed)) ?? NOBODY;
   const match = matchByNames(directory, submission, authorInfo);
   const search = new OwnerFinder(directory, submission, authorInfo);
   const all = [match, ...(authorInfo.earlierNames ?? []).map((name) => search.one(name))];
@@ -55,7 +55,9 @@ export function matchOf<T extends KnownStudent>(
 /** Returns a doubt if an owner may have another row. A published grade stands if that row has another name. */
 function doubtAboutRows<T extends KnownStudent>(directory: Directory<T>, { owners }: Match<T>): Match<T> | undefined {
   const candidates = owners.flatMap((owner) => {
-    const twins = directory.twinsOf(owner).filter(({ name }) => !owner.lastSubmission || mayBeOne(name, owner.name));
+    const twins = directory
+      .twinsOf(owner)
+      .filter(({ name }) => !owner.lastSubmission || mayBeSamePerson(name, owner.name));
     return twins.length === 0 ? [] : [...twins, owner];
   });
   return doubt(candidates, "a GitHub username in one table is a login in the other, but nothing else joins those rows");
@@ -69,15 +71,15 @@ function matchByNames<T extends KnownStudent>(
   const search = new OwnerFinder(directory, submission, authorInfo);
   const { submitters = [], author } = authorInfo;
   if (author !== undefined) return search.one(author);
-  const parts = submission.split(TOGETHER);
-  if (submitters.length === 0) return search.whole(submission) ?? together(parts.map((part) => search.one(part)));
-  const matches = submitters.map((each, i) => search.submitter(each, parts[i] ?? ""));
+  const parts = submission.split(TEAM_SEPARATOR);
+  if (submitters.length === 0) return search.whole(submission) ?? combineMatches(parts.map((part) => search.one(part)));
+  const matches = submitters.map((each, i) => search.matchSubmitter(each, parts[i] ?? ""));
   const unknown = submitters.filter((_, i) => matches[i] === NOBODY);
   const reasons =
     unknown.length === submitters.length
       ? []
       : unknown.map((each) => `its author ${fullLabelOf(each)} matches no student`);
-  return together([...matches, { ...NOBODY, reasons }]);
+  return combineMatches([...matches, { ...NOBODY, reasons }]);
 }
 
 /**
@@ -97,7 +99,7 @@ export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>,
  */
 export function possibleTeamsAmong(directory: Directory<KnownStudent>, names: readonly string[]): Set<string> {
   const readings = names.map((name) => {
-    const ends = [name, ...cutsOf(name).map(([, after]) => after)];
+    const ends = [name, ...splitsOf(name).map(([, after]) => after)];
     const word = ends.find((end) => directory.byHandle(end).length + directory.team(end).length > 0) ?? "";
     return { name, word, isTeam: directory.team(word).length > 0, isStudent: directory.byHandle(word).length > 0 };
   });
@@ -124,18 +126,18 @@ class OwnerFinder<T extends KnownStudent> {
 
   /** Tries a name that contains `+` without splitting it, because it may be the name of one student or one team. */
   whole(submission: string): Match<T> | undefined {
-    if (!submission.includes(TOGETHER)) return undefined;
-    return this.matchById(submission) ?? exact(this.directory.team(submission.replace(/_\d+$/, "")));
+    if (!submission.includes(TEAM_SEPARATOR)) return undefined;
+    return this.matchById(submission) ?? exactMatch(this.directory.team(submission.replace(/_\d+$/, "")));
   }
 
   /**
    * Matches an author whom a manifest lists. If she has no id, looks up the submission's number in the roster.
    */
-  submitter(student: KnownStudent, part: string): Match<T> {
-    const match = splitIdentity(this.directory, student) ?? sameStudent(this.directory, student);
+  matchSubmitter(student: KnownStudent, part: string): Match<T> {
+    const match = findIdLoginConflict(this.directory, student) ?? findSameStudent(this.directory, student);
     const listed = student.id === "" ? this.directory.bySubmission(part.slice(part.lastIndexOf("_") + 1)) : [];
-    if (isExact(match)) return exact([...new Set([...listed, ...match.owners])])!;
-    return exact(listed) ?? (match === NOBODY ? (this.partial(student.name) ?? NOBODY) : match);
+    if (isExact(match)) return exactMatch([...new Set([...listed, ...match.owners])])!;
+    return exactMatch(listed) ?? (match === NOBODY ? (this.matchPartially(student.name) ?? NOBODY) : match);
   }
 
   /** Matches the name of one student or team, trying the rules from the most to the least certain. */
@@ -146,11 +148,11 @@ class OwnerFinder<T extends KnownStudent> {
       this.byTeam(name) ??
       this.matchNumbered(name) ??
       this.byParticipant(name) ??
-      this.afterAssignment(name) ??
+      this.matchRepositoryName(name) ??
       this.byIdAndLogin(name) ??
       this.byNameAndHandle(name) ??
       this.matchCopy(name) ??
-      this.partial(name) ??
+      this.matchPartially(name) ??
       NOBODY
     );
   }
@@ -161,7 +163,7 @@ class OwnerFinder<T extends KnownStudent> {
    */
   private byTeam(name: string): Match<T> | undefined {
     const members = this.directory.team(name);
-    if (members.length < 2 || !isNoTeam(name)) return exact(members);
+    if (members.length < 2 || !isNoTeam(name)) return exactMatch(members);
     return doubt(members, "any student without a team may have uploaded it");
   }
 
@@ -175,12 +177,14 @@ class OwnerFinder<T extends KnownStudent> {
     const named = new Set(
       holders.filter(({ person, rest }) => isSameName(rest, person.name)).map(({ person }) => person),
     );
-    if (named.size === 1) return exact([...named]);
-    const numbered = holders.filter(({ person, word, rest }) => /\d{4}/.test(word) && mayBeOne(rest, person.name));
+    if (named.size === 1) return exactMatch([...named]);
+    const numbered = holders.filter(
+      ({ person, word, rest }) => /\d{4}/.test(word) && mayBeSamePerson(rest, person.name),
+    );
 
     const namesakes = this.directory.byName(words.filter((word) => !/\d/.test(word)).join(" "));
     return (
-      guess([...new Set(numbered.map(({ person }) => person))], "it has this student's id") ??
+      guessedMatch([...new Set(numbered.map(({ person }) => person))], "it has this student's id") ??
       guessByName(namesakes.filter(({ ids = [] }) => ids.length === 0))
     );
   }
@@ -190,7 +194,8 @@ class OwnerFinder<T extends KnownStudent> {
     // Blind marking names a folder `Participant_40213`.
     const found = [...new Set([...directory.byHandle(name), ...directory.byParticipant(name)])];
     return (
-      exact(directory.bySubmission(name)) ?? (found.length === 1 ? this.byHandleOf(found[0], name) : guess(found, ""))
+      exactMatch(directory.bySubmission(name)) ??
+      (found.length === 1 ? this.byHandleOf(found[0], name) : guessedMatch(found, ""))
     );
   }
 
@@ -207,9 +212,12 @@ class OwnerFinder<T extends KnownStudent> {
     for (const [what, people] of Object.entries(others)) {
       const other = people.find((person) => person !== owner);
       if (other !== undefined)
-        return guess([owner], `it matches this student's login or id, but also the ${what} of ${fullLabelOf(other)}`);
+        return guessedMatch(
+          [owner],
+          `it matches this student's login or id, but also the ${what} of ${fullLabelOf(other)}`,
+        );
     }
-    return exact([owner]);
+    return exactMatch([owner]);
   }
 
   /**
@@ -228,14 +236,20 @@ class OwnerFinder<T extends KnownStudent> {
   private byRepository(word: string): Match<T> | undefined {
     const holders = this.directory.byHandle(word);
     // If the roster also has the school's logins, the folders may be named after those.
-    const users = holders.filter(({ github, login }) => github === login && handleOf(login) === handleOf(word));
-    return this.byTeamOrHandle(holders, word) ?? guess(users.length > 0 ? users : holders, AFTER_ASSIGNMENT);
+    const users = holders.filter(
+      ({ github, login }) => github === login && normalizeHandle(login) === normalizeHandle(word),
+    );
+    return (
+      this.byTeamOrHandle(holders, word) ?? guessedMatch(users.length > 0 ? users : holders, AFTER_ASSIGNMENT_REASON)
+    );
   }
 
   private matchByName(name: string): Match<T> | undefined {
     const mailed = this.directory.byMailbox(name);
-    const called = this.directory.lookUp(name);
-    return mailed.length > 0 ? guess(called, "it is the start of this student's email address") : guessByName(called);
+    const namedStudents = this.directory.lookUp(name);
+    return mailed.length > 0
+      ? guessedMatch(namedStudents, "it is the start of this student's email address")
+      : guessByName(namedStudents);
   }
 
   /** Matches a name in the platforms' format, a student or a team followed by a number: `Ada Lovelace_40213`. */
@@ -249,7 +263,7 @@ class OwnerFinder<T extends KnownStudent> {
     const numbered = isUserId ? directory.byUserNumber(number) : directory.byHandle(number);
     if (isUserId && numbered.length === 1) return this.byUser(numbered[0], name);
     const both = numbered.filter((person) => isSameName(name, person.name));
-    const certain = (both.length === 1 ? exact(both) : undefined) ?? this.byTeam(name);
+    const certain = (both.length === 1 ? exactMatch(both) : undefined) ?? this.byTeam(name);
     if (certain !== undefined || !/\d/.test(number)) return certain;
     const namesakes = directory.byName(name);
     const isOther = (person: T): boolean =>
@@ -264,12 +278,14 @@ class OwnerFinder<T extends KnownStudent> {
   private byGroupAndName(name: string, numbered: readonly T[]): Match<T> | undefined {
     if (!this.hasParticipantNumber || numbered.length !== 1) return undefined;
     const [user] = numbered;
-    const cut = cutsOf(name).find(([, after]) => isSameName(after, user.name));
+    const cut = splitsOf(name).find(([, after]) => isSameName(after, user.name));
     if (cut === undefined) return undefined;
-    if (teamOf(cut[0]) === teamOf(user.exportedTeam ?? "")) return exact([user]);
+    if (normalizeTeamName(cut[0]) === normalizeTeamName(user.exportedTeam ?? "")) return exactMatch([user]);
     const team = this.directory.team(cut[0]);
     if (team.length === 0) return undefined;
-    return team.includes(user) ? exact([user]) : doubt([user], `${labelOf(user)} isn't in the group that it names`);
+    return team.includes(user)
+      ? exactMatch([user])
+      : doubt([user], `${labelOf(user)} isn't in the group that it names`);
   }
 
   /**
@@ -286,10 +302,10 @@ class OwnerFinder<T extends KnownStudent> {
   /** A user's number outranks the name before it, which is the user's or the user's team's. */
   private byUser(user: T, name: string): Match<T> | undefined {
     const team = isSameName(name, user.name) ? [] : this.directory.team(name);
-    if (team.length === 0) return this.doubtAboutTypedNumber(user, name) ?? exact([user]);
-    if (user.formerTeam && teamOf(user.formerTeam) === teamOf(name)) return exact([user]);
+    if (team.length === 0) return this.doubtAboutTypedNumber(user, name) ?? exactMatch([user]);
+    if (user.formerTeam && normalizeTeamName(user.formerTeam) === normalizeTeamName(name)) return exactMatch([user]);
     return team.includes(user)
-      ? exact(team)
+      ? exactMatch(team)
       : doubt([user, ...team], `${labelOf(user)} uploaded it, but isn't on that team`);
   }
 
@@ -298,9 +314,9 @@ class OwnerFinder<T extends KnownStudent> {
     const { directory } = this;
     if (this.authorInfo.platform !== undefined) return undefined;
     const found = directory.lookUp(name);
-    const called = found.length > 0 ? found : wordsOf(name).flatMap(directory.byWord);
-    if (called.length === 0 || called.includes(user)) return undefined;
-    return doubt([...new Set([user, ...called])], "its number and its name belong to different students");
+    const namedStudents = found.length > 0 ? found : wordsOf(name).flatMap(directory.byWord);
+    if (namedStudents.length === 0 || namedStudents.includes(user)) return undefined;
+    return doubt([...new Set([user, ...namedStudents])], "its number and its name belong to different students");
   }
 
   /**
@@ -320,7 +336,9 @@ class OwnerFinder<T extends KnownStudent> {
     if (participantNumberOf(person) !== "")
       return this.hasParticipantNumber || (platform === undefined && !hasUserNumber);
     const numbers = [person.canvasId ?? "", ...(person.ids ?? [])];
-    return platform === undefined && numbers.some((id) => handleOf(id).length === handleOf(number).length);
+    return (
+      platform === undefined && numbers.some((id) => normalizeHandle(id).length === normalizeHandle(number).length)
+    );
   }
 
   /**
@@ -330,22 +348,22 @@ class OwnerFinder<T extends KnownStudent> {
   private byNumberAlone(name: string, numbered: readonly T[]): Match<T> | undefined {
     const isTeam = /^(team|group|gruppe)$/i.test(name) || this.hasParticipantNumber;
     const fits = (person: T): boolean =>
-      person.name === "" ? !isTeam && participantNumberOf(person) === "" : mayBeOne(name, person.name);
-    return this.byGroupAndName(name, numbered) ?? guess(numbered.filter(fits), "it ends with this student's id");
+      person.name === "" ? !isTeam && participantNumberOf(person) === "" : mayBeSamePerson(name, person.name);
+    return this.byGroupAndName(name, numbered) ?? guessedMatch(numbered.filter(fits), "it ends with this student's id");
   }
 
   /**
    * Matches a GitHub Classroom repository, which is named after the assignment and the login, as in `raft-labs-ada-l`.
    * The prefix must look like an assignment's name, so that `mary-ann` doesn't match the login `ann`.
    */
-  private afterAssignment(name: string): Match<T> | undefined {
+  private matchRepositoryName(name: string): Match<T> | undefined {
     const { start = "" } = this.authorInfo;
     // A prefix that the submissions share is the assignment's name, unless it is a student's name.
     const isShared = (text: string): boolean =>
       text !== "" &&
       `${start}-`.startsWith(`${text}-`) &&
       wordsOf(text).every((word) => this.directory.byWord(word).length === 0);
-    const ends = cutsOf(name)
+    const ends = splitsOf(name)
       .filter(([before]) => isAssignmentName(before) || isShared(before))
       .map(([, after]) => after);
     const end = ends.find((after) => this.directory.byHandle(after).length > 0);
@@ -354,7 +372,7 @@ class OwnerFinder<T extends KnownStudent> {
       .filter((after) => /\D/.test(after))
       .map((after) => this.directory.team(after))
       .find(({ length }) => length > 0);
-    return team && { ...NOBODY, owners: team, reasons: [AFTER_ASSIGNMENT] };
+    return team && { ...NOBODY, owners: team, reasons: [AFTER_ASSIGNMENT_REASON] };
   }
 
   /**
@@ -362,10 +380,10 @@ class OwnerFinder<T extends KnownStudent> {
    * another.
    */
   private byIdAndLogin(name: string): Match<T> | undefined {
-    const ends = cutsOf(name).map(([, after]) => after);
+    const ends = splitsOf(name).map(([, after]) => after);
     const found = [...new Set([...longWordsOf(name), ...ends])].flatMap(this.directory.byHandle);
     return found.length > 1 && new Set(found).size === 1
-      ? guess([found[0]], "it has this student's id and login")
+      ? guessedMatch([found[0]], "it has this student's id and login")
       : undefined;
   }
 
@@ -374,15 +392,15 @@ class OwnerFinder<T extends KnownStudent> {
    * login.
    */
   private matchCopy(name: string): Match<T> | undefined {
-    if (!COPY.test(name) || this.authorInfo.platform !== undefined) return undefined;
-    return doubt(this.one(name.replace(COPY, "")).owners, ONLY_PART);
+    if (!COPY_SUFFIX.test(name) || this.authorInfo.platform !== undefined) return undefined;
+    return doubt(this.one(name.replace(COPY_SUFFIX, "")).owners, PARTIAL_MATCH_REASON);
   }
 
   /** Suggests students whose name or id matches only a part of the submission's name. None of them gets the grade. */
-  private partial(name: string): Match<T> | undefined {
+  private matchPartially(name: string): Match<T> | undefined {
     const lists = wordsOf(name).map(this.directory.byWord);
     const [rarest = []] = lists.filter(({ length }) => length > 0).sort((a, b) => a.length - b.length);
-    const pieces = [...cutsOf(name).flatMap(([before, after]) => [after, before]), ...longWordsOf(name)];
+    const pieces = [...splitsOf(name).flatMap(([before, after]) => [after, before]), ...longWordsOf(name)];
     // A platform's number may equal a student's id by chance, so it doesn't count.
     const isClue = (piece: string, person: T): boolean =>
       /\D/.test(piece) || (this.authorInfo.platform === undefined && participantNumberOf(person) === "");
@@ -392,13 +410,13 @@ class OwnerFinder<T extends KnownStudent> {
         .slice(0, 1)
         .filter((person) => isClue(piece, person)),
     );
-    const candidates = new Set([...(rarest.length <= FEW ? rarest : []), ...withHandle]);
-    return doubt([...candidates], ONLY_PART);
+    const candidates = new Set([...(rarest.length <= RARE_WORD_HOLDERS_MAX ? rarest : []), ...withHandle]);
+    return doubt([...candidates], PARTIAL_MATCH_REASON);
   }
 }
 
-const AFTER_ASSIGNMENT = "a login, an id or a team follows the assignment's name";
-const ONLY_PART = "only part of it matches a name, id or login";
+const AFTER_ASSIGNMENT_REASON = "a login, an id or a team follows the assignment's name";
+const PARTIAL_MATCH_REASON = "only part of it matches a name, id or login";
 
 /** Returns the words of a submission's name that are too long to equal an id or a login by chance. */
 function longWordsOf(name: string): string[] {
@@ -406,9 +424,9 @@ function longWordsOf(name: string): string[] {
 }
 
 /** A word that appears in more than this many students' names is too common to suggest a match. */
-const FEW = 3;
+const RARE_WORD_HOLDERS_MAX = 3;
 
 /** Returns each way to split a name at a hyphen, an underscore or a space, shortest prefix first. */
-function cutsOf(name: string): [before: string, after: string][] {
+function splitsOf(name: string): [before: string, after: string][] {
   return [...name.matchAll(/[-_ ]/g)].map(({ index }) => [name.slice(0, index), name.slice(index + 1)]);
 }

@@ -2,12 +2,12 @@
  * Finds a student from one table in another: for the table of students, and for the authors that Gradescope lists.
  */
 import type { Directory, KnownStudent } from "./directory";
-import { doubt, exact, guess, guessByName, labelOf, NOBODY, type Match } from "./match";
-import { handleOf, isSameName, mailboxOf, mayBeOne, wordsOf } from "../../roster/spellings";
+import { doubt, exactMatch, guessedMatch, guessByName, labelOf, NOBODY, type Match } from "./match";
+import { normalizeHandle, isSameName, mailboxOf, mayBeSamePerson, wordsOf } from "../../roster/spellings";
 
 /** Schools number the accounts of namesakes: `wli1` and `wli2@example.edu`. */
 function differInDigits(...logins: [string, string]): boolean {
-  const [one, other] = logins.map((login) => mailboxOf(login) || handleOf(login));
+  const [one, other] = logins.map((login) => mailboxOf(login) || normalizeHandle(login));
   return one !== other && one.replace(/\d/g, "") === other.replace(/\d/g, "");
 }
 
@@ -17,7 +17,7 @@ function differences(
   { ids = [], logins = [], github }: KnownStudent,
 ): string[] {
   const differs = (own: string, others: readonly string[]): boolean =>
-    own !== "" && others.length > 0 && !others.some((other) => handleOf(other) === handleOf(own));
+    own !== "" && others.length > 0 && !others.some((other) => normalizeHandle(other) === normalizeHandle(own));
   // Compare like with like: not an email address with a plain login, and not a platform's user number with an id.
   const isAlike = (other: string): boolean =>
     other.includes("@") === login.includes("@") || (other !== github && differInDigits(login, other));
@@ -26,16 +26,18 @@ function differences(
 }
 
 /** Matches by id or login first. A matching name doesn't count if the id or the login differs. */
-export function sameStudent<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> {
+export function findSameStudent<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> {
   return byIdOrLogin(directory, student) ?? byLikeness(directory, student) ?? NOBODY;
 }
 
 /** Returns a doubt if an author's id is one student's, and her email address another's. Her name doesn't settle it. */
-export function splitIdentity<T extends KnownStudent>(
+export function findIdLoginConflict<T extends KnownStudent>(
   directory: Directory<T>,
   { id, login }: KnownStudent,
 ): Match<T> | undefined {
-  const withId = directory.byHandle(id).filter(({ ids = [] }) => ids.some((each) => handleOf(each) === handleOf(id)));
+  const withId = directory
+    .byHandle(id)
+    .filter(({ ids = [] }) => ids.some((each) => normalizeHandle(each) === normalizeHandle(id)));
   const holders = [directory.byHandle(login), directory.byHandle(mailboxOf(login)), directory.byMailbox(login)];
   const withLogin = holders.find(({ length }) => length > 0) ?? [];
   if (withId.length === 0 || withLogin.length === 0 || withId.some((each) => withLogin.includes(each)))
@@ -46,17 +48,17 @@ export function splitIdentity<T extends KnownStudent>(
 function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
   const { name, id, login, logins = [], participant } = student;
   const isNamesake = (person: T): boolean => isSameName(name, person.name);
-  const isOwnId = ({ ids = [] }: T): boolean => ids.some((each) => handleOf(each) === handleOf(id));
+  const isOwnId = ({ ids = [] }: T): boolean => ids.some((each) => normalizeHandle(each) === normalizeHandle(id));
   // The number alone isn't enough, because one student's Canvas or Moodle number may equal another student's id.
   const numbered = directory
     .byHandle(id)
-    .filter((person) => isOwnId(person) || id === participant || mayBeOne(name, person.name));
+    .filter((person) => isOwnId(person) || id === participant || mayBeSamePerson(name, person.name));
   const withId = numbered.some(isNamesake) ? numbered.filter(isNamesake) : numbered;
   const withLogin = [login, ...logins].map(directory.byHandle).find(({ length }) => length > 0) ?? [];
   if (withLogin.length === 1 && !isNamesake(withLogin[0]) && !withId.includes(withLogin[0]) && withId.some(isOwnId))
     return doubt([...withLogin, ...withId], "its id and its login belong to different students");
   const [what, found] = withLogin.length > 0 ? ["login", withLogin] : ["id", withId];
-  return found.length === 1 ? checkedByName(directory, student, found[0], what) : guess(found, "");
+  return found.length === 1 ? confirmByName(directory, student, found[0], what) : guessedMatch(found, "");
 }
 
 /**
@@ -64,20 +66,20 @@ function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: K
  *
  * @param what the field in which the two agree
  */
-function checkedByName<T extends KnownStudent>(
+function confirmByName<T extends KnownStudent>(
   directory: Directory<T>,
   student: KnownStudent,
   person: T,
   what: string,
 ): Match<T> | undefined {
   const { name } = student;
-  if (isSameName(name, person.name) || name === "" || person.name === "") return exact([person]);
-  const namesakes = mayBeOne(name, person.name) ? [] : directory.byName(name);
+  if (isSameName(name, person.name) || name === "" || person.name === "") return exactMatch([person]);
+  const namesakes = mayBeSamePerson(name, person.name) ? [] : directory.byName(name);
   if (namesakes.length > 0)
     return doubt([person, ...namesakes], `its ${what} and its name belong to different students`);
-  if (!mayBeOne(name, person.name) && differences(student, person).length > 0)
+  if (!mayBeSamePerson(name, person.name) && differences(student, person).length > 0)
     return doubt([person], `${labelOf(person)} has the same ${what}, but nothing else matches`);
-  return guess([person], `the ${what} is the same, although the name differs`);
+  return guessedMatch([person], `the ${what} is the same, although the name differs`);
 }
 
 function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
@@ -87,17 +89,17 @@ function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: Kn
   const fitting = (people: readonly T[]): T[] => people.filter((person) => differences(student, person).length === 0);
   // A name such as Alan is no further evidence for the login `alan`.
   const rest = wordsOf(name)
-    .filter((word) => word !== handleOf(mailboxOf(login) || login))
+    .filter((word) => word !== normalizeHandle(mailboxOf(login) || login))
     .join(" ");
-  const refused = (person: T): string =>
+  const describeConflict = (person: T): string =>
     `${labelOf(person)} has the same name but a different ${differences(student, person).join(" and ")}`;
   return (
-    guess(
-      fitting(mailed).filter((person) => mayBeOne(rest || name, person.name)),
+    guessedMatch(
+      fitting(mailed).filter((person) => mayBeSamePerson(rest || name, person.name)),
       "the login is the start of the email address",
     ) ??
     guessByName(fitting(namesakes)) ??
-    (namesakes.length > 0 ? doubt(namesakes, refused(namesakes[0])) : undefined) ??
+    (namesakes.length > 0 ? doubt(namesakes, describeConflict(namesakes[0])) : undefined) ??
     doubt(mailed, "only the start of the email address is the same")
   );
 }

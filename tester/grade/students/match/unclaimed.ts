@@ -5,7 +5,7 @@
 import { few } from "../../../base/text/few";
 import { showName } from "../../../submission/file-name";
 import { labelOf, shellWord } from "./match";
-import { matchOf } from "./owners";
+import { matchSubmission } from "./owners";
 import type { Enrolled, Enrollment } from "../../roster/roster";
 import { studentKey } from "../../student";
 import { Teams } from "../teams";
@@ -30,12 +30,12 @@ function areOfTwoAccounts(one: HandedIn, other: HandedIn): boolean {
   return [one, other].every(({ platform }) => platform !== undefined);
 }
 
-function question(name: string, students: readonly Enrolled[]): string {
+function describeOwnerDoubt(name: string, students: readonly Enrolled[]): string {
   const who = few(students.map(labelOf), NAMES_SHOWN).join(students.length > NAMES_SHOWN ? "; " : " or ");
   return `${showName(name)} may belong to ${who}. To settle this, add --match ${shellWord(`${name}=STUDENT`)} (empty for nobody), and keep one submission per student.`;
 }
 
-export function unclaimedIn(all: readonly HandedIn[], roster: Enrollment | undefined): Unclaimed {
+export function findUnclaimed(all: readonly HandedIn[], roster: Enrollment | undefined): Unclaimed {
   const found: Unclaimed = { submissions: new Map(), students: new Map() };
   if (roster === undefined) return found;
   const teams = new Teams(roster, all);
@@ -48,11 +48,11 @@ export function unclaimedIn(all: readonly HandedIn[], roster: Enrollment | undef
       !owned
         .get(student)!
         .some((own) => areOfTwoAccounts(each, own) && teams.ownershipOf(own).authors.includes(student));
-    const authors = matchOf(roster.directory, each.name, each).candidates.filter(isPossible);
+    const authors = matchSubmission(roster.directory, each.name, each).candidates.filter(isPossible);
     const sharing = new Set(authors.flatMap((author) => teams.withTeammates([author])));
     const possible = isUnlisted(each) && owners.length === 0 ? absent : [...sharing];
     if (possible.length === 0) continue;
-    const reason = question(each.name, possible);
+    const reason = describeOwnerDoubt(each.name, possible);
     for (const student of possible) addClaim(found, student, each.name, reason);
     if (owners.length > 0) continue;
     for (const { name } of [each, ...possible.flatMap((student) => owned.get(student)!)])

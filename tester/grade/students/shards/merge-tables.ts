@@ -3,8 +3,8 @@
  * with that of the merged folder.
  */
 import type { GradesFile } from "../../result";
-import { leftOver, pairRows } from "../join/join";
-import { pointsOfBoth } from "../published";
+import { rowsOfDeparted, pairRows } from "../join/join";
+import { mergePublishedPoints } from "../published";
 import { withKeys } from "../table";
 import type { Published, StudentRow } from "../row";
 
@@ -21,19 +21,19 @@ export function mergeTables(shards: readonly GradesFile[], own: readonly Student
       // Drop the shard's cells, because the merged folder writes its own gradebook.
       published: row.published && { ...row.published, cells: {} },
     }));
-    merged = combined(merged, rows, withShard);
+    merged = combineRows(merged, rows, mergeShardRows);
   }
   // A shard can't tell what became of its points, so the merged folder's own record of them comes first.
   const withOwn = (row: StudentRow, was: StudentRow): StudentRow => ({
     ...row,
     formerLogins: [...new Set([...row.formerLogins, ...was.formerLogins])].sort(),
-    published: publishedOf(was.published, row.published),
+    published: mergePublished(was.published, row.published),
   });
-  const rows = combined(merged, own, withOwn, leftOver);
+  const rows = combineRows(merged, own, withOwn, rowsOfDeparted);
   return rows.length === 0 ? undefined : rows;
 }
 
-export function combined(
+export function combineRows(
   rows: readonly StudentRow[],
   others: readonly StudentRow[],
   combine: (row: StudentRow, other: StudentRow) => StudentRow,
@@ -48,7 +48,7 @@ export function combined(
   ]);
 }
 
-function withShard(row: StudentRow, other: StudentRow): StudentRow {
+function mergeShardRows(row: StudentRow, other: StudentRow): StudentRow {
   const submissions = [...row.submissions, ...other.submissions].sort((a, b) => (a.name < b.name ? -1 : 1));
   const [first, second] = other.submissions.length > 0 ? [other, row] : [row, other];
   return {
@@ -58,14 +58,14 @@ function withShard(row: StudentRow, other: StudentRow): StudentRow {
     gradebook: row.gradebook ?? other.gradebook,
     submissions,
     isWaiting: submissions.length > 0 ? first.isWaiting : (row.isWaiting ?? other.isWaiting),
-    published: publishedOf(first.published, second.published),
+    published: mergePublished(first.published, second.published),
   };
 }
 
 /** The first record counts, unless the second shows that the instructor has withdrawn its submission. */
-function publishedOf(first: Published | undefined, second: Published | undefined): Published | undefined {
+function mergePublished(first: Published | undefined, second: Published | undefined): Published | undefined {
   if (first === undefined || second === undefined) return first ?? second;
-  const points = pointsOfBoth(first.points, second.points);
+  const points = mergePublishedPoints(first.points, second.points);
   const { submission } = first.submission === undefined ? second : first;
   if (!second.isWithdrawn || second.submission !== first.submission) return { ...first, submission, points };
   return { ...first, isWithdrawn: true, points: points.map(({ value }) => ({ value, state: "withdrawn" })) };

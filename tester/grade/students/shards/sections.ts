@@ -5,24 +5,24 @@
 import { groupBy, indexBy } from "../../../base/group-by";
 import { shownLine } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
-import type { Share } from "../../merge";
-import { awaitedIn, type Grade } from "../../result";
+import type { ShardGrades } from "../../merge";
+import { possiblyOwnedSubmissions, type Grade } from "../../result";
 import { isNoTeam, teamKey } from "../../roster/table/person";
 import { inQuotes } from "../../roster/table/sheet";
 import { studentKey } from "../../student";
 import { pairRows } from "../join/join";
-import { combined } from "./merge-tables";
+import { combineRows } from "./merge-tables";
 import type { StudentRow } from "../row";
 import { exportedFactsOf, isConverted } from "./shard-tables";
 import { labelOfRow, rowsBySubmission } from "../table";
 import { quotedList } from "../../roster/table/table";
 
-function rosterOf({ students = [] }: Share): StudentRow[] {
+function rosterOf({ students = [] }: ShardGrades): StudentRow[] {
   return students.filter(({ listedBy }) => listedBy.includes("roster"));
 }
 
 /** Whether each folder's roster has students of its own. */
-export function areSections(shares: readonly Share[]): boolean {
+export function areSections(shares: readonly ShardGrades[]): boolean {
   if (shares.length < 2 || shares.some((each) => !each.ledger || each.provenance?.shard || isConverted(each)))
     return false;
   const rosters = shares.map(rosterOf);
@@ -37,17 +37,17 @@ export function areSections(shares: readonly Share[]): boolean {
  *
  * @throws UsageError if the sections disagree about a submission or the gradebook, or share a student or a team
  */
-export function asShards(sections: readonly Share[]): Share[] {
+export function sectionsToShards(sections: readonly ShardGrades[]): ShardGrades[] {
   checkRosters(sections);
   checkTeams(sections);
-  const students = studentsIn(sections);
+  const students = mergeStudents(sections);
   for (const section of sections) checkExport(section, students);
   const owners = rowsBySubmission(students);
-  const graders = gradersIn(sections, owners);
+  const graders = assignGradesToSections(sections, owners);
   for (const section of sections) checkMatches(section, owners);
   const all = sections.flatMap(({ provenance }) => provenance!.submissions);
   const byName = indexBy(all, "name");
-  for (const { name, hash } of all) if (byName.get(name)!.hash !== hash) throw conflict(name, "its files");
+  for (const { name, hash } of all) if (byName.get(name)!.hash !== hash) throw conflictError(name, "its files");
   const submissions = [...byName.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
   const absent = sections.flatMap((each) => each.absent ?? []);
   const entries = sections.flatMap((each) =>
@@ -57,12 +57,12 @@ export function asShards(sections: readonly Share[]): Share[] {
   return sections.map((section) => {
     const grades = section.grades.filter(({ submission }) => graders.get(submission) === section);
     const moved = grades.find((grade) => !grade.isAbsent && !hasOwners(grade, owners.get(grade.submission)));
-    if (moved !== undefined) throw conflict(moved.submission, "its students");
+    if (moved !== undefined) throw conflictError(moved.submission, "its students");
     return { ...section, provenance: { ...section.provenance!, submissions }, grades, students, absent, ledger };
   });
 }
 
-function checkRosters(sections: readonly Share[]): void {
+function checkRosters(sections: readonly ShardGrades[]): void {
   for (const [i, section] of sections.entries())
     for (const other of sections.slice(0, i)) {
       const [rows, others] = [section, other].map(rosterOf);
@@ -79,16 +79,16 @@ function checkRosters(sections: readonly Share[]): void {
 }
 
 /** Returns the groups whose members were graded on different files, and so are no teams. */
-function tutorialsIn(section: Share): string[] {
+function findTutorialGroups(section: ShardGrades): string[] {
   const filesOf = ({ submissions }: StudentRow): string => submissions.map(({ hash }) => hash).join();
   const groups = groupBy(rosterOf(section), ({ roster }) => teamKey(roster!.team));
   return [...groups].filter(([, rows]) => new Set(rows.map(filesOf)).size > 1).map(([name]) => name);
 }
 
 /** Each section has graded without the other members, whose submissions, times and extensions count for all. */
-function checkTeams(sections: readonly Share[]): void {
+function checkTeams(sections: readonly ShardGrades[]): void {
   const all = sections.flatMap((section) => rosterOf(section).map((row) => ({ section, row, team: row.roster!.team })));
-  const tutorials = new Set(sections.flatMap(tutorialsIn));
+  const tutorials = new Set(sections.flatMap(findTutorialGroups));
   for (const { row, team } of all)
     if (row.submissions.some(({ matchedBy }) => matchedBy === "teammate")) tutorials.delete(teamKey(team));
   const members = all.filter(({ team }) => !isNoTeam(team) && !tutorials.has(teamKey(team)));
@@ -105,17 +105,17 @@ function checkTeams(sections: readonly Share[]): void {
 }
 
 /** A student's row comes from the section whose roster has her, or else from one that has her submission. */
-function studentsIn(sections: readonly Share[]): StudentRow[] {
+function mergeStudents(sections: readonly ShardGrades[]): StudentRow[] {
   const tables = sections.map(({ students = [] }) => students.filter(({ listedBy }) => !listedBy.includes("roster")));
   const submitters = tables.map((rows) => rows.filter(({ submissions }) => submissions.length > 0));
   return [...submitters, ...tables].reduce(
-    (rows, others) => combined(rows, others, (row) => row),
+    (rows, others) => combineRows(rows, others, (row) => row),
     sections.flatMap(rosterOf),
   );
 }
 
 /** The merged folder fills in one export, which mustn't undo what a student's own section knows, such as an excuse. */
-function checkExport({ folder, students: own = [] }: Share, students: readonly StudentRow[]): void {
+function checkExport({ folder, students: own = [] }: ShardGrades, students: readonly StudentRow[]): void {
   const { rightOf } = pairRows(students, own);
   for (const row of students.filter(({ listedBy }) => listedBy.includes("roster") && listedBy.includes("gradebook"))) {
     const twin = rightOf.get(row);
@@ -129,14 +129,17 @@ function checkExport({ folder, students: own = [] }: Share, students: readonly S
 }
 
 /** Returns the section that decides each grade: the one whose student it is or may be, or else one that agrees. */
-function gradersIn(sections: readonly Share[], owners: ReadonlyMap<string, StudentRow[]>): Map<string, Share> {
-  const graders = new Map<string, Share>();
+function assignGradesToSections(
+  sections: readonly ShardGrades[],
+  owners: ReadonlyMap<string, StudentRow[]>,
+): Map<string, ShardGrades> {
+  const graders = new Map<string, ShardGrades>();
   for (const section of sections) {
     const owned = rowsBySubmission(rosterOf(section));
-    const awaited = awaitedIn(section);
+    const awaited = possiblyOwnedSubmissions(section);
     const claimed = section.grades.filter(({ submission }) => owned.has(submission) || awaited.has(submission));
     for (const { submission } of claimed) {
-      if (graders.has(submission)) throw conflict(submission, "which section it belongs to");
+      if (graders.has(submission)) throw conflictError(submission, "which section it belongs to");
       graders.set(submission, section);
     }
   }
@@ -148,17 +151,17 @@ function gradersIn(sections: readonly Share[], owners: ReadonlyMap<string, Stude
 }
 
 /** A match to a student of another section counts only if that section agrees. */
-function checkMatches({ students = [] }: Share, owners: ReadonlyMap<string, StudentRow[]>): void {
+function checkMatches({ students = [] }: ShardGrades, owners: ReadonlyMap<string, StudentRow[]>): void {
   const attempts = students.flatMap(({ submissions }) => submissions);
   const lost = attempts.find(({ name, matchedBy }) => matchedBy === "match" && !owners.has(name));
-  if (lost !== undefined) throw conflict(lost.name, "its students");
+  if (lost !== undefined) throw conflictError(lost.name, "its students");
 }
 
 function hasOwners({ students = [] }: Grade, rows: readonly StudentRow[] = []): boolean {
   return students.length === rows.length && students.every((each) => rows.some(({ key }) => key === studentKey(each)));
 }
 
-function conflict(submission: string, subject: string): UsageError {
+function conflictError(submission: string, subject: string): UsageError {
   return new UsageError(
     shownLine(
       `${inQuotes(submission)} can't be merged, because the folders disagree about ${subject}. Grade the whole class with one roster.`,

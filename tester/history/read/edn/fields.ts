@@ -4,14 +4,14 @@
  */
 import { EVENT_TYPES, type HistoryEvent } from "../event";
 import { isNemesis } from "../nemesis";
-import { spell, type Value } from "../value";
+import { canonicalForm, type Value } from "../value";
 import type { Syntax } from "./reader";
 
 /** A map's fields, keyed by their lowercase names, such as `process`. */
 export type EdnFields = ReadonlyMap<string, Value>;
 
 /** How each syntax writes the name of a field or a type. */
-const WRITTEN: Readonly<Record<Syntax, (name: string) => string>> = {
+const NAME_FORMATS: Readonly<Record<Syntax, (name: string) => string>> = {
   EDN: (name) => `:${name}`,
   JSON: (name) => `"${name}"`,
 };
@@ -50,22 +50,22 @@ function nameOf(value: Value | undefined): string | undefined {
 }
 
 /** Returns the event or an error message. Returns undefined for an event from the nemesis (Jepsen's fault injector). */
-export function eventOf(fields: EdnFields, line: number, syntax: Syntax): HistoryEvent | string | undefined {
-  const written = WRITTEN[syntax];
+export function parseEvent(fields: EdnFields, line: number, syntax: Syntax): HistoryEvent | string | undefined {
+  const formatName = NAME_FORMATS[syntax];
   const process = fields.get("process");
   if (process?.kind !== "number" && process?.kind !== "text" && process?.kind !== "keyword") {
     const isOfTrace = fields.has("kind") && fields.has("atus");
     if (isOfTrace) return "starts a trace event, but a trace must have exactly one event per line and nothing else";
-    return `has no ${written("process")} number`;
+    return `has no ${formatName("process")} number`;
   }
-  const client = spell(process);
+  const client = canonicalForm(process);
   const f = nameOf(fields.get("f"));
   if (isNemesis(client, f)) return undefined;
   const typeName = nameOf(fields.get("type"));
   const type = EVENT_TYPES.find((each) => each === typeName);
   if (type === undefined)
-    return `has no valid ${written("type")}: expected one of ${EVENT_TYPES.map(written).join(", ")}`;
-  if (f === undefined) return `has no ${written("f")}, the function that was called`;
+    return `has no valid ${formatName("type")}: expected one of ${EVENT_TYPES.map(formatName).join(", ")}`;
+  if (f === undefined) return `has no ${formatName("f")}, the function that was called`;
   return { line, type, client, f, key: fields.get("key"), value: fields.get("value"), atUs: timeUsOf(fields) };
 }
 

@@ -3,15 +3,15 @@
  * lines.
  */
 import { quote, type FormatReader, type Sink } from "../event";
-import { addThousandsSeparators, LINE_MOST, TOO_DEEP, TOO_MANY } from "../limits";
+import { addThousandsSeparators, LINE_MAX, TOO_DEEP, TOO_MANY } from "../limits";
 import type { Value } from "../value";
-import { eventOf, fieldsOf, type EdnFields } from "./fields";
+import { parseEvent, fieldsOf, type EdnFields } from "./fields";
 import { EdnReader, type ReadFault, type Syntax } from "./reader";
 
 /** An event that spans more lines than this is treated as unterminated. */
 const EVENT_LINES_MAX = 50;
 
-const EVENT_IS: Readonly<Record<Syntax, string>> = { EDN: "EDN map", JSON: "JSON object" };
+const EVENT_NOUNS: Readonly<Record<Syntax, string>> = { EDN: "EDN map", JSON: "JSON object" };
 
 /** Returns whether a text consists of complete values, at least one of which is an event. */
 function holdsEvent(text: string, syntax: Syntax): boolean {
@@ -28,9 +28,9 @@ function holdsEvent(text: string, syntax: Syntax): boolean {
 /** Parses lines in order, and joins the lines of an event that spans several. */
 class EdnEvents implements FormatReader {
   /** The text of an event that isn't complete yet. */
-  private begun: { line: number; text: string } | undefined;
+  private unfinished: { line: number; text: string } | undefined;
   /** True after a syntax error. Lines are then skipped until one has a complete event, to avoid follow-on errors. */
-  private isLost = false;
+  private isSkipping = false;
 
   constructor(
     private readonly sink: Sink,
@@ -38,68 +38,69 @@ class EdnEvents implements FormatReader {
   ) {}
 
   take(text: string, line: number): void {
-    if (this.isLost || this.begun !== undefined) {
+    if (this.isSkipping || this.unfinished !== undefined) {
       // If this line holds a complete event, assume that any unfinished event before it will never be closed.
       if (holdsEvent(text, this.syntax)) this.end();
-      else if (this.isLost) return;
+      else if (this.isSkipping) return;
     }
-    const { begun } = this;
-    this.begun = begun === undefined ? { line, text } : { line: begun.line, text: `${begun.text}\n${text}` };
-    if (this.begun.text.length > LINE_MOST)
-      this.lose(`starts an event of more than ${addThousandsSeparators(LINE_MOST)} characters`);
+    const { unfinished } = this;
+    this.unfinished =
+      unfinished === undefined ? { line, text } : { line: unfinished.line, text: `${unfinished.text}\n${text}` };
+    if (this.unfinished.text.length > LINE_MAX)
+      this.reportAndSkip(`starts an event of more than ${addThousandsSeparators(LINE_MAX)} characters`);
     else this.read();
-    if (this.begun !== undefined && line - this.begun.line >= EVENT_LINES_MAX) this.end();
+    if (this.unfinished !== undefined && line - this.unfinished.line >= EVENT_LINES_MAX) this.end();
   }
 
   /** True if the most recent input was malformed or incomplete. */
-  get isWrong(): boolean {
-    return this.isLost || this.begun !== undefined;
+  get hasError(): boolean {
+    return this.isSkipping || this.unfinished !== undefined;
   }
 
   /** Reports an unfinished event as an error. Called when no more lines can belong to it. */
   end(): void {
-    this.isLost = false;
-    if (this.begun !== undefined) this.lose(this.faultIn(this.begun.text, "unfinished"));
+    this.isSkipping = false;
+    if (this.unfinished !== undefined) this.reportAndSkip(this.describeFault(this.unfinished.text, "unfinished"));
   }
 
   /** Emits the complete events in the buffered text, and keeps the rest. */
   private read(): void {
-    const { line, text } = this.begun!;
+    const { line, text } = this.unfinished!;
     const reader = new EdnReader(text, this.syntax);
     for (;;) {
       const from = reader.at;
       const read = reader.next();
       if (read === "unfinished") {
-        this.begun = { line, text: text.slice(from) };
+        this.unfinished = { line, text: text.slice(from) };
         return;
       }
       if (read === "nothing") {
-        this.begun = undefined;
+        this.unfinished = undefined;
         return;
       }
-      if (typeof read === "string") return this.lose(this.faultIn(text, read));
+      if (typeof read === "string") return this.reportAndSkip(this.describeFault(text, read));
       const fields = fieldsOf(read);
-      if (fields === undefined) return this.lose(`isn't a valid ${EVENT_IS[this.syntax]}: ${quote(text)}`);
+      if (fields === undefined) return this.reportAndSkip(`isn't a valid ${EVENT_NOUNS[this.syntax]}: ${quote(text)}`);
       this.event(fields, line);
     }
   }
 
   private event(fields: EdnFields, line: number): void {
-    const event = eventOf(fields, line, this.syntax);
+    const event = parseEvent(fields, line, this.syntax);
     if (typeof event === "string") this.sink.problem(line, event);
     else if (event !== undefined) this.sink.event(event);
   }
 
-  private lose(text: string): void {
-    this.sink.problem(this.begun!.line, text);
-    this.begun = undefined;
-    this.isLost = true;
+  private reportAndSkip(text: string): void {
+    this.sink.problem(this.unfinished!.line, text);
+    this.unfinished = undefined;
+    this.isSkipping = true;
   }
 
-  private faultIn(text: string, fault: ReadFault): string {
+  private describeFault(text: string, fault: ReadFault): string {
     if (fault === "too deep") return TOO_DEEP;
     if (fault === "too many") return TOO_MANY;
-    return `isn't a complete ${EVENT_IS[this.syntax]}: ${quote(text.split("\n", 1)[0])}`;
+    return `isn't a complete ${EVENT_NOUNS[this.syntax]}: ${quote(text.split("\n", 1)[0])}`;
   }
 }
 
@@ -107,7 +108,7 @@ class EdnEvents implements FormatReader {
 export class EdnFormat implements FormatReader {
   private readonly events: EdnEvents;
   /** The closing bracket of the vector or list around the events, and the line where it opens. */
-  private around: { end: string; line: number } | undefined;
+  private enclosingList: { end: string; line: number } | undefined;
   private hasBegun = false;
   /** The last non-blank line. It is held back because it may close the vector. */
   private last: { text: string; line: number } | undefined;
@@ -128,10 +129,10 @@ export class EdnFormat implements FormatReader {
   /** Removes the opening bracket, if there is one. Comment lines may precede it. */
   private begin(text: string, line: number): string {
     const from = text.search(/\S/);
-    const sign = text[from];
-    this.hasBegun = sign !== ";";
-    if (sign !== "[" && sign !== "(") return text;
-    this.around = { end: sign === "[" ? "]" : ")", line };
+    const char = text[from];
+    this.hasBegun = char !== ";";
+    if (char !== "[" && char !== "(") return text;
+    this.enclosingList = { end: char === "[" ? "]" : ")", line };
     return text.slice(from + 1);
   }
 
@@ -141,17 +142,18 @@ export class EdnFormat implements FormatReader {
   }
 
   private takeLast(text: string, line: number): void {
-    if (this.around === undefined) return this.events.take(text, line);
+    if (this.enclosingList === undefined) return this.events.take(text, line);
     const end = text.trimEnd();
-    if (end.endsWith(this.around.end)) return this.events.take(end.slice(0, -1), line);
+    if (end.endsWith(this.enclosingList.end)) return this.events.take(end.slice(0, -1), line);
     this.events.take(text, line);
     // If the last line has an error, report only that error.
-    if (!this.events.isWrong) this.sink.problem(this.around.line, "opens a vector of events that is never closed");
+    if (!this.events.hasError)
+      this.sink.problem(this.enclosingList.line, "opens a vector of events that is never closed");
   }
 }
 
 /** Parses a text that holds exactly one value, such as the last column of a log line. */
-export function ednValue(text: string): Value | ReadFault {
+export function parseEdnValue(text: string): Value | ReadFault {
   const reader = new EdnReader(text);
   const value = reader.next();
   if (typeof value === "string") return value;

@@ -1,4 +1,4 @@
-import { spellNumber } from "./number";
+import { canonicalNumber } from "./number";
 
 test.each([
   ["a long", ["1", "+1", "0x1", "0X01", "01", "2r1", "36R1"], "1"],
@@ -24,7 +24,7 @@ test.each([
   ["a negative one", ["-1/2", "-2/4"], "-1/2"],
   ["one that comes out even", ["4/2", "2/1"], "2"],
 ])("%s", (_, tokens, spelled) => {
-  for (const token of tokens) expect([token, spellNumber(token)]).toEqual([token, spelled]);
+  for (const token of tokens) expect([token, canonicalNumber(token)]).toEqual([token, spelled]);
 });
 
 test("malformed numbers are rejected", () => {
@@ -48,13 +48,13 @@ test("malformed numbers are rejected", () => {
     "N",
     "1NN",
   ];
-  for (const token of [...none, "1e9999999999M"]) expect([token, spellNumber(token)]).toEqual([token, undefined]);
+  for (const token of [...none, "1e9999999999M"]) expect([token, canonicalNumber(token)]).toEqual([token, undefined]);
 });
 
 test("million-digit numbers don't hang the parser", () => {
   const digits = "7".repeat(1_000_000);
-  expect(spellNumber(digits)).toBe(`${digits}N`);
-  expect(spellNumber(`${digits}.${"0".repeat(1_000_000)}M`)).toBe(`${digits}M`);
-  expect(spellNumber(`1/${digits}`)).toBeUndefined();
-  expect(spellNumber(`0x${digits}`)).toBeUndefined();
+  expect(canonicalNumber(digits)).toBe(`${digits}N`);
+  expect(canonicalNumber(`${digits}.${"0".repeat(1_000_000)}M`)).toBe(`${digits}M`);
+  expect(canonicalNumber(`1/${digits}`)).toBeUndefined();
+  expect(canonicalNumber(`0x${digits}`)).toBeUndefined();
 });

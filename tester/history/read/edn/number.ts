@@ -2,7 +2,7 @@
  * Parses the numbers of EDN, the notation of Jepsen's histories, into a canonical form, so that values can be compared
  * as text without losing digits.
  */
-import { DIGITS_MOST } from "../limits";
+import { DIGITS_MAX } from "../limits";
 
 /** Number syntax as Clojure reads and prints it: EDN's numbers, fractions, and integers in other bases. */
 const INTEGER = /^([+-]?)(?:0[xX]([0-9a-fA-F]+)|0([0-7]+)|([1-9]\d?)[rR]([0-9a-zA-Z]+)|(0|[1-9]\d*))(N?)$/;
@@ -20,22 +20,22 @@ const EXPONENT_DIGITS = 9;
  *
  * @returns undefined if the token isn't a number
  */
-export function spellNumber(token: string): string | undefined {
+export function canonicalNumber(token: string): string | undefined {
   if (["##Inf", "##-Inf", "##NaN"].includes(token)) return token;
-  return spellInteger(token) ?? spellFraction(token) ?? spellDecimal(token);
+  return canonicalInteger(token) ?? canonicalFraction(token) ?? canonicalDecimal(token);
 }
 
-function spellInteger(token: string): string | undefined {
+function canonicalInteger(token: string): string | undefined {
   const parts = INTEGER.exec(token);
   if (parts === null) return undefined;
   const [, sign, hex, octal, radix, digits, plain, suffix] = parts;
   if (plain !== undefined) return integer(sign === "-" && plain !== "0", plain, suffix);
-  const size = digitsOf(hex ?? octal ?? digits, hex ? 16 : octal ? 8 : Number(radix));
+  const size = parseDigits(hex ?? octal ?? digits, hex ? 16 : octal ? 8 : Number(radix));
   return size === undefined ? undefined : integer(sign === "-" && size !== 0n, String(size), suffix);
 }
 
-function digitsOf(digits: string, base: number): bigint | undefined {
-  if (base > 36 || digits.length > DIGITS_MOST) return undefined;
+function parseDigits(digits: string, base: number): bigint | undefined {
+  if (base > 36 || digits.length > DIGITS_MAX) return undefined;
   let value = 0n;
   for (const each of digits) {
     const digit = parseInt(each, base);
@@ -56,32 +56,34 @@ function isLong(spelled: string, digits: string): boolean {
   return digits.length <= LONG_DIGITS && BigInt.asIntN(64, BigInt(spelled)) === BigInt(spelled);
 }
 
-function spellFraction(token: string): string | undefined {
+function canonicalFraction(token: string): string | undefined {
   const parts = FRACTION.exec(token);
-  if (parts === null || token.length > DIGITS_MOST) return undefined;
-  const [, sign, above, below] = parts;
-  const over = BigInt(above);
-  const under = BigInt(below);
-  if (under === 0n) return undefined;
-  const common = greatestCommon(over, under);
-  const spelled = String(over / common);
-  const isNegative = sign === "-" && over !== 0n;
+  if (parts === null || token.length > DIGITS_MAX) return undefined;
+  const [, sign, numeratorText, denominatorText] = parts;
+  const numerator = BigInt(numeratorText);
+  const denominator = BigInt(denominatorText);
+  if (denominator === 0n) return undefined;
+  const common = greatestCommonDivisor(numerator, denominator);
+  const spelled = String(numerator / common);
+  const isNegative = sign === "-" && numerator !== 0n;
   // A fraction that divides evenly is an integer.
-  return under === common ? integer(isNegative, spelled, "") : `${isNegative ? "-" : ""}${spelled}/${under / common}`;
+  return denominator === common
+    ? integer(isNegative, spelled, "")
+    : `${isNegative ? "-" : ""}${spelled}/${denominator / common}`;
 }
 
-function greatestCommon(a: bigint, b: bigint): bigint {
+function greatestCommonDivisor(a: bigint, b: bigint): bigint {
   while (b !== 0n) [a, b] = [b, a % b];
   return a;
 }
 
-function spellDecimal(token: string): string | undefined {
+function canonicalDecimal(token: string): string | undefined {
   const parts = DECIMAL.exec(token);
   if (parts === null) return undefined;
   const [, sign, whole, fraction, exponent, suffix] = parts;
   // Plain digits that didn't parse as an integer, such as `08`, aren't a number.
   if (fraction === undefined && exponent === undefined && suffix === "") return undefined;
-  if (suffix === "M") return spellExact(sign === "-", whole, fraction, exponent);
+  if (suffix === "M") return canonicalExactDecimal(sign === "-", whole, fraction, exponent);
   // Round to a double, and treat -0 as 0.
   const value = Number(token) || 0;
   if (!Number.isFinite(value)) return value > 0 ? "##Inf" : "##-Inf";
@@ -90,13 +92,13 @@ function spellDecimal(token: string): string | undefined {
 }
 
 /** Returns the canonical form of an exact decimal, computed from its significant digits and its power of ten. */
-function spellExact(isNegative: boolean, whole: string, fraction = "", exponent = "0"): string | undefined {
+function canonicalExactDecimal(isNegative: boolean, whole: string, fraction = "", exponent = "0"): string | undefined {
   if (exponent.replace(/^[+-]?0*/, "").length > EXPONENT_DIGITS) return undefined;
   const digits = `${whole}${fraction}`.replace(/^0+/, "");
   const significant = trimZeros(digits);
   if (significant === "") return "0M";
   const power = Number(exponent) - fraction.length + (digits.length - significant.length);
-  return `${isNegative ? "-" : ""}${shift(significant, power)}M`;
+  return `${isNegative ? "-" : ""}${formatScaled(significant, power)}M`;
 }
 
 /** Removes trailing zeros. A regular expression would take quadratic time on a long run of inner zeros. */
@@ -107,7 +109,7 @@ function trimZeros(digits: string): string {
 }
 
 /** Formats digits × 10^power: in full if that is short, and otherwise with an exponent. */
-function shift(digits: string, power: number): string {
+function formatScaled(digits: string, power: number): string {
   if (power >= 0) return power <= LONG_DIGITS ? digits + "0".repeat(power) : `${digits}E${power}`;
   const places = -power;
   if (places < digits.length) return `${digits.slice(0, -places)}.${digits.slice(-places)}`;

@@ -1,5 +1,5 @@
-import { DEPTH_MOST, VALUES_MOST } from "../limits";
-import { spell } from "../value";
+import { DEPTH_MAX, VALUES_MAX } from "../limits";
+import { canonicalForm } from "../value";
 import { EdnReader } from "./reader";
 
 /** Returns the canonical forms of a text's values, followed by the reason that reading stopped. */
@@ -9,7 +9,7 @@ function read(text: string): string[] {
   for (;;) {
     const value = reader.next();
     if (typeof value === "string") return [...found, value];
-    found.push(spell(value));
+    found.push(canonicalForm(value));
   }
 }
 
@@ -50,8 +50,8 @@ test("an unterminated value stops at the depth or size limit", () => {
     expect(read(open.repeat(5_000)).at(-1)).toBe("too deep");
     expect(read(open.repeat(1_000_000)).at(-1)).toBe("too deep");
   }
-  expect(read(`${"[".repeat(DEPTH_MOST)}${"]".repeat(DEPTH_MOST)}`).at(-1)).toBe("nothing");
-  expect(read(`[${"1 ".repeat(VALUES_MOST)}]`)).toEqual(["too many"]);
+  expect(read(`${"[".repeat(DEPTH_MAX)}${"]".repeat(DEPTH_MAX)}`).at(-1)).toBe("nothing");
+  expect(read(`[${"1 ".repeat(VALUES_MAX)}]`)).toEqual(["too many"]);
 });
 
 test("reads a line with 200,000 short strings", () => {

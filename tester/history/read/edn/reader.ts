@@ -1,7 +1,7 @@
 /** A parser for EDN, the Clojure data notation in which Jepsen writes its histories. It also parses JSON. */
-import { DEPTH_MOST, VALUES_MOST } from "../limits";
-import { NIL, spell, textValue, type Value } from "../value";
-import { spellNumber } from "./number";
+import { DEPTH_MAX, VALUES_MAX } from "../limits";
+import { NIL, canonicalForm, textValue, type Value } from "../value";
+import { canonicalNumber } from "./number";
 import { applyTag } from "./tagged";
 
 /**
@@ -41,7 +41,7 @@ const CHARACTERS: ReadonlyMap<string, string> = new Map([
 
 /** The characters that end a token. `#` and `'` may appear inside one. */
 const ENDS_TOKEN = new Uint8Array(128);
-for (const sign of ' \t\n\r\f\v,()[]{}";\\') ENDS_TOKEN[sign.charCodeAt(0)] = 1;
+for (const char of ' \t\n\r\f\v,()[]{}";\\') ENDS_TOKEN[char.charCodeAt(0)] = 1;
 
 /**
  * The EDN reader also reads JSON, because `JSON.parse` rounds large integers, which could make different values equal.
@@ -69,7 +69,7 @@ export class EdnReader {
       const read = this.step();
       if (read === undefined) continue;
       if (typeof read === "string") return read;
-      if (++values > VALUES_MOST) return "too many";
+      if (++values > VALUES_MAX) return "too many";
       const whole = this.put(read);
       if (whole !== undefined) return whole;
     }
@@ -80,52 +80,52 @@ export class EdnReader {
     this.skipBlank();
     const { text } = this;
     if (this.at >= text.length) return this.open.length === 0 ? "nothing" : "unfinished";
-    const sign = text[this.at];
-    if (this.syntax === "JSON" && !'"[]{}'.includes(sign)) return this.jsonToken(sign);
-    switch (sign) {
+    const char = text[this.at];
+    if (this.syntax === "JSON" && !'"[]{}'.includes(char)) return this.jsonToken(char);
+    switch (char) {
       case '"':
         return this.readText();
       case "[":
       case "(":
         this.at++;
-        return this.push("sequence", sign === "[" ? "]" : ")");
+        return this.push("sequence", char === "[" ? "]" : ")");
       case "{":
         this.at++;
         return this.push("map", "}");
       case "]":
       case ")":
       case "}":
-        return this.close(sign);
+        return this.close(char);
       case "#":
         return this.dispatch();
       case "\\":
         return this.character();
       default:
-        return atomOf(this.token());
+        return parseAtom(this.token());
     }
   }
 
   /** Consumes a colon, a number, `true`, `false` or `null`. */
-  private jsonToken(sign: string): Value | ReadFault | undefined {
-    if (sign === ":") {
+  private jsonToken(char: string): Value | ReadFault | undefined {
+    if (char === ":") {
       this.at++;
       const open = this.open.at(-1);
       return open?.kind === "map" && open.items.length % 2 === 1 ? undefined : "malformed";
     }
     const token = this.token();
     if (token === "null") return NIL;
-    const atom = atomOf(token);
+    const atom = parseAtom(token);
     return atom.kind === "number" || atom.kind === "boolean" ? atom : "malformed";
   }
 
   private push(kind: OpenConstruct["kind"], end = "", tag = ""): ReadFault | undefined {
     this.open.push({ kind, end, tag, items: [] });
-    return this.open.length > DEPTH_MOST ? "too deep" : undefined;
+    return this.open.length > DEPTH_MAX ? "too deep" : undefined;
   }
 
-  private close(sign: string): Value | ReadFault {
+  private close(char: string): Value | ReadFault {
     const open = this.open.pop();
-    if (open === undefined || open.end !== sign) return "malformed";
+    if (open === undefined || open.end !== char) return "malformed";
     this.at++;
     return collect(open) ?? "malformed";
   }
@@ -146,17 +146,17 @@ export class EdnReader {
   }
 
   private dispatch(): Value | ReadFault | undefined {
-    const sign = this.text[++this.at];
-    if (sign === "{") {
+    const char = this.text[++this.at];
+    if (char === "{") {
       this.at++;
       return this.push("set", "}");
     }
-    if (sign === "_") {
+    if (char === "_") {
       this.at++;
       return this.push("discard");
     }
     const tag = this.token();
-    if (tag.startsWith("#")) return atomOf(`#${tag}`);
+    if (tag.startsWith("#")) return parseAtom(`#${tag}`);
     // The tag is empty, as in `#"…"`, which is a Clojure regular expression and not EDN.
     return tag === "" ? "malformed" : this.push("tag", "", tag);
   }
@@ -164,11 +164,11 @@ export class EdnReader {
   private skipBlank(): void {
     const { text } = this;
     for (; this.at < text.length; this.at++) {
-      const sign = text.charCodeAt(this.at);
-      if (sign === 0x3b) {
+      const char = text.charCodeAt(this.at);
+      if (char === 0x3b) {
         const end = text.indexOf("\n", this.at);
         this.at = end < 0 ? text.length - 1 : end;
-      } else if (sign !== 0x20 && sign !== 0x2c && (sign < 9 || sign > 13)) return;
+      } else if (char !== 0x20 && char !== 0x2c && (char < 9 || char > 13)) return;
     }
   }
 
@@ -185,7 +185,7 @@ export class EdnReader {
     if (first === undefined) return this.open.length === 0 ? "malformed" : "unfinished";
     this.at += first > 0xffff ? 2 : 1;
     this.token();
-    return characterOf(this.text.slice(from, this.at)) ?? "malformed";
+    return parseCharacter(this.text.slice(from, this.at)) ?? "malformed";
   }
 
   private readText(): Value | ReadFault {
@@ -201,60 +201,60 @@ export class EdnReader {
       if (this.backslash >= text.length) return "unfinished";
       const escaped = escapeAt(text, this.backslash + 1);
       if (typeof escaped === "string") return escaped;
-      read += text.slice(at, this.backslash) + escaped.meant;
+      read += text.slice(at, this.backslash) + escaped.decoded;
       at = escaped.end;
     }
   }
 }
 
-function indexOrEnd(text: string, sign: string, from: number): number {
-  const at = text.indexOf(sign, from);
+function indexOrEnd(text: string, char: string, from: number): number {
+  const at = text.indexOf(char, from);
   return at < 0 ? text.length : at;
 }
 
 /**
  * Parses the escape after a backslash in a string: a single character, an octal code, or `u` with a hexadecimal code.
  */
-function escapeAt(text: string, at: number): { meant: string; end: number } | ReadFault {
+function escapeAt(text: string, at: number): { decoded: string; end: number } | ReadFault {
   if (at >= text.length) return "unfinished";
   const simple = ESCAPES.get(text[at]);
-  if (simple !== undefined) return { meant: simple, end: at + 1 };
+  if (simple !== undefined) return { decoded: simple, end: at + 1 };
   const rest = text.slice(at, at + 5);
   const hex = /^u([0-9a-fA-F]{4})/.exec(rest)?.[1];
-  if (hex !== undefined) return { meant: String.fromCharCode(parseInt(hex, 16)), end: at + 5 };
+  if (hex !== undefined) return { decoded: String.fromCharCode(parseInt(hex, 16)), end: at + 5 };
   const octal = /^[0-3]?[0-7]{1,2}/.exec(rest)?.[0];
-  if (octal !== undefined) return { meant: String.fromCharCode(parseInt(octal, 8)), end: at + octal.length };
+  if (octal !== undefined) return { decoded: String.fromCharCode(parseInt(octal, 8)), end: at + octal.length };
   return "malformed";
 }
 
 function collect({ kind, items }: OpenConstruct): Value | undefined {
   if (kind === "sequence") return { kind, items };
   if (kind === "set") {
-    const elements = new Set(items.map(spell));
+    const elements = new Set(items.map(canonicalForm));
     return elements.size === items.length ? { kind, elements } : undefined;
   }
   if (kind !== "map" || items.length % 2 !== 0) return undefined;
   const entries = new Map<string, Value>();
-  for (let i = 0; i < items.length; i += 2) entries.set(spell(items[i]), items[i + 1]);
+  for (let i = 0; i < items.length; i += 2) entries.set(canonicalForm(items[i]), items[i + 1]);
   return entries.size * 2 === items.length ? { kind, entries } : undefined;
 }
 
-function atomOf(token: string): Value {
+function parseAtom(token: string): Value {
   if (token === "nil") return NIL;
   if (token === "true" || token === "false") return { kind: "boolean", spelling: token };
   if (token.startsWith(":")) return { kind: "keyword", spelling: token };
-  const number = spellNumber(token);
+  const number = canonicalNumber(token);
   return number === undefined ? { kind: "symbol", spelling: token } : { kind: "number", spelling: number };
 }
 
 /** Parses a character such as `\a` or `\u0041`, or a named one. An invisible character is normalized to its code. */
-function characterOf(name: string): Value | undefined {
+function parseCharacter(name: string): Value | undefined {
   const code = /^u([0-9a-fA-F]{4})$/.exec(name)?.[1];
-  const meant = code === undefined ? (CHARACTERS.get(name) ?? name) : String.fromCharCode(parseInt(code, 16));
-  if ([...meant].length !== 1) return undefined;
-  const isSeen = !/[\p{C}\p{Z}]/u.test(meant);
+  const decoded = code === undefined ? (CHARACTERS.get(name) ?? name) : String.fromCharCode(parseInt(code, 16));
+  if ([...decoded].length !== 1) return undefined;
+  const isVisible = !/[\p{C}\p{Z}]/u.test(decoded);
   return {
     kind: "character",
-    spelling: `\\${isSeen ? meant : `u${meant.charCodeAt(0).toString(16).padStart(4, "0")}`}`,
+    spelling: `\\${isVisible ? decoded : `u${decoded.charCodeAt(0).toString(16).padStart(4, "0")}`}`,
   };
 }

@@ -22,7 +22,7 @@ export class Chart {
   private drawn = new Map<Bar, HTMLElement>();
   private chosen: Bar | undefined;
   private stepPx = STEP_PX;
-  private shown: readonly PageOperation[] = [];
+  private operations: readonly PageOperation[] = [];
   private hasOnePart = true;
 
   constructor(
@@ -32,12 +32,12 @@ export class Chart {
   ) {
     viewport.addEventListener("scroll", () => this.draw(), { passive: true });
     window.addEventListener("resize", () => this.draw());
-    canvas.addEventListener("keydown", (event) => this.key(event));
+    canvas.addEventListener("keydown", (event) => this.onKeyDown(event));
   }
 
-  show(shown: readonly PageOperation[]): void {
-    this.shown = shown;
-    this.hasOnePart = shown.every(({ part }) => part === shown[0].part);
+  show(operations: readonly PageOperation[]): void {
+    this.operations = operations;
+    this.hasOnePart = operations.every(({ part }) => part === operations[0].part);
     this.chosen = undefined;
     this.arrange();
   }
@@ -54,21 +54,21 @@ export class Chart {
 
   choose(operation: PageOperation | undefined, focus: boolean): void {
     const bar = this.layout.bars.find((each) => each.operation === operation);
-    if (bar !== undefined) this.go(bar, focus);
+    if (bar !== undefined) this.selectBar(bar, focus);
   }
 
   private arrange(): void {
     const narrowestPx = NARROWEST_PX * Math.min(1, this.stepPx / STEP_PX);
-    this.layout = layOut(this.shown, { stepPx: this.stepPx, narrowestPx });
+    this.layout = layOut(this.operations, { stepPx: this.stepPx, narrowestPx });
     this.drawn.clear();
     this.canvas.replaceChildren(element("span", "corner", "time →"));
     this.canvas.style.width = `${this.layout.widthPx + 24}px`;
     this.canvas.style.height = `${this.layout.rows * ROW_PX + TOP_PX + 8}px`;
     for (const lane of this.layout.lanes) {
-      const made = element("div", "lane", element("span", "", clientName(lane.client)));
-      made.style.top = `${lane.row * ROW_PX + TOP_PX}px`;
-      made.style.height = `${lane.rows * ROW_PX}px`;
-      this.canvas.append(made);
+      const node = element("div", "lane", element("span", "", clientName(lane.client)));
+      node.style.top = `${lane.row * ROW_PX + TOP_PX}px`;
+      node.style.height = `${lane.rows * ROW_PX}px`;
+      this.canvas.append(node);
     }
     if (this.layout.stopPx !== undefined) this.drawStop(this.layout.stopPx);
     this.draw();
@@ -91,54 +91,54 @@ export class Chart {
       row * ROW_PX < scrollTop + clientHeight + MARGIN_PX &&
       (row + 1) * ROW_PX > scrollTop - MARGIN_PX;
     for (const bar of this.layout.bars) {
-      const made = this.drawn.get(bar);
-      const isWanted = isNear(bar) || bar === this.chosen;
-      if (isWanted && made === undefined) this.drawn.set(bar, this.canvas.appendChild(this.make(bar)));
-      if (!isWanted && made !== undefined) {
-        made.remove();
+      const node = this.drawn.get(bar);
+      const isNeeded = isNear(bar) || bar === this.chosen;
+      if (isNeeded && node === undefined) this.drawn.set(bar, this.canvas.appendChild(this.createBar(bar)));
+      if (!isNeeded && node !== undefined) {
+        node.remove();
         this.drawn.delete(bar);
       }
     }
     // Only one bar is a tab stop. The arrow keys reach the others.
     const entry = this.chosen ?? this.layout.bars[0];
-    for (const [bar, made] of this.drawn) made.tabIndex = bar === entry ? 0 : -1;
+    for (const [bar, node] of this.drawn) node.tabIndex = bar === entry ? 0 : -1;
   }
 
-  private make(bar: Bar): HTMLElement {
+  private createBar(bar: Bar): HTMLElement {
     const { operation } = bar;
     const classes = ["bar"];
     if (operation.to === null) classes.push("open");
     if (operation.isSmallest) classes.push("smallest");
     if (operation.isStuck) classes.push("stuck");
     if (bar === this.chosen) classes.push("chosen");
-    const made = element("button", classes.join(" "));
-    made.style.left = `${bar.leftPx}px`;
-    made.style.top = `${bar.row * ROW_PX + TOP_PX + 4}px`;
-    made.style.width = `${bar.widthPx}px`;
-    made.title = operation.text;
-    const words = this.hasOnePart ? operation.label : operation.text;
-    made.append(element("span", "label", operation.isSmallest ? `◆ ${words}` : words));
+    const node = element("button", classes.join(" "));
+    node.style.left = `${bar.leftPx}px`;
+    node.style.top = `${bar.row * ROW_PX + TOP_PX + 4}px`;
+    node.style.width = `${bar.widthPx}px`;
+    node.title = operation.text;
+    const text = this.hasOnePart ? operation.label : operation.text;
+    node.append(element("span", "label", operation.isSmallest ? `◆ ${text}` : text));
     if (bar.pointPx !== undefined) {
       const point = element("span", "point", String(operation.place));
       point.style.left = `${bar.pointPx}px`;
-      made.append(point);
+      node.append(point);
     }
-    if (operation.isStuck) made.append(element("span", "cross", "✕ can’t come next"));
-    made.addEventListener("click", () => this.go(bar, true));
-    made.addEventListener("mouseenter", () => this.onChoose(operation));
-    made.addEventListener("mouseleave", () => this.chosen && this.onChoose(this.chosen.operation));
-    made.addEventListener("focus", () => bar !== this.chosen && this.go(bar, false));
-    return made;
+    if (operation.isStuck) node.append(element("span", "cross", "✕ can’t come next"));
+    node.addEventListener("click", () => this.selectBar(bar, true));
+    node.addEventListener("mouseenter", () => this.onChoose(operation));
+    node.addEventListener("mouseleave", () => this.chosen && this.onChoose(this.chosen.operation));
+    node.addEventListener("focus", () => bar !== this.chosen && this.selectBar(bar, false));
+    return node;
   }
 
-  private go(bar: Bar, focus: boolean): void {
+  private selectBar(bar: Bar, focus: boolean): void {
     this.drawn.get(this.chosen!)?.classList.remove("chosen");
     this.chosen = bar;
     this.reveal(bar);
     this.draw();
-    const made = this.drawn.get(bar)!;
-    made.classList.add("chosen");
-    if (focus) made.focus({ preventScroll: true });
+    const node = this.drawn.get(bar)!;
+    node.classList.add("chosen");
+    if (focus) node.focus({ preventScroll: true });
     this.onChoose(bar.operation);
   }
 
@@ -155,25 +155,25 @@ export class Chart {
     }
   }
 
-  private key(event: KeyboardEvent): void {
+  private onKeyDown(event: KeyboardEvent): void {
     const next = this.chosen === undefined ? undefined : this.neighbour(this.chosen, event.key);
     if (next === undefined) return;
     event.preventDefault();
-    this.go(next, true);
+    this.selectBar(next, true);
   }
 
-  private neighbour(from: Bar, key: string): Bar | undefined {
+  private neighbour(from: Bar, onKeyDown: string): Bar | undefined {
     const { bars } = this.layout;
     const place = from.operation.place;
-    const placed = (wanted: number) =>
-      bars.find(({ operation }) => operation.part === from.operation.part && operation.place === wanted);
+    const barAt = (position: number) =>
+      bars.find(({ operation }) => operation.part === from.operation.part && operation.place === position);
     const inRow = (row: number) => bars.filter((bar) => bar.row === row);
     const distance = (bar: Bar) => Math.abs(bar.leftPx - from.leftPx);
     const nearestIn = (row: number) =>
       inRow(row)
         .sort((a, b) => distance(a) - distance(b))
         .at(0);
-    switch (key) {
+    switch (onKeyDown) {
       case "ArrowLeft":
         return inRow(from.row).findLast((bar) => bar.leftPx < from.leftPx);
       case "ArrowRight":
@@ -187,9 +187,9 @@ export class Chart {
       case "End":
         return bars.at(-1);
       case "n":
-        return placed(place === null ? 1 : place + 1);
+        return barAt(place === null ? 1 : place + 1);
       case "p":
-        return place === null ? undefined : placed(place - 1);
+        return place === null ? undefined : barAt(place - 1);
     }
     return undefined;
   }

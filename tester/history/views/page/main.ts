@@ -11,9 +11,9 @@ const data = JSON.parse(find("data").textContent!) as PageData;
 const part = find("part") as HTMLSelectElement;
 /** The checkbox "only the smallest set". It is null if the history has no violation. */
 const only = document.getElementById("only") as HTMLInputElement | null;
-const chart = new Chart(find("chart"), find("canvas"), tell);
+const chart = new Chart(find("chart"), find("canvas"), showDetails);
 
-function tell(operation: PageOperation): void {
+function showDetails(operation: PageOperation): void {
   const { client, place, after, from, to, time } = operation;
   const returned = to === null ? "never returned" : `returned at ${data.clock} ${to}`;
   const facts = [`Invoked at ${data.clock} ${from}, ${returned}${time === undefined ? "" : ` (${time})`}.`];
@@ -28,19 +28,19 @@ function tell(operation: PageOperation): void {
   find("detail").replaceChildren(first, element("p", "", facts.join(" ")));
 }
 
-function show(): void {
+function updateChart(): void {
   const chosen = part.value === "all" ? undefined : Number(part.value);
   const inPart = data.operations.filter((operation) => chosen === undefined || operation.part === chosen);
   const smallest = inPart.filter(({ isSmallest }) => isSmallest);
   if (only !== null) only.disabled = smallest.length === 0;
-  const shown = only?.checked && smallest.length > 0 ? smallest : inPart;
-  chart.show(shown);
-  chart.choose(smallest[0] ?? shown[0], false);
+  const visible = only?.checked && smallest.length > 0 ? smallest : inPart;
+  chart.show(visible);
+  chart.choose(smallest[0] ?? visible[0], false);
 }
 
 part.value = String(data.first);
-part.addEventListener("change", show);
-only?.addEventListener("change", show);
+part.addEventListener("change", updateChart);
+only?.addEventListener("change", updateChart);
 onClick("closer", () => chart.zoom(1.5));
 onClick("wider", () => chart.zoom(1 / 1.5));
-show();
+updateChart();

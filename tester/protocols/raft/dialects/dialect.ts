@@ -50,15 +50,15 @@ interface DialectChange extends Partial<Pick<Dialect, "without" | "differences" 
   readme?: readonly ReadmeChange[];
 }
 
-export function dialect({ laws, explanation, after, readme = [], without = [], ...own }: DialectChange): Dialect {
+export function dialect({ laws, explanation, after, readme = [], without = [], ...overrides }: DialectChange): Dialect {
   const [{ name: changed, title }] = laws;
-  const stated = `${after.find}\n- **${title}.** Your course requires this, but the paper doesn't. ${explanation}`;
+  const textWithRule = `${after.find}\n- **${title}.** Your course requires this, but the paper doesn't. ${explanation}`;
   return {
     ...raft,
-    ...own,
+    ...overrides,
     changed,
     rule: `${title}. ${explanation}`,
-    readme: [{ ...after, replace: stated }, ...readme],
+    readme: [{ ...after, replace: textWithRule }, ...readme],
     laws: [...raft.laws.filter(({ name }) => !laws.some((law) => law.name === name)), ...laws],
     without,
   };

@@ -16,25 +16,26 @@ interface LastApplied {
 
 /** Tracks the first command that a leader accepted in each term. */
 class FirstCommands {
-  private readonly asked = new Map<NodeId, JsonText>();
-  private readonly begun = new Set<number>();
+  private readonly lastSubmitted = new Map<NodeId, JsonText>();
+  private readonly termsWithCommands = new Set<number>();
   /**
    * Maps `index command` to the term in which that command came first, or to undefined if it followed another in any
    * term.
    */
-  private readonly taken = new Map<string, number | undefined>();
+  private readonly firstInTerm = new Map<string, number | undefined>();
 
   /** Records the command that a server was given. */
   ask({ server, command }: EventOf<"start">): void {
-    this.asked.set(server, command);
+    this.lastSubmitted.set(server, command);
   }
 
   /** Records that a leader has accepted the last command that it was given. */
   take({ server, index, term }: EventOf<"started">): void {
-    const name = `${index} ${canonical(this.asked.get(server)!)}`;
-    const isFirst = !this.begun.has(term) && (!this.taken.has(name) || this.taken.get(name) !== undefined);
-    this.taken.set(name, isFirst ? term : undefined);
-    this.begun.add(term);
+    const name = `${index} ${canonical(this.lastSubmitted.get(server)!)}`;
+    const isFirst =
+      !this.termsWithCommands.has(term) && (!this.firstInTerm.has(name) || this.firstInTerm.get(name) !== undefined);
+    this.firstInTerm.set(name, isFirst ? term : undefined);
+    this.termsWithCommands.add(term);
   }
 
   /**
@@ -42,7 +43,7 @@ class FirstCommands {
    * command.
    */
   termOf({ index, command }: EventOf<"apply">): number | undefined {
-    return this.taken.get(`${index} ${canonical(command)}`);
+    return this.firstInTerm.get(`${index} ${canonical(command)}`);
   }
 }
 

@@ -25,8 +25,8 @@ const messagesHaveTheirNames: Law = {
   kind: "wrong result",
   watches: ["send", "answer"],
   fold: (run) => {
-    const found = (server: NodeId, does: string, got: string, expected: string) => ({
-      what: `${nameIn(run, server)} ${does} ${got}, which is called ${expected} in this course.`,
+    const violation = (server: NodeId, action: string, got: string, expected: string) => ({
+      what: `${nameIn(run, server)} ${action} ${got}, which is called ${expected} in this course.`,
       servers: [server],
       expected,
       got,
@@ -36,9 +36,9 @@ const messagesHaveTheirNames: Law = {
         return undefined;
       const name = event.kind === "send" ? methodName(event.method) : "";
       const call = CALLS.find(([paper]) => paper.test(name));
-      if (call !== undefined) return found(event.server, "calls", name, call[1]);
-      const isNamed = !hasTerm(event.kind === "send" ? event.args : event.reply);
-      return isNamed ? undefined : found(event.server, "sends a message with a field", "term", "epoch");
+      if (call !== undefined) return violation(event.server, "calls", name, call[1]);
+      const usesCourseNames = !hasTerm(event.kind === "send" ? event.args : event.reply);
+      return usesCourseNames ? undefined : violation(event.server, "sends a message with a field", "term", "epoch");
     };
   },
 };

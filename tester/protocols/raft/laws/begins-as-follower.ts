@@ -1,4 +1,4 @@
-import { nameIn, secondsOf, type NodeId } from "../../../engine/trace/event";
+import { nameIn, formatSeconds, type NodeId } from "../../../engine/trace/event";
 import type { Law } from "../../../laws/law";
 
 /** When, and in which incarnation, a server first became the leader of a term. */
@@ -54,7 +54,7 @@ export const beginsAsFollower: Law = {
         servers: [server],
         what: `${name} leads term ${term} again after a restart.`,
         expected: `a later term than ${term}, which ${name} led before its crash`,
-        got: `term ${term}, which it had led since ${secondsOf(reign.atUs)}`,
+        got: `term ${term}, which it had led since ${formatSeconds(reign.atUs)}`,
         // A server that wins the same term twice hasn't just saved its role. It forgets its term, or never raises it.
         ...(isFirstState && { clause: "saved-role" }),
       };

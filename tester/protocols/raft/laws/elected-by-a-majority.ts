@@ -14,7 +14,7 @@ import type { Configurations } from "../../../engine/trace/configurations";
 import type { HappenedBefore } from "../../../laws/happened-before";
 import type { Law, ViolationDetails } from "../../../laws/law";
 
-interface Standing {
+interface TermEntry {
   term: number;
   /**
    * The server's logical time (see HappenedBefore) when it entered the term. It can't have requested votes any earlier.
@@ -25,13 +25,13 @@ interface Standing {
 }
 
 /** Names the servers whose votes a candidate needs, with a note on how they count. */
-function neededIn(electorate: Configurations, run: Naming): { text: string; note: string } {
-  const ofAll = electorate.ofAll(run);
+function describeRequiredVotes(electorate: Configurations, run: Naming): { text: string; note: string } {
+  const wholeCluster = electorate.wholeClusterMajority(run);
   return {
-    text: ofAll
-      ? `at least ${ofAll.size - 1} of the ${counted(run.servers - 1, "other server")}`
+    text: wholeCluster
+      ? `at least ${wholeCluster.size - 1} of the ${counted(run.servers - 1, "other server")}`
       : `a majority of the voters ${electorate.text(run)}`,
-    note: ofAll?.weightsNote ?? " (its own vote counts only in a set that includes it)",
+    note: wholeCluster?.weightsNote ?? " (its own vote counts only in a set that includes it)",
   };
 }
 
@@ -77,7 +77,7 @@ class TermArrivals {
     if (arrival !== undefined) arrival.isSilent = false;
   }
 
-  see(server: NodeId, { term, epoch }: Standing): void {
+  see(server: NodeId, { term, epoch }: TermEntry): void {
     const isHidden = this.restarted.delete(server);
     if (isHidden) this.forgetAfter(server, term);
     const others = this.byTerm.get(term) ?? [];
@@ -85,7 +85,7 @@ class TermArrivals {
     const hasHeard = [...others, ...this.cut].some((each) => {
       return each.server !== server && this.before.listReached(server, each.server, each.epoch).includes(server);
     });
-    const arrival = { server, epoch, isSilent: !isHidden && !hasHeard && !this.before.isAsking(server) };
+    const arrival = { server, epoch, isSilent: !isHidden && !hasHeard && !this.before.hasSentRequest(server) };
     this.byTerm.set(term, [...others, arrival]);
     this.latest.set(server, arrival);
   }
@@ -123,7 +123,7 @@ export const electedByAMajority: Law = {
   kind: "other",
   watches: ["boot", "send", "state", "crash", "end"],
   fold: (run, before, history) => {
-    const standings = new Map<NodeId, Standing>();
+    const termEntries = new Map<NodeId, TermEntry>();
     /**
      * For each server that crashed in the middle of a turn, before it could report its term: the logical time of that
      * turn.
@@ -139,7 +139,7 @@ export const electedByAMajority: Law = {
         arrivals.ask(event.server);
         return;
       }
-      if (kind === "end") return missingElection(unelected, elected, arrivals.firstTerm);
+      if (kind === "end") return findMissingElection(unelected, elected, arrivals.firstTerm);
       if (kind === "boot" && event.incarnation > 1) arrivals.restart(event.server);
       if (kind === "crash" && event.cut > 0) {
         cut.set(event.server, before.epochOf(event.server));
@@ -149,21 +149,22 @@ export const electedByAMajority: Law = {
       const { server, term, isLeader } = event;
       const epoch = cut.get(server) ?? before.epochOf(server);
       cut.delete(server);
-      if (standings.get(server)?.term !== term) standings.set(server, { term, epoch, electorate: history.possible });
-      arrivals.see(server, standings.get(server)!);
+      if (termEntries.get(server)?.term !== term)
+        termEntries.set(server, { term, epoch, electorate: history.possible });
+      arrivals.see(server, termEntries.get(server)!);
       if (!isLeader) return undefined;
-      const voters = before.listReached(server, server, standings.get(server)!.epoch).filter((id) => id !== server);
-      const { electorate } = standings.get(server)!;
+      const voters = before.listReached(server, server, termEntries.get(server)!.epoch).filter((id) => id !== server);
+      const { electorate } = termEntries.get(server)!;
       if (!electorate.mayBeMadeBy([server, ...voters])) return tooFewVoters(event, voters, electorate, run);
-      const free = voters.filter((id) => arrivals.canVote(id, term));
-      if (electorate.mayBeMadeBy([server, ...free])) elected.add(term);
+      const eligibleVoters = voters.filter((id) => arrivals.canVote(id, term));
+      if (electorate.mayBeMadeBy([server, ...eligibleVoters])) elected.add(term);
       else unelected.set(term, termEnteredWithoutElection(event, electorate, run));
       return undefined;
     };
   },
 };
 
-function missingElection(
+function findMissingElection(
   unelected: ReadonlyMap<number, ViolationDetails>,
   elected: ReadonlySet<number>,
   firstTerm: number,
@@ -177,7 +178,7 @@ function termEnteredWithoutElection(
   electorate: Configurations,
   run: Naming,
 ): ViolationDetails {
-  const { text, note } = neededIn(electorate, run);
+  const { text, note } = describeRequiredVotes(electorate, run);
   const name = nameIn(run, server);
   return {
     servers: [server],
@@ -193,7 +194,7 @@ function tooFewVoters(
   electorate: Configurations,
   run: Naming,
 ): ViolationDetails {
-  const { text, note } = neededIn(electorate, run);
+  const { text, note } = describeRequiredVotes(electorate, run);
   const name = nameIn(run, server);
   const others = voters.map((id) => nameIn(run, id)).join(", ");
   return {

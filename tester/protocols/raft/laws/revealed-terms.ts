@@ -24,7 +24,7 @@ export class RevealedTerms {
   private readonly methods: string[] = [];
   private readonly answers: RevealingReply[] = [];
   private readonly arrived = new Set<number>();
-  private readonly shown = new Map<NodeId, number>();
+  private readonly reportedTerms = new Map<NodeId, number>();
 
   constructor(private readonly servers: number) {}
 
@@ -34,11 +34,11 @@ export class RevealedTerms {
     if (kind === "answer") this.answer(event);
     if (kind === "return") this.arrived.add(event.call);
     if (kind === "state") {
-      this.shown.set(event.server, event.term);
-      for (const answer of this.ofTurn(event)) answer.shown = event.term;
+      this.reportedTerms.set(event.server, event.term);
+      for (const answer of this.repliesInTurn(event)) answer.shown = event.term;
     }
     // The term at the end of the turn is unknown, so use NaN, which matches no number in a reply.
-    if (kind === "crash" && event.cut > 0) for (const answer of this.ofTurn(event)) answer.shown = NaN;
+    if (kind === "crash" && event.cut > 0) for (const answer of this.repliesInTurn(event)) answer.shown = NaN;
   }
 
   /** Returns the highest term that a server has sent in a reply that arrived, or 0. */
@@ -61,23 +61,23 @@ export class RevealedTerms {
 
   private answer({ server, to, call, atUs, reply }: EventOf<"answer">): void {
     if (to === server || to >= this.servers) return;
-    this.answers.push({ server, call, atUs, reply, shown: this.shown.get(server) ?? NaN });
+    this.answers.push({ server, call, atUs, reply, shown: this.reportedTerms.get(server) ?? NaN });
   }
 
   /** Returns the replies that the server sent at `atUs`. They include all the replies of its current turn. */
-  private ofTurn({ server, atUs }: { server: NodeId; atUs: number }): RevealingReply[] {
+  private repliesInTurn({ server, atUs }: { server: NodeId; atUs: number }): RevealingReply[] {
     let begin = this.answers.length;
     while (begin > 0 && this.answers[begin - 1].atUs === atUs) begin--;
     return this.answers.slice(begin).filter((answer) => answer.server === server);
   }
 
   private numbersOf({ call, reply }: RevealingReply): [field: string, number: number][] {
-    return numbersIn(JSON.parse(reply), this.methods[call]!);
+    return collectNumbers(JSON.parse(reply), this.methods[call]!);
   }
 }
 
-function numbersIn(value: unknown, way: string): [string, number][] {
-  if (typeof value === "number") return [[way, value]];
+function collectNumbers(value: unknown, path: string): [string, number][] {
+  if (typeof value === "number") return [[path, value]];
   if (typeof value !== "object" || value === null) return [];
-  return Object.entries(value).flatMap(([name, member]) => numbersIn(member, `${way}.${name}`));
+  return Object.entries(value).flatMap(([name, member]) => collectNumbers(member, `${path}.${name}`));
 }

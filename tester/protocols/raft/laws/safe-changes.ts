@@ -1,9 +1,9 @@
 /** The law on when a leader may accept a change of voters. Only a lab part whose voters change has it. */
 import { canonical } from "../../../engine/trace/canonical";
 import { nameIn, type EventOf, type NodeId } from "../../../engine/trace/event";
-import { Configurations, configurationText } from "../../../engine/trace/configurations";
+import { Configurations, formatConfiguration } from "../../../engine/trace/configurations";
 import { Majority, type Configuration } from "../../../engine/trace/majority";
-import { votersIn, type Voters } from "../../../engine/trace/voters";
+import { parseVoterChange, type Voters } from "../../../engine/trace/voters";
 import type { HappenedBefore } from "../../../laws/happened-before";
 import type { Law, ViolationDetails } from "../../../laws/law";
 import { protocolOf } from "../../protocols";
@@ -29,14 +29,14 @@ class Reign {
 
   /** Notes an accepted command. If it is a change that the leader had to refuse, returns why. */
   accept(index: number, voters: Configuration | undefined): string | undefined {
-    const objection = voters && (this.whyTooEarly() ?? this.whyTooLarge(voters));
+    const refusalReason = voters && (this.whyTooEarly() ?? this.whyTooLarge(voters));
     const accepted = { index, epoch: this.before.epochOf(this.state.server) };
     this.first ??= accepted;
     if (voters !== undefined) {
       this.lastChange = accepted;
       this.possible = new Configurations([new Majority(voters)]);
     }
-    return objection;
+    return refusalReason;
   }
 
   private whyTooEarly(): string | undefined {
@@ -65,15 +65,19 @@ function distance(a: Configuration, b: Configuration): number {
   return 2 * new Set([...a, ...b]).size - a.length - b.length;
 }
 
-function refusedChangeIn(event: EventOf<"apply">, voters: Voters, run: EventOf<"run">): ViolationDetails | undefined {
+function checkRefusedChange(
+  event: EventOf<"apply">,
+  voters: Voters,
+  run: EventOf<"run">,
+): ViolationDetails | undefined {
   const { server, index, command } = event;
-  const change = votersIn(command);
+  const change = parseVoterChange(command);
   if (change === undefined || voters.changes.some((each) => each.command === canonical(command))) return undefined;
   return {
     title: "A refused change has no effect",
     source: "",
     servers: [server],
-    what: `${nameIn(run, server)} applies a change to ${configurationText(run, change)} at index ${index}, although start() returned isLeader: false for it.`,
+    what: `${nameIn(run, server)} applies a change to ${formatConfiguration(run, change)} at index ${index}, although start() returned isLeader: false for it.`,
     expected: "",
     got: "",
   };
@@ -96,16 +100,16 @@ export const safeChanges: Law = {
       // A reign begins with its candidacy. The votes may arrive after other leaders have changed the voters.
       if (event.kind === "state" && (!event.isLeader || reigns.get(event.server)?.state.term !== event.term))
         reigns.set(event.server, new Reign(event, voters.possible, run, before));
-      if (event.kind === "start") offered.set(event.server, votersIn(event.command));
-      if (event.kind === "apply") return refusedChangeIn(event, voters, run);
+      if (event.kind === "start") offered.set(event.server, parseVoterChange(event.command));
+      if (event.kind === "apply") return checkRefusedChange(event, voters, run);
       if (event.kind !== "started" || !event.isLeader) return undefined;
       const { server, index } = event;
       const change = offered.get(server);
-      const objection = reigns.get(server)?.accept(index, change);
-      if (objection === undefined) return undefined;
+      const refusalReason = reigns.get(server)?.accept(index, change);
+      if (refusalReason === undefined) return undefined;
       return {
         servers: [server],
-        what: `${nameIn(run, server)} accepts a change to ${configurationText(run, change!)}, but ${objection}.`,
+        what: `${nameIn(run, server)} accepts a change to ${formatConfiguration(run, change!)}, but ${refusalReason}.`,
         expected: "isLeader: false",
         got: `isLeader: true, index ${index}`,
       };

@@ -1,4 +1,4 @@
-import { stepBack } from "../../../laws/terms-never-go-back";
+import { checkTermDecrease } from "../../../laws/terms-never-go-back";
 import type { Law, ViolationDetails } from "../../../laws/law";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { RevealedTerms } from "./revealed-terms";
@@ -16,27 +16,29 @@ export const termsNeverGoBack: Law = {
   watches: ["send", "answer", "return", "crash", "boot", "state"],
   fold: (run) => {
     /** The term that each server last reported. A server that has reported none since its restart has no entry. */
-    const shown = new Map<NodeId, number>();
+    const lastTerms = new Map<NodeId, number>();
     /** The term that each server last reported before a restart. */
-    const lost = new Map<NodeId, number>();
+    const termsBeforeRestart = new Map<NodeId, number>();
     const revealed = new RevealedTerms(run.servers);
     /** The term to which a server last fell without a restart. */
-    const fallen = new Map<NodeId, number>();
+    const loweredTerms = new Map<NodeId, number>();
     const check = (event: EventOf<"state">): ViolationDetails | undefined => {
       const { server, term } = event;
-      const before = shown.get(server);
-      shown.set(server, term);
-      const least = before ?? (term < (lost.get(server) ?? 0) ? revealed.highest(server) : 0);
-      const step = stepBack(event, least, run);
-      if (before !== undefined && step !== undefined) fallen.set(server, term);
+      const before = lastTerms.get(server);
+      lastTerms.set(server, term);
+      const minTerm = before ?? (term < (termsBeforeRestart.get(server) ?? 0) ? revealed.highest(server) : 0);
+      const violation = checkTermDecrease(event, minTerm, run);
+      if (before !== undefined && violation !== undefined) loweredTerms.set(server, term);
       // A server that has saved its lower term also restores it, or one that it has entered since.
-      return step && term >= (fallen.get(server) ?? Infinity) ? { ...step, clause: "lower-term" } : step;
+      return violation && term >= (loweredTerms.get(server) ?? Infinity)
+        ? { ...violation, clause: "lower-term" }
+        : violation;
     };
     return (event) => {
       revealed.see(event);
-      if (event.kind === "boot" && shown.has(event.server)) {
-        lost.set(event.server, shown.get(event.server)!);
-        shown.delete(event.server);
+      if (event.kind === "boot" && lastTerms.has(event.server)) {
+        termsBeforeRestart.set(event.server, lastTerms.get(event.server)!);
+        lastTerms.delete(event.server);
       }
       return event.kind === "state" ? check(event) : undefined;
     };

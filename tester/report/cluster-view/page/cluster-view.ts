@@ -5,10 +5,10 @@
  */
 import { element } from "../../element";
 import type { RunAnimation } from "../run-animation";
-import { legendOf } from "../legend";
-import { momentOf, type Moment } from "../moment";
+import { buildLegend } from "../legend";
+import { computeMoment, type Moment } from "../moment";
 import { Player, type PlayerStep } from "../player";
-import { emphasisOf, featuredNodes, sceneOf } from "../scene";
+import { chooseEmphasis, featuredNodes, buildScene } from "../scene";
 import type { Point, SpriteTarget } from "../sprite";
 import { STYLE } from "../style";
 import { Controls } from "./controls";
@@ -50,20 +50,30 @@ export class ClusterViewer {
   /** The index of the selected event. The cursor is at the end of that event's turn. */
   private place = 0;
   private widthPx = 0;
-  private isDue = false;
+  private isRepaintScheduled = false;
   private lastRepaintMs: number | undefined;
 
   constructor(
-    host: HTMLElement,
+    container: HTMLElement,
     animation: RunAnimation,
     private readonly options: ViewOptions = {},
   ) {
     const { surface, controls } = this;
     const picture = element("div", "cv-picture", surface.element);
-    host.classList.add("cv");
-    host.append(element("style", "", STYLE), controls.caption, picture, controls.bar, this.legend, this.menu.element);
-    picture.addEventListener("click", (event) => this.pick(event, { x: event.clientX, y: event.clientY }));
-    picture.addEventListener("keydown", (event) => (event.key === "Enter" || event.key === " ") && this.pick(event));
+    container.classList.add("cv");
+    container.append(
+      element("style", "", STYLE),
+      controls.caption,
+      picture,
+      controls.bar,
+      this.legend,
+      this.menu.element,
+    );
+    picture.addEventListener("click", (event) => this.openMenu(event, { x: event.clientX, y: event.clientY }));
+    picture.addEventListener(
+      "keydown",
+      (event) => (event.key === "Enter" || event.key === " ") && this.openMenu(event),
+    );
     new ResizeObserver(() => {
       this.widthPx = picture.clientWidth;
       this.redraw();
@@ -79,8 +89,8 @@ export class ClusterViewer {
     this.redraw();
   }
 
-  private explain(animation: RunAnimation): void {
-    const signs = legendOf(animation);
+  private updateLegend(animation: RunAnimation): void {
+    const signs = buildLegend(animation);
     if (signs.length === this.legend.childElementCount) return;
     this.legend.replaceChildren(
       ...signs.map(([shapes, meaning]) => {
@@ -116,8 +126,8 @@ export class ClusterViewer {
   }
 
   toggle(mode: "run" | "key events"): void {
-    const now = this.player.mode;
-    if (now === mode || now === "live") this.pause();
+    const currentMode = this.player.mode;
+    if (currentMode === mode || currentMode === "live") this.pause();
     else this.play(mode);
   }
 
@@ -129,7 +139,7 @@ export class ClusterViewer {
   }
 
   stepKeyEvent(direction: 1 | -1): void {
-    const step = this.player.stepBeside(direction);
+    const step = this.player.adjacentStep(direction);
     if (step !== undefined) this.goToStep(step);
   }
 
@@ -140,8 +150,8 @@ export class ClusterViewer {
 
   /** Schedules a redraw for the browser's next repaint. Call it after the animation has grown. */
   redraw(): void {
-    if (this.isDue) return;
-    this.isDue = true;
+    if (this.isRepaintScheduled) return;
+    this.isRepaintScheduled = true;
     requestAnimationFrame((nowMs) => this.repaint(nowMs));
   }
 
@@ -152,7 +162,7 @@ export class ClusterViewer {
   }
 
   private repaint(nowMs: number): void {
-    this.isDue = false;
+    this.isRepaintScheduled = false;
     const { player } = this;
     if (player.animation.last < 0) return;
     const elapsedMs = Math.min(ADVANCE_MAX_MS, nowMs - (this.lastRepaintMs ?? nowMs));
@@ -174,18 +184,18 @@ export class ClusterViewer {
     const { player } = this;
     const { animation, cursor } = player;
     // With reduced motion, the picture changes only at events, and messages are drawn halfway along their paths.
-    const isStepped = reducedMotion.matches;
-    const moment = momentOf(
+    const isMotionReduced = reducedMotion.matches;
+    const moment = computeMoment(
       animation,
-      isStepped && player.mode !== "paused" ? { ...cursor, ms: animation.pace.ms[cursor.place] } : cursor,
+      isMotionReduced && player.mode !== "paused" ? { ...cursor, ms: animation.pace.ms[cursor.place] } : cursor,
     );
-    if (isStepped) for (const message of moment.messages) if (!message.isHeld) message.part = 0.5;
+    if (isMotionReduced) for (const message of moment.messages) if (!message.isHeld) message.part = 0.5;
     this.moment = moment;
     const width = Math.max(WIDTH_MIN_PX, Math.min(this.widthPx, this.widthMaxPx));
     this.surface.draw(
-      sceneOf(animation, moment, width, emphasisOf(player), featuredNodes(animation, player.keyEvents)),
+      buildScene(animation, moment, width, chooseEmphasis(player), featuredNodes(animation, player.keyEvents)),
     );
-    this.explain(animation);
+    this.updateLegend(animation);
     this.controls.show(player, moment.atUs, this.place);
     this.options.onDraw?.(moment);
   }
@@ -194,7 +204,7 @@ export class ClusterViewer {
     return (this.moment && this.options.actionsOf?.(target, this.moment)) ?? [];
   }
 
-  private pick(event: Event, at?: Point): void {
+  private openMenu(event: Event, at?: Point): void {
     const found = this.surface.targetOf(event);
     const actions = found === undefined ? [] : this.actionsOf(found.target);
     if (actions.length === 0) return;

@@ -3,10 +3,10 @@
  * and report clicks.
  */
 import { shownLines } from "../../../base/text/shown";
-import { secondsOf } from "../../../engine/trace/event";
+import { formatSeconds } from "../../../engine/trace/event";
 import { button, element } from "../../element";
-import { headingOf, latestNews, turnCaption } from "../captions";
-import { causeOf, type Player, type PlayerStep } from "../player";
+import { headingOf, describeLatestChange, describeTurn } from "../captions";
+import { findCauseIndex, type Player, type PlayerStep } from "../player";
 import { svgElement } from "./svg-surface";
 
 const SPEEDS = [0.25, 0.5, 1, 2, 4, 16];
@@ -28,7 +28,7 @@ export interface Commands {
   seek(place: number): void;
 }
 
-function dress(button: HTMLElement, icon: keyof typeof ICONS, name: string): void {
+function labelButton(button: HTMLElement, icon: keyof typeof ICONS, name: string): void {
   if (button.title === name) return;
   const picture = svgElement(["svg", { viewBox: "0 0 16 16", "aria-hidden": "true" }]);
   picture.append(svgElement(["path", { d: ICONS[icon] }]));
@@ -40,13 +40,13 @@ function dress(button: HTMLElement, icon: keyof typeof ICONS, name: string): voi
 }
 
 function iconButton(icon: keyof typeof ICONS, name: string, onClick: () => void, className = ""): HTMLElement {
-  const made = button("", onClick, className);
-  dress(made, icon, name);
-  return made;
+  const created = button("", onClick, className);
+  labelButton(created, icon, name);
+  return created;
 }
 
-function say(place: HTMLElement, text: string): void {
-  if (place.textContent !== text) place.textContent = text;
+function setText(target: HTMLElement, text: string): void {
+  if (target.textContent !== text) target.textContent = text;
 }
 
 export class Controls {
@@ -89,7 +89,7 @@ export class Controls {
   }
 
   load(keyEvents: readonly PlayerStep[]): void {
-    this.cause = causeOf(keyEvents);
+    this.cause = findCauseIndex(keyEvents);
     this.toCause.hidden = this.cause < 0 || keyEvents[this.cause].kind === "violation";
     // Reserve space for the longest caption, so that the picture never moves.
     const longest = keyEvents.reduce((found, { text }) => (text.length > found.length ? text : found), "");
@@ -101,23 +101,24 @@ export class Controls {
     const { animation, keyEvents, mode, cursor } = player;
     const step = player.shownStep;
     const isPaused = mode === "paused";
-    const text = step?.text ?? (isPaused ? turnCaption(animation, cursor.place) : latestNews(animation, cursor.place));
+    const text =
+      step?.text ?? (isPaused ? describeTurn(animation, cursor.place) : describeLatestChange(animation, cursor.place));
     // Don't announce captions while the run is playing, because a screen reader can't keep up.
     this.sentence.ariaLive = isPaused || mode === "key events" ? "polite" : "off";
-    say(this.sentence, shownLines(text));
-    say(this.heading, headingOf(player));
-    say(this.clock, secondsOf(atUs));
+    setText(this.sentence, shownLines(text));
+    setText(this.heading, headingOf(player));
+    setText(this.clock, formatSeconds(atUs));
     this.caption.classList.toggle("cv-bad", step !== undefined && step.kind !== "event");
     this.keyEventButtons.hidden = keyEvents.length < 2;
     const isRunning = mode === "run" || mode === "live";
-    dress(this.play, isRunning ? "pause" : "play", isRunning ? "Pause" : "Play");
-    dress(
+    labelButton(this.play, isRunning ? "pause" : "play", isRunning ? "Pause" : "Play");
+    labelButton(
       this.playKeyEvents,
       mode === "key events" ? "pause" : "play",
       mode === "key events" ? "Pause key events" : "Play key events",
     );
     this.slider.max = String(animation.last);
     this.slider.value = String(place);
-    if (isPaused) this.slider.ariaValueText = `${secondsOf(atUs)}, ${this.sentence.textContent}`;
+    if (isPaused) this.slider.ariaValueText = `${formatSeconds(atUs)}, ${this.sentence.textContent}`;
   }
 }

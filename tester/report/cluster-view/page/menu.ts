@@ -16,7 +16,7 @@ export class Menu {
     const menu = this.element;
     menu.popover = "auto";
     menu.role = "menu";
-    menu.addEventListener("keydown", (event) => this.key(event));
+    menu.addEventListener("keydown", (event) => this.handleKey(event));
     menu.addEventListener("beforetoggle", (event) => {
       const isClosing = (event as Event & { newState?: string }).newState === "closed";
       if (isClosing && menu.contains(document.activeElement)) this.opener?.focus();
@@ -46,7 +46,7 @@ export class Menu {
     items[0].focus();
   }
 
-  private key(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     event.stopPropagation();
     if (event.key === "Tab") this.element.hidePopover();
     if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;

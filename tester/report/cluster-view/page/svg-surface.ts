@@ -12,17 +12,17 @@ import { roundToTenth, type Shape, type Sprite, type SpriteTarget } from "../spr
 const SCALE_MIN = 0.8;
 
 export function svgElement([tag, attributes, text]: Shape): SVGElement {
-  const made = document.createElementNS("http://www.w3.org/2000/svg", tag);
-  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, String(value));
-  if (text !== undefined) made.append(tag === "text" || tag === "title" ? text : svgElement(["title", {}, text]));
-  return made;
+  const created = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  for (const [name, value] of Object.entries(attributes)) created.setAttribute(name, String(value));
+  if (text !== undefined) created.append(tag === "text" || tag === "title" ? text : svgElement(["title", {}, text]));
+  return created;
 }
 
 /** A sprite's element, and its contents in the previous scene. */
 interface DrawnSprite {
   element: SVGElement;
   sprite: Sprite;
-  look: string;
+  signature: string;
   transform: string;
 }
 
@@ -50,7 +50,7 @@ export class SvgSurface {
         const drawn = before.get(sprite.key) ?? {
           element: layer.appendChild(svgElement(["g", {}])),
           sprite,
-          look: "",
+          signature: "",
           transform: "",
         };
         before.delete(sprite.key);
@@ -78,9 +78,9 @@ export class SvgSurface {
     }
     if (spent !== undefined) element.style.strokeDashoffset = spent.toFixed(3);
     const isButton = target !== undefined && this.isActive(target);
-    const look = JSON.stringify([className, shapes, label, isButton]);
-    if (look === drawn.look) return;
-    drawn.look = look;
+    const signature = JSON.stringify([className, shapes, label, isButton]);
+    if (signature === drawn.signature) return;
+    drawn.signature = signature;
     element.dataset.key = key;
     element.setAttribute("class", className);
     element.setAttribute("role", isButton ? "button" : label === undefined ? "none" : "img");

@@ -1,14 +1,14 @@
 /** Draws the messages of the full timeline, a sequence diagram on a canvas with one lane for each node. */
 import type { FreeSpace } from "../../cluster-view/free-space";
 import type { DrawnMessage } from "../../cluster-view/messages";
-import { colours, fitting, LABEL_PX, line, pen, plate, SMALL_FONT } from "./canvas";
+import { colours, fitText, LABEL_PX, line, pen, drawLabelBox, SMALL_FONT } from "./canvas";
 import type { TimelineSelection, PageRun } from "./run";
 import type { Segment, View } from "./view";
 
 /** The maximum number of messages to draw. If more are in view, they are sampled evenly. */
-const MOST = 2_500;
+const MESSAGES_MAX = 2_500;
 /** Below this row height, arrows have no labels or arrowheads. */
-const WORDS_PX = 15;
+const LABELED_ROW_MIN_PX = 15;
 
 /**
  * Draws messages as arrows between lanes. Requests are solid, replies are dashed, and a lost message ends in a cross.
@@ -19,12 +19,12 @@ export class Arrows {
     private readonly view: View,
   ) {}
 
-  draw({ message: chosen }: TimelineSelection): void {
+  draw({ message: selected }: TimelineSelection): void {
     const { view } = this;
-    const isReadable = view.rowPx >= WORDS_PX;
-    pen.globalAlpha = isReadable ? 1 : Math.max(0.12, Math.min(0.7, view.rowPx / WORDS_PX));
+    const isReadable = view.rowPx >= LABELED_ROW_MIN_PX;
+    pen.globalAlpha = isReadable ? 1 : Math.max(0.12, Math.min(0.7, view.rowPx / LABELED_ROW_MIN_PX));
     // A request and its duplicates share the event that sent them, and are selected together.
-    for (const message of this.inView()) this.arrow(message, message.sent === chosen?.sent, isReadable);
+    for (const message of this.inView()) this.drawArrow(message, message.sent === selected?.sent, isReadable);
     pen.globalAlpha = 1;
   }
 
@@ -32,10 +32,10 @@ export class Arrows {
    * Draws the labels for which there is room, starting with the selected message and those that are part of the
    * failure.
    */
-  labels({ message: chosen }: TimelineSelection, space: FreeSpace): void {
-    if (this.view.rowPx < WORDS_PX) return;
+  drawLabels({ message: selected }: TimelineSelection, space: FreeSpace): void {
+    if (this.view.rowPx < LABELED_ROW_MIN_PX) return;
     const messages = this.inView();
-    const important = messages.filter((message) => message.sent === chosen?.sent || this.isBad(message));
+    const important = messages.filter((message) => message.sent === selected?.sent || this.isBad(message));
     // Don't label messages that are still in flight when the run ends. There may be many, all crowded into the last
     // row.
     const others = messages.filter((message) => message.end !== undefined && !important.includes(message));
@@ -44,7 +44,7 @@ export class Arrows {
 
   private inView(): DrawnMessage[] {
     const visible = this.view.messagesInView();
-    const step = Math.ceil(visible.length / MOST);
+    const step = Math.ceil(visible.length / MESSAGES_MAX);
     return visible.filter((_, i) => i % step === 0);
   }
 
@@ -62,28 +62,28 @@ export class Arrows {
     if (Math.max(y1, y2) < 0 || Math.min(y1, y2) > view.heightPx) return undefined;
     // A message that is lost or still in flight stops short of the receiver's lane.
     const isOnItsWay = message.end === undefined && !this.isBad(message);
-    const part = message.lost === "lost" || message.lost === "cut" || isOnItsWay ? 0.8 : 1;
+    const fraction = message.lost === "lost" || message.lost === "cut" || isOnItsWay ? 0.8 : 1;
     const side = Math.sign(x2 - x1) * 10;
-    return { x1: x1 + side, y1, x2: x1 + (x2 - x1) * part - (part === 1 ? side : 0), y2 };
+    return { x1: x1 + side, y1, x2: x1 + (x2 - x1) * fraction - (fraction === 1 ? side : 0), y2 };
   }
 
-  private arrow(message: DrawnMessage, isChosen: boolean, isReadable: boolean): void {
+  private drawArrow(message: DrawnMessage, isSelected: boolean, isReadable: boolean): void {
     const at = this.lineOf(message);
     if (at === undefined) return;
     const isBad = this.isBad(message);
     const usual = message.lost === undefined ? colours.faint : colours.line;
-    pen.fillStyle = isChosen ? colours.focus : isBad ? colours.bad : usual;
+    pen.fillStyle = isSelected ? colours.focus : isBad ? colours.bad : usual;
     pen.strokeStyle = pen.fillStyle;
-    pen.lineWidth = isChosen || isBad ? 2.5 : message.part === "request" ? 1.2 : 1;
+    pen.lineWidth = isSelected || isBad ? 2.5 : message.part === "request" ? 1.2 : 1;
     pen.setLineDash(message.part === "reply" ? [5, 3] : []);
     line(at.x1, at.y1, at.x2, at.y2);
     pen.setLineDash([]);
     if (!isReadable) return;
-    if (message.lost !== undefined) this.cross(at, isChosen ? colours.focus : colours.faint);
-    else if (message.end !== undefined || isBad) this.head(at);
+    if (message.lost !== undefined) this.drawCross(at, isSelected ? colours.focus : colours.faint);
+    else if (message.end !== undefined || isBad) this.drawHead(at);
   }
 
-  private head({ x1, y1, x2, y2 }: Segment): void {
+  private drawHead({ x1, y1, x2, y2 }: Segment): void {
     const angle = Math.atan2(y2 - y1, x2 - x1);
     pen.save();
     pen.translate(x2, y2);
@@ -96,7 +96,7 @@ export class Arrows {
     pen.restore();
   }
 
-  private cross({ x2, y2 }: Segment, colour: string): void {
+  private drawCross({ x2, y2 }: Segment, colour: string): void {
     pen.strokeStyle = colour;
     pen.lineWidth = 1.2;
     line(x2 - 5, y2 - 5, x2 + 5, y2 + 5);
@@ -114,13 +114,14 @@ export class Arrows {
     // A label may be longer than its arrow, because lanes can be narrow.
     const room = Math.max(LABEL_PX, Math.abs(x2 - x1) - 22);
     pen.font = SMALL_FONT;
-    const visibleText = fitting(text, room);
+    const visibleText = fitText(text, room);
     if (visibleText === "") return;
     const width = pen.measureText(visibleText).width + 4;
-    const x = this.view.keptInView(x2, x2 > x1 ? x2 - 12 - width : x2 + 12, width);
+    const x = this.view.clampToView(x2, x2 > x1 ? x2 - 12 - width : x2 + 12, width);
     // Put the label above the arrowhead, to leave room for the receiver's notes. If the message never ends, put it
     // below the last row.
     const box = space.claim({ x, y: message.end === undefined ? y2 + 17 : y2 - 19, width, height: 13 });
-    if (box !== undefined) plate(visibleText, box, lost === undefined ? colours.ink : colours.faint, colours.paper);
+    if (box !== undefined)
+      drawLabelBox(visibleText, box, lost === undefined ? colours.ink : colours.faint, colours.paper);
   }
 }

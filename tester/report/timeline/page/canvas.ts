@@ -31,11 +31,11 @@ export function line(x1: number, y1: number, x2: number, y2: number, context = p
 }
 
 /** Fills a box, and centers a text in it. */
-export function plate(text: string, box: Box, ink: string, ground: string): void {
+export function drawLabelBox(text: string, box: Box, textColour: string, backgroundColour: string): void {
   const { x, y, width, height } = box;
-  pen.fillStyle = ground;
+  pen.fillStyle = backgroundColour;
   pen.fillRect(x, y, width, height);
-  pen.fillStyle = ink;
+  pen.fillStyle = textColour;
   pen.fillText(text, x + (width - pen.measureText(text).width) / 2, y + height / 2);
 }
 
@@ -44,7 +44,7 @@ export function colourOfTerm(term: number | undefined): string {
 }
 
 /** Returns the text on one line, shortened to `widthPx`, or "" if not even its first word fits. */
-export function fitting(text: string, widthPx: number): string {
+export function fitText(text: string, widthPx: number): string {
   const fitted = abridge(shownLine(text.slice(0, widthPx)), (form) => pen.measureText(form).width <= widthPx);
   return fitted === "…" ? "" : fitted;
 }

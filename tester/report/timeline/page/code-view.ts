@@ -3,7 +3,7 @@
  */
 import { shownLine } from "../../../base/text/shown";
 import { button, find } from "../../element";
-import { sourceItems, type FrameLine } from "../../html-frame";
+import { renderSourceItems, type FrameLine } from "../../html-frame";
 import { VALUES_LEFT_OUT, type FileLine, type Listings, type MarkedLine } from "../timeline-data";
 
 export class CodeView {
@@ -60,6 +60,6 @@ export class CodeView {
       return { label: String(i + 1), text, note, values, look };
     });
     this.files.value = file;
-    this.source.innerHTML = sourceItems(lines);
+    this.source.innerHTML = renderSourceItems(lines);
   }
 }

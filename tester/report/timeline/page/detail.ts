@@ -1,9 +1,9 @@
 /** The timeline page's panel about the selected event. A `place` is an index into the run's events. */
-import { parsedJson } from "../../../base/text/json";
+import { tryParseJson } from "../../../base/text/json";
 import { shown } from "../../../base/text/shown";
 import { ALL, nodeOf } from "../../../engine/trace/turns";
 import { brief } from "../../../engine/trace/brief";
-import { methodName, secondsOf, type TraceEvent } from "../../../engine/trace/event";
+import { methodName, formatSeconds, type TraceEvent } from "../../../engine/trace/event";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { element } from "../../element";
 import type { TimelineSelection, PageRun } from "./run";
@@ -12,10 +12,10 @@ import type { TimelineSelection, PageRun } from "./run";
 const EVENTS_MAX = 40;
 const JSON_MAX = 6_000;
 const MESSAGES_MAX = 8;
-const LOSSES = { lost: "lost", cut: "blocked by a cut link", down: "receiver down", late: "too late" } as const;
+const LOSS_PHRASES = { lost: "lost", cut: "blocked by a cut link", down: "receiver down", late: "too late" } as const;
 
-function pretty(json: string): string {
-  const whole = JSON.stringify(parsedJson(json), undefined, 1) ?? json;
+function formatJson(json: string): string {
+  const whole = JSON.stringify(tryParseJson(json), undefined, 1) ?? json;
   // Short lists and objects are easier to read on one line.
   const text = whole.replace(/[[{]\s[^[\]{}]{0,90}?[\]}]/g, (found) => found.replace(/\s+/g, " "));
   return text.length <= JSON_MAX ? text : `${text.slice(0, JSON_MAX)}… (${text.length} characters)`;
@@ -36,22 +36,22 @@ export class Detail {
     const { first, last } = run.turns[run.turnOf[place]];
     const parts: HTMLElement[] = [element("h2", "", this.heading(place))];
     parts.push(this.list(first, last, place));
-    if (node !== ALL && node < run.servers) parts.push(...this.changes(node, first, last));
-    parts.push(...this.messages(first, last, message));
+    if (node !== ALL && node < run.servers) parts.push(...this.renderChanges(node, first, last));
+    parts.push(...this.renderMessages(first, last, message));
     this.panel.replaceChildren(...parts);
   }
 
   heading(place: number): string {
     const event = this.run.events[place];
     const node = nodeOf(event);
-    return `${secondsOf(event.atUs)} · ${node === ALL ? "the tester" : this.run.animation.name(node)} · event ${event.n}`;
+    return `${formatSeconds(event.atUs)} · ${node === ALL ? "the tester" : this.run.animation.name(node)} · event ${event.n}`;
   }
 
   describeAloud(place: number): string {
     const event = this.run.events[place];
     const node = nodeOf(event);
     const who = node === ALL ? "tester" : this.run.animation.name(node);
-    return `${secondsOf(event.atUs)}, ${who}: ${shown(this.run.describer.line(event)).slice(0, 200)}`;
+    return `${formatSeconds(event.atUs)}, ${who}: ${shown(this.run.describer.line(event)).slice(0, 200)}`;
   }
 
   private list(first: number, last: number, chosen: number): HTMLElement {
@@ -59,11 +59,11 @@ export class Detail {
     const from = Math.max(first, Math.min(chosen - EVENTS_MAX / 2, last - EVENTS_MAX + 1));
     for (let place = from; place <= last && place < from + EVENTS_MAX; place++) {
       const event = this.run.events[place];
-      const made = element("li", place === chosen ? "chosen" : "", this.line(event));
+      const item = element("li", place === chosen ? "chosen" : "", this.line(event));
       const source = this.run.sourceAt(place);
-      if (source !== undefined) made.append(" ", element("span", "faint", shown(source)));
-      made.addEventListener("click", () => this.onChoose(place));
-      list.append(made);
+      if (source !== undefined) item.append(" ", element("span", "faint", shown(source)));
+      item.addEventListener("click", () => this.onChoose(place));
+      list.append(item);
     }
     return list;
   }
@@ -74,36 +74,38 @@ export class Detail {
     return brief(shown(text).trimEnd(), 160);
   }
 
-  private messages(first: number, last: number, chosen: DrawnMessage | undefined): HTMLElement[] {
-    const messages = new Set(chosen === undefined ? [] : [chosen]);
+  private renderMessages(first: number, last: number, chosen: DrawnMessage | undefined): HTMLElement[] {
+    const renderMessages = new Set(chosen === undefined ? [] : [chosen]);
     for (let place = first; place <= last; place++) {
       const message = this.run.messageAt(place);
-      if (message !== undefined) messages.add(message);
+      if (message !== undefined) renderMessages.add(message);
     }
     // Add the duplicates of the requests that this turn sent.
     const turn = this.run.turnOf[first];
-    for (const message of this.run.messagesIn(turn, turn)) if (message.sent >= first) messages.add(message);
-    return [...messages].slice(0, MESSAGES_MAX).map((message) => this.message(message, message.sent === chosen?.sent));
+    for (const message of this.run.messagesIn(turn, turn)) if (message.sent >= first) renderMessages.add(message);
+    return [...renderMessages]
+      .slice(0, MESSAGES_MAX)
+      .map((message) => this.message(message, message.sent === chosen?.sent));
   }
 
-  private message(message: DrawnMessage, isChosen: boolean): HTMLElement {
+  private message(message: DrawnMessage, isSelected: boolean): HTMLElement {
     const { run } = this;
     const { from, to, part, method, call, sent, end, lost, json, held } = message;
-    const box = element("details", isChosen ? "message chosen" : "message");
+    const box = element("details", isSelected ? "message chosen" : "message");
     box.open = true;
     const what = part === "request" ? methodName(method) : `reply to ${methodName(method)}`;
     box.append(element("summary", "", `${run.animation.name(from)} → ${run.animation.name(to)}  ${what} #${call}`));
-    const at = (place: number) => secondsOf(run.events[place].atUs);
-    const fate =
+    const at = (place: number) => formatSeconds(run.events[place].atUs);
+    const outcome =
       end === undefined
         ? "still in flight when the run ended"
         : lost === undefined
           ? `arrived at ${at(end)}`
-          : `✕ ${LOSSES[lost]} at ${at(end)}`;
+          : `✕ ${LOSS_PHRASES[lost]} at ${at(end)}`;
     box.append(
-      element("p", "faint", `sent at ${at(sent)}, ${held === undefined ? "" : `held at ${at(held)}, `}${fate}`),
+      element("p", "faint", `sent at ${at(sent)}, ${held === undefined ? "" : `held at ${at(held)}, `}${outcome}`),
     );
-    box.append(element("pre", "", pretty(json)));
+    box.append(element("pre", "", formatJson(json)));
     return box;
   }
 
@@ -114,7 +116,7 @@ export class Detail {
     return new Map([...known, ...[...this.run.fields.at(node, place)].filter(([name]) => !known.has(name))]);
   }
 
-  private changes(node: number, first: number, last: number): HTMLElement[] {
+  private renderChanges(node: number, first: number, last: number): HTMLElement[] {
     const [earlier, later] = [first - 1, last].map((place) => this.fieldsAt(node, place));
     const rows = [...later].flatMap(([name, value]) => {
       const cells = [earlier.get(name) ?? "?", "→", value];

@@ -5,7 +5,7 @@
 import { find } from "../../element";
 
 /** This many notes are never hidden. The "Report" tab has all of them. */
-const NOTES_KEPT = 2;
+const NOTES_ALWAYS_SHOWN = 2;
 
 /**
  * If the steps and the findings don't both fit, hides the last notes, and then moves the remaining findings below the
@@ -19,6 +19,6 @@ export function fitFindings(): void {
   home.append(...parts.sort((a, b) => a.id.localeCompare(b.id)));
   for (const note of notes) note.hidden = false;
   const isCramped = (): boolean => steps.scrollHeight > steps.clientHeight;
-  for (const note of notes.slice(NOTES_KEPT).reverse()) note.hidden = isCramped();
+  for (const note of notes.slice(NOTES_ALWAYS_SHOWN).reverse()) note.hidden = isCramped();
   for (const part of parts.reverse()) if (isCramped()) find("more-findings").prepend(part);
 }

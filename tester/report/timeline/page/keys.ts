@@ -2,12 +2,12 @@
 import { nodeOf } from "../../../engine/trace/turns";
 import { find } from "../../element";
 import type { ClusterViewer } from "../../cluster-view/page/cluster-view";
-import { causeOf } from "../../cluster-view/player";
+import { findCauseIndex } from "../../cluster-view/player";
 import type { TimelineSelection, PageRun } from "./run";
 import type { View } from "./view";
 
 /** The keys that work without the full timeline. */
-const STORY_KEYS = ["n", "p", "c", "v", "f", "?"];
+const NARRATIVE_KEYS = ["n", "p", "c", "v", "f", "?"];
 
 /** The part of the page that the keyboard controls. */
 interface KeyboardTarget {
@@ -24,30 +24,30 @@ interface KeyboardTarget {
 }
 
 /** Returns the event index of the selected node's next or previous visible turn. */
-function along({ run, view, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
+function findNextInLane({ run, view, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
   const { shown } = view.rows;
-  const now = run.turnOf[choice.place];
-  const { node } = run.turns[now];
+  const currentTurn = run.turnOf[choice.place];
+  const { node } = run.turns[currentTurn];
   const indices = direction === 1 ? shown : shown.toReversed();
-  const found = indices.find((turn) => (turn - now) * direction > 0 && run.turns[turn].node === node);
+  const found = indices.find((turn) => (turn - currentTurn) * direction > 0 && run.turns[turn].node === node);
   return found === undefined ? undefined : run.turns[found].first;
 }
 
 /** Returns the event index of the nearest turn in the neighboring lane. */
-function beside({ run, view, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
-  const now = run.turnOf[choice.place];
+function findInNextLane({ run, view, choice }: KeyboardTarget, direction: 1 | -1): number | undefined {
+  const currentTurn = run.turnOf[choice.place];
   const lane = view.lanes.indexOf(nodeOf(run.events[choice.place]));
   const node = view.lanes[lane < 0 ? 0 : lane + direction];
   let best: number | undefined;
   for (const turn of view.rows.shown) {
     if (run.turns[turn].node !== node) continue;
-    if (best === undefined || Math.abs(turn - now) < Math.abs(best - now)) best = turn;
+    if (best === undefined || Math.abs(turn - currentTurn) < Math.abs(best - currentTurn)) best = turn;
   }
   return best === undefined ? undefined : run.turns[best].first;
 }
 
 /** Returns the index of the event at the other end of the selected event's message. */
-function otherEnd({ run, choice }: KeyboardTarget): number | undefined {
+function findOtherEnd({ run, choice }: KeyboardTarget): number | undefined {
   const { first, last } = run.turns[run.turnOf[choice.place]];
   for (let place = choice.place; place <= last; place++) {
     const { sent, end } = run.messageAt(place) ?? {};
@@ -63,16 +63,16 @@ function isTyping({ target }: KeyboardEvent): boolean {
 }
 
 /** Whether the focused control needs this key, or the key should scroll the "Story" or "Report" tab. */
-function hasOwnUse({ key, target }: KeyboardEvent): boolean {
+function isKeyNeededElsewhere({ key, target }: KeyboardEvent): boolean {
   if (!/^(Arrow|Home|End| $)/.test(key)) return false;
-  const users =
+  const selectors =
     key === " "
       ? "button, summary, [type=checkbox]"
       : "[type=range], [type=radio], [role=tab], #source, #fields, #detail";
-  return (target as Element).matches(users) || Boolean(find("lines").hidden);
+  return (target as Element).matches(selectors) || Boolean(find("lines").hidden);
 }
 
-export function keysOf(timeline: KeyboardTarget): (event: KeyboardEvent) => void {
+export function createKeyHandler(timeline: KeyboardTarget): (event: KeyboardEvent) => void {
   const go = (place: number | undefined): void => {
     if (place !== undefined) timeline.choose({ place });
   };
@@ -81,24 +81,24 @@ export function keysOf(timeline: KeyboardTarget): (event: KeyboardEvent) => void
   const actions: { [key: string]: () => void } = {
     n: () => cluster.stepKeyEvent(1),
     p: () => cluster.stepKeyEvent(-1),
-    c: () => goToStep(causeOf(run.steps)),
+    c: () => goToStep(findCauseIndex(run.steps)),
     v: () => goToStep(run.steps.findIndex(({ kind }) => kind === "violation")),
     s: () => cluster.toggle(run.steps.length > 1 ? "key events" : "run"),
     " ": () => cluster.toggle(cluster.player.mode === "key events" ? "key events" : "run"),
     ".": () => cluster.stepTurn(1),
     ",": () => cluster.stepTurn(-1),
     f: () => timeline.openCode(),
-    m: () => go(otherEnd(timeline)),
+    m: () => go(findOtherEnd(timeline)),
     "+": () => timeline.zoom(1.5),
     "=": () => timeline.zoom(1.5),
     "-": () => timeline.zoom(1 / 1.5),
     t: () => timeline.setAxis(),
     "/": () => find("words").focus(),
     "?": () => find<HTMLDialogElement>("help").showModal(),
-    ArrowDown: () => go(along(timeline, 1)),
-    ArrowUp: () => go(along(timeline, -1)),
-    ArrowRight: () => go(beside(timeline, 1)),
-    ArrowLeft: () => go(beside(timeline, -1)),
+    ArrowDown: () => go(findNextInLane(timeline, 1)),
+    ArrowUp: () => go(findNextInLane(timeline, -1)),
+    ArrowRight: () => go(findInNextLane(timeline, 1)),
+    ArrowLeft: () => go(findInNextLane(timeline, -1)),
     Home: () => go(0),
     End: () => go(run.events.length - 1),
   };
@@ -112,9 +112,9 @@ export function keysOf(timeline: KeyboardTarget): (event: KeyboardEvent) => void
       find("frame").focus();
     }
     const action = actions[event.key];
-    if (action === undefined || isTyping(event) || hasOwnUse(event)) return;
+    if (action === undefined || isTyping(event) || isKeyNeededElsewhere(event)) return;
     event.preventDefault();
-    if (!STORY_KEYS.includes(event.key)) timeline.showChart();
+    if (!NARRATIVE_KEYS.includes(event.key)) timeline.showChart();
     action();
   };
 }

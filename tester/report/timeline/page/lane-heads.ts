@@ -17,27 +17,27 @@ export class LaneHeads {
     const { run, view } = this;
     const sections = view.sections.filter(({ name }) => name !== "");
     find("heads").replaceChildren(
-      ...sections.map(({ name, nodes }) => this.above(nodes, element("b", "", name))),
-      ...view.lanes.map((node) => this.above([node], element("span", "", run.animation.name(node)))),
+      ...sections.map(({ name, nodes }) => this.positionAbove(nodes, element("b", "", name))),
+      ...view.lanes.map((node) => this.positionAbove([node], element("span", "", run.animation.name(node)))),
     );
-    find("lanes").replaceChildren(...run.nodes.map((node) => this.toggle(node)));
+    find("lanes").replaceChildren(...run.nodes.map((node) => this.createToggle(node)));
     find("all").hidden = view.filter.hidden.size === 0;
     find("all").textContent = `Show all ${run.nodes.length} lanes`;
   }
 
-  private above(nodes: readonly NodeId[], heading: HTMLElement): HTMLElement {
+  private positionAbove(nodes: readonly NodeId[], heading: HTMLElement): HTMLElement {
     const { view } = this;
     heading.style.left = `${view.x(nodes[0])! + view.scrollXPx - view.lanePx / 2}px`;
     heading.style.width = `${nodes.length * view.lanePx}px`;
     return heading;
   }
 
-  private toggle(node: NodeId): HTMLElement {
+  private createToggle(node: NodeId): HTMLElement {
     const name = this.run.animation.name(node);
     const isShown = !this.view.filter.hidden.has(node);
-    const made = button(name, () => this.onToggle(node));
-    made.ariaPressed = String(isShown);
-    made.title = `${isShown ? "Hide" : "Show"} ${name}`;
-    return made;
+    const toggleButton = button(name, () => this.onToggle(node));
+    toggleButton.ariaPressed = String(isShown);
+    toggleButton.title = `${isShown ? "Hide" : "Show"} ${name}`;
+    return toggleButton;
   }
 }

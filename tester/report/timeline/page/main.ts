@@ -7,7 +7,7 @@
  *
  * The script has its own bundle and tsconfig, because the DOM's types would clash with Node's `setTimeout`.
  */
-import { bytesOf } from "../../../base/text/base64";
+import { decodeBase64 } from "../../../base/text/base64";
 import { shownLine } from "../../../base/text/shown";
 import { ALL } from "../../../engine/trace/turns";
 import { element, find, onClick } from "../../element";
@@ -19,21 +19,21 @@ import { DARK_SCHEME, updateColours } from "./canvas";
 import { fieldLists, serverTable } from "./server-table";
 import { CodeView } from "./code-view";
 import { Detail } from "./detail";
-import { keysOf } from "./keys";
-import { nearest } from "./nearest";
+import { createKeyHandler } from "./keys";
+import { findNearest } from "./nearest";
 import { Overview } from "./overview";
 import { Painter } from "./painter";
 import { PageRun, type TimelineSelection } from "./run";
 import { LaneHeads } from "./lane-heads";
 import { lanesToHide } from "../lanes";
-import { openingStep } from "../steps";
+import { findOpeningStep } from "../steps";
 import { StepCodeView } from "./step-code-view";
-import { StoryView } from "./story-view";
+import { NarrativeView } from "./story-view";
 import { Tabs } from "./tabs";
 import { GUTTER_PX, View, type Filter } from "./view";
 
-async function read(): Promise<PageRun> {
-  const bytes = bytesOf(find("data").textContent!.trim());
+async function readEmbeddedRun(): Promise<PageRun> {
+  const bytes = decodeBase64(find("data").textContent!.trim());
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
   const run = new PageRun(unpackTimeline(await new Response(stream).text()));
   find("data").remove();
@@ -60,32 +60,34 @@ class Timeline {
   private readonly overview: Overview;
   private readonly detail: Detail;
   private readonly code: CodeView | undefined;
-  private readonly story: StoryView;
+  private readonly story: NarrativeView;
   private readonly heads: LaneHeads;
   private readonly tabs = new Tabs(() => this.updatePanels());
-  private following: ReturnType<typeof setTimeout> | undefined;
-  private isDue = false;
+  private followTimer: ReturnType<typeof setTimeout> | undefined;
+  private isRedrawScheduled = false;
   private hasWidth = false;
 
   constructor(readonly run: PageRun) {
     this.view = new View(run);
     this.painter = new Painter(run, this.view);
-    this.overview = new Overview(run, this.view, find<HTMLCanvasElement>("overview"), (part) => this.goTo(part));
+    this.overview = new Overview(run, this.view, find<HTMLCanvasElement>("overview"), (fraction) =>
+      this.goTo(fraction),
+    );
     this.heads = new LaneHeads(run, this.view, (node) => this.toggleLane(node));
     this.detail = new Detail(run, find("detail"), (place) => this.click({ place }));
     this.code = run.data.listings && new CodeView(run.data.listings);
     const stepCode = new StepCodeView(run.data, (n) => this.openCode(n), showInEditor);
-    this.story = new StoryView(run, stepCode, (step) => this.cluster.goToStep(step));
+    this.story = new NarrativeView(run, stepCode, (step) => this.cluster.goToStep(step));
     this.cluster = new ClusterViewer(find("cluster"), run.animation, {
       onMove: (place) => this.followSoon(place),
       actionsOf: (target) => this.actionsOf(target),
     });
     this.cluster.load(run.animation, run.steps);
-    this.controls();
+    this.bindControls();
     this.listen();
     this.resize();
     const firstSend = run.events.findIndex(({ kind }) => kind === "send");
-    const opening = openingStep(run.data.steps);
+    const opening = findOpeningStep(run.data.steps);
     this.tabs.open(opening >= 0 ? "story" : "lines");
     if (opening >= 0) this.cluster.goToStep(opening);
     else this.choose({ place: Math.max(0, firstSend) });
@@ -93,10 +95,10 @@ class Timeline {
 
   /** Schedules one redraw for the browser's next frame. */
   redraw(): void {
-    if (this.isDue) return;
-    this.isDue = true;
+    if (this.isRedrawScheduled) return;
+    this.isRedrawScheduled = true;
     requestAnimationFrame(() => {
-      this.isDue = false;
+      this.isRedrawScheduled = false;
       if (this.viewport.clientWidth === 0) return;
       this.view.scrollPx = this.viewport.scrollTop;
       this.view.scrollXPx = this.viewport.scrollLeft;
@@ -119,13 +121,13 @@ class Timeline {
   private followSoon(place: number): void {
     if (this.cluster.player.mode === "paused") return this.follow({ place });
     this.choice = { place };
-    this.following ??= setTimeout(() => this.follow(this.choice), FOLLOW_MS);
+    this.followTimer ??= setTimeout(() => this.follow(this.choice), FOLLOW_MS);
   }
 
   /** Scrolls an event into view, and shows its details. */
   private follow(choice: TimelineSelection, where: "near" | "centre" = "near"): void {
-    clearTimeout(this.following);
-    this.following = undefined;
+    clearTimeout(this.followTimer);
+    this.followTimer = undefined;
     this.choice = choice;
     const { run, view, viewport } = this;
     const y = view.contentY(run.turnOf[choice.place]);
@@ -145,7 +147,7 @@ class Timeline {
   private clickAt(x: number, y: number): void {
     const { run, view } = this;
     const fold = view.foldsInView().find((each) => view.extentOf(each)[0] <= y && y <= view.extentOf(each)[1]);
-    if (fold === undefined) return this.click(nearest(run, view, x, y));
+    if (fold === undefined) return this.click(findNearest(run, view, x, y));
     this.choose({ place: run.turns[fold.first].first });
     this.setFilter({ unfolded: [...view.filter.unfolded, fold.first] });
   }
@@ -211,36 +213,37 @@ class Timeline {
   }
 
   /** Jumps to a position, given as a fraction of the timeline's height. */
-  private goTo(part: number): void {
-    const turn = this.run.turns[this.view.turnAt(part * this.view.contentHeightPx)];
+  private goTo(fraction: number): void {
+    const turn = this.run.turns[this.view.turnAt(fraction * this.view.contentHeightPx)];
     this.choose({ place: turn.first }, "centre");
   }
 
   zoom(factor: number): void {
     this.view.zoom(factor);
-    this.extend();
+    this.resizeScrollArea();
   }
 
   setAxis(): void {
     this.view.setAxis(this.view.axis === "rows" ? "time" : "rows");
     find("axis").setAttribute("aria-pressed", String(this.view.axis === "time"));
-    this.extend();
+    this.resizeScrollArea();
   }
 
   setFilter(change: Partial<Filter>): void {
     this.view.filter = { ...this.view.filter, ...change };
     this.view.arrange();
     this.heads.show();
-    this.count();
-    this.extend();
+    this.showMatchCount();
+    this.resizeScrollArea();
   }
 
   /** Shows how many rows match the filter, so that the reader knows that some are hidden. */
-  private count(): void {
+  private showMatchCount(): void {
     const { view, run } = this;
-    const own = (turns: Iterable<number>) => Array.from(turns).filter((turn) => run.turns[turn].node !== ALL).length;
-    const all = own(run.turns.keys());
-    const visibleCount = own(view.rows.shown);
+    const countNodeTurns = (turns: Iterable<number>) =>
+      Array.from(turns).filter((turn) => run.turns[turn].node !== ALL).length;
+    const all = countNodeTurns(run.turns.keys());
+    const visibleCount = countNodeTurns(view.rows.shown);
     find("count").textContent = view.isUnfiltered
       ? ""
       : visibleCount === 0
@@ -254,17 +257,17 @@ class Timeline {
     this.setFilter({ hidden });
   }
 
-  private controls(): void {
+  private bindControls(): void {
     const method = find<HTMLSelectElement>("method");
     for (const name of this.run.methods()) method.append(new Option(shownLine(name), name));
     method.addEventListener("change", () => this.setFilter({ method: method.value }));
     const term = find<HTMLInputElement>("term");
     term.addEventListener("input", () => this.setFilter({ term: term.value === "" ? undefined : Number(term.value) }));
-    const words = find<HTMLInputElement>("words");
+    const searchInput = find<HTMLInputElement>("words");
     let timer = 0;
-    words.addEventListener("input", () => {
+    searchInput.addEventListener("input", () => {
       clearTimeout(timer);
-      timer = window.setTimeout(() => this.setFilter({ words: words.value.trim().toLowerCase() }), 150);
+      timer = window.setTimeout(() => this.setFilter({ words: searchInput.value.trim().toLowerCase() }), 150);
     });
     const timers = find<HTMLInputElement>("timers");
     timers.addEventListener("change", () => this.setFilter({ timers: timers.checked }));
@@ -282,15 +285,15 @@ class Timeline {
     this.viewport.addEventListener("scroll", () => this.redraw(), { passive: true });
     new ResizeObserver(() => this.resize()).observe(this.viewport);
     DARK_SCHEME.addEventListener("change", () => {
-      this.overview.forget();
+      this.overview.invalidate();
       this.redraw();
     });
     this.canvas.addEventListener("click", ({ offsetX, offsetY }) => this.clickAt(offsetX, offsetY));
-    this.viewport.addEventListener("wheel", (event) => this.wheel(event), { passive: false });
-    document.addEventListener("keydown", keysOf(this));
+    this.viewport.addEventListener("wheel", (event) => this.handleWheel(event), { passive: false });
+    document.addEventListener("keydown", createKeyHandler(this));
   }
 
-  private wheel(event: WheelEvent): void {
+  private handleWheel(event: WheelEvent): void {
     if (!event.ctrlKey) return;
     event.preventDefault();
     this.zoom(event.deltaY < 0 ? 1.2 : 1 / 1.2);
@@ -311,24 +314,24 @@ class Timeline {
     // Hide lanes automatically only when the page opens. After that, the user controls them.
     if (!this.hasWidth) this.setFilter({ hidden: lanesToHide(this.run, view.lanesMax) });
     this.hasWidth = true;
-    this.extend();
+    this.resizeScrollArea();
   }
 
   /**
    * Sizes the scrollable area for the whole timeline, and scrolls to the selection. The canvas covers only the visible
    * part.
    */
-  private extend(): void {
+  private resizeScrollArea(): void {
     const space = find("space");
     space.style.height = `${this.view.contentHeightPx}px`;
     space.style.width = `${this.view.contentWidthPx}px`;
-    this.overview.forget();
+    this.overview.invalidate();
     this.follow(this.choice, "centre");
   }
 }
 
 document.body.classList.toggle("framed", isFramed);
-void read().then((run) => {
+void readEmbeddedRun().then((run) => {
   new Timeline(run).redraw();
   requestAnimationFrame(() => requestAnimationFrame(() => performance.mark("first picture")));
   document.body.dataset.ready = "true";

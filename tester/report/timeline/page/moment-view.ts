@@ -3,19 +3,19 @@
  * and a row for each server's state and log.
  */
 import { brief } from "../../../engine/trace/brief";
-import { secondsOf, type NodeId } from "../../../engine/trace/event";
-import { votersIn } from "../../../engine/trace/voters";
+import { formatSeconds, type NodeId } from "../../../engine/trace/event";
+import { parseVoterChange } from "../../../engine/trace/voters";
 import { hueOf } from "../../cluster-view/colours";
-import { sidesOf } from "../../cluster-view/cuts";
-import { troubleOf, type LogRow, type Moment, type ServerLook } from "../../cluster-view/moment";
+import { findConnectedSides } from "../../cluster-view/cuts";
+import { describeTrouble, type LogRow, type Moment, type ServerAppearance } from "../../cluster-view/moment";
 import { escape } from "../../html-text";
-import type { StoryStep } from "../../narrative/step";
+import type { NarrativeStep } from "../../narrative/step";
 import type { PageRun } from "./run";
 
 export interface StepSelection {
   title: string;
   place: number;
-  step: StoryStep | undefined;
+  step: NarrativeStep | undefined;
 }
 
 const COLUMNS_MAX = 6;
@@ -25,14 +25,14 @@ const COMMAND_MAX = 14;
 const SNAPSHOT = '<span class="entry on term0" title="in a snapshot">▤</span>';
 const RING = { radius: 72, node: 18 };
 
-function ringSvg(
+function renderRing(
   { animation }: PageRun,
   { servers, isOpen }: Moment,
   nodes: readonly NodeId[],
   blamed: readonly NodeId[],
 ): string {
-  const order = sidesOf(nodes, (a, b) => isOpen(a, b) || isOpen(b, a)).flat();
-  const spot = (node: NodeId): number[] => {
+  const order = findConnectedSides(nodes, (a, b) => isOpen(a, b) || isOpen(b, a)).flat();
+  const positionOf = (node: NodeId): number[] => {
     const angle = (2 * Math.PI * order.indexOf(node)) / order.length;
     return [Math.sin(angle), -Math.cos(angle)].map((share) => Math.round(RING.radius * share));
   };
@@ -40,27 +40,27 @@ function ringSvg(
     order.map((to) => {
       const isBoth = isOpen(to, from);
       if (!isOpen(from, to) || (isBoth && from >= to) || Math.min(from, to) >= servers.length) return "";
-      const [x1, y1] = spot(from);
-      const [x2, y2] = spot(to);
+      const [x1, y1] = positionOf(from);
+      const [x2, y2] = positionOf(to);
       return `<line class="${isBoth ? "lane" : "arrow one-way"}" x1="${x1}" y1="${y1}" x2="${x2}" y2="${y2}"/>`;
     }),
   );
   const discs = order.map((node) => {
     const server = servers.at(node);
     const leads = server?.isUp && server.role === "leader";
-    const look = leads ? `leader term${hueOf(server.term)}` : server?.isUp === false ? "plain gone" : "plain";
+    const className = leads ? `leader term${hueOf(server.term)}` : server?.isUp === false ? "plain gone" : "plain";
     const size = server === undefined ? RING.node - 4 : RING.node;
     const halo = blamed.includes(node) ? `<circle class="halo" r="${RING.node + 4}"/>` : "";
     const box = `<rect x="${-size}" y="${-size}" width="${2 * size}" height="${2 * size}" rx="${server ? size : 5}"/>`;
-    return `<g class="${look}" transform="translate(${spot(node).join()})">${halo}${box}<text>${leads ? "★" : ""}${animation.name(node)}</text></g>`;
+    return `<g class="${className}" transform="translate(${positionOf(node).join()})">${halo}${box}<text>${leads ? "★" : ""}${animation.name(node)}</text></g>`;
   });
   return `<svg viewBox="-96 -96 192 192" role="img" aria-label="The links that work">${[...links, ...discs].join("")}</svg>`;
 }
 
 /** Returns the indices to show, and the one whose commands are shown: that of the step or the failure, or the last. */
-function columnsOf(
+function chooseColumns(
   { events, data }: PageRun,
-  servers: readonly ServerLook[],
+  servers: readonly ServerAppearance[],
   { place, step }: StepSelection,
 ): { indices: number[]; focus: number } {
   const last = Math.max(0, ...servers.map(({ log }) => log.last));
@@ -74,24 +74,24 @@ function columnsOf(
 }
 
 /** Returns the short strings in a command's JSON, such as `put x v1`. The long ones are mostly ids. */
-function gistOf(command: string): string {
+function summarizeCommand(command: string): string {
   const strings = [...command.slice(0, 300).matchAll(/"((?:[^"\\]|\\.)*)"(:?)/g)];
   const words = strings.flatMap(([, text, colon]) => (colon === "" && text.length <= COMMAND_MAX ? text : []));
   return brief(/^[[{]/.test(command) ? words.join(" ") : command.replaceAll('"', ""), COMMAND_MAX);
 }
 
-function cellHtml({ servers }: PageRun, log: LogRow, index: number, isFocus: boolean): string {
+function renderCell({ servers }: PageRun, log: LogRow, index: number, isFocus: boolean): string {
   if (index <= log.snapshot) return SNAPSHOT;
   if (index > log.last) return "";
   const { term, command = "" } = log.knownAt(index) ?? {};
-  const voters = /^\{.*\}$/.test(command) ? votersIn(command) : undefined;
+  const voters = /^\{.*\}$/.test(command) ? parseVoterChange(command) : undefined;
   const change = voters?.filter((id) => id < servers).join(",");
-  const text = change === undefined ? (isFocus ? gistOf(command) : "") : `{${change}}`;
-  const look = `entry term${hueOf(term)}${index <= log.committed ? " on" : ""}`;
-  return `<span class="${look}" title="${escape(brief(command, 200))}">${escape(String(term ?? "?"))}${text && `<code>${escape(text)}</code>`}</span>`;
+  const text = change === undefined ? (isFocus ? summarizeCommand(command) : "") : `{${change}}`;
+  const className = `entry term${hueOf(term)}${index <= log.committed ? " on" : ""}`;
+  return `<span class="${className}" title="${escape(brief(command, 200))}">${escape(String(term ?? "?"))}${text && `<code>${escape(text)}</code>`}</span>`;
 }
 
-function timerText({ animation }: PageRun, { id, isUp }: ServerLook, { atUs }: Moment, place: number): string {
+function timerText({ animation }: PageRun, { id, isUp }: ServerAppearance, { atUs }: Moment, place: number): string {
   const due = animation.timers
     .at(animation.turnEnd(place))
     .flatMap(({ server, dueUs }) => (server === id ? dueUs : []));
@@ -99,42 +99,42 @@ function timerText({ animation }: PageRun, { id, isUp }: ServerLook, { atUs }: M
   return `in ${Math.max(0, Math.round((Math.min(...due) - atUs) / 1_000))} ms`;
 }
 
-function stateHtml(
+function renderState(
   { describer, data }: PageRun,
-  { id, isUp, isPaused, reach, role, title, term, note }: ServerLook,
+  { id, isUp, isPaused, reach, role, title, term, note }: ServerAppearance,
   { groups }: Moment,
 ): string {
   // If the servers run a service, the replica's notes (such as votes) are irrelevant, so show only a pause or a lost
   // connection.
-  const remark = data.replicaClass === undefined ? note : troubleOf(isPaused, reach);
+  const remark = data.replicaClass === undefined ? note : describeTrouble(isPaused, reach);
   const group = groups.find(({ servers }) => servers.includes(id))?.name;
-  const words = `${isUp && role === "leader" ? "★ " : ""}${title}${term === undefined ? "" : `, ${describer.numbers.term} ${term}`}`;
-  return `${escape(group ? `${group} ${words}` : words)} <small>${escape(remark)}</small>`;
+  const text = `${isUp && role === "leader" ? "★ " : ""}${title}${term === undefined ? "" : `, ${describer.numbers.term} ${term}`}`;
+  return `${escape(group ? `${group} ${text}` : text)} <small>${escape(remark)}</small>`;
 }
 
-export function momentHtml(run: PageRun, moment: Moment, selection: StepSelection): string {
+export function renderMoment(run: PageRun, moment: Moment, selection: StepSelection): string {
   const { title, place, step } = selection;
   const { lanes } = run.data;
   const { animation } = run;
   const servers = moment.servers.filter(({ id }) => lanes.includes(id));
   const blamed = step?.nodes ?? [];
-  const { indices, focus } = columnsOf(run, servers, selection);
+  const { indices, focus } = chooseColumns(run, servers, selection);
   const hasLogs = indices.length > 0;
   const heads = hasLogs ? indices.map((index) => `<th>${index}</th>`).join("") : "<th>Next timer</th>";
   const rows = servers.map((server) => {
     const { id, log } = server;
     const entries = indices.map((index) =>
-      cellHtml(run, log, index, index === focus || indices.length <= WIDE_COLUMNS_MAX),
+      renderCell(run, log, index, index === focus || indices.length <= WIDE_COLUMNS_MAX),
     );
     const cells = (hasLogs ? entries : [timerText(run, server, moment, place)]).map((cell) => `<td>${cell}</td>`);
     const earlier = `<td colspan="${indices.length}"><small>${log.isApplied ? "applied up to" : "ends at"} ${log.last}</small></td>`;
-    const all = `<td>${stateHtml(run, server, moment)}</td>${log.last > 0 && log.last < indices[0] ? earlier : cells.join("")}`;
+    const all = `<td>${renderState(run, server, moment)}</td>${log.last > 0 && log.last < indices[0] ? earlier : cells.join("")}`;
     return `<tr${blamed.includes(id) ? ' class="blamed"' : ""}><th>${animation.name(id)}</th>${all}</tr>`;
   });
   const committed = animation.picture.logWords?.committed ?? "committed";
   const key = `<span class="entry on term0">1</span> ${committed}, of ${run.describer.numbers.term} 1 <span class="entry term0">1</span> not yet${rows.some((row) => row.includes(SNAPSHOT)) ? `${SNAPSHOT} snapshot` : ""}`;
   const content = servers.every(({ log }) => log.isApplied) ? "State and applied entries" : "State and log";
-  return `<div class="head"><b>${title}</b><small>${secondsOf(moment.atUs)}</small><small class="end">${hasLogs ? key : "The logs are empty"}</small></div>
-<div class="picture ${step?.kind ?? "event"}">${ringSvg(run, moment, lanes, blamed)}
+  return `<div class="head"><b>${title}</b><small>${formatSeconds(moment.atUs)}</small><small class="end">${hasLogs ? key : "The logs are empty"}</small></div>
+<div class="picture ${step?.kind ?? "event"}">${renderRing(run, moment, lanes, blamed)}
 <table${hasLogs ? ' class="logs"' : ""}><thead><tr><th colspan="2">${hasLogs ? content : "State"}</th>${heads}</tr></thead><tbody>${rows.join("")}</tbody></table></div>`;
 }

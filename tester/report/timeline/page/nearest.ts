@@ -5,7 +5,7 @@ import type { Segment, View } from "./view";
 /** The maximum distance between a click and the thing that it selects. */
 const REACH_PX = 9;
 
-function distance(x: number, y: number, { x1, y1, x2, y2 }: Segment): number {
+function distanceToSegment(x: number, y: number, { x1, y1, x2, y2 }: Segment): number {
   const dx = x2 - x1;
   const dy = y2 - y1;
   const along = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
@@ -13,7 +13,7 @@ function distance(x: number, y: number, { x1, y1, x2, y2 }: Segment): number {
 }
 
 /** Returns what a click on the canvas selects: a nearby turn, or else a nearby message, or else the row. */
-export function nearest(run: PageRun, view: View, x: number, y: number): TimelineSelection {
+export function findNearest(run: PageRun, view: View, x: number, y: number): TimelineSelection {
   const row = rowAt(run, view, x, y);
   if (row.distancePx <= REACH_PX) return { place: row.place };
   let best = { choice: { place: row.place } as TimelineSelection, distancePx: REACH_PX };
@@ -21,7 +21,7 @@ export function nearest(run: PageRun, view: View, x: number, y: number): Timelin
     const line = view.segmentOf(message);
     if (line === undefined) continue;
     // A message's label is above its line, and can be clicked too.
-    const distancePx = Math.min(distance(x, y, line), distance(x, y + 7, line));
+    const distancePx = Math.min(distanceToSegment(x, y, line), distanceToSegment(x, y + 7, line));
     if (distancePx < best.distancePx) best = { choice: { place: message.end ?? message.sent, message }, distancePx };
   }
   return best.choice;

@@ -2,23 +2,23 @@
 import { isBad } from "../timeline-data";
 import { colourOfTerm, colours, SMALL_FONT } from "./canvas";
 import type { PageRun } from "./run";
-import { SIGNS } from "./remarks";
+import { STEP_SYMBOLS } from "./remarks";
 import type { View } from "./view";
 
 const MARGIN_PX = 16;
-const BAND_PX = { follower: 0.25, candidate: 0.55, leader: 0.9 } as const;
+const BAND_FRACTIONS = { follower: 0.25, candidate: 0.55, leader: 0.9 } as const;
 
 /** A minimap of the whole run, which outlines the visible part. A click scrolls to that point. */
 export class Overview {
   private readonly pen: CanvasRenderingContext2D;
   /** The cached minimap, without the moving outline. */
-  private still: HTMLCanvasElement | undefined;
+  private background: HTMLCanvasElement | undefined;
 
   constructor(
     private readonly run: PageRun,
     private readonly view: View,
     private readonly canvas: HTMLCanvasElement,
-    onGo: (part: number) => void,
+    onGo: (fraction: number) => void,
   ) {
     this.pen = canvas.getContext("2d")!;
     const go = (event: PointerEvent) => onGo(event.offsetY / canvas.clientHeight);
@@ -30,45 +30,45 @@ export class Overview {
   }
 
   /** Clears the cache. Call it when the filter, the size or the colors change. */
-  forget(): void {
-    this.still = undefined;
+  invalidate(): void {
+    this.background = undefined;
   }
 
   draw(place: number): void {
     const { canvas, pen, view, run } = this;
-    const wide = canvas.clientWidth;
-    const high = canvas.clientHeight;
+    const width = canvas.clientWidth;
+    const height = canvas.clientHeight;
     // The minimap is hidden on a phone.
-    if (wide === 0 || high === 0) return;
-    this.still ??= this.drawBackground(wide, high);
+    if (width === 0 || height === 0) return;
+    this.background ??= this.drawBackground(width, height);
     pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
-    pen.drawImage(this.still, 0, 0, wide, high);
-    const scale = high / view.contentHeightPx;
+    pen.drawImage(this.background, 0, 0, width, height);
+    const scale = height / view.contentHeightPx;
     pen.strokeStyle = colours.focus;
     pen.lineWidth = 2;
-    pen.strokeRect(1, Math.max(1, view.scrollPx * scale), wide - 2, Math.max(6, view.heightPx * scale - 2));
+    pen.strokeRect(1, Math.max(1, view.scrollPx * scale), width - 2, Math.max(6, view.heightPx * scale - 2));
     pen.fillStyle = colours.focus;
-    pen.fillRect(0, view.contentY(run.turnOf[place]) * scale - 1, wide, 2);
+    pen.fillRect(0, view.contentY(run.turnOf[place]) * scale - 1, width, 2);
   }
 
-  private drawBackground(wide: number, high: number): HTMLCanvasElement {
+  private drawBackground(width: number, height: number): HTMLCanvasElement {
     const { run, view, canvas } = this;
-    canvas.width = wide * devicePixelRatio;
-    canvas.height = high * devicePixelRatio;
-    const made = canvas.cloneNode() as HTMLCanvasElement;
-    const pen = made.getContext("2d")!;
+    canvas.width = width * devicePixelRatio;
+    canvas.height = height * devicePixelRatio;
+    const image = canvas.cloneNode() as HTMLCanvasElement;
+    const pen = image.getContext("2d")!;
     pen.scale(devicePixelRatio, devicePixelRatio);
     pen.fillStyle = colours.panel;
-    pen.fillRect(0, 0, wide, high);
-    const scale = high / view.contentHeightPx;
+    pen.fillRect(0, 0, width, height);
+    const scale = height / view.contentHeightPx;
     const servers = view.lanes.filter((node) => node < run.servers);
-    const column = (wide - MARGIN_PX) / Math.max(1, servers.length);
-    servers.forEach((node, i) => this.bands(pen, node, i * column, column, scale));
-    this.marks(pen, wide, scale);
-    return made;
+    const column = (width - MARGIN_PX) / Math.max(1, servers.length);
+    servers.forEach((node, i) => this.drawBands(pen, node, i * column, column, scale));
+    this.drawMarks(pen, width, scale);
+    return image;
   }
 
-  private bands(pen: CanvasRenderingContext2D, node: number, left: number, column: number, scale: number): void {
+  private drawBands(pen: CanvasRenderingContext2D, node: number, left: number, column: number, scale: number): void {
     const { run, view } = this;
     const { places, values } = run.animation.states.spans[node];
     const y = (place: number) => view.contentY(run.turnOf[place]) * scale;
@@ -80,13 +80,13 @@ export class Overview {
         pen.fillRect(left, top, column, end - top);
       }
       if (!state.isUp) return;
-      const part = BAND_PX[state.role.value ?? "follower"];
+      const fraction = BAND_FRACTIONS[state.role.value ?? "follower"];
       pen.fillStyle = colourOfTerm(state.term.value);
-      pen.fillRect(left + (column * (1 - part)) / 2, top, column * part, Math.max(0.5, end - top));
+      pen.fillRect(left + (column * (1 - fraction)) / 2, top, column * fraction, Math.max(0.5, end - top));
     });
   }
 
-  private marks(pen: CanvasRenderingContext2D, wide: number, scale: number): void {
+  private drawMarks(pen: CanvasRenderingContext2D, width: number, scale: number): void {
     const { run, view } = this;
     pen.font = SMALL_FONT;
     pen.textBaseline = "middle";
@@ -95,8 +95,8 @@ export class Overview {
       const { place, kind } = mark;
       const y = view.contentY(run.turnOf[place]) * scale;
       pen.fillStyle = isBad(mark) ? colours.bad : colours.faint;
-      pen.fillText(SIGNS[kind], wide - MARGIN_PX + 3, Math.min(y, lowest));
-      if (kind === "violation") pen.fillRect(0, y - 1, wide, 2);
+      pen.fillText(STEP_SYMBOLS[kind], width - MARGIN_PX + 3, Math.min(y, lowest));
+      if (kind === "violation") pen.fillRect(0, y - 1, width, 2);
     }
   }
 }

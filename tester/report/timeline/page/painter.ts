@@ -7,7 +7,7 @@ import type { Palette } from "../../cluster-view/colours";
 import { FreeSpace } from "../../cluster-view/free-space";
 import type { ObservedState } from "../../../explain/server-state";
 import { Arrows } from "./arrows";
-import { colourOfTerm, colours, fitting, FONT, line, pen, plate, READABLE_PX, SMALL_FONT } from "./canvas";
+import { colourOfTerm, colours, fitText, FONT, line, pen, drawLabelBox, READABLE_PX, SMALL_FONT } from "./canvas";
 import { Periods } from "./periods";
 import { Remarks } from "./remarks";
 import type { TimelineSelection, TimelineSpan, PageRun } from "./run";
@@ -28,7 +28,7 @@ export class Painter {
   private readonly remarks: Remarks;
   private readonly periods: Periods;
   private hatch: CanvasPattern | null = null;
-  private hatchOf: Palette | undefined;
+  private hatchPalette: Palette | undefined;
 
   constructor(
     private readonly run: PageRun,
@@ -45,25 +45,25 @@ export class Painter {
     pen.fillStyle = colours.paper;
     pen.fillRect(0, 0, view.widthPx, view.heightPx);
     pen.textBaseline = "middle";
-    this.cursor(choice);
-    this.borders();
-    for (const node of view.lanes) this.lane(node);
+    this.drawCursor(choice);
+    this.drawGroupBorders();
+    for (const node of view.lanes) this.drawLane(node);
     for (const operation of this.run.operations) this.operation(operation);
     this.remarks.marks("boxes");
     this.arrows.draw(choice);
     // The most important text claims its space first. Text that would cover other text is left out.
     const space = new FreeSpace();
-    this.instants();
+    this.drawTimeColumn();
     this.periods.draw(space);
-    this.remarks.banners(space);
-    this.earlierOperations(space);
+    this.remarks.drawBanners(space);
+    this.labelEarlierOperations(space);
     this.remarks.turns(space);
-    this.arrows.labels(choice, space);
-    this.remarks.prints(space);
+    this.arrows.drawLabels(choice, space);
+    this.remarks.drawPrints(space);
     this.remarks.marks("signs");
   }
 
-  private cursor({ place }: TimelineSelection): void {
+  private drawCursor({ place }: TimelineSelection): void {
     const { view, run } = this;
     const y = view.y(run.turnOf[place]);
     const half = Math.max(2, Math.min(12, view.rowPx / 2));
@@ -73,7 +73,7 @@ export class Painter {
     pen.fillRect(0, y - half, 4, 2 * half);
   }
 
-  private lane(node: NodeId): void {
+  private drawLane(node: NodeId): void {
     const { view, run } = this;
     const x = view.x(node)!;
     pen.strokeStyle = colours.line;
@@ -87,13 +87,13 @@ export class Painter {
       const next = spans.places.at(i + 1);
       const until = next === undefined ? view.y(run.turns.length - 1) + 8 : view.y(run.turnOf[next]);
       if (until - y < 0.5 && next !== undefined) continue;
-      this.band(x, y, Math.min(until, view.heightPx + 20), spans.values[i]);
+      this.drawBand(x, y, Math.min(until, view.heightPx + 20), spans.values[i]);
       y = until;
     }
   }
 
   /** Draws a period in which a server's state doesn't change. */
-  private band(x: number, from: number, to: number, state: ObservedState): void {
+  private drawBand(x: number, from: number, to: number, state: ObservedState): void {
     const { view } = this;
     const half = view.lanePx / 2 - 3;
     if (state.isPaused || state.isCut) {
@@ -112,29 +112,29 @@ export class Painter {
       return;
     }
     const role = state.role.value ?? "follower";
-    const wide = BAND_PX[role];
+    const bandPx = BAND_PX[role];
     pen.strokeStyle = colourOfTerm(state.term.value);
     pen.fillStyle = pen.strokeStyle;
-    if (role === "leader") pen.fillRect(x - wide, from, 2 * wide, to - from);
-    else if (role === "follower") pen.fillRect(x - wide / 2, from, wide, to - from);
-    else this.drawStripes(x, wide, from, to);
+    if (role === "leader") pen.fillRect(x - bandPx, from, 2 * bandPx, to - from);
+    else if (role === "follower") pen.fillRect(x - bandPx / 2, from, bandPx, to - from);
+    else this.drawStripes(x, bandPx, from, to);
   }
 
   /** Draws a candidate's band as an outline with horizontal stripes. */
-  private drawStripes(x: number, wide: number, from: number, to: number): void {
+  private drawStripes(x: number, bandPx: number, from: number, to: number): void {
     pen.lineWidth = 1.5;
-    pen.strokeRect(x - wide, from, 2 * wide, to - from);
+    pen.strokeRect(x - bandPx, from, 2 * bandPx, to - from);
     pen.beginPath();
     const start = Math.max(0, from);
     for (let y = start - ((start - from) % 5); y < Math.min(to, this.view.heightPx); y += 5) {
-      pen.moveTo(x - wide, y);
-      pen.lineTo(x + wide, y);
+      pen.moveTo(x - bandPx, y);
+      pen.lineTo(x + bandPx, y);
     }
     pen.stroke();
   }
 
   private hatching(): CanvasPattern | string {
-    if (this.hatchOf !== colours) {
+    if (this.hatchPalette !== colours) {
       const tile = document.createElement("canvas");
       tile.height = 8;
       tile.width = 8;
@@ -143,7 +143,7 @@ export class Painter {
       tilePen.globalAlpha = 0.5;
       for (const shift of [-8, 0, 8]) line(shift, 8, shift + 8, 0, tilePen);
       this.hatch = pen.createPattern(tile, "repeat");
-      this.hatchOf = colours;
+      this.hatchPalette = colours;
     }
     return this.hatch ?? colours.shade;
   }
@@ -155,21 +155,21 @@ export class Painter {
     const to = view.y(toTurn);
     if (x === undefined || to < -20 || from > view.heightPx + 20) return;
     const top = Math.max(from, -10);
-    const high = Math.max(2, Math.min(to, view.heightPx + 10) - top);
-    const [left, wide] = column === undefined ? [x - 6, 12] : [x - 12 - 10 * column, 7];
+    const height = Math.max(2, Math.min(to, view.heightPx + 10) - top);
+    const [left, bandPx] = column === undefined ? [x - 6, 12] : [x - 12 - 10 * column, 7];
     pen.fillStyle = column === undefined ? colours.panel : colours.focus;
     pen.strokeStyle = colours.ink;
     pen.lineWidth = 1.5;
     if (isOpen) pen.setLineDash([4, 3]);
-    pen.fillRect(left, top, wide, high);
-    pen.strokeRect(left, top, wide, high);
+    pen.fillRect(left, top, bandPx, height);
+    pen.strokeRect(left, top, bandPx, height);
     pen.setLineDash([]);
   }
 
   /**
    * Labels the running operations whose start is out of view. The labels go at the top edge, stacked if they collide.
    */
-  private earlierOperations(space: FreeSpace): void {
+  private labelEarlierOperations(space: FreeSpace): void {
     const { view, run } = this;
     if (view.rowPx < READABLE_PX) return;
     const earlier = run.operations.filter(({ fromTurn, toTurn }) => view.y(fromTurn) < 0 && view.y(toTurn) > 30);
@@ -178,19 +178,19 @@ export class Painter {
     pen.lineWidth = 1;
     for (const { node, label } of earlier.sort((a, b) => a.node - b.node)) {
       const x = view.x(node);
-      const text = fitting(label, OPERATION_PX);
+      const text = fitText(label, OPERATION_PX);
       if (x === undefined || text === "") continue;
       const width = pen.measureText(text).width + 8;
-      const left = view.keptInView(x, x - width / 2, width);
+      const left = view.clampToView(x, x - width / 2, width);
       const box = space.claim(...[3, 22, 41].map((y) => ({ x: left, y, width, height: 16 })));
       if (box === undefined) continue;
-      plate(text, box, colours.ink, colours.panel);
+      drawLabelBox(text, box, colours.ink, colours.panel);
       pen.strokeRect(box.x, box.y, width, box.height);
     }
   }
 
   /** Draws a line between the lanes of two groups. */
-  private borders(): void {
+  private drawGroupBorders(): void {
     const { view } = this;
     pen.strokeStyle = colours.faint;
     pen.lineWidth = 1;
@@ -201,7 +201,7 @@ export class Painter {
   }
 
   /** Draws the time column. */
-  private instants(): void {
+  private drawTimeColumn(): void {
     const { view, run } = this;
     pen.fillStyle = colours.paper;
     pen.fillRect(4, 0, GUTTER_PX - 10, view.heightPx);

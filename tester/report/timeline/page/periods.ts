@@ -6,7 +6,7 @@ import { counted } from "../../../base/text/counted";
 import type { FreeSpace } from "../../cluster-view/free-space";
 import type { Fold } from "../folds";
 import { QUIET_US } from "../rows";
-import { colours, fitting, FONT, line, pen, plate, READABLE_PX, SMALL_FONT } from "./canvas";
+import { colours, fitText, FONT, line, pen, drawLabelBox, READABLE_PX, SMALL_FONT } from "./canvas";
 import type { PageRun } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
@@ -14,12 +14,12 @@ import { GUTTER_PX, type View } from "./view";
 const BAND_ROWS = 2.5;
 const LINE_PX = 16;
 
-function lengthOf(us: number): string {
+function formatDuration(us: number): string {
   return us < 1_000_000 ? `${Math.round(us / 1_000)} ms` : `${(us / 1_000_000).toFixed(2)} s`;
 }
 
 export class Periods {
-  private readonly contents = new WeakMap<Fold, string>();
+  private readonly foldSummaries = new WeakMap<Fold, string>();
 
   constructor(
     private readonly run: PageRun,
@@ -35,15 +35,15 @@ export class Periods {
     for (const turn of [...view.shownInView(1), ...folds.map(({ first }) => first)]) {
       const before = view.turnBefore(turn);
       const quietUs = before === undefined ? 0 : run.turns[turn].atUs - run.turns[before].atUs;
-      if (quietUs > QUIET_US) this.quiet(view.y(before!), view.y(turn), quietUs, space);
+      if (quietUs > QUIET_US) this.drawQuietPeriod(view.y(before!), view.y(turn), quietUs, space);
     }
   }
 
-  private quiet(above: number, below: number, us: number, space: FreeSpace): void {
+  private drawQuietPeriod(above: number, below: number, us: number, space: FreeSpace): void {
     const { view } = this;
     const half = view.rowPx / 2;
     if (below - above - view.rowPx >= BAND_ROWS * view.rowPx)
-      return this.band(above + half, below - half, [`A wait of ${lengthOf(us)}`], space);
+      return this.drawBand(above + half, below - half, [`A wait of ${formatDuration(us)}`], space);
     const y = (above + below) / 2;
     pen.strokeStyle = colours.line;
     pen.lineWidth = 1;
@@ -52,21 +52,21 @@ export class Periods {
     pen.setLineDash([]);
     pen.fillStyle = colours.faint;
     pen.font = `italic ${SMALL_FONT}`;
-    const text = `${lengthOf(us)} ⋮`;
+    const text = `${formatDuration(us)} ⋮`;
     pen.fillText(text, GUTTER_PX - 14 - pen.measureText(text).width, y);
   }
 
   private fold(fold: Fold, space: FreeSpace): void {
     const { view, run } = this;
     const us = run.turns[fold.last].atUs - run.turns[fold.first].atUs;
-    const title = `▸ For ${lengthOf(us)}, ${counted(fold.rows, "row")} like those above`;
-    if (!this.contents.has(fold)) this.contents.set(fold, run.messagesSentIn(fold));
+    const title = `▸ For ${formatDuration(us)}, ${counted(fold.rows, "row")} like those above`;
+    if (!this.foldSummaries.has(fold)) this.foldSummaries.set(fold, run.summarizeMessagesIn(fold));
     const [top, bottom] = view.extentOf(fold);
-    this.band(top, bottom, [title, this.contents.get(fold)!], space);
+    this.drawBand(top, bottom, [title, this.foldSummaries.get(fold)!], space);
   }
 
   /** Shades a period across all lanes. Its text stays in the visible part. */
-  private band(top: number, bottom: number, texts: readonly string[], space: FreeSpace): void {
+  private drawBand(top: number, bottom: number, texts: readonly string[], space: FreeSpace): void {
     const { view } = this;
     const left = GUTTER_PX - 8;
     const width = view.widthPx - GUTTER_PX + 8;
@@ -81,11 +81,11 @@ export class Periods {
     const to = Math.min(bottom, view.heightPx);
     texts.forEach((whole, i) => {
       pen.font = i === 0 ? `bold ${FONT}` : SMALL_FONT;
-      const text = fitting(whole, width - 20);
+      const text = fitText(whole, width - 20);
       const textPx = pen.measureText(text).width + 12;
       const y = (from + to) / 2 + (i - texts.length / 2) * LINE_PX;
       const box = { x: left + (width - textPx) / 2, y, width: textPx, height: LINE_PX };
-      if (text !== "" && y >= from && space.claim(box)) plate(text, box, colours.ink, colours.panel);
+      if (text !== "" && y >= from && space.claim(box)) drawLabelBox(text, box, colours.ink, colours.panel);
     });
   }
 }

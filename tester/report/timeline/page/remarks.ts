@@ -3,16 +3,27 @@
  * what the servers printed, banners for the tester's actions, and symbols for the narrative's steps.
  */
 import { boxAround, type Box, type FreeSpace } from "../../cluster-view/free-space";
-import { notesOf, type Note } from "../notes";
+import { buildNotes, type Note } from "../notes";
 import type { PlayerStep } from "../../cluster-view/player";
 import { sumBy } from "../../../base/sum";
 import { isBad } from "../timeline-data";
 import { ALL } from "../../../engine/trace/turns";
-import { colourOfTerm, colours, fitting, FONT, LABEL_PX, line, pen, plate, READABLE_PX, SMALL_FONT } from "./canvas";
+import {
+  colourOfTerm,
+  colours,
+  fitText,
+  FONT,
+  LABEL_PX,
+  line,
+  pen,
+  drawLabelBox,
+  READABLE_PX,
+  SMALL_FONT,
+} from "./canvas";
 import type { PageRun } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
-export const SIGNS = { violation: "✕", cause: "▲", suspect: "▲", event: "◆" } as const;
+export const STEP_SYMBOLS = { violation: "✕", cause: "▲", suspect: "▲", event: "◆" } as const;
 
 const NOTE_GAP_PX = 10;
 const NOTES_MAX = 8;
@@ -32,7 +43,7 @@ function fontOf(kind: Note["kind"]): string {
 /** Draws the annotations. A text is left out if there is no free space for it. */
 export class Remarks {
   /** The prints of the turns in view, each with the box around its dot and its other notes. */
-  private unprinted: { notes: Note[]; beside: Box }[] = [];
+  private pendingPrints: { notes: Note[]; beside: Box }[] = [];
 
   constructor(
     private readonly run: PageRun,
@@ -40,26 +51,26 @@ export class Remarks {
   ) {}
 
   /** Draws each of the tester's events as a banner across all lanes. */
-  banners(space: FreeSpace): void {
+  drawBanners(space: FreeSpace): void {
     const { view, run } = this;
     for (const turn of this.inView().filter((each) => run.turns[each].node === ALL)) {
       const event = run.events[run.turns[turn].first];
       const y = view.y(turn);
       pen.font = `${event.kind === "fault" ? "bold" : "italic"} ${FONT}`;
-      const text = fitting(run.describer.label(event) ?? event.kind, view.widthPx - GUTTER_PX - 40);
+      const text = fitText(run.describer.label(event) ?? event.kind, view.widthPx - GUTTER_PX - 40);
       const box = space.claim({ x: GUTTER_PX + 4, y: y - 6, width: pen.measureText(text).width + 12, height: 12 });
       if (box === undefined) continue;
       pen.strokeStyle = colours.faint;
       pen.lineWidth = event.kind === "fault" ? 2 : 1;
       line(GUTTER_PX - 8, y, view.widthPx, y);
-      plate(text, box, colours.ink, colours.paper);
+      drawLabelBox(text, box, colours.ink, colours.paper);
     }
   }
 
   /** Draws a dot for each turn of a node, and then the notes for which there is room. */
   turns(space: FreeSpace): void {
     const { view, run } = this;
-    this.unprinted = [];
+    this.pendingPrints = [];
     if (view.rowPx < READABLE_PX) return;
     const dots = this.inView().flatMap((turn) => {
       const { node, first } = run.turns[turn];
@@ -91,7 +102,7 @@ export class Remarks {
     const { view, run } = this;
     const { node, first, last } = run.turns[turn];
     const [before, after] = [first - 1, last].map((place) => run.animation.states.at(place).at(node));
-    const all = notesOf(run.events.slice(first, last + 1), run.describer, before, after);
+    const all = buildNotes(run.events.slice(first, last + 1), run.describer, before, after);
     const notes = all.filter(({ kind }) => kind !== "print");
     const whole = this.measureNotes(notes, Infinity, "text");
     const roomPx = Math.min(Math.max(LABEL_PX, view.lanePx - 16), Math.max(view.widthPx - x, x - GUTTER_PX) - 22);
@@ -109,16 +120,16 @@ export class Remarks {
       ) ?? dot;
     const left = Math.min(box.x, dot.x);
     const beside = { ...dot, x: left, width: Math.max(box.x + box.width, dot.x + dot.width) - left };
-    this.unprinted.push({ notes: all.filter(({ kind }) => kind === "print"), beside });
+    this.pendingPrints.push({ notes: all.filter(({ kind }) => kind === "print"), beside });
   }
 
   /**
    * Draws the printed output of the turns whose dots were just drawn. Call it last, so that prints get only the space
    * that is left.
    */
-  prints(space: FreeSpace): void {
+  drawPrints(space: FreeSpace): void {
     const roomPx = Math.max(PRINT_PX, this.view.lanePx - 16);
-    for (const { notes, beside } of this.unprinted)
+    for (const { notes, beside } of this.pendingPrints)
       this.place(this.measureNotes(notes, roomPx, "text"), beside, false, space);
   }
 
@@ -140,10 +151,11 @@ export class Remarks {
     if (box === undefined) return undefined;
     let left = box.x;
     for (const { text, kind, widthPx } of notes) {
-      const own = { ...box, x: left, width: widthPx + 6 };
+      const noteBox = { ...box, x: left, width: widthPx + 6 };
       pen.font = fontOf(kind);
-      if (kind === "role") plate(text, own, colours.paper, colourOfTerm(term));
-      else plate(text, own, kind === "save" || kind === "print" ? colours.faint : colours.ink, colours.paper);
+      if (kind === "role") drawLabelBox(text, noteBox, colours.paper, colourOfTerm(term));
+      else
+        drawLabelBox(text, noteBox, kind === "save" || kind === "print" ? colours.faint : colours.ink, colours.paper);
       left += widthPx + NOTE_GAP_PX;
     }
     return box;
@@ -154,7 +166,7 @@ export class Remarks {
     const found: Measured[] = [];
     for (const note of notes.slice(0, NOTES_MAX)) {
       pen.font = fontOf(note.kind);
-      const text = fitting(note[form] ?? note.text, Math.min(this.view.widthPx, roomPx - widthOfAll(found)));
+      const text = fitText(note[form] ?? note.text, Math.min(this.view.widthPx, roomPx - widthOfAll(found)));
       if (text !== "") found.push({ kind: note.kind, text, widthPx: pen.measureText(text).width });
     }
     return found;
@@ -167,15 +179,15 @@ export class Remarks {
     for (const step of run.steps) {
       const turn = run.turnOf[step.place];
       if (turn < first || turn > last) continue;
-      if (part === "signs") this.sign(step, view.y(turn));
+      if (part === "signs") this.drawSign(step, view.y(turn));
       else if (isBad(step)) this.drawBox(view.y(turn));
     }
   }
 
-  private sign(mark: PlayerStep, y: number): void {
+  private drawSign(mark: PlayerStep, y: number): void {
     pen.fillStyle = isBad(mark) ? colours.bad : colours.ink;
     pen.font = "13px system-ui, sans-serif";
-    pen.fillText(SIGNS[mark.kind], 8, y);
+    pen.fillText(STEP_SYMBOLS[mark.kind], 8, y);
   }
 
   private drawBox(y: number): void {

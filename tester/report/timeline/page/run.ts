@@ -8,15 +8,15 @@ import type { StateFact } from "../../../explain/picture";
 import { EventDescriber } from "../../../engine/trace/event-describer";
 import { formatCall } from "../../../engine/trace/operations";
 import { methodName, type NodeId, type TraceEvent } from "../../../engine/trace/event";
-import { nodeOf, spansOf, type Span } from "../../../engine/trace/turns";
-import { stallsIn } from "../../../engine/trace/stalls";
+import { nodeOf, splitIntoSpans, type Span } from "../../../engine/trace/turns";
+import { findStallSpans } from "../../../engine/trace/stalls";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { RunAnimation } from "../../cluster-view/run-animation";
-import { Stretches, type Stretch } from "../../cluster-view/stretches";
+import { IntervalIndex, type EventInterval } from "../../cluster-view/stretches";
 import { nodesIn } from "../../nodes";
 import { AllFields } from "../all-fields";
 import type { Fold } from "../folds";
-import { stepsOf } from "../steps";
+import { toPlayerSteps } from "../steps";
 import type { TimelineData } from "../timeline-data";
 
 /** A clerk's operation or a thread's stall, from the turn in which it started to the turn in which it ended. */
@@ -41,8 +41,8 @@ export interface TimelineSelection {
  * `ROUTINE_KINDS` are the events of a cluster that only exchanges heartbeats. `IGNORED_KINDS` are those among them that
  * don't affect whether two turns look alike.
  */
-const SILENT = new Set(["arm", "disarm", "fire", "noreply"]);
-const ROUTINE = new Set([...SILENT, "send", "deliver", "answer", "return", "lose", "save", "log"]);
+const IGNORED_KINDS = new Set(["arm", "disarm", "fire", "noreply"]);
+const ROUTINE_KINDS = new Set([...IGNORED_KINDS, "send", "deliver", "answer", "return", "lose", "save", "log"]);
 
 /** A run, with the lookup tables that the page needs. A "place" is an index into `events`. */
 export class PageRun {
@@ -56,29 +56,29 @@ export class PageRun {
   readonly operations: readonly TimelineSpan[];
   /** The servers, followed by the clerks. */
   readonly nodes: readonly NodeId[];
-  readonly steps: ReturnType<typeof stepsOf>;
+  readonly steps: ReturnType<typeof toPlayerSteps>;
   /** The turns of the steps and of the failure's line, which are never folded. */
   private readonly keyTurns: ReadonlySet<number>;
   /** The messages, by the turns during which they are in flight. */
-  private readonly flights = new Stretches<Stretch & { message: DrawnMessage }>();
+  private readonly flights = new IntervalIndex<EventInterval & { message: DrawnMessage }>();
 
   constructor(readonly data: TimelineData) {
     this.animation = new RunAnimation(data.protocol, data.servers).append(data.events, data.states);
     this.events = data.events;
     this.servers = data.servers;
-    this.steps = stepsOf(data);
+    this.steps = toPlayerSteps(data);
     this.describer = new EventDescriber(this.events, this.servers, this.animation.picture);
-    this.turns = spansOf(this.events);
+    this.turns = splitIntoSpans(this.events);
     this.turnOf = new Int32Array(this.events.length);
     this.turns.forEach(({ first, last }, turn) => this.turnOf.fill(turn, first, last + 1));
-    for (const message of this.animation.tracker.found.toSorted((a, b) => a.sent - b.sent)) {
+    for (const message of this.animation.tracker.messages.toSorted((a, b) => a.sent - b.sent)) {
       const [from, to] = this.turnsOf(message);
       this.flights.add({ from, until: to + 1, message });
     }
     this.fields = new AllFields(data.events, data.states, data.replicaClass);
     const keyEvents = [...data.steps, ...(data.listings?.site === undefined ? [] : [data.listings.site])];
     this.keyTurns = new Set(keyEvents.map(({ n }) => this.turnOf[this.placeOf(n)]));
-    this.operations = [...this.operationsOf(), ...this.stallsOf()];
+    this.operations = [...this.collectOperations(), ...this.collectStalls()];
     this.nodes = nodesIn(this.events, this.servers);
   }
 
@@ -91,16 +91,18 @@ export class PageRun {
    * Returns a text that is equal for turns that look alike, so that repeats can be folded. It is undefined for a turn
    * that must never be folded, and "" for one with only ignored events.
    */
-  lookOf(turn: number): string | undefined {
+  signatureOfTurn(turn: number): string | undefined {
     const { node, first, last } = this.turns[turn];
     const events = this.events.slice(first, last + 1);
-    if (this.keyTurns.has(turn) || events.some(({ kind }) => !ROUTINE.has(kind))) return undefined;
-    const looks = events.flatMap(({ kind }, i) => (SILENT.has(kind) ? [] : this.lookAt(first + i)));
+    if (this.keyTurns.has(turn) || events.some(({ kind }) => !ROUTINE_KINDS.has(kind))) return undefined;
+    const signatures = events.flatMap(({ kind }, i) =>
+      IGNORED_KINDS.has(kind) ? [] : this.signatureOfEvent(first + i),
+    );
     const state = this.animation.states.at(last).at(node);
-    return looks.length === 0 ? "" : [node, state?.role.value, state?.commitIndex.value, ...looks].join();
+    return signatures.length === 0 ? "" : [node, state?.role.value, state?.commitIndex.value, ...signatures].join();
   }
 
-  private lookAt(place: number): string {
+  private signatureOfEvent(place: number): string {
     const event = this.events[place];
     const message = this.messageAt(place);
     if (message !== undefined) return `${event.kind} ${message.from} ${message.to} ${this.label(message)}`;
@@ -110,7 +112,7 @@ export class PageRun {
   }
 
   /** Counts the messages of a fold, starting with the most frequent: `200 × heartbeat t1, 100 × refused t1`. */
-  messagesSentIn({ first, last }: Fold): string {
+  summarizeMessagesIn({ first, last }: Fold): string {
     const sent = this.messagesIn(first, last).filter((each) => this.turnsOf(each)[0] >= first);
     return [...groupBy(sent, (message) => this.label(message))]
       .sort(([, a], [, b]) => b.length - a.length)
@@ -170,16 +172,16 @@ export class PageRun {
   }
 
   label({ sent, end = sent }: DrawnMessage): string {
-    return this.animation.wordsOf(this.animation.flightAt(end)!).label;
+    return this.animation.descriptionOf(this.animation.flightAt(end)!).label;
   }
 
   methods(): string[] {
-    return [...new Set(this.animation.tracker.found.map(({ method }) => methodName(method)))].sort();
+    return [...new Set(this.animation.tracker.messages.map(({ method }) => methodName(method)))].sort();
   }
 
-  private stallsOf(): TimelineSpan[] {
+  private collectStalls(): TimelineSpan[] {
     const found: TimelineSpan[] = [];
-    for (const { stall, end } of stallsIn(this.events)) {
+    for (const { stall, end } of findStallSpans(this.events)) {
       const [fromTurn, toTurn] = [stall.n, end?.n ?? Infinity].map((n) => this.turnOf[this.placeOf(n)]);
       const beside = found.filter((each) => each.node === stall.server && each.toTurn >= fromTurn);
       let column = 1;
@@ -190,7 +192,7 @@ export class PageRun {
     return found;
   }
 
-  private operationsOf(): TimelineSpan[] {
+  private collectOperations(): TimelineSpan[] {
     const spans = new Map<number, TimelineSpan>();
     this.events.forEach((event, place) => {
       if (event.kind === "invoke") {
@@ -198,8 +200,8 @@ export class PageRun {
         const toTurn = this.turns.length - 1;
         spans.set(event.operation, { node: event.server, fromTurn, toTurn, isOpen: true, label: formatCall(event) });
       } else if (event.kind === "ok") {
-        const made = spans.get(event.operation);
-        if (made !== undefined) Object.assign(made, { toTurn: this.turnOf[place], isOpen: false });
+        const span = spans.get(event.operation);
+        if (span !== undefined) Object.assign(span, { toTurn: this.turnOf[place], isOpen: false });
       }
     });
     return [...spans.values()];

@@ -3,11 +3,11 @@
  * server's fields.
  */
 import type { Known, ObservedState } from "../../../explain/server-state";
-import { titleOf } from "../../cluster-view/moment";
+import { roleTitleOf } from "../../cluster-view/moment";
 import { element } from "../../element";
 import type { PageRun } from "./run";
 
-function word({ value, isInferred }: Known<string>): string {
+function formatKnown({ value, isInferred }: Known<string>): string {
   return value === undefined ? "?" : `${isInferred ? "~" : ""}${value}`;
 }
 
@@ -19,10 +19,12 @@ function row(cellName: "th" | "td", head: string, cells: readonly string[]): HTM
 /** Returns a table with one row for each server. It omits the columns that are unknown for all servers. */
 export function serverTable(run: PageRun, states: readonly ObservedState[]): HTMLElement {
   const facts = states.map((state, id) => run.factsOf(state, id));
-  const columns = [...facts[0].keys()].filter((i) => i === 0 || facts.some((own) => own[i].text.value !== undefined));
+  const columns = [...facts[0].keys()].filter(
+    (i) => i === 0 || facts.some((serverFacts) => serverFacts[i].text.value !== undefined),
+  );
   const rows = states.map((state, id) => {
-    const [role, ...rest] = columns.map((i) => word(facts[id][i].text));
-    const title = state.isUp ? `${role}${state.isPaused ? ", paused" : ""}` : titleOf(run.animation, state);
+    const [role, ...rest] = columns.map((i) => formatKnown(facts[id][i].text));
+    const title = state.isUp ? `${role}${state.isPaused ? ", paused" : ""}` : roleTitleOf(run.animation, state);
     return row("td", run.animation.name(id), [title, ...rest]);
   });
   const names = columns.map((i) => facts[0][i].name);

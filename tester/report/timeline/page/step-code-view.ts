@@ -1,6 +1,6 @@
 /** The timeline page's card that shows the student's code that ran in the selected step of the narrative. */
 import { find } from "../../element";
-import { stepCodeHtml } from "../step-code-html";
+import { renderStepCode } from "../step-code-html";
 import type { TimelineData } from "../timeline-data";
 
 export class StepCodeView {
@@ -26,7 +26,7 @@ export class StepCodeView {
     const { stepCode, listings } = this.data;
     if (step === this.step || this.card.hidden) return;
     this.step = step;
-    this.card.innerHTML = stepCodeHtml(stepCode[step], step, listings !== undefined);
+    this.card.innerHTML = renderStepCode(stepCode[step], step, listings !== undefined);
     this.card.querySelectorAll<HTMLElement>("[data-focus]").forEach(reveal);
   }
 }

@@ -4,15 +4,15 @@
  */
 import type { NodeId } from "../../../engine/trace/event";
 import { DARK, hueOf, LIGHT } from "../../cluster-view/colours";
-import { isApart } from "../../cluster-view/cuts";
-import type { ServerLook } from "../../cluster-view/moment";
+import { isSeparated } from "../../cluster-view/cuts";
+import type { ServerAppearance } from "../../cluster-view/moment";
 import { escape } from "../../html-text";
 import type { Arrow, Drawing, Sign } from "../../narrative/step";
 
 export interface LaneRow extends Drawing {
   /** The servers above and below the row's event. */
-  before: readonly ServerLook[];
-  after: readonly ServerLook[];
+  before: readonly ServerAppearance[];
+  after: readonly ServerAppearance[];
   /** The senders of the late messages that are under way in the upper and in the lower half. */
   waiting: [upper: NodeId[], lower: NodeId[]];
   /** The symbol of the cause or the failure, and the nodes that get it. */
@@ -23,7 +23,7 @@ export interface LaneRow extends Drawing {
 const TOP = 22;
 const BOTTOM = 76;
 /** A message that may not arrive stops this share of a lane's width before its receiver. */
-const SHORT_BY = 0.4;
+const STOP_SHORT_FRACTION = 0.4;
 
 /** A term has the same color as in the animation. */
 export const TERM_STYLES = `<style>${LIGHT.terms.map((light, i) => `.term${i}{--term:light-dark(${light},${DARK.terms[i]})}`).join("")}</style>`;
@@ -48,17 +48,17 @@ export function badge(look: string, text: string, term?: number): string {
 }
 
 /** A client's lane has no state. */
-function lane(server: ServerLook | undefined, x: number, from: number, to: number): string {
-  const looks = [
-    server && isApart(server.reach) && "apart",
+function lane(server: ServerAppearance | undefined, x: number, from: number, to: number): string {
+  const classNames = [
+    server && isSeparated(server.reach) && "apart",
     server?.isPaused && "paused",
     server?.isUp === false ? "down" : "lane",
     server?.isUp && server.role === "leader" && `leads term${hueOf(server.term)}`,
   ];
-  return looks.map((look) => (look ? line(look, x, from, x, to) : "")).join("");
+  return classNames.map((look) => (look ? line(look, x, from, x, to) : "")).join("");
 }
 
-export function lanesSvg(lanes: readonly NodeId[], row: LaneRow): string {
+export function renderLanes(lanes: readonly NodeId[], row: LaneRow): string {
   const { arrows, before, after, waiting, mark } = row;
   const x = (node: NodeId): number => (100 * (lanes.indexOf(node) + 0.5)) / lanes.length;
   const isFlat = arrows.every(({ look }) => look === "vote" || look === "cut");
@@ -70,7 +70,8 @@ export function lanesSvg(lanes: readonly NodeId[], row: LaneRow): string {
     const sign = row.signs.find((each) => each.node === to && (isFlat || each.after === i + 1));
     const isMarked = marks.includes(to) && sign === lastOf(to);
     const gap = isOpen || sign === undefined ? 0 : Math.min(2, isMarked ? 1 : sign.text.length);
-    const end = isOpen || look === "cut" ? x(to) - (Math.sign(to - from) * 100 * SHORT_BY) / lanes.length : x(to);
+    const end =
+      isOpen || look === "cut" ? x(to) - (Math.sign(to - from) * 100 * STOP_SHORT_FRACTION) / lanes.length : x(to);
     // Dashed lines on top of each other would look solid.
     const isCovered = look === "vote" && arrows.some((other) => (other.from - from) * (from - to) > 0);
     const path = isCovered

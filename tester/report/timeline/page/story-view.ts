@@ -3,20 +3,20 @@
  * and its legend beside the steps, and shows the code and the cluster at the selected step.
  */
 import type { NodeId } from "../../../engine/trace/event";
-import { momentOf, type Moment } from "../../cluster-view/moment";
+import { computeMoment, type Moment } from "../../cluster-view/moment";
 import { find } from "../../element";
 import { escape } from "../../html-text";
-import type { StoryRow, StoryStep } from "../../narrative/step";
+import type { NarrativeRow, NarrativeStep } from "../../narrative/step";
 import { fitFindings } from "./fit-findings";
-import { momentHtml, type StepSelection } from "./moment-view";
-import { SIGNS } from "./remarks";
+import { renderMoment, type StepSelection } from "./moment-view";
+import { STEP_SYMBOLS } from "./remarks";
 import type { PageRun } from "./run";
-import { serviceHtml } from "./service-state";
+import { renderService } from "./service-state";
 import type { StepCodeView } from "./step-code-view";
-import { ARROWHEADS, badge, lanesSvg, TERM_STYLES } from "./story-lanes";
+import { ARROWHEADS, badge, renderLanes, TERM_STYLES } from "./story-lanes";
 
 /** The possible entries of the legend: a selector that finds the symbol in the diagram, the symbol, and its meaning. */
-const KEY: readonly [selector: string, symbol: string, meaning: string][] = [
+const LEGEND: readonly [selector: string, symbol: string, meaning: string][] = [
   [".leader, .leads", badge("leader", "★1", 1), "leads TERM 1"],
   [".accepted", badge("accepted", "4", 1), "adds entry 4"],
   [".applied", badge("applied", "4", 1), "applies 4"],
@@ -29,7 +29,7 @@ const KEY: readonly [selector: string, symbol: string, meaning: string][] = [
   [".paused", '<line class="paused" y1="-9" y2="9"/>', "paused"],
 ];
 
-export class StoryView {
+export class NarrativeView {
   private readonly list = find("steps");
   private readonly inputs = [...this.list.querySelectorAll("input")];
   private selection: StepSelection | undefined;
@@ -43,7 +43,7 @@ export class StoryView {
     find("story").style.setProperty("--count", String(run.data.lanes.length));
     find("story").style.setProperty("--steps", String(this.inputs.length));
     this.drawLanes();
-    this.explain();
+    this.drawLegend();
     addEventListener("resize", () => fitFindings());
     find("moment").addEventListener("click", ({ target }) => {
       const button = (target as Element).closest("button");
@@ -57,17 +57,20 @@ export class StoryView {
   show(step: number | undefined, place: number): void {
     const { run, list } = this;
     for (const [i, input] of this.inputs.entries()) input.checked = i === step;
-    const own = step === undefined ? undefined : run.data.steps[step];
+    const selectedStep = step === undefined ? undefined : run.data.steps[step];
     const title = step === undefined ? `After event ${run.events[place].n}` : `After step ${step + 1}`;
-    this.showCluster({ title, place, step: own }, run.serverAt(place));
+    this.showCluster({ title, place, step: selectedStep }, run.serverAt(place));
     fitFindings();
     if (step !== undefined) this.code.show(step);
     const row = step === undefined ? undefined : this.inputs[step].parentElement!;
     if (row === undefined) return;
     // Scroll only the list. The failing step stays at its bottom, and covers what is there.
-    const covered = own!.kind === "violation" ? 0 : (list.querySelector<HTMLElement>(".violation")?.offsetHeight ?? 0);
+    const covered =
+      selectedStep!.kind === "violation" ? 0 : (list.querySelector<HTMLElement>(".violation")?.offsetHeight ?? 0);
     const lowest =
-      own!.kind === "violation" ? list.scrollHeight : row.offsetTop + row.offsetHeight + covered - list.clientHeight;
+      selectedStep!.kind === "violation"
+        ? list.scrollHeight
+        : row.offsetTop + row.offsetHeight + covered - list.clientHeight;
     list.scrollTop = Math.max(lowest, Math.min(list.scrollTop, row.offsetTop));
   }
 
@@ -76,12 +79,12 @@ export class StoryView {
     this.selection = selection;
     const moment = this.momentAt(this.run.animation.turnEnd(selection.place));
     find("moment").innerHTML =
-      serviceHtml(this.run, moment, selection, server) ?? momentHtml(this.run, moment, selection);
+      renderService(this.run, moment, selection, server) ?? renderMoment(this.run, moment, selection);
   }
 
   private momentAt(place: number): Moment {
     const { animation, data } = this.run;
-    const moment = momentOf(animation, { place, ms: animation.pace.ms[place] });
+    const moment = computeMoment(animation, { place, ms: animation.pace.ms[place] });
     // A counterexample pauses every server that isn't acting.
     if (data.isWhole) for (const server of moment.servers) server.isPaused = false;
     return moment;
@@ -99,9 +102,9 @@ export class StoryView {
     const serversAt = (place: number): Moment["servers"] => this.momentAt(Math.max(0, place)).servers;
     let above: Moment["servers"] | undefined;
     let waitingAbove: NodeId[] = [];
-    const draw = (row: StoryRow, place: number, mark?: StoryStep): void => {
+    const draw = (row: NarrativeRow, place: number, mark?: NarrativeStep): void => {
       const after = serversAt(place);
-      const symbol = mark && { text: SIGNS[mark.kind], nodes: mark.nodes };
+      const symbol = mark && { text: STEP_SYMBOLS[mark.kind], nodes: mark.nodes };
       const end = run.events[place].n;
       const waiting: [NodeId[], NodeId[]] = [waitingAbove, waitingAt(end + 1)];
       const element = rows.shift() as HTMLElement;
@@ -111,7 +114,7 @@ export class StoryView {
       );
       element.insertAdjacentHTML(
         "afterbegin",
-        lanesSvg(lanes, { ...row, before: above ?? after, after, waiting, mark: symbol }),
+        renderLanes(lanes, { ...row, before: above ?? after, after, waiting, mark: symbol }),
       );
       above = after;
       waitingAbove = waiting[1];
@@ -125,9 +128,9 @@ export class StoryView {
     }
   }
 
-  private explain(): void {
+  private drawLegend(): void {
     const key = find("key");
-    const used = KEY.filter(([selector]) => this.list.querySelector(`svg :is(${selector})`) !== null);
+    const used = LEGEND.filter(([selector]) => this.list.querySelector(`svg :is(${selector})`) !== null);
     const items = used.map(([, symbol, meaning]) => {
       const text = escape(meaning.replace("TERM", key.dataset.term!));
       return `<span><svg aria-hidden="true" viewBox="-14 -9 28 18">${symbol}</svg>${text}</span>`;

@@ -4,10 +4,10 @@
  */
 import { ALL, type Span } from "../../../engine/trace/turns";
 import type { NodeId } from "../../../engine/trace/event";
-import { firstFrom } from "../../../base/first-from";
+import { lowerBound } from "../../../base/first-from";
 import type { DrawnMessage } from "../../cluster-view/messages";
-import { foldsOf, type Fold } from "../folds";
-import { rowsOf, type Axis, type Rows } from "../rows";
+import { findFolds, type Fold } from "../folds";
+import { layOutRows, type Axis, type Rows } from "../rows";
 import type { PageRun } from "./run";
 
 /** The width of the time column, to the left of the lanes. */
@@ -44,7 +44,7 @@ export interface Segment {
   y2: number;
 }
 
-const NOISE = new Set(["arm", "disarm", "fire"]);
+const TIMER_KINDS = new Set(["arm", "disarm", "fire"]);
 
 /** The visible part of a run, and its coordinates on the canvas. */
 export class View {
@@ -59,7 +59,7 @@ export class View {
   };
   axis: Axis = "rows";
   /** Caches whether each message passes the filter, because this is checked on every frame. */
-  private readonly passing = new Map<DrawnMessage, boolean>();
+  private readonly filterResults = new Map<DrawnMessage, boolean>();
   private scale: number = SCALES.rows.usual;
   rows!: Rows;
   private folds: readonly Fold[] = [];
@@ -75,14 +75,16 @@ export class View {
 
   /** Recomputes the lanes and rows. Call it when the filter or the axis changes. */
   arrange(): void {
-    this.passing.clear();
+    this.filterResults.clear();
     this.lanes = this.run.nodes.filter((node) => !this.filter.hidden.has(node));
     const { run, filter, axis } = this;
     const isShown = (turn: Span): boolean => this.isShown(turn);
     const isFolded = axis === "rows" && this.isUnfiltered && !filter.repeats;
-    const folds = isFolded ? foldsOf(rowsOf(run.turns, isShown, axis).shown, (turn) => run.lookOf(turn)) : [];
+    const folds = isFolded
+      ? findFolds(layOutRows(run.turns, isShown, axis).shown, (turn) => run.signatureOfTurn(turn))
+      : [];
     this.folds = folds.filter(({ first }) => !filter.unfolded.includes(first));
-    this.rows = rowsOf(run.turns, isShown, axis, { folds: this.folds, waitUs: run.data.waitUs });
+    this.rows = layOutRows(run.turns, isShown, axis, { folds: this.folds, waitUs: run.data.waitUs });
     // Keeps the scale within the limits for the new rows.
     this.zoom(1);
   }
@@ -100,7 +102,7 @@ export class View {
 
   /** Returns the first turn at or below a y coordinate of the whole timeline. */
   turnAt(contentY: number): number {
-    return Math.min(this.run.turns.length - 1, firstFrom(this.rows.at, (contentY - EDGE_PX) / this.scale));
+    return Math.min(this.run.turns.length - 1, lowerBound(this.rows.at, (contentY - EDGE_PX) / this.scale));
   }
 
   zoom(factor: number): void {
@@ -136,7 +138,7 @@ export class View {
   }
 
   /** Returns a label's left edge, shifted so that the whole label is visible whenever its anchor point `x` is. */
-  keptInView(x: number, left: number, widthPx: number): number {
+  clampToView(x: number, left: number, widthPx: number): number {
     if (x < GUTTER_PX || x > this.widthPx) return left;
     return Math.max(GUTTER_PX, Math.min(left, this.widthPx - widthPx - 3));
   }
@@ -172,7 +174,7 @@ export class View {
 
   /** Returns the range of turns in view, including the turns that the filter hides. */
   turnsInView(): { first: number; last: number } {
-    const at = (y: number) => firstFrom(this.rows.at, (y + this.scrollPx - EDGE_PX) / this.scale);
+    const at = (y: number) => lowerBound(this.rows.at, (y + this.scrollPx - EDGE_PX) / this.scale);
     const { length } = this.run.turns;
     return { first: Math.max(0, at(-EDGE_PX) - 1), last: Math.min(length - 1, at(this.heightPx + EDGE_PX)) };
   }
@@ -181,7 +183,7 @@ export class View {
   shownInView(more = 0): Int32Array {
     const { first, last } = this.turnsInView();
     const { shown } = this.rows;
-    return shown.subarray(firstFrom(shown, first), firstFrom(shown, last + 1) + more);
+    return shown.subarray(lowerBound(shown, first), lowerBound(shown, last + 1) + more);
   }
 
   foldsInView(): Fold[] {
@@ -196,7 +198,7 @@ export class View {
 
   /** Returns the last turn of the row or the fold above a turn. */
   turnBefore(turn: number): number | undefined {
-    const row = this.rows.shown[firstFrom(this.rows.shown, turn) - 1] ?? -1;
+    const row = this.rows.shown[lowerBound(this.rows.shown, turn) - 1] ?? -1;
     const before = Math.max(row, this.folds.findLast(({ last }) => last < turn)?.last ?? -1);
     return before < 0 ? undefined : before;
   }
@@ -215,10 +217,10 @@ export class View {
     const { hidden } = this.filter;
     if (hidden.has(message.from) || hidden.has(message.to)) return false;
     if (this.isUnfiltered) return true;
-    let passes = this.passing.get(message);
+    let passes = this.filterResults.get(message);
     if (passes === undefined) {
       passes = this.passes(message);
-      this.passing.set(message, passes);
+      this.filterResults.set(message, passes);
     }
     return passes;
   }
@@ -247,7 +249,7 @@ export class View {
     const { isUnfiltered } = this;
     for (let place = first; place <= last; place++) {
       const event = run.events[place];
-      if (isUnfiltered ? filter.timers || !NOISE.has(event.kind) : this.matches(place)) return true;
+      if (isUnfiltered ? filter.timers || !TIMER_KINDS.has(event.kind) : this.matches(place)) return true;
     }
     return false;
   }
@@ -259,7 +261,7 @@ export class View {
     if (message !== undefined && this.isVisible(message)) return true;
     if (filter.method !== "") return false;
     if (filter.term !== undefined && !("term" in event && event.term === filter.term)) return false;
-    if (filter.words === "") return !NOISE.has(event.kind);
+    if (filter.words === "") return !TIMER_KINDS.has(event.kind);
     return JSON.stringify(event).toLowerCase().includes(filter.words);
   }
 }

@@ -7,26 +7,26 @@ import type { NodeId } from "../../kit";
 import { SERVERS_MIN } from "../../story";
 import type { TestTraits } from "../../test-traits";
 import { checkAll } from "../check";
-import type { Schedule } from "../moves";
-import { largeCommands, longBacklog, longLog, waitingClerks } from "./loads";
-import { longAbsence, longOutage } from "./outages";
+import type { WalkState } from "../moves";
+import { playLargeCommands, playLongBacklog, playLongLog, playWaitingClerks } from "./loads";
+import { playLongAbsence, playLongOutage } from "./outages";
 import { repeatElections, repeatLosses, repeatRestarts } from "./repetitions";
 
 interface Growth {
   fits(traits: TestTraits): boolean;
   /** It starts with healthy servers, and ends with a check. */
-  play(schedule: Schedule, leader: NodeId, size: number): Promise<void>;
+  play(schedule: WalkState, leader: NodeId, size: number): Promise<void>;
 }
 
 const always = (): boolean => true;
 
 export const GROWTHS: Readonly<Record<DimensionName, Growth>> = {
-  log: { fits: ({ writes }) => writes, play: longLog },
-  backlog: { fits: ({ writes }) => writes, play: longBacklog },
-  kilobytes: { fits: ({ subject }) => subject === "log", play: largeCommands },
-  clerks: { fits: ({ subject }) => subject === "service", play: waitingClerks },
-  absence: { fits: always, play: longAbsence },
-  outage: { fits: always, play: longOutage },
+  log: { fits: ({ writes }) => writes, play: playLongLog },
+  backlog: { fits: ({ writes }) => writes, play: playLongBacklog },
+  kilobytes: { fits: ({ subject }) => subject === "log", play: playLargeCommands },
+  clerks: { fits: ({ subject }) => subject === "service", play: playWaitingClerks },
+  absence: { fits: always, play: playLongAbsence },
+  outage: { fits: always, play: playLongOutage },
   losses: { fits: always, play: repeatLosses },
   elections: { fits: always, play: repeatElections },
   restarts: { fits: ({ survivesCrashes }) => survivesCrashes, play: repeatRestarts },

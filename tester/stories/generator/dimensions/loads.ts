@@ -6,7 +6,7 @@ import { ALL_PPM } from "../../../engine/sim/random";
 import { ELECTION_MS, EVENLY, HEARTBEAT_MS, type NodeId, type StoryContext } from "../../kit";
 import { burst, BURST, VOLUME_MAX } from "../../ranges/backlog";
 import { checkAll, checkMajority } from "../check";
-import type { Schedule } from "../moves";
+import type { WalkState } from "../moves";
 import { interruptCatchingUp } from "../catching-up";
 import { demand } from "../../requirements/list";
 
@@ -14,7 +14,7 @@ import { demand } from "../../requirements/list";
 const TRANSFERS = 4;
 
 /** Gives a leader commands in bursts of up to `atOnce`, or operations one by one. */
-async function grow(context: StoryContext, leader: NodeId, count: number, atOnce: number): Promise<void> {
+async function growLog(context: StoryContext, leader: NodeId, count: number, atOnce: number): Promise<void> {
   const { cluster, workload } = context;
   const isEnough = (): boolean => cluster.volume > VOLUME_MAX || !cluster.server(leader).isLeader;
   if (cluster.hasService) return workload.fill(leader, count, isEnough);
@@ -22,9 +22,9 @@ async function grow(context: StoryContext, leader: NodeId, count: number, atOnce
 }
 
 /** All servers share a long log. Then its leader is replaced, by one that knows nothing of the others' logs. */
-export async function longLog(schedule: Schedule, leader: NodeId, count: number): Promise<void> {
+export async function playLongLog(schedule: WalkState, leader: NodeId, count: number): Promise<void> {
   const { context } = schedule;
-  await grow(context, leader, count, BURST);
+  await growLog(context, leader, count, BURST);
   await checkAll(schedule, [leader, ...context.except(leader)]);
   const behind = context.rng.pick(context.except(leader));
   context.keepOnly(context.except(behind));
@@ -36,7 +36,7 @@ export async function longLog(schedule: Schedule, leader: NodeId, count: number)
 }
 
 /** A server misses many entries, and is then needed, by their leader or by the next one. */
-export async function longBacklog(schedule: Schedule, leader: NodeId, count: number): Promise<void> {
+export async function playLongBacklog(schedule: WalkState, leader: NodeId, count: number): Promise<void> {
   const { context } = schedule;
   const { cluster, rng } = context;
   // Committing late works only in plain Raft. In a protocol whose new leaders add entries or keep only their own, the
@@ -48,18 +48,18 @@ export async function longBacklog(schedule: Schedule, leader: NodeId, count: num
 }
 
 /** Commits entries without one server, and returns that server. */
-async function commitAtOnce({ context }: Schedule, leader: NodeId, count: number): Promise<NodeId> {
+async function commitAtOnce({ context }: WalkState, leader: NodeId, count: number): Promise<NodeId> {
   const absent = context.rng.pick(context.except(leader));
   context.keepOnly(context.except(absent));
-  await grow(context, leader, count, count);
+  await growLog(context, leader, count, count);
   return absent;
 }
 
 /** Like {@link commitAtOnce}, but only the leader has the entries until a later term commits them all together. */
-async function commitLate(schedule: Schedule, leader: NodeId, count: number): Promise<NodeId> {
+async function commitLate(schedule: WalkState, leader: NodeId, count: number): Promise<NodeId> {
   const { context } = schedule;
   context.keepOnly([leader]);
-  await grow(context, leader, count, count);
+  await growLog(context, leader, count, count);
   await context.wake(context.servers);
   const absent = await context.electAmong(context.except(leader));
   await checkAll(schedule, context.majorityWith([leader], absent));
@@ -67,7 +67,7 @@ async function commitLate(schedule: Schedule, leader: NodeId, count: number): Pr
 }
 
 /** A follower misses large commands among small ones. They also make the snapshots large, whose transfers then fail. */
-export async function largeCommands(schedule: Schedule, leader: NodeId, kilobytes: number): Promise<void> {
+export async function playLargeCommands(schedule: WalkState, leader: NodeId, kilobytes: number): Promise<void> {
   const { context, late } = schedule;
   const { cluster, rng, traits, workload } = context;
   const absent = rng.pick(context.except(leader));
@@ -84,7 +84,7 @@ export async function largeCommands(schedule: Schedule, leader: NodeId, kilobyte
 }
 
 /** Many clerks wait for a leader that has lost its majority. It then gets that back, or is replaced first. */
-export async function waitingClerks(schedule: Schedule, leader: NodeId, count: number): Promise<void> {
+export async function playWaitingClerks(schedule: WalkState, leader: NodeId, count: number): Promise<void> {
   const { context, mix } = schedule;
   const { cluster, rng, workload } = context;
   await workload.load(count, { ...mix, clerks: count, readPpm: ALL_PPM });

@@ -2,14 +2,14 @@
  * Makes a walk (a run with random faults) large in time: how long a server is away, or how long there is no majority.
  */
 import { EVENLY, ROUND_TRIP_MS, type NodeId, type StoryContext } from "../../kit";
-import { hasGrown } from "../../outages/long-outage";
+import { watchEventBudget } from "../../outages/long-outage";
 import { checkAll } from "../check";
-import type { Schedule } from "../moves";
+import type { WalkState } from "../moves";
 
 /** Lets an outage last. It ends just after a retry to `away` was lost, which is the worst time for a back-off. */
-async function last({ cluster, past }: StoryContext, seconds: number, away: readonly NodeId[]): Promise<void> {
+async function waitOutOutage({ cluster, past }: StoryContext, seconds: number, away: readonly NodeId[]): Promise<void> {
   const endsAtMs = cluster.nowMs + seconds * 1_000;
-  await cluster.untilOver(hasGrown(past.events), seconds * 900);
+  await cluster.untilOver(watchEventBudget(past.events), seconds * 900);
   const retries = cluster.capture({ to: away, part: "request" });
   await cluster.untilOver(() => retries.seen.length > 0, endsAtMs - cluster.nowMs);
   retries.close();
@@ -17,23 +17,23 @@ async function last({ cluster, past }: StoryContext, seconds: number, away: read
 }
 
 /** A follower is cut off while the others go on. Then their leader needs it. */
-export async function longAbsence(schedule: Schedule, leader: NodeId, seconds: number): Promise<void> {
+export async function playLongAbsence(schedule: WalkState, leader: NodeId, seconds: number): Promise<void> {
   const { context } = schedule;
   const absent = context.rng.pick(context.except(leader));
   context.split(context.except(absent));
   await context.commit(leader, 1);
-  await last(context, seconds, [absent]);
+  await waitOutOutage(context, seconds, [absent]);
   await checkAll(schedule, context.majorityWith([leader, absent]));
 }
 
 /** No server reaches another, and no clerk gets a reply. All but one may be paused. */
-export async function longOutage(schedule: Schedule, leader: NodeId, seconds: number): Promise<void> {
+export async function playLongOutage(schedule: WalkState, leader: NodeId, seconds: number): Promise<void> {
   const { context } = schedule;
   const { cluster, rng, servers, workload } = context;
   const lone = rng.pick([leader, rng.pick(servers)]);
   context.split([lone]);
   await workload.offer(lone, 1);
   if (rng.chance(EVENLY)) for (const id of context.except(lone)) cluster.pause(id);
-  await last(context, seconds, context.except(lone));
+  await waitOutOutage(context, seconds, context.except(lone));
   await checkAll(schedule, context.majorityWith(rng.pick([[lone, leader], [lone], context.except(lone)])));
 }

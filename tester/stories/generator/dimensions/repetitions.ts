@@ -3,20 +3,20 @@
  * program leaks in each round adds up.
  */
 import { EVENLY, HEARTBEAT_MS, type NodeId } from "../../kit";
-import { interrupt } from "../../ranges/flapping";
+import { interruptLink } from "../../ranges/flapping";
 import { checkAll } from "../check";
-import type { Schedule } from "../moves";
+import type { WalkState } from "../moves";
 
-export async function repeatLosses(schedule: Schedule, leader: NodeId, rounds: number): Promise<void> {
+export async function repeatLosses(schedule: WalkState, leader: NodeId, rounds: number): Promise<void> {
   const { context } = schedule;
   const follower = context.rng.pick(context.except(leader));
-  for (let round = 0; round < rounds; round++) await interrupt(context, leader, follower);
+  for (let round = 0; round < rounds; round++) await interruptLink(context, leader, follower);
   // A new leader would hide a follower that this one has given up on.
   await checkAll(schedule, context.majorityWith([leader, follower]));
 }
 
 /** Two servers take turns as leader. Each may be left with work that it can't finish. */
-export async function repeatElections(schedule: Schedule, first: NodeId, rounds: number): Promise<void> {
+export async function repeatElections(schedule: WalkState, first: NodeId, rounds: number): Promise<void> {
   const { context } = schedule;
   const { rng, workload } = context;
   let leader = first;
@@ -27,7 +27,7 @@ export async function repeatElections(schedule: Schedule, first: NodeId, rounds:
     await workload.offer(deposed, rng.int(0, 1));
     await context.electAmong(context.majorityWith([next], deposed));
     await context.endFaults();
-    leader = await context.leaderOf();
+    leader = await context.waitForLeader();
     if (rng.chance(EVENLY)) await context.commit(leader, 1);
     await context.untilCaughtUp([deposed], leader, 2 * HEARTBEAT_MS);
     next = deposed;
@@ -35,7 +35,7 @@ export async function repeatElections(schedule: Schedule, first: NodeId, rounds:
   await checkAll(schedule, context.majorityWith([leader]));
 }
 
-export async function repeatRestarts(schedule: Schedule, _: NodeId, rounds: number): Promise<void> {
+export async function repeatRestarts(schedule: WalkState, _: NodeId, rounds: number): Promise<void> {
   const { context } = schedule;
   const { cluster, rng, servers, workload } = context;
   const members = context.majorityWith([]);
@@ -43,7 +43,7 @@ export async function repeatRestarts(schedule: Schedule, _: NodeId, rounds: numb
   for (let round = 0; round < rounds; round++) {
     for (const id of victims) cluster.crash(id);
     await cluster.restart(...victims);
-    const leader = await context.leaderOf();
+    const leader = await context.waitForLeader();
     await (cluster.hasService ? workload.fill(leader, rng.int(1, 4)) : context.commit(leader, rng.int(1, 4)));
   }
   await checkAll(schedule, servers);

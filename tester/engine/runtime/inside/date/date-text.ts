@@ -2,7 +2,7 @@
  * Parses date strings. The built-in parser depends on the host's time zone, so this one follows V8's grammar
  * (src/date/dateparser-inl.h) with UTC as the local zone.
  */
-import { execOf, floor, indexOf, NumberBuiltin, slice, uncurry } from "../builtins";
+import { regExpExec, floor, indexOf, NumberBuiltin, slice, uncurry } from "../builtins";
 
 const { UTC } = Date;
 const lowerCaseOf = uncurry<(text: string) => string>(String.prototype.toLowerCase);
@@ -40,7 +40,7 @@ class DateReader {
   constructor(public rest: string) {}
 
   take(pattern: RegExp): RegExpExecArray | null {
-    const found = execOf(pattern, this.rest);
+    const found = regExpExec(pattern, this.rest);
     if (found !== null) this.rest = slice(this.rest, found[0].length);
     return found;
   }
@@ -114,7 +114,7 @@ function readNumber(reader: DateReader, n: number): void {
   } else if (reader.expects(n)) {
     reader.addToTime(n);
     reader.timeParts = 4;
-    if (execOf(AFTER_TIME, reader.rest) === null) reader.isValid = false;
+    if (regExpExec(AFTER_TIME, reader.rest) === null) reader.isValid = false;
   } else {
     reader.addToDay(n);
     reader.skip("-");
@@ -124,7 +124,7 @@ function readNumber(reader: DateReader, n: number): void {
 /** Reads a word. Unknown words, such as the name of a weekday, are allowed only before the first number. */
 function readWord(reader: DateReader, word: string): void {
   const month = word.length < 3 ? -1 : indexOf(MONTHS, " " + slice(word, 0, 3));
-  const zone = execOf(ZONE, word);
+  const zone = regExpExec(ZONE, word);
   if ((word === "am" || word === "pm") && reader.timeParts > 0) {
     reader.halfDayHours = word === "am" ? 0 : 12;
   } else if (month >= 0) {
@@ -132,7 +132,7 @@ function readWord(reader: DateReader, word: string): void {
     reader.skip("-");
   } else if (zone !== null && reader.hasNumber) {
     reader.setZone("-", zone[1] === undefined ? 0 : indexOf("ecmp", zone[1]) + (zone[2] === "s" ? 5 : 4), 0);
-  } else if (reader.hasNumber || execOf(DIGITS, reader.rest) !== null) {
+  } else if (reader.hasNumber || regExpExec(DIGITS, reader.rest) !== null) {
     reader.isValid = false;
   }
 }

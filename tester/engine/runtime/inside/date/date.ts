@@ -5,7 +5,7 @@ import {
   apply,
   construct,
   defineProperty,
-  execOf,
+  regExpExec,
   get,
   install,
   isFinite,
@@ -38,7 +38,7 @@ function isObject(value: unknown): value is object {
  * Converts the argument of `new Date(value)` to a primitive, as the built-in does. A resulting string must go to our
  * parser.
  */
-function primitiveOf(value: unknown): unknown {
+function toPrimitive(value: unknown): unknown {
   if (!isObject(value)) return value;
   try {
     return timeOf(value);
@@ -56,7 +56,7 @@ function primitiveOf(value: unknown): unknown {
 function VirtualDate(this: unknown, ...args: unknown[]): unknown {
   if (new.target === undefined) return formatDateTime(new RealDate(dateNowMs()));
   const given = args.length === 0 ? [dateNowMs()] : args.length === 1 ? args : [utcOf(args)];
-  const value = primitiveOf(given[0]);
+  const value = toPrimitive(given[0]);
   return construct(RealDate, [typeof value === "string" ? parseDate(value) : value], new.target);
 }
 
@@ -93,15 +93,15 @@ const ZONE = "GMT+0000 (Coordinated Universal Time)";
 const INVALID = "Invalid Date";
 
 /** Returns undefined for an invalid date. @throws TypeError if the value isn't a Date */
-function textsOf(date: Date): DateHalves | undefined {
+function formatHalves(date: Date): DateHalves | undefined {
   const ms = timeOf(date);
   if (ms !== ms) return undefined;
-  const found = execOf(UTC_TEXT, toUTCString(date))!;
+  const found = regExpExec(UTC_TEXT, toUTCString(date))!;
   return { day: `${found[1]} ${found[3]} ${found[2]} ${found[4]}`, time: `${found[5]} ${ZONE}` };
 }
 
 function formatDateTime(date: Date): string {
-  const texts = textsOf(date);
+  const texts = formatHalves(date);
   return texts === undefined ? INVALID : texts.day + " " + texts.time;
 }
 
@@ -111,10 +111,10 @@ function installUtcTexts(prototype: Record<string, unknown>): void {
       return formatDateTime(this);
     },
     toDateString(this: Date): string {
-      return textsOf(this)?.day ?? INVALID;
+      return formatHalves(this)?.day ?? INVALID;
     },
     toTimeString(this: Date): string {
-      return textsOf(this)?.time ?? INVALID;
+      return formatHalves(this)?.time ?? INVALID;
     },
   };
   prototype["toString"] = toString;

@@ -4,7 +4,7 @@
  */
 import { captureGetter, getPrototypeOf, isArray, keys, ObjectPrototype } from "../builtins";
 import { mapGet, mapSet, slice, stringify, uncurry, weakAdd, weakHas } from "../builtins";
-import { dataOf, isProxy } from "./replica";
+import { ownDataProperty, isProxy } from "./replica";
 import { valueText } from "./value-text";
 
 /** A list stops growing once its text is longer than this. Each level of nesting gets half as much. */
@@ -49,14 +49,15 @@ const SET = captureCollection("Set", new Set());
 const { isView } = ArrayBuffer;
 
 /** The objects whose fields are listed one by one. A reference to one of them shows only its class. */
-const listed = new WeakSet<object>();
+const ownerObjects = new WeakSet<object>();
 
 const isReadable = (value: unknown): value is object => typeof value === "object" && value !== null && !isProxy(value);
 
 /** Whether a value is a peer, the persister or the channel of applied messages, judging by its method or its class. */
-function isOfKit(value: unknown): boolean {
+function isKitObject(value: unknown): boolean {
   if (!isReadable(value)) return false;
-  const method = dataOf(value, "call") ?? dataOf(value, "readRaftState") ?? dataOf(value, "send");
+  const method =
+    ownDataProperty(value, "call") ?? ownDataProperty(value, "readRaftState") ?? ownDataProperty(value, "send");
   return getPrototypeOf(value) === ObjectPrototype
     ? typeof method?.value === "function"
     : classNameOf(value) === APPLY_CHANNEL;
@@ -65,9 +66,12 @@ function isOfKit(value: unknown): boolean {
 /** Returns "" for a plain object, and for one whose class has no readable name. */
 function classNameOf(value: object): string {
   const prototype: unknown = getPrototypeOf(value);
-  const maker =
-    isReadable(prototype) && prototype !== ObjectPrototype ? dataOf(prototype, "constructor")?.value : undefined;
-  const name = typeof maker === "function" && !isProxy(maker) ? dataOf(maker, "name")?.value : undefined;
+  const ownerClass =
+    isReadable(prototype) && prototype !== ObjectPrototype
+      ? ownDataProperty(prototype, "constructor")?.value
+      : undefined;
+  const name =
+    typeof ownerClass === "function" && !isProxy(ownerClass) ? ownDataProperty(ownerClass, "name")?.value : undefined;
   return typeof name === "string" ? slice(name, 0, NAME_MAX) : "";
 }
 
@@ -103,13 +107,13 @@ function collectionText(kind: CollectionMethods, value: object, depth: number): 
 }
 
 function memberText(holder: object, name: string | number, depth: number): string {
-  const member = dataOf(holder, name);
+  const member = ownDataProperty(holder, name);
   return member === undefined ? "…" : formatValue(member.value, depth + 1);
 }
 
 function objectText(value: object, depth: number): string {
   const className = classNameOf(value);
-  if (isView(value) || weakHas(listed, value) || depth === DEPTH_MAX) return className || "{…}";
+  if (isView(value) || weakHas(ownerObjects, value) || depth === DEPTH_MAX) return className || "{…}";
   const names = keys(value);
   if (names.length === 0) return className || "{}";
   const itemAt = (i: number): string =>
@@ -136,8 +140,8 @@ function formatValue(value: unknown, depth: number): string {
 
 /** Returns "" for a function, a listed object, an object of the kit, or an array of those. */
 function fieldText(value: unknown): string {
-  const sample = isReadable(value) && isArray(value) ? dataOf(value, 0)?.value : value;
-  return typeof value === "function" || isOfKit(sample) || weakHas(listed, value as object)
+  const sample = isReadable(value) && isArray(value) ? ownDataProperty(value, 0)?.value : value;
+  return typeof value === "function" || isKitObject(sample) || weakHas(ownerObjects, value as object)
     ? ""
     : formatValue(value, 0);
 }
@@ -151,7 +155,7 @@ interface Reported {
 const reported = new Map<string, Reported>();
 
 /** Returns the field's pair of name and text after a comma, or "" if it hasn't changed. */
-function changeOf(name: string, value: unknown): string {
+function formatChange(name: string, value: unknown): string {
   const last = mapGet(reported, name);
   if (last !== undefined && last.value === value && typeof value !== "object") return "";
   const text = fieldText(value);
@@ -159,12 +163,12 @@ function changeOf(name: string, value: unknown): string {
   return text === (last?.text ?? "") ? "" : ",[" + stringify(name) + "," + stringify(text) + "]";
 }
 
-function changesIn(className: string, owner: object): string {
+function formatChanges(className: string, owner: object): string {
   const names = keys(owner);
   let json = "";
   for (let i = 0; i < names.length && i < FIELDS_MAX; i++) {
-    const field = dataOf(owner, names[i]!);
-    if (field !== undefined) json += changeOf(className + "." + slice(names[i]!, 0, NAME_MAX), field.value);
+    const field = ownDataProperty(owner, names[i]!);
+    if (field !== undefined) json += formatChange(className + "." + slice(names[i]!, 0, NAME_MAX), field.value);
   }
   return json;
 }
@@ -175,13 +179,13 @@ function changesIn(className: string, owner: object): string {
  *
  * @param owners the objects by class name
  */
-export function changedFields(owners: Record<string, object>): string {
+export function formatChangedFields(owners: Record<string, object>): string {
   const classNames = keys(owners);
   let json = "";
-  for (let i = 0; i < classNames.length; i++) weakAdd(listed, owners[classNames[i]!]!);
+  for (let i = 0; i < classNames.length; i++) weakAdd(ownerObjects, owners[classNames[i]!]!);
   for (let i = 0; i < classNames.length; i++) {
     const owner = owners[classNames[i]!]!;
-    if (!isProxy(owner)) json += changesIn(classNames[i]!, owner);
+    if (!isProxy(owner)) json += formatChanges(classNames[i]!, owner);
   }
   return json && "[" + slice(json, 1) + "]";
 }

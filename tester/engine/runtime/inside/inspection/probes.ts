@@ -5,7 +5,7 @@
 import { bare, follow, inherits, keys, PromiseBuiltin } from "../builtins";
 import { isProxy } from "./replica";
 import { markEffects, outbox } from "../outbox";
-import { REPORTS_MAX } from "../../wire";
+import { PROBE_REPORTS_MAX } from "../../wire";
 import { valueText } from "./value-text";
 
 /** How many waits are followed in one turn. An endless chain of promises has millions, which would take too long. */
@@ -16,7 +16,7 @@ const PromisePrototype = PromiseBuiltin.prototype;
 let reported = "";
 let counts = bare<number>();
 /** The probes that have exceeded their limit in this turn, and the last evaluation of each. */
-let busy = bare<{ order: number; value: unknown }>();
+let overLimit = bare<{ order: number; value: unknown }>();
 let lastOrder = 0;
 let lastWait = 0;
 let lastWaitBeforeTurn = 0;
@@ -28,23 +28,23 @@ function report(probe: number, result: string): void {
 function recordValue(probe: number, value: unknown): void {
   const count = (counts[probe] ?? 0) + 1;
   counts[probe] = count;
-  if (count <= REPORTS_MAX) return report(probe, valueText(value));
-  busy[probe] = { order: ++lastOrder, value };
+  if (count <= PROBE_REPORTS_MAX) return report(probe, valueText(value));
+  overLimit[probe] = { order: ++lastOrder, value };
 }
 
 /**
  * Reports the last evaluations in their order, so that one from an earlier pass of a loop isn't taken for part of the
  * last pass.
  */
-function reportBusy(): void {
-  const probes = keys(busy);
+function reportOverLimit(): void {
+  const probes = keys(overLimit);
   const byOrder = bare<number>();
-  for (let i = 0; i < probes.length; i++) byOrder[busy[+probes[i]!]!.order] = +probes[i]!;
+  for (let i = 0; i < probes.length; i++) byOrder[overLimit[+probes[i]!]!.order] = +probes[i]!;
   // An object lists its integer keys in ascending order.
   const orders = keys(byOrder);
   for (let i = 0; i < orders.length; i++) {
     const probe = byOrder[+orders[i]!]!;
-    report(probe, valueText(busy[probe]!.value));
+    report(probe, valueText(overLimit[probe]!.value));
   }
 }
 
@@ -53,7 +53,7 @@ function isPromise(value: unknown): boolean {
 }
 
 /** Says what a wait is for, judging by the last request or timer that its operand created. */
-function objectOf(mark: number): string {
+function describeWaitTarget(mark: number): string {
   for (let i = markEffects() - 1; i >= mark; i--) {
     const effect = outbox[i]!;
     if (effect[0] === "send") return " reply " + effect[1];
@@ -88,18 +88,18 @@ export const probe = {
     if (lastWait - lastWaitBeforeTurn >= WAITS_MAX || !isPromise(value)) return value;
     const id = ++lastWait;
     const end = (): void => report(number, "-" + id);
-    report(number, "+" + id + objectOf(mark));
+    report(number, "+" + id + describeWaitTarget(mark));
     void follow(value, end, end);
     return value;
   },
 };
 
 export function takeProbed(): string {
-  reportBusy();
+  reportOverLimit();
   const taken = reported;
   reported = "";
   counts = bare();
-  busy = bare();
+  overLimit = bare();
   lastOrder = 0;
   lastWaitBeforeTurn = lastWait;
   return taken;

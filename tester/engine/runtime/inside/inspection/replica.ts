@@ -34,31 +34,31 @@ const { revocable: newRevocable } = Proxy;
 
 /** Starts recording new proxies. Call it before the submission's modules run. */
 export function watchProxies(): void {
-  const remembered = (made: object): object => {
-    weakAdd(proxies, made);
-    return made;
+  const remember = (created: object): object => {
+    weakAdd(proxies, created);
+    return created;
   };
   const revocable = (target: object, handler: ProxyHandler<object>) => {
-    const made: { proxy: object; revoke(): void } = newRevocable(target, handler);
-    remembered(made.proxy);
-    return made;
+    const created: { proxy: object; revoke(): void } = newRevocable(target, handler);
+    remember(created.proxy);
+    return created;
   };
   const watched = new ProxyBuiltin(ProxyBuiltin, {
     __proto__: null,
-    construct: (target, args, newTarget) => remembered(construct(target, args, newTarget) as object),
+    construct: (target, args, newTarget) => remember(construct(target, args, newTarget) as object),
     get: (target, key) => (key === "revocable" ? revocable : (get(target, key) as unknown)),
   } as ProxyHandler<ProxyConstructor>);
   hide(realm, "Proxy", watched);
 }
 
 /** Returns an own data property, or undefined if the property is missing or is an accessor. */
-export function dataOf(holder: object, name: string | number): { value: unknown } | undefined {
+export function ownDataProperty(holder: object, name: string | number): { value: unknown } | undefined {
   const found = getOwnPropertyDescriptor(holder, name);
   return found !== undefined && hasOwn(found, "value") ? (found as { value: unknown }) : undefined;
 }
 
 /** Returns the JSON of plain data, and "" for any other value. */
-function plain(value: unknown, depth: number): string {
+function plainJson(value: unknown, depth: number): string {
   switch (typeof value) {
     case "string":
       return stringify(value.length > TEXT_MAX ? slice(value, 0, TEXT_MAX - 1) + "…" : value);
@@ -71,29 +71,29 @@ function plain(value: unknown, depth: number): string {
     case "object":
       if (value === null) return "null";
       if (depth === DEPTH_MAX || weakHas(proxies, value)) return "";
-      return isArray(value) ? plainArray(value, depth + 1) : plainObject(value, depth + 1);
+      return isArray(value) ? plainArrayJson(value, depth + 1) : plainObjectJson(value, depth + 1);
     default:
       return "";
   }
 }
 
-function plainArray(items: unknown[], depth: number): string {
+function plainArrayJson(items: unknown[], depth: number): string {
   let json = "";
   for (let i = 0; i < items.length && json.length < JSON_MAX; i++) {
-    const item = dataOf(items, i);
-    const text = item === undefined ? "" : plain(item.value, depth);
+    const item = ownDataProperty(items, i);
+    const text = item === undefined ? "" : plainJson(item.value, depth);
     json += (i === 0 ? "" : ",") + (text === "" ? "null" : text);
   }
   return "[" + json + "]";
 }
 
 /** Serializes an object's own data properties. Returns "" if it has none, as is the case for a Map or a Set. */
-function plainObject(value: object, depth: number): string {
+function plainObjectJson(value: object, depth: number): string {
   const names = getOwnPropertyNames(value);
   let json = "";
   for (let i = 0; i < names.length && json.length < JSON_MAX; i++) {
-    const member = dataOf(value, names[i]!);
-    const text = member === undefined || member.value === undefined ? "" : plain(member.value, depth);
+    const member = ownDataProperty(value, names[i]!);
+    const text = member === undefined || member.value === undefined ? "" : plainJson(member.value, depth);
     if (text !== "") json += (json === "" ? "" : ",") + stringify(names[i]!) + ":" + text;
   }
   return json === "" ? "" : "{" + json + "}";
@@ -113,9 +113,9 @@ const isObject = (value: unknown): value is object =>
 
 /** Returns an entry's JSON. An oversized entry is reduced to its term, and one that can't be shown becomes null. */
 function entryJson(entry: unknown): string {
-  const whole = plain(entry, 0);
+  const whole = plainJson(entry, 0);
   if (whole.length <= JSON_MAX || !isObject(entry)) return whole === "" || whole.length > JSON_MAX ? "null" : whole;
-  const term = plain(dataOf(entry, "term")?.value, 0);
+  const term = plainJson(ownDataProperty(entry, "term")?.value, 0);
   return '{"term":' + (term === "" ? "null" : term) + "}";
 }
 
@@ -125,7 +125,7 @@ let reportedLog: CachedEntry[] | undefined;
 
 /** Returns `last` if the entry hasn't changed, and a new cache record otherwise. */
 function cacheEntry(entry: unknown, last: CachedEntry | undefined): CachedEntry {
-  const term = isObject(entry) ? dataOf(entry, "term")?.value : undefined;
+  const term = isObject(entry) ? ownDataProperty(entry, "term")?.value : undefined;
   if (last !== undefined && last.entry === entry && last.term === term) return last;
   return { entry, term, json: entryJson(entry) };
 }
@@ -137,19 +137,19 @@ function cacheEntry(entry: unknown, last: CachedEntry | undefined): CachedEntry 
 function logJson(log: unknown): string {
   if (!isArray(log) || weakHas(proxies, log)) return "";
   const before = reportedLog ?? [];
-  let kept = 0;
-  let later = "";
+  let unchanged = 0;
+  let newEntries = "";
   for (let i = 0; i < log.length; i++) {
     const last = i < before.length ? before[i] : undefined;
-    const next = cacheEntry(dataOf(log, i)?.value, last);
-    if (kept === i && last?.json === next.json) kept++;
-    else later += "," + next.json;
+    const next = cacheEntry(ownDataProperty(log, i)?.value, last);
+    if (unchanged === i && last?.json === next.json) unchanged++;
+    else newEntries += "," + next.json;
     if (next !== last) put(before, i, next);
   }
-  const isAsBefore = kept === log.length && kept === before.length && reportedLog !== undefined;
+  const isUnchanged = unchanged === log.length && unchanged === before.length && reportedLog !== undefined;
   before.length = log.length;
   reportedLog = before;
-  return isAsBefore ? "" : "[" + kept + later + "]";
+  return isUnchanged ? "" : "[" + unchanged + newEntries + "]";
 }
 
 /** Summarizes a custom log class by its numeric fields and array lengths, such as `{"base":4,"ops":[2]}`. */
@@ -158,9 +158,13 @@ function sizesJson(log: unknown): string {
   const names = getOwnPropertyNames(log);
   let json = "";
   for (let i = 0; i < names.length && i < SIZES_MAX; i++) {
-    const value = dataOf(log, names[i]!)?.value;
+    const value = ownDataProperty(log, names[i]!)?.value;
     const text =
-      typeof value === "number" ? plain(value, 0) : isObject(value) && isArray(value) ? "[" + value.length + "]" : "";
+      typeof value === "number"
+        ? plainJson(value, 0)
+        : isObject(value) && isArray(value)
+          ? "[" + value.length + "]"
+          : "";
     if (text !== "") json += (json === "" ? "" : ",") + stringify(names[i]!) + ":" + text;
   }
   return json === "" ? "" : "{" + json + "}";
@@ -173,12 +177,13 @@ function sizesJson(log: unknown): string {
  * @param all the JSON of the member `all`, or "". `Inspected.fields` describes it.
  */
 export function inspect(replica: object | undefined, all: string): string {
-  const json = (replica === undefined || isProxy(replica) ? "" : membersOf(replica)) + (all && ',"all":' + all);
+  const json =
+    (replica === undefined || isProxy(replica) ? "" : formatChangedMembers(replica)) + (all && ',"all":' + all);
   return json && "{" + slice(json, 1) + "}";
 }
 
 /** Returns the protocol's fields that have changed, each after a comma. */
-function membersOf(replica: object): string {
+function formatChangedMembers(replica: object): string {
   const { fields, log: logField } = inspectedFields;
   let json = "";
   const add = (name: string, text: string): void => {
@@ -186,13 +191,13 @@ function membersOf(replica: object): string {
   };
   for (let i = 0; i < fields.length; i++) {
     const name = fields[i]!;
-    const field = dataOf(replica, name);
-    const text = field === undefined ? "" : plain(field.value, 0);
+    const field = ownDataProperty(replica, name);
+    const text = field === undefined ? "" : plainJson(field.value, 0);
     if (text === "" || text.length > 2 * JSON_MAX || mapGet(reported, name) === text) continue;
     mapSet(reported, name, text);
     add(name, text);
   }
-  const log = dataOf(replica, logField);
+  const log = ownDataProperty(replica, logField);
   const text = log === undefined ? "" : logJson(log.value);
   if (text !== "") add(logField, text);
   const sizes = sizesJson(log?.value);

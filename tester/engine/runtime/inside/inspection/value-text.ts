@@ -3,7 +3,7 @@
  * proxy trap.
  */
 import { captureGetter, getPrototypeOf, isArray, keys, ObjectPrototype, slice, stringify } from "../builtins";
-import { dataOf, isProxy } from "./replica";
+import { ownDataProperty, isProxy } from "./replica";
 
 const TEXT_MAX = 60;
 const STRING_MAX = 24;
@@ -29,7 +29,7 @@ export function valueText(value: unknown, depth = 0): string {
 }
 
 function memberText(holder: object, name: string | number, depth: number): string {
-  const member = dataOf(holder, name);
+  const member = ownDataProperty(holder, name);
   return (member && valueText(member.value, depth + 1)) || "…";
 }
 

@@ -5,17 +5,17 @@
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, endOfAppend } from "../../message";
 import type { World } from "../../world";
-import { NOTHING, lastIndex } from "../../saved-state";
+import { EMPTY_STATE, lastIndex } from "../../saved-state";
 import type { ObservedNode, ObservedCall } from "../../observed-node";
 
 /** The highest index that each follower has acknowledged, by leader and term. */
 class AcknowledgedIndices {
-  private readonly reigns = new Map<string, number[]>();
+  private readonly byLeaderAndTerm = new Map<string, number[]>();
 
   note(leader: NodeId, term: number, follower: NodeId, index: number): void {
     const indices = this.of(leader, term);
     if (follower !== leader) indices[follower] = Math.max(indices[follower] ?? 0, index);
-    this.reigns.set(`${leader} ${term}`, indices);
+    this.byLeaderAndTerm.set(`${leader} ${term}`, indices);
   }
 
   /** Returns the followers' acknowledged indices, highest first. */
@@ -28,7 +28,7 @@ class AcknowledgedIndices {
   }
 
   private of(leader: NodeId, term: number): number[] {
-    return this.reigns.get(`${leader} ${term}`) ?? [];
+    return this.byLeaderAndTerm.get(`${leader} ${term}`) ?? [];
   }
 }
 
@@ -39,7 +39,7 @@ export class Acknowledgements {
   readonly claimed = new AcknowledgedIndices();
 
   /** Records an RPC whose reply has reached the leader. */
-  hear(call: ObservedCall, now: ObservedNode, world: World): void {
+  recordReply(call: ObservedCall, now: ObservedNode, world: World): void {
     const { request, reply } = call;
     const follower = call.send.to;
     if (request?.kind === "heartbeat") this.confirmed.note(now.id, request.term, follower, confirmedBy(call, world));
@@ -49,7 +49,7 @@ export class Acknowledgements {
       this.confirmed.note(now.id, request.term, follower, request.lastIncludedIndex);
     }
     // An unreadable reply may be a success, unless the follower has moved to a later term.
-    if (request.kind !== "append" || !(reply.yes ?? isInTerm)) return;
+    if (request.kind !== "append" || !(reply.isSuccess ?? isInTerm)) return;
     const index = endOfAppend(request);
     this.confirmed.note(now.id, request.term, follower, index);
     this.claimed.note(now.id, request.term, follower, Math.max(index, reply.upTo ?? 0));
@@ -62,7 +62,7 @@ export class Acknowledgements {
  */
 function confirmedBy({ send, reply }: ObservedCall, world: World): number {
   if (reply === undefined || reply.upTo !== undefined || reply.term !== undefined) return reply?.upTo ?? 0;
-  return lastIndex(world.server(send.to).disk ?? NOTHING);
+  return lastIndex(world.server(send.to).disk ?? EMPTY_STATE);
 }
 
 /** A follower's reply that claims more entries than the leader's request reached. */
@@ -78,17 +78,18 @@ export interface Claim {
   sent: number;
 }
 
-export function claimsIn(world: World): Claim[] {
+export function findClaims(world: World): Claim[] {
   const returned = new Map<number, number>();
   for (const event of world.events) if (event.kind === "return") returned.set(event.call, event.n);
   return world.events.flatMap((at) => {
-    const heard = at.kind === "answer" ? returned.get(at.call) : undefined;
-    if (at.kind !== "answer" || heard === undefined) return [];
+    const returnedAt = at.kind === "answer" ? returned.get(at.call) : undefined;
+    if (at.kind !== "answer" || returnedAt === undefined) return [];
     const request = world.requestOf(at);
     const sent = endOf(request);
-    const { yes, upTo } = world.replyOf(at);
-    if (request === undefined || sent === undefined || upTo === undefined || upTo <= sent || yes === false) return [];
-    return [{ at, heard, term: request.term, upTo, sent }];
+    const { isSuccess, upTo } = world.replyOf(at);
+    if (request === undefined || sent === undefined || upTo === undefined || upTo <= sent || isSuccess === false)
+      return [];
+    return [{ at, heard: returnedAt, term: request.term, upTo, sent }];
   });
 }
 

@@ -27,16 +27,16 @@ export class AppliedEntries extends Detector {
   }
 
   override begin({ now, turn, call, received, world }: Scene): void {
-    const known = this.knowledgeOf(now);
-    if (turn.trigger.kind === "boot") this.knowledge.set(now.id, known.restart(now.booted?.base ?? 0));
+    const commitKnowledge = this.knowledgeOf(now);
+    if (turn.trigger.kind === "boot") this.knowledge.set(now.id, commitKnowledge.restart(now.booted?.base ?? 0));
     if (call === undefined) return;
-    if (turn.trigger.kind === "deliver") known.hear(call, now, turn.waited.length > 0);
+    if (turn.trigger.kind === "deliver") commitKnowledge.recordRequest(call, now, turn.waited.length > 0);
     if (received?.kind === "install")
       this.installs.set(now.id, { n: turn.trigger.n, index: received.lastIncludedIndex });
     if (turn.trigger.kind !== "return") return;
-    this.leaders.acknowledgements.hear(call, now, world);
+    this.leaders.acknowledgements.recordReply(call, now, world);
     // Once a leader can commit an entry, it may apply that entry at any later time, even after it becomes a follower.
-    known.raise(this.leaders.committable(now, world));
+    commitKnowledge.raise(this.leaders.committable(now, world));
   }
 
   protected override onApplySnapshot({ index, n }: EventOf<"applySnapshot">, { now }: Scene): void {
@@ -46,36 +46,36 @@ export class AppliedEntries extends Detector {
 
   protected override onApply(apply: EventOf<"apply">, scene: Scene): void {
     const { now } = scene;
-    const known = this.knowledgeOf(now);
+    const commitKnowledge = this.knowledgeOf(now);
     this.checkOrder(apply, now);
     this.appliedAt.set(now.id, apply.n);
-    if (apply.index <= known.commit) return;
-    this.checkCommit(apply, scene, known);
-    known.raise(apply.index);
+    if (apply.index <= commitKnowledge.commit) return;
+    this.checkCommit(apply, scene, commitKnowledge);
+    commitKnowledge.raise(apply.index);
   }
 
   override end({ now }: Scene): void {
-    if (now.isLeader) this.knowledgeOf(now).lead(now);
+    if (now.isLeader) this.knowledgeOf(now).recordLeadership(now);
   }
 
   /**
    * A server may apply an entry long after it commits it, and change its role in between. So this checks the rule of
    * the role in which it committed, and none if either role may have.
    */
-  private checkCommit(apply: EventOf<"apply">, scene: Scene, known: CommitKnowledge): void {
+  private checkCommit(apply: EventOf<"apply">, scene: Scene, commitKnowledge: CommitKnowledge): void {
     const { now, before, turn, world } = scene;
-    const { reign, announced } = known;
+    const { lastLeadership, announced } = commitKnowledge;
     if (isLeading(scene)) {
       const term = before.isLeader && !now.isLeader ? before.term : now.term;
-      const mayBeFollowers = apply.index <= announced && turn.trigger.kind !== "return";
-      return mayBeFollowers ? undefined : this.leaders.check(apply, scene, term);
+      const mayHaveCommittedAsFollower = apply.index <= announced && turn.trigger.kind !== "return";
+      return mayHaveCommittedAsFollower ? undefined : this.leaders.check(apply, scene, term);
     }
-    if (reign !== undefined && apply.index <= reign.end) {
-      const hasFollowed = known.term > reign.term;
-      if (!hasFollowed) return this.leaders.check(apply, scene, reign.term);
+    if (lastLeadership !== undefined && apply.index <= lastLeadership.end) {
+      const hasFollowed = commitKnowledge.term > lastLeadership.term;
+      if (!hasFollowed) return this.leaders.check(apply, scene, lastLeadership.term);
       if (apply.index > announced && scene.received?.kind !== "append") return;
     }
-    if (world.sees.append && !now.hasUnread) this.checkFollower(apply, scene, known);
+    if (world.canRead.append && !now.hasUnread) this.checkFollower(apply, scene, commitKnowledge);
   }
 
   private knowledgeOf({ id, booted }: ObservedNode): CommitKnowledge {
@@ -93,22 +93,23 @@ export class AppliedEntries extends Detector {
     const install = this.installs.get(id);
     const followsInstall = install !== undefined && install.n > since && install.index === index - 1;
     if (isFirst && !followsInstall) {
-      const over = last === 0 ? "without a snapshot" : `with a snapshot up to index ${last}`;
-      const what = `restarted ${over}, but the first entry it applies is index ${index}`;
+      const startedFrom = last === 0 ? "without a snapshot" : `with a snapshot up to index ${last}`;
+      const what = `restarted ${startedFrom}, but the first entry it applies is index ${index}`;
       return this.blame("restored-as-saved", apply, what, { index, ranAt: [bootAt, n] });
     }
-    const after = followsInstall ? `, after it received ${snapshotWords(index - 1, last)}` : "";
-    const what = `applies index ${index} ${orderWords(index, applied)}${after}`;
+    const after = followsInstall ? `, after it received ${describeSnapshot(index - 1, last)}` : "";
+    const what = `applies index ${index} ${describeOrder(index, applied)}${after}`;
     this.blame("applied-once-in-order", apply, what, { index, ranAt: [n, since] });
   }
 
-  private checkFollower(apply: EventOf<"apply">, scene: Scene, known: CommitKnowledge): void {
+  private checkFollower(apply: EventOf<"apply">, scene: Scene, commitKnowledge: CommitKnowledge): void {
     const { now, received, world } = scene;
     const { index } = apply;
     const more = { index, term: now.term };
     // A restarted server may know what is committed, if the program saves its commit index.
-    if (now.incarnation > 1 && now.save !== undefined && world.savedStates.mayTellCommit(now.save.state, index)) return;
-    if (!known.hasHeardCommit && now.incarnation > 1) {
+    if (now.incarnation > 1 && now.save !== undefined && world.savedStates.mayHoldCommitIndex(now.save.state, index))
+      return;
+    if (!commitKnowledge.hasHeardCommit && now.incarnation > 1) {
       const what = `After its restart, ${now.name} applies index ${index} before any leader has told it what is committed`;
       return this.findings.add("commit-to-the-last-new-entry", apply, [now.id], what, {
         ...more,
@@ -116,15 +117,15 @@ export class AppliedEntries extends Detector {
       });
     }
     if (received?.kind === "append" && received.term < now.term) return;
-    if (known.lacking !== undefined) return this.reportMismatch(apply, known.lacking, scene);
+    if (commitKnowledge.lacking !== undefined) return this.reportMismatch(apply, commitKnowledge.lacking, scene);
     const reason =
-      known.leaderCommit < index
-        ? `the highest leaderCommit it has received is ${world.numberWords(known.leaderCommit, "commit")}`
-        : `no AppendEntries from its leader has matched its log beyond index ${known.matched}`;
+      commitKnowledge.leaderCommit < index
+        ? `the highest leaderCommit it has received is ${world.describeNumber(commitKnowledge.leaderCommit, "commit")}`
+        : `no AppendEntries from its leader has matched its log beyond index ${commitKnowledge.matched}`;
     this.blame(
       "commit-to-the-last-new-entry",
       apply,
-      `applies index ${index}, but in term ${known.term} ${reason}`,
+      `applies index ${index}, but in term ${commitKnowledge.term} ${reason}`,
       more,
     );
   }
@@ -137,19 +138,19 @@ export class AppliedEntries extends Detector {
     const { now, turn, world } = scene;
     const from = this.name(lacking.from);
     const answer = turn.effects.find((each) => each.kind === "answer" && isOfTurn(turn, each));
-    const isRefused = answer?.kind === "answer" && world.replyOf(answer).yes === false;
+    const isRefused = answer?.kind === "answer" && world.replyOf(answer).isSuccess === false;
     const what = `${isRefused ? "rejects" : "receives"} an AppendEntries from ${from} that doesn't match its saved log at index ${lacking.index}, but still applies index ${apply.index}`;
     const rule = isRefused ? "refusal-changes-nothing" : "previous-entry-checked";
     this.blame(rule, apply, what, { peer: lacking.from, index: apply.index, term: now.term });
   }
 }
 
-function orderWords(index: number, applied: number): string {
+function describeOrder(index: number, applied: number): string {
   if (applied === 0) return "first";
   return index === applied ? "twice" : `right after index ${applied}`;
 }
 
-function snapshotWords(index: number, applied: number): string {
+function describeSnapshot(index: number, applied: number): string {
   return index < applied
     ? `an old snapshot up to index ${index}`
     : `a snapshot up to index ${index} without applying it`;

@@ -21,7 +21,7 @@ export class CommitKnowledge {
   /** The highest leaderCommit in any request, even in one that the server had to reject. */
   announced = 0;
   /** The last term that the server led, and the end of its log in that term. */
-  reign: { term: number; end: number } | undefined;
+  lastLeadership: { term: number; end: number } | undefined;
   /** Set if the log lacks the entry at the newest AppendEntries' prevLogIndex. */
   lacking: { index: number; from: NodeId } | undefined;
 
@@ -40,15 +40,15 @@ export class CommitKnowledge {
     this.commit = Math.max(this.commit, index);
   }
 
-  lead({ term, savedLog }: ObservedNode): void {
-    this.reign = { term, end: savedLog === undefined ? Infinity : lastIndex(savedLog) };
+  recordLeadership({ term, savedLog }: ObservedNode): void {
+    this.lastLeadership = { term, end: savedLog === undefined ? Infinity : lastIndex(savedLog) };
   }
 
   /**
    * Records a request that has arrived. `isMerged` means that it queued up during a pause, so the server's term and log
    * at the time are unknown.
    */
-  hear({ request, send }: ObservedCall, now: ObservedNode, isMerged: boolean): void {
+  recordRequest({ request, send }: ObservedCall, now: ObservedNode, isMerged: boolean): void {
     if (request === undefined || request.kind === "vote") return;
     if (request.kind !== "install") this.announced = Math.max(this.announced, request.leaderCommit ?? 0);
     if (!isMerged && request.term < now.term) return;
@@ -62,16 +62,16 @@ export class CommitKnowledge {
       this.leaderCommit = 0;
     }
     this.lacking = undefined;
-    if (request.kind === "heartbeat") return this.hearCommit(request.leaderCommit);
+    if (request.kind === "heartbeat") return this.recordLeaderCommit(request.leaderCommit);
     if (!isMerged && isSettled(now, send.call) && this.lacksPrevious(now.disk, request)) {
       this.lacking = { index: request.prevLogIndex, from: send.server };
       return;
     }
     this.matched = Math.max(this.matched, endOfAppend(request));
-    this.hearCommit(request.leaderCommit);
+    this.recordLeaderCommit(request.leaderCommit);
   }
 
-  private hearCommit(leaderCommit: number | null = 0): void {
+  private recordLeaderCommit(leaderCommit: number | null = 0): void {
     if (leaderCommit !== null) {
       this.hasHeardCommit ||= leaderCommit > 0;
       this.leaderCommit = Math.max(this.leaderCommit, leaderCommit);

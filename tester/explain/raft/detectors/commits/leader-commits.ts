@@ -11,7 +11,7 @@ import type { RaftFinding } from "../../rule";
 import type { Observation } from "../../../diagnosis";
 import type { ObservedNode } from "../../observed-node";
 import { Detector } from "../detector";
-import { Acknowledgements, claimsIn, isBelieved, type Claim } from "./acknowledgements";
+import { Acknowledgements, findClaims, isBelieved, type Claim } from "./acknowledgements";
 
 /** An applied entry that too few servers have acknowledged. */
 interface EarlyCommit {
@@ -35,7 +35,7 @@ export class LeaderCommits extends Detector {
 
   /** Returns the highest index that a server may commit, given the acknowledgments that it has received, or 0. */
   committable({ id, term, savedLog: disk, reportedLog }: ObservedNode, world: World): number {
-    const index = world.reachedWith(this.acknowledgements.confirmed.indices(id, term));
+    const index = world.majorityIndexWith(this.acknowledgements.confirmed.indices(id, term));
     if (disk === undefined) return (reportedLog.reportedTermAt(index) ?? term) < term - 1 ? 0 : index;
     return lastIndex(disk) < index || (termOfEntry(disk, index) ?? 0) < term - 1 ? 0 : index;
   }
@@ -43,30 +43,30 @@ export class LeaderCommits extends Detector {
   /** Checks a server that applies an entry which it can only have committed as leader of this term. */
   check(apply: EventOf<"apply">, scene: Scene, term: number): void {
     const { now, world } = scene;
-    const isVisible = (world.hasSuccesses && world.sees.append) || world.servers === 1;
+    const isVisible = (world.canReadAppendReplies && world.canRead.append) || world.servers === 1;
     if (!isVisible || now.unreadAsLeader === term) return;
     const { confirmed, claimed } = this.acknowledgements;
     const indices = confirmed.indices(now.id, term);
     const { fewest } = world.voters.ever;
-    const byMajority = fewest === 1 ? Infinity : world.reachedWith(indices);
+    const byMajority = fewest === 1 ? Infinity : world.majorityIndexWith(indices);
     if (byMajority >= apply.index) {
       if ((indices[fewest - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, now, world);
       // Also count what followers claim to have. The leader may believe them, and a claim may cover an entry from its
       // term.
-      const counted = Math.max(byMajority, world.reachedWith(claimed.indices(now.id, term)));
+      const counted = Math.max(byMajority, world.majorityIndexWith(claimed.indices(now.id, term)));
       return this.checkTerm(apply, now, counted, term);
     }
     const holders = confirmed.holders(now.id, term, apply.index);
-    const commits = this.applies(apply, now, term);
-    const early = { apply, term, holders, commits };
+    const sentenceStart = this.describeApply(apply, now, term);
+    const early = { apply, term, holders, commits: sentenceStart };
     const claims = indices.length === 0 ? [] : this.claimsOn(early, world);
     const isClaimed =
-      claims.length > 0 && mayBeEnough(world, [now.id, ...holders, ...claims.map(({ at }) => at.server)]);
+      claims.length > 0 && mayBeMajority(world, [now.id, ...holders, ...claims.map(({ at }) => at.server)]);
     if (isClaimed) this.reportClaim(early, claims, scene);
     else this.reportTooFew(early, scene);
   }
 
-  private applies({ index }: EventOf<"apply">, now: ObservedNode, term: number): string {
+  private describeApply({ index }: EventOf<"apply">, now: ObservedNode, term: number): string {
     return `, ${now.term === term ? "leader of" : "which led"} term ${term}, applies index ${index}`;
   }
 
@@ -93,7 +93,7 @@ export class LeaderCommits extends Detector {
     this.blame(
       "own-term-commits",
       apply,
-      `${this.applies(apply, now, term)}, but the newest entry that a majority has confirmed is from term ${newest}`,
+      `${this.describeApply(apply, now, term)}, but the newest entry that a majority has confirmed is from term ${newest}`,
       { index: apply.index, term },
     );
   }
@@ -103,9 +103,9 @@ export class LeaderCommits extends Detector {
    * index.
    */
   private claimsOn({ apply: { server, index, n }, term }: EarlyCommit, world: World): Claim[] {
-    this.claims ??= claimsIn(world);
-    const heard = this.claims.filter((claim) => claim.at.to === server && claim.term === term && claim.heard <= n);
-    const covering = heard.filter(({ sent, upTo }) => sent < index && index <= upTo);
+    this.claims ??= findClaims(world);
+    const received = this.claims.filter((claim) => claim.at.to === server && claim.term === term && claim.heard <= n);
+    const covering = received.filter(({ sent, upTo }) => sent < index && index <= upTo);
     const followers = world.ids.filter((id) => id !== server);
     return followers.flatMap((id) => covering.findLast(({ at }) => at.server === id) ?? []);
   }
@@ -116,7 +116,7 @@ export class LeaderCommits extends Detector {
     const { server, index } = apply;
     const [{ at, upTo, sent }] = claims;
     const what = `${commits} after ${this.name(at.server)} confirmed index ${upTo}, in reply to a request that ended at index ${sent}`;
-    const more = { index, term, peer: at.server, ...proofOf(world, server, index), ranAt: [at.n, apply.n] };
+    const more = { index, term, peer: at.server, ...requiredProof(world, server, index), ranAt: [at.n, apply.n] };
     this.blame("match-index-is-acknowledged", apply, what, more);
   }
 
@@ -125,38 +125,42 @@ export class LeaderCommits extends Detector {
     const { world } = scene;
     const { server, index, n } = apply;
     const names = listed(holders.map((id) => this.name(id)));
-    const who =
+    const confirmers =
       holders.length === 0
         ? "no follower has"
         : `only ${holders.length} of its ${world.servers - 1} followers (${names}) ${holders.length === 1 ? "has" : "have"}`;
     const earlier = [...scene.now.led].flatMap((led) =>
       led < term ? this.acknowledgements.confirmed.holders(server, led, index) : [],
     );
-    const isFromEarlierTerm = mayBeEnough(world, [server, ...holders, ...earlier]);
+    const isFromEarlierTerm = mayBeMajority(world, [server, ...holders, ...earlier]);
     const { text: more, subcase }: Observation = isFromEarlierTerm
       ? { text: ". Others confirmed it in an earlier term", subcase: "earlier-term" }
-      : this.lastReply(apply, term, scene);
-    const what = `${commits}, but ${who} confirmed that index in ${scene.now.term === term ? "this" : "that"} term${more}`;
+      : this.describeLastReply(apply, term, scene);
+    const what = `${commits}, but ${confirmers} confirmed that index in ${scene.now.term === term ? "this" : "that"} term${more}`;
     const ranAt = isFromEarlierTerm ? [n, this.electedAt.get(server) ?? n] : [n];
-    const proof = isFromEarlierTerm ? {} : proofOf(world, server, index);
+    const proof = isFromEarlierTerm ? {} : requiredProof(world, server, index);
     this.blame("majority-commits", apply, what, { index, term, ranAt, subcase, ...proof });
   }
 
   /** Describes the reply that started the turn, if it doesn't confirm the index. */
-  private lastReply({ index }: EventOf<"apply">, term: number, { turn: { trigger }, call }: Scene): Observation {
+  private describeLastReply(
+    { index }: EventOf<"apply">,
+    term: number,
+    { turn: { trigger }, call }: Scene,
+  ): Observation {
     const sent = endOf(call?.request);
     if (trigger.kind !== "return" || sent === undefined) return { text: "" };
     const reply = `. The reply it just received from ${this.name(trigger.from)}`;
     if (call!.request!.term !== term)
       return { text: `${reply} is for a request from term ${call!.request!.term}`, subcase: "unfit-reply" };
-    if (call!.reply?.yes === false) return { text: `${reply} is a rejection`, subcase: "unfit-reply" };
+    if (call!.reply?.isSuccess === false) return { text: `${reply} is a rejection`, subcase: "unfit-reply" };
     return sent < index
       ? { text: `${reply} is for entries up to index ${sent}`, subcase: "unfit-reply" }
       : { text: "" };
   }
 }
 
-function mayBeEnough({ voters }: World, servers: readonly NodeId[]): boolean {
+function mayBeMajority({ voters }: World, servers: readonly NodeId[]): boolean {
   return !voters.ever.areTooFew([...new Set(servers)]);
 }
 
@@ -165,10 +169,10 @@ function mayBeEnough({ voters }: World, servers: readonly NodeId[]): boolean {
  * the leader may have learned that from a message that we can't read, so the same event must also violate
  * "committed-by-a-majority".
  */
-function proofOf(world: World, leader: NodeId, index: number): Pick<RaftFinding, "provenBy"> {
+function requiredProof(world: World, leader: NodeId, index: number): Pick<RaftFinding, "provenBy"> {
   const disk = world.server(leader).savedLog;
   const term = disk && termOfEntry(disk, index);
-  const isStored = mayBeEnough(
+  const isStored = mayBeMajority(
     world,
     world.ids.filter((id) => id === leader || mayStore(world, id, index, term)),
   );

@@ -1,7 +1,7 @@
 /** Checks that a RequestVote carries the index and term of the candidate's last entry (Raft §5.4.1). */
-import { isBehind, positionWords, type LogEnd } from "../../message";
+import { isBehind, describePosition, type LogEnd } from "../../message";
 import { lastIndex, logEnd, type SavedState } from "../../saved-state";
-import { ownEnd, type ObservedNode } from "../../observed-node";
+import { knownLogEnd, type ObservedNode } from "../../observed-node";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 import { candidacyIn, type VoteCall } from "./vote-calls";
@@ -23,8 +23,8 @@ export class CandidateLog extends Detector {
   }
 
   private check({ send, request: { term } }: VoteCall, end: LogEnd, { now, before, world }: Scene): void {
-    const own = ownEnd(now);
-    const asks = `asks for votes in term ${term} with a log that ends at index ${positionWords(end)}`;
+    const own = knownLogEnd(now);
+    const asks = `asks for votes in term ${term} with a log that ends at index ${describePosition(end)}`;
     const blame = (what: string, ranAt?: number[]): void =>
       this.blame("request-vote-tells-the-own-log", send, what, { term, ranAt });
     if (end.term >= term && end.index > 0) return blame(`${asks}, but its last entry must be from an earlier term`);
@@ -32,11 +32,12 @@ export class CandidateLog extends Detector {
     const isSaved = own.how === "saved";
     // If the log was saved again in this turn, it may have changed after the request was built.
     if (isSaved && !endsAt(before.disk, own)) return;
-    const what = `${asks}, but it has ${own.how} entries up to index ${positionWords(own)}`;
+    const what = `${asks}, but it has ${own.how} entries up to index ${describePosition(own)}`;
     if (isSaved && isLostInRestart(now, end)) {
       const ranAt = [now.bootAt, send.n];
       this.findings.add("restored-as-saved", send, [now.id], `After its restart, ${now.name} ${what}`, { term, ranAt });
-    } else if (isBehind(end, own)) blame(what, [send.n, (isSaved ? now.save?.n : now.reportedLog.witness) ?? send.n]);
+    } else if (isBehind(end, own))
+      blame(what, [send.n, (isSaved ? now.save?.n : now.reportedLog.lastGrowthAt) ?? send.n]);
     else if (isInvented(now, end, world)) blame(`${what}, and no server has sent it that entry`);
     if (!isSaved) now.reportedLog.forget();
   }
@@ -51,8 +52,10 @@ function endsAt(log: SavedState | undefined, end: LogEnd): boolean {
 }
 
 /** Whether a server reports a shorter log than it booted with, although no leader can have truncated the log since. */
-function isLostInRestart({ incarnation, booted, cutAfter }: ObservedNode, end: LogEnd): boolean {
-  return incarnation > 1 && booted !== undefined && end.index < Math.min(lastIndex(booted), cutAfter) && end.term === 0;
+function isLostInRestart({ incarnation, booted, intactUpTo }: ObservedNode, end: LogEnd): boolean {
+  return (
+    incarnation > 1 && booted !== undefined && end.index < Math.min(lastIndex(booted), intactUpTo) && end.term === 0
+  );
 }
 
 /** Whether a server can't have an entry: it wasn't leader in that term, and no server has sent it the entry. */

@@ -42,8 +42,8 @@ export class OneVote extends Detector {
     }
   }
 
-  protected override onAnswer({ answer, call, request, yes }: Answered, { now }: Scene): void {
-    if (request.kind !== "vote" || yes !== true || call.delivery?.incarnation !== now.incarnation) return;
+  protected override onAnswer({ answer, call, request, isSuccess }: Answered, { now }: Scene): void {
+    if (request.kind !== "vote" || isSuccess !== true || call.delivery?.incarnation !== now.incarnation) return;
     const { term, candidate } = request;
     if (call.delivery.before.term > term) return;
     const first = this.voteOf(now.id, term);
@@ -73,32 +73,48 @@ export class OneVote extends Detector {
     now: ObservedNode,
   ): void {
     const { id, booted } = now;
-    const more = { term, earlier: first.n, ranAt: [answer.n, first.n], peer: candidate };
-    const unsaved = { ...more, ranAt: [first.n], isMissed: true as const, subcase: "unsaved-vote" as const };
-    const unread = { ...more, ranAt: [now.bootAt, answer.n] };
+    const details = { term, earlier: first.n, ranAt: [answer.n, first.n], peer: candidate };
+    const unsavedDetails = { ...details, ranAt: [first.n], isMissed: true as const, subcase: "unsaved-vote" as const };
+    const unrestoredDetails = { ...details, ranAt: [now.bootAt, answer.n] };
     const isSelf = first.candidate === id;
     const voted = `${isSelf ? "ran for election" : `voted for ${this.name(first.candidate)}`} in term ${term}`;
     const again = `votes for ${this.name(candidate)} in the same term`;
-    const later = `${again} after its restart`;
+    const againAfterRestart = `${again} after its restart`;
     if (first.incarnation === now.incarnation) {
-      this.blame("one-vote-a-term", answer, `${voted}, but now ${again}`, more);
+      this.blame("one-vote-a-term", answer, `${voted}, but now ${again}`, details);
     } else if (booted === undefined) {
       // The disk can't be read. The trace shows only whether the server saved at all.
-      if (first.isSaved) this.blame("vote-survives-a-crash", answer, `${voted} before its crash, but ${later}`, unread);
+      if (first.isSaved)
+        this.blame(
+          "vote-survives-a-crash",
+          answer,
+          `${voted} before its crash, but ${againAfterRestart}`,
+          unrestoredDetails,
+        );
       else
         this.blame(
           "saved-before-answered",
           answer,
-          `${voted} and saved nothing before its crash, but ${later}`,
-          unsaved,
+          `${voted} and saved nothing before its crash, but ${againAfterRestart}`,
+          unsavedDetails,
         );
     } else if (booted.term === term && booted.votedFor === first.candidate) {
       // The server either didn't restore the vote or ignores it. The trace doesn't show which.
-      this.blame("vote-survives-a-crash", answer, `${voted} and saved that vote, but ${later}`, unread);
+      this.blame(
+        "vote-survives-a-crash",
+        answer,
+        `${voted} and saved that vote, but ${againAfterRestart}`,
+        unrestoredDetails,
+      );
     } else if (this.cleared.has(`${id} ${term}`)) {
-      this.blame("vote-kept-in-its-term", answer, `${voted}, but ${again} after a restart`, more);
+      this.blame("vote-kept-in-its-term", answer, `${voted}, but ${again} after a restart`, details);
     } else if (!isSelf) {
-      this.blame("saved-before-answered", answer, `${voted} without saving the vote, and ${later}`, unsaved);
+      this.blame(
+        "saved-before-answered",
+        answer,
+        `${voted} without saving the vote, and ${againAfterRestart}`,
+        unsavedDetails,
+      );
     }
   }
 }

@@ -13,9 +13,9 @@ const WAIT_MAX_US = 1_000_000;
 export class SilentHandlers extends Detector {
   override close(world: World): void {
     if (world.isOneWay) return;
-    const sent = new Set([...world.calls.values()].map(({ send }) => sentAs(send.server, send.to, send.atUs)));
-    const asked = [...world.calls.values()].filter(({ request, delivery }) => request?.kind === "vote" && delivery);
-    const byHandler = groupBy(asked, ({ send }) => `${send.to} ${send.method}`);
+    const sent = new Set([...world.calls.values()].map(({ send }) => sendKey(send.server, send.to, send.atUs)));
+    const voteCalls = [...world.calls.values()].filter(({ request, delivery }) => request?.kind === "vote" && delivery);
+    const byHandler = groupBy(voteCalls, ({ send }) => `${send.to} ${send.method}`);
     for (const calls of byHandler.values()) this.check(calls, sent, world.events.at(-1)!.atUs);
   }
 
@@ -26,7 +26,7 @@ export class SilentHandlers extends Detector {
     if (calls.length < REPEATS_MIN || endUs - at.atUs < WAIT_MAX_US) return;
     // If the handler sent the candidate a message, that message may be the reply, so an empty return value is no
     // mistake.
-    if (calls.some((call) => sent.has(sentAs(call.send.to, call.send.server, call.delivery!.at.atUs)))) return;
+    if (calls.some((call) => sent.has(sendKey(call.send.to, call.send.server, call.delivery!.at.atUs)))) return;
     const answers = calls.flatMap(({ answer }) => answer ?? []);
     if (answers.length === 0) {
       const what = `${handler} is called ${calls.length} times from this point on, and never returns`;
@@ -38,6 +38,6 @@ export class SilentHandlers extends Detector {
   }
 }
 
-function sentAs(from: NodeId, to: NodeId, atUs: number): string {
+function sendKey(from: NodeId, to: NodeId, atUs: number): string {
   return `${from} ${to} ${atUs}`;
 }

@@ -2,7 +2,7 @@
 import type { Turn } from "../../../../engine/trace/turns";
 import type { ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
-import { Detector, firstIn } from "../detector";
+import { Detector, firstEffectOf } from "../detector";
 
 /** We treat a timer of at least this length as an election timeout. */
 const ELECTION_TIMEOUT_US = 100_000;
@@ -13,20 +13,21 @@ export class TimerResets extends Detector {
 
   override begin({ call }: Scene): void {
     if (call === undefined || this.hasPreVotes) return;
-    this.hasPreVotes = call.isProbe || (call.request === undefined && PRE_VOTE.test(call.send.method + call.send.args));
+    this.hasPreVotes =
+      call.mayBePreVote || (call.request === undefined && PRE_VOTE.test(call.send.method + call.send.args));
   }
 
   /**
    * Whether a server may restart its timer when it leaves a term. A candidate may, since it becomes a follower. With
    * pre-votes any server may, because only a candidate that can win raises the term.
    */
-  private mayRestartAfter(term: number, { stood }: ObservedNode): boolean {
-    return stood.has(term) || this.hasPreVotes;
+  private mayRestartAfter(term: number, { candidateTerms }: ObservedNode): boolean {
+    return candidateTerms.has(term) || this.hasPreVotes;
   }
 
   override end({ turn, now, before, call, received, world }: Scene): void {
     const { trigger } = turn;
-    if (turn.isCut || received === undefined || call!.isProbe) return;
+    if (turn.isCut || received === undefined || call!.mayBePreVote) return;
     if (before.isLeader || !resetsTimer(turn, call!.send.call)) return;
     const { term, kind } = received;
     const from = this.name(call!.send.server);
@@ -38,9 +39,9 @@ export class TimerResets extends Detector {
         { term: before.term },
       );
     }
-    const answer = firstIn(turn, "answer");
+    const answer = firstEffectOf(turn, "answer");
     const mayRestart = term > before.term && this.mayRestartAfter(before.term, now);
-    if (kind === "vote" && answer !== undefined && world.replyOf(answer).yes === false && !mayRestart) {
+    if (kind === "vote" && answer !== undefined && world.replyOf(answer).isSuccess === false && !mayRestart) {
       this.blame(
         "timer-reset-by-the-right-things",
         trigger,

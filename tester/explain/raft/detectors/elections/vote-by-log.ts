@@ -1,7 +1,7 @@
 /** Checks that a server votes only for a candidate whose log is at least as up to date as its own (Raft §5.4.1). */
-import { isBehind, positionWords } from "../../message";
+import { isBehind, describePosition } from "../../message";
 import { logEnd } from "../../saved-state";
-import { isAnsweredAlone, ownEnd } from "../../observed-node";
+import { isAnsweredAlone, knownLogEnd } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
 import type { OneVote } from "./one-vote";
@@ -15,21 +15,21 @@ export class VoteByLog extends Detector {
     super(findings);
   }
 
-  protected override onAnswer({ answer, call, request, yes }: Answered, { now, turn }: Scene): void {
-    if (request.kind !== "vote" || yes !== true || !isAnsweredAlone(call, now)) return;
+  protected override onAnswer({ answer, call, request, isSuccess }: Answered, { now, turn }: Scene): void {
+    if (request.kind !== "vote" || isSuccess !== true || !isAnsweredAlone(call, now)) return;
     const { log: end, term, candidate } = request;
     const { before } = call.delivery!;
     // Skip a repeat of an earlier vote: the server granted that vote when its log may have been shorter.
     const first = this.votes.voteOf(now.id, term);
     if (before.term > term || (first?.candidate === candidate && first.n < answer.n)) return;
-    const own = ownEnd(now);
+    const own = knownLogEnd(now);
     const isAlone = turn.waited.filter(({ kind }) => kind === "deliver").length <= 1;
     if (end === undefined || own === undefined || !isAlone || !isBehind(end, own)) return;
     if (own.how === "saved" && (before.disk === undefined || !isBehind(end, logEnd(before.disk)))) return;
     this.blame(
       "vote-for-up-to-date-logs",
       answer,
-      `has ${own.how} index ${positionWords(own)}, but votes in term ${term} for ${this.name(candidate)}, whose request says its log ends at index ${positionWords(end)}`,
+      `has ${own.how} index ${describePosition(own)}, but votes in term ${term} for ${this.name(candidate)}, whose request says its log ends at index ${describePosition(end)}`,
       { peer: candidate, term },
     );
   }

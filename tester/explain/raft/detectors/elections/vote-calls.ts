@@ -9,7 +9,7 @@ import type { Scene } from "../../world";
 export type VoteCall = ObservedCall & { request: VoteRequest };
 
 export function isVoteCall(call: ObservedCall | undefined): call is VoteCall {
-  return call?.request?.kind === "vote" && !call.isProbe;
+  return call?.request?.kind === "vote" && !call.mayBePreVote;
 }
 
 /** Returns the first vote request that the server sends in this turn. */

@@ -15,7 +15,7 @@ interface Elected {
   incarnation: number;
   voters: NodeId[];
   /** The event in which the candidate requested these votes. */
-  stoodAt: number;
+  electionStartedAt: number;
 }
 
 /** The maximum time that a program may take to become leader after the deciding vote arrives. */
@@ -24,7 +24,7 @@ const BECOME_LEADER_US = 100_000;
  * A candidate may ignore a reply that takes longer than this. Even a bad network allows several round trips in this
  * time.
  */
-const PROMPT_US = 50_000;
+const PROMPT_REPLY_US = 50_000;
 
 export class VoteCount extends Detector {
   /**
@@ -36,14 +36,15 @@ export class VoteCount extends Detector {
   /** The latest term in which each server has saved a vote for itself. */
   private readonly savedOwnVote = new Map<NodeId, number>();
   /** The event in which each server entered its current term. */
-  private readonly stoodAt = new Map<NodeId, number>();
+  private readonly electionStartedAt = new Map<NodeId, number>();
 
   override begin({ turn: { trigger }, now, call, world }: Scene): void {
     this.checkBecomesLeader(now, trigger.atUs, world);
 
-    if (trigger.kind !== "return" || !isVoteCall(call) || !world.hasVotes || call.reply?.yes === false) return;
+    if (trigger.kind !== "return" || !isVoteCall(call) || !world.canReadVoteReplies || call.reply?.isSuccess === false)
+      return;
     const voters = this.votersOf(now, call.request.term);
-    const isCertain = call.reply?.yes === true && trigger.atUs - call.send.atUs <= PROMPT_US;
+    const isCertain = call.reply?.isSuccess === true && trigger.atUs - call.send.atUs <= PROMPT_REPLY_US;
     voters.set(call.send.to, isCertain || voters.get(call.send.to) === true);
   }
 
@@ -53,8 +54,8 @@ export class VoteCount extends Detector {
 
   protected override onState(state: EventOf<"state">, scene: Scene): void {
     const { now, world, turn, before } = scene;
-    if (state.term > before.term) this.stoodAt.set(now.id, state.n);
-    const isVisible = (world.hasVotes && world.sees.vote) || world.servers <= 1;
+    if (state.term > before.term) this.electionStartedAt.set(now.id, state.n);
+    const isVisible = (world.canReadVoteReplies && world.canRead.vote) || world.servers <= 1;
     if (!state.isLeader || turn.isCut || now.led.has(state.term) || !isVisible) return;
     const voters = [...this.votersOf(now, state.term).keys()];
     const { ever } = world.voters;
@@ -67,12 +68,19 @@ export class VoteCount extends Detector {
 
   /** Notes when a vote completes a majority. */
   override end({ now, turn, call, world }: Scene): void {
-    if (turn.trigger.kind !== "return" || turn.isCut || call?.request?.kind !== "vote" || !world.hasVotes) return;
+    if (turn.trigger.kind !== "return" || turn.isCut || call?.request?.kind !== "vote" || !world.canReadVoteReplies)
+      return;
     const { term } = call.request;
-    if (call.reply?.yes !== true || !isCandidate(now, term) || this.elected.has(now.id)) return;
+    if (call.reply?.isSuccess !== true || !isCandidate(now, term) || this.elected.has(now.id)) return;
     const voters = [...this.votersOf(now, term)].flatMap(([voter, isCertain]) => (isCertain ? voter : []));
     if (!world.voters.ever.isMadeBy(voters) || hasMovedOn(world, call, turn.trigger.n)) return;
-    this.elected.set(now.id, { at: turn.trigger, term, incarnation: now.incarnation, voters, stoodAt: call.send.n });
+    this.elected.set(now.id, {
+      at: turn.trigger,
+      term,
+      incarnation: now.incarnation,
+      voters,
+      electionStartedAt: call.send.n,
+    });
   }
 
   private votersOf({ id, incarnation }: ObservedNode, term: number): Map<NodeId, boolean> {
@@ -95,7 +103,7 @@ export class VoteCount extends Detector {
       {
         term: last.term,
         isStandstill: true,
-        ranAt: [last.at.n, last.stoodAt],
+        ranAt: [last.at.n, last.electionStartedAt],
       },
     );
   }
@@ -114,7 +122,7 @@ export class VoteCount extends Detector {
       {
         term: state.term,
         subcase: "unsaved-vote",
-        ranAt: [this.stoodAt.get(id) ?? state.n],
+        ranAt: [this.electionStartedAt.get(id) ?? state.n],
       },
     );
   }
@@ -129,7 +137,7 @@ export class VoteCount extends Detector {
         : `after receiving ${votes} of ${world.servers} votes in that term, including its own${after}`;
     this.blame("majority-elects", state, `becomes leader of term ${term} ${how}`, {
       term,
-      ranAt: [state.n, this.stoodAt.get(now.id) ?? state.n],
+      ranAt: [state.n, this.electionStartedAt.get(now.id) ?? state.n],
     });
   }
 }
@@ -144,7 +152,7 @@ function leadsLater(world: World, { at, term }: Elected): boolean {
 /** Whether a server is a candidate in this term, and hasn't voted for another server since. */
 function isCandidate(now: ObservedNode, term: number): boolean {
   const hasGivenItsVote = now.savedLog !== undefined && now.savedLog.votedFor !== now.id;
-  return now.term === term && now.stood.has(term) && !now.led.has(term) && !hasGivenItsVote;
+  return now.term === term && now.candidateTerms.has(term) && !now.led.has(term) && !hasGivenItsVote;
 }
 
 /**

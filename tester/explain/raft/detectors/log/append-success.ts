@@ -3,17 +3,17 @@
  */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { previousOf, previousWords, type ObservedEntry, type AppendRequest } from "../../message";
+import { previousOf, describePrevious, type ObservedEntry, type AppendRequest } from "../../message";
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isAnsweredAlone, isSettled } from "../../observed-node";
 import type { Scene } from "../../world";
-import { firstIn, Detector, type Answered } from "../detector";
+import { firstEffectOf, Detector, type Answered } from "../detector";
 import { isInMemory } from "./entry-in-memory";
 
 /** A successful AppendEntries, with the follower's saved log before the request and at the time of the reply. */
 interface Success extends Answered<AppendRequest> {
-  had: SavedState;
-  has: SavedState;
+  logBefore: SavedState;
+  logAfter: SavedState;
 }
 
 export class AppendSuccess extends Detector {
@@ -24,20 +24,21 @@ export class AppendSuccess extends Detector {
     this.lagging.delete(save.server);
   }
 
-  protected override onAnswer({ answer, call, request, yes }: Answered, scene: Scene): void {
+  protected override onAnswer({ answer, call, request, isSuccess }: Answered, scene: Scene): void {
     const { now } = scene;
-    if (this.lagging.has(now.id) || request.kind !== "append" || yes !== true || !isAnsweredAlone(call, now)) return;
+    if (this.lagging.has(now.id) || request.kind !== "append" || isSuccess !== true || !isAnsweredAlone(call, now))
+      return;
     const { before, isMerged } = call.delivery!;
     if (isMerged || before.disk === undefined || now.savedLog === undefined || before.term > request.term) return;
-    const success = { call, request, answer, had: before.disk, has: now.savedLog };
+    const success = { call, request, answer, logBefore: before.disk, logAfter: now.savedLog };
     if (lacksPrevious(success)) return this.reportLackingPrevious(success, scene);
     this.checkEntries(success, scene);
   }
 
   private reportLackingPrevious(success: Success, { now, world }: Scene): void {
-    const { call, request, answer, had } = success;
+    const { call, request, answer, logBefore } = success;
     const prev = request.prevLogIndex;
-    const did = `replies with success to ${this.name(answer.to)} for entries after index ${previousWords(request)}, but ${savedInstead(had, prev)}`;
+    const text = `replies with success to ${this.name(answer.to)} for entries after index ${describePrevious(request)}, but ${describeSavedInstead(logBefore, prev)}`;
     // If the server has applied that index or is busy with another request, it may have the entry in memory but not on
     // disk.
     const isStored = world.memory.before(call.delivery!.at).log?.has(previousOf(request));
@@ -46,18 +47,18 @@ export class AppendSuccess extends Detector {
     this.blame(
       mayBeUnsaved ? "saved-before-answered" : "previous-entry-checked",
       success.answer,
-      did,
+      text,
       about(success, prev),
     );
   }
 
   /** Reports the first sent entry that is missing or different on disk. */
   private checkEntries(success: Success, scene: Scene): void {
-    const { request, has } = success;
+    const { request, logAfter } = success;
     for (const [nth, sent] of request.entries.entries()) {
       const index = request.prevLogIndex + 1 + nth;
-      if (index <= has.base) continue;
-      const own = savedEntry(has, index);
+      if (index <= logAfter.base) continue;
+      const own = savedEntry(logAfter, index);
       if (own?.term !== sent.term) return this.reportMissing(success, index, sent.term, scene);
       const isKnown = own.command !== undefined && sent.command !== undefined;
       if (isKnown && own.command !== sent.command) return this.checkOtherCommand(success, index, own, sent);
@@ -65,40 +66,47 @@ export class AppendSuccess extends Detector {
   }
 
   private checkOtherCommand(success: Success, index: number, own: ObservedEntry, sent: ObservedEntry): void {
-    const { call, had } = success;
+    const { call, logBefore } = success;
     // If a leader sent two different entries for one index and term, the follower may correctly have kept the first.
-    const earlier = savedEntry(had, index);
+    const earlier = savedEntry(logBefore, index);
     if (!call.delivery!.isSettled || (earlier?.term === own.term && earlier.command === own.command)) return;
-    const did = `receives ${brief(sent.command!)} for index ${index} from ${this.name(success.answer.to)}, but saves ${brief(own.command!)} there`;
-    this.blame("entries-stored-as-sent", success.answer, did, about(success, index));
+    const text = `receives ${brief(sent.command!)} for index ${index} from ${this.name(success.answer.to)}, but saves ${brief(own.command!)} there`;
+    this.blame("entries-stored-as-sent", success.answer, text, about(success, index));
   }
 
   /**
    * Reports that the disk lacks the entry at `index` with term `sent`. Later events may show whether it was in memory.
    */
   private reportMissing(success: Success, index: number, sent: number, { now, world, turn }: Scene): void {
-    const { answer, had, has } = success;
-    const own = termOfEntry(has, index);
-    const did = `replies with success to ${this.name(answer.to)} for index ${index} (term ${sent}), but ${savedInstead(has, index)}`;
+    const { answer, logBefore, logAfter } = success;
+    const own = termOfEntry(logAfter, index);
+    const text = `replies with success to ${this.name(answer.to)} for index ${index} (term ${sent}), but ${describeSavedInstead(logAfter, index)}`;
     const isStored =
       world.memory.after(turn).log?.has({ index, term: sent }) ?? isInMemory(world, now, answer.n, index, sent);
     const isLogSaved =
-      firstIn(turn, "save") !== undefined && (had.term === has.term || lastIndex(had) !== lastIndex(has));
+      firstEffectOf(turn, "save") !== undefined &&
+      (logBefore.term === logAfter.term || lastIndex(logBefore) !== lastIndex(logAfter));
     if (isStored !== false) this.lagging.add(now.id);
-    if (isStored ?? !isLogSaved) return this.blame("saved-before-answered", success.answer, did, about(success, index));
-    const isKept = own !== undefined && own === termOfEntry(had, index) && isStored === false;
-    this.blame(isKept ? "conflicts-removed" : "entries-stored-as-sent", success.answer, did, about(success, index));
+    if (isStored ?? !isLogSaved)
+      return this.blame("saved-before-answered", success.answer, text, about(success, index));
+    const isOldEntryRetained = own !== undefined && own === termOfEntry(logBefore, index) && isStored === false;
+    this.blame(
+      isOldEntryRetained ? "conflicts-removed" : "entries-stored-as-sent",
+      success.answer,
+      text,
+      about(success, index),
+    );
   }
 }
 
-function savedInstead(log: SavedState, index: number): string {
+function describeSavedInstead(log: SavedState, index: number): string {
   const term = termOfEntry(log, index);
   if (term === undefined) return `its saved log ends at index ${lastIndex(log)}`;
   return `its saved entry at that index has term ${term}`;
 }
 
-function lacksPrevious({ request: { prevLogIndex: prev, prevLogTerm }, had, has }: Success): boolean {
-  return [had, has].every((log) => prev > log.base && termOfEntry(log, prev) !== prevLogTerm);
+function lacksPrevious({ request: { prevLogIndex: prev, prevLogTerm }, logBefore, logAfter }: Success): boolean {
+  return [logBefore, logAfter].every((log) => prev > log.base && termOfEntry(log, prev) !== prevLogTerm);
 }
 
 /** Returns what a finding about a follower's reply refers to. */

@@ -23,8 +23,9 @@ export function isInMemory(
   for (const event of world.between(id, from)) {
     if (event.kind === "crash" || (event.kind === "deliver" && mayChange(world, event, index, term))) return undefined;
     if (event.kind === "apply" && event.index === index && sent !== undefined) return event.command === sent;
-    const isShown = event.kind === "answer" ? confirms(world, event, index, term) : saves(world, event, index, term);
-    if (isShown !== undefined) return isShown;
+    const evidence =
+      event.kind === "answer" ? confirmsEntry(world, event, index, term) : savesEntry(world, event, index, term);
+    if (evidence !== undefined) return evidence;
   }
   return undefined;
 }
@@ -32,7 +33,7 @@ export function isInMemory(
 /**
  * Returns true if the event saves this entry, false if it saves another entry at that index, and undefined otherwise.
  */
-function saves(world: World, event: TraceEvent, index: number, term: number): boolean | undefined {
+function savesEntry(world: World, event: TraceEvent, index: number, term: number): boolean | undefined {
   const saved = event.kind === "save" ? world.read(event.state) : undefined;
   const own = saved && savedEntry(saved, index);
   return own && own.term === term;
@@ -41,11 +42,11 @@ function saves(world: World, event: TraceEvent, index: number, term: number): bo
 /**
  * Returns true if the reply accepts entries right after this entry, false if it rejects them, and undefined otherwise.
  */
-function confirms(world: World, answer: EventOf<"answer">, index: number, term: number): boolean | undefined {
+function confirmsEntry(world: World, answer: EventOf<"answer">, index: number, term: number): boolean | undefined {
   const request = world.requestOf(answer);
   if (request?.kind !== "append" || request.prevLogIndex !== index || request.prevLogTerm !== term) return undefined;
-  const { yes, term: replyTerm } = world.replyOf(answer);
-  return yes === true || replyTerm === request.term ? yes : undefined;
+  const { isSuccess, term: replyTerm } = world.replyOf(answer);
+  return isSuccess === true || replyTerm === request.term ? isSuccess : undefined;
 }
 
 /** Whether a message may replace the entry at `index` with one from a different term. */

@@ -20,33 +20,35 @@ export class LateCuts extends Detector {
     if (turn.trigger.kind === "boot") this.appends.delete(now.id);
     if (turn.trigger.kind !== "deliver") return;
     const request = call?.request;
-    const own = this.appends.has(now.id) ? this.appends.get(now.id) : [];
+    const appendsSinceSave = this.appends.has(now.id) ? this.appends.get(now.id) : [];
     const isHarmless = request?.kind === "vote" || (request?.kind === "heartbeat" && !request.isLoaded);
-    if (request?.kind === "append") own?.push(call!);
-    this.appends.set(now.id, request?.kind === "append" || isHarmless ? own : undefined);
+    if (request?.kind === "append") appendsSinceSave?.push(call!);
+    this.appends.set(now.id, request?.kind === "append" || isHarmless ? appendsSinceSave : undefined);
   }
 
-  protected override onSave(save: EventOf<"save">, has: SavedState, { now }: Scene): void {
-    const own = this.appends.get(now.id);
+  protected override onSave(save: EventOf<"save">, logAfter: SavedState, { now }: Scene): void {
+    const appendsSinceSave = this.appends.get(now.id);
     this.appends.delete(now.id);
-    const had = now.disk;
-    if (own === undefined || had === undefined) return;
-    const end = lastIndex(has);
-    if (has.base !== had.base || end >= lastIndex(had) || now.term !== has.term) return;
-    if (!own.every(({ request }) => fits(request as AppendRequest, had))) return;
-    const call = own.find(({ request }) => endOf(request) === end && (request as AppendRequest).entries.length > 0);
+    const logBefore = now.disk;
+    if (appendsSinceSave === undefined || logBefore === undefined) return;
+    const end = lastIndex(logAfter);
+    if (logAfter.base !== logBefore.base || end >= lastIndex(logBefore) || now.term !== logAfter.term) return;
+    if (!appendsSinceSave.every(({ request }) => matchesLog(request as AppendRequest, logBefore))) return;
+    const call = appendsSinceSave.find(
+      ({ request }) => endOf(request) === end && (request as AppendRequest).entries.length > 0,
+    );
     if (call === undefined) return;
     this.blame(
       "matching-entries-kept",
       save,
-      `truncates its log from index ${lastIndex(had)} to ${end}, although ${this.name(call.send.server)}'s entries up to index ${end} match its own`,
+      `truncates its log from index ${lastIndex(logBefore)} to ${end}, although ${this.name(call.send.server)}'s entries up to index ${end} match its own`,
       { peer: call.send.server, index: end + 1 },
     );
   }
 }
 
 /** Whether a message starts within the log, and neither its entries nor its previous entry conflict with the log. */
-function fits({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, log: SavedState): boolean {
+function matchesLog({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, log: SavedState): boolean {
   const isSame = (term: number, index: number): boolean => (savedEntry(log, index)?.term ?? term) === term;
   return prev >= log.base && isSame(prevLogTerm, prev) && entries.every(({ term }, i) => isSame(term, prev + 1 + i));
 }

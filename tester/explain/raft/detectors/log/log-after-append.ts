@@ -5,7 +5,7 @@ import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved
 import { mayBeInMemory } from "../../memory";
 import { isSettledAround } from "../../observed-node";
 import type { Scene } from "../../world";
-import { firstIn, Detector, answerOf, type Answered } from "../detector";
+import { firstEffectOf, Detector, answerOf, type Answered } from "../detector";
 import { about, type AppendSuccess } from "./append-success";
 import type { AppendRequest } from "../../message";
 import type { RaftFindings } from "../../rule";
@@ -22,44 +22,47 @@ export class LogAfterAppend extends Detector {
     const { turn, now, before, world } = scene;
     const append = answeredAppendIn(scene);
     if (append === undefined || this.successes.lagging.has(now.id) || !isSettledAround(now, append.call)) return;
-    const had = before.disk;
-    const has = now.disk;
-    if (had === undefined || has === undefined || !mayBeInMemory(has, world.memory.after(turn))) return;
-    const { yes } = append;
-    if (yes === false) this.checkRefusal(append, had, has);
-    const isSaved = firstIn(turn, "save") !== undefined;
-    if (yes === true && isSaved && before.term <= append.request.term) this.checkLength(append, had, has);
+    const logBefore = before.disk;
+    const logAfter = now.disk;
+    if (logBefore === undefined || logAfter === undefined || !mayBeInMemory(logAfter, world.memory.after(turn))) return;
+    const { isSuccess } = append;
+    if (isSuccess === false) this.checkRefusal(append, logBefore, logAfter);
+    const isSaved = firstEffectOf(turn, "save") !== undefined;
+    if (isSuccess === true && isSaved && before.term <= append.request.term)
+      this.checkLength(append, logBefore, logAfter);
   }
 
-  private checkRefusal(append: Answered<AppendRequest>, had: SavedState, has: SavedState): void {
+  private checkRefusal(append: Answered<AppendRequest>, logBefore: SavedState, logAfter: SavedState): void {
     const { prevLogIndex: prev, entries, term } = append.request;
-    const changed = has.entries.findIndex((entry, i) => {
-      const index = has.base + 1 + i;
+    const changed = logAfter.entries.findIndex((entry, i) => {
+      const index = logAfter.base + 1 + i;
       return (
-        index > had.base && termOfEntry(had, index) !== entry.term && entries.some((sent) => sent.term === entry.term)
+        index > logBefore.base &&
+        termOfEntry(logBefore, index) !== entry.term &&
+        entries.some((sent) => sent.term === entry.term)
       );
     });
     if (changed < 0) return;
-    const did = `rejects the entries that ${this.name(append.answer.to)} sends after index ${prev} in term ${term}, but saves a new entry at index ${has.base + 1 + changed} (term ${has.entries[changed].term})`;
-    this.blame("refusal-changes-nothing", append.answer, did, about(append, prev + 1));
+    const text = `rejects the entries that ${this.name(append.answer.to)} sends after index ${prev} in term ${term}, but saves a new entry at index ${logAfter.base + 1 + changed} (term ${logAfter.entries[changed].term})`;
+    this.blame("refusal-changes-nothing", append.answer, text, about(append, prev + 1));
   }
 
-  private checkLength(append: Answered<AppendRequest>, had: SavedState, has: SavedState): void {
+  private checkLength(append: Answered<AppendRequest>, logBefore: SavedState, logAfter: SavedState): void {
     const { prevLogIndex: prev, entries } = append.request;
     const end = prev + entries.length;
-    const oldEnd = lastIndex(had);
-    const newEnd = lastIndex(has);
+    const oldEnd = lastIndex(logBefore);
+    const newEnd = lastIndex(logAfter);
     const from = this.name(append.answer.to);
-    const conflict = entries.findIndex(({ term }, i) => (savedEntry(had, prev + 1 + i)?.term ?? term) !== term);
+    const conflict = entries.findIndex(({ term }, i) => (savedEntry(logBefore, prev + 1 + i)?.term ?? term) !== term);
     if (conflict >= 0 && newEnd > end && oldEnd > end) {
-      const did = `overwrites index ${prev + 1 + conflict} with an entry from ${from}, but keeps the entries that followed the old one`;
-      this.blame("conflicts-removed", append.answer, did, about(append, end + 1));
+      const text = `overwrites index ${prev + 1 + conflict} with an entry from ${from}, but keeps the entries that followed the old one`;
+      this.blame("conflicts-removed", append.answer, text, about(append, end + 1));
     } else if (newEnd > Math.max(oldEnd, end)) {
-      const did = `had saved entries up to index ${oldEnd} and receives entries up to index ${end} from ${from}, but saves a log that ends at index ${newEnd}`;
-      this.blame("entries-stored-as-sent", append.answer, did, about(append, end + 1));
-    } else if (conflict < 0 && newEnd < oldEnd && oldEnd > end && end >= had.base) {
-      const did = `truncates its log from index ${oldEnd} to ${newEnd}, although ${from}'s entries up to index ${end} match its own`;
-      this.blame("matching-entries-kept", append.answer, did, about(append, newEnd + 1));
+      const text = `had saved entries up to index ${oldEnd} and receives entries up to index ${end} from ${from}, but saves a log that ends at index ${newEnd}`;
+      this.blame("entries-stored-as-sent", append.answer, text, about(append, end + 1));
+    } else if (conflict < 0 && newEnd < oldEnd && oldEnd > end && end >= logBefore.base) {
+      const text = `truncates its log from index ${oldEnd} to ${newEnd}, although ${from}'s entries up to index ${end} match its own`;
+      this.blame("matching-entries-kept", append.answer, text, about(append, newEnd + 1));
     }
   }
 }
@@ -70,7 +73,7 @@ export class LogAfterAppend extends Detector {
  */
 export function answeredAppendIn(scene: Scene): Answered<AppendRequest> | undefined {
   const { turn, call, received } = scene;
-  const answer = firstIn(turn, "answer");
+  const answer = firstEffectOf(turn, "answer");
   if (turn.isCut || received?.kind !== "append" || answer?.call !== call!.send.call) return undefined;
   return { ...answerOf(answer, scene)!, request: received };
 }

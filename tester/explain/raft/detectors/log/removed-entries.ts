@@ -11,20 +11,20 @@ export class RemovedEntries extends Detector {
     const { turn, world } = scene;
     const append = turn.waited.length === 0 ? answeredAppendIn(scene) : undefined;
     if (append === undefined || !append.call.delivery!.isAlone) return;
-    const had = world.memory.before(turn.trigger).log;
-    const has = world.memory.after(turn).log;
-    if (had === undefined || has === undefined) return;
-    const { request, answer, yes } = append;
-    if (has.lastIndex >= lastUndisputed(request, had)) return;
+    const logBefore = world.memory.before(turn.trigger).log;
+    const logAfter = world.memory.after(turn).log;
+    if (logBefore === undefined || logAfter === undefined) return;
+    const { request, answer, isSuccess } = append;
+    if (logAfter.lastIndex >= lastUndisputed(request, logBefore)) return;
     const from = this.name(answer.to);
-    const truncates = `truncates its log from index ${had.lastIndex} to ${has.lastIndex}`;
-    const more = about(append, has.lastIndex + 1);
-    if (yes === false) {
-      const did = `rejects ${from}'s AppendEntries after index ${request.prevLogIndex}, but ${truncates}`;
-      this.blame("refusal-changes-nothing", answer, did, more);
+    const truncates = `truncates its log from index ${logBefore.lastIndex} to ${logAfter.lastIndex}`;
+    const details = about(append, logAfter.lastIndex + 1);
+    if (isSuccess === false) {
+      const text = `rejects ${from}'s AppendEntries after index ${request.prevLogIndex}, but ${truncates}`;
+      this.blame("refusal-changes-nothing", answer, text, details);
     } else {
-      const did = `${truncates}, although no entry from ${from} conflicts with index ${has.lastIndex + 1}`;
-      this.blame("matching-entries-kept", answer, did, more);
+      const text = `${truncates}, although no entry from ${from} conflicts with index ${logAfter.lastIndex + 1}`;
+      this.blame("matching-entries-kept", answer, text, details);
     }
   }
 }

@@ -3,18 +3,18 @@
  */
 import { isOfTurn, type ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
-import { previousOf, previousWords, type AppendRequest } from "../../message";
+import { previousOf, describePrevious, type AppendRequest } from "../../message";
 import { Detector, type Answered } from "../detector";
 import { about } from "./append-success";
 
 export class ReportedLogs extends Detector {
-  protected override onAnswer({ answer, call, request, yes, term }: Answered, { now, turn, world }: Scene): void {
+  protected override onAnswer({ answer, call, request, isSuccess, term }: Answered, { now, turn, world }: Scene): void {
     if (now.savedLog !== undefined || request.kind !== "append" || !isOfTurn(turn, answer)) return;
     const append = { call, request, answer };
     // Both findings infer that the server lacks the previous entry.
     if (world.memory.before(call.delivery!.at).log?.has(previousOf(request)) === true) return;
-    if (yes === true && call.delivery!.before.term <= request.term) this.checkSuccess(append, now);
-    if (yes === false && term === request.term) this.checkRefusal(append, now);
+    if (isSuccess === true && call.delivery!.before.term <= request.term) this.checkSuccess(append, now);
+    if (isSuccess === false && term === request.term) this.checkRefusal(append, now);
   }
 
   private checkSuccess(append: Answered<AppendRequest>, { reportedLog }: ObservedNode): void {
@@ -22,14 +22,15 @@ export class ReportedLogs extends Detector {
     const { prevLogIndex: prev, prevLogTerm } = request;
     // A negative index names no entry, so there is nothing to check.
     if (prev < 0) return;
-    const own = reportedLog.reportedTermAt(prev);
-    if (reportedLog.end === undefined || own === prevLogTerm || (own === undefined && !reportedLog.isWhole)) return;
-    const has =
-      own === undefined
+    const ownTerm = reportedLog.reportedTermAt(prev);
+    if (reportedLog.end === undefined || ownTerm === prevLogTerm || (ownTerm === undefined && !reportedLog.isWhole))
+      return;
+    const knownEntries =
+      ownTerm === undefined
         ? `entries only up to index ${reportedLog.end.index}`
-        : `an entry with term ${own} at that index`;
-    const did = `replies with success to ${this.name(answer.to)} for entries after index ${previousWords(request)}, but has sent or confirmed ${has}`;
-    this.blame("previous-entry-checked", append.answer, did, about(append, prev));
+        : `an entry with term ${ownTerm} at that index`;
+    const text = `replies with success to ${this.name(answer.to)} for entries after index ${describePrevious(request)}, but has sent or confirmed ${knownEntries}`;
+    this.blame("previous-entry-checked", append.answer, text, about(append, prev));
   }
 
   /**
@@ -40,8 +41,8 @@ export class ReportedLogs extends Detector {
     const { prevLogIndex: prev, prevLogTerm } = append.request;
     const { short } = reportedLog;
     if (reportedLog.reportedTermAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
-    const did = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.answer.to)}'s AppendEntries after index ${prev}`;
+    const text = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.answer.to)}'s AppendEntries after index ${prev}`;
     const ranAt = [short.n, append.answer.n];
-    this.blame("matching-entries-kept", append.answer, did, { ...about(append, prev), ranAt });
+    this.blame("matching-entries-kept", append.answer, text, { ...about(append, prev), ranAt });
   }
 }

@@ -20,16 +20,16 @@ export class SavedCommands extends Detector {
    * A leader only appends. So if a saved command turns into one that `start` never received, the program mutated the
    * object.
    */
-  private checkUnchanged(save: EventOf<"save">, had: SavedState, has: SavedState, world: World): void {
-    for (const [i, { term, command }] of has.entries.entries()) {
-      const index = has.base + 1 + i;
-      const own = savedEntry(had, index);
-      if (own?.term !== term || command === undefined || world.timesStarted(command) > 0) continue;
-      if (!isChanged(own.command, command)) continue;
+  private checkUnchanged(save: EventOf<"save">, logBefore: SavedState, logAfter: SavedState, world: World): void {
+    for (const [i, { term, command }] of logAfter.entries.entries()) {
+      const index = logAfter.base + 1 + i;
+      const oldEntry = savedEntry(logBefore, index);
+      if (oldEntry?.term !== term || command === undefined || world.timesStarted(command) > 0) continue;
+      if (!isChanged(oldEntry.command, command)) continue;
       return this.blame(
         "command-stays-as-taken",
         save,
-        `, leader of term ${has.term}, saves ${brief(command)} at index ${index}, where it had saved ${brief(own.command!)}`,
+        `, leader of term ${logAfter.term}, saves ${brief(command)} at index ${index}, where it had saved ${brief(oldEntry.command!)}`,
         { term, index },
       );
     }
@@ -55,10 +55,13 @@ export class SavedCommands extends Detector {
 
 /** Whether two commands are objects that differ in one field. */
 function isChanged(before: JsonText | undefined, after: JsonText): boolean {
-  const [had, has] = [before, after].map((text) => (text?.startsWith("{") === true ? parseJson(text) : undefined));
-  if (!isObject(had) || !isObject(has)) return false;
-  const names = [...new Set([...Object.keys(had), ...Object.keys(has)])];
+  const [oldCommand, newCommand] = [before, after].map((text) =>
+    text?.startsWith("{") === true ? parseJson(text) : undefined,
+  );
+  if (!isObject(oldCommand) || !isObject(newCommand)) return false;
+  const names = [...new Set([...Object.keys(oldCommand), ...Object.keys(newCommand)])];
   return (
-    names.filter((name) => JSON.stringify(had[name]) !== JSON.stringify(has[name])).length === 1 && names.length > 1
+    names.filter((name) => JSON.stringify(oldCommand[name]) !== JSON.stringify(newCommand[name])).length === 1 &&
+    names.length > 1
   );
 }

@@ -26,30 +26,35 @@ export class SentEntries extends Detector {
     for (const [i, sent] of [{ term: prevLogTerm }, ...entries].entries()) {
       const index = prev + i;
       const own = saved && savedEntry(saved, index);
-      const but =
-        differenceOf(sent, own, this.applied.get(`${id} ${index}`)) ??
-        this.otherIndex(`${id} ${term}`, sent, index, world);
-      if (but === undefined) continue;
+      const mismatch =
+        describeDifference(sent, own, this.applied.get(`${id} ${index}`)) ??
+        this.describeOtherIndex(`${id} ${term}`, sent, index, world);
+      if (mismatch === undefined) continue;
       return this.blame(
         "append-tells-the-own-log",
         send,
-        `tells ${this.name(send.to)} that index ${index} has ${but}`,
+        `tells ${this.name(send.to)} that index ${index} has ${mismatch}`,
         { term, index },
       );
     }
   }
 
   /** Describes the problem if a leader sends one command at two indices, although `start` received it only once. */
-  private otherIndex(reign: string, { command }: ObservedEntry, index: number, world: World): string | undefined {
+  private describeOtherIndex(
+    leaderAndTerm: string,
+    { command }: ObservedEntry,
+    index: number,
+    world: World,
+  ): string | undefined {
     if (command === undefined || world.timesStarted(command) !== 1) return undefined;
-    const first = this.sentAt.get(`${reign} ${command}`) ?? index;
-    this.sentAt.set(`${reign} ${command}`, first);
+    const first = this.sentAt.get(`${leaderAndTerm} ${command}`) ?? index;
+    this.sentAt.set(`${leaderAndTerm} ${command}`, first);
     return first === index ? undefined : `${brief(command)}, but it has sent that command for index ${first}`;
   }
 }
 
 /** Describes how a sent entry differs from the entry that its sender saved, or from the command that it applied. */
-function differenceOf(
+function describeDifference(
   sent: ObservedEntry,
   saved: ObservedEntry | undefined,
   applied: JsonText | undefined,

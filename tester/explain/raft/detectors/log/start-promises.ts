@@ -6,7 +6,7 @@ import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
 import { lastIndex, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
-import { Detector, firstIn } from "../detector";
+import { Detector, firstEffectOf } from "../detector";
 
 export class StartPromises extends Detector {
   /** The result of `start` on a leader, for each command that was passed to `start` only once. */
@@ -15,12 +15,12 @@ export class StartPromises extends Detector {
   private readonly promises = new Map<NodeId, Map<JsonText, EventOf<"started">>>();
 
   protected override onSave(save: EventOf<"save">, log: SavedState, { now, turn }: Scene): void {
-    const own = this.promises.get(now.id);
-    if (own === undefined) return;
-    for (const [command, { index, term, n }] of own) {
+    const unsavedStarts = this.promises.get(now.id);
+    if (unsavedStarts === undefined) return;
+    for (const [command, { index, term, n }] of unsavedStarts) {
       const at = log.entries.findIndex((entry) => entry.command === command);
       if (at < 0) continue;
-      own.delete(command);
+      unsavedStarts.delete(command);
       // Compare only the term. The index proves nothing, because the log may have lost earlier entries in the meantime.
       if (log.entries[at].term === term || turn.waited.length > 0) continue;
       this.blame(
@@ -44,17 +44,17 @@ export class StartPromises extends Detector {
 
   override end(scene: Scene): void {
     const { trigger } = scene.turn;
-    const started = firstIn(scene.turn, "started");
+    const started = firstEffectOf(scene.turn, "started");
     if (trigger.kind !== "start" || started === undefined) return;
-    if (!started.isLeader) return this.checkNotTaken(trigger, scene);
+    if (!started.isLeader) return this.checkRefusedStart(trigger, scene);
     // Two entries with the same command can't be told apart.
     if (scene.world.timesStarted(trigger.command) !== 1) return;
     this.returned.set(trigger.command, started);
-    const own = this.promises.get(started.server) ?? new Map<JsonText, EventOf<"started">>();
-    this.promises.set(started.server, own.set(trigger.command, started));
+    const unsavedStarts = this.promises.get(started.server) ?? new Map<JsonText, EventOf<"started">>();
+    this.promises.set(started.server, unsavedStarts.set(trigger.command, started));
   }
 
-  private checkNotTaken(start: EventOf<"start">, { turn, now, before }: Scene): void {
+  private checkRefusedStart(start: EventOf<"start">, { turn, now, before }: Scene): void {
     if (turn.isCut || before.disk === undefined || now.disk === undefined) return;
     const index = lastIndex(now.disk);
     if (index !== lastIndex(before.disk) + 1 || now.disk.entries.at(-1)?.command !== start.command) return;

@@ -3,27 +3,32 @@
  * behind the server's memory, but not behind an earlier save.
  */
 import type { EventOf } from "../../../../engine/trace/event";
-import type { Remembered } from "../../memory";
+import type { FieldsInMemory } from "../../memory";
 import { lastIndex, logEnd, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
 export class IncompleteSaves extends Detector {
-  protected override onSave(save: EventOf<"save">, has: SavedState, { now: { disk: had }, turn, world }: Scene): void {
+  protected override onSave(
+    save: EventOf<"save">,
+    savedAfter: SavedState,
+    { now: { disk: savedBefore }, turn, world }: Scene,
+  ): void {
     // The fields are known only between turns, and a server may undo a change between two saves of one turn.
-    if (had === undefined || turn.effects.some(({ kind, n }) => kind === "save" && n > save.n)) return;
-    const around = [world.memory.before(turn.trigger), world.memory.after(turn)];
-    const always = (holds: (fields: Remembered) => boolean | undefined): boolean => around.every(holds);
-    const { term, votedFor } = had;
-    const index = lastIndex(had);
-    if (lastIndex(has) < index && always(({ log }) => log?.has(logEnd(had)))) {
-      const did = `still has index ${index} in memory, but saves a log that ends at index ${lastIndex(has)}`;
-      this.blame("saved-before-answered", save, did, { index, subcase: "incomplete-save" });
+    if (savedBefore === undefined || turn.effects.some(({ kind, n }) => kind === "save" && n > save.n)) return;
+    const memoryBeforeAndAfter = [world.memory.before(turn.trigger), world.memory.after(turn)];
+    const holdsThroughout = (holds: (fields: FieldsInMemory) => boolean | undefined): boolean =>
+      memoryBeforeAndAfter.every(holds);
+    const { term, votedFor } = savedBefore;
+    const index = lastIndex(savedBefore);
+    if (lastIndex(savedAfter) < index && holdsThroughout(({ log }) => log?.has(logEnd(savedBefore)))) {
+      const text = `still has index ${index} in memory, but saves a log that ends at index ${lastIndex(savedAfter)}`;
+      this.blame("saved-before-answered", save, text, { index, subcase: "incomplete-save" });
     }
-    const isVoteGone = has.term === term && has.votedFor === null && typeof votedFor === "number";
-    if (isVoteGone && always((fields) => fields.votedFor === votedFor)) {
-      const did = `still has its vote for ${this.name(votedFor)} in term ${term} in memory, but saves its state without it`;
-      this.blame("saved-before-answered", save, did, { term, subcase: "incomplete-save" });
+    const isVoteGone = savedAfter.term === term && savedAfter.votedFor === null && typeof votedFor === "number";
+    if (isVoteGone && holdsThroughout((fields) => fields.votedFor === votedFor)) {
+      const text = `still has its vote for ${this.name(votedFor)} in term ${term} in memory, but saves its state without it`;
+      this.blame("saved-before-answered", save, text, { term, subcase: "incomplete-save" });
     }
   }
 }

@@ -18,26 +18,27 @@ export class RestoredState extends Detector {
   }
 
   /** If the first save after a restart lacks something, the server didn't restore it. */
-  protected override onSave(save: EventOf<"save">, has: SavedState, { now }: Scene): void {
+  protected override onSave(save: EventOf<"save">, savedNow: SavedState, { now }: Scene): void {
     if (now.incarnation === 1 || now.hasSaved) return;
-    const had = now.booted;
-    if (had === undefined || has.base !== had.base || now.cutAfter < lastIndex(had)) return;
+    const savedAtBoot = now.booted;
+    if (savedAtBoot === undefined || savedNow.base !== savedAtBoot.base || now.intactUpTo < lastIndex(savedAtBoot))
+      return;
     const ranAt = [now.bootAt, save.n];
-    if (lastIndex(has) < lastIndex(had)) {
+    if (lastIndex(savedNow) < lastIndex(savedAtBoot)) {
       return this.blame(
         "restored-as-saved",
         save,
-        `had saved its log up to index ${lastIndex(had)}, but saves it only up to index ${lastIndex(has)} after its restart`,
-        { index: lastIndex(had), ranAt },
+        `had saved its log up to index ${lastIndex(savedAtBoot)}, but saves it only up to index ${lastIndex(savedNow)} after its restart`,
+        { index: lastIndex(savedAtBoot), ranAt },
       );
     }
-    const changed = had.entries.findIndex(({ term }, i) => has.entries[i].term !== term);
+    const changed = savedAtBoot.entries.findIndex(({ term }, i) => savedNow.entries[i].term !== term);
     if (changed >= 0) {
-      const index = had.base + 1 + changed;
+      const index = savedAtBoot.base + 1 + changed;
       this.blame(
         "restored-as-saved",
         save,
-        `had saved index ${index} with term ${had.entries[changed].term}, but saves it with term ${has.entries[changed].term} after its restart`,
+        `had saved index ${index} with term ${savedAtBoot.entries[changed].term}, but saves it with term ${savedNow.entries[changed].term} after its restart`,
         { index, ranAt },
       );
     }

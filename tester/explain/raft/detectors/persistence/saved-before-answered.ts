@@ -14,7 +14,7 @@ export class SavedBeforeAnswered extends Detector {
     if (term > before.term) this.enteredAt.set(`${server} ${term}`, n);
   }
 
-  protected override onAnswer({ answer, call, request, term, yes }: Answered, { now }: Scene): void {
+  protected override onAnswer({ answer, call, request, term, isSuccess }: Answered, { now }: Scene): void {
     const { id, disk } = now;
     if (disk === undefined) return;
     if (term !== undefined && term > disk.term) {
@@ -25,7 +25,7 @@ export class SavedBeforeAnswered extends Detector {
         { peer: answer.to, term, subcase: "unsaved-term", ranAt: [this.enteredAt.get(`${id} ${term}`) ?? answer.n] },
       );
     }
-    if (request.kind === "vote" && yes === true && disk.term === request.term && disk.votedFor === null) {
+    if (request.kind === "vote" && isSuccess === true && disk.term === request.term && disk.votedFor === null) {
       this.blame(
         "saved-before-answered",
         answer,

@@ -9,8 +9,8 @@ import { listsIn } from "../../parsing/json";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import type { ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
-import { Detector, firstIn } from "../detector";
-import { discardedEntriesText } from "./log-cuts";
+import { Detector, firstEffectOf } from "../detector";
+import { describeDiscardedEntries } from "./log-cuts";
 
 export class InstalledSnapshots extends Detector {
   /** The service must get a snapshot only if it hasn't applied that far yet (Raft §7). */
@@ -27,37 +27,37 @@ export class InstalledSnapshots extends Detector {
 
   override end({ now, before, call, received, turn }: Scene): void {
     if (turn.isCut || received?.kind !== "install") return;
-    const had = before.disk;
-    const has = now.disk;
-    const save = firstIn(turn, "save");
-    if (had === undefined || has === undefined || save === undefined || before.term > received.term) return;
+    const logBefore = before.disk;
+    const logAfter = now.disk;
+    const save = firstEffectOf(turn, "save");
+    if (logBefore === undefined || logAfter === undefined || save === undefined || before.term > received.term) return;
     if (hasEntries(call!.send)) return;
-    this.check({ save, had, has }, received, now);
+    this.check({ save, logBefore, logAfter }, received, now);
   }
 
   private check(change: DiskChange, request: InstallRequest, { applied }: ObservedNode): void {
-    const { save, had, has } = change;
+    const { save, logBefore, logAfter } = change;
     const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
     // The server has applied entries that its disk lacks, so its saved log doesn't show what it had in memory.
-    if (lastIndex(had) < applied && applied > index) return;
-    if (has.base === had.base || has.base !== index) return;
-    if (has.baseTerm !== term) {
+    if (lastIndex(logBefore) < applied && applied > index) return;
+    if (logAfter.base === logBefore.base || logAfter.base !== index) return;
+    if (logAfter.baseTerm !== term) {
       this.blame(
         "positions-count-the-snapshot",
         save,
-        `treats index ${index}, the last one that a snapshot covers, as an entry with term ${has.baseTerm}, but its term is ${term}`,
+        `treats index ${index}, the last one that a snapshot covers, as an entry with term ${logAfter.baseTerm}, but its term is ${term}`,
         { index },
       );
     }
     this.checkLaterEntries(change, term);
   }
 
-  private checkLaterEntries({ save, had, has }: DiskChange, term: number): void {
-    const index = has.base;
-    const own = termOfEntry(had, index);
-    if (own === term && lastIndex(has) < lastIndex(had)) {
-      this.blame("snapshot-replaces-its-prefix", save, discardedEntriesText(had, has), { index });
-    } else if (own !== undefined && own !== term && lastIndex(has) > index) {
+  private checkLaterEntries({ save, logBefore, logAfter }: DiskChange, term: number): void {
+    const index = logAfter.base;
+    const ownTerm = termOfEntry(logBefore, index);
+    if (ownTerm === term && lastIndex(logAfter) < lastIndex(logBefore)) {
+      this.blame("snapshot-replaces-its-prefix", save, describeDiscardedEntries(logBefore, logAfter), { index });
+    } else if (ownTerm !== undefined && ownTerm !== term && lastIndex(logAfter) > index) {
       this.blame(
         "snapshot-replaces-its-prefix",
         save,
@@ -71,8 +71,8 @@ export class InstalledSnapshots extends Detector {
 /** The first save of a turn, and the saved log before and after that turn. */
 interface DiskChange {
   save: EventOf<"save">;
-  had: SavedState;
-  has: SavedState;
+  logBefore: SavedState;
+  logAfter: SavedState;
 }
 
 /** Whether a message that carries a snapshot also carries the entries after it. */

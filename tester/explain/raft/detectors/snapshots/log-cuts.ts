@@ -11,38 +11,40 @@ import { entriesText } from "../../entries-text";
 
 export class LogCuts extends Detector {
   /** Checks a save whose log starts at a later index than the previous save's log. */
-  check(save: EventOf<"save">, had: SavedState, has: SavedState, scene: Scene): void {
-    if (isOwnSnapshot(scene, had)) this.checkOwnCut(save, had, has);
-    else if (isInstalledInPause(scene, had, has) && lastIndex(has) < lastIndex(had)) {
-      this.blame("snapshot-replaces-its-prefix", save, discardedEntriesText(had, has), { index: has.base });
+  check(save: EventOf<"save">, logBefore: SavedState, logAfter: SavedState, scene: Scene): void {
+    if (isOwnSnapshot(scene, logBefore)) this.checkOwnCompaction(save, logBefore, logAfter);
+    else if (isInstalledInPause(scene, logBefore, logAfter) && lastIndex(logAfter) < lastIndex(logBefore)) {
+      this.blame("snapshot-replaces-its-prefix", save, describeDiscardedEntries(logBefore, logAfter), {
+        index: logAfter.base,
+      });
     }
   }
 
-  private checkOwnCut(save: EventOf<"save">, had: SavedState, has: SavedState): void {
-    const index = has.base;
-    const term = termOfEntry(had, index);
+  private checkOwnCompaction(save: EventOf<"save">, logBefore: SavedState, logAfter: SavedState): void {
+    const index = logAfter.base;
+    const term = termOfEntry(logBefore, index);
     if (term === undefined) return;
-    if (has.baseTerm !== term) {
+    if (logAfter.baseTerm !== term) {
       this.blame(
         "positions-count-the-snapshot",
         save,
-        `saves term ${has.baseTerm} for index ${index}, the last one that its snapshot covers, but that entry had term ${term}`,
+        `saves term ${logAfter.baseTerm} for index ${index}, the last one that its snapshot covers, but that entry had term ${term}`,
         { index },
       );
     }
-    const rest = had.entries.slice(index - had.base);
-    if (isPrefix(rest, has.entries)) return;
+    const rest = logBefore.entries.slice(index - logBefore.base);
+    if (isPrefix(rest, logAfter.entries)) return;
     this.blame(
       "snapshot-replaces-its-prefix",
       save,
-      `had saved entries up to index ${lastIndex(had)} and compacts its log up to index ${index}, but saves ${has.entries.length < rest.length ? "fewer" : "different"} entries after that index`,
+      `had saved entries up to index ${lastIndex(logBefore)} and compacts its log up to index ${index}, but saves ${logAfter.entries.length < rest.length ? "fewer" : "different"} entries after that index`,
       { index },
     );
   }
 }
 
-export function discardedEntriesText(had: SavedState, has: SavedState): string {
-  return `installs a snapshot up to index ${has.base} and discards ${entriesText(lastIndex(has) + 1, lastIndex(had))}, although its log matches the snapshot`;
+export function describeDiscardedEntries(logBefore: SavedState, logAfter: SavedState): string {
+  return `installs a snapshot up to index ${logAfter.base} and discards ${entriesText(lastIndex(logAfter) + 1, lastIndex(logBefore))}, although its log matches the snapshot`;
 }
 
 function isPrefix(prefix: readonly ObservedEntry[], log: readonly ObservedEntry[]): boolean {
@@ -50,22 +52,25 @@ function isPrefix(prefix: readonly ObservedEntry[], log: readonly ObservedEntry[
 }
 
 /** Whether only the server's own snapshot can have shortened the log in this turn. */
-function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, had: SavedState): boolean {
+function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, logBefore: SavedState): boolean {
   if (trigger.kind === "return" || waited.length > 0) return false;
   if (trigger.kind !== "deliver") return isSettled(now);
   if (!isSettled(now, trigger.call) || (call !== undefined && mayCarryMore(call.request))) return false;
   const request = call?.request;
-  return request?.kind !== "install" && (request?.kind !== "append" || request.prevLogIndex >= lastIndex(had));
+  return request?.kind !== "install" && (request?.kind !== "append" || request.prevLogIndex >= lastIndex(logBefore));
 }
 
 /**
  * Whether a snapshot that matches the log arrived during a pause. The log must also end in the sender's term, so that
  * no other queued message can have removed its entries.
  */
-function isInstalledInPause({ turn, world }: Scene, had: SavedState, has: SavedState): boolean {
+function isInstalledInPause({ turn, world }: Scene, logBefore: SavedState, logAfter: SavedState): boolean {
   return turn.waited.some((each) => {
     const request = each.kind === "deliver" ? world.requestOf(each) : undefined;
-    if (request?.kind !== "install" || request.lastIncludedIndex !== has.base) return false;
-    return termOfEntry(had, has.base) === request.lastIncludedTerm && had.entries.at(-1)?.term === request.term;
+    if (request?.kind !== "install" || request.lastIncludedIndex !== logAfter.base) return false;
+    return (
+      termOfEntry(logBefore, logAfter.base) === request.lastIncludedTerm &&
+      logBefore.entries.at(-1)?.term === request.term
+    );
   });
 }

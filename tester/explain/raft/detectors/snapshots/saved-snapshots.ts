@@ -15,14 +15,14 @@ export class SavedSnapshots extends Detector {
     this.applied.set(`${server} ${command}`, index);
   }
 
-  protected override onSave(save: EventOf<"save">, has: SavedState, scene: Scene): void {
+  protected override onSave(save: EventOf<"save">, logAfter: SavedState, scene: Scene): void {
     const { now, world } = scene;
-    const had = now.disk;
-    const index = has.base;
-    if (had === undefined) return;
-    const covers = world.snapshotEnds.get(save.snapshot);
+    const logBefore = now.disk;
+    const index = logAfter.base;
+    if (logBefore === undefined) return;
+    const snapshotEnd = world.snapshotEnds.get(save.snapshot);
     const ranAt = [now.snapshotAt ?? save.n];
-    if (index > had.base && save.snapshot === undefined) {
+    if (index > logBefore.base && save.snapshot === undefined) {
       // A program may save in two steps: first the snapshot, and then the log without the entries that the snapshot
       // covers.
       if ((world.snapshotEnds.get(now.snapshot) ?? 0) >= index) return;
@@ -32,32 +32,32 @@ export class SavedSnapshots extends Detector {
         `saves a log that starts after index ${index}, but passes no snapshot to the persister with it`,
         { index, ranAt },
       );
-    } else if (covers !== undefined && covers > index && !isCutLater(save, has, scene)) {
+    } else if (snapshotEnd !== undefined && snapshotEnd > index && !isCompactedLater(save, logAfter, scene)) {
       this.blame(
         "snapshot-saved-with-its-state",
         save,
-        `saves a snapshot up to index ${covers} with a log that starts after index ${index}`,
-        { index: covers },
+        `saves a snapshot up to index ${snapshotEnd} with a log that starts after index ${index}`,
+        { index: snapshotEnd },
       );
-    } else if (index < had.base) {
-      this.reportEarlierBase(save, had.base, index, now);
-    } else if (index > had.base) this.cuts.check(save, had, has, scene);
-    else this.checkUncut(save, had, has, scene);
+    } else if (index < logBefore.base) {
+      this.reportEarlierBase(save, logBefore.base, index, now);
+    } else if (index > logBefore.base) this.cuts.check(save, logBefore, logAfter, scene);
+    else this.checkSameBase(save, logBefore, logAfter, scene);
   }
 
-  private reportEarlierBase(save: EventOf<"save">, had: number, index: number, now: ObservedNode): void {
+  private reportEarlierBase(save: EventOf<"save">, oldBase: number, index: number, now: ObservedNode): void {
     if (now.incarnation > 1 && !now.hasSaved && save.snapshot === undefined) {
       return this.blame(
         "restored-as-saved",
         save,
-        `had saved a log that starts after index ${had}, but saves one that starts after index ${index} after its restart`,
+        `had saved a log that starts after index ${oldBase}, but saves one that starts after index ${index} after its restart`,
         { index, ranAt: [now.bootAt, save.n] },
       );
     }
     this.blame(
       "old-snapshots-ignored",
       save,
-      `, whose snapshot ends at index ${had}, goes back to one that ends at index ${index}`,
+      `, whose snapshot ends at index ${oldBase}, goes back to one that ends at index ${index}`,
       { index },
     );
   }
@@ -66,33 +66,38 @@ export class SavedSnapshots extends Detector {
    * Checks a save whose log starts at the same index as before. Compacted entries must not reappear, and an old
    * snapshot must not trim the log again.
    */
-  private checkUncut(save: EventOf<"save">, had: SavedState, has: SavedState, { now, turn: { trigger } }: Scene): void {
-    const at = has.entries.findIndex(
-      ({ term, command }, i) => had.entries[i]?.term === term && had.entries[i].command !== command,
+  private checkSameBase(
+    save: EventOf<"save">,
+    logBefore: SavedState,
+    logAfter: SavedState,
+    { now, turn: { trigger } }: Scene,
+  ): void {
+    const at = logAfter.entries.findIndex(
+      ({ term, command }, i) => logBefore.entries[i]?.term === term && logBefore.entries[i].command !== command,
     );
-    const command = has.entries[at]?.command;
+    const command = logAfter.entries[at]?.command;
     const from = command === undefined ? undefined : this.applied.get(`${now.id} ${command}`);
-    if (from !== undefined && from <= has.base) {
-      const index = has.base + 1 + at;
+    if (from !== undefined && from <= logAfter.base) {
+      const index = logAfter.base + 1 + at;
       this.blame(
         "positions-count-the-snapshot",
         save,
-        `saves the command from index ${from} at index ${index}, although its snapshot up to index ${has.base} covers that entry`,
+        `saves the command from index ${from} at index ${index}, although its snapshot up to index ${logAfter.base} covers that entry`,
         { index },
       );
     }
-    if (trigger.kind === "snapshot" && trigger.index <= has.base && lastIndex(has) < lastIndex(had)) {
+    if (trigger.kind === "snapshot" && trigger.index <= logAfter.base && lastIndex(logAfter) < lastIndex(logBefore)) {
       this.blame(
         "old-snapshots-ignored",
         save,
-        `already has a snapshot up to index ${has.base}, but trims its log again when it receives one up to index ${trigger.index}`,
-        { index: has.base },
+        `already has a snapshot up to index ${logAfter.base}, but trims its log again when it receives one up to index ${trigger.index}`,
+        { index: logAfter.base },
       );
     }
   }
 }
 
 /** Whether a later save in the same turn compacts the log further. */
-function isCutLater({ n }: EventOf<"save">, { base }: SavedState, { turn, world }: Scene): boolean {
+function isCompactedLater({ n }: EventOf<"save">, { base }: SavedState, { turn, world }: Scene): boolean {
   return turn.effects.some((each) => each.kind === "save" && each.n > n && (world.read(each.state)?.base ?? 0) > base);
 }

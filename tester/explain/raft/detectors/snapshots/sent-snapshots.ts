@@ -12,10 +12,10 @@ export class SentSnapshots extends Detector {
 
   protected override onSave({ snapshot: text }: EventOf<"save">, { base: index }: SavedState, { now }: Scene): void {
     if (now.disk === undefined || text === undefined || index <= 0) return;
-    const own = this.saved.get(now.id) ?? [];
-    const last = own.at(-1);
-    if (last?.text !== text || last.index !== index) own.push({ index, text });
-    this.saved.set(now.id, own);
+    const ownSnapshots = this.saved.get(now.id) ?? [];
+    const last = ownSnapshots.at(-1);
+    if (last?.text !== text || last.index !== index) ownSnapshots.push({ index, text });
+    this.saved.set(now.id, ownSnapshots);
   }
 
   protected override onSend(send: EventOf<"send">, { now, world }: Scene): void {
@@ -41,8 +41,8 @@ export class SentSnapshots extends Detector {
     { texts, lastIncludedIndex: sentIndex }: InstallRequest,
     { snapshotEnds }: World,
   ): void {
-    const own = this.saved.get(send.server)!;
-    const same = own.filter(({ text }) => texts.includes(text));
+    const ownSnapshots = this.saved.get(send.server)!;
+    const same = ownSnapshots.filter(({ text }) => texts.includes(text));
     if (same.length === 0 || same.some(({ index }) => index === sentIndex)) return;
     // The saved log's start may be out of date, because some programs save the new snapshot first and trim the log
     // later.

@@ -2,14 +2,14 @@
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Trigger } from "../../../../engine/trace/turns";
 import { isBehind, type AppendRequest, type RaftRequest } from "../../message";
-import { ownEnd, termOfTrigger, type ObservedNode, type ObservedCall } from "../../observed-node";
+import { knownLogEnd, termOfTrigger, type ObservedNode, type ObservedCall } from "../../observed-node";
 import type { Scene, World } from "../../world";
-import { Detector, firstIn, type Answered } from "../detector";
+import { Detector, firstEffectOf, type Answered } from "../detector";
 import { asksForVotes } from "./leadership";
 import type { SavedState } from "../../saved-state";
 
 /** A server may time out on an RPC and ignore its reply, so a reply that takes longer than this proves nothing. */
-const PATIENCE_US = 100_000;
+const REPLY_TIMEOUT_US = 100_000;
 
 /** A reply with a higher term that a leader received, and the message to report if the leader stays in its term. */
 interface HigherTermReply {
@@ -33,74 +33,82 @@ export class HigherTerm extends Detector {
   /**
    * Each server's saved vote that nobody asked for. The program may not count it as a vote, so we wait for a refusal.
    */
-  private readonly unasked = new Map<NodeId, { at: EventOf<"save">; term: number; votedFor: NodeId; what: string }>();
+  private readonly unrequestedVotes = new Map<
+    NodeId,
+    { at: EventOf<"save">; term: number; votedFor: NodeId; what: string }
+  >();
 
   override begin({ turn, now, call, received: request }: Scene): void {
-    this.judgeReply(now, turn.trigger.atUs);
+    this.checkRecordedReply(now, turn.trigger.atUs);
     if (request === undefined) return;
     // Once a term has a leader, a refused vote does no harm.
-    if (request.kind !== "vote" && request.term === this.unasked.get(now.id)?.term) this.unasked.delete(now.id);
+    if (request.kind !== "vote" && request.term === this.unrequestedVotes.get(now.id)?.term)
+      this.unrequestedVotes.delete(now.id);
     this.asked.add(`${now.id} ${request.kind === "vote" ? request.candidate : call!.send.server} ${request.term}`);
   }
 
-  protected override onSave(save: EventOf<"save">, has: SavedState, scene: Scene): void {
+  protected override onSave(save: EventOf<"save">, savedAfter: SavedState, scene: Scene): void {
     const { now, world } = scene;
-    const had = now.disk;
-    if (had === undefined || !world.sees.vote || has.term <= had.term) return;
-    const { term, votedFor } = has;
-    if (typeof votedFor !== "number" || (votedFor !== had.votedFor && now.unreadCandidacy >= 0)) return;
+    const savedBefore = now.disk;
+    if (savedBefore === undefined || !world.canRead.vote || savedAfter.term <= savedBefore.term) return;
+    const { term, votedFor } = savedAfter;
+    if (typeof votedFor !== "number" || (votedFor !== savedBefore.votedFor && now.unreadCandidacy >= 0)) return;
     if ((votedFor === now.id && mayBeCandidate(scene, term)) || this.asked.has(`${now.id} ${votedFor} ${term}`)) return;
-    const what = `enters term ${term} and saves a vote for ${this.name(votedFor)}, which hasn't asked for one in that term${votedFor === had.votedFor ? `. It had the same vote in term ${had.term}` : ""}`;
+    const what = `enters term ${term} and saves a vote for ${this.name(votedFor)}, which hasn't asked for one in that term${votedFor === savedBefore.votedFor ? `. It had the same vote in term ${savedBefore.term}` : ""}`;
     const isFromLeader = scene.turn.trigger.kind === "deliver" && scene.call?.isByLeader === true;
-    if (!isFromLeader) this.unasked.set(now.id, { at: save, term, votedFor, what });
+    if (!isFromLeader) this.unrequestedVotes.set(now.id, { at: save, term, votedFor, what });
   }
 
-  protected override onAnswer({ request, yes }: Answered, { now }: Scene): void {
-    const vote = this.unasked.get(now.id);
-    const own = ownEnd(now);
-    if (vote === undefined || request.kind !== "vote" || yes !== false) return;
+  protected override onAnswer({ request, isSuccess }: Answered, { now }: Scene): void {
+    const vote = this.unrequestedVotes.get(now.id);
+    const own = knownLogEnd(now);
+    if (vote === undefined || request.kind !== "vote" || isSuccess !== false) return;
     const { at, term, votedFor, what } = vote;
     if (request.term !== term || now.disk?.term !== term || now.disk.votedFor !== votedFor) return;
     if (request.log !== undefined && own !== undefined && isBehind(request.log, own)) return;
-    this.unasked.delete(now.id);
+    this.unrequestedVotes.delete(now.id);
     this.blame("no-vote-unasked", at, what, { term });
   }
 
   override end(scene: Scene): void {
     const { turn, call } = scene;
     if (turn.isCut || call?.request === undefined) return;
-    if (turn.trigger.kind === "deliver" && !call.isProbe) this.checkRequest(call, call.request, scene);
-    if (turn.trigger.kind === "return" && call.request.kind === "append") this.noteReply(call, call.request, scene);
+    if (turn.trigger.kind === "deliver" && !call.mayBePreVote) this.checkRequest(call, call.request, scene);
+    if (turn.trigger.kind === "return" && call.request.kind === "append") this.recordReply(call, call.request, scene);
   }
 
   override close(world: World): void {
-    for (const id of this.replies.keys()) this.judgeReply(world.server(id), Infinity);
+    for (const id of this.replies.keys()) this.checkRecordedReply(world.server(id), Infinity);
   }
 
   private checkRequest({ send }: ObservedCall, { term, kind }: RaftRequest, { turn, now, before, world }: Scene): void {
-    const answer = firstIn(turn, "answer");
+    const answer = firstEffectOf(turn, "answer");
     if (answer === undefined || term <= before.term || now.term >= term) return;
-    const isYes = world.replyOf(answer).yes === true;
-    if (!isYes && kind !== "append") return;
+    const isAccepted = world.replyOf(answer).isSuccess === true;
+    if (!isAccepted && kind !== "append") return;
     this.blame(
       "higher-term-adopted",
       answer,
-      `, in term ${before.term}, ${isYes ? "accepts" : "replies to"} a request from ${this.name(send.server)} with term ${term}, but stays in term ${now.term}`,
+      `, in term ${before.term}, ${isAccepted ? "accepts" : "replies to"} a request from ${this.name(send.server)} with term ${term}, but stays in term ${now.term}`,
       { term },
     );
   }
 
-  private noteReply({ send, reply }: ObservedCall, request: AppendRequest, { turn, now, before, world }: Scene): void {
+  private recordReply(
+    { send, reply }: ObservedCall,
+    request: AppendRequest,
+    { turn, now, before, world }: Scene,
+  ): void {
     const term = reply?.term;
     // A leader may ignore a server that it has removed.
     if (world.voters.ever.votersAmong([send.to]).length === 0) return;
-    if (term === undefined || turn.trigger.atUs - send.atUs > PATIENCE_US || this.replies.has(now.id)) return;
+    if (term === undefined || turn.trigger.atUs - send.atUs > REPLY_TIMEOUT_US || this.replies.has(now.id)) return;
     if (!before.isLeader || request.term !== before.term || term <= before.term || now.term >= term) return;
     const what = `, leader of term ${before.term}, receives a reply with term ${term} from ${this.name(send.to)}, but stays in term ${now.term}`;
     this.replies.set(now.id, { at: turn.trigger, incarnation: now.incarnation, term, what });
   }
 
-  private judgeReply(now: ObservedNode, atUs: number): void {
+  private checkRecordedReply(now: ObservedNode, atUs: number): void {
     const last = this.replies.get(now.id);
     if (last === undefined || last.at.atUs >= atUs) return;
     this.replies.delete(now.id);
@@ -117,7 +125,7 @@ function mayBeCandidate(scene: Scene, term: number): boolean {
     termOfTrigger(turn.trigger, call) !== term ||
     isOwnRequest ||
     turn.isCut ||
-    now.stood.has(term) ||
+    now.candidateTerms.has(term) ||
     asksForVotes(scene)
   );
 }

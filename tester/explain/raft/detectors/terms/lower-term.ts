@@ -5,15 +5,15 @@ import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
 
 export class LowerTerm extends Detector {
-  protected override onAnswer({ answer, call, request: { term, kind }, yes }: Answered, { now }: Scene): void {
-    if (yes !== true || call.delivery?.incarnation !== now.incarnation) return;
+  protected override onAnswer({ answer, call, request: { term, kind }, isSuccess }: Answered, { now }: Scene): void {
+    if (isSuccess !== true || call.delivery?.incarnation !== now.incarnation) return;
     const { before } = call.delivery;
     if (before.term <= term) return;
-    const did = kind === "vote" ? "grants" : "replies with success to";
+    const verb = kind === "vote" ? "grants" : "replies with success to";
     this.blame(
       "lower-term-refused",
       answer,
-      `, in term ${before.term}, ${did} a request from ${this.name(call.send.server)} with term ${term}`,
+      `, in term ${before.term}, ${verb} a request from ${this.name(call.send.server)} with term ${term}`,
       { peer: call.send.server, term },
     );
   }
@@ -23,7 +23,7 @@ export class LowerTerm extends Detector {
     const { term } = before;
     if (turn.isCut || !before.isLeader || now.isLeader || now.term !== term) return;
     const stepsDown = `, leader of term ${term}, steps down after`;
-    if (trigger.kind === "deliver" && call?.request !== undefined && !call.isProbe && call.request.term < term) {
+    if (trigger.kind === "deliver" && call?.request !== undefined && !call.mayBePreVote && call.request.term < term) {
       const what = `${stepsDown} a request from ${this.name(call.send.server)} with term ${call.request.term}`;
       this.blame("lower-term-refused", trigger, what, { term, peer: call.send.server });
     }

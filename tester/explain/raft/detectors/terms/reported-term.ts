@@ -6,7 +6,7 @@ import type { NodeId } from "../../../../engine/trace/event";
 import { paperFieldsOf } from "../../paper-names";
 import { termOfTrigger } from "../../observed-node";
 import type { Scene } from "../../world";
-import { Detector, firstIn } from "../detector";
+import { Detector, firstEffectOf } from "../detector";
 import { candidacyIn } from "../elections/vote-calls";
 import { asksForVotes } from "./leadership";
 
@@ -15,12 +15,12 @@ export class ReportedTerm extends Detector {
    * The highest term in any message that each server has received. It is Infinity after a message whose term can't be
    * read.
    */
-  private readonly heard = new Map<NodeId, number>();
+  private readonly highestReceived = new Map<NodeId, number>();
 
   override begin({ turn: { trigger }, now, call, world }: Scene): void {
     if (call === undefined || trigger.kind === "noreply" || call.send.server >= world.servers) return;
     const term = termOfTrigger(trigger, call);
-    this.heard.set(now.id, Math.max(this.heard.get(now.id) ?? 0, term ?? Infinity));
+    this.highestReceived.set(now.id, Math.max(this.highestReceived.get(now.id) ?? 0, term ?? Infinity));
   }
 
   override end(scene: Scene): void {
@@ -28,11 +28,11 @@ export class ReportedTerm extends Detector {
     if (turn.isCut || turn.waited.length > 0) return;
     if (now.isLeader) this.checkLeader(scene);
     if (turn.trigger.kind === "fire" && now.term > before.term) this.checkCandidate(scene);
-    if (scene.call !== undefined && !scene.call.isProbe && !asksForVotes(scene)) this.checkOrigin(scene);
+    if (scene.call !== undefined && !scene.call.mayBePreVote && !asksForVotes(scene)) this.checkOrigin(scene);
   }
 
   private checkLeader({ turn, now, world }: Scene): void {
-    const send = firstIn(turn, "send");
+    const send = firstEffectOf(turn, "send");
     // Read the field directly, because the code in `parsing/` treats a request whose term exceeds its sender's as
     // unreadable.
     const { term } = send === undefined || send.to >= world.servers ? { term: 0 } : paperFieldsOf(send.args);
@@ -58,26 +58,32 @@ export class ReportedTerm extends Detector {
 
   /** Detects a server that, while handling a message, reports or enters a term that no message contained. */
   private checkOrigin({ turn, now, before, world, call }: Scene): void {
-    const heard = this.heard.get(now.id) ?? 0;
-    const answer = firstIn(turn, "answer");
-    const state = firstIn(turn, "state");
+    const highestReceived = this.highestReceived.get(now.id) ?? 0;
+    const answer = firstEffectOf(turn, "answer");
+    const state = firstEffectOf(turn, "state");
     const replyTerm =
-      answer === undefined || world.calls.get(answer.call)?.isProbe ? 0 : (world.replyOf(answer).term ?? 0);
-    if (replyTerm > Math.max(now.term, heard))
+      answer === undefined || world.calls.get(answer.call)?.mayBePreVote ? 0 : (world.replyOf(answer).term ?? 0);
+    if (replyTerm > Math.max(now.term, highestReceived))
       this.blame(
         "one-current-term",
         answer!,
         `replies with term ${replyTerm}, while getState says that it is in term ${now.term}`,
       );
-    const got = termOfTrigger(turn.trigger, call);
+    const receivedTerm = termOfTrigger(turn.trigger, call);
     // A timeout may legitimately raise the term right after the message, but then the disk has the same term as
     // `getState`.
-    const isAhead = now.term > heard && now.disk?.term !== now.term;
-    if (state !== undefined && got === heard && heard > before.term && isAhead && !now.isLeader)
+    const isAhead = now.term > highestReceived && now.disk?.term !== now.term;
+    if (
+      state !== undefined &&
+      receivedTerm === highestReceived &&
+      highestReceived > before.term &&
+      isAhead &&
+      !now.isLeader
+    )
       this.blame(
         "one-current-term",
         state,
-        `receives a message with term ${heard}, but getState then says that it is in term ${now.term}`,
+        `receives a message with term ${highestReceived}, but getState then says that it is in term ${now.term}`,
       );
   }
 }

@@ -89,8 +89,8 @@ func (f *flow) sizes() map[types.Object]bool {
 	}, used...)
 }
 
-// narrow lists the types whose ranges are too small for guest.Count to recognize.
-var narrow = []types.BasicKind{types.Int8, types.Uint8, types.Int16, types.Uint16}
+// narrowKinds lists the types whose ranges are too small for guest.Count to recognize.
+var narrowKinds = []types.BasicKind{types.Int8, types.Uint8, types.Int16, types.Uint16}
 
 // sizesIn returns the operands of a syntax node that would have another effect if their values were shifted.
 func (f *flow) sizesIn(node ast.Node) []ast.Expr {
@@ -114,7 +114,7 @@ func (f *flow) sizesIn(node ast.Node) []ast.Expr {
 		}
 	case *ast.BinaryExpr:
 		number, _ := f.numberAndBound(node)
-		if basic, is := f.underlying(number).(*types.Basic); is && slices.Contains(narrow, basic.Kind()) {
+		if basic, is := f.underlying(number).(*types.Basic); is && slices.Contains(narrowKinds, basic.Kind()) {
 			return []ast.Expr{number}
 		}
 	case *ast.CallExpr:

@@ -41,7 +41,7 @@ type Notes struct {
 }
 
 // instrumenter inserts the notes, which are calls to the package raftlab/probe.
-type noter struct {
+type instrumenter struct {
 	*sharing
 	Notes
 	file             *File
@@ -53,7 +53,7 @@ type noter struct {
 // addNotes makes these files report their branches, values and waits. This must be the last rewrite, so that a note comes after
 // its statement's scheduling point.
 func (p *program) addNotes(names []string) Notes {
-	n := noter{sharing: p.sharing()}
+	n := instrumenter{sharing: p.sharing()}
 	files := slices.DeleteFunc(slices.Clone(p.files), func(file *File) bool { return !slices.Contains(names, file.Name) })
 	n.mayWait = p.reaching(func(node ast.Node) bool { return n.waitsFor(node) != "" })
 	n.mayLock = p.reaching(func(node ast.Node) bool { return strings.HasSuffix(n.waitsFor(node), "lock") })
@@ -68,7 +68,7 @@ func (p *program) addNotes(names []string) Notes {
 	return n.Notes
 }
 
-func (n *noter) declaration(decl ast.Decl) {
+func (n *instrumenter) declaration(decl ast.Decl) {
 	function, is := decl.(*ast.FuncDecl)
 	if !is {
 		n.code(decl, nil)
@@ -81,7 +81,7 @@ func (n *noter) declaration(decl ast.Decl) {
 	}
 }
 
-func (n *noter) function(node ast.Node, body *ast.BlockStmt, within *Branch) *Branch {
+func (n *instrumenter) function(node ast.Node, body *ast.BlockStmt, within *Branch) *Branch {
 	own := n.add("function", node, node, within)
 	own.Lines = []int{own.Line}
 	n.block(body, own)
@@ -92,7 +92,7 @@ func lineOf(at token.Pos) int {
 	return syntax.At(at).Line
 }
 
-func (n *noter) add(kind string, decision, code ast.Node, within *Branch) *Branch {
+func (n *instrumenter) add(kind string, decision, code ast.Node, within *Branch) *Branch {
 	branch := &Branch{Place: Place{n.file.Name, lineOf(code.Pos())}, Kind: kind, DecidedAt: lineOf(decision.Pos()), Lines: []int{}}
 	if within != nil {
 		branch.Within = &within.number
@@ -113,13 +113,13 @@ func (b *Branch) when(condition ast.Expr, isTrue bool) *Branch {
 	return b
 }
 
-func (n *noter) block(block *ast.BlockStmt, own *Branch) {
+func (n *instrumenter) block(block *ast.BlockStmt, own *Branch) {
 	n.file.insert(block.Lbrace+1, own.note())
 	n.list(block.List, own)
 }
 
 // list instruments a list of statements. It starts a new branch after each statement that may leave the list or wait.
-func (n *noter) list(all []ast.Stmt, within *Branch) {
+func (n *instrumenter) list(all []ast.Stmt, within *Branch) {
 	statements := slices.DeleteFunc(slices.Clone(all), isA[*ast.EmptyStmt])
 	for i, statement := range statements {
 		n.steps(statement, within)
@@ -143,7 +143,7 @@ func (n *noter) list(all []ast.Stmt, within *Branch) {
 
 // statement instruments one statement. For an if without else whose body ends by leaving, it returns the branch of the
 // missing else, because the statements that follow belong to it. For any other statement, it returns nil.
-func (n *noter) statement(statement ast.Stmt, within *Branch) *Branch {
+func (n *instrumenter) statement(statement ast.Stmt, within *Branch) *Branch {
 	if line := lineOf(statement.Pos()); !isA[*ast.BlockStmt](statement) && !slices.Contains(within.Lines, line) {
 		within.Lines = append(within.Lines, line)
 	}
@@ -175,7 +175,7 @@ func (n *noter) statement(statement ast.Stmt, within *Branch) *Branch {
 	return nil
 }
 
-func (n *noter) decision(statement *ast.IfStmt, within *Branch) (rest *Branch) {
+func (n *instrumenter) decision(statement *ast.IfStmt, within *Branch) (rest *Branch) {
 	n.header(within, statement.Init, statement.Cond)
 	n.block(statement.Body, n.add("block", statement, statement.Body, within).when(statement.Cond, true))
 	switch other := statement.Else.(type) {
@@ -197,7 +197,7 @@ func (n *noter) decision(statement *ast.IfStmt, within *Branch) (rest *Branch) {
 	return nil
 }
 
-func (n *noter) cases(statement ast.Stmt, body *ast.BlockStmt, within *Branch) {
+func (n *instrumenter) cases(statement ast.Stmt, body *ast.BlockStmt, within *Branch) {
 	for _, clause := range body.List {
 		own := n.add("block", statement, clause, within)
 		own.MoreLines = []int{own.Line}
@@ -213,7 +213,7 @@ func colonOf(clause ast.Stmt) token.Pos {
 	return clause.(*ast.CommClause).Colon
 }
 
-func (n *noter) header(within *Branch, parts ...ast.Node) {
+func (n *instrumenter) header(within *Branch, parts ...ast.Node) {
 	for _, part := range parts {
 		if part != nil {
 			n.code(part, within)
@@ -222,7 +222,7 @@ func (n *noter) header(within *Branch, parts ...ast.Node) {
 }
 
 // code instruments a node whose only blocks are function literals. Outside of any function, within is nil.
-func (n *noter) code(tree ast.Node, within *Branch) {
+func (n *instrumenter) code(tree ast.Node, within *Branch) {
 	inspectOwn(tree, func(node ast.Node) {
 		line := lineOf(node.Pos())
 		if within != nil && !slices.Contains(within.Lines, line) && !slices.Contains(within.MoreLines, line) {
@@ -260,7 +260,7 @@ func isSimple(statement ast.Stmt) bool {
 }
 
 // leaves reports whether a node is a return, a break, a continue, a goto, a fallthrough or a panic.
-func (n *noter) leaves(node ast.Node) bool {
+func (n *instrumenter) leaves(node ast.Node) bool {
 	if plain, is := node.(*ast.ExprStmt); is {
 		call, is := ast.Unparen(plain.X).(*ast.CallExpr)
 		return is && n.builtin(call) == "panic"
@@ -269,7 +269,7 @@ func (n *noter) leaves(node ast.Node) bool {
 }
 
 // mayInterrupt reports whether the code after a statement may run in a later turn, or not at all.
-func (n *noter) mayInterrupt(statement ast.Stmt) (may bool) {
+func (n *instrumenter) mayInterrupt(statement ast.Stmt) (may bool) {
 	inspectOwn(statement, func(node ast.Node) { may = may || n.leaves(node) })
 	return may || !isA[*ast.GoStmt](statement) && !isA[*ast.DeferStmt](statement) && n.mayWait(statement)
 }

@@ -28,7 +28,7 @@ func (p *program) announceCounters() {
 	f.compareCounts(func(variable types.Object) bool {
 		return (isGlobal(variable) || isField(variable) || captured[variable]) && isCounter(variable)
 	})
-	f.noteOtherSources(func(variable types.Object) bool { return isCounter(variable) && f.movements(variable)&reset == 0 })
+	f.announceOtherIDSources(func(variable types.Object) bool { return isCounter(variable) && f.movements(variable)&reset == 0 })
 	for file, structure := range all[*ast.StructType](p) {
 		if typ, is := p.TypeOf(structure).(*types.Struct); is {
 			announceFields(file, typ, isCounter)

@@ -79,7 +79,7 @@ func isPlainPath(expr ast.Expr) bool {
 
 // followLocks makes a function that may take a lock report its entry, its end, and each return, break or continue that
 // it passes. The tester can then tell which exit left the lock held.
-func (n *noter) followLocks(signature *ast.FuncType, body *ast.BlockStmt) {
+func (n *instrumenter) followLocks(signature *ast.FuncType, body *ast.BlockStmt) {
 	if !n.mayLock(body) {
 		return
 	}

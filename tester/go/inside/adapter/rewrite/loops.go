@@ -76,7 +76,7 @@ func (p *program) kindOf(loop *ast.ForStmt, observes func(ast.Node) bool) string
 		return polls
 	case hasCounter && !isObserving:
 		return counted
-	case hasCounter || !isObserving || slices.ContainsFunc(stepped(loop.Body), isTested):
+	case hasCounter || !isObserving || slices.ContainsFunc(steppedTargets(loop.Body), isTested):
 		return computes
 	}
 	return polls
@@ -100,7 +100,7 @@ func (p *program) operands(tree ast.Node) (found []types.Object) {
 }
 
 // steppedTargets returns the expressions that a block increases or decreases outside of any inner block.
-func stepped(block *ast.BlockStmt) (found []ast.Node) {
+func steppedTargets(block *ast.BlockStmt) (found []ast.Node) {
 	for _, statement := range block.List {
 		for _, each := range assignmentsIn(statement) {
 			if sum, is := each.value.(*ast.BinaryExpr); is && isSum(sum) && types.ExprString(sum.X) == types.ExprString(each.target) {

@@ -33,7 +33,7 @@ func parse(packages []*Package) {
 		}
 	}
 	for _, pkg := range packages {
-		pkg.dropUnwanted(used)
+		pkg.dropUnneededDeclarations(used)
 	}
 }
 
@@ -54,7 +54,7 @@ func (f *File) redirectImports() {
 
 // dropUnneededDeclarations removes the kit's declarations that the submission has itself, and the on-demand ones that
 // it doesn't use.
-func (pkg *Package) dropUnwanted(used map[string]bool) {
+func (pkg *Package) dropUnneededDeclarations(used map[string]bool) {
 	for _, file := range pkg.Files {
 		if file.Replaces != nil {
 			pkg.replaceMethods(file)

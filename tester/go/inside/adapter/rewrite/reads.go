@@ -27,10 +27,10 @@ type Probe struct {
 }
 
 // shownBuiltins lists the built-in functions whose results are worth showing.
-var computing = []string{"len", "cap", "min", "max"}
+var shownBuiltins = []string{"len", "cap", "min", "max"}
 
 // addProbe returns the new probe's number.
-func (n *noter) addProbe(kind string, node ast.Node, shape *Shape) int {
+func (n *instrumenter) addProbe(kind string, node ast.Node, shape *Shape) int {
 	from, to := syntax.At(node.Pos()), syntax.At(node.End())
 	text := strings.Join(strings.Fields(n.file.Text[from.Offset:to.Offset]), " ")
 	probe := Probe{Place: Place{n.file.Name, from.Line}, Kind: kind, Text: text, Within: n.within.number, Shape: shape}
@@ -41,14 +41,14 @@ func (n *noter) addProbe(kind string, node ast.Node, shape *Shape) int {
 	return len(n.Probes) - 1
 }
 
-func (n *noter) report(kind string, expr ast.Expr) {
+func (n *instrumenter) report(kind string, expr ast.Expr) {
 	if shape := shapeOf(n.TypeOf(expr)); shape != nil {
 		n.file.wrap(expr, fmt.Sprintf("raftlabProbe.Read(%d,", n.addProbe(kind, expr, shape)), ")")
 	}
 }
 
 // readsIn instruments the expressions of a statement, which may be nil, but not those in its blocks.
-func (n *noter) readsIn(statement ast.Stmt) {
+func (n *instrumenter) readsIn(statement ast.Stmt) {
 	switch statement := statement.(type) {
 	case *ast.ExprStmt:
 		n.expressionWait(statement.X)
@@ -78,7 +78,7 @@ func (n *noter) readsIn(statement ast.Stmt) {
 	}
 }
 
-func (n *noter) readsInHeader(statement ast.Stmt) {
+func (n *instrumenter) readsInHeader(statement ast.Stmt) {
 	switch statement := statement.(type) {
 	case *ast.IfStmt:
 		n.readsIn(statement.Init)
@@ -103,7 +103,7 @@ func (n *noter) readsInHeader(statement ast.Stmt) {
 	}
 }
 
-func (n *noter) test(condition ast.Expr) {
+func (n *instrumenter) test(condition ast.Expr) {
 	if condition != nil && n.Types[condition].Value == nil {
 		n.report("test", condition)
 		n.values(condition)
@@ -111,7 +111,7 @@ func (n *noter) test(condition ast.Expr) {
 }
 
 // values instruments expressions that are evaluated for their values. Some may be nil.
-func (n *noter) values(all ...ast.Expr) {
+func (n *instrumenter) values(all ...ast.Expr) {
 	for _, expr := range all {
 		if expr = ast.Unparen(expr); expr == nil || !n.Types[expr].IsValue() || n.Types[expr].Value != nil {
 			continue
@@ -124,7 +124,7 @@ func (n *noter) values(all ...ast.Expr) {
 	}
 }
 
-func (n *noter) isRead(expr ast.Expr) bool {
+func (n *instrumenter) isRead(expr ast.Expr) bool {
 	switch expr := expr.(type) {
 	case *ast.Ident:
 		// The compiler may keep a local slice on the stack, unless it is passed to a function. So a probe would change
@@ -132,7 +132,7 @@ func (n *noter) isRead(expr ast.Expr) bool {
 		_, isSlice := n.underlying(expr).(*types.Slice)
 		return !isSlice && !n.Types[expr].IsNil()
 	case *ast.CallExpr:
-		return !n.isConversion(expr) && (n.builtin(expr) == "" || slices.Contains(computing, n.builtin(expr)))
+		return !n.isConversion(expr) && (n.builtin(expr) == "" || slices.Contains(shownBuiltins, n.builtin(expr)))
 	case *ast.UnaryExpr:
 		return expr.Op == token.ARROW
 	}
@@ -141,7 +141,7 @@ func (n *noter) isRead(expr ast.Expr) bool {
 
 // parts instruments the values inside expressions. It doesn't wrap the expressions themselves, which may have to stay
 // addressable.
-func (n *noter) parts(all ...ast.Expr) {
+func (n *instrumenter) parts(all ...ast.Expr) {
 	for _, expr := range all {
 		switch expr := ast.Unparen(expr).(type) {
 		case *ast.SelectorExpr:
@@ -178,7 +178,7 @@ func (n *noter) parts(all ...ast.Expr) {
 	}
 }
 
-func (n *noter) arguments(call *ast.CallExpr) {
+func (n *instrumenter) arguments(call *ast.CallExpr) {
 	switch name := n.builtin(call); {
 	// The compiler turns a loop that deletes each key of a map into one call, which draws no random order. A probe
 	// would prevent that, and so change the run.
@@ -191,7 +191,7 @@ func (n *noter) arguments(call *ast.CallExpr) {
 }
 
 // isPrint reports whether a function takes any number of values of any type.
-func (n *noter) isPrint(call *ast.CallExpr) bool {
+func (n *instrumenter) isPrint(call *ast.CallExpr) bool {
 	signature, is := n.underlying(call.Fun).(*types.Signature)
 	if !is || !signature.Variadic() || n.builtin(call) != "" {
 		return false
@@ -201,7 +201,7 @@ func (n *noter) isPrint(call *ast.CallExpr) bool {
 }
 
 // builtin returns the name of the built-in function that a call calls, or "".
-func (n *noter) builtin(call *ast.CallExpr) string {
+func (n *instrumenter) builtin(call *ast.CallExpr) string {
 	if function, is := n.object(call.Fun).(*types.Builtin); is {
 		return function.Name()
 	}

@@ -51,7 +51,7 @@ func shapeWithin(typ types.Type, depth int) *Shape {
 	case *types.Slice:
 		shape.Kind, shape.Elem = "slice", shapeWithin(inner.Elem(), depth-1)
 	case *types.Struct:
-		if name := typeName(typ); inner.NumFields() <= fieldsMax && (name == nil || isSubmitted(name) || isOfKit(name)) {
+		if name := typeName(typ); inner.NumFields() <= fieldsMax && (name == nil || isSubmitted(name) || isCourseMessage(name)) {
 			shape.Kind, shape.Fields = "struct", fieldsOf(inner, depth-1)
 		}
 	}
@@ -62,7 +62,7 @@ func shapeWithin(typ types.Type, depth int) *Shape {
 }
 
 // isCourseMessage reports whether a type is a message that the course declares, such as ApplyMsg.
-func isOfKit(name *types.TypeName) bool {
+func isCourseMessage(name *types.TypeName) bool {
 	return slices.Contains([]string{"raftlab/raftapi", "raftlab/raftapi/killable", "raftlab/kvsrv1/rpc"}, packageOf(name))
 }
 

@@ -35,14 +35,14 @@ func (p *program) sharing() *sharing {
 	s := &sharing{p, map[types.Object]bool{}, map[*ast.FuncDecl]string{}}
 	for _, function := range all[*ast.FuncDecl](p) {
 		if function.Recv != nil {
-			s.noteChanges(function, func(root types.Object) bool { return isDeclaredIn(root, function.Recv) })
+			s.recordSharedWrites(function, func(root types.Object) bool { return isDeclaredIn(root, function.Recv) })
 		}
 		if wrapperNames.MatchString(function.Name.Name) {
-			s.noteWrapper(function)
+			s.recordLockWrapper(function)
 		}
 	}
 	for _, statement := range all[*ast.GoStmt](p) {
-		s.noteChanges(statement, func(root types.Object) bool { return !isDeclaredIn(root, statement) })
+		s.recordSharedWrites(statement, func(root types.Object) bool { return !isDeclaredIn(root, statement) })
 	}
 	return s
 }
@@ -53,7 +53,7 @@ func isDeclaredIn(object types.Object, node ast.Node) bool {
 
 // recordSharedWrites marks as shared the variables that a tree assigns, if the first name of the assignment's target
 // passes a test.
-func (s *sharing) noteChanges(tree ast.Node, isShared func(root types.Object) bool) {
+func (s *sharing) recordSharedWrites(tree ast.Node, isShared func(root types.Object) bool) {
 	for node := range ast.Preorder(tree) {
 		for _, each := range assignmentsIn(node) {
 			names := slices.Collect(syntax.All[*ast.Ident](each.target))
@@ -67,7 +67,7 @@ func (s *sharing) noteChanges(tree ast.Node, isShared func(root types.Object) bo
 	}
 }
 
-func (s *sharing) noteWrapper(function *ast.FuncDecl) {
+func (s *sharing) recordLockWrapper(function *ast.FuncDecl) {
 	var kinds []string
 	for call := range syntax.All[*ast.CallExpr](function) {
 		if kind, _ := s.locking(call); kind != "" {

@@ -18,8 +18,8 @@ import (
 // announceOtherIDSources handles the globals that may give ids, but that shifting a counter doesn't make unique. A
 // function that uses one reports that at run time, so that a failure can mention it. The Raft package is exempt,
 // because it may be the course's secret one.
-func (f *flow) noteOtherSources(isUnique func(types.Object) bool) {
-	sources := f.otherSources(isUnique)
+func (f *flow) announceOtherIDSources(isUnique func(types.Object) bool) {
+	sources := f.findOtherIDSources(isUnique)
 	for file, function := range all[*ast.FuncDecl](f.program) {
 		if function.Body == nil || file.pkg.IsRaft {
 			continue
@@ -35,7 +35,7 @@ func (f *flow) noteOtherSources(isUnique func(types.Object) bool) {
 	}
 }
 
-func (f *flow) otherSources(isUnique func(types.Object) bool) map[types.Object]bool {
+func (f *flow) findOtherIDSources(isUnique func(types.Object) bool) map[types.Object]bool {
 	advancing, written, captured := f.advancing(), f.writtenAfterStart(), f.captured()
 	advances := func(variable types.Object) bool { return advancing[f.root(variable)] }
 	repeats := func(variable types.Object) bool { return advances(variable) && !isUnique(variable) }
@@ -51,8 +51,8 @@ func (f *flow) otherSources(isUnique func(types.Object) bool) map[types.Object]b
 		_, isFunction := global.Type().Underlying().(*types.Signature)
 		// The realm finds only the counters that exist when the program starts.
 		isLate := isPointer(global.Type()) && written[global]
-		found[global] = repeats(global) || isLate && (advances(global) || holds(global.Type(), advances, advances, nil)) ||
-			holds(global.Type(), repeats, advances, nil) ||
+		found[global] = repeats(global) || isLate && (advances(global) || containsField(global.Type(), advances, advances, nil)) ||
+			containsField(global.Type(), repeats, advances, nil) ||
 			isFunction && slices.ContainsFunc(f.values(global), func(value ast.Expr) bool { return isRepeatingClosure(value) })
 	}
 	return found
@@ -60,7 +60,7 @@ func (f *flow) otherSources(isUnique func(types.Object) bool) map[types.Object]b
 
 // containsField reports whether a type contains a field that passes a test. The realm's search for counters doesn't
 // enter the elements of a collection or the results of a function, so the second test, hidden, applies there.
-func holds(typ types.Type, test, hidden func(types.Object) bool, outer []types.Type) bool {
+func containsField(typ types.Type, test, hidden func(types.Object) bool, outer []types.Type) bool {
 	if name := typeName(typ); name != nil && !isSubmitted(name) || slices.Contains(outer, typ) {
 		return false
 	}
@@ -68,14 +68,14 @@ func holds(typ types.Type, test, hidden func(types.Object) bool, outer []types.T
 	switch typ := typ.Underlying().(type) {
 	case *types.Struct:
 		return slices.ContainsFunc(slices.Collect(typ.Fields()), func(field *types.Var) bool {
-			return test(field.Origin()) || holds(field.Type(), test, hidden, outer)
+			return test(field.Origin()) || containsField(field.Type(), test, hidden, outer)
 		})
 	case *types.Pointer:
-		return holds(typ.Elem(), test, hidden, outer)
+		return containsField(typ.Elem(), test, hidden, outer)
 	case *types.Signature:
-		return typ.Results().Len() > 0 && holds(typ.Results().At(0).Type(), hidden, hidden, outer)
+		return typ.Results().Len() > 0 && containsField(typ.Results().At(0).Type(), hidden, hidden, outer)
 	case interface{ Elem() types.Type }:
-		return holds(typ.Elem(), hidden, hidden, outer)
+		return containsField(typ.Elem(), hidden, hidden, outer)
 	}
 	return false
 }

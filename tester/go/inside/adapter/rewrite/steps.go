@@ -13,7 +13,7 @@ import (
 // steps makes a statement report its calls, the fields that it sets and its writes. A plain assignment reports
 // afterward, with its value. Everything else reports before the statement, because not every expression can be wrapped
 // in a call. The right operand of && or || reports only if it is reached.
-func (n *noter) steps(statement ast.Stmt, within *Branch) {
+func (n *instrumenter) steps(statement ast.Stmt, within *Branch) {
 	n.within = within
 	n.stepsIn(statement, statement, func(kind string, node ast.Node) {
 		n.file.insert(statement.Pos(), fmt.Sprintf("raftlabProbe.Step(%d);", n.addProbe(kind, node, nil)))
@@ -21,13 +21,13 @@ func (n *noter) steps(statement ast.Stmt, within *Branch) {
 }
 
 // beforeOperand turns b into (Step(7) == true && b). The comparison is untyped, so it fits any boolean type.
-func (n *noter) beforeOperand(operand ast.Expr) func(string, ast.Node) {
+func (n *instrumenter) beforeOperand(operand ast.Expr) func(string, ast.Node) {
 	return func(kind string, node ast.Node) {
 		n.file.wrap(operand, fmt.Sprintf("(raftlabProbe.Step(%d) == true && ", n.addProbe(kind, node, nil)), ")")
 	}
 }
 
-func (n *noter) stepsIn(statement ast.Stmt, root ast.Node, before func(string, ast.Node)) {
+func (n *instrumenter) stepsIn(statement ast.Stmt, root ast.Node, before func(string, ast.Node)) {
 	ast.Inspect(root, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.BlockStmt:
@@ -61,7 +61,7 @@ func (n *noter) stepsIn(statement ast.Stmt, root ast.Node, before func(string, a
 }
 
 // fieldsByPosition reports the fields of a struct literal that has no keys, under their names.
-func (n *noter) fieldsByPosition(literal *ast.CompositeLit, before func(string, ast.Node)) {
+func (n *instrumenter) fieldsByPosition(literal *ast.CompositeLit, before func(string, ast.Node)) {
 	fields, isStruct := n.underlying(literal).(*types.Struct)
 	for i, value := range literal.Elts {
 		if isStruct && !isA[*ast.KeyValueExpr](value) {
@@ -71,7 +71,7 @@ func (n *noter) fieldsByPosition(literal *ast.CompositeLit, before func(string, 
 	}
 }
 
-func (n *noter) callStep(call *ast.CallExpr, before func(string, ast.Node)) {
+func (n *instrumenter) callStep(call *ast.CallExpr, before func(string, ast.Node)) {
 	switch name := n.builtin(call); {
 	case name == "delete" || name == "copy" || name == "close":
 		before("write", call.Args[0])
@@ -82,7 +82,7 @@ func (n *noter) callStep(call *ast.CallExpr, before func(string, ast.Node)) {
 
 // writeAfter reports a write after its statement. It includes the new value if the target is a number, a string or a
 // boolean, and reading it again has no effect.
-func (n *noter) writeAfter(statement ast.Stmt, target ast.Expr) {
+func (n *instrumenter) writeAfter(statement ast.Stmt, target ast.Expr) {
 	isPlain := n.TypeOf(target) != nil && len(assignmentsIn(statement)) == 1
 	for node := range ast.Preorder(target) {
 		switch node := node.(type) {

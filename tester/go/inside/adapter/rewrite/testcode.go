@@ -49,7 +49,7 @@ func (p *program) withoutTestCode(testerNames []string) (map[string]string, []Pl
 	}
 	texts := map[string]string{}
 	for file, nodes := range dropped {
-		texts[file.Name] = blanked(file.Text, append(p.importsUnusedWithout(file, nodes), nodes...))
+		texts[file.Name] = blankOut(file.Text, append(p.importsUnusedWithout(file, nodes), nodes...))
 	}
 	return texts, r.mistakes
 }
@@ -145,7 +145,7 @@ func (r *references) needed() map[ast.Node]bool {
 	r.grow(needed, func(each unit) bool {
 		function, isFunction := each.node.(*ast.FuncDecl)
 		isImplicit := isFunction && r.isCalledImplicitly(function, used)
-		if r.dependent[each.node] && each.file.Origin == submitted && !used[each.node] && !isImplicit && !r.noteMistakes(each) {
+		if r.dependent[each.node] && each.file.Origin == submitted && !used[each.node] && !isImplicit && !r.recordMistakes(each) {
 			return false
 		}
 		for _, name := range each.names {
@@ -161,7 +161,7 @@ func (r *references) needed() map[ast.Node]bool {
 
 // recordMistakes records a unit's errors that it would have even with the course's tester, such as a misspelled name,
 // and reports whether it has any.
-func (r *references) noteMistakes(each unit) (isWrong bool) {
+func (r *references) recordMistakes(each unit) (isWrong bool) {
 	for selector := range syntax.All[*ast.SelectorExpr](each.node) {
 		// A type that embeds one of the tester's has members that are unknown here.
 		if r.dependent[r.declaring[typeName(r.TypeOf(selector.X))]] {
@@ -206,7 +206,7 @@ func (p *program) importsUnusedWithout(file *File, nodes []ast.Node) (unused []a
 }
 
 // blankOut replaces each node with one of the same kind that declares nothing. The nodes are in source order.
-func blanked(text string, nodes []ast.Node) string {
+func blankOut(text string, nodes []ast.Node) string {
 	result, done := "", 0
 	for _, node := range nodes {
 		if from, to := syntax.At(node.Pos()).Offset, syntax.At(node.End()).Offset; from >= done {

@@ -24,7 +24,7 @@ var blockingCalls = map[string]string{
 }
 
 // waitsFor returns what a node itself may wait for, or "".
-func (n *noter) waitsFor(node ast.Node) string {
+func (n *instrumenter) waitsFor(node ast.Node) string {
 	isOnChannel := false
 	switch node := node.(type) {
 	case *ast.CallExpr:
@@ -44,27 +44,27 @@ func (n *noter) waitsFor(node ast.Node) string {
 	return ""
 }
 
-func (n *noter) addWait(node ast.Node) int {
+func (n *instrumenter) addWait(node ast.Node) int {
 	number := n.addProbe("wait", node, nil)
 	n.Probes[number].WaitsFor = n.waitsFor(node)
 	return number
 }
 
 // hasOneValue reports whether an expression can be the argument of a function.
-func (n *noter) hasOneValue(expr ast.Expr) bool {
+func (n *instrumenter) hasOneValue(expr ast.Expr) bool {
 	_, isTuple := n.TypeOf(expr).(*types.Tuple)
 	return !isTuple
 }
 
 // expressionWait instruments an RPC or a receive with one result.
-func (n *noter) expressionWait(expr ast.Expr) {
+func (n *instrumenter) expressionWait(expr ast.Expr) {
 	if expr = ast.Unparen(expr); n.waitsFor(expr) != "" && n.hasOneValue(expr) {
 		n.file.wrap(expr, fmt.Sprintf("raftlabProbe.After(raftlabProbe.Wait(%d),", n.addWait(expr)), ")")
 	}
 }
 
 // statementWait instruments the waits that expressionWait doesn't. The statement must be part of a list.
-func (n *noter) statementWait(whole ast.Stmt) {
+func (n *instrumenter) statementWait(whole ast.Stmt) {
 	statement := unlabeled(whole)
 	switch statement := statement.(type) {
 	case *ast.SelectStmt:
@@ -84,7 +84,7 @@ func (n *noter) statementWait(whole ast.Stmt) {
 	default:
 		if operation := n.operationIn(statement); operation != nil {
 			number := n.addWait(operation)
-			n.file.insert(statement.Pos(), n.beginning(number, operation))
+			n.file.insert(statement.Pos(), n.noteBeforeWait(number, operation))
 			n.file.follow(statement, ";"+wokeNote(number))
 		}
 	}
@@ -98,7 +98,7 @@ func unlabeled(statement ast.Stmt) ast.Stmt {
 }
 
 // operationIn returns the wait of a simple statement if it has no result or two, and otherwise nil.
-func (n *noter) operationIn(statement ast.Stmt) ast.Node {
+func (n *instrumenter) operationIn(statement ast.Stmt) ast.Node {
 	var expr ast.Expr
 	switch statement := statement.(type) {
 	case *ast.SendStmt:
@@ -124,14 +124,14 @@ func wokeNote(probe int) string {
 
 // noteBeforeWait returns the note that precedes an operation. It names the lock that the operation takes, if that is
 // known.
-func (n *noter) beginning(probe int, operation ast.Node) string {
+func (n *instrumenter) noteBeforeWait(probe int, operation ast.Node) string {
 	if lock := n.locks[operation]; lock != "" {
 		return fmt.Sprintf("raftlabProbe.WaitFor(%d,%s);", probe, lock)
 	}
 	return waitNote(probe)
 }
 
-func (n *noter) selectWait(whole ast.Stmt, statement *ast.SelectStmt) {
+func (n *instrumenter) selectWait(whole ast.Stmt, statement *ast.SelectStmt) {
 	number := n.addWait(statement)
 	n.Probes[number].Text = "select"
 	n.file.insert(whole.Pos(), waitNote(number))
@@ -141,7 +141,7 @@ func (n *noter) selectWait(whole ast.Stmt, statement *ast.SelectStmt) {
 }
 
 // rangeWait instruments a range over a channel. The wait begins wherever the loop continues to its next receive.
-func (n *noter) rangeWait(whole ast.Stmt, loop *ast.RangeStmt) {
+func (n *instrumenter) rangeWait(whole ast.Stmt, loop *ast.RangeStmt) {
 	number := n.addWait(loop)
 	n.Probes[number].Text = "range " + types.ExprString(loop.X)
 	n.file.insert(whole.Pos(), waitNote(number))

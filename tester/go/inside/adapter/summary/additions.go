@@ -19,10 +19,10 @@ type CourseNames struct{ Provided, Missing []string }
 // extractAdditions returns a file with only what a student added to a tester file or a test file and uses elsewhere,
 // such as a logger in config.go. The declarations keep their line numbers. It returns "" if the package's other files
 // need none.
-func additions(source Source, tree *ast.File, testers, others []*ast.File) string {
+func extractAdditions(source Source, tree *ast.File, testers, others []*ast.File) string {
 	var decls []ast.Decl
 	for _, tester := range testers {
-		decls = append(decls, added(tester, others, *source.Course)...)
+		decls = append(decls, addedDeclarations(tester, others, *source.Course)...)
 	}
 	needed := slices.DeleteFunc(neededBy(others, decls), func(decl ast.Decl) bool { return !slices.Contains(tree.Decls, decl) })
 	if len(needed) == 0 {
@@ -41,7 +41,7 @@ func additions(source Source, tree *ast.File, testers, others []*ast.File) strin
 }
 
 // addedDeclarations returns the declarations that aren't the course's, and that don't depend on its tester.
-func added(tree *ast.File, others []*ast.File, course CourseNames) []ast.Decl {
+func addedDeclarations(tree *ast.File, others []*ast.File, course CourseNames) []ast.Decl {
 	taken := slices.Concat(course.Provided, course.Missing, []string{"_"})
 	for _, other := range others {
 		taken = append(taken, declared(other)...)

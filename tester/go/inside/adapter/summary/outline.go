@@ -19,7 +19,7 @@ func outlineOf(function *ast.FuncDecl, constants map[string]constant.Value) map[
 	ast.Inspect(function.Body, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.ExprStmt, *ast.DeferStmt, *ast.IfStmt:
-			if isAside(node, locals) {
+			if isIgnorable(node, locals) {
 				return false
 			}
 			if _, is := node.(*ast.IfStmt); is {
@@ -47,16 +47,16 @@ func outlineOf(function *ast.FuncDecl, constants map[string]constant.Value) map[
 
 // isIgnorable reports whether a statement only makes calls, and none on a local variable. Locks and prints are of this
 // kind.
-func isAside(node ast.Node, locals []string) bool {
+func isIgnorable(node ast.Node, locals []string) bool {
 	switch node := node.(type) {
 	case nil, *ast.DeferStmt:
 		return true
 	case *ast.ExprStmt:
 		return !slices.Contains(locals, firstName(node))
 	case *ast.IfStmt:
-		return isAside(node.Body, locals) && isAside(node.Else, locals)
+		return isIgnorable(node.Body, locals) && isIgnorable(node.Else, locals)
 	case *ast.BlockStmt:
-		return !slices.ContainsFunc(node.List, func(each ast.Stmt) bool { return !isAside(each, locals) })
+		return !slices.ContainsFunc(node.List, func(each ast.Stmt) bool { return !isIgnorable(each, locals) })
 	}
 	return false
 }

@@ -63,7 +63,7 @@ func Files(sources []Source) []Summary {
 	for _, source := range sources {
 		tree := trees[source.Name]
 		if folder := path.Dir(source.Name); source.Course != nil {
-			if source.Text = additions(source, tree, testers[folder], own[folder]); source.Text == "" {
+			if source.Text = extractAdditions(source, tree, testers[folder], own[folder]); source.Text == "" {
 				continue
 			}
 			tree, _ = syntax.Parse(source.Name, source.Text)
