@@ -5,7 +5,7 @@ import { few } from "./text/few";
 import { withFile } from "./machine-error";
 import { sha256 } from "./platform/sha256";
 import { makeFolder } from "./make-folder";
-import { writeUserPath } from "./typed-path";
+import { writeUserPath } from "./user-path";
 import { UsageError } from "./usage-error";
 
 /** File contents, keyed by relative path with forward slashes. */

@@ -1,4 +1,4 @@
-/** Lets the kit's sources run in a web worker, by replacing Node's modules with those in tester/playground/node-shims/. */
+/** Lets the kit run in a web worker, by replacing Node's modules with those in tester/playground/node-shims/. */
 import { existsSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";

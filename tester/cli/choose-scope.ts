@@ -1,6 +1,6 @@
 /**
  * Chooses a command's scope: which tests and checks count. A course can derive it from the submission's language, so
- * that Go code is held only to what its own course requires. Also finds the optional tests beyond that scope.
+ * that such code is held only to what its own course requires. Also finds the optional tests beyond that scope.
  */
 import { UsageError } from "../base/usage-error";
 import { currentCourse } from "../course/course";

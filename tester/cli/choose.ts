@@ -6,7 +6,7 @@ import { existsSync, lstatSync } from "node:fs";
 import { join } from "node:path";
 import { isReadableArchive } from "../submission/file-name";
 import { projectRoot } from "../base/kit-root";
-import { readUserText } from "../base/typed-path";
+import { readUserText } from "../base/user-path";
 import { UsageError } from "../base/usage-error";
 import { TOKEN_FILE_SUFFIX } from "../report/run-commands";
 import { protocols } from "../protocols/protocols";

@@ -1,5 +1,5 @@
 /**
- * Supports submissions in another language, such as Go, that were written for another course. Each edition of that
+ * Supports submissions in another language that were written for another course. Each edition of that
  * course may number its labs differently (its Lab 3A may be our 2A), and may lack some of ours.
  */
 import { existsSync, realpathSync } from "node:fs";

@@ -14,7 +14,7 @@ import type { SuiteResult } from "../run/result";
 import { formatJsonFile } from "../base/text/json";
 import { line, shown, type Shown } from "../base/text/shown";
 import { describeMachineError, withFile } from "../base/machine-error";
-import { writeUserPath } from "../base/typed-path";
+import { writeUserPath } from "../base/user-path";
 import {
   allLabsAbout,
   electiveLabs,
@@ -35,7 +35,7 @@ import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
 import { withRunReports, type ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
 import { isWorthShrinking } from "../search/shrink/worth-shrinking";
-import { failuresFolder } from "./kept-failure";
+import { failuresFolder } from "./saved-failure";
 import { rehearsalOffer, submitOffer } from "./rehearsal-offer";
 import { passedParts, takeReminder } from "./reminder";
 import type { Rerun } from "./rerun";

@@ -12,7 +12,7 @@ import { writeWholeFile } from "../base/whole-file";
 import { scenariosOf } from "../course/registry";
 import type { SuiteResult } from "../run/result";
 import { detectLanguage } from "../submission/sources";
-import { folderKeyOf } from "./kept-failure";
+import { folderKeyOf } from "./saved-failure";
 
 /** Each line has a submission's key and a lab part. */
 const FILE = `${BUILT}/cache/reminded.txt`;

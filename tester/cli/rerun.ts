@@ -9,8 +9,8 @@ import type { Problem, ScenarioResult, SuiteResult } from "../run/result";
 import type { SeedChoice } from "../course/tiers";
 import type { ChosenRun } from "./choose";
 import { interruptSignal } from "./interrupt";
-import { saveFailure } from "./kept-failure";
-import { saveRun } from "./student-suite/kept-tokens";
+import { saveFailure } from "./saved-failure";
+import { saveRun } from "./student-suite/saved-runs";
 
 export interface Rerun extends SuiteResult {
   /** The type check's warnings. */

@@ -12,8 +12,8 @@ import type { Wait } from "../run/child/long-wait";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { timelinePath, writeTimeline, type FailureFiles } from "./failure-files";
-import { saveCoverage } from "./kept-coverage";
-import { deleteFixedFailures } from "./kept-failure";
+import { saveCoverage } from "./saved-coverage";
+import { deleteFixedFailures } from "./saved-failure";
 
 export interface SuiteOutputOptions extends TerminalOptions {
   failures: FailureFiles;

@@ -83,7 +83,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
   run: [
     "*",
     "audit/family",
-    "child/checked-answer",
+    "child/validate-messages",
     "child/child-messages",
     "child/long-wait",
     "child/pool",
@@ -101,7 +101,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "search-loop/*",
     "suite/inspector",
     "suite/instrumented",
-    "suite/kept-runs",
+    "suite/saved-runs",
     "suite/options",
     "suite/suite",
   ],

@@ -1,5 +1,5 @@
 /**
- * Rewrites the method names in a failure's texts for the submission's language, such as `GetState` in Go for
+ * Rewrites the method names in a failure's texts for the submission's language, such as `GetState` for
  * `getState`.
  *
  * It finds `getState` and `kill()` in the finished text, so that a course's own laws need no markup. A method that is

@@ -1,7 +1,7 @@
 import { checkLabsSupported } from "../cli/course-numbers";
 import { whyNotInEdition } from "../course/editions";
 import { MemoryTree } from "../submission/memory-tree";
-import { findSourceFolder } from "../submission/place";
+import { findSourceFolder } from "../submission/source-folder";
 import { takeFiles } from "../submission/take";
 import { courseEditionOf } from "./edition";
 

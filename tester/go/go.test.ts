@@ -1,5 +1,5 @@
 import { MemoryTree } from "../submission/memory-tree";
-import { findSourceFolder } from "../submission/place";
+import { findSourceFolder } from "../submission/source-folder";
 import { takeFiles } from "../submission/take";
 
 const RAFT = 'package raft\nimport "6.824/labrpc"\n';

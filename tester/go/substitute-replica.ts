@@ -4,7 +4,7 @@
  */
 import { posix } from "node:path";
 import { isFolder } from "../base/disk";
-import { readUserText } from "../base/typed-path";
+import { readUserText } from "../base/user-path";
 import { UsageError } from "../base/usage-error";
 import { asSubstitute, type SubstituteReplica } from "../submission/substitute-file";
 import { byName, Refusal, type Tree } from "../submission/tree";

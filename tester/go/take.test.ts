@@ -1,5 +1,5 @@
 import { MemoryTree } from "../submission/memory-tree";
-import { findSourceFolder } from "../submission/place";
+import { findSourceFolder } from "../submission/source-folder";
 import { FILE_BYTES_MAX } from "../submission/source-text";
 import { takeFiles, type FileSelection } from "../submission/take";
 

@@ -10,7 +10,7 @@ import type { KeyValueInput } from "../laws/linearizability/model-operations";
 import type { HistoryReport, PageOperation } from "./views/history-report";
 import { shorten } from "./views/words";
 import { formatSeconds } from "../engine/trace/event";
-import { formatValueEnds, formatStatesAfter, formatInitialState, DISPLAY_MAX } from "./held-words";
+import { formatValueEnds, formatStatesAfter, formatInitialState, DISPLAY_MAX } from "./state-text";
 import { judge, rankViolations, type AnyOperation, type JudgedPart } from "./judged-part";
 
 /** The maximum length of an operation's description, so that a long reply isn't held in memory a second time. */

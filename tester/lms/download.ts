@@ -12,7 +12,7 @@ import { isFolder, listFolder } from "../base/disk";
 import { groupBy, indexBy } from "../base/group-by";
 import { makeFolder } from "../base/make-folder";
 import { formatJsonFile } from "../base/text/json";
-import { writeUserPath } from "../base/typed-path";
+import { writeUserPath } from "../base/user-path";
 import { UsageError } from "../base/usage-error";
 import { writeWholeFile } from "../base/whole-file";
 import { CLASS_FILE, parseClassFile, type ClassFile } from "../grade/platforms/downloaded/class-file";

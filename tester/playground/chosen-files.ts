@@ -3,7 +3,7 @@
  * the grader's checks and messages.
  */
 import { isTestFile, isZip } from "../submission/file-name";
-import { findSourceFolder } from "../submission/place";
+import { findSourceFolder } from "../submission/source-folder";
 import { Refusal, Unreadable } from "../submission/tree";
 import { decodeSource } from "../submission/source-text";
 import { takeFiles, whyInvalidName } from "../submission/take";

@@ -7,7 +7,7 @@ import { costs } from "../cli/instructor/costs";
 import { readExpected } from "../cli/student/failure/expect";
 import { readGradesFile } from "../grade/folder/grades-file";
 import { readHuntKey } from "../grade/hunt/hunt-key";
-import { failuresFolder, loadSavedFailure } from "../cli/kept-failure";
+import { failuresFolder, loadSavedFailure } from "../cli/saved-failure";
 import { LATEST_FILE, latestResults } from "../cli/latest-results";
 import { mergeFolders } from "../grade/commands/merge-folders";
 import { loadSalt } from "../grade/salt";

@@ -8,7 +8,7 @@ import { parseStored } from "../base/text/stored";
 import { folderWith } from "../build/course-sources/course.fixture";
 import { generateCompleteSettings } from "../build/installed/whole-settings";
 import { chooseRun } from "../cli/choose";
-import { failuresFolder, loadSavedFailure } from "../cli/kept-failure";
+import { failuresFolder, loadSavedFailure } from "../cli/saved-failure";
 import { LATEST_FILE, latestResults, storedScore } from "../cli/latest-results";
 import { compileOwn } from "../cli/own/compile-own";
 import { HINTS_FILE, takeHint } from "../cli/student/failure/taken-hints";

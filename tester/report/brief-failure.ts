@@ -23,7 +23,7 @@ import {
 } from "./failure";
 import { describeHarm } from "./harm-note";
 import { isStepListRun } from "./narrative/listed-run";
-import { renderStepLines, renderNarrativeLines } from "./narrative/story-text";
+import { renderStepLines, renderNarrativeLines } from "./narrative/narrative-text";
 import {
   clipToRows,
   leadingPart,

@@ -5,8 +5,8 @@
 import { findCode, type FoundCode, type InspectedResult } from "../explain/locate/find-code";
 import { traceOf } from "../explain/parsed-trace";
 import { isStepListRun } from "./narrative/listed-run";
-import { buildRunNarrative, type RunNarrative } from "./narrative/run-story";
-import { buildNarrative, type Narrative } from "./narrative/story";
+import { buildRunNarrative, type RunNarrative } from "./narrative/run-narrative";
+import { buildNarrative, type Narrative } from "./narrative/narrative";
 
 export interface CodeContext extends FoundCode {
   /** The whole run in sentences. It is set only for a counterexample, even one that wasn't inspected. */

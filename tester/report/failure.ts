@@ -14,7 +14,7 @@ import { renderCodeFrame } from "./code-frame";
 import { describeAudit } from "./audit-note";
 import { chooseBestSentences } from "./best-sentence";
 import { describeHarm } from "./harm-note";
-import { renderStepLines, renderNarrativeLines } from "./narrative/story-text";
+import { renderStepLines, renderNarrativeLines } from "./narrative/narrative-text";
 import type { Paint } from "./terminal/paint";
 import { clipToRows, countRows } from "./terminal/rows";
 import { frameIn, quoteStackFrame } from "./source-lines";

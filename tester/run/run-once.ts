@@ -1,4 +1,10 @@
-/** Simulates one run and returns its outcome. A failure that may have another cause is confirmed by a second simulation. */
+/**
+ * Simulates one run (a scenario with a seed), and returns its outcome.
+ *
+ * For speed, a run may use shared realms, in which the servers live in one frozen JavaScript context. Some programs
+ * fail only there, so such a failure is confirmed with a fresh context for each server. A failure with stalls (delays
+ * of one thread) is simulated again without them, to see whether they are the cause.
+ */
 import { getOrInsert } from "../base/get-or-insert";
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";

@@ -1,6 +1,6 @@
 /**
- * Executes one run: sets up a simulated cluster, plays a scenario on it, records the trace, and checks each event
- * against the laws (invariants).
+ * One simulation of a run. It sets up a simulated cluster, plays a scenario on it, records the trace, and checks each
+ * event against the laws (invariants).
  *
  * The run's edits can turn it into an audit, which injects faults from some event on, a walk, which injects random
  * faults from the start, or a fixed list of steps. A run may also be told to continue past its violation, to see
@@ -393,6 +393,7 @@ export class Simulation {
     return this.edited.last("continuation")?.names.some((name) => storyNamed(name).family === "heavy loads") ?? false;
   }
 
+  /** Whether an exceeded budget or an endless loop may be the tester's doing. The run then ends without failing. */
   private isExcused(runaway: EventData): boolean {
     const { stalls, nowUs } = this.cluster;
     // A program may wait busily for a stalled thread, and one that polls may run out of events in a long audit with

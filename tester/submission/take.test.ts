@@ -1,5 +1,5 @@
 import { MemoryTree } from "./memory-tree";
-import { findSourceFolder } from "./place";
+import { findSourceFolder } from "./source-folder";
 import { FILE_BYTES_MAX } from "./source-text";
 import { FILES_MAX, takeFiles, type FileSelection } from "./take";
 

@@ -8,7 +8,7 @@ import { parseStepList } from "../../../tester/engine/trace/step-text";
 import type { Step } from "../../../tester/engine/trace/steps";
 import { Trace } from "../../../tester/engine/trace/trace";
 import { buildDrawing } from "../../../tester/report/narrative/drawing";
-import { buildNarrative, buildNarrativeTexts } from "../../../tester/report/narrative/story";
+import { buildNarrative, buildNarrativeTexts } from "../../../tester/report/narrative/narrative";
 import { traceOf } from "../../../tester/run/rerun.fixture";
 import { ToyFolders, toyRaft } from "../../../tester/run/toy.fixture";
 

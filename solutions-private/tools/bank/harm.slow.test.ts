@@ -8,7 +8,7 @@ import { runFollowUps } from "../../../tester/run/follow-up";
 import { handleRequest } from "../../../tester/run/handle-request";
 import { runOnce } from "../../../tester/run/run-once";
 import type { Runner } from "../../../tester/run/runner";
-import { SavedRuns } from "../../../tester/run/suite/kept-runs";
+import { SavedRuns } from "../../../tester/run/suite/saved-runs";
 import { bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Change } from "../../programs/change";

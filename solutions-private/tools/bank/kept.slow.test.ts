@@ -5,7 +5,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { readText } from "../../../tester/base/read-text";
 import { folderWith } from "../../../tester/build/course-sources/course.fixture";
 import { raftlab } from "../../../tester/cli/command.fixture";
-import { saveRun, savedRunsFileOf } from "../../../tester/cli/student-suite/kept-tokens";
+import { saveRun, savedRunsFileOf } from "../../../tester/cli/student-suite/saved-runs";
 import { REFERENCE, sourcesOf } from "../../programs/bank";
 
 /** The test has one server, but this list has three. */

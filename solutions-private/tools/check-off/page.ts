@@ -3,7 +3,7 @@ import { labPart } from "../../../tester/course/registry";
 import type { RunName } from "../../../tester/course/run-name";
 import { parseToken } from "../../../tester/course/token";
 import { Trace } from "../../../tester/engine/trace/trace";
-import { buildNarrativeTexts } from "../../../tester/report/narrative/story";
+import { buildNarrativeTexts } from "../../../tester/report/narrative/narrative";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { Pool } from "../../../tester/run/child/pool";
 import { shrinkBudget, shrinkRun, WORK_PER_SECOND } from "../../../tester/search/shrink/counterexample";

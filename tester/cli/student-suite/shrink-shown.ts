@@ -7,7 +7,7 @@ import { SHRINK_WITHIN_S } from "../../run/limits";
 import type { FailureShrinker } from "../../run/suite/options";
 import type { ScenarioResult } from "../../run/result";
 import { firstFailureShrinker } from "../../search/shrink-first";
-import { failuresFolder } from "../kept-failure";
+import { failuresFolder } from "../saved-failure";
 import { printToStderr } from "../say";
 import { saveLongToken } from "../failure-files";
 

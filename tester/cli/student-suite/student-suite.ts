@@ -10,10 +10,10 @@ import type { Chooser } from "../../run/order/first-failure";
 import type { ScenarioResult } from "../../run/result";
 import type { SuiteListener, SuiteOptions } from "../../run/suite/options";
 import { createShownFailureShrinker } from "./shrink-shown";
-import { saveFailure } from "../kept-failure";
+import { saveFailure } from "../saved-failure";
 import type { StudentResult } from "../latest-results";
 import type { SuiteOutput } from "../suite-output";
-import { forgetRuns, saveRun } from "./kept-tokens";
+import { forgetRuns, saveRun } from "./saved-runs";
 import { saveLastFailures, loadLastFailures } from "./last-failures";
 import { findFirstGap } from "./unwritten";
 

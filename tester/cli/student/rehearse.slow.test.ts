@@ -11,7 +11,7 @@ import { countRows } from "../../report/terminal/rows";
 import { outcomeWith, PASSED_RESULT, resultWith, suiteWith } from "../../run/result.fixture";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { raftlab } from "../command.fixture";
-import { savedRunsFileOf } from "../student-suite/kept-tokens";
+import { savedRunsFileOf } from "../student-suite/saved-runs";
 import { rehearsePart } from "./rehearse";
 import { loadRehearsal } from "./rehearse/saved-rehearsal";
 import { planTrial, runTrial, type TrialSetup } from "./rehearse/trial";

@@ -20,12 +20,12 @@ import { filterScenarios, labsIn, type ListedScenario } from "../../course/choos
 import { isInEdition } from "../../course/editions";
 import { chooseTests, isMine } from "../own/own-files";
 import { testMine } from "../own/test-mine";
-import { loadSavedRuns } from "../student-suite/kept-tokens";
+import { loadSavedRuns } from "../student-suite/saved-runs";
 import { runForStudent, type StudentSuite } from "../student-suite/student-suite";
 import { chooseConfinement } from "../../run/sandbox/choose-confinement";
 import { interruptSignal } from "../interrupt";
 import { printMarks, createTerminalReport, writeRequestedFile, writeResults } from "../output";
-import { lcovText } from "../kept-coverage";
+import { lcovText } from "../saved-coverage";
 import { saveLatestResults } from "../latest-results";
 import { sayToStderr } from "../say";
 import { submissionFolder, withSubmissionHash, type SubmissionOptions } from "../submission";

@@ -27,7 +27,7 @@ test.each(paths.flatMap((path) => path.slice(1).map((row, i) => ({ ...row, earli
   "an earlier file of its path uses $name",
   ({ file, name, earlier }) => {
     const importers = earlier.filter((row) => imports.get(row.file)!.includes(file));
-    expect(importers.map((row) => read(row.file)).join("\n")).toMatch(new RegExp(`\\b${name}\\(`));
+    expect(importers.map((row) => read(row.file)).join("\n")).toMatch(new RegExp(`\\b${name}[(.]`));
   },
 );
 

@@ -15,7 +15,7 @@ import { shown } from "../../base/text/shown";
 import { writeWholeFile } from "../../base/whole-file";
 import { buildResults } from "../../report/results";
 import { FAILED, FAILED_RESULT, suiteWith } from "../../run/result.fixture";
-import { InvalidMessage, parsePositionReport } from "../../run/child/checked-answer";
+import { InvalidMessage, parsePositionReport } from "../../run/child/validate-messages";
 import type { Boundary } from "./boundary";
 import { anyEdits, mangle, type TextEdit } from "./mangle";
 import { genuineMessageOf, read } from "./play";

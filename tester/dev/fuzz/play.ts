@@ -10,7 +10,7 @@ import { LoadedProgram } from "../../engine/runtime/realm";
 import { renderLog } from "../../report/log";
 import { createPaint } from "../../report/terminal/paint";
 import { compile } from "../../run/gate/compile";
-import { parseChildMessage } from "../../run/child/checked-answer";
+import { parseChildMessage } from "../../run/child/validate-messages";
 import { runOnce } from "../../run/run-once";
 import type { MailboxWrapper } from "../../run/simulation";
 import type { SuiteResult } from "../../run/result";

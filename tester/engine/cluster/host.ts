@@ -1,6 +1,6 @@
 /**
  * The tester's side of a simulated run. Each server and clerk runs in its own realm (an isolated JavaScript context or
- * Go instance). In a turn, the host delivers one event to a realm, collects the effects that its code caused, such as
+ * Wasm instance). In a turn, the host delivers one event to a realm, collects the effects that its code caused, such as
  * sends, saves and timers, and performs them in order.
  */
 import { Calls, type Nodes } from "../net/calls";

@@ -1,6 +1,6 @@
 /**
  * The boundary between a submission and the host (the tester's side) that runs it. Each server and clerk runs in a
- * realm: its own isolated JavaScript context or Go instance.
+ * realm: its own isolated JavaScript context or WebAssembly instance.
  *
  * The host delivers one event, the realm runs until its microtasks are done, and the host collects the ordered list of
  * effects, such as sends, saves and timers. All fields are numbers, strings or booleans. No object crosses the

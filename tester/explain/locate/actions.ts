@@ -9,7 +9,7 @@ import { builtField, changedField, isMessage, pathOf } from "../replay/names";
 import { setsTimer } from "../stuck/timers";
 import type { Part, StatePart, Vocabulary } from "./vocabulary";
 
-/** Patterns for the method names of the lab's interface and of the standard library, in TypeScript and in Go. */
+/** Patterns for the method names of the lab's interface and of the standard library, in every language. */
 export const METHODS = {
   send: /^call$/i,
   start: /^start$/i,

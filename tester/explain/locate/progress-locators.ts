@@ -17,7 +17,7 @@ import {
   whyNot,
   whyNotHere,
   whyUnchanged,
-} from "./questions";
+} from "./why-not";
 import { locateRestore, locateUnsaved, locateVoteCount } from "./raft-locators";
 
 /** Suspects the handler that keeps clearing the timer, or else whatever stands in the way of an election. */

@@ -9,7 +9,7 @@ import type { Step } from "../replay/probed";
 import { APPENDS, builds, calls, changes, CHANGES, PRINTS, reads, TESTS } from "./actions";
 import { findStatementBehind } from "./effect";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import { timerResets, findWaitAfterMajority, whyNotHere, whyUnchanged } from "./questions";
+import { timerResets, findWaitAfterMajority, whyNotHere, whyUnchanged } from "./why-not";
 import type { StatePart } from "./vocabulary";
 
 /**

@@ -10,7 +10,7 @@ import { findTimerSource } from "../stuck/timers";
 import { blockingStepAt } from "../stuck/waits";
 import { calls, changes, CHANGES, TESTS, type Action } from "./actions";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import { activityOf, findWaitOfRequest, whyNot } from "./questions";
+import { activityOf, findWaitOfRequest, whyNot } from "./why-not";
 import { findRestoringWrite } from "./raft-locators";
 import { showLastPass, showTry } from "./service-code";
 

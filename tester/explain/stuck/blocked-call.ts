@@ -1,6 +1,6 @@
 /**
- * Improves the report of a deadlock in a Go submission. If one of the blocked threads is the tester's own call, such as
- * `Raft.Start`, the report names that call and lists it first.
+ * Improves the report of a deadlock in a threaded program. If one of the blocked threads is the tester's own call, such
+ * as `Raft.Start`, the report names that call and lists it first.
  */
 import { nameOf } from "../../engine/trace/event";
 import { parseFrame } from "../../engine/trace/stack-frame";

@@ -17,7 +17,7 @@ import {
   type VrReply,
 } from "../../protocols/vr/message";
 import { begins, checkExecution, type Mistake } from "./new-primary";
-import { ObservedReplica } from "./replica-seen";
+import { ObservedReplica } from "./observed-replica";
 import type { VrRuleName } from "./rule";
 import type { DescribedLog } from "./view-change-logs";
 import type { NodeEvent } from "../trace-index";

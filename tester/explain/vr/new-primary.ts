@@ -2,7 +2,7 @@
  * For the diagnosis of Viewstamped Replication, compares a new primary's actions with the DoViewChange messages that it
  * received.
  */
-import type { ObservedReplica } from "./replica-seen";
+import type { ObservedReplica } from "./observed-replica";
 import type { VrRuleName } from "./rule";
 import { findIgnoredBetterLog, type DescribedLogs } from "./view-change-logs";
 

@@ -30,7 +30,7 @@ import { optionalClassesOf, withoutClasses } from "../service-table";
 import { hasRaft, describeUnknownSkeleton } from "../unknown-skeleton";
 import { summarizeFiles, rewrite, type Rewritten } from "./adapter";
 import { parseErrors, findGapMessage, plainText, formatProblems, type FailedBuild } from "./blame";
-import { cacheModule, readCachedModule, type BuiltModule } from "./kept-modules";
+import { cacheModule, readCachedModule, type BuiltModule } from "./module-cache";
 import { mayBecomeStandard, mayBeNewer, findNewerSyntax, missingFeatureError, findUnknownSyntax } from "./newer-names";
 import { archiveOf, OverLimit, runTool, sourceFolderOf, type BuildSite } from "./site";
 import { compilePackages, isOnLinux, isStandard, kitFile, toolchain, type Toolchain } from "./toolchain";

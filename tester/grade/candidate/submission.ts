@@ -18,7 +18,7 @@ import { openArchive, openInnerArchive } from "../../submission/archive";
 import { originalName, RestoredNames } from "../../submission/restored-names";
 import { pathOnDisk } from "../../submission/disk-name";
 import { languageOfFiles } from "../../submission/languages";
-import { findSourceFolder } from "../../submission/place";
+import { findSourceFolder } from "../../submission/source-folder";
 import { listSorted, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
 import { surveyFiles, type Survey } from "../../submission/survey";
 import { readTextOrEmpty } from "../../submission/source-text";

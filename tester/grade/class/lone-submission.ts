@@ -17,7 +17,7 @@ import type { Lateness } from "../../score/corrections";
 import { currentCourse } from "../../course/course";
 import * as z from "zod";
 import { tryParseJson } from "../../base/text/json";
-import { readUserText } from "../../base/typed-path";
+import { readUserText } from "../../base/user-path";
 import { UsageError } from "../../base/usage-error";
 import { parseMoment } from "../time/parse-date";
 

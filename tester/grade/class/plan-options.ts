@@ -3,7 +3,7 @@
  * course's own Raft on which the students' services run.
  */
 import { counted } from "../../base/text/counted";
-import { readUserText } from "../../base/typed-path";
+import { readUserText } from "../../base/user-path";
 import { UsageError } from "../../base/usage-error";
 import { planInEachScope, publicSeedCountOf, planLabs, type GradingPlan, planPreview } from "../plan";
 import { fingerprintOf, loadSalt } from "../salt";

@@ -14,7 +14,7 @@ import { buildChangeList, type ChangeList } from "../changes/change-list";
 import { formatChangeLines } from "../changes/change-text";
 import { updateHistory, type History } from "../changes/history";
 import { planFeedbackZip, buildFeedbackZip, type Feedback } from "../formats/feedback-zip";
-import { listPublishingSteps } from "../formats/steps-back";
+import { listPublishingSteps } from "../formats/publishing-steps";
 import type { NoticeLog } from "../notices";
 import { deadlineInWords } from "../rules";
 import { type RememberedOptions, MEMORY_FILE, formatMemoryFile } from "../folder/memory-file";

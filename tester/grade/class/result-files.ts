@@ -2,7 +2,7 @@
 import { existsSync, lstatSync, rmSync } from "node:fs";
 import { canWrite, formatGrade, formatOf, type FormatContext, type FormatName } from "../formats/formats";
 import type { Grade } from "../result";
-import { writeUserPath } from "../../base/typed-path";
+import { writeUserPath } from "../../base/user-path";
 import { writeWholeFile } from "../../base/whole-file";
 
 /** A format and its destination: a file, or `-` for standard output. */

@@ -13,7 +13,7 @@ const withPool = jest.fn((_program: Program, _options: object, use: (run: unknow
 jest.doMock("../../run/child/with-pool", () => ({ withPool }));
 jest.doMock("../../engine/trace/trace", () => ({ Trace: { parse: () => ({ events: [] }) } }));
 jest.doMock("../../explain/explain", () => ({ explain: () => ({ failure: { origin: { n: 42 } } }) }));
-jest.doMock("../../report/narrative/story", () => ({ buildNarrativeTexts }));
+jest.doMock("../../report/narrative/narrative", () => ({ buildNarrativeTexts }));
 jest.doMock("../../search/shrink/counterexample", () => ({
   shrinkBudget: () => ({ isSpent: false }),
   shrinkRun: (name: RunRequest, plan: ShrinkPlan) => plan.run(name).then(found),

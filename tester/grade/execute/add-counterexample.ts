@@ -15,7 +15,7 @@ import { parseToken } from "../../course/token";
 import type { Program } from "../../engine/runtime/program";
 import { Trace } from "../../engine/trace/trace";
 import { explain } from "../../explain/explain";
-import { buildNarrativeTexts } from "../../report/narrative/story";
+import { buildNarrativeTexts } from "../../report/narrative/narrative";
 import { withPool } from "../../run/child/with-pool";
 import { GRADED_TRACE_MAX } from "../../run/limits";
 import type { Runner } from "../../run/runner";

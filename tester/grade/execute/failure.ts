@@ -6,7 +6,7 @@
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import type { CodeContext } from "../../report/code-context";
 import { renderFailure } from "../../report/failure";
-import { buildRunNarrative } from "../../report/narrative/run-story";
+import { buildRunNarrative } from "../../report/narrative/run-narrative";
 import { fitToWidth } from "../../report/terminal/wrap";
 import { renderRedactedFailure } from "../../report/redaction";
 import { createPaint } from "../../report/terminal/paint";

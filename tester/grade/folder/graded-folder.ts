@@ -20,7 +20,7 @@ import { isFolder } from "../../base/disk";
 import { MachineFault } from "../../base/fault";
 import { makeFolder } from "../../base/make-folder";
 import { withFile } from "../../base/machine-error";
-import { writeUserPath } from "../../base/typed-path";
+import { writeUserPath } from "../../base/user-path";
 import { writeWholeFile } from "../../base/whole-file";
 import { readGradesFile, hasGrades } from "./grades-file";
 import { type Listener, noteLines, warning } from "../listener";

@@ -5,7 +5,7 @@
 import { tryParseJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";
 import { sha256 } from "../../base/platform/sha256";
-import { readUserText } from "../../base/typed-path";
+import { readUserText } from "../../base/user-path";
 import { UsageError } from "../../base/usage-error";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";

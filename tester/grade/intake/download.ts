@@ -10,7 +10,7 @@ import { surveyFiles } from "../../submission/survey";
 import type { Skipped, Unpacked } from "../../submission/unpack-zip";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { matchSubmission } from "../students/match/owners";
-import { isCollection } from "./folder-words";
+import { isCollection } from "./folder-names";
 import { readManifests, type DownloadManifest } from "./manifest";
 import { parseUploadNames } from "./read-names";
 import type { ListedSubmission, Platform, Upload } from "../platforms/platform";

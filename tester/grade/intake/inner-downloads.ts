@@ -18,7 +18,7 @@ import type { Enrolled, Enrollment } from "../roster/roster";
 import { Teams } from "../students/teams";
 import type { Submitter } from "../platforms/platform";
 import { isAssignmentName } from "../submission-names";
-import { GENERIC_FOLDER_NAME, isCollection, mayNameStudent } from "./folder-words";
+import { GENERIC_FOLDER_NAME, isCollection, mayNameStudent } from "./folder-names";
 
 import { type HandedIn, someNames } from "./handed-in";
 import { listInnerUploads, type InnerUpload } from "./inner-uploads";

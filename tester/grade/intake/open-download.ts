@@ -13,7 +13,7 @@ import { isUnpackedIn, unpackZip } from "../../submission/unpack-zip";
 import type { Directory, KnownStudent } from "../students/match/directory";
 import { matchSubmission } from "../students/match/owners";
 import { isHousekeeping, listDownload, type Download } from "./download";
-import { mayNameStudent } from "./folder-words";
+import { mayNameStudent } from "./folder-names";
 import { listInnerUploads } from "./inner-uploads";
 import { platformOfManifest } from "../platforms/platforms";
 import { parseUploadNames } from "./read-names";

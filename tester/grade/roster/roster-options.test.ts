@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { attributeGrades, type Attributed } from "../students/attribution";
 import { latenessOf } from "../time/deadline";
 import { deadlineInWords, lateRuleFrom } from "../rules";
-import { reportMatchRemarks, reportMatchProblems } from "../students/tell-matches";
+import { reportMatchRemarks, reportMatchProblems } from "../students/report-matches";
 import { readTable, loadRoster } from "./roster-options";
 import { zoneNamed } from "../time/zone";
 import { gradeOf } from "../grade.fixture";

@@ -11,7 +11,7 @@ import type { ClassResults } from "./results";
 import type { Grading } from "../class/resolve-options";
 import type { Hunt } from "../hunt/hunt-grade";
 import { collectNotices, type Noticed } from "../notices";
-import { reportMatchRemarks } from "../students/tell-matches";
+import { reportMatchRemarks } from "../students/report-matches";
 
 export interface ClassGrades {
   ledger: Ledger;

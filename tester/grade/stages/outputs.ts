@@ -6,7 +6,7 @@ import { graderKit } from "../execute/grader-kit";
 import type { SubmissionCopies } from "../folder/graded-folder";
 import { reportGrades } from "../folder/grades-file";
 import { planTimelines } from "../pages/timelines";
-import { reportMatchProblems } from "../students/tell-matches";
+import { reportMatchProblems } from "../students/report-matches";
 import type { ClassGrades } from "./grades";
 import type { AdjustedGrading } from "./adjustments";
 import { reportUnusedAdjustments } from "../students/adjustments/folder-adjustments";

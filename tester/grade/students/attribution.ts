@@ -61,6 +61,18 @@ interface CourseRecords {
 
 type OwnedSubmission = HandedIn & Ownership;
 
+/** Returns the doubts that withhold a grade because its time is unusable or missing, if there are any. */
+function findTimeDoubts(
+  { owners, timing }: OwnedSubmission & { timing: Timing },
+  late: CourseRecords["late"],
+  roster: CourseRecords["roster"],
+): Pick<Grade, "doubts"> {
+  const isInClass = roster === undefined || owners.some(({ isOffRoster }) => !isOffRoster);
+  const missing = isInClass && lacksTime(timing, late) ? [MISSING_TIME] : [];
+  const doubts = timing.problems.length > 0 ? timing.problems.map((text) => ({ about: "row", text })) : missing;
+  return doubts.length > 0 ? { doubts } : {};
+}
+
 /**
  * Adds the students and the lateness to the grades.
  *
@@ -111,15 +123,8 @@ export function attributeGrades(
   return {
     grades: grades.map((grade) => {
       const each = byName.get(grade.submission)!;
-      const isWanted = roster === undefined || each.owners.some(({ isOffRoster }) => !isOffRoster);
-      const { problems } = each.timing;
-      const missing = isWanted && lacksTime(each.timing, late) ? [MISSING_TIME] : [];
-      const reasons = problems.length > 0 ? problems.map((text) => ({ about: "row", text })) : missing;
-      const doubts = reasons.length > 0 && { doubts: reasons };
-      return withStudents(
-        { ...withSubmissionFacts(grade, each, late, worth), ...doubts },
-        each.students.map(studentOf),
-      );
+      const timed = { ...withSubmissionFacts(grade, each, late, worth), ...findTimeDoubts(each, late, roster) };
+      return withStudents(timed, each.students.map(studentOf));
     }),
     absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
     offRoster: [...byStudent.keys()]

@@ -3,7 +3,7 @@ import { formatKeyValue, keyValueStore, keyValueStoreHints } from "../../laws/li
 import type { KeyValueInput, KeyValueOutput } from "../../laws/linearizability/model-operations";
 import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent } from "./event";
-import { encodeState, formatState, textOfState, TEXT_MARK } from "./held";
+import { encodeState, formatState, textOfState, TEXT_MARK } from "./key-state";
 import { canonicalForm } from "./value";
 import type { Vocabulary } from "./vocabulary";
 

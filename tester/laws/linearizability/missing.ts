@@ -1,5 +1,5 @@
 /** Finds a get that misses a write that it must have seen, which is a lost write or a stale read (anomalies.ts). */
-import { lowerBound } from "../../base/first-from";
+import { lowerBound } from "../../base/lower-bound";
 import type { KeyValueOperation, Reading } from "./reading";
 
 /** A write that a get should have seen, but didn't. */

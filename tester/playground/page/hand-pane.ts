@@ -332,7 +332,7 @@ export class HandPane {
     if (current === undefined && isRequested && how === "play") view.seek(0);
     if (current === undefined) return isRequested && how === "play";
     const { drive, outcome } = current;
-    // `notablePlaces` lists the events that change the picture. Its last entry is always the end of the run, so skip that one.
+    // `notablePlaces` lists the events that change the picture. Skip its last entry, the end of the run.
     const isChanging = animation.events[animation.notablePlaces.at(-2) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
     if (outcome.verdict !== "pass" || drive.endUs >= BY_HAND_MAX_US || !(isRequested || isChanging)) return false;
     this.enqueueForRun(async () => {

@@ -3,7 +3,7 @@
  * "S1 receives the command 7". A `place` is an index into the animation's events.
  */
 import { abridge } from "../../base/text/abridge";
-import { lowerBound } from "../../base/first-from";
+import { lowerBound } from "../../base/lower-bound";
 import { brief } from "../../engine/trace/brief";
 import { EventDescriber, describeFaultEvent, isIdle } from "../../engine/trace/event-describer";
 import { formatCall } from "../../engine/trace/operations";

@@ -2,7 +2,7 @@
  * The history of one value during a run, so that the cluster view can look up its value at any `place` (an index into
  * the run's events).
  */
-import { lowerBound } from "../../base/first-from";
+import { lowerBound } from "../../base/lower-bound";
 
 export class Changes<T> {
   /** The event indices at which the value changes, in ascending order. `values` has the new value for each. */

@@ -3,7 +3,7 @@
  * timeout takes hundreds, so no single speed suits both. Every message gets enough time to be seen, while idle time is
  * slowed down only a little.
  */
-import { lowerBound } from "../../base/first-from";
+import { lowerBound } from "../../base/lower-bound";
 
 /** The minimum time that a message takes to cross the screen. */
 export const FLIGHT_MS = 700;

@@ -18,7 +18,7 @@ import { Cuts } from "./cuts";
 import { MessageTracker, type DrawnMessage } from "./messages";
 import { FLIGHT_MS, Pace } from "./pace";
 import { StatesOverTime } from "./states";
-import { IntervalIndex, type EventInterval } from "./stretches";
+import { IntervalIndex, type EventInterval } from "./interval-index";
 
 /** A message in flight. The event numbers in `message` are indices into the animation's events. */
 export interface Flight extends EventInterval {

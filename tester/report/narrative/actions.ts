@@ -6,7 +6,7 @@ import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { isSpontaneous } from "../../engine/trace/timer-effects";
 import { isTrigger, isTurn } from "../../engine/trace/turns";
 import { parseVoterChange } from "../../engine/trace/voters";
-import type { NarratedRun } from "./story-run";
+import type { NarratedRun } from "./narrated-run";
 
 /** An input or a fault at one node, and what the node does then. */
 export interface Action {

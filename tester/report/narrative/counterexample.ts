@@ -10,7 +10,7 @@ import { renderBriefFailure } from "../brief-failure";
 import { buildCodeContext } from "../code-context";
 import { textSection, type FailureOptions } from "../failure";
 import { WIDTH } from "../terminal/width";
-import { renderNarrativeLines } from "./story-text";
+import { renderNarrativeLines } from "./narrative-text";
 
 const CAUSE_AND_CODE_ROWS = 24;
 

@@ -6,7 +6,7 @@ import type { TraceEvent } from "../../engine/trace/event";
 import { isUnprompted, type Action } from "./actions";
 import { findVoters, findElectionWin } from "./passages";
 import type { Arrow, Drawing, Sign } from "./step";
-import { isArrival, type NarratedRun } from "./story-run";
+import { isArrival, type NarratedRun } from "./narrated-run";
 
 /** A step with more actions, such as a long search, shows only its last ones. */
 const ACTIONS_MAX = 4;

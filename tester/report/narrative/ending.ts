@@ -10,7 +10,7 @@ import { describeAbsentServers } from "../../explain/absent-servers";
 import { leadersAtEnd } from "../../explain/trace-index";
 import type { Action } from "./actions";
 import { formatBriefCall, Narrator } from "./narrator";
-import type { NarratedRun } from "./story-run";
+import type { NarratedRun } from "./narrated-run";
 import { DIMENSIONS } from "../../engine/trace/dimensions";
 import { slow } from "../../engine/net/profile";
 

@@ -11,7 +11,7 @@ import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { describeTesterAction } from "../cluster-view/captions";
 import { findConnectedSides } from "../cluster-view/cuts";
 import type { Arrow, Sign, NarrativeRow } from "./step";
-import type { NarratedRun } from "./story-run";
+import type { NarratedRun } from "./narrated-run";
 
 /** The symbol for what happens to a node, and its words for one node and for several. */
 const NODE_CHANGES = {

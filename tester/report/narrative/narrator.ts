@@ -15,7 +15,7 @@ import { parseVoterChange } from "../../engine/trace/voters";
 import { leadersAtEnd } from "../../explain/trace-index";
 import { delayedRequestsOf, isFinalSendOrSave, isUnprompted, type Action } from "./actions";
 import { findVoters, findElectionWin, type Passage } from "./passages";
-import type { Arrival, NarratedRun } from "./story-run";
+import type { Arrival, NarratedRun } from "./narrated-run";
 
 const VALUE_MAX = 44;
 /** A reply that takes longer than this is described as coming "later". */

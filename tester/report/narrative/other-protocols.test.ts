@@ -1,7 +1,7 @@
 import type { EventData } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
-import { buildNarrativeTexts } from "./story";
+import { buildNarrativeTexts } from "./narrative";
 
 let calls = 0;
 

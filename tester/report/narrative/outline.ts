@@ -12,7 +12,7 @@ import { buildDrawing } from "./drawing";
 import { formatBriefCall, Narrator, formatBriefValue } from "./narrator";
 import { findVoters, findElectionWin, type Passage } from "./passages";
 import type { NarrativeStep } from "./step";
-import { isArrival, type NarratedRun } from "./story-run";
+import { isArrival, type NarratedRun } from "./narrated-run";
 
 /** The kinds of events that the tester causes. They are summarized between the steps, and get no step of their own. */
 const FAULT_KINDS: readonly TraceEvent["kind"][] = ["crash", "pause", "resume", "boot", "kill"];

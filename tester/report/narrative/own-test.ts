@@ -7,8 +7,8 @@ import { OWN_FOLDER, type MySettings } from "../../course/own-scenario";
 import { faultsOf, type Scenario } from "../../course/scenario";
 import type { StepList } from "../../engine/trace/steps";
 import type { RunOutcome } from "../../run/outcome";
-import type { Narrative } from "./story";
-import { renderNarrativeLines } from "./story-text";
+import type { Narrative } from "./narrative";
+import { renderNarrativeLines } from "./narrative-text";
 
 const COMMENT_WIDTH = 110;
 

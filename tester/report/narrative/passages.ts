@@ -5,7 +5,7 @@
  */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { delayedRequestsOf, isUnprompted, narratedEffects, type Action } from "./actions";
-import { isArrival, type Arrival, type NarratedRun } from "./story-run";
+import { isArrival, type Arrival, type NarratedRun } from "./narrated-run";
 
 export interface Passage {
   kind: "plain" | "election" | "search" | "operation" | "omitted";

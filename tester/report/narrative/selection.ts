@@ -1,5 +1,5 @@
 /**
- * Chooses the events of a failed run that explain the failure, and orders them by importance. run-story.ts turns as
+ * Chooses the events of a failed run that explain the failure, and orders them by importance. run-narrative.ts turns as
  * many as fit on a screen into the numbered steps of the run's narrative.
  */
 import { groupBy } from "../../base/group-by";
@@ -8,7 +8,7 @@ import { parseVoterChange } from "../../engine/trace/voters";
 import type { Diagnosis } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
 import { findConflictingWrites } from "./operations";
-import type { NarratedRun } from "./story-run";
+import type { NarratedRun } from "./narrated-run";
 
 /** A failure, and the events that show its cause. */
 export interface Blame {

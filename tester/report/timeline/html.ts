@@ -9,7 +9,7 @@ import { renderDocument, escape, escapeLines, topBar, type PageParts } from "../
 import { renderRule } from "../rule-text";
 import { WHERE_TO_RUN, withoutFetching } from "../run-commands";
 import { packTimeline } from "./packing";
-import { renderCodeCard, renderNarrativeTab } from "./story-html";
+import { renderCodeCard, renderNarrativeTab } from "./narrative-html";
 import type { TimelineReport } from "./timeline-data";
 
 /** A longer headline needs a smaller font. */

@@ -21,7 +21,7 @@ import { collectFacts, renderFailureWithoutCommands } from "../failure";
 import { clickableLine } from "../problems";
 import { describeBrokenRule } from "../rule-text";
 import { npxReplayCommand, shortToken } from "../run-commands";
-import { buildRunNarrative, type RunNarrative } from "../narrative/run-story";
+import { buildRunNarrative, type RunNarrative } from "../narrative/run-narrative";
 import type { NarrativeStep } from "../narrative/step";
 import { createPaint } from "../terminal/paint";
 import { describeTest } from "../test-note";

@@ -5,7 +5,7 @@
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { FrameLine } from "../html-frame";
-import type { RunNarrative } from "../narrative/run-story";
+import type { RunNarrative } from "../narrative/run-narrative";
 import type { NarrativeStep } from "../narrative/step";
 
 /** Whether a step is the cause or the violation. */

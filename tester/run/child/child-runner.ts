@@ -18,7 +18,7 @@ import { buildChildLaunch } from "../sandbox/launch";
 import { describeProcessEnd, isFromOutside, signalOf, type ProcessEnd } from "../sandbox/process-end";
 import { ProcessGroup } from "../sandbox/process-group";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
-import { InvalidMessage, parseChildMessage, parsePositionReport } from "./checked-answer";
+import { InvalidMessage, parseChildMessage, parsePositionReport } from "./validate-messages";
 import type { BusyNode } from "../busy-node";
 import type { Wait } from "./long-wait";
 import { HangDetector, HANG_REASON } from "../sandbox/hang-detector";

@@ -1,7 +1,7 @@
 /** Samples a busy thread: the main thread of a separate process, as in watcher.ts. */
 import { spawnSync } from "node:child_process";
 import { buildSync } from "esbuild";
-import type { PausedPosition } from "./places";
+import type { PausedPosition } from "./common-frames";
 
 const LOOKS = 20;
 

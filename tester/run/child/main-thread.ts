@@ -1,5 +1,5 @@
 import { Session, type Debugger } from "node:inspector";
-import type { PausedPosition } from "./places";
+import type { PausedPosition } from "./common-frames";
 
 /** The timeout for one sample. Native code can't be paused, so such a sample is empty. */
 const SAMPLE_LIMIT_MS = 1_000;

@@ -12,10 +12,10 @@ async function afterOneEvent(ms = 4_000, heapMb = Infinity): Promise<{ watch: Wa
   jest.doMock("node:worker_threads", () => ({ workerData: { memory: watch.memory, heapMb } }));
   jest.doMock("node:fs", () => ({ writeSync: (_: number, line: string) => reports.push(JSON.parse(line) as never) }));
   jest.doMock("../../base/platform/cpu-clock", () => ({ cpuMs: () => jest.now() }));
-  jest.doMock("./places", () => ({ findCommonFrames: () => ["tick (submission.js:1:1)"] }));
+  jest.doMock("./common-frames", () => ({ findCommonFrames: () => ["tick (submission.js:1:1)"] }));
   jest.doMock("./main-thread", () => ({
     MainThread: class {
-      look = () => Promise.resolve([{}]);
+      sample = () => Promise.resolve([{}]);
       disconnect = () => undefined;
     },
   }));

@@ -14,7 +14,7 @@ import { workerData } from "node:worker_threads";
 import { RUN_CPU_LIMIT_MS } from "../limits";
 import { MainThread } from "./main-thread";
 import { POSITION_FD, type PositionReport } from "./child-messages";
-import { findCommonFrames, type PausedPosition } from "./places";
+import { findCommonFrames, type PausedPosition } from "./common-frames";
 import { cpuMs } from "../../base/platform/cpu-clock";
 import { Watch } from "./watch";
 

@@ -7,7 +7,7 @@ import { NESTED_TOO_DEEPLY, type Compiled, type Role } from "../../submission/co
 import { kitRoot } from "../../base/kit-root";
 import { withVerifiedFiles, checksumToArg } from "../../submission/compiler/checksum";
 import { compile, interfaceOf } from "./compile";
-import { resolveFolder, GateStage, type StageResult, type StageOptions } from "./gate-step";
+import { resolveFolder, GateStage, type StageResult, type StageOptions } from "./gate-stage";
 import { languageOfFiles } from "../../submission/languages";
 import { readSubmissionFiles } from "../../submission/sources";
 import { compileCommand } from "../sandbox/child-command";

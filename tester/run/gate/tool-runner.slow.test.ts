@@ -1,6 +1,6 @@
 import { tmpdir } from "node:os";
 import type { ToolEnd } from "../../submission/language";
-import type { StageOptions } from "./gate-step";
+import type { StageOptions } from "./gate-stage";
 import { SandboxedToolRunner } from "./tool-runner";
 
 function run(script: string, options: StageOptions = {}): Promise<ToolEnd> {

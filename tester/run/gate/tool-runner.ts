@@ -9,7 +9,7 @@ import { describeProcessEnd, isFromOutside } from "../sandbox/process-end";
 import type { Sandbox } from "../sandbox/sandbox";
 import { HANG_REASON } from "../sandbox/hang-detector";
 import { ToolExecution, GATE_CPU_LIMIT_MS } from "./gate-child";
-import { describeExcess, type StageOptions } from "./gate-step";
+import { describeExcess, type StageOptions } from "./gate-stage";
 
 const PRINTED_MAX = 16_384;
 

@@ -8,7 +8,7 @@ import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
 import type { TypecheckReply, TypecheckRequest } from "../../submission/type-check/messages";
 import { interfaceOf } from "./compile";
-import { resolveFolder, GateStage, type StageResult, type StageOptions } from "./gate-step";
+import { resolveFolder, GateStage, type StageResult, type StageOptions } from "./gate-stage";
 import type { Problem } from "../result";
 import { typecheckCommand, type ChildCommand } from "../sandbox/child-command";
 import type { Sandbox } from "../sandbox/sandbox";

@@ -6,7 +6,7 @@ import { packageFolder, packagePath } from "../../base/packages";
 import { sandboxCacheOf } from "../../base/platform/code-cache";
 import { neededVariables } from "../../base/platform/system";
 import type { ChildCommand } from "./child-command";
-import { cachedAbilities } from "./kept-abilities";
+import { cachedAbilities } from "./cached-abilities";
 import { parentDeathSignal } from "./parent-death-signal";
 import { abilities, engineOptions, permissionOption } from "./node-abilities";
 import { INNER_NODE, nodeFiles } from "./node-files";

@@ -14,7 +14,7 @@ import type { RunOutcome } from "../outcome";
 import type { Problem, ScenarioResult } from "../result";
 import type { Runner } from "../runner";
 import type { Confinement } from "../sandbox/sandbox";
-import type { SavedRunResults } from "./kept-runs";
+import type { SavedRunResults } from "./saved-runs";
 
 /**
  * Picks one of a lab part's failures, and adds its counterexample. Searches with `runner` (which it may close), using

@@ -14,7 +14,7 @@ import type { Tally } from "../order/tally";
 import { workOf, type RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { Runner } from "../runner";
-import type { SavedRunResults } from "./kept-runs";
+import type { SavedRunResults } from "./saved-runs";
 import { needsOnlyCounts, type RoleJob, type SuiteListener } from "./options";
 
 /** The work of failed runs after which a student's command stops, in events. */

@@ -24,7 +24,7 @@ import { Tally, totalOf, type PlannedScenario } from "../order/tally";
 import type { RunOutcome } from "../outcome";
 import type { Problem, ScenarioResult, SuiteResult } from "../result";
 import { UNCONFINED } from "../sandbox/sandbox";
-import { SavedRuns, type SavedRunResults } from "./kept-runs";
+import { SavedRuns, type SavedRunResults } from "./saved-runs";
 import type { RoleJob, SuiteJob, SuiteListener, SuiteOptions } from "./options";
 import { Reports } from "./reports";
 import { SeedRuns } from "./seed-runs";

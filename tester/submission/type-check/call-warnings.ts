@@ -2,7 +2,7 @@
 import * as ts from "typescript";
 import type { CodeWarning } from "./promise-warnings";
 import { OWN_FOLDER } from "./type-host";
-import { describeUnknownRpc } from "./type-words";
+import { describeUnknownRpc } from "./reword-errors";
 
 /** Returns the warnings for one file. The program must have no type errors. */
 export function findCallWarnings(checker: ts.TypeChecker, source: ts.SourceFile): CodeWarning[] {

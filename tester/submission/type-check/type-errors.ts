@@ -16,7 +16,7 @@ import { isMissingAwait, MISSING_AWAIT } from "./missing-await";
 import type { Problem } from "../compiler/problem";
 import { findPromiseWarnings } from "./promise-warnings";
 import { INTERFACES_FILE, createRestrictedHost, OWN_FOLDER } from "./type-host";
-import { rewordForStudents, lacks } from "./type-words";
+import { rewordForStudents, lacks } from "./reword-errors";
 
 export interface TypeErrors {
   /** The errors that tsc reports. */

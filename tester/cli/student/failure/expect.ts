@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { tryParseJson } from "../../../base/text/json";
 import { parseStored } from "../../../base/text/stored";
-import { readUserText } from "../../../base/typed-path";
+import { readUserText } from "../../../base/user-path";
 import { UsageError } from "../../../base/usage-error";
 
 /** The values that `--expect` compares with a replay. */

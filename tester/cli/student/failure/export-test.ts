@@ -11,7 +11,7 @@ import { findStepList } from "../../../engine/trace/edit";
 import { Trace } from "../../../engine/trace/trace";
 import { explain } from "../../../explain/explain";
 import { renderOwnTest } from "../../../report/narrative/own-test";
-import { buildNarrative } from "../../../report/narrative/story";
+import { buildNarrative } from "../../../report/narrative/narrative";
 import type { RunReply } from "../../../run/child/child-messages";
 import { withPool } from "../../../run/child/with-pool";
 import { EXIT } from "../../../run/outcome";

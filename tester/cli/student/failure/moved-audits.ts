@@ -13,7 +13,7 @@ import { gate } from "../../../run/gate/gate";
 import { withPool } from "../../../run/child/with-pool";
 import type { ChosenRun } from "../../choose";
 import { interruptSignal } from "../../interrupt";
-import { loadSavedFailure } from "../../kept-failure";
+import { loadSavedFailure } from "../../saved-failure";
 import { sayToStderr } from "../../say";
 
 /**

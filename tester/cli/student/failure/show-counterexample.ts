@@ -9,10 +9,10 @@ import { BEST_EVIDENCE, renderCounterexample, rateEvidence } from "../../../repo
 import type { RunReply } from "../../../run/child/child-messages";
 import { isHarmless } from "../../../run/outcome";
 import type { Inspector } from "../../../run/suite/inspector";
-import { resultOfFailure } from "../../../run/suite/kept-runs";
+import { resultOfFailure } from "../../../run/suite/saved-runs";
 import { writeTimeline } from "../../failure-files";
-import { saveFailure } from "../../kept-failure";
-import { saveRun } from "../../student-suite/kept-tokens";
+import { saveFailure } from "../../saved-failure";
+import { saveRun } from "../../student-suite/saved-runs";
 import { failureFiles } from "../../output";
 import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import type { CounterexampleSearch } from "./find-counterexample";

@@ -19,7 +19,7 @@ import { chooseRepeatableRun } from "../../choose";
 import { compileOrReport } from "../../compiled-program";
 import { saveLongToken } from "../../failure-files";
 import { interruptSignal } from "../../interrupt";
-import { failuresFolder } from "../../kept-failure";
+import { failuresFolder } from "../../saved-failure";
 import { writeJson } from "../../output";
 import { say, sayWrapped } from "../../say";
 import { submissionFolder, type SubmissionOptions } from "../../submission";

@@ -5,7 +5,7 @@ import * as z from "zod";
 import { formatJsonFile, tryParseJson } from "../../../base/text/json";
 import { projectRoot } from "../../../base/kit-root";
 import { readTextOrEmpty } from "../../../base/read-text";
-import { readUserText } from "../../../base/typed-path";
+import { readUserText } from "../../../base/user-path";
 import { UsageError } from "../../../base/usage-error";
 import { writeWholeFile } from "../../../base/whole-file";
 

@@ -8,7 +8,7 @@ import { isStepListRun } from "../../../report/narrative/listed-run";
 import { describeTest } from "../../../report/test-note";
 import { SHRINK_BUDGET_S } from "../../../run/limits";
 import { timelinePath } from "../../failure-files";
-import { failuresFolder } from "../../kept-failure";
+import { failuresFolder } from "../../saved-failure";
 import { canShrink, offersHint } from "../../output";
 import { paintOfOutput, sayWrapped, widthOfOutput } from "../../say";
 import { computeHints } from "../failure/hints";

@@ -14,7 +14,7 @@ import { runForStudent, type StudentSuite } from "../../student-suite/student-su
 import { createTerminalReport } from "../../output";
 import { widthOfOutput } from "../../say";
 import { buildSuiteOptions, type TestOptions } from "../test";
-import { saveCoverage } from "../../kept-coverage";
+import { saveCoverage } from "../../saved-coverage";
 
 /** A part is `undecided` if its code doesn't compile, if a run has no verdict, or if the check was aborted. */
 export type PartStatus =

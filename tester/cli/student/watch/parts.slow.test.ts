@@ -2,10 +2,10 @@ import { fullName } from "../../../course/choose-tests";
 import { scenariosOf } from "../../../course/registry";
 import { latestResults } from "../../latest-results";
 import { currentPart, partsToRecheck, partsToWatch } from "./parts";
-import { loadSavedRuns } from "../../student-suite/kept-tokens";
+import { loadSavedRuns } from "../../student-suite/saved-runs";
 
 jest.mock("../../latest-results");
-jest.mock("../../student-suite/kept-tokens");
+jest.mock("../../student-suite/saved-runs");
 beforeEach(() => void jest.mocked(loadSavedRuns).mockReturnValue([]));
 
 const OPTIONS = { impl: "starter", base: "1", sandbox: "none" };

@@ -9,7 +9,7 @@ import { submissionFolder } from "../../submission";
 import { selectTests, type TestOptions } from "../test";
 import { detectEdition } from "../../course-numbers";
 import { isInEdition } from "../../../course/editions";
-import { isCounterexampleRun, loadSavedRuns } from "../../student-suite/kept-tokens";
+import { isCounterexampleRun, loadSavedRuns } from "../../student-suite/saved-runs";
 import type { RunName } from "../../../course/run-name";
 
 export interface WatchedPart {

@@ -13,7 +13,7 @@ import type { Evidence } from "./evidence";
 import { MessageForms } from "./message-forms";
 import { Ids } from "./ids";
 import { isInteger, isObject, listsIn, nameAt, messageListAt, scalarsIn, valueAt } from "./json";
-import { memoizeByText } from "./remembering";
+import { memoizeByText } from "./memoize-by-text";
 import { RequestReader, type RequestSample, type RequestShape } from "./request-reader";
 
 export class Messages {

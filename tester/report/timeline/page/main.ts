@@ -28,7 +28,7 @@ import { LaneHeads } from "./lane-heads";
 import { lanesToHide } from "../lanes";
 import { findOpeningStep } from "../steps";
 import { StepCodeView } from "./step-code-view";
-import { NarrativeView } from "./story-view";
+import { NarrativeView } from "./narrative-view";
 import { Tabs } from "./tabs";
 import { GUTTER_PX, View, type Filter } from "./view";
 

@@ -12,7 +12,7 @@ import { nodeOf, splitIntoSpans, type Span } from "../../../engine/trace/turns";
 import { findStallSpans } from "../../../engine/trace/stalls";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { RunAnimation } from "../../cluster-view/run-animation";
-import { IntervalIndex, type EventInterval } from "../../cluster-view/stretches";
+import { IntervalIndex, type EventInterval } from "../../cluster-view/interval-index";
 import { nodesIn } from "../../nodes";
 import { AllFields } from "../all-fields";
 import type { Fold } from "../folds";

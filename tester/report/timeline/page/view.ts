@@ -4,7 +4,7 @@
  */
 import { ALL, type Span } from "../../../engine/trace/turns";
 import type { NodeId } from "../../../engine/trace/event";
-import { lowerBound } from "../../../base/first-from";
+import { lowerBound } from "../../../base/lower-bound";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { findFolds, type Fold } from "../folds";
 import { layOutRows, type Axis, type Rows } from "../rows";

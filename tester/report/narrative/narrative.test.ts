@@ -1,5 +1,5 @@
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
-import { buildNarrative, buildNarrativeTexts } from "./story";
+import { buildNarrative, buildNarrativeTexts } from "./narrative";
 
 /** S0 asks S1 for a vote, and `getState` never shows that it has entered the term. */
 function askOutOfTerm(trace: TraceBuilder, term: number, more = {}): void {

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { SuiteResult } from "../run/result";
-import { deleteFixedFailures } from "./kept-failure";
+import { deleteFixedFailures } from "./saved-failure";
 
 test("a failure keeps its page and its log until its seed passes", () => {
   const folder = mkdtempSync(join(tmpdir(), "failures-"));

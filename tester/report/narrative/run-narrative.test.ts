@@ -4,8 +4,8 @@ import type { Violation } from "../../laws/violation";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
 import { renderRunSvg } from "../timeline/run-svg";
-import { buildRunNarrative } from "./run-story";
-import { renderStepLines } from "./story-text";
+import { buildRunNarrative } from "./run-narrative";
+import { renderStepLines } from "./narrative-text";
 
 /** Tells a run that ends in a violation. */
 function tell(

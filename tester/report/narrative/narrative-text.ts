@@ -4,7 +4,7 @@ import { fitToWidth, wrapHanging } from "../terminal/wrap";
 import { formatSeconds } from "../../engine/trace/event";
 import { STEP_HEADINGS } from "../cluster-view/captions";
 import type { NarrativeRow, NarrativeStep } from "./step";
-import type { Narrative } from "./story";
+import type { Narrative } from "./narrative";
 
 /** Returns the numbered lines and the legend. Each may have several rows. */
 export function renderNarrativeLines({ lines, legend }: Narrative, width: number): Shown[] {

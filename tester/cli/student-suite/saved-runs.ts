@@ -15,7 +15,7 @@ import type { RunName } from "../../course/run-name";
 import { parseToken, tokenOf } from "../../course/token";
 import { findStepList } from "../../engine/trace/edit";
 import { checkEdits } from "../../stories/library";
-import { failuresFolder, folderKeyOf, SAVED_TOKENS_SUFFIX } from "../kept-failure";
+import { failuresFolder, folderKeyOf, SAVED_TOKENS_SUFFIX } from "../saved-failure";
 
 /** Each lab part keeps this many counterexamples, and as many other runs. */
 const RUNS_MAX = 8;

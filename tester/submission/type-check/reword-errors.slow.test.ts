@@ -4,7 +4,7 @@ import { Sources } from "../sources";
 import { kitRoot } from "../../base/kit-root";
 import { DEMANDING } from "../../engine/runtime/lone-server.fixture";
 import { findTypeErrors } from "./type-errors";
-import { rewordForStudents } from "./type-words";
+import { rewordForStudents } from "./reword-errors";
 
 function errorsIn(text: string): string[] {
   const sources = new Sources(new MemoryTree({ "raft.ts": text, "shape.ts": "export type Shape = 1;" }));

@@ -13,7 +13,7 @@ import { ServiceRun, type ServiceOperation, type Try } from "../../explain/servi
 import { UNDER_WAY_US } from "../../explain/trace-index";
 import type { Violation } from "../../laws/violation";
 import { formatBriefValue } from "./narrator";
-import type { NarratedRun } from "./story-run";
+import type { NarratedRun } from "./narrated-run";
 
 /** What happens to a request in one turn of a server. */
 export interface RequestStep {

@@ -10,7 +10,7 @@ import { collectActions } from "./actions";
 import { describeHealedCluster, summarizeWait, type NarrativeLine } from "./ending";
 import { Narrator } from "./narrator";
 import { groupIntoPassages, type Passage } from "./passages";
-import { NarratedRun } from "./story-run";
+import { NarratedRun } from "./narrated-run";
 
 export interface Narrative {
   run: NarratedRun;

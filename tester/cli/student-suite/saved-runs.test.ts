@@ -4,8 +4,8 @@ import { sha256 } from "../../base/platform/sha256";
 import { writeWholeFile } from "../../base/whole-file";
 import { scenariosOf } from "../../course/registry";
 import { tokenOf } from "../../course/token";
-import { failuresFolder } from "../kept-failure";
-import { forgetRuns, saveRun, savedRunsFileOf, loadSavedRuns } from "./kept-tokens";
+import { failuresFolder } from "../saved-failure";
+import { forgetRuns, saveRun, savedRunsFileOf, loadSavedRuns } from "./saved-runs";
 
 const IMPL = `kept-tokens-${process.pid}`;
 const LIST = "2a/re-election/1+y3.0.1_x0";

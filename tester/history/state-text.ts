@@ -2,7 +2,7 @@
  * Formats the value that a key or register holds at each point of a history, for the report of `raftlab check-history`.
  * Long values are shortened to their two ends.
  */
-import { textOfState, formatState, TEXT_MARK } from "./read/held";
+import { textOfState, formatState, TEXT_MARK } from "./read/key-state";
 import type { ParsedHistory } from "./read/history";
 import type { KeyValueInput } from "../laws/linearizability/model-operations";
 import { shorten } from "./views/words";

@@ -18,11 +18,11 @@ import { buildDrawing } from "./drawing";
 import { Faults } from "./faults";
 import { buildOperationBars } from "./operations";
 import { Outline } from "./outline";
-import { RequestNarrative } from "./request-story";
+import { RequestNarrative } from "./request-narrative";
 import { selectEssentialEvents, selectFillerEvents, type Blame } from "./selection";
 import type { NarrativeStep } from "./step";
-import type { Narrative } from "./story";
-import { NarratedRun } from "./story-run";
+import type { Narrative } from "./narrative";
+import { NarratedRun } from "./narrated-run";
 
 export interface RunNarrative {
   steps: NarrativeStep[];

@@ -4,7 +4,7 @@ import { LoadedProgram } from "../../engine/runtime/realm";
 import { findScenario } from "../../course/registry";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "./child-messages";
 import { runOnce } from "../run-once";
-import { InvalidMessage, parseChildMessage } from "./checked-answer";
+import { InvalidMessage, parseChildMessage } from "./validate-messages";
 
 const REQUEST: RunRequest = { lab: "2a", scenario: "lone-server", seed: 3, edits: "", trace: "always" };
 

@@ -4,7 +4,7 @@ import { scenariosOf } from "../course/registry";
 import { programOf, raftWith, withFolder } from "../engine/runtime/lone-server.fixture";
 import { emptyCoverage } from "../run/coverage";
 import type { ScenarioResult, SuiteResult } from "../run/result";
-import { saveCoverage } from "./kept-coverage";
+import { saveCoverage } from "./saved-coverage";
 
 /** The first line of this text is line 13 of raft.ts. */
 const MEMBERS = `vote(a) {

@@ -1,5 +1,5 @@
 import { POSITION_MAX_BYTES } from "./child-messages";
-import { findCommonFrames, type PausedPosition } from "./places";
+import { findCommonFrames, type PausedPosition } from "./common-frames";
 
 const place = (name: string, line: number): PausedPosition => ({ name, start: `${name}:0`, line, column: 5 });
 
