@@ -60,7 +60,7 @@ function run({ commands, output }: ShellBlock, code = 0, cwd = course): string {
 }
 
 describe("start.md", () => {
-  const [create, handOut, replay, regrade, grade] = blocksOf("start.md");
+  const [create, handOut, regrade, grade] = blocksOf("start.md");
   const [adjustments, gradebook] = tablesOf("start.md");
   const importedRows = (): string[] => readInCourse("grades/gradebook.csv").trim().split(/\r?\n/).slice(2);
 
@@ -69,7 +69,7 @@ describe("start.md", () => {
     const blocks = shellBlocksOf(read("start.md")).filter(
       ({ notRun }) => !/lms\.slow\.test|steps 3 to 5/.test(notRun ?? ""),
     );
-    expect(blocks).toEqual([create, handOut, replay, regrade, grade]);
+    expect(blocks).toEqual([create, handOut, regrade, grade]);
   });
 
   extraTest("an empty folder gets a course and a handout", () => {
@@ -90,12 +90,6 @@ describe("start.md", () => {
     expect(importedRows()).toEqual(['"Lovelace, Ada",5012,ada,Monday,0', '"Hopper, Grace",5013,grace,Monday,0']);
   });
 
-  test("a token on the instructor's page replays the student's failure", () => {
-    [reader.TOKEN] = /2a\/re-election\/\d{3,}/.exec(readInCourse("grades/instructor/grace/index.html"))!;
-    expect(run(replay, 1)).toContain(BUG);
-    expect(readInCourse("grades/students/grace/index.html")).not.toContain(reader.TOKEN);
-  });
-
   test("an adjustment reaches the gradebook and the student's page", () => {
     writeFileSync(join(course, "grades/adjustments.csv"), adjustments);
     run(regrade);
@@ -104,15 +98,30 @@ describe("start.md", () => {
   });
 });
 
-const [replayOfFiles, ...upgrade] = blocksOf("complaints-and-upgrades.md");
-const others = [...["rosters.md", "dialects-and-hunts.md", "platforms.md", "grading.md"].flatMap(blocksOf), ...upgrade];
+describe("tas.md", () => {
+  const [replay, replayCopy, fixed] = blocksOf("tas.md");
 
-extraTest("a replay of the student's own files shows the hash that was graded", () => {
-  const printed = run(replayOfFiles, 1);
-  expect(printed).toContain(BUG);
-  const [, hash] = /^submission +(\w{12})/m.exec(printed)!;
-  expect(readInCourse("grades/grades.csv")).toContain(hash);
+  test("a token on the instructor's page replays the student's failure", () => {
+    [reader.TOKEN] = /2a\/re-election\/\d{3,}/.exec(readInCourse("grades/instructor/grace/index.html"))!;
+    expect(run(replay, 1)).toContain(BUG);
+    expect(readInCourse("grades/students/grace/index.html")).not.toContain(reader.TOKEN);
+  });
+
+  extraTest("a verbose replay shows the hash that was graded", () => {
+    const printed = run({ ...replay, commands: [`${replay.commands[0]} --verbose`] }, 1);
+    const [, hash] = /^submission +(\w{12})/m.exec(printed)!;
+    expect(readInCourse("grades/grades.csv")).toContain(hash);
+  });
+
+  extraTest("a fix is compared with the graded files", () => {
+    expect(run(replayCopy, 1)).toContain(BUG);
+    cpSync(join(kitRoot(), "solutions-private/reference/raft.ts"), join(course, "check-grace/raft.ts"));
+    expect(run(fixed)).toContain("Fixed.");
+  });
 });
+
+const OTHER_PAGES = ["rosters.md", "dialects-and-hunts.md", "platforms.md", "grading.md", "complaints-and-upgrades.md"];
+const others = OTHER_PAGES.flatMap(blocksOf);
 
 extraTest.each(others)("$commands", (block) => {
   writeFileSync(join(course, "class.csv"), tablesOf("rosters.md")[0]);
