@@ -9,7 +9,7 @@ import type { Demands } from "../engine/cluster/demands";
 import type { Groups } from "../engine/cluster/groups";
 import type { FaultKind } from "../engine/faults/fault-kind";
 import { reliable } from "../engine/net/profile";
-import type { EventOf, NodeId, Role, TraceEvent } from "../engine/trace/event";
+import type { EventData, NodeId, Role, TraceEvent } from "../engine/trace/event";
 import {
   checkFields,
   checkValue,
@@ -145,11 +145,16 @@ export interface Abilities {
   /** See `ServiceDefinition.outlastsFaults`. */
   outlastsFaults?: boolean | undefined;
   /**
-   * For a program that was written for another course's tests: whether a client ends this operation without a result,
-   * after a longer wait than that course demands. An extra run then ends, and costs nothing.
+   * For a program that was written for another course's tests: whether a client ends its operation without a result,
+   * by returning or by stopping its program, after a longer wait than that course demands. An extra run then ends, and
+   * costs nothing.
    */
   mayGiveUp?:
-    | ((events: readonly TraceEvent[], ok: Pick<EventOf<"ok">, "server" | "operation">, faultsEndUs: number) => boolean)
+    | ((
+        events: readonly TraceEvent[],
+        ending: Extract<EventData, { kind: "ok" | "throw" }>,
+        faultsEndUs: number,
+      ) => boolean)
     | undefined;
 }
 

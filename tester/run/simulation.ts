@@ -330,7 +330,7 @@ export class Simulation {
       this.isCutShort = true;
       return this.endEarly();
     }
-    if (kind === "ok" && this.isFairToGiveUp(data)) return this.endEarly();
+    if ((kind === "ok" || kind === "throw") && this.isFairToGiveUp(data)) return this.endEarly();
     const event = this.trace.record(this.cluster.sim.nowUs, data);
     if (this.continuesPastViolation) this.countOvertime(event);
     this.violation = this.check(event);
@@ -363,11 +363,11 @@ export class Simulation {
    * Whether a client may give up here, because an extra run's outage lasted longer than the course allows. A test's own
    * runs never have such outages.
    */
-  private isFairToGiveUp(ok: Extract<EventData, { kind: "ok" }>): boolean {
+  private isFairToGiveUp(ending: Extract<EventData, { kind: "ok" | "throw" }>): boolean {
     const { hasOwnMessages, answersRequiredSinceUs, nowUs } = this.cluster;
     const isExtra = this.auditedAtUs !== undefined || this.isWalkOrList;
     if (!isExtra || !hasOwnMessages) return false;
-    return this.scenario.abilities?.mayGiveUp?.(this.trace.events, ok, answersRequiredSinceUs ?? nowUs) === true;
+    return this.scenario.abilities?.mayGiveUp?.(this.trace.events, ending, answersRequiredSinceUs ?? nowUs) === true;
   }
 
   /** Returns the violation that ends the run at this event, if any. */
