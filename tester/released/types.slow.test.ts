@@ -91,7 +91,7 @@ test("the program that uses raftlab/testing", () => {
 withHistory.each([
   ["0.3 and 0.4", [COMMITS["0.3"], COMMITS["0.4"]], AS_IN_A_COURSE],
   ["0.5 to 0.7", [COMMITS["0.5"], COMMITS["0.6"], COMMITS["0.7"]], AS_IN_THE_KIT],
-  ["0.8 to 0.10", [COMMITS["0.8"], COMMITS["0.9"], COMMITS["0.10"]], AS_IN_THE_KIT],
+  ["0.8 to 0.11", [COMMITS["0.8"], COMMITS["0.9"], COMMITS["0.10"], COMMITS["0.11"]], AS_IN_THE_KIT],
 ])("the labs of %s, and every name and type that raftlab/kit exported then", (_, commits, config) => {
   for (const commit of commits) {
     checkOut(commit, "labs", "tester/kit.ts");
@@ -108,7 +108,7 @@ function namesExportedBy(source: string): string[] {
   return [...declared, ...lists.flatMap((list) => list.match(/\w+(?=\s*(?:,|$))/g) ?? [])];
 }
 
-withHistory.each(["0.5", "0.6", "0.7", "0.8", "0.9", "0.10"] as const)(
+withHistory.each(["0.5", "0.6", "0.7", "0.8", "0.9", "0.10", "0.11"] as const)(
   "every name and type that the other entries exported in version %s",
   (version) => {
     const commit = COMMITS[version];
