@@ -19,8 +19,7 @@ const overtaken = goal("a held snapshot reaches a server that has installed anot
 export default scenario(
   "a stale snapshot arrives late, several times",
   {
-    summary:
-      "The test's plan: hold a snapshot on its way to a lagging server, and deliver it after that server has moved on.",
+    plan: "hold a snapshot on its way to a lagging server, and deliver it after that server has moved on.",
     points: 5,
     goals: ["compaction", overtaken],
     servers: 3,

@@ -36,6 +36,8 @@ export interface ScenarioData extends ClusterSetting {
    * and the file.
    */
   summary?: string;
+  /** @internal A built-in test's summary, without the opening words that they all share. It replaces `summary`. */
+  plan?: string;
   /**
    * The behaviors that a run must show in order to pass, so that a program that does nothing fails. It is empty for a
    * scenario that isn't a test, such as a benchmark.
@@ -279,7 +281,8 @@ export function scenario(
   checkFields(`the scenario "${title}"`, data, data?.shows === undefined ? { ...FIELDS, goals: GOALS } : FIELDS);
   checkValue(`the scenario "${title}"`, "the third argument", body, FUNCTION);
   checkGroups(title, data);
-  return { ...withBothNames(data, "faults"), title, body };
+  const { plan, ...rest } = withBothNames(data, "faults");
+  return { ...rest, ...(plan && { summary: `The test's plan: ${plan}` }), title, body };
 }
 
 /** Adds the required goals to `shows`. The settings haven't been validated yet. */

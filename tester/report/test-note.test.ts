@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { everyTestOf, findScenario, labNames } from "../course/registry";
+import { scenario } from "../course/scenario";
 import { FAILED } from "../run/result.fixture";
 import { fileOfTest, pathInProject, testNote } from "./test-note";
 
@@ -15,9 +16,20 @@ test("every public test has a file, and a reused test has its original's", () =>
 
 test("every built-in test has a summary of one short sentence", () => {
   const tests = labNames().flatMap(everyTestOf);
-  const lacking = tests.filter(({ summary = "", isAdded }) => !isAdded && !/^(?!.*\. )[A-Z].{20,128}\.$/.test(summary));
+  const lacking = tests.filter(
+    ({ summary = "", isAdded }) => !isAdded && !/^(?!.*\. )The test's plan: (?!The test).{3,112}\.$/.test(summary),
+  );
   expect(lacking.map(({ lab, name }) => `${lab}/${name}`)).toEqual([]);
 });
+
+test.each(["Cut off the leader.", "cut off the leader.", "The test's plan: cut off the leader."])(
+  "a course's summary %j stays as it is, also in a test that is based on a built-in one",
+  (summary) => {
+    const builtIn = findScenario("2a", "re-election")!;
+    for (const base of [{ points: 1, servers: 3, shows: [] }, builtIn])
+      expect(scenario("ours", { ...base, summary }, builtIn.body).summary).toBe(summary);
+  },
+);
 
 test("a hidden test has no file, and a student's test has its own", () => {
   const definition = findScenario("2a", "re-election")!;

@@ -5,7 +5,7 @@ import { ODD_TEXTS, readBack, writeOddTexts } from "../../shared/versioned/traff
 export default scenario(
   "arbitrary keys and values",
   {
-    summary: "The test's plan: write unusual strings as keys and values, and read them back with a second clerk.",
+    plan: "write unusual strings as keys and values, and read them back with a second clerk.",
     points: 8,
     goals: ["service"],
     servers: 1,

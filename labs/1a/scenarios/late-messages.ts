@@ -10,8 +10,7 @@ import { beginPut, read, readBack, withTraffic } from "../../shared/versioned/tr
 export default scenario(
   "late and repeated messages",
   {
-    summary:
-      "The test's plan: delay puts and their replies by up to 8 s, and then run three clerks on a network that reorders messages.",
+    plan: "delay puts and their replies by up to 8 s, and then run three clerks on a network that reorders messages.",
     points: 8,
     goals: ["service", putIsLate(3_000)],
     servers: 1,

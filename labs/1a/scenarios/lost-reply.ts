@@ -11,8 +11,7 @@ import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 export default scenario(
   "the reply to a put is lost",
   {
-    summary:
-      "The test's plan: lose the reply to a put, once with and once without another clerk's write before the retry.",
+    plan: "lose the reply to a put, once with and once without another clerk's write before the retry.",
     points: 12,
     goals: ["service", rivalWritesFirst("put", "reply")],
     servers: 1,

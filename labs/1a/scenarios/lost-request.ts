@@ -9,7 +9,7 @@ import { beginPut, read, readBack } from "../../shared/versioned/traffic";
 export default scenario(
   "a put request is lost",
   {
-    summary: "The test's plan: lose the first attempt of three puts, and let another clerk overtake the last one.",
+    plan: "lose the first attempt of three puts, and let another clerk overtake the last one.",
     points: 12,
     goals: ["service", rivalWritesFirst("put", "request")],
     servers: 1,

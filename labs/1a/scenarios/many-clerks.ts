@@ -10,7 +10,7 @@ import { beginPut, readBack } from "../../shared/versioned/traffic";
 export default scenario(
   "the server keeps no state per clerk",
   {
-    summary: "The test's plan: let twelve clerks write one key in turn, and lose the first reply to each.",
+    plan: "let twelve clerks write one key in turn, and lose the first reply to each.",
     points: 10,
     goals: ["service", replyIsLost("put")],
     servers: 1,

@@ -5,7 +5,7 @@ import { put, read, readBack, write } from "../../shared/versioned/traffic";
 export default scenario(
   "one clerk tries every case of get and put",
   {
-    summary: "The test's plan: get and put missing and existing keys, with right and wrong versions.",
+    plan: "get and put missing and existing keys, with right and wrong versions.",
     points: 10,
     goals: ["service"],
     servers: 1,

@@ -7,7 +7,7 @@ import { readBack, withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "many clerks on an unreliable network",
   {
-    summary: "The test's plan: let five clerks race for two keys while the network loses messages.",
+    plan: "let five clerks race for two keys while the network loses messages.",
     points: 10,
     goals: ["service", rivalWritesFirst("put", "reply"), rivalWritesFirst("put", "request")],
     servers: 1,

@@ -6,7 +6,7 @@ import { readBack, withTraffic } from "../../shared/versioned/traffic";
 export default scenario(
   "ten clerks race for one key",
   {
-    summary: "The test's plan: let ten clerks read and write one key at the same time.",
+    plan: "let ten clerks read and write one key at the same time.",
     points: 12,
     goals: ["service", putsRace],
     servers: 1,

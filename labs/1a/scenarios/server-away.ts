@@ -6,7 +6,7 @@ import { beginPut, put, read, readBack } from "../../shared/versioned/traffic";
 export default scenario(
   "the server is unreachable",
   {
-    summary: "The test's plan: keep a get and a put from reaching the server for 30 s, and then heal the network.",
+    plan: "keep a get and a put from reaching the server for 30 s, and then heal the network.",
     points: 8,
     goals: ["service", clerksWait(29_000)],
     servers: 1,

@@ -6,7 +6,7 @@ import { readBack, write } from "../../shared/versioned/traffic";
 export default scenario(
   "one clerk on an unreliable network",
   {
-    summary: "The test's plan: let one clerk read and write a key 40 times while the network loses messages.",
+    plan: "let one clerk read and write a key 40 times while the network loses messages.",
     points: 10,
     goals: ["service", replyIsLost("put"), requestIsLost("put")],
     servers: 1,

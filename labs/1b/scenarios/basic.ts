@@ -5,7 +5,7 @@ import { keepsOthersOut, lockUsers } from "../../shared/lock/steps";
 export default scenario(
   "a second client waits",
   {
-    summary: "The test's plan: let each of two clients ask for the lock while the other holds it.",
+    plan: "let each of two clients ask for the lock while the other holds it.",
     points: 8,
     goals: ["service"],
     servers: 1,

@@ -5,7 +5,7 @@ import { keepsOthersOut, lockUsers } from "../../shared/lock/steps";
 export default scenario(
   "a client holds the lock for a long time",
   {
-    summary: "The test's plan: let one client hold the lock for 15 s while another waits for it.",
+    plan: "let one client hold the lock for 15 s while another waits for it.",
     points: 8,
     goals: ["service"],
     servers: 1,

@@ -10,8 +10,7 @@ import { holdReply, holdRequest, untilIdle } from "../../shared/versioned/held-p
 export default scenario(
   "a release is retried after another client has the lock",
   {
-    summary:
-      "The test's plan: lose a reply during one client's release and a request during the next, while others want the lock.",
+    plan: "lose a reply during one client's release and a request during the next, while others want the lock.",
     points: 14,
     goals: ["service", rivalWritesFirst("release", "reply"), requestIsLost("release")],
     servers: 1,

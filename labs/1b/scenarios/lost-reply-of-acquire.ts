@@ -10,8 +10,7 @@ import { holdReply } from "../../shared/versioned/held-put";
 export default scenario(
   "a client has the lock and doesn't know it",
   {
-    summary:
-      "The test's plan: lose the reply to a client's first put in acquire, while a second client wants the lock.",
+    plan: "lose the reply to a client's first put in acquire, while a second client wants the lock.",
     points: 12,
     goals: ["service", replyIsLost("acquire")],
     servers: 1,

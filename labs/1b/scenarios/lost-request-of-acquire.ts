@@ -10,7 +10,7 @@ import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 export default scenario(
   "a client gets ErrMaybe and doesn't have the lock",
   {
-    summary: "The test's plan: let two clients ask for the lock at once, and lose the first put of one of them.",
+    plan: "let two clients ask for the lock at once, and lose the first put of one of them.",
     points: 12,
     goals: ["service", rivalWritesFirst("acquire", "request")],
     servers: 1,

@@ -6,7 +6,7 @@ import { takeTurns } from "../../shared/lock/steps";
 export default scenario(
   "ten clients on an unreliable network",
   {
-    summary: "The test's plan: let ten clients take the lock twice each while the network loses messages.",
+    plan: "let ten clients take the lock twice each while the network loses messages.",
     points: 12,
     goals: ["service", rivalWritesFirst("acquire", "request")],
     servers: 1,

@@ -5,7 +5,7 @@ import { takeTurns } from "../../shared/lock/steps";
 export default scenario(
   "ten clients take turns",
   {
-    summary: "The test's plan: let ten clients compete for the lock until each has held it twice.",
+    plan: "let ten clients compete for the lock until each has held it twice.",
     points: 10,
     goals: ["service"],
     servers: 1,

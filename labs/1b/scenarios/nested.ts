@@ -9,8 +9,7 @@ import { ODD_TEXTS } from "../../shared/versioned/traffic";
 export default scenario(
   "locks with different names",
   {
-    summary:
-      "The test's plan: let two clients hold many locks with unusual names at once, release them, and swap them.",
+    plan: "let two clients hold many locks with unusual names at once, release them, and swap them.",
     points: 10,
     goals: ["service"],
     servers: 1,

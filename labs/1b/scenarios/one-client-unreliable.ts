@@ -6,7 +6,7 @@ import { takeTurns } from "../../shared/lock/steps";
 export default scenario(
   "one client on an unreliable network",
   {
-    summary: "The test's plan: let one client acquire and release the lock 40 times while the network loses messages.",
+    plan: "let one client acquire and release the lock 40 times while the network loses messages.",
     points: 8,
     goals: ["service", replyIsLost("acquire"), replyIsLost("release")],
     servers: 1,

@@ -5,7 +5,7 @@ import { takeTurns } from "../../shared/lock/steps";
 export default scenario(
   "one client acquires the lock repeatedly",
   {
-    summary: "The test's plan: let one client acquire and release the lock ten times.",
+    plan: "let one client acquire and release the lock ten times.",
     points: 6,
     goals: ["service"],
     servers: 1,

@@ -11,7 +11,7 @@ const AWAY_MS = 7_500;
 export default scenario(
   "a healthy majority keeps its leader",
   {
-    summary: "The test's plan: take a minority of the servers away, and check that the rest keep their leader.",
+    plan: "take a minority of the servers away, and check that the rest keep their leader.",
     points: 3,
     goals: ["re-election"],
     servers: 5,

@@ -7,7 +7,7 @@ import { askedByTwo } from "../../shared/goals/elections";
 const TITLE = "dueling candidates";
 
 const SETUP = {
-  summary: "The test's plan: hold the requests of several candidates, and then deliver them all at once.",
+  plan: "hold the requests of several candidates, and then deliver them all at once.",
   points: 5,
   goals: ["re-election", askedByTwo],
   servers: 5,

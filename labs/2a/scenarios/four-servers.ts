@@ -8,7 +8,7 @@ import { anotherLeads } from "../../shared/cluster-steps";
 export default scenario(
   "an even-sized cluster split in half",
   {
-    summary: "The test's plan: split four servers into two pairs, cut off the leader, and then heal the network.",
+    plan: "split four servers into two pairs, cut off the leader, and then heal the network.",
     points: 5,
     goals: ["re-election"],
     servers: 4,

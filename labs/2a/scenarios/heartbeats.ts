@@ -9,7 +9,7 @@ import { idleFor, messagesOn, quietSeconds } from "../../shared/message-rates";
 export default scenario(
   "heartbeats at a reasonable rate",
   {
-    summary: "The test's plan: count an idle leader's messages for 3 s, and then make another server take over.",
+    plan: "count an idle leader's messages for 3 s, and then make another server take over.",
     points: 4,
     goals: ["re-election"],
     servers: 3,

@@ -13,7 +13,7 @@ const AWAY = { terms: 12, ms: 7_000 };
 export default scenario(
   "a server rejoins with a huge term",
   {
-    summary: "The test's plan: cut off a follower for several seconds and later a candidate, and bring each one back.",
+    plan: "cut off a follower for several seconds and later a candidate, and bring each one back.",
     points: 4,
     goals: ["re-election", higherTermReturns],
     servers: 3,

@@ -4,7 +4,7 @@ import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 export default scenario(
   "initial election",
   {
-    summary: "The test's plan: wait for a leader, and check that it stays leader.",
+    plan: "wait for a leader, and check that it stays leader.",
     points: 2,
     goals: ["election"],
     servers: 3,

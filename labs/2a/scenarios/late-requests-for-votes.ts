@@ -23,8 +23,7 @@ const COUNTED_MS = 5;
 export default scenario(
   "late vote requests",
   {
-    summary:
-      "The test's plan: delay a candidate's requests until the others have elected a leader, in its term or a later one.",
+    plan: "delay a candidate's requests until the others have elected a leader, in its term or a later one.",
     points: 5,
     goals: ["re-election", leaderIsAsked, askedInLaterTerm],
     servers: 5,

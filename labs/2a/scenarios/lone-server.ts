@@ -4,7 +4,7 @@ import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 export default scenario(
   "a cluster of one",
   {
-    summary: "The test's plan: start a single server, and wait for it to become leader and stay leader.",
+    plan: "start a single server, and wait for it to become leader and stay leader.",
     points: 3,
     goals: ["election"],
     servers: 1,

@@ -10,7 +10,7 @@ import { loserHearsWinner } from "../../shared/goals/elections";
 export default scenario(
   "the loser of an election follows the winner",
   {
-    summary: "The test's plan: let two candidates run at once, and check that the winner stays leader.",
+    plan: "let two candidates run at once, and check that the winner stays leader.",
     points: 6,
     goals: ["re-election", loserHearsWinner],
     servers: 3,

@@ -5,7 +5,7 @@ import { replaceLeaders } from "../../shared/cluster-steps";
 export default scenario(
   "elections with lost messages",
   {
-    summary: "The test's plan: cut off and reconnect three leaders in turn while the network loses messages.",
+    plan: "cut off and reconnect three leaders in turn while the network loses messages.",
     points: 6,
     goals: ["re-election"],
     servers: 5,

@@ -5,7 +5,7 @@ import { anotherLeads } from "../../shared/cluster-steps";
 export default scenario(
   "multiple elections",
   {
-    summary: "The test's plan: cut off three random servers out of seven, nine times, and wait for a leader each time.",
+    plan: "cut off three random servers out of seven, nine times, and wait for a leader each time.",
     points: 4,
     goals: ["re-election"],
     servers: 7,

@@ -23,7 +23,7 @@ const SLOW_VOTE_MS = 200;
 export default scenario(
   "old votes reach an isolated candidate",
   {
-    summary: "The test's plan: hold the replies to a candidate, and deliver them after it has moved to a later term.",
+    plan: "hold the replies to a candidate, and deliver them after it has moved to a later term.",
     points: 5,
     goals: ["re-election", oldMajorityArrives],
     servers: 5,

@@ -9,8 +9,7 @@ import { anotherLeads, sleepBetween } from "../../shared/cluster-steps";
 export default scenario(
   "one-way link failures",
   {
-    summary:
-      "The test's plan: cut links in one direction, first to the leader and then at random, and wait for a leader after healing.",
+    plan: "cut links in one direction, first to the leader and then at random, and wait for a leader after healing.",
     points: 6,
     goals: ["re-election"],
     servers: 5,

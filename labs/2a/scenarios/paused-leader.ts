@@ -22,7 +22,7 @@ import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
 export default scenario(
   "a paused leader comes back",
   {
-    summary: "The test's plan: pause a candidate and then a leader, and resume each after the others have moved on.",
+    plan: "pause a candidate and then a leader, and resume each after the others have moved on.",
     points: 4,
     goals: ["re-election", resumesReplaced, oldRequestOfNewLeader, winsTooLate],
     servers: 3,

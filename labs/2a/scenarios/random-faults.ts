@@ -8,7 +8,7 @@ import { anotherLeads } from "../../shared/cluster-steps";
 export default scenario(
   "random faults, then a leader",
   {
-    summary: "The test's plan: inject random faults, and then heal the network and wait for a leader.",
+    plan: "inject random faults, and then heal the network and wait for a leader.",
     points: 6,
     goals: ["re-election"],
     servers: 5,

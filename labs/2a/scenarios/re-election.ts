@@ -8,8 +8,7 @@ import { disconnectLeader } from "../../shared/cluster-steps";
 export default scenario(
   "election after network failure",
   {
-    summary:
-      "The test's plan: cut off the leader and bring it back, and then do the same with two of the three servers.",
+    plan: "cut off the leader and bring it back, and then do the same with two of the three servers.",
     points: 5,
     goals: ["re-election"],
     servers: 3,

@@ -5,8 +5,7 @@ import { replaceLeaders } from "../../shared/cluster-steps";
 export default scenario(
   "elections with duplicated and reordered messages",
   {
-    summary:
-      "The test's plan: cut off and reconnect four leaders in turn while messages arrive twice and out of order.",
+    plan: "cut off and reconnect four leaders in turn while messages arrive twice and out of order.",
     points: 5,
     goals: ["re-election"],
     servers: 5,

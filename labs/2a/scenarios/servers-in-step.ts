@@ -15,8 +15,7 @@ const PATIENCE_MS = 30_000;
 export default scenario(
   "servers with identical timing",
   {
-    summary:
-      "The test's plan: hold two elections among servers with the same boot time, exact timers and equal network delays.",
+    plan: "hold two elections among servers with the same boot time, exact timers and equal network delays.",
     points: 2,
     goals: ["re-election"],
     servers: 3,

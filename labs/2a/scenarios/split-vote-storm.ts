@@ -13,8 +13,7 @@ const APART_MS = [700, 1_500] as const;
 export default scenario(
   "split votes",
   {
-    summary:
-      "The test's plan: isolate all servers and reconnect them at once, split a vote, and bring back a long-absent voter.",
+    plan: "isolate all servers and reconnect them at once, split a vote, and bring back a long-absent voter.",
     points: 5,
     goals: ["re-election", askedByTwo, termsApart],
     servers: 5,

@@ -16,8 +16,7 @@ const APART_MS = 5;
 export default scenario(
   "messages from former leaders",
   {
-    summary:
-      "The test's plan: pause the leader, and keep redelivering former leaders' messages while the rest need a new one.",
+    plan: "pause the leader, and keep redelivering former leaders' messages while the rest need a new one.",
     points: 6,
     goals: ["re-election", formerLeaderRepeats],
     servers: 5,

@@ -12,8 +12,7 @@ const EXCHANGE_MS = 8;
 export default scenario(
   "votes from an older term",
   {
-    summary:
-      "The test's plan: hold the replies to candidates while the elections go on, and then deliver them all at once.",
+    plan: "hold the replies to candidates while the elections go on, and then deliver them all at once.",
     points: 5,
     goals: ["re-election", answerOutlivesTerm],
     servers: 5,

@@ -17,7 +17,7 @@ const APART_MS = 60_000;
 export default scenario(
   "a cluster of two",
   {
-    summary: "The test's plan: keep two servers apart and then connect them, twice.",
+    plan: "keep two servers apart and then connect them, twice.",
     points: 3,
     goals: ["election"],
     servers: 2,

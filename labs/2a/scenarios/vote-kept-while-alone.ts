@@ -21,8 +21,7 @@ const EXCHANGE_MS = 6;
 export default scenario(
   "an isolated server remembers its vote",
   {
-    summary:
-      "The test's plan: hold a candidate's requests until a rival has won and the other servers have been isolated for a while.",
+    plan: "hold a candidate's requests until a rival has won and the other servers have been isolated for a while.",
     points: 4,
     goals: ["re-election", askedLongAfter],
     servers: 3,

@@ -5,7 +5,7 @@ import { anotherLeaderCommits } from "../../shared/cluster-steps";
 export default scenario(
   "commands of every JSON type",
   {
-    summary: "The test's plan: commit commands of every JSON type, including null, false, 0 and the empty string.",
+    plan: "commit commands of every JSON type, including null, false, 0 and the empty string.",
     points: 2,
     goals: ["succession"],
     servers: 3,

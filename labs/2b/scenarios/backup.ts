@@ -8,8 +8,7 @@ import { drawRoles, healAndAgree, submitMany } from "../../shared/cluster-steps"
 export default scenario(
   "leader backs up over incorrect follower logs",
   {
-    summary:
-      "The test's plan: give 50 commands each to leaders with and without a majority, and then bring all servers together.",
+    plan: "give 50 commands each to leaders with and without a majority, and then bring all servers together.",
     points: 4,
     goals: ["succession"],
     servers: 5,

@@ -8,7 +8,7 @@ import { anotherLeaderCommits } from "../../shared/cluster-steps";
 export default scenario(
   "basic agreement",
   {
-    summary: "The test's plan: commit three commands one by one, and then another under a new leader.",
+    plan: "commit three commands one by one, and then another under a new leader.",
     points: 2,
     goals: ["succession"],
     servers: 3,

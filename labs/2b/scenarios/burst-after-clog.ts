@@ -6,8 +6,7 @@ import { reversedBurst } from "../../shared/goals/replication";
 export default scenario(
   "delayed messages arrive in a burst",
   {
-    summary:
-      "The test's plan: hold the messages between the leader and one server, and deliver them at once, in order or reversed.",
+    plan: "hold the messages between the leader and one server, and deliver them at once, in order or reversed.",
     points: 3,
     goals: ["succession", reversedBurst],
     servers: 3,

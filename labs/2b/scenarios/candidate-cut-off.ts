@@ -18,8 +18,7 @@ const ALONE_MS = 2_200;
 export default scenario(
   "a new candidate is disconnected immediately",
   {
-    summary:
-      "The test's plan: cut off candidates and other servers, go on without them, and commit commands after their return.",
+    plan: "cut off candidates and other servers, go on without them, and commit commands after their return.",
     points: 2,
     goals: ["succession", outdatedReturns],
     servers: 3,

@@ -34,7 +34,7 @@ async function startAtOnce(context: ScenarioContext, refusals: "allowed" | "forb
 const concurrentStarts = scenario(
   "concurrent start()s",
   {
-    summary: "The test's plan: give the leader six commands at once, and then commit another under a new leader.",
+    plan: "give the leader six commands at once, and then commit another under a new leader.",
     points: 3,
     goals: ["succession"],
     servers: 3,

@@ -10,8 +10,7 @@ import { formerLeaderAsks } from "../../shared/goals/replication";
 export default scenario(
   "a server with a truncated log asks for votes",
   {
-    summary:
-      "The test's plan: replace a former leader's entries with fewer, let it fall behind again, and let it start an election.",
+    plan: "replace a former leader's entries with fewer, let it fall behind again, and let it start an election.",
     points: 2,
     goals: ["succession", formerLeaderAsks],
     servers: 3,

@@ -28,7 +28,7 @@ const COMMIT_WITHIN_MS = 2_000;
 export default scenario(
   "a leader steps down while it accepts commands",
   {
-    summary: "The test's plan: give commands to a replaced leader just as it hears from the other servers again.",
+    plan: "give commands to a replaced leader just as it hears from the other servers again.",
     points: 4,
     goals: ["succession", deposedWhileAccepting],
     servers: 3,

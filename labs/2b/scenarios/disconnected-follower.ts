@@ -8,7 +8,7 @@ import { anotherLeaderCommits, disconnectFollower } from "../../shared/cluster-s
 export default scenario(
   "agreement despite a disconnected follower",
   {
-    summary: "The test's plan: commit commands while one server is cut off, and more after it returns.",
+    plan: "commit commands while one server is cut off, and more after it returns.",
     points: 3,
     goals: ["succession"],
     servers: 3,

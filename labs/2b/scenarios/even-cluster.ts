@@ -8,8 +8,7 @@ import { disconnectLeader, drawRoles, healAndAgree } from "../../shared/cluster-
 export default scenario(
   "an even-sized cluster split in half",
   {
-    summary:
-      "The test's plan: split four servers into two pairs, give the leader a command, and commit more after healing.",
+    plan: "split four servers into two pairs, give the leader a command, and commit more after healing.",
     points: 3,
     goals: ["succession"],
     servers: 4,

@@ -9,8 +9,7 @@ import { entryReplaced } from "../../shared/goals/replication";
 export default scenario(
   "the logs of Figure 7",
   {
-    summary:
-      "The test's plan: let four leaders in turn reach only a minority with their last entries, and then commit on all servers.",
+    plan: "let four leaders in turn reach only a minority with their last entries, and then commit on all servers.",
     points: 4,
     goals: ["succession", entryReplaced],
     servers: 7,

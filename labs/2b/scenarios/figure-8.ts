@@ -9,8 +9,7 @@ import { figure8 } from "../../shared/goals/replication";
 export default scenario(
   "figure 8: an older term's entry",
   {
-    summary:
-      "The test's plan: give two leaders different commands for one index, and then let each side lead again, as in Figure 8.",
+    plan: "give two leaders different commands for one index, and then let each side lead again, as in Figure 8.",
     points: 4,
     goals: ["succession", figure8],
     servers: 5,

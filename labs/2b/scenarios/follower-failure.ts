@@ -8,7 +8,7 @@ import { anotherLeaderCommits, disconnectFollower, submit } from "../../shared/c
 export default scenario(
   "progressive failure of followers",
   {
-    summary: "The test's plan: cut off the leader's two peers one after the other, and submit commands at each step.",
+    plan: "cut off the leader's two peers one after the other, and submit commands at each step.",
     points: 3,
     goals: ["succession"],
     servers: 3,

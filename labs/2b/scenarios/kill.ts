@@ -8,7 +8,7 @@ import { anotherLeaderCommits, killAll, submit } from "../../shared/cluster-step
 export default scenario(
   "killed servers are silent",
   {
-    summary: "The test's plan: commit commands, call kill() on every server, and watch for any further activity.",
+    plan: "commit commands, call kill() on every server, and watch for any further activity.",
     points: 2,
     goals: ["succession"],
     servers: 3,

@@ -43,8 +43,7 @@ const ROUNDS: readonly Round[] = [
 export default scenario(
   "the last replies are lost",
   {
-    summary:
-      "The test's plan: lose the latest entries or their replies, and then heal the network without submitting another command.",
+    plan: "lose the latest entries or their replies, and then heal the network without submitting another command.",
     points: 2,
     goals: ["succession", lastRepliesLost, lastEntryLost],
     servers: 3,

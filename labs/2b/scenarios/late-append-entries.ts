@@ -18,7 +18,7 @@ const ARRIVAL_MS = 5;
 export default scenario(
   "a late AppendEntries",
   {
-    summary: "The test's plan: hold a leader's requests or their replies, and deliver them after later ones.",
+    plan: "hold a leader's requests or their replies, and deliver them after later ones.",
     points: 3,
     goals: ["succession", overtakenByCommit, overtakenBySuccessor],
     servers: 3,

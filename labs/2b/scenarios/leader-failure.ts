@@ -8,7 +8,7 @@ import { disconnectLeader, submit } from "../../shared/cluster-steps";
 export default scenario(
   "failure of leaders",
   {
-    summary: "The test's plan: cut off two leaders in a row, and submit commands at each step.",
+    plan: "cut off two leaders in a row, and submit commands at each step.",
     points: 2,
     goals: ["succession"],
     servers: 3,

@@ -4,7 +4,7 @@ import { scenario } from "raftlab/kit";
 export default scenario(
   "a cluster of one commits on its own",
   {
-    summary: "The test's plan: commit five commands on a single server.",
+    plan: "commit five commands on a single server.",
     points: 2,
     goals: ["agreement"],
     servers: 1,

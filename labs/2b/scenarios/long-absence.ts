@@ -12,8 +12,7 @@ const ABSENCE_MS = 60_000;
 export default scenario(
   "a follower is disconnected for a minute",
   {
-    summary:
-      "The test's plan: cut off one server for a long time, count the leader's requests to it, and bring it back.",
+    plan: "cut off one server for a long time, count the leader's requests to it, and bring it back.",
     points: 4,
     goals: ["succession"],
     servers: 3,

@@ -15,8 +15,7 @@ const MANY = 20;
 export default scenario(
   "a longer but older log",
   {
-    summary:
-      "The test's plan: give a cut-off leader six commands, commit two without it, and then let it ask for votes first.",
+    plan: "give a cut-off leader six commands, commit two without it, and then let it ask for votes first.",
     points: 3,
     goals: ["succession", formerLeaderAsks],
     servers: 3,

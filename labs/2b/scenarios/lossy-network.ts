@@ -8,7 +8,7 @@ import { anotherLeaderCommits, submitMany } from "../../shared/cluster-steps";
 export default scenario(
   "agreement with lost messages",
   {
-    summary: "The test's plan: commit commands and cut off four leaders in turn while the network loses messages.",
+    plan: "commit commands and cut off four leaders in turn while the network loses messages.",
     points: 3,
     goals: ["succession"],
     servers: 5,

@@ -8,8 +8,7 @@ import { anotherLeaderCommits } from "../../shared/cluster-steps";
 export default scenario(
   "no agreement without a majority",
   {
-    summary:
-      "The test's plan: give the leader a command while three of five servers are cut off, and then bring them back.",
+    plan: "give the leader a command while three of five servers are cut off, and then bring them back.",
     points: 2,
     goals: ["succession"],
     servers: 5,

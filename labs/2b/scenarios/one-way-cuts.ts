@@ -8,8 +8,7 @@ import { anotherLeaderCommits, healAndAgree, sleepBetween, submit } from "../../
 export default scenario(
   "one-way link failures",
   {
-    summary:
-      "The test's plan: submit commands while random links work in only one direction, and commit more after healing.",
+    plan: "submit commands while random links work in only one direction, and commit more after healing.",
     points: 3,
     goals: ["succession"],
     servers: 5,

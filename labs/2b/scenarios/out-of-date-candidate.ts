@@ -32,8 +32,7 @@ import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
 export default scenario(
   "a candidate with an older log",
   {
-    summary:
-      "The test's plan: hold elections between servers whose logs differ, with the lagging one asking again and again.",
+    plan: "hold elections between servers whose logs differ, with the lagging one asking again and again.",
     points: 3,
     goals: ["succession", outdatedAsks, followerIsAsked],
     servers: 3,

@@ -9,8 +9,7 @@ const SENT_WITHIN_MS = 300;
 export default scenario(
   "a paused leader comes back with entries",
   {
-    summary:
-      "The test's plan: pause a leader with commands in flight, and later another server, and resume each under a new leader.",
+    plan: "pause a leader with commands in flight, and later another server, and resume each under a new leader.",
     points: 4,
     goals: ["succession", resumesReplaced, twoLeadersHeard],
     servers: 5,

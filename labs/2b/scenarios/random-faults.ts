@@ -8,8 +8,7 @@ import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 export default scenario(
   "random faults, then agreement",
   {
-    summary:
-      "The test's plan: submit commands during random faults, and then commit more with a majority and with all servers.",
+    plan: "submit commands during random faults, and then commit more with a majority and with all servers.",
     points: 5,
     goals: ["succession"],
     servers: 5,

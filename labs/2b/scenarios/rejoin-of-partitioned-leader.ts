@@ -8,8 +8,7 @@ import { disconnectLeader, submitMany } from "../../shared/cluster-steps";
 export default scenario(
   "a partitioned leader rejoins",
   {
-    summary:
-      "The test's plan: give commands to a cut-off leader, commit without it, and bring it back in place of its successor.",
+    plan: "give commands to a cut-off leader, commit without it, and bring it back in place of its successor.",
     points: 3,
     goals: ["succession"],
     servers: 3,

@@ -5,7 +5,7 @@ import { anotherLeaderCommits, sleepBetween, submit } from "../../shared/cluster
 export default scenario(
   "agreement with duplicated and reordered messages",
   {
-    summary: "The test's plan: submit commands and change leaders while messages arrive twice and out of order.",
+    plan: "submit commands and change leaders while messages arrive twice and out of order.",
     points: 4,
     goals: ["succession"],
     servers: 5,

@@ -21,7 +21,7 @@ const ACKNOWLEDGED_MS = 10;
 export default scenario(
   "RPC byte count",
   {
-    summary: "The test's plan: commit ten commands of 5,000 bytes each, and count the bytes that the servers send.",
+    plan: "commit ten commands of 5,000 bytes each, and count the bytes that the servers send.",
     points: 2,
     goals: ["succession"],
     servers: 3,

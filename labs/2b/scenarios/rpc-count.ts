@@ -19,8 +19,7 @@ const MESSAGES_A_COMMAND = 4;
 export default scenario(
   "RPC counts aren't too high",
   {
-    summary:
-      "The test's plan: count the messages needed for a first leader, for a batch of commands and for an idle second.",
+    plan: "count the messages needed for a first leader, for a batch of commands and for an idle second.",
     points: 3,
     goals: ["succession"],
     servers: 3,

@@ -5,8 +5,7 @@ import { anotherLeaderCommits, submit } from "../../shared/cluster-steps";
 export default scenario(
   "seven servers, three disconnected",
   {
-    summary:
-      "The test's plan: cut off three random servers out of seven with a command in flight, and commit with and without them.",
+    plan: "cut off three random servers out of seven with a command in flight, and commit with and without them.",
     points: 3,
     goals: ["succession"],
     servers: 7,

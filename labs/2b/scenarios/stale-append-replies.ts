@@ -28,8 +28,7 @@ const COUNTED_MS = 60;
 export default scenario(
   "replies from a leader's earlier term",
   {
-    summary:
-      "The test's plan: hold a reply to a leader until that server has been replaced and has become leader again.",
+    plan: "hold a reply to a leader until that server has been replaced and has become leader again.",
     points: 4,
     goals: ["succession", oldReplyToNewLeader],
     servers: 5,

@@ -21,8 +21,7 @@ const MANY = 70;
 export default scenario(
   "entries after a conflicting entry are removed too",
   {
-    summary:
-      "The test's plan: leave uncommitted entries on some servers, commit others at those indices, and then regroup the servers.",
+    plan: "leave uncommitted entries on some servers, commit others at those indices, and then regroup the servers.",
     points: 4,
     goals: ["succession", tailReplacedByOne],
     servers: 5,

@@ -59,8 +59,7 @@ const ROUNDS: readonly Round[] = [
 export default scenario(
   "a heartbeat reply acknowledges an entry",
   {
-    summary:
-      "The test's plan: commit entries on two of three servers, crash one of the two at once, and go on without the other.",
+    plan: "commit entries on two of three servers, crash one of the two at once, and go on without the other.",
     points: 4,
     goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder, replacementHasSoleHolder],
     servers: 3,

@@ -18,8 +18,7 @@ const ATTEMPTS = 10;
 export default scenario(
   "a bare majority commits and crashes",
   {
-    summary:
-      "The test's plan: commit a command on two of three servers, restart one of the two, and let it reach only the third.",
+    plan: "commit a command on two of three servers, restart one of the two, and let it reach only the third.",
     points: 5,
     goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder],
     servers: 3,

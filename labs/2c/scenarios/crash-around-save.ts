@@ -9,7 +9,7 @@ import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 export default scenario(
   "crashes around each save",
   {
-    summary: "The test's plan: crash servers in the middle of an event, with commands in flight, and restart them.",
+    plan: "crash servers in the middle of an event, with commands in flight, and restart them.",
     points: 4,
     goals: ["recovery", crashesWithinAnEvent],
     servers: 3,

@@ -9,7 +9,7 @@ import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 export default scenario(
   "crashes in the middle of elections",
   {
-    summary: "The test's plan: crash the leader, and then crash and restart other servers while they choose a new one.",
+    plan: "crash the leader, and then crash and restart other servers while they choose a new one.",
     points: 3,
     goals: ["recovery", crashesWithinAnEvent],
     servers: 5,

@@ -7,7 +7,7 @@ import { agreeOnNew, sleepBetween, submitMany } from "../../shared/cluster-steps
 export default scenario(
   "all servers crash at once, repeatedly",
   {
-    summary: "The test's plan: crash and restart the servers in six rounds, with commands in flight.",
+    plan: "crash and restart the servers in six rounds, with commands in flight.",
     points: 5,
     goals: ["recovery"],
     servers: 3,

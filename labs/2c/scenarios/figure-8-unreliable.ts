@@ -16,8 +16,7 @@ const longReordering: NetworkProfile = {
 export default scenario(
   "figure 8, on an unreliable network",
   {
-    summary:
-      "The test's plan: keep cutting off leaders soon after they accept a command, while messages are lost or arrive seconds late.",
+    plan: "keep cutting off leaders soon after they accept a command, while messages are lost or arrive seconds late.",
     points: 2,
     goals: ["succession"],
     servers: 5,

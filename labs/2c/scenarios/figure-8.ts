@@ -12,7 +12,7 @@ const ROUNDS = 120;
 export default scenario(
   "figure 8, with crashes",
   {
-    summary: "The test's plan: keep crashing leaders soon after they accept a command, and then commit on all servers.",
+    plan: "keep crashing leaders soon after they accept a command, and then commit on all servers.",
     points: 3,
     goals: ["recovery"],
     servers: 5,

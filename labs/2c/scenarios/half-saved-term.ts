@@ -33,7 +33,7 @@ const HEARTBEAT_WITHIN_MS = 1_200;
 export default scenario(
   "a crash between two saves",
   {
-    summary: "The test's plan: crash servers right after a save, during elections and while they receive entries.",
+    plan: "crash servers right after a save, during elections and while they receive entries.",
     points: 5,
     goals: ["recovery", voteBeforeInterruptedSave, followerCrashesWhileSaving],
     servers: 3,

@@ -8,7 +8,7 @@ import { agreeOnNew, sleepBetween } from "../../shared/cluster-steps";
 export default scenario(
   "a cluster of one restarts",
   {
-    summary: "The test's plan: crash and restart a single server five times, and commit commands in between.",
+    plan: "crash and restart a single server five times, and commit commands in between.",
     points: 4,
     goals: ["recovery"],
     servers: 1,

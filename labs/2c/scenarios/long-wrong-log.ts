@@ -25,7 +25,7 @@ const needsRepair = goal("a new leader needs a follower with a long wrong log");
 export default scenario(
   "a long wrong log is repaired quickly",
   {
-    summary: `The test's plan: give a leader that is cut off ${ENTRIES} commands, commit as many others, and time the repair of its log.`,
+    plan: `give a leader that is cut off ${ENTRIES} commands, commit as many others, and time the repair of its log.`,
     points: 2,
     goals: ["succession", needsRepair],
     servers: 3,

@@ -8,7 +8,7 @@ import { drawRoles } from "../../shared/cluster-steps";
 export default scenario(
   "the majority keeps changing",
   {
-    summary: "The test's plan: crash and restart servers so that changing majorities have to commit the commands.",
+    plan: "crash and restart servers so that changing majorities have to commit the commands.",
     points: 3,
     goals: ["recovery"],
     servers: 5,

@@ -14,7 +14,7 @@ const SENT_MS = 260;
 export default scenario(
   "messages from before a crash",
   {
-    summary: "The test's plan: crash a leader with messages in flight, and deliver them after its restart.",
+    plan: "crash a leader with messages in flight, and deliver them after its restart.",
     points: 3,
     goals: ["recovery", requestOfAFormerLife],
     servers: 3,

@@ -15,8 +15,7 @@ const LOST_MS = 3;
 export default scenario(
   "a candidate's own vote survives its crash",
   {
-    summary:
-      "The test's plan: restart the winner of an election at once, and let its rival from that term ask for its vote.",
+    plan: "restart the winner of an election at once, and let its rival from that term ask for its vote.",
     points: 7,
     goals: ["recovery", winnerIsAsked],
     servers: 3,

@@ -9,8 +9,7 @@ import { followerIsSoleHolder, leaderIsSoleHolder } from "../../shared/goals/cra
 export default scenario(
   "a partitioned pair crashes",
   {
-    summary:
-      "The test's plan: commit a command on two of three servers, crash both, and let one of them go on with the third.",
+    plan: "commit a command on two of three servers, crash both, and let one of them go on with the third.",
     points: 3,
     goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder],
     servers: 3,

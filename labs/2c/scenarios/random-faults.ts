@@ -8,7 +8,7 @@ import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 export default scenario(
   "random faults and crashes, then agreement",
   {
-    summary: "The test's plan: submit commands during random faults and crashes, and then commit more after healing.",
+    plan: "submit commands during random faults and crashes, and then commit more after healing.",
     points: 9,
     goals: ["recovery"],
     servers: 5,

@@ -8,7 +8,7 @@ import { churn } from "../../shared/churn";
 export default scenario(
   "churn",
   {
-    summary: "The test's plan: submit commands while servers crash, restart, lose their connections and come back.",
+    plan: "submit commands while servers crash, restart, lose their connections and come back.",
     points: 3,
     goals: ["recovery"],
     servers: 5,

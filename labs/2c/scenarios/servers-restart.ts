@@ -9,8 +9,7 @@ import { pickFollower, reboot, restartAll } from "../../shared/cluster-steps";
 export default scenario(
   "servers restart with their log",
   {
-    summary:
-      "The test's plan: restart all servers, then leaders, and then one other server, and commit commands in between.",
+    plan: "restart all servers, then leaders, and then one other server, and commit commands in between.",
     points: 3,
     goals: ["recovery"],
     servers: 3,

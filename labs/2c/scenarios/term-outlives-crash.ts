@@ -17,7 +17,7 @@ const ANSWERED_MS = 4;
 export default scenario(
   "a term survives a crash",
   {
-    summary: "The test's plan: crash and restart servers that have learned of a new term without voting in it.",
+    plan: "crash and restart servers that have learned of a new term without voting in it.",
     points: 4,
     goals: ["recovery", crashesInLeadersTerm, crashesAfterACandidate],
     servers: 5,

@@ -20,7 +20,7 @@ const MANY = 140;
 export default scenario(
   "a replaced log tail stays replaced",
   {
-    summary: "The test's plan: replace a former leader's uncommitted entries, and then crash and restart it.",
+    plan: "replace a former leader's uncommitted entries, and then crash and restart it.",
     points: 6,
     goals: ["recovery", replacementHasSoleHolder, restartsWithOldTail],
     servers: 3,

@@ -8,7 +8,7 @@ import { agreeOnNew, reboot, restartAll, submit } from "../../shared/cluster-ste
 export default scenario(
   "two servers crash in turn",
   {
-    summary: "The test's plan: crash and restart two servers, in turn and together, and submit commands in between.",
+    plan: "crash and restart two servers, in turn and together, and submit commands in between.",
     points: 3,
     goals: ["recovery"],
     servers: 2,

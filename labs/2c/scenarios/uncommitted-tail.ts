@@ -29,8 +29,7 @@ const SAVED_WITHIN_MS = 700;
 export default scenario(
   "a leader restarts with an uncommitted tail",
   {
-    summary:
-      "The test's plan: restart servers that hold uncommitted entries, while a new leader accepts other commands.",
+    plan: "restart servers that hold uncommitted entries, while a new leader accepts other commands.",
     points: 3,
     goals: ["recovery", restartsWithOldTail, followerCrashesWhileSaving],
     servers: 5,

@@ -8,7 +8,7 @@ import { anotherLeaderCommits, submitMany } from "../../shared/cluster-steps";
 export default scenario(
   "agreement on an unreliable network",
   {
-    summary: "The test's plan: submit ten batches of commands while the network loses messages.",
+    plan: "submit ten batches of commands while the network loses messages.",
     points: 2,
     goals: ["succession"],
     servers: 5,

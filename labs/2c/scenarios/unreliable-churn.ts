@@ -5,8 +5,7 @@ import { churn } from "../../shared/churn";
 export default scenario(
   "churn on an unreliable network",
   {
-    summary:
-      "The test's plan: submit commands while servers crash, restart and are cut off, and the network loses messages.",
+    plan: "submit commands while servers crash, restart and are cut off, and the network loses messages.",
     points: 3,
     goals: ["recovery"],
     servers: 5,

@@ -20,8 +20,7 @@ const APART_MS = 8;
 export default scenario(
   "a vote right after entries",
   {
-    summary:
-      "The test's plan: deliver entries just before a vote request, restart the voter, and let a second candidate ask it.",
+    plan: "deliver entries just before a vote request, restart the voter, and let a second candidate ask it.",
     points: 5,
     goals: ["recovery", voteAfterEntries],
     servers: 3,

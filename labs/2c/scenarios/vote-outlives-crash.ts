@@ -12,8 +12,7 @@ import { afterItsReply } from "../../shared/saved-by-two";
 export default scenario(
   "one vote per term, even after a crash",
   {
-    summary:
-      "The test's plan: restart a server right after its vote, and let a second candidate from the same term ask it.",
+    plan: "restart a server right after its vote, and let a second candidate from the same term ask it.",
     points: 8,
     goals: ["recovery", voteInNewTerm, voteInKnownTerm],
     servers: 3,

@@ -11,8 +11,7 @@ import { conflictFollowsSnapshot } from "../../shared/goals/compacted-logs";
 export default scenario(
   "conflicting entries right after a snapshot",
   {
-    summary:
-      "The test's plan: give a cut-off leader commands right after a snapshot, commit others without it, and bring it back.",
+    plan: "give a cut-off leader commands right after a snapshot, commit others without it, and bring it back.",
     points: 5,
     goals: ["compaction", conflictFollowsSnapshot],
     servers: 3,

@@ -12,8 +12,7 @@ import { shareTail } from "../../shared/shared-tail";
 export default scenario(
   "a snapshot replaces conflicting entries",
   {
-    summary:
-      "The test's plan: bring back servers with uncommitted entries at indices that the others' snapshots cover.",
+    plan: "bring back servers with uncommitted entries at indices that the others' snapshots cover.",
     points: 5,
     goals: ["compaction", snapshotIsPassedOn, snapshotEndsInOldTail],
     servers: 5,

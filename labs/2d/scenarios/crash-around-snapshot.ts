@@ -20,7 +20,7 @@ import { crashesWhileInstalling, crashesWhileTaking } from "../../shared/goals/c
 export default scenario(
   "crashes around snapshots",
   {
-    summary: "The test's plan: crash servers while they take or install a snapshot, and restart them.",
+    plan: "crash servers while they take or install a snapshot, and restart them.",
     points: 5,
     goals: ["compaction", crashesWhileInstalling, crashesWhileTaking],
     servers: 3,

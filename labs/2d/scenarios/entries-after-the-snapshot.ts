@@ -11,7 +11,7 @@ import { snapshotOfStoredEntries } from "../../shared/goals/snapshots-in-flight"
 export default scenario(
   "entries after a late snapshot are kept",
   {
-    summary: "The test's plan: deliver a snapshot after its receiver has acknowledged later entries.",
+    plan: "deliver a snapshot after its receiver has acknowledged later entries.",
     points: 5,
     goals: ["compaction", snapshotOfStoredEntries],
     servers: 3,

@@ -6,7 +6,7 @@ import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/c
 export default scenario(
   "all servers crash and restart from a snapshot",
   {
-    summary: "The test's plan: crash and restart all servers four times, with commands and snapshots in between.",
+    plan: "crash and restart all servers four times, with commands and snapshots in between.",
     points: 4,
     goals: ["compaction"],
     servers: 3,

@@ -6,7 +6,7 @@ import { SNAPSHOT_EVERY } from "../../shared/compaction";
 export default scenario(
   "a snapshot for a server that was down",
   {
-    summary: "The test's plan: keep a server down while the others take snapshots, and then let it catch up.",
+    plan: "keep a server down while the others take snapshots, and then let it catch up.",
     points: 4,
     goals: ["compaction"],
     servers: 3,

@@ -6,7 +6,7 @@ import { SNAPSHOT_EVERY } from "../../shared/compaction";
 export default scenario(
   "a snapshot for a server that was cut off",
   {
-    summary: "The test's plan: cut off a server while the others take snapshots, and then let it catch up.",
+    plan: "cut off a server while the others take snapshots, and then let it catch up.",
     points: 4,
     goals: ["compaction"],
     servers: 3,

@@ -6,8 +6,7 @@ import { SNAPSHOT_EVERY } from "../../shared/compaction";
 export default scenario(
   "snapshots and crashes on an unreliable network",
   {
-    summary:
-      "The test's plan: keep a server down while the others take snapshots, and let it catch up over a lossy network.",
+    plan: "keep a server down while the others take snapshots, and let it catch up over a lossy network.",
     points: 4,
     goals: ["compaction"],
     servers: 5,

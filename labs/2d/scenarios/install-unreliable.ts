@@ -6,8 +6,7 @@ import { SNAPSHOT_EVERY } from "../../shared/compaction";
 export default scenario(
   "snapshots on an unreliable network",
   {
-    summary:
-      "The test's plan: cut off a server while the others take snapshots, and let it catch up over a lossy network.",
+    plan: "cut off a server while the others take snapshots, and let it catch up over a lossy network.",
     points: 4,
     goals: ["compaction"],
     servers: 5,

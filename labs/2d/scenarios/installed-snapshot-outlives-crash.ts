@@ -41,7 +41,7 @@ const HEARTBEATS_MS = 1_000;
 export default scenario(
   "an installed snapshot survives a crash",
   {
-    summary: "The test's plan: crash a lagging server while it installs a snapshot or just afterward, and restart it.",
+    plan: "crash a lagging server while it installs a snapshot or just afterward, and restart it.",
     points: 6,
     goals: ["compaction", crashesAfterSnapshot, snapshotEndsInOldTail, leaderIsSoleHolder],
     servers: 3,

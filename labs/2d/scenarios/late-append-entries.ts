@@ -13,7 +13,7 @@ const APPLIED_WITHIN_MS = 1_500;
 export default scenario(
   "late AppendEntries around a snapshot",
   {
-    summary: "The test's plan: deliver old AppendEntries requests again after snapshots cover their entries.",
+    plan: "deliver old AppendEntries requests again after snapshots cover their entries.",
     points: 5,
     goals: ["compaction", coveredEntryArrivesAgain],
     servers: 3,

@@ -17,8 +17,7 @@ const ROUNDS = [
 export default scenario(
   "the leader changes while a snapshot is in flight",
   {
-    summary:
-      "The test's plan: hold a snapshot on its way to a lagging server, take the leader away, and then deliver it.",
+    plan: "hold a snapshot on its way to a lagging server, take the leader away, and then deliver it.",
     points: 4,
     goals: ["compaction", snapshotOfFormerLeader],
     servers: 5,

@@ -23,7 +23,7 @@ const RETRY_MS = 500;
 export default scenario(
   "a log that ends with its snapshot",
   {
-    summary: "The test's plan: hold elections and restart servers when a snapshot covers the whole log.",
+    plan: "hold elections and restart servers when a snapshot covers the whole log.",
     points: 4,
     goals: ["compaction", emptyLogIsAsked, emptyLogLeads],
     servers: 3,

@@ -11,8 +11,7 @@ const COMMAND_BYTES = 400;
 export default scenario(
   "the log stays short in the long run",
   {
-    summary:
-      "The test's plan: commit bursts of large commands with one server cut off, and measure the saved state after its return.",
+    plan: "commit bursts of large commands with one server cut off, and measure the saved state after its return.",
     points: 4,
     goals: ["compaction"],
     servers: 3,

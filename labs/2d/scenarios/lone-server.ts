@@ -6,8 +6,7 @@ import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/c
 export default scenario(
   "a cluster of one with snapshots",
   {
-    summary:
-      "The test's plan: restart a single server between bursts of commands, and give it two snapshots in reverse order.",
+    plan: "restart a single server between bursts of commands, and give it two snapshots in reverse order.",
     points: 3,
     goals: ["compaction"],
     servers: 1,

@@ -49,8 +49,7 @@ type Trouble = (context: ScenarioContext, leader: NodeId, receiver: NodeId) => P
 export default scenario(
   "old messages arrive along with a snapshot",
   {
-    summary:
-      "The test's plan: repeat, delay and lose messages, and restart the receiver, while a server catches up from a large snapshot.",
+    plan: "repeat, delay and lose messages, and restart the receiver, while a server catches up from a large snapshot.",
     points: 10,
     goals: ["compaction", answerAfterNextSnapshot, crashesAfterSnapshot, pieceOfAnOlderSnapshot],
     servers: 3,

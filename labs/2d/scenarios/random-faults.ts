@@ -9,8 +9,7 @@ import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 export default scenario(
   "random faults, crashes and snapshots",
   {
-    summary:
-      "The test's plan: submit commands and take snapshots during random faults and crashes, and commit more after healing.",
+    plan: "submit commands and take snapshots during random faults and crashes, and commit more after healing.",
     points: 5,
     goals: ["compaction"],
     servers: 3,

@@ -8,7 +8,7 @@ import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/c
 export default scenario(
   "snapshots keep the log short",
   {
-    summary: "The test's plan: commit bursts of commands with regular snapshots, and then measure the saved state.",
+    plan: "commit bursts of commands with regular snapshots, and then measure the saved state.",
     points: 3,
     goals: ["compaction"],
     servers: 3,

@@ -14,8 +14,7 @@ const COMMIT_WITHIN_MS = 1_500;
 export default scenario(
   "a snapshot that ends in an older term",
   {
-    summary:
-      "The test's plan: make a new leader take a snapshot that ends in an earlier term, and then bring back a lagging server.",
+    plan: "make a new leader take a snapshot that ends in an earlier term, and then bring back a lagging server.",
     points: 3,
     goals: ["compaction", snapshotEndsInOlderTerm],
     servers: 3,

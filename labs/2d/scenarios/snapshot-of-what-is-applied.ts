@@ -11,7 +11,7 @@ import { snapshotOfAppliedEntries } from "../../shared/goals/snapshots-in-flight
 export default scenario(
   "a snapshot of entries that are already applied",
   {
-    summary: "The test's plan: deliver a snapshot after its receiver has applied everything in it.",
+    plan: "deliver a snapshot after its receiver has applied everything in it.",
     points: 4,
     goals: ["compaction", snapshotOfAppliedEntries],
     servers: 3,

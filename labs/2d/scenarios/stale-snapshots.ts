@@ -20,8 +20,7 @@ const FOR_MS = 1_500;
 export default scenario(
   "a stale snapshot arrives late, several times",
   {
-    summary:
-      "The test's plan: deliver one snapshot again and again: at once, after newer ones, and after a change of leader.",
+    plan: "deliver one snapshot again and again: at once, after newer ones, and after a change of leader.",
     points: 5,
     goals: ["compaction", answerAfterNextSnapshot, outdatedSnapshot, snapshotOfFormerLeader],
     servers: 3,

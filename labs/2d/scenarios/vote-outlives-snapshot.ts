@@ -15,8 +15,7 @@ const ANNOUNCED_WITHIN_MS = 1_000;
 export default scenario(
   "one vote per term, with a snapshot in between",
   {
-    summary:
-      "The test's plan: let a voter restart from a snapshot or install one, before a second candidate of that term asks it.",
+    plan: "let a voter restart from a snapshot or install one, before a second candidate of that term asks it.",
     points: 4,
     goals: ["recovery", voteBeforeOwnSnapshot, voteBeforeInstalledSnapshot],
     servers: 3,

@@ -8,7 +8,7 @@ import { anotherServes } from "../../shared/cluster-steps";
 export default scenario(
   "any string works as a key or a value",
   {
-    summary: "The test's plan: write unusual strings as keys and values, and read them back under a new leader.",
+    plan: "write unusual strings as keys and values, and read them back under a new leader.",
     points: 4,
     goals: ["failover"],
     servers: 3,

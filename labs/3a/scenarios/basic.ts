@@ -5,7 +5,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "one client",
   {
-    summary: "The test's plan: let one client read and write, and check every result.",
+    plan: "let one client read and write, and check every result.",
     points: 3,
     goals: ["failover"],
     servers: 5,

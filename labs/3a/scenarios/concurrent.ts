@@ -8,7 +8,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "many clients",
   {
-    summary: "The test's plan: let five clients read and write at the same time.",
+    plan: "let five clients read and write at the same time.",
     points: 3,
     goals: ["failover"],
     servers: 5,

@@ -35,8 +35,7 @@ const leadsAfterRestart = goal("a leader restarts, and leads again", (run) =>
 export default scenario(
   "a crash between commit and reply",
   {
-    summary:
-      "The test's plan: crash the leader after it commits an append but before it replies, and let the client retry.",
+    plan: "crash the leader after it commits an append but before it replies, and let the client retry.",
     points: 4,
     goals: ["failover", retryAfterCrash, leadsAfterRestart],
     servers: 3,

@@ -16,7 +16,7 @@ const killedWhileWaiting = requestGoal(
 export default scenario(
   "killed servers are silent",
   {
-    summary: "The test's plan: call kill() on every server while a client waits, and watch for any further activity.",
+    plan: "call kill() on every server while a client waits, and watch for any further activity.",
     points: 3,
     goals: ["service", killedWhileWaiting],
     servers: 3,

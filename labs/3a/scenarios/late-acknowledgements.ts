@@ -80,8 +80,7 @@ const readAtLaggard: Goal = {
 export default scenario(
   "late acknowledgments during a read",
   {
-    summary:
-      "The test's plan: send reads to a replaced leader along with its followers' delayed replies, and then to a lagging server.",
+    plan: "send reads to a replaced leader along with its followers' delayed replies, and then to a lagging server.",
     points: 5,
     goals: ["failover", lateReplyDuringRead, readAtLaggard],
     servers: 3,

@@ -24,7 +24,7 @@ const oldWriteAgain = goal("a leader gets a copy of a write after the client's n
 export default scenario(
   "requests that arrive twice or late",
   {
-    summary: "The test's plan: repeat or reorder clients' requests, and later deliver old ones again to a leader.",
+    plan: "repeat or reorder clients' requests, and later deliver old ones again to a leader.",
     points: 4,
     goals: ["failover", oldWriteAgain],
     servers: 3,

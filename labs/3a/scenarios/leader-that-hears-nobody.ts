@@ -23,8 +23,7 @@ function askedWhileCut(lost: Direction): Goal {
 export default scenario(
   "a leader that can only send, or only receive",
   {
-    summary:
-      "The test's plan: send a get and an append to a leader whose links to its peers work in only one direction.",
+    plan: "send a get and an append to a leader whose links to its peers work in only one direction.",
     points: 4,
     goals: ["failover", askedWhileCut("to"), askedWhileCut("from")],
     servers: 3,

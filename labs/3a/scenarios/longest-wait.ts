@@ -14,8 +14,7 @@ const LIMIT_MS = AWAY_MS + LEADER_WITHIN_MS + AGREE_WITHIN_MS;
 export default scenario(
   "no client waits too long",
   {
-    summary:
-      "The test's plan: partition two servers away twice, for 1.5 s each, and measure how long four clients wait.",
+    plan: "partition two servers away twice, for 1.5 s each, and measure how long four clients wait.",
     points: 3,
     goals: ["failover"],
     servers: 5,

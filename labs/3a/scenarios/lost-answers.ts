@@ -37,7 +37,7 @@ const RETRIES = [
 export default scenario(
   "lost replies",
   {
-    summary: "The test's plan: lose all replies to two appending clients for a while, as a third client keeps working.",
+    plan: "lose all replies to two appending clients for a while, as a third client keeps working.",
     points: 3,
     goals: ["failover", ...RETRIES],
     servers: 3,

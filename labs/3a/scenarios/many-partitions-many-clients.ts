@@ -5,7 +5,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "many partitions, many clients",
   {
-    summary: "The test's plan: let five clients share two keys while the partitions keep changing.",
+    plan: "let five clients share two keys while the partitions keep changing.",
     points: 3,
     goals: ["failover"],
     servers: 5,

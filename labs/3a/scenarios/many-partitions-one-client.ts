@@ -5,7 +5,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "many partitions, one client",
   {
-    summary: "The test's plan: let one client read and write while the partitions keep changing.",
+    plan: "let one client read and write while the partitions keep changing.",
     points: 3,
     goals: ["failover"],
     servers: 5,

@@ -18,8 +18,7 @@ const lateRetry = requestGoal(
 export default scenario(
   "many short-lived clients",
   {
-    summary:
-      "The test's plan: lose the reply to an append, and let 32 new clients append before its client gets through again.",
+    plan: "lose the reply to an append, and let 32 new clients append before its client gets through again.",
     points: 3,
     goals: ["failover", lateRetry],
     servers: 3,

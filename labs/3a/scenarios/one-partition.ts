@@ -12,8 +12,7 @@ const askedInMinority = requestGoal("a client reaches the old leader in the mino
 export default scenario(
   "progress in the majority, none in the minority",
   {
-    summary:
-      "The test's plan: partition the leader into a minority, send requests to both sides, and then heal the network.",
+    plan: "partition the leader into a minority, send requests to both sides, and then heal the network.",
     points: 4,
     goals: ["failover", askedInMinority],
     servers: 5,

@@ -5,7 +5,7 @@ import { workloadUnderBlackouts } from "../../shared/workload";
 export default scenario(
   "restarts, many clients",
   {
-    summary: "The test's plan: crash and restart all servers twice while five clients work.",
+    plan: "crash and restart all servers twice while five clients work.",
     points: 4,
     goals: ["failover"],
     servers: 5,

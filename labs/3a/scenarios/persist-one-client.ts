@@ -5,7 +5,7 @@ import { workloadUnderBlackouts } from "../../shared/workload";
 export default scenario(
   "restarts, one client",
   {
-    summary: "The test's plan: crash and restart all servers twice while one client works.",
+    plan: "crash and restart all servers twice while one client works.",
     points: 3,
     goals: ["failover"],
     servers: 5,

@@ -8,7 +8,7 @@ import { splitWorkloadUnderFaults } from "../../shared/workload";
 export default scenario(
   "unreliable net, restarts, partitions, random keys, many clients",
   {
-    summary: "The test's plan: run fifteen clients through partitions, lost messages and restarts of all servers.",
+    plan: "run fifteen clients through partitions, lost messages and restarts of all servers.",
     points: 4,
     goals: ["failover"],
     servers: 7,

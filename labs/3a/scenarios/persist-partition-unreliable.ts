@@ -5,7 +5,7 @@ import { workloadUnderFaults } from "../../shared/workload";
 export default scenario(
   "unreliable net, restarts, partitions, many clients",
   {
-    summary: "The test's plan: run several clients through partitions, lost messages and restarts of all servers.",
+    plan: "run several clients through partitions, lost messages and restarts of all servers.",
     points: 4,
     goals: ["failover"],
     servers: 5,

@@ -5,7 +5,7 @@ import { workloadUnderBlackouts } from "../../shared/workload";
 export default scenario(
   "unreliable net, restarts, many clients",
   {
-    summary: "The test's plan: crash and restart all servers twice while five clients work over a lossy network.",
+    plan: "crash and restart all servers twice while five clients work over a lossy network.",
     points: 4,
     goals: ["failover"],
     servers: 5,

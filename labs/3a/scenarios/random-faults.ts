@@ -8,7 +8,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "random faults while clients work",
   {
-    summary: "The test's plan: let five clients read and write one key during random faults and crashes.",
+    plan: "let five clients read and write one key during random faults and crashes.",
     points: 5,
     goals: ["failover"],
     servers: 3,

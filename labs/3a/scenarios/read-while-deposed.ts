@@ -73,8 +73,7 @@ const readAfterVoterRestart: Goal = {
 export default scenario(
   "a read right after a new leader is elected",
   {
-    summary:
-      "The test's plan: send reads just after a change of leader, including to the old leader behind a partition.",
+    plan: "send reads just after a change of leader, including to the old leader behind a partition.",
     points: 6,
     goals: ["failover", readAtNewLeader, readAfterHearing, readAfterVoterRestart],
     servers: 3,

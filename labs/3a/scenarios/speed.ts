@@ -6,7 +6,7 @@ import { sequentialAppends } from "../../shared/operation-speed";
 export default scenario(
   "operations are fast",
   {
-    summary: "The test's plan: time 150 appends that one client sends one after another.",
+    plan: "time 150 appends that one client sends one after another.",
     points: 2,
     goals: ["failover"],
     servers: 3,

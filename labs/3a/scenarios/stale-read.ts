@@ -25,8 +25,7 @@ const readWhilePaused = requestGoal(
 );
 
 const DATA = {
-  summary:
-    "The test's plan: partition the leader away with one client, write under a new leader, and then let that client read.",
+  plan: "partition the leader away with one client, write under a new leader, and then let that client read.",
   points: 3,
   goals: ["failover", readWhileRunning, readWhilePaused],
   servers: 5,

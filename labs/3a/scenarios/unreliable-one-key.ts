@@ -7,7 +7,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "unreliable net, concurrent appends to the same key",
   {
-    summary: "The test's plan: let five clients append to one key while the network loses messages.",
+    plan: "let five clients append to one key while the network loses messages.",
     points: 3,
     goals: ["failover"],
     servers: 3,

@@ -7,7 +7,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "unreliable net, many clients",
   {
-    summary: "The test's plan: let five clients read and write their own keys while the network loses messages.",
+    plan: "let five clients read and write their own keys while the network loses messages.",
     points: 4,
     goals: ["failover"],
     servers: 5,

@@ -49,8 +49,7 @@ const writeAtDeposed = requestGoal(
 );
 
 const DATA = {
-  summary:
-    "The test's plan: replace a leader while clients wait for it, and then let it hear from the other servers again.",
+  plan: "replace a leader while clients wait for it, and then let it hear from the other servers again.",
   points: 6,
   goals: ["failover", replacedWhileWaiting, retryInLaterTerm, writeAtDeposed],
   servers: 3,

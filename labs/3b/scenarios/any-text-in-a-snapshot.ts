@@ -15,8 +15,7 @@ const readFromSnapshot = requestGoal(
 export default scenario(
   "any string survives a restart from a snapshot",
   {
-    summary:
-      "The test's plan: write unusual keys and values, restart all servers from snapshots, and read everything back.",
+    plan: "write unusual keys and values, restart all servers from snapshots, and read everything back.",
     points: 9,
     goals: ["compaction", readFromSnapshot],
     servers: 3,

@@ -11,7 +11,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "crashes around every save",
   {
-    summary: "The test's plan: crash servers just before or after a save while four clients work, with snapshots on.",
+    plan: "crash servers just before or after a save while four clients work, with snapshots on.",
     points: 6,
     goals: ["compaction"],
     servers: 5,

@@ -8,8 +8,7 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 export default scenario(
   "killed servers are silent, with snapshots",
   {
-    summary:
-      "The test's plan: append enough for snapshots, call kill() on every server, and watch for any further activity.",
+    plan: "append enough for snapshots, call kill() on every server, and watch for any further activity.",
     points: 4,
     goals: ["compaction"],
     servers: 3,

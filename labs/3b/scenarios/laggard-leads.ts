@@ -28,7 +28,7 @@ const readAfterInstall = requestGoal(
 export default scenario(
   "a server that got a snapshot becomes leader",
   {
-    summary: "The test's plan: let a lagging server catch up from a snapshot, make it leader, and read from it.",
+    plan: "let a lagging server catch up from a snapshot, make it leader, and read from it.",
     points: 5,
     goals: ["compaction", readAfterInstall, readAfterRestart],
     servers: 5,

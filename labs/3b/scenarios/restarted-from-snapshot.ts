@@ -37,7 +37,7 @@ const readAfterCrashInSave = requestGoal(
 export default scenario(
   "a server that restarted from a snapshot becomes leader",
   {
-    summary: "The test's plan: restart each server from its snapshot, make it leader, and read from it.",
+    plan: "restart each server from its snapshot, make it leader, and read from it.",
     points: 6,
     goals: ["compaction", readAfterRestart, readAfterCrashInSave],
     servers: 3,

@@ -35,8 +35,7 @@ const retryAfterRestart = requestGoal(
 export default scenario(
   "a retry after a snapshot",
   {
-    summary:
-      "The test's plan: lose the replies to two appends and a get, and let the clients retry after a snapshot covers them.",
+    plan: "lose the replies to two appends and a get, and let the clients retry after a snapshot covers them.",
     points: 18,
     goals: ["compaction", retryAfterInstall, retryAfterRestart],
     servers: 3,

@@ -6,7 +6,7 @@ import { workloadUnderBlackouts } from "../../shared/workload";
 export default scenario(
   "restarts, snapshots, many clients",
   {
-    summary: "The test's plan: crash and restart all servers twice while twenty clients work, with snapshots on.",
+    plan: "crash and restart all servers twice while twenty clients work, with snapshots on.",
     points: 5,
     goals: ["compaction"],
     servers: 5,

@@ -9,7 +9,7 @@ import { workloadUnderBlackouts } from "../../shared/workload";
 export default scenario(
   "restarts, snapshots, one client",
   {
-    summary: "The test's plan: crash and restart all servers twice while one client works, with snapshots on.",
+    plan: "crash and restart all servers twice while one client works, with snapshots on.",
     points: 5,
     goals: ["compaction"],
     servers: 5,

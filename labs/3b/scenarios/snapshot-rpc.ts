@@ -11,8 +11,7 @@ const installed = goal("the lagging server installs a snapshot", (run) => run.al
 export default scenario(
   "a snapshot for a server that fell far behind",
   {
-    summary:
-      "The test's plan: cut off a server while the others take snapshots, and then make it part of a bare majority.",
+    plan: "cut off a server while the others take snapshots, and then make it part of a bare majority.",
     points: 4,
     goals: ["compaction", installed],
     servers: 3,

@@ -12,8 +12,7 @@ const SNAPSHOT_MAX_BYTES = 1_000;
 export default scenario(
   "the log stays short",
   {
-    summary:
-      "The test's plan: run 200 operations on one small value, and then measure the saved state and the snapshot.",
+    plan: "run 200 operations on one small value, and then measure the saved state and the snapshot.",
     points: 4,
     goals: ["compaction", "failover"],
     servers: 3,

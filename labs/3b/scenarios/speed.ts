@@ -7,7 +7,7 @@ import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 export default scenario(
   "operations are fast, with snapshots",
   {
-    summary: "The test's plan: time 120 appends that one client sends one after another, with snapshots on.",
+    plan: "time 120 appends that one client sends one after another, with snapshots on.",
     points: 4,
     goals: ["compaction", "failover"],
     servers: 3,

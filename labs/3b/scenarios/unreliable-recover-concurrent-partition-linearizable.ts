@@ -9,8 +9,7 @@ import { splitWorkloadUnderFaults } from "../../shared/workload";
 export default scenario(
   "unreliable net, restarts, partitions, snapshots, random keys, many clients",
   {
-    summary:
-      "The test's plan: run fifteen clients through partitions, lost messages and restarts of all servers, with snapshots on.",
+    plan: "run fifteen clients through partitions, lost messages and restarts of all servers, with snapshots on.",
     points: 6,
     goals: ["compaction"],
     servers: 7,

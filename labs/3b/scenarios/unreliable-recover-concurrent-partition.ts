@@ -6,8 +6,7 @@ import { workloadUnderFaults } from "../../shared/workload";
 export default scenario(
   "unreliable net, restarts, partitions, snapshots, many clients",
   {
-    summary:
-      "The test's plan: run several clients through partitions, lost messages and restarts of all servers, with snapshots on.",
+    plan: "run several clients through partitions, lost messages and restarts of all servers, with snapshots on.",
     points: 6,
     goals: ["compaction"],
     servers: 5,

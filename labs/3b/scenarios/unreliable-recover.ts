@@ -6,7 +6,7 @@ import { workloadUnderBlackouts } from "../../shared/workload";
 export default scenario(
   "unreliable net, restarts, snapshots, many clients",
   {
-    summary: "The test's plan: run five clients through lost messages and restarts of all servers, with snapshots on.",
+    plan: "run five clients through lost messages and restarts of all servers, with snapshots on.",
     points: 12,
     goals: ["compaction"],
     servers: 5,

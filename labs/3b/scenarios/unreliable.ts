@@ -6,7 +6,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "unreliable net, snapshots, many clients",
   {
-    summary: "The test's plan: let five clients share two keys while the network loses messages, with snapshots on.",
+    plan: "let five clients share two keys while the network loses messages, with snapshots on.",
     points: 6,
     goals: ["compaction"],
     servers: 5,

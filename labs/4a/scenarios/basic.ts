@@ -5,7 +5,7 @@ import { allServersCount, increment } from "../../shared/counter/steps";
 export default scenario(
   "sequential increments",
   {
-    summary: "The test's plan: increment the counter ten times in a row, and check the count on every server.",
+    plan: "increment the counter ten times in a row, and check the count on every server.",
     points: 8,
     goals: ["service"],
     servers: 3,

@@ -40,7 +40,7 @@ async function submitFifty(context: ScenarioContext, judge: "the law" | "the tes
 const concurrent = scenario(
   "fifty submits at once",
   {
-    summary: "The test's plan: send the leader fifty submits at once.",
+    plan: "send the leader fifty submits at once.",
     points: 8,
     goals: ["service"],
     servers: 3,

@@ -1,4 +1,4 @@
-import { LEADER_WITHIN_MS, scenario, SETTLE_MS, type ScenarioDefinition } from "raftlab/kit";
+import { LEADER_WITHIN_MS, scenario, SETTLE_MS } from "raftlab/kit";
 import { drawRoles, restartAll, splitOff } from "../../shared/cluster-steps";
 import { allServersCount, increment, submitAt } from "../../shared/counter/steps";
 import { nonLeaderIsAsked } from "../../shared/goals/service-leaders";
@@ -7,7 +7,7 @@ import { nonLeaderIsAsked } from "../../shared/goals/service-leaders";
 const followersRefuse = scenario(
   "followers and candidates reject submits",
   {
-    summary: "The test's plan: send submits to a follower and to a server that is partitioned from its peers.",
+    plan: "send submits to a follower and to a server that is partitioned from its peers.",
     points: 6,
     goals: ["service", nonLeaderIsAsked],
     servers: 3,
@@ -34,12 +34,14 @@ export default followersRefuse;
 const ELECTIONS = 4;
 
 /** A candidate that wins keeps its term, so a layer that only watches the term would never answer. */
-export const withWinningCandidates: ScenarioDefinition = {
-  ...followersRefuse,
-  summary:
-    "The test's plan: send submits to a follower, to a partitioned server, and to candidates that are about to win.",
-  faults: ["partition", "crash", "restart"],
-  async body(context) {
+export const withWinningCandidates = scenario(
+  followersRefuse.title,
+  {
+    ...followersRefuse,
+    plan: "send submits to a follower, to a partitioned server, and to candidates that are about to win.",
+    faults: ["partition", "crash", "restart"],
+  },
+  async (context) => {
     const { cluster, clients } = context;
     await followersRefuse.body(context);
     const clerk = await clients.clerk();
@@ -53,4 +55,4 @@ export const withWinningCandidates: ScenarioDefinition = {
       await increment(context, clerk);
     }
   },
-};
+);

@@ -10,8 +10,7 @@ import { leaderIsDeposed } from "../../shared/goals/service-leaders";
 export default scenario(
   "identical requests",
   {
-    summary:
-      "The test's plan: submit the same request many times: in a row, at once, after a restart, and at two leaders.",
+    plan: "submit the same request many times: in a row, at once, after a restart, and at two leaders.",
     points: 6,
     goals: ["failover", leaderIsDeposed],
     servers: 3,

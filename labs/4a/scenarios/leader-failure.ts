@@ -9,7 +9,7 @@ import { allServersCount, increment } from "../../shared/counter/steps";
 export default scenario(
   "the leader is cut off",
   {
-    summary: "The test's plan: cut off the leader and bring it back, and check the servers' counts each time.",
+    plan: "cut off the leader and bring it back, and check the servers' counts each time.",
     points: 8,
     goals: ["failover"],
     servers: 3,

@@ -19,8 +19,7 @@ const RETURN_MS = 5_000;
 export default scenario(
   "submits wait at a deposed leader",
   {
-    summary:
-      "The test's plan: send twenty submits to a partitioned leader, commit under a new one, and heal the network.",
+    plan: "send twenty submits to a partitioned leader, commit under a new one, and heal the network.",
     points: 12,
     goals: ["failover", leaderIsDeposed],
     servers: 3,

@@ -6,7 +6,7 @@ import { allServersCount, increment, submitAt } from "../../shared/counter/steps
 export default scenario(
   "a single server",
   {
-    summary: "The test's plan: send submits to a single server, one by one and then five at once, and restart it.",
+    plan: "send submits to a single server, one by one and then five at once, and restart it.",
     points: 4,
     goals: ["service"],
     servers: 1,

@@ -7,7 +7,7 @@ import { allServersCount, incrementsUnderFaults, RANDOM_FAULTS } from "../../sha
 export default scenario(
   "random faults while clients increment",
   {
-    summary: "The test's plan: let four clients increment the counter during random faults and crashes.",
+    plan: "let four clients increment the counter during random faults and crashes.",
     points: 10,
     goals: ["service"],
     servers: 3,

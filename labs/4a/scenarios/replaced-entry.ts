@@ -33,7 +33,7 @@ async function reelect(context: ScenarioContext, stranded: Clerk, free: Clerk): 
 export default scenario(
   "another entry is committed at a submit's index",
   {
-    summary: "The test's plan: send submits to a replaced leader just before it hears of its successor's entries.",
+    plan: "send submits to a replaced leader just before it hears of its successor's entries.",
     points: 12,
     goals: ["failover", oldLeaderIsAsked, leaderIsReelected],
     servers: 3,

@@ -6,7 +6,7 @@ import { allServersCount, increment } from "../../shared/counter/steps";
 export default scenario(
   "all servers restart",
   {
-    summary: "The test's plan: increment the counter twenty times, restart all servers, and check their counts.",
+    plan: "increment the counter twenty times, restart all servers, and check their counts.",
     points: 8,
     goals: ["recovery"],
     servers: 3,

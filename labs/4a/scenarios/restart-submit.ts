@@ -10,7 +10,7 @@ import { leaderCrashes } from "../../shared/goals/service-leaders";
 export default scenario(
   "new submits wait while old entries are replayed",
   {
-    summary: "The test's plan: restart all servers with submits in flight, and send new submits to the next leader.",
+    plan: "restart all servers with submits in flight, and send new submits to the next leader.",
     points: 10,
     goals: ["recovery", leaderCrashes],
     servers: 3,

@@ -10,7 +10,7 @@ import { leaderIsKilled } from "../../shared/goals/service-leaders";
 export default scenario(
   "waiting submits return after kill",
   {
-    summary: "The test's plan: call kill() on every server while twenty submits wait at a partitioned leader.",
+    plan: "call kill() on every server while twenty submits wait at a partitioned leader.",
     points: 6,
     goals: ["service", leaderIsKilled],
     servers: 3,

@@ -5,7 +5,7 @@ import { allServersCount } from "../../shared/counter/steps";
 export default scenario(
   "increments on an unreliable network",
   {
-    summary: "The test's plan: let three clients increment the counter while the network loses messages.",
+    plan: "let three clients increment the counter while the network loses messages.",
     points: 8,
     goals: ["service"],
     servers: 3,

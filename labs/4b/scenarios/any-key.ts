@@ -5,7 +5,7 @@ import { anotherServes, ODD_TEXTS, writeOddTexts } from "../../shared/replicated
 export default scenario(
   "arbitrary keys and values",
   {
-    summary: "The test's plan: write unusual strings as keys and values, and read them back under a new leader.",
+    plan: "write unusual strings as keys and values, and read them back under a new leader.",
     points: 3,
     goals: ["failover"],
     servers: 3,

@@ -5,7 +5,7 @@ import { trafficThenFailover } from "../../shared/replicated/index";
 export default scenario(
   "one clerk",
   {
-    summary: "The test's plan: let one clerk read and write a key, and read it back under a new leader.",
+    plan: "let one clerk read and write a key, and read it back under a new leader.",
     points: 4,
     goals: ["failover"],
     servers: 5,

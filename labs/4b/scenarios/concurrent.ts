@@ -5,7 +5,7 @@ import { putsRace, trafficThenFailover } from "../../shared/replicated/index";
 export default scenario(
   "many clerks",
   {
-    summary: "The test's plan: let five clerks race for one key, and read it back under a new leader.",
+    plan: "let five clerks race for one key, and read it back under a new leader.",
     points: 4,
     goals: ["failover", putsRace],
     servers: 5,

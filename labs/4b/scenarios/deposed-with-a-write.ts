@@ -8,8 +8,7 @@ import { anotherServes, beginPut, put, putOutlivesLeader, STEER_MS } from "../..
 export default scenario(
   "a leader is deposed with a write in its log",
   {
-    summary:
-      "The test's plan: replace a leader after its followers have stored a put, but before it hears back from them.",
+    plan: "replace a leader after its followers have stored a put, but before it hears back from them.",
     points: 7,
     goals: ["failover", putOutlivesLeader],
     servers: 3,

@@ -6,7 +6,7 @@ import { anotherServes, beginPut, leaderIsKilled, read } from "../../shared/repl
 export default scenario(
   "killed servers are silent",
   {
-    summary: "The test's plan: call kill() on every server while a put waits at a partitioned leader.",
+    plan: "call kill() on every server while a put waits at a partitioned leader.",
     points: 3,
     goals: ["failover", leaderIsKilled],
     servers: 3,

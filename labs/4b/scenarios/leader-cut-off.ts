@@ -9,7 +9,7 @@ import { anotherServes, oldLeaderIsAsked, put, read } from "../../shared/replica
 export default scenario(
   "the clerks still reach a deposed leader",
   {
-    summary: "The test's plan: partition the leader from its peers but not from the clerks, and then write and read.",
+    plan: "partition the leader from its peers but not from the clerks, and then write and read.",
     points: 5,
     goals: ["failover", oldLeaderIsAsked],
     servers: 3,

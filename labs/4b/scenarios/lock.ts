@@ -7,8 +7,7 @@ import { anotherServes } from "../../shared/replicated/index";
 export default scenario(
   "the lock on the replicated store",
   {
-    summary:
-      "The test's plan: let three clients take turns with the lock while two leaders in a row are partitioned away.",
+    plan: "let three clients take turns with the lock while two leaders in a row are partitioned away.",
     points: 4,
     goals: ["failover"],
     servers: 3,

@@ -7,8 +7,7 @@ import { beginPut, holdReply, read, readBack, retryMeetsNewLeader } from "../../
 export default scenario(
   "the reply to a put is lost",
   {
-    summary:
-      "The test's plan: lose the reply to a put, once with and once without a change of leader before the retry.",
+    plan: "lose the reply to a put, once with and once without a change of leader before the retry.",
     points: 6,
     goals: ["failover", retryMeetsNewLeader],
     servers: 3,

@@ -7,7 +7,7 @@ import { FIVE_CLERKS, partitions, retryMeetsNewLeader, trafficThenFailover } fro
 export default scenario(
   "partitions, many clerks",
   {
-    summary: "The test's plan: let five clerks race for one key while the partitions keep changing.",
+    plan: "let five clerks race for one key while the partitions keep changing.",
     points: 5,
     goals: ["failover", retryMeetsNewLeader],
     servers: 5,

@@ -5,7 +5,7 @@ import { ONE_CLERK, partitions, retryMeetsNewLeader, trafficThenFailover } from 
 export default scenario(
   "partitions, one clerk",
   {
-    summary: "The test's plan: let one clerk read and write while the partitions keep changing.",
+    plan: "let one clerk read and write while the partitions keep changing.",
     points: 4,
     goals: ["failover", retryMeetsNewLeader],
     servers: 5,

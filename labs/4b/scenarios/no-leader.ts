@@ -18,8 +18,7 @@ const DOWN_MS = 30_000;
 export default scenario(
   "a clerk waits for an election",
   {
-    summary:
-      "The test's plan: count a clerk's requests while no leader can be elected, and then keep all servers down for 30 s.",
+    plan: "count a clerk's requests while no leader can be elected, and then keep all servers down for 30 s.",
     points: 4,
     goals: ["failover", clerksWait(DOWN_MS / 2)],
     servers: 3,

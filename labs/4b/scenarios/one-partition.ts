@@ -8,8 +8,7 @@ import { anotherServes, beginPut, oldLeaderIsAsked, put, read, write } from "../
 export default scenario(
   "progress in the majority, none in the minority",
   {
-    summary:
-      "The test's plan: partition the leader into a minority, send requests to both sides, and then heal the network.",
+    plan: "partition the leader into a minority, send requests to both sides, and then heal the network.",
     points: 6,
     goals: ["failover", oldLeaderIsAsked],
     servers: 5,

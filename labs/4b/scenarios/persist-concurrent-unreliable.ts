@@ -8,7 +8,7 @@ import { FIVE_CLERKS, restarts, retryMeetsRestart, trafficThenFailover } from ".
 export default scenario(
   "restarts on an unreliable network",
   {
-    summary: "The test's plan: run five clerks through lost messages and restarts of all servers.",
+    plan: "run five clerks through lost messages and restarts of all servers.",
     points: 5,
     goals: ["failover", retryMeetsRestart],
     servers: 5,

@@ -8,7 +8,7 @@ import { FIVE_CLERKS, restarts, retryMeetsRestart, trafficThenFailover } from ".
 export default scenario(
   "restarts, many clerks",
   {
-    summary: "The test's plan: crash and restart all servers while five clerks race for one key.",
+    plan: "crash and restart all servers while five clerks race for one key.",
     points: 4,
     goals: ["failover", retryMeetsRestart],
     servers: 5,

@@ -8,7 +8,7 @@ import { ONE_CLERK, restarts, retryMeetsRestart, trafficThenFailover } from "../
 export default scenario(
   "restarts, one clerk",
   {
-    summary: "The test's plan: crash and restart all servers while one clerk reads and writes.",
+    plan: "crash and restart all servers while one clerk reads and writes.",
     points: 4,
     goals: ["failover", retryMeetsRestart],
     servers: 5,

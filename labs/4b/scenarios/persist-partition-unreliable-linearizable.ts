@@ -14,7 +14,7 @@ import {
 export default scenario(
   "seven servers, fifteen clerks and all faults",
   {
-    summary: "The test's plan: run fifteen clerks through partitions, lost messages and restarts of all servers.",
+    plan: "run fifteen clerks through partitions, lost messages and restarts of all servers.",
     points: 6,
     goals: ["failover", retryMeetsRestart],
     servers: 7,

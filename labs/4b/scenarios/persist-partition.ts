@@ -13,7 +13,7 @@ import {
 export default scenario(
   "restarts and partitions",
   {
-    summary: "The test's plan: run five clerks through partitions and restarts of all servers.",
+    plan: "run five clerks through partitions and restarts of all servers.",
     points: 5,
     goals: ["failover", retryMeetsRestart],
     servers: 5,

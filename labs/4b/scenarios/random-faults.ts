@@ -5,7 +5,7 @@ import { trafficThenFailover } from "../../shared/replicated/index";
 export default scenario(
   "random faults while clerks work",
   {
-    summary: "The test's plan: let four clerks race for one key during random faults and crashes.",
+    plan: "let four clerks race for one key during random faults and crashes.",
     points: 7,
     goals: ["failover"],
     servers: 3,

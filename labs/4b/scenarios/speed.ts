@@ -5,7 +5,7 @@ import { anotherServes, putsInARow } from "../../shared/replicated/index";
 export default scenario(
   "puts are fast",
   {
-    summary: "The test's plan: time 60 puts that one clerk sends one after another.",
+    plan: "time 60 puts that one clerk sends one after another.",
     points: 4,
     goals: ["failover"],
     servers: 3,

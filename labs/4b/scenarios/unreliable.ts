@@ -5,7 +5,7 @@ import { overwriteBeforeRetry, rivalWritesFirst, trafficThenFailover } from "../
 export default scenario(
   "many clerks on an unreliable network",
   {
-    summary: "The test's plan: let five clerks race for one key while the network loses messages.",
+    plan: "let five clerks race for one key while the network loses messages.",
     points: 5,
     goals: ["failover", rivalWritesFirst("put", "reply")],
     servers: 5,

@@ -11,8 +11,7 @@ import {
 export default scenario(
   "arbitrary keys survive in a snapshot",
   {
-    summary:
-      "The test's plan: write unusual strings as keys and values, and read them back after a restart from snapshots.",
+    plan: "write unusual strings as keys and values, and read them back after a restart from snapshots.",
     points: 6,
     goals: ["compaction", restoredServerServes],
     servers: 3,

@@ -15,8 +15,7 @@ const installs = goal("a follower gets a snapshot of the counter", (run) => run.
 export default scenario(
   "the counter stays exact with snapshots and faults",
   {
-    summary:
-      "The test's plan: let a follower of the counter catch up from a snapshot, and then increment during random faults and crashes.",
+    plan: "let a follower of the counter catch up from a snapshot, and then increment during random faults and crashes.",
     points: 4,
     goals: ["compaction", installs],
     servers: 3,

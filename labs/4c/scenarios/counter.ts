@@ -18,8 +18,7 @@ const SLACK = 2;
 export default scenario(
   "the counter restarts from a snapshot",
   {
-    summary:
-      "The test's plan: increment the counter 100 times, measure the saved state, restart all servers, and check their counts.",
+    plan: "increment the counter 100 times, measure the saved state, restart all servers, and check their counts.",
     points: 4,
     goals: ["compaction", restoredServerServes],
     servers: 3,

@@ -6,7 +6,7 @@ import { crashSplitsEvent, MAX_RAFT_STATE, trafficThenSnapshots } from "../../sh
 export default scenario(
   "crashes around every save",
   {
-    summary: "The test's plan: crash servers just before or after a save while four clerks work, with snapshots on.",
+    plan: "crash servers just before or after a save while four clerks work, with snapshots on.",
     points: 8,
     goals: ["compaction", crashSplitsEvent],
     servers: 3,

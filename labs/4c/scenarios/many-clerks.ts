@@ -8,7 +8,7 @@ const SLACK_BYTES = 60;
 export default scenario(
   "a snapshot doesn't grow with the number of clerks",
   {
-    summary: "The test's plan: compare the snapshot's size before and after twenty more clerks write the same key.",
+    plan: "compare the snapshot's size before and after twenty more clerks write the same key.",
     points: 6,
     goals: ["compaction"],
     servers: 3,

@@ -8,7 +8,7 @@ import { MAX_RAFT_STATE, restarts, retryMeetsRestart, trafficThenSnapshots } fro
 export default scenario(
   "restarts with snapshots, many clerks",
   {
-    summary: "The test's plan: crash and restart all servers while twenty clerks work, with snapshots on.",
+    plan: "crash and restart all servers while twenty clerks work, with snapshots on.",
     points: 7,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,

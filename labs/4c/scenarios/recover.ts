@@ -14,7 +14,7 @@ import {
 export default scenario(
   "restarts with snapshots, one clerk",
   {
-    summary: "The test's plan: crash and restart all servers while one clerk works, with snapshots on.",
+    plan: "crash and restart all servers while one clerk works, with snapshots on.",
     points: 6,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,

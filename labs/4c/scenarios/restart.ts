@@ -16,7 +16,7 @@ import {
 export default scenario(
   "a restart from a snapshot",
   {
-    summary: "The test's plan: write one key before a snapshot and one after it, restart all servers, and read both.",
+    plan: "write one key before a snapshot and one after it, restart all servers, and read both.",
     points: 8,
     goals: ["compaction", restoredServerServes],
     servers: 3,

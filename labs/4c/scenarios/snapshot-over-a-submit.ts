@@ -53,8 +53,7 @@ async function entryFollowsSnapshot(context: ScenarioContext, clerk: Clerk): Pro
 export default scenario(
   "a snapshot covers a waiting submit",
   {
-    summary:
-      "The test's plan: send a snapshot to a replaced leader with a waiting put, and then to a follower along with an entry.",
+    plan: "send a snapshot to a replaced leader with a waiting put, and then to a follower along with an entry.",
     points: 8,
     goals: ["compaction", snapshotCoversRequest, laggardServes],
     servers: 3,

@@ -17,7 +17,7 @@ import {
 export default scenario(
   "a server catches up from a snapshot and becomes leader",
   {
-    summary: "The test's plan: cut off a server while the others take snapshots, bring it back, and make it leader.",
+    plan: "cut off a server while the others take snapshots, bring it back, and make it leader.",
     points: 10,
     goals: ["compaction", laggardServes],
     servers: 3,

@@ -9,7 +9,7 @@ function snapshotSize(puts: number): ScenarioDefinition {
   return scenario(
     "the log and the snapshot stay small",
     {
-      summary: `The test's plan: read and write one small value ${puts} times, and then measure the saved state and the snapshot.`,
+      plan: `read and write one small value ${puts} times, and then measure the saved state and the snapshot.`,
       points: 7,
       goals: ["compaction"],
       servers: 3,

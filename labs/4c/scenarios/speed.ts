@@ -5,7 +5,7 @@ import { MAX_RAFT_STATE, putsInARow, snapshotsServe } from "../../shared/replica
 export default scenario(
   "puts are fast with snapshots",
   {
-    summary: "The test's plan: time 60 puts that one clerk sends one after another, with snapshots on.",
+    plan: "time 60 puts that one clerk sends one after another, with snapshots on.",
     points: 4,
     goals: ["compaction"],
     servers: 3,

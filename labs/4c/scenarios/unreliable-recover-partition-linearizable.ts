@@ -15,8 +15,7 @@ import {
 export default scenario(
   "snapshots with seven servers, fifteen clerks and all faults",
   {
-    summary:
-      "The test's plan: run fifteen clerks through partitions, lost messages and restarts of all servers, with snapshots on.",
+    plan: "run fifteen clerks through partitions, lost messages and restarts of all servers, with snapshots on.",
     points: 9,
     goals: ["compaction", retryMeetsRestart],
     servers: 7,

@@ -14,8 +14,7 @@ import {
 export default scenario(
   "snapshots, restarts and partitions",
   {
-    summary:
-      "The test's plan: run five clerks through partitions, lost messages and restarts of all servers, with snapshots on.",
+    plan: "run five clerks through partitions, lost messages and restarts of all servers, with snapshots on.",
     points: 8,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,

@@ -14,7 +14,7 @@ import {
 export default scenario(
   "snapshots and restarts on an unreliable network",
   {
-    summary: "The test's plan: run five clerks through lost messages and restarts of all servers, with snapshots on.",
+    plan: "run five clerks through lost messages and restarts of all servers, with snapshots on.",
     points: 7,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,

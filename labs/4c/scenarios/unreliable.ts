@@ -10,7 +10,7 @@ import {
 export default scenario(
   "snapshots on an unreliable network",
   {
-    summary: "The test's plan: let five clerks race for one key while the network loses messages, with snapshots on.",
+    plan: "let five clerks race for one key while the network loses messages, with snapshots on.",
     points: 6,
     goals: ["compaction", rivalWritesFirst("put", "reply")],
     servers: 5,

@@ -17,8 +17,7 @@ const ODD_TEXTS = ["__proto__", "constructor", "", "0", 'a "quoted"\nline', "gr√
 export default scenario(
   "arbitrary keys move with their versions",
   {
-    summary:
-      "The test's plan: move unusual keys and values to another group, restart it from snapshots, and read them back.",
+    plan: "move unusual keys and values to another group, restart it from snapshots, and read them back.",
     points: 3,
     goals: ["service", restoredServerServes],
     ...withGroups(2),

@@ -27,7 +27,7 @@ export default scenario(
   TITLE,
   {
     ...SETTINGS,
-    summary: "The test's plan: move a shard away and back during a clerk's get.",
+    plan: "move a shard away and back during a clerk's get.",
     goals: GOALS,
     faults: ["hold", "cut"],
   },
@@ -45,8 +45,7 @@ export const withAbsentStore = scenario(
   TITLE,
   {
     ...SETTINGS,
-    summary:
-      "The test's plan: move a shard away and back during a clerk's get, and then make the configuration store unreachable.",
+    plan: "move a shard away and back during a clerk's get, and then make the configuration store unreachable.",
     goals: [...GOALS, waitsForStore("changeConfigTo"), waitsForStore("query")],
     faults: ["hold", "cut", "disconnect", "crash", "restart"],
   },

@@ -32,8 +32,7 @@ async function moveAway(store: Deployment): Promise<boolean> {
 const deletes = scenario(
   "the old owner deletes the shards that moved",
   {
-    summary:
-      "The test's plan: move six shards with large values to another group, and measure the old owner's snapshot.",
+    plan: "move six shards with large values to another group, and measure the old owner's snapshot.",
     points: 4,
     goals: ["service", "compaction"],
     classic: true,
@@ -53,7 +52,7 @@ export default deletes;
 export const withBothSnapshots: ScenarioDefinition = {
   ...deletes,
   title: "a shard that moved is stored only once",
-  summary: "The test's plan: move six shards with large values to another group, and measure both groups' snapshots.",
+  plan: "move six shards with large values to another group, and measure both groups' snapshots.",
   async body(context) {
     const { cluster, groups, demands } = context;
     const store = await startWithLargeValues(context);

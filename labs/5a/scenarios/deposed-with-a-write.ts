@@ -18,8 +18,7 @@ import {
 export default scenario(
   "a leader is deposed with a write in its log",
   {
-    summary:
-      "The test's plan: replace a group's leader with a put in its log, and then with each step of a move in its log.",
+    plan: "replace a group's leader with a put in its log, and then with each step of a move in its log.",
     points: 4,
     goals: ["service", putOutlivesLeader, leaderChangesAtEachStep],
     ...withGroups(2),

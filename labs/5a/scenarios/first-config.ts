@@ -8,8 +8,7 @@ import { Deployment, withGroups } from "../../shared/sharded/index";
 export default scenario(
   "the first configuration",
   {
-    summary:
-      "The test's plan: publish the first configuration while its group is down, query it, and then use the group.",
+    plan: "publish the first configuration while its group is down, query it, and then use the group.",
     points: 2,
     goals: ["service"],
     classic: true,

@@ -19,7 +19,7 @@ import {
 export default scenario(
   "a shard in transit between two groups",
   {
-    summary: "The test's plan: hold up a shard's move halfway, send a get and a put for it, and restart the old owner.",
+    plan: "hold up a shard's move halfway, send a get and a put for it, and restart the old owner.",
     points: 5,
     goals: ["service", clerksMeetFrozenShard, laggardServes],
     ...withGroups(2),

@@ -8,8 +8,7 @@ import { Deployment, keyIn, outage, SOME_SHARDS, withGroups } from "../../shared
 export default scenario(
   "a group leaves and comes back",
   {
-    summary:
-      "The test's plan: let a group leave, shut down and join again, and read with a clerk that has missed the changes.",
+    plan: "let a group leave, shut down and join again, and read with a clerk that has missed the changes.",
     points: 4,
     goals: ["service"],
     classic: true,

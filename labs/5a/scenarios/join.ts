@@ -8,7 +8,7 @@ import { Deployment, outage, withGroups } from "../../shared/sharded/index";
 export default scenario(
   "a group joins",
   {
-    summary: "The test's plan: let a second group join, and then take each group down in turn.",
+    plan: "let a second group join, and then take each group down in turn.",
     points: 4,
     goals: ["service"],
     classic: true,

@@ -5,7 +5,7 @@ import { Deployment, withGroups } from "../../shared/sharded/index";
 export default scenario(
   "a killed group is silent",
   {
-    summary: "The test's plan: let a group leave, call kill() on its servers, and watch for any further activity.",
+    plan: "let a group leave, call kill() on its servers, and watch for any further activity.",
     points: 2,
     goals: ["service"],
     ...withGroups(2),

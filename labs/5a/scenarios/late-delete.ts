@@ -5,7 +5,7 @@ import { Deployment, lateSteps, stepsComeLate, withGroups } from "../../shared/s
 export default scenario(
   "a late delete",
   {
-    summary: "The test's plan: move a shard back and forth, and deliver the delete requests again after their moves.",
+    plan: "move a shard back and forth, and deliver the delete requests again after their moves.",
     points: 4,
     goals: ["service", stepsComeLate("delete")],
     ...withGroups(2),

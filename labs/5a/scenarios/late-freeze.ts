@@ -5,7 +5,7 @@ import { Deployment, lateSteps, stepsComeLate, withGroups } from "../../shared/s
 export default scenario(
   "a late freeze",
   {
-    summary: "The test's plan: move a shard back and forth, and deliver the freeze requests again after their moves.",
+    plan: "move a shard back and forth, and deliver the freeze requests again after their moves.",
     points: 4,
     goals: ["service", stepsComeLate("freeze")],
     ...withGroups(2),

@@ -5,7 +5,7 @@ import { Deployment, lateSteps, stepsComeLate, withGroups } from "../../shared/s
 export default scenario(
   "a late install",
   {
-    summary: "The test's plan: move a shard back and forth, and deliver the install requests again after their moves.",
+    plan: "move a shard back and forth, and deliver the install requests again after their moves.",
     points: 4,
     goals: ["service", stepsComeLate("install")],
     ...withGroups(2),

@@ -17,7 +17,7 @@ import {
 export default scenario(
   "late move requests after a restart from snapshots",
   {
-    summary: "The test's plan: deliver late and retried move requests to groups that have restarted from snapshots.",
+    plan: "deliver late and retried move requests to groups that have restarted from snapshots.",
     points: 5,
     goals: ["service", "compaction", lateStepsMeetSnapshots, retryMeetsSnapshot],
     ...withGroups(2),

@@ -19,7 +19,7 @@ import {
 export default scenario(
   "a leader that only the clerks can reach",
   {
-    summary: "The test's plan: move a shard while a leader is partitioned from its group, but not from the clients.",
+    plan: "move a shard while a leader is partitioned from its group, but not from the clients.",
     points: 5,
     goals: ["service", oldLeaderIsAsked, leaderChangesAtEachStep, movesWithoutFirstServer],
     ...withGroups(2),

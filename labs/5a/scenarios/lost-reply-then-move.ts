@@ -46,7 +46,7 @@ async function ownerLeaves(store: Deployment, key: string, writer: Clerk): Promi
 export default scenario(
   "a reply is lost, and then the shard moves",
   {
-    summary: "The test's plan: lose the reply to a put, and move its shard before the clerk's retry gets through.",
+    plan: "lose the reply to a put, and move its shard before the clerk's retry gets through.",
     points: 5,
     goals: ["service", retryMeetsNewOwner, clerksOutliveGroup, replyIsLost("initConfig")],
     ...withGroups(2),

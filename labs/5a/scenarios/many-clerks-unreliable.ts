@@ -7,8 +7,7 @@ import { clerkMeetsMove, clerksDuringMoves, withGroups } from "../../shared/shar
 export default scenario(
   "many clerks during moves, unreliable",
   {
-    summary:
-      "The test's plan: let five clerks race for keys whose shards keep moving, while the network loses messages.",
+    plan: "let five clerks race for keys whose shards keep moving, while the network loses messages.",
     points: 4,
     goals: ["service", clerkMeetsMove],
     classic: true,

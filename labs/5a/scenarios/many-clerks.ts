@@ -5,7 +5,7 @@ import { clerkMeetsMove, clerksDuringMoves, putsRace, withGroups } from "../../s
 export default scenario(
   "many clerks during moves",
   {
-    summary: "The test's plan: let five clerks race for keys whose shards keep moving.",
+    plan: "let five clerks race for keys whose shards keep moving.",
     points: 3,
     goals: ["service", clerkMeetsMove, putsRace],
     classic: true,

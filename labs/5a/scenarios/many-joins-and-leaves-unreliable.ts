@@ -8,7 +8,7 @@ import { joinsAndLeaves, SOME_SHARDS, stepReplyIsLost, withGroups } from "../../
 export default scenario(
   "joins and leaves, unreliable",
   {
-    summary: "The test's plan: let groups join and leave while the network loses messages.",
+    plan: "let groups join and leave while the network loses messages.",
     points: 3,
     goals: ["service", stepReplyIsLost],
     classic: true,

@@ -8,7 +8,7 @@ import { joinsAndLeaves, withGroups } from "../../shared/sharded/index";
 export default scenario(
   "eight groups join and leave",
   {
-    summary: "The test's plan: let eight groups join one by one, take one down for a while, and let them leave again.",
+    plan: "let eight groups join one by one, take one down for a while, and let them leave again.",
     points: 3,
     goals: ["service"],
     classic: true,

@@ -12,8 +12,7 @@ import {
 export default scenario(
   "move requests from older configurations after a restart from snapshots",
   {
-    summary:
-      "The test's plan: deliver the requests of a shard's earlier moves to groups that have restarted from snapshots.",
+    plan: "deliver the requests of a shard's earlier moves to groups that have restarted from snapshots.",
     points: 5,
     goals: ["service", "compaction", lateStepsMeetSnapshots],
     ...withGroups(2),

@@ -5,8 +5,7 @@ import { Deployment, lateSteps, stepsComeLate, VERBS, withGroups } from "../../s
 export default scenario(
   "move requests from older configurations",
   {
-    summary:
-      "The test's plan: move a shard several times, and deliver the requests of its earlier moves again after each.",
+    plan: "move a shard several times, and deliver the requests of its earlier moves again after each.",
     points: 10,
     goals: ["service", stepsComeLate(...VERBS)],
     ...withGroups(2),

@@ -5,7 +5,7 @@ import { clerkMeetsMove, clerksDuringMoves, withGroups } from "../../shared/shar
 export default scenario(
   "one clerk during moves, unreliable",
   {
-    summary: "The test's plan: let one clerk use keys whose shards keep moving, while the network loses messages.",
+    plan: "let one clerk use keys whose shards keep moving, while the network loses messages.",
     points: 3,
     goals: ["service", clerkMeetsMove],
     classic: true,

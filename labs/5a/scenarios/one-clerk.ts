@@ -5,7 +5,7 @@ import { clerkMeetsMove, clerksDuringMoves, withGroups } from "../../shared/shar
 export default scenario(
   "one clerk during moves",
   {
-    summary: "The test's plan: let one clerk use keys whose shards keep moving.",
+    plan: "let one clerk use keys whose shards keep moving.",
     points: 2,
     goals: ["service", clerkMeetsMove],
     classic: true,

@@ -8,7 +8,7 @@ import { Deployment, keyIn, withGroups } from "../../shared/sharded/index";
 export default scenario(
   "one group",
   {
-    summary: "The test's plan: send one group gets and puts with right and wrong versions, and then crash its leader.",
+    plan: "send one group gets and puts with right and wrong versions, and then crash its leader.",
     points: 2,
     goals: ["service", "failover"],
     classic: true,

@@ -1,4 +1,4 @@
-import { scenario, type ScenarioContext, type ScenarioDefinition } from "raftlab/kit";
+import { scenario, type ScenarioContext } from "raftlab/kit";
 import { Deployment, getsAreFast, hangingChange, keyIn, withGroups } from "../../shared/sharded/index";
 
 /** The keys of the two shards that stay, one at G1 and one at G2. */
@@ -45,7 +45,7 @@ function timeGets(store: Deployment): Promise<void> {
 const progress = scenario(
   "shards that don't move are served during a change",
   {
-    summary: "The test's plan: use the shards that stay in place while a change waits for a group that is down.",
+    plan: "use the shards that stay in place while a change waits for a group that is down.",
     points: 4,
     goals: ["service"],
     classic: true,
@@ -57,10 +57,12 @@ const progress = scenario(
 
 export default progress;
 
-export const fastDuringAChange: ScenarioDefinition = {
-  ...progress,
-  summary:
-    "The test's plan: time gets of the shards that stay in place, while a change waits for a group and while other shards move.",
-  measuresSpeed: true,
-  body: async (context) => timeDuringMoves(await useDuringChange(context, timeGets)),
-};
+export const fastDuringAChange = scenario(
+  progress.title,
+  {
+    ...progress,
+    plan: "time gets of the shards that stay in place, while a change waits for a group and while other shards move.",
+    measuresSpeed: true,
+  },
+  async (context) => timeDuringMoves(await useDuringChange(context, timeGets)),
+);

@@ -24,7 +24,7 @@ async function useTwoOfFour(context: ScenarioContext): Promise<[Deployment, stri
 const progress = scenario(
   "groups that are down don't block the others",
   {
-    summary: "The test's plan: shut down two of four groups, and read and write the keys of the other two.",
+    plan: "shut down two of four groups, and read and write the keys of the other two.",
     points: 2,
     goals: ["service"],
     classic: true,
@@ -38,7 +38,7 @@ export default progress;
 
 export const fastWithGroupsDown: ScenarioDefinition = {
   ...progress,
-  summary: "The test's plan: shut down two of four groups, use the keys of the other two, and time 30 gets.",
+  plan: "shut down two of four groups, use the keys of the other two, and time 30 gets.",
   measuresSpeed: true,
   async body(context) {
     const [store, keys] = await useTwoOfFour(context);

@@ -9,8 +9,7 @@ import { clerkMeetsMove, startWithShards, withGroups, withTraffic } from "../../
 export default scenario(
   "random faults",
   {
-    summary:
-      "The test's plan: move shards during random partitions, crashes and lost messages, while three clerks work.",
+    plan: "move shards during random partitions, crashes and lost messages, while three clerks work.",
     points: 5,
     goals: ["service", clerkMeetsMove],
     ...withGroups(3),

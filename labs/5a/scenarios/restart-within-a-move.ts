@@ -20,8 +20,7 @@ import {
 export default scenario(
   "a group restarts during a move",
   {
-    summary:
-      "The test's plan: restart a whole group at each step of a move, and then keep one down for a long time at each step.",
+    plan: "restart a whole group at each step of a move, and then keep one down for a long time at each step.",
     points: 3,
     goals: ["service", "recovery", groupRestartsAtEachStep, waitsForGroup("changeConfigTo")],
     ...withGroups(2),

@@ -8,8 +8,7 @@ import { Deployment, keyIn, outage, withGroups } from "../../shared/sharded/inde
 export default scenario(
   "all groups restart",
   {
-    summary:
-      "The test's plan: spread the shards over three groups, restart them all, and read with a clerk that has missed the changes.",
+    plan: "spread the shards over three groups, restart them all, and read with a clerk that has missed the changes.",
     points: 3,
     goals: ["service", "recovery"],
     classic: true,

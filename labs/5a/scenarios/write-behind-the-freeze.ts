@@ -18,7 +18,7 @@ const PUT = "ShardServer.put";
 export default scenario(
   "a write races with a freeze",
   {
-    summary: "The test's plan: deliver a freeze and a put for one shard to the leader together, in both orders.",
+    plan: "deliver a freeze and a put for one shard to the leader together, in both orders.",
     points: 4,
     goals: ["service", putFollowsFreeze, freezeFollowsPut],
     ...withGroups(2),

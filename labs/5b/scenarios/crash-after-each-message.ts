@@ -15,8 +15,7 @@ import {
 export default scenario(
   "the controller crashes after each message",
   {
-    summary:
-      "The test's plan: crash a controller after each message of a change in turn, and start a new controller each time.",
+    plan: "crash a controller after each message of a change in turn, and start a new controller each time.",
     points: 24,
     goals: ["service", controllerCrashesAtEachStep],
     ...withGroups(3),

@@ -17,8 +17,7 @@ import {
 export default scenario(
   "the new controller crashes, too",
   {
-    summary:
-      "The test's plan: interrupt a change, and then crash one new controller after another as they try to finish it.",
+    plan: "interrupt a change, and then crash one new controller after another as they try to finish it.",
     points: 16,
     goals: ["service", recoveryCrashes, waitsForGroup("initController")],
     ...withGroups(2),

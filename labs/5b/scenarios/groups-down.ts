@@ -21,7 +21,7 @@ const DOWN_MS = 8_000;
 export default scenario(
   "a change waits for a group that is down",
   {
-    summary: "The test's plan: change the configuration while a group that the change needs is down for a long time.",
+    plan: "change the configuration while a group that the change needs is down for a long time.",
     points: 10,
     goals: ["service", waitsForGroup("changeConfigTo")],
     classic: true,

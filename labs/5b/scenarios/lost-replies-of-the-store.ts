@@ -24,7 +24,7 @@ export default scenario(
   TITLE,
   {
     ...SETTINGS,
-    summary: "The test's plan: lose the replies to the controllers' writes to the store.",
+    plan: "lose the replies to the controllers' writes to the store.",
     goals: GOALS,
     faults: ["hold", "lose", "crash"],
   },
@@ -39,8 +39,7 @@ export const withAbsentStore = scenario(
   TITLE,
   {
     ...SETTINGS,
-    summary:
-      "The test's plan: lose the replies to the controllers' writes to the store, and then make the store unreachable.",
+    plan: "lose the replies to the controllers' writes to the store, and then make the store unreachable.",
     goals: [...GOALS, waitsForStore("initController")],
     faults: ["hold", "lose", "crash", "restart", "disconnect"],
   },

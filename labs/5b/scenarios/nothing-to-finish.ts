@@ -8,8 +8,7 @@ import { keyIn, startWithShard, withGroups } from "../../shared/sharded/index";
 export default scenario(
   "a new controller with nothing to finish",
   {
-    summary:
-      "The test's plan: start new controllers while no change is in progress, and let them make their own changes.",
+    plan: "start new controllers while no change is in progress, and let them make their own changes.",
     points: 8,
     goals: ["service"],
     ...withGroups(2),

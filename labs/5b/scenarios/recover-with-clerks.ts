@@ -5,8 +5,7 @@ import { changeIsRecovered, interruptedChanges, withGroups } from "../../shared/
 export default scenario(
   "recovery while clerks work, unreliable",
   {
-    summary:
-      "The test's plan: replace controllers in the middle of their changes while two clerks work over a lossy network.",
+    plan: "replace controllers in the middle of their changes while two clerks work over a lossy network.",
     points: 12,
     goals: ["service", changeIsRecovered],
     ...withGroups(2),

@@ -8,7 +8,7 @@ import { changeIsRecovered, interruptedChanges, withGroups } from "../../shared/
 export default scenario(
   "a new controller finishes a change",
   {
-    summary: "The test's plan: cut off a controller for good in the middle of a change, and start a new one.",
+    plan: "cut off a controller for good in the middle of a change, and start a new one.",
     points: 14,
     goals: ["service", changeIsRecovered],
     classic: true,

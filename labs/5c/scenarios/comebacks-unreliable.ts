@@ -8,8 +8,7 @@ import { controllerComesBack, interruptedChanges, withGroups } from "../../share
 export default scenario(
   "controllers come back, unreliable",
   {
-    summary:
-      "The test's plan: replace a controller during a change and bring it back later, while the network loses messages.",
+    plan: "replace a controller during a change and bring it back later, while the network loses messages.",
     points: 6,
     goals: ["service", controllerComesBack],
     classic: true,

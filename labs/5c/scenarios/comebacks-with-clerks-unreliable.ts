@@ -8,8 +8,7 @@ import { controllerComesBack, interruptedChanges, withGroups } from "../../share
 export default scenario(
   "controllers come back while clerks work, unreliable",
   {
-    summary:
-      "The test's plan: replace a controller during a change and bring it back later, while clerks work over a lossy network.",
+    plan: "replace a controller during a change and bring it back later, while clerks work over a lossy network.",
     points: 6,
     goals: ["service", controllerComesBack],
     classic: true,

@@ -8,7 +8,7 @@ import { controllerComesBack, interruptedChanges, withGroups } from "../../share
 export default scenario(
   "controllers come back while clerks work",
   {
-    summary: "The test's plan: replace a controller during a change and bring it back later, while three clerks work.",
+    plan: "replace a controller during a change and bring it back later, while three clerks work.",
     points: 6,
     goals: ["service", controllerComesBack],
     classic: true,

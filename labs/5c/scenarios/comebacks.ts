@@ -8,8 +8,7 @@ import { controllerComesBack, interruptedChanges, withGroups } from "../../share
 export default scenario(
   "controllers come back",
   {
-    summary:
-      "The test's plan: replace a controller during a change, and bring it back after its successor has made another.",
+    plan: "replace a controller during a change, and bring it back after its successor has made another.",
     points: 6,
     goals: ["service", controllerComesBack],
     classic: true,

@@ -8,8 +8,7 @@ import { overtakenAtSteps, pausedAtEachMessage, startWithShard, withGroups } fro
 export default scenario(
   "a controller stalls at each message while more changes happen",
   {
-    summary:
-      "The test's plan: stall a controller at each message in turn, while a rival finishes its change and makes more.",
+    plan: "stall a controller at each message in turn, while a rival finishes its change and makes more.",
     points: 14,
     goals: ["service", overtakenAtSteps("changeConfigTo")],
     ...withGroups(2),

@@ -8,7 +8,7 @@ import { keyIn, startWithShard, withGroups } from "../../shared/sharded/index";
 export default scenario(
   "a proposal that comes too late",
   {
-    summary: "The test's plan: let a controller propose a configuration whose number a rival has already used.",
+    plan: "let a controller propose a configuration whose number a rival has already used.",
     points: 6,
     goals: ["service"],
     ...withGroups(3),

@@ -8,8 +8,7 @@ import { controllerComesBack, Deployment, overtakenJoin, SOME_SHARDS, withGroups
 export default scenario(
   "the old controller finds its change already done",
   {
-    summary:
-      "The test's plan: cut off a controller during a join, and reconnect it after a new controller has finished that join.",
+    plan: "cut off a controller during a join, and reconnect it after a new controller has finished that join.",
     points: 8,
     goals: ["service", controllerComesBack],
     ...withGroups(2),

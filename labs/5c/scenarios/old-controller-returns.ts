@@ -18,8 +18,7 @@ import {
 export default scenario(
   "the old controller comes back",
   {
-    summary:
-      "The test's plan: cut off a controller during a change, and reconnect it after a group in that change has shut down.",
+    plan: "cut off a controller during a change, and reconnect it after a group in that change has shut down.",
     points: 8,
     goals: ["service", overtakenAtSteps("changeConfigTo")],
     classic: true,

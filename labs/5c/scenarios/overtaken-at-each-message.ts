@@ -14,7 +14,7 @@ import {
 export default scenario(
   "a controller stalls at each message while a rival finishes its change",
   {
-    summary: "The test's plan: stall a controller at each message in turn, while a rival finishes its change.",
+    plan: "stall a controller at each message in turn, while a rival finishes its change.",
     points: 14,
     goals: ["service", overtakenAtSteps("changeConfigTo"), overtakenAtSteps("initController")],
     ...withGroups(2),

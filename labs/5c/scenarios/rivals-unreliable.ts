@@ -8,8 +8,7 @@ import { proposalsRace, rivals, withGroups } from "../../shared/sharded/index";
 export default scenario(
   "rival controllers, unreliable",
   {
-    summary:
-      "The test's plan: let three controllers propose different changes at once while clerks write over a lossy network.",
+    plan: "let three controllers propose different changes at once while clerks write over a lossy network.",
     points: 10,
     goals: ["service", proposalsRace],
     classic: true,

@@ -8,7 +8,7 @@ import { proposalsRace, rivals, withGroups } from "../../shared/sharded/index";
 export default scenario(
   "rival controllers",
   {
-    summary: "The test's plan: let four controllers propose different changes at once while clerks write.",
+    plan: "let four controllers propose different changes at once while clerks write.",
     points: 10,
     goals: ["service", proposalsRace],
     classic: true,

@@ -14,8 +14,7 @@ import {
 export default scenario(
   "two controllers claim the same configuration number",
   {
-    summary:
-      "The test's plan: deliver two controllers' competing writes to the store together, with and without losing the replies.",
+    plan: "deliver two controllers' competing writes to the store together, with and without losing the replies.",
     points: 14,
     goals: ["service", proposalsRace, replyIsLost("changeConfigTo")],
     ...withGroups(3),

@@ -7,7 +7,7 @@ import { connectOnly, twoVotersGoOn } from "../../shared/members/probes";
 export default scenario(
   "servers are added",
   {
-    summary: "The test's plan: shrink to one voter, and add servers under one leader and then under another.",
+    plan: "shrink to one voter, and add servers under one leader and then under another.",
     points: 7,
     goals: ["succession"],
     servers: 5,

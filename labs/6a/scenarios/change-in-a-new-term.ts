@@ -13,8 +13,7 @@ const isOfferedEarly = goal("a new leader is offered a change while an earlier l
 export default scenario(
   "a change before the first commit of a term",
   {
-    summary:
-      "The test's plan: cut off a leader with an open change, and offer the next leaders a change before they commit anything.",
+    plan: "cut off a leader with an open change, and offer the next leaders a change before they commit anything.",
     points: 7,
     goals: ["succession", isOfferedEarly],
     servers: 5,

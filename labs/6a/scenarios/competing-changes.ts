@@ -23,8 +23,7 @@ const commitsEarlier = goal("a leader with an open change commits the entry befo
 export default scenario(
   "a second change while one is open",
   {
-    summary:
-      "The test's plan: cut off a leader with an open change, offer it another, and let the others make their own.",
+    plan: "cut off a leader with an open change, offer it another, and let the others make their own.",
     points: 7,
     goals: ["agreement", isOfferedAnother, commitsEarlier],
     servers: 5,

@@ -11,7 +11,7 @@ const isUnannounced = goal("only the leader has applied the removal");
 export default scenario(
   "followers go by an uncommitted change",
   {
-    summary: "The test's plan: cut off the leader and the removed server as soon as the leader applies the removal.",
+    plan: "cut off the leader and the removed server as soon as the leader applies the removal.",
     points: 6,
     goals: ["agreement", isUnannounced],
     servers: 5,

@@ -9,7 +9,7 @@ const repliesLate = goal("a leader gets replies from a server that it has remove
 export default scenario(
   "replies from a removed server",
   {
-    summary: "The test's plan: delay a server's replies until it is removed, and then add it again.",
+    plan: "delay a server's replies until it is removed, and then add it again.",
     points: 4,
     goals: ["agreement", repliesLate],
     servers: 5,

@@ -13,7 +13,7 @@ const returnsWithRemoval = goal("a leader restarts with its own removal, which i
 export default scenario(
   "the leader of two removes itself",
   {
-    summary: "The test's plan: cut off and restart the leader of two voters while it removes itself.",
+    plan: "cut off and restart the leader of two voters while it removes itself.",
     points: 6,
     goals: ["succession", returnsWithRemoval],
     servers: 5,

@@ -22,7 +22,7 @@ const appliesOwnRemoval = goal("a leader applies its own removal");
 export default scenario(
   "a leader removes itself",
   {
-    summary: "The test's plan: remove one leader after another, with a partition or a restart around the commit.",
+    plan: "remove one leader after another, with a partition or a restart around the commit.",
     points: 6,
     goals: ["succession", appliesOwnRemoval, leadsAtOnce, asksForVotes],
     servers: 5,

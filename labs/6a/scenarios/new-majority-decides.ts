@@ -21,7 +21,7 @@ const CHANGES = [
 export default scenario(
   "the new voters decide a change",
   {
-    summary: "The test's plan: let additions and removals reach a majority of the old voters, but not of the new ones.",
+    plan: "let additions and removals reach a majority of the old voters, but not of the new ones.",
     points: 7,
     goals: ["agreement", staysOpen, meetsOldMajority],
     servers: 5,

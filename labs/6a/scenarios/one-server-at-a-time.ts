@@ -8,7 +8,7 @@ const isOffered = goal("a leader is offered changes of two servers");
 export default scenario(
   "a change of two servers is refused",
   {
-    summary: "The test's plan: offer the leader every change of two or more servers.",
+    plan: "offer the leader every change of two or more servers.",
     points: 4,
     goals: ["agreement", isOffered],
     servers: 5,

@@ -7,7 +7,7 @@ import { twoVotersGoOn } from "../../shared/members/probes";
 export default scenario(
   "only voters count",
   {
-    summary: "The test's plan: remove two servers, and then leave each voter in turn alone with them.",
+    plan: "remove two servers, and then leave each voter in turn alone with them.",
     points: 6,
     goals: ["succession"],
     servers: 5,

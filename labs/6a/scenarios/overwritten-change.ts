@@ -38,7 +38,7 @@ const LOST_CHANGES = [
 export default scenario(
   "a change is overwritten",
   {
-    summary: "The test's plan: overwrite removals and additions, and each time make a server that had one lead.",
+    plan: "overwrite removals and additions, and each time make a server that had one lead.",
     points: 6,
     goals: ["agreement", overwritten, leadsAtOnce],
     servers: 5,
@@ -55,7 +55,7 @@ export default scenario(
 export const firstChange = scenario(
   "a log's first change is overwritten",
   {
-    summary: "The test's plan: overwrite the only change in a server's log, and make that server lead.",
+    plan: "overwrite the only change in a server's log, and make that server lead.",
     points: 3,
     goals: ["agreement", overwritten, leadsAtOnce],
     servers: 3,

@@ -5,7 +5,7 @@ import { changeIsLost, randomChanges, walkAndChange } from "../../shared/members
 export default scenario(
   "random changes, faults and crashes",
   {
-    summary: "The test's plan: change the voters during random faults and crashes, and commit more after healing.",
+    plan: "change the voters during random faults and crashes, and commit more after healing.",
     points: 6,
     goals: ["agreement", changeIsLost],
     servers: 5,

@@ -6,7 +6,7 @@ import { nobodyGoesOnAlone } from "../../shared/members/probes";
 export default scenario(
   "from five voters to one",
   {
-    summary: "The test's plan: remove one follower at a time, and switch each off.",
+    plan: "remove one follower at a time, and switch each off.",
     points: 7,
     goals: ["agreement"],
     servers: 5,

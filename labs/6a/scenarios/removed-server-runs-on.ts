@@ -11,7 +11,7 @@ import { twoVotersGoOn } from "../../shared/members/probes";
 export default scenario(
   "a removed server keeps running",
   {
-    summary: "The test's plan: remove two servers that never learn of the commit, and let them ask for votes.",
+    plan: "remove two servers that never learn of the commit, and let them ask for votes.",
     points: 6,
     goals: ["agreement", asksForVotes],
     servers: 5,

@@ -13,8 +13,7 @@ const crashesWhileOpen = goal("all voters crash while a change is open");
 export default scenario(
   "the voters survive a restart",
   {
-    summary:
-      "The test's plan: restart voters that have missed changes, or have open or committed ones, down to a lone voter.",
+    plan: "restart voters that have missed changes, or have open or committed ones, down to a lone voter.",
     points: 6,
     goals: ["recovery", crashesWhileOpen, leadsAtOnce],
     servers: 5,

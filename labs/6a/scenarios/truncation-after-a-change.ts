@@ -10,8 +10,7 @@ const survives = goal("a later leader commits a change, but overwrites the entry
 export default scenario(
   "the entry after a change is overwritten",
   {
-    summary:
-      "The test's plan: cut off a leader after it has sent a change, overwrite its next entry, and make it lead.",
+    plan: "cut off a leader after it has sent a change, overwrite its next entry, and make it lead.",
     points: 3,
     goals: ["succession", survives, leadsAtOnce],
     servers: 5,

@@ -14,8 +14,7 @@ const electsStranger = goal("an election needs a server that knows no other vote
 export default scenario(
   "a server helps servers that it does not know",
   {
-    summary:
-      "The test's plan: make the voters need a server that has missed its own addition, and one that has missed all others.",
+    plan: "make the voters need a server that has missed its own addition, and one that has missed all others.",
     points: 6,
     goals: ["agreement", missesAddition, electsStranger],
     servers: 5,

@@ -10,7 +10,7 @@ const installs = goal("a new voter gets a snapshot from before its addition");
 export default scenario(
   "a server returns after the log was trimmed",
   {
-    summary: "The test's plan: trim the logs, add a server, repeat its snapshot, and make it lead.",
+    plan: "trim the logs, add a server, repeat its snapshot, and make it lead.",
     points: 12,
     goals: ["compaction", installs, leadsAtOnce],
     servers: 5,

@@ -6,8 +6,7 @@ import { changeIsLost, randomChanges, walkAndChange } from "../../shared/members
 export default scenario(
   "random changes, crashes and snapshots",
   {
-    summary:
-      "The test's plan: change the voters and take snapshots during random faults and crashes, and commit more after healing.",
+    plan: "change the voters and take snapshots during random faults and crashes, and commit more after healing.",
     points: 12,
     goals: ["compaction", changeIsLost],
     servers: 5,

@@ -8,8 +8,7 @@ import { nobodyGoesOnAlone, twoVotersGoOn } from "../../shared/members/probes";
 export default scenario(
   "the voters survive a snapshot",
   {
-    summary:
-      "The test's plan: drop all changes from the logs, elect and restart, and restart again after one more change.",
+    plan: "drop all changes from the logs, elect and restart, and restart again after one more change.",
     points: 14,
     goals: ["compaction"],
     servers: 5,

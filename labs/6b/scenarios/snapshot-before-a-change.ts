@@ -15,8 +15,7 @@ const savesSnapshot = goal("a leader with an open change saves a snapshot");
 export default scenario(
   "a snapshot while a change is open",
   {
-    summary:
-      "The test's plan: give a snapshot to a leader with an open change, overwrite the change, and make that server lead.",
+    plan: "give a snapshot to a leader with an open change, overwrite the change, and make that server lead.",
     points: 12,
     goals: ["compaction", savesSnapshot, overwritten, leadsAtOnce, meetsOldMajority],
     servers: 5,

@@ -28,8 +28,7 @@ const installs = goal("a server gets a snapshot of entries that it was sent");
 export default scenario(
   "a snapshot of a change that a server has",
   {
-    summary:
-      "The test's plan: delay a change until the leader sends a snapshot in its place, deliver both, and make that server lead.",
+    plan: "delay a change until the leader sends a snapshot in its place, deliver both, and make that server lead.",
     points: 10,
     goals: ["compaction", installs, leadsAtOnce],
     servers: 5,

@@ -22,8 +22,7 @@ const LOST_LOGS = [
 export default scenario(
   "a snapshot replaces an open change",
   {
-    summary:
-      "The test's plan: cut off a leader with an open change, trim the other logs, and make that server lead again.",
+    plan: "cut off a leader with an open change, trim the other logs, and make that server lead again.",
     points: 13,
     goals: ["compaction", installs, leadsAtOnce],
     servers: 5,
@@ -40,7 +39,7 @@ export default scenario(
 export const firstChange = scenario(
   "a snapshot replaces a log's first change",
   {
-    summary: "The test's plan: replace the only change in a server's log with a snapshot, and make that server lead.",
+    plan: "replace the only change in a server's log with a snapshot, and make that server lead.",
     points: 4,
     goals: ["compaction", installs, leadsAtOnce],
     servers: 3,

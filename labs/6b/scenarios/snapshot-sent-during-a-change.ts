@@ -10,8 +10,7 @@ const installs = goal("a leader with an open change sends a snapshot");
 export default scenario(
   "a snapshot is sent while a change is open",
   {
-    summary:
-      "The test's plan: let a server get a snapshot but not the open change after it, overwrite the change, and make that server lead.",
+    plan: "let a server get a snapshot but not the open change after it, overwrite the change, and make that server lead.",
     points: 13,
     goals: ["compaction", installs, overwritten, leadsAtOnce],
     servers: 5,

@@ -13,8 +13,7 @@ const installs = goal("a server gets a snapshot in place of the changes that it 
 export default scenario(
   "a snapshot brings the voters",
   {
-    summary:
-      "The test's plan: replace voters while one is away, trim the logs, and make that server lead, once after a restart.",
+    plan: "replace voters while one is away, trim the logs, and make that server lead, once after a restart.",
     points: 14,
     goals: ["compaction", installs, leadsAtOnce],
     servers: 5,

@@ -32,8 +32,7 @@ const oldReply = goal("a leader gets a reply from its earlier ballot, about a sl
 export default scenario(
   "replies to proposals from an earlier ballot",
   {
-    summary:
-      "The test's plan: hold an acceptor's reply until its leader has been replaced and has won again with a higher ballot.",
+    plan: "hold an acceptor's reply until its leader has been replaced and has won again with a higher ballot.",
     points: 4,
     goals: ["succession", oldReply],
     servers: 5,

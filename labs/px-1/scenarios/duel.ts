@@ -21,8 +21,7 @@ const rivals = goal("two candidates' requests cross", (run) => {
 export default scenario(
   "dueling proposers",
   {
-    summary:
-      "The test's plan: cut off the leader, and keep delivering several candidates' requests together in random order.",
+    plan: "cut off the leader, and keep delivering several candidates' requests together in random order.",
     points: 4,
     goals: ["re-election", "agreement", rivals],
     servers: 5,

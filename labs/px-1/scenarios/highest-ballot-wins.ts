@@ -47,8 +47,7 @@ const GOALS = SOURCES.map((source) =>
 export default scenario(
   "the command with the highest ballot wins",
   {
-    summary:
-      "The test's plan: let two leaders propose different commands for one slot, and let a third leader hear of both.",
+    plan: "let two leaders propose different commands for one slot, and let a third leader hear of both.",
     points: 6,
     goals: ["succession", ...GOALS],
     servers: 5,

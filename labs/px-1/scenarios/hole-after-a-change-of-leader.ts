@@ -42,7 +42,7 @@ const hole = goal(
 export default scenario(
   "a hole in the log after a leader change",
   {
-    summary: "The test's plan: hold a leader's proposal, let its next one through, and then cut that leader off.",
+    plan: "hold a leader's proposal, let its next one through, and then cut that leader off.",
     points: 6,
     goals: ["succession", hole],
     servers: 3,

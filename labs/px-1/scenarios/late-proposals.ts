@@ -23,7 +23,7 @@ function lateProposal({ isKnown }: { isKnown: boolean }): Goal {
 export default scenario(
   "late proposals from a former leader",
   {
-    summary: "The test's plan: hold a leader's proposals until another leader has taken over and decided a command.",
+    plan: "hold a leader's proposals until another leader has taken over and decided a command.",
     points: 4,
     goals: ["succession", lateProposal({ isKnown: false }), lateProposal({ isKnown: true })],
     servers: 3,

@@ -27,8 +27,7 @@ const overtaken = goal(
 export default scenario(
   "a proposal overtakes its prepare request",
   {
-    summary:
-      "The test's plan: give an acceptor a new leader's proposal without its prepare request, and then the old leader's.",
+    plan: "give an acceptor a new leader's proposal without its prepare request, and then the old leader's.",
     points: 4,
     goals: ["succession", overtaken],
     servers: 5,

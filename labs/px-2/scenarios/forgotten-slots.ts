@@ -25,8 +25,7 @@ function asksForForgotten(role: "leader" | "follower"): Goal {
 export default scenario(
   "a candidate lacks slots that others have discarded",
   {
-    summary:
-      "The test's plan: cut off a server while the others take snapshots, and let it run for leader on its return.",
+    plan: "cut off a server while the others take snapshots, and let it run for leader on its return.",
     points: 6,
     goals: ["succession", asksForForgotten("leader"), asksForForgotten("follower")],
     servers: 3,

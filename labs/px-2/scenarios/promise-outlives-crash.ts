@@ -37,8 +37,7 @@ const leadsAfterCrash = goal("a leader crashes while it proposes a command, and 
 export default scenario(
   "a promise survives a crash",
   {
-    summary:
-      "The test's plan: deliver an old proposal to an acceptor that has restarted after a promise, and then restart a leader.",
+    plan: "deliver an old proposal to an acceptor that has restarted after a promise, and then restart a leader.",
     points: 4,
     goals: ["recovery", "succession", proposalAfterRestart, leadsAfterCrash],
     servers: 3,

@@ -25,8 +25,7 @@ const laggardLeads = goal("a replica that has missed a committed operation becom
 export default scenario(
   "a lagging replica becomes primary",
   {
-    summary:
-      "The test's plan: commit operations without the next primary in line, and then bring it back and cut off the primary.",
+    plan: "commit operations without the next primary in line, and then bring it back and cut off the primary.",
     points: 6,
     goals: ["succession", laggardLeads],
     servers: 3,

@@ -34,7 +34,7 @@ const repeatedStart = goal("a view's first message reaches a backup again, after
 export default scenario(
   "messages from an old view change",
   {
-    summary: "The test's plan: deliver the messages of a view change after the cluster has moved on.",
+    plan: "deliver the messages of a view change after the cluster has moved on.",
     points: 5,
     goals: ["succession", oldViewChange, repeatedStart],
     servers: 5,

@@ -42,8 +42,7 @@ const formerPrimaryJoins = goal("the newer log belongs to a former primary");
 export default scenario(
   "a longer but older log",
   {
-    summary:
-      "The test's plan: force a view change between a replica with a long, old log and one with a short, newer log.",
+    plan: "force a view change between a replica with a long, old log and one with a short, newer log.",
     points: 4,
     goals: ["succession", olderLeads, newerLeads, secondAttempt, formerPrimaryJoins],
     servers: 3,

@@ -14,7 +14,7 @@ const skipsTwo = goal("the replicas skip two views in a row", (run) =>
 export default scenario(
   "the next primaries are down, too",
   {
-    summary: "The test's plan: cut off the primary together with the next one or two in line, and commit without them.",
+    plan: "cut off the primary together with the next one or two in line, and commit without them.",
     points: 6,
     goals: ["succession", skipsTwo],
     servers: 7,

@@ -35,7 +35,7 @@ const lostOperation = goal("the messages with a new operation are lost", (run) =
 export default scenario(
   "an operation arrives in the middle of a view change",
   {
-    summary: "The test's plan: hold the primary's messages, and deliver them while the backups are changing the view.",
+    plan: "hold the primary's messages, and deliver them while the backups are changing the view.",
     points: 4,
     goals: ["succession", afterItsLog, lostOperation],
     servers: 3,

@@ -19,8 +19,7 @@ const OPERATIONS_SENT_MAX = 4 * 2 * SNAPSHOT_EVERY;
 export default scenario(
   "a checkpoint is sent instead of the log",
   {
-    summary:
-      "The test's plan: restart a backup after many large operations and checkpoints, and count the bytes of its recovery.",
+    plan: "restart a backup after many large operations and checkpoints, and count the bytes of its recovery.",
     points: 6,
     goals: ["compaction", "recovery"],
     servers: 3,

@@ -41,8 +41,7 @@ const noStateTransfer = goal(
 export default scenario(
   "a replica keeps its log until the new one arrives",
   {
-    summary:
-      "The test's plan: block a lagging replica's state transfer, and then group it with two replicas that lack an operation.",
+    plan: "block a lagging replica's state transfer, and then group it with two replicas that lack an operation.",
     points: 8,
     goals: ["succession", noStateTransfer],
     servers: 5,

@@ -18,8 +18,7 @@ const MOMENT_MS = 6;
 export default scenario(
   "the majority keeps changing at random",
   {
-    summary:
-      "The test's plan: keep changing which two of three replicas are connected, and crash some during view changes.",
+    plan: "keep changing which two of three replicas are connected, and crash some during view changes.",
     points: 4,
     goals: ["recovery", "succession"],
     servers: 3,

@@ -31,8 +31,7 @@ function asksOutdated(view: "an earlier" | "a later"): Goal {
 export default scenario(
   "a majority lacks a committed operation",
   {
-    summary:
-      "The test's plan: commit an operation on two of three replicas, restart one of the two, and leave it with the third.",
+    plan: "commit an operation on two of three replicas, restart one of the two, and leave it with the third.",
     points: 8,
     goals: ["recovery", asksOutdated("an earlier"), asksOutdated("a later")],
     servers: 3,

@@ -22,8 +22,7 @@ const changeDuringRecovery = goal("a new view starts before a restarted replica 
 export default scenario(
   "a view change during a recovery",
   {
-    summary:
-      "The test's plan: restart a backup with operations in flight, and cut off the primary during the recovery.",
+    plan: "restart a backup with operations in flight, and cut off the primary during the recovery.",
     points: 8,
     goals: ["recovery", "succession", changeDuringRecovery],
     servers: 5,

@@ -24,8 +24,7 @@ const fromFormerLife = goal("a backup's view change message arrives after the ba
 export default scenario(
   "a crash after starting a view change",
   {
-    summary:
-      "The test's plan: restart both backups after they begin a view change, and deliver their earlier messages late.",
+    plan: "restart both backups after they begin a view change, and deliver their earlier messages late.",
     points: 8,
     goals: ["recovery", "succession", fromFormerLife, isDecided],
     servers: 3,
