@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FAILED_TEST, FAULT_LAB, gradeWith, labWith, REJECTED_LAB, testWith, UNKNOWN_TEST } from "../grade.fixture";
-import { changedLines, huntGrade, ruleIn } from "./hunt-grade";
+import { countUnmatchedLines, huntGrade, ruleIn } from "./hunt-grade";
 import { Roster } from "../roster/roster";
 import { exercisesOf, rosterOf, type Exercise } from "./hunt-key";
 import type { Grade, LabGrade } from "../result";
@@ -46,23 +46,31 @@ describe("counting changed lines", () => {
       `// mine\n${PROGRAM.replace("start(): number {", "start()\n  {").replace("return 1", "return (1)")}`,
     );
     write("notes.ts", "export const notes = [1, 2, 3];\n");
-    expect(changedLines(PROGRAM, impl)).toBe(0);
+    expect(countUnmatchedLines(PROGRAM, impl)).toBe(0);
   });
 
   test("wrapping a call, an object or a list doesn't count", () => {
     const before = `${PROGRAM}console.log(1, { a: 1, b: [2, 3] });\n`;
     write("raft.ts", `${PROGRAM}console.log(\n1,\n{\n/* first */\na: 1,\nb: [\n2,\n3,\n],\n},\n);\n`);
-    expect(changedLines(before, impl)).toBe(0);
+    expect(countUnmatchedLines(before, impl)).toBe(0);
+  });
+
+  test("moved lines don't count, but a second copy of a line does", () => {
+    const calls = Array.from({ length: 30 }, (_, i) => `console.log(${i});\n`);
+    write("raft.ts", calls.toReversed().join("") + PROGRAM);
+    expect(countUnmatchedLines(PROGRAM + calls.join(""), impl)).toBe(0);
+    write("raft.ts", PROGRAM + calls[0] + calls[0]);
+    expect(countUnmatchedLines(PROGRAM + calls[0], impl)).toBe(1);
   });
 
   test("changed, added and removed lines count, including in imported files", () => {
     write("raft.ts", PROGRAM.replace("return 1", "return 2"));
-    expect(changedLines(PROGRAM, impl)).toBe(1);
+    expect(countUnmatchedLines(PROGRAM, impl)).toBe(1);
     write("raft.ts", PROGRAM.replace("    void sleep(1);\n", ""));
-    expect(changedLines(PROGRAM, impl)).toBeGreaterThanOrEqual(1);
+    expect(countUnmatchedLines(PROGRAM, impl)).toBeGreaterThanOrEqual(1);
     write("own.ts", `export class Raft {\n${"  x = 1;\n".repeat(30)}}\n`);
     write("raft.ts", `export { Raft } from "./own";\n`);
-    expect(changedLines(PROGRAM, impl)).toBeGreaterThanOrEqual(30);
+    expect(countUnmatchedLines(PROGRAM, impl)).toBeGreaterThanOrEqual(30);
   });
 });
 

@@ -64,8 +64,13 @@ function linesIn(sources: Sources): string[] {
   }
 }
 
-/** Returns the number of lines added or the number removed between `before` and `impl`, whichever is larger. */
-export function changedLines(before: string, impl: string): number {
+/**
+ * Counts the lines of `before` that `impl` lacks, and those of `impl` that `before` lacks. Returns the larger number.
+ *
+ * Order is ignored. A diff would take all points of the fix from a student who moves a long method, and the limit only
+ * has to keep out another program, which has other lines.
+ */
+export function countUnmatchedLines(before: string, impl: string): number {
   const old = linesOf({ stdin: { contents: before, loader: "ts" } });
   const now = linesIn(new Sources(impl));
   const copies = groupBy(old, String);
@@ -129,7 +134,7 @@ function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string):
   }
   if (lab.status !== "graded") return { ...lab, points };
   const answer = new Sources(impl).findByName(HUNT_FILE)?.text ?? "";
-  const tests = [gradeOfFix(lab, changedLines(exercise.program, impl)), gradeOfRule(answer, exercise)];
+  const tests = [gradeOfFix(lab, countUnmatchedLines(exercise.program, impl)), gradeOfRule(answer, exercise)];
   return { ...scoredLab(lab.lab, tests, RULES), ...(lab.thoroughness && { thoroughness: lab.thoroughness }) };
 }
 
