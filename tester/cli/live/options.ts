@@ -135,12 +135,12 @@ export async function prepare(
     throw new UsageError(`${data} holds data from another submission or different options. Use --fresh to delete it.`);
   if (isOther && !fresh)
     say(line`The code or the options have changed since last time, so the servers start with empty disks.`);
-  if (isOther || fresh || isVolatile(named, facts)) rmSync(data, { recursive: true, force: true });
+  if (isOther || fresh || (named === undefined && !mayCrash(facts.lab))) rmSync(data, { recursive: true, force: true });
 }
 
-/** Whether the default folder is used for a lab part whose servers needn't save anything. */
-function isVolatile(named: string | undefined, { lab }: LiveFacts): boolean {
-  return named === undefined && labPart(lab).search?.mayCrash === false;
+/** Whether a lab part's servers must survive a crash. If not, they needn't save anything. */
+export function mayCrash(lab: string): boolean {
+  return labPart(lab).search?.mayCrash ?? true;
 }
 
 /** Whether the folder has files but wasn't created by a cluster. */

@@ -12,9 +12,8 @@ import { Session } from "../../live/session";
 import { torture } from "../../live/torture";
 import { protocolOf } from "../../protocols/protocols";
 import { EXIT } from "../../run/outcome";
-import { labPart } from "../../course/registry";
 import { integerIn } from "../choose";
-import { diskFor, factsFor, prepare, programFor, type LiveAsked } from "./options";
+import { diskFor, factsFor, mayCrash, prepare, programFor, type LiveAsked } from "./options";
 import { replayLive } from "./replay";
 import { say } from "../say";
 import { checkImpl } from "../submission";
@@ -50,7 +49,7 @@ export async function tortureLive(asked: TortureAsked): Promise<number> {
     say(line`${seconds} s  ${counted(operations, "operation")}, ${counted(kills, "kill")}`);
   };
   const { forgets } = protocolOf(program.protocol).differences ?? {};
-  const tolerated = { crashes: labPart(asked.lab).search?.mayCrash ?? true, forgets: forgets !== undefined };
+  const tolerated = { crashes: mayCrash(asked.lab), forgets: forgets !== undefined };
   let guard: Guard | undefined;
   try {
     await session.start(0);
