@@ -33,6 +33,8 @@ PARTS := $(shell ls labs/*/lab.ts | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z
 # The lab part that students start with.
 EXAMPLE := 2a
 HELP_ROW := "  make %-15s%s\n"
+# A last command for `help`, which the included file may set.
+HELP_END :=
 
 # `help` lists the targets whose comment starts with two number signs, and `help-more` those with three.
 help:
@@ -43,6 +45,7 @@ help:
 	@awk -F ':.* ## ' '/^##@ / { print "\n" substr($$0, 5) ":" } /^[a-z0-9-]*:.* ## / { printf $(HELP_ROW), $$1, $$2 }' $(MAKEFILE_LIST)
 	@echo
 	@echo 'make help-more lists the lab parts, the other targets and the variables.'
+	@$(HELP_END)
 
 help-more:
 	@echo 'Lab parts:'

@@ -7,7 +7,7 @@ TOOLS := $(REFRESH) tools.js && node .raftlab/tools.js
 # $(call option,--runs,$(RUNS)) is the option with its value, or nothing if the variable is empty.
 option = $(if $(2),$(1) "$(2)")
 
-.PHONY: demo handout site site-serve check test test-all test-long check-judge golden budgets mutate-judge types lint format-check \
+.PHONY: help-kit demo handout site site-serve check test test-all test-long check-judge golden budgets mutate-judge types lint format-check \
   format docs messages trust mutate bench tools
 
 packages: $(INSTALLED)
@@ -33,49 +33,54 @@ site: packages ## write the browser playground to .raftlab/site
 site-serve: site
 	@node node_modules/ts-node/dist/bin.js --transpile-only tester/build/serve-site.ts
 
-##@ Change the kit
+# The targets below are for maintainers. `help-kit` lists those whose comment starts with four number signs.
+HELP_END = echo 'make help-kit lists the targets for people who change the kit.'
+
+help-kit:
+	@echo 'Change the kit (see CONTRIBUTING.md):'
+	@awk -F ':.* #### ' '/^[a-z0-9-]*:.* #### / { printf $(HELP_ROW), $$1, $$2 }' $(MAKEFILE_LIST)
 
 # By default, the type checker and the linter collect garbage too often.
 check test test-all types lint: export GOGC ?= 400
 
-check: packages ## check types, lint and format, and run the fast tests
+check: packages #### check types, lint and format, and run the fast tests
 	@npm run --silent check -- $(ARGS)
 
-test: packages ## run make check, and the main tasks end to end
+test: packages #### run make check, and the main tasks end to end
 	@npm run --silent test -- $(ARGS)
 
-test-all: packages ## run make test and the slow tests, as CI does
+test-all: packages #### run make test and the slow tests, as CI does
 	@npm run --silent test -- $(ARGS) --selectProjects slow
 
 # The long suites, and those that otherwise run only a sample of their cases or a fixed seed.
-test-long: build ## run the tests that are too slow for CI
+test-long: build #### run the tests that are too slow for CI
 	@LONG_TESTS=1 $(JEST) $(ARGS) --findRelatedTests tester/dev/sample.fixture.ts \
 	  $$(find tester solutions-private -name '*.long.test.ts') \
 	  $$(grep -rl --include='*.test.ts' '"fast-check"' tester solutions-private)
 
-check-judge: build ## run the fast tests of the code that decides a grade
+check-judge: build #### run the fast tests of the code that decides a grade
 	@$(JEST) 'tester/(score|engine|laws|protocols|stories|course|submission|run|go|grade)/' \
 	  'solutions-private/(laws|tools/judge)/' --selectProjects fast
 
-golden: build ## rewrite the trace hashes that check-judge compares
+golden: build #### rewrite the trace hashes that check-judge compares
 	@GOLDEN=write $(JEST) tools/judge/golden
 
-budgets: build ## rewrite the budgets of turns and boots: LAB=2b
+budgets: build #### rewrite the budgets of turns and boots: LAB=2b
 	@GOLDEN=write $(JEST) tools/budgets/
 
-mutate-judge: packages ## list faults that the judge's tests miss: ONLY=network
+mutate-judge: packages #### list faults that the judge's tests miss: ONLY=network
 	@$(TOOLS) mutate-judge $(ONLY) $(ARGS)
 
 types lint: build
 	@npm run --silent $@
 
-format: packages ## format all files
+format: packages #### format all files
 	@npm run --silent format
 
 format-check: packages
 	@npm run --silent format:check
 
-docs: build ## regenerate the generated pages of the manual
+docs: build #### regenerate the generated pages of the manual
 	@GOLDEN=write $(JEST) tester/dev/docs/generated tester/build/handout/quoted-limits features/table check-off/page
 
 messages: build
@@ -85,16 +90,16 @@ messages: build
 OLD_WRONG := grade% quick matrix classic% gain search vr% px%
 SERIES = $(patsubst right%,correct,$(if $(filter $(OLD_WRONG),$(ONLY)),wrong,$(ONLY)))
 
-trust: packages ## measure the tests for the trust page: MINUTES=100
+trust: packages #### measure the tests for the trust page: MINUTES=100
 	@$(if $(filter oracle engines,$(ONLY)),$(TOOLS) $(ONLY),$(TOOLS) trust $(call option,--minutes,$(MINUTES)) $(call option,--only,$(SERIES)))
 
-mutate: packages ## score the diagnosis on generated mutants: IMPL=DIR
+mutate: packages #### score the diagnosis on generated mutants: IMPL=DIR
 	@$(TOOLS) mutate "$(or $(IMPL),solutions-private/reference)" $(call option,--labs,$(LAB)) $(call option,--minutes,$(MINUTES)) $(ARGS)
 
 bench: packages
 	@$(TOOLS) $(if $(AGAINST),bench --against "$(AGAINST)" $(call option,--only,$(LAB)),waiting $(ROWS) $(call option,--old,$(OLD)) $(call option,--impl,$(IMPL)) $(call option,--go,$(GO_IMPL)) $(ARGS))
 
-tools: packages ## list the other measurements and generators
+tools: packages #### list the other measurements and generators
 	@$(TOOLS) $(ARGS)
 
 include tester/old-targets.mk

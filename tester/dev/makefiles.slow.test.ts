@@ -20,6 +20,16 @@ test("the Makefile takes GO_ENV only from its command line", () => {
   expect(replay("GO_ENV=A=1 B=2")).toContain("--env A=1 --env B=2");
 });
 
+test("make lists no target for maintainers, and leads them to make help-kit", () => {
+  const targetsIn = (help: string): string[] => help.match(/(?<=^ {2}make )\S+/gm)!;
+  const { stdout } = make();
+  const ofMaintainers = targetsIn(make("help-kit").stdout);
+  expect(targetsIn(stdout)).toEqual(expect.arrayContaining(["watch", "demo", "handout"]));
+  expect(stdout).toMatch(/\nmake help-kit lists .*\n$/);
+  expect(ofMaintainers).toEqual(expect.arrayContaining(["check", "test-long", "golden", "tools"]));
+  expect(targetsIn(make("help", "help-more").stdout).filter((name) => ofMaintainers.includes(name))).toEqual([]);
+});
+
 test.each([
   [["class", "OUT=Zoë's class"], `npm run tools -- class "Zoë's class"`, "tools class Zoë's class"],
   [
