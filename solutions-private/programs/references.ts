@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
 import { defaultProtocol, electiveLabs, labPart, labsAbout, type Lab } from "../../tester/course/registry";
 import type { Changed, Elective } from "./change";
+import { assembleVersionedReference } from "../../tester/dev/versioned-reference.fixture";
 
 /** Returns undefined for a lab part that uses its protocol's reference. */
 export function electiveOf(lab: Lab): Elective | undefined {
@@ -15,8 +16,9 @@ export function labsOfProgram({ elective, protocol = defaultProtocol() }: Change
   return elective === undefined ? labsAbout(protocol) : electiveLabs().filter((lab) => electiveOf(lab) === elective);
 }
 
-/** Returns the folder of a lab part's reference solution. */
+/** Returns a folder with a lab part's whole reference solution. */
 export function referenceOf(lab: Lab): string {
+  if (electiveOf(lab) === "versioned") return assembleVersionedReference();
   const { protocol } = labPart(lab);
   const folder = electiveOf(lab) ?? (protocol === "raft" ? "." : protocol);
   return join(kitRoot(), "solutions-private", folder, "reference");

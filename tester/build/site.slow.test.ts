@@ -22,6 +22,7 @@ import { findScenario, labNames, labPart, scenariosOf } from "../course/registry
 import { runOnce } from "../run/run";
 import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { extraTest } from "../dev/sample.fixture";
+import { assembleVersionedReference } from "../dev/versioned-reference.fixture";
 
 /** The maximum total download of the page, including TypeScript and everything else that it loads on demand. */
 const LOAD_MAX = 6_350_000;
@@ -200,14 +201,15 @@ else
       expect(unpackTimeline(String(data)).listings!.values.join()).toContain(" = ");
     });
 
-    for (const [lab, name, folder = "versioned"] of [
+    for (const [lab, name] of [
       ["1b", "lost-release"],
       ["4c", "restart"],
       ["5a", "join"],
-      ["6a", "add-servers", "members"],
+      ["6a", "add-servers"],
     ])
       extraTest(`${lab}/${name} has the same trace as on the command line`, async () => {
-        const impl = join(kitRoot(), "solutions-private", folder, "reference");
+        const impl =
+          lab === "6a" ? join(kitRoot(), "solutions-private/members/reference") : assembleVersionedReference();
         const compiled = await compile(impl, labPart(lab).role);
         if (!compiled.ok) throw new Error("it doesn't compile");
         const texts = compiled.program.files.map((file) => [file, readFileSync(join(impl, file), "utf8")] as const);

@@ -20,7 +20,6 @@ test("no two programs have the same name or the same text", () => {
 });
 
 test.each([
-  ["raft.ts", "solutions-private/reference"],
   ["versioned/protocol.ts", "starter"],
   ["versioned/shards.ts", "starter"],
   ["versioned/counter.ts", "starter"],

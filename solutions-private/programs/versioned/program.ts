@@ -26,12 +26,11 @@ function filesIn(folder: string): [string, string][] {
 
 /** Returns a program's base files: the reference, overlaid with the files in `folder` and the Raft in `raftOf`. */
 export function versionedSources({ folder, raftOf }: Changed): Sources {
-  const reference = join(PRIVATE, "versioned", "reference");
-  const raft = join(raftOf === undefined ? reference : join(PRIVATE, "programs", raftOf), "raft.ts");
+  const raft = join(PRIVATE, raftOf === undefined ? "reference" : join("programs", raftOf), "raft.ts");
   const own = folder === undefined ? undefined : join(PRIVATE, "programs", folder);
   return Object.fromEntries([
     ["raft.ts", readFileSync(raft, "utf8")],
-    ...filesIn(join(reference, "versioned")),
+    ...filesIn(join(PRIVATE, "versioned", "reference", "versioned")),
     ...(own !== undefined && existsSync(own) ? filesIn(own) : []),
   ]);
 }

@@ -1,7 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { kitRoot } from "../../../tester/base/kit-root";
 import { compileOwn } from "../../../tester/cli/own/compile-own";
 import { byHandIn, handRulesOf, handSetupOf } from "../../../tester/course/by-hand";
 import { allowedMoves, byHandName } from "../../../tester/course/hand-rules";
@@ -19,6 +18,7 @@ import { runOnce } from "../../../tester/run/run";
 import { allMutants, bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
+import { assembleVersionedReference } from "../../../tester/dev/versioned-reference.fixture";
 
 const root = mkdtempSync(join(tmpdir(), "by-hand-"));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -87,7 +87,7 @@ test.each(["2a", "2d", "3b", "vr-2", "px-2"])(
 );
 
 test("a saved test also repeats a run with groups and a controller, and the store never restarts", async () => {
-  const compiled = await compile(join(kitRoot(), "solutions-private/versioned/reference"), labPart("5a").role);
+  const compiled = await compile(assembleVersionedReference(), labPart("5a").role);
   if (!compiled.ok) throw new Error("it doesn't compile");
   const config = { num: 1, shards: Array.from({ length: 12 }, () => "G1"), groups: { G1: ["S1", "S2", "S3"] } };
   const second: Move = { kind: "wait", us: 1_000_000 };

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { bootServer } from "./boot-server";
+import { assembleVersionedReference } from "../../dev/versioned-reference.fixture";
 
 const folders = new ToyFolders();
 afterAll(() => folders.remove());
@@ -60,7 +61,7 @@ test.each([
   [{ lab: "5a" }, "ShardServer.get", "ErrNoKey"],
   [{ lab: "5a", group: "G2" }, "ShardServer.get", "ErrWrongGroup"],
 ])("a lone server of %j answers %s with %s", async (options, method, status) => {
-  const impl = join(kitRoot(), "solutions-private", "versioned", "reference");
+  const impl = assembleVersionedReference();
   const server = await bootServer({ impl, servers: 1, ...options });
   await server.advance(2_000, () => server.state.isLeader);
   expect(await server.call(method as never, { key: "k" } as never)).toEqual({ status });

@@ -16,6 +16,7 @@ import { performOwn } from "../../run/own/own-test";
 import { perform } from "../../run/perform";
 import { runOnce } from "../../run/run";
 import { ownJestFiles, ownScenarios, testNamed } from "./own-files";
+import { assembleVersionedReference } from "../../dev/versioned-reference.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "own-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -201,7 +202,7 @@ test.each([
 ])("the manual's example %s/%s passes", async (lab, name) => {
   const root = projectWith({ "4b/put-while-cut-off.ts": PUT_WHILE_CUT_OFF });
   follow(root, recipeIn(readFileSync(join(kitRoot(), "docs/students/own-tests.md"), "utf8")));
-  const compiled = await compile(join(kitRoot(), "solutions-private/versioned/reference"), labPart(lab).role);
+  const compiled = await compile(assembleVersionedReference(), labPart(lab).role);
   if (!compiled.ok) throw new Error(compiled.problems[0].text);
   const { outcome } = await runOnce(new LoadedProgram(compiled.program), testNamed(lab, name, root), 1, "");
   expect(outcome).toMatchObject({ verdict: "pass" });
