@@ -22,6 +22,11 @@ test("every built-in test has a summary of one short sentence", () => {
   expect(lacking.map(({ lab, name }) => `${lab}/${name}`)).toEqual([]);
 });
 
+test("every plan has become a summary, which only scenario() does", () => {
+  const tests = labNames().flatMap(everyTestOf);
+  expect(tests.filter((each) => "plan" in each).map(({ lab, name }) => `${lab}/${name}`)).toEqual([]);
+});
+
 test.each(["Cut off the leader.", "cut off the leader.", "The test's plan: cut off the leader."])(
   "a course's summary %j stays as it is, also in a test that is based on a built-in one",
   (summary) => {

@@ -1,4 +1,4 @@
-import { scenario, SETTLE_MS, type ScenarioContext, type ScenarioDefinition } from "raftlab/kit";
+import { scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 import { ALL_SHARDS, Deployment, keyIn, untilSnapshots, withGroups } from "../../shared/sharded/index";
 
 /** A single value of this size is larger than all of a group's other state. */
@@ -49,11 +49,13 @@ const deletes = scenario(
 export default deletes;
 
 /** Also limits the new owner's snapshot. The old owner's shows how large the values are in the program's encoding. */
-export const withBothSnapshots: ScenarioDefinition = {
-  ...deletes,
-  title: "a shard that moved is stored only once",
-  plan: "move six shards with large values to another group, and measure both groups' snapshots.",
-  async body(context) {
+export const withBothSnapshots = scenario(
+  "a shard that moved is stored only once",
+  {
+    ...deletes,
+    plan: "move six shards with large values to another group, and measure both groups' snapshots.",
+  },
+  async (context) => {
     const { cluster, groups, demands } = context;
     const store = await startWithLargeValues(context);
     await untilSnapshots(store, keyIn(0));
@@ -66,4 +68,4 @@ export const withBothSnapshots: ScenarioDefinition = {
     }
     await store.readAll();
   },
-};
+);

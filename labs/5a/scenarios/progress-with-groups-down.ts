@@ -1,4 +1,4 @@
-import { scenario, type ScenarioContext, type ScenarioDefinition } from "raftlab/kit";
+import { scenario, type ScenarioContext } from "raftlab/kit";
 import { ALL_SHARDS, Deployment, getsAreFast, keyIn, shardsOf, withGroups } from "../../shared/sharded/index";
 
 /** Returns the store, and the keys of the groups that are still up. */
@@ -36,12 +36,15 @@ const progress = scenario(
 
 export default progress;
 
-export const fastWithGroupsDown: ScenarioDefinition = {
-  ...progress,
-  plan: "shut down two of four groups, use the keys of the other two, and time 30 gets.",
-  measuresSpeed: true,
-  async body(context) {
+export const fastWithGroupsDown = scenario(
+  progress.title,
+  {
+    ...progress,
+    plan: "shut down two of four groups, use the keys of the other two, and time 30 gets.",
+    measuresSpeed: true,
+  },
+  async (context) => {
     const [store, keys] = await useTwoOfFour(context);
     await getsAreFast(store, keys, 30, "these are gets from groups that are healthy");
   },
-};
+);
