@@ -4,7 +4,7 @@ import type { Role } from "../../../../tester/submission/compiler/compile";
 import { scheduleFor, type SeedChoice } from "../../../../tester/course/tiers";
 import { scenariosOf } from "../../../../tester/course/registry";
 import type { Scenario } from "../../../../tester/course/scenario";
-import { labsOfProgram, referenceOf } from "../../../programs/references";
+import { electiveOf, labsOfProgram } from "../../../programs/references";
 import { nameOfCell } from "./cell";
 import type { Change, Changed, Mutant, Variant } from "../../../programs/change";
 
@@ -45,8 +45,9 @@ const RUNS_PER_PART = 2_000;
 
 /** Returns a lab part and the later parts that load the same files of the same reference. */
 export function labsFrom(lab: Lab): readonly Lab[] {
-  const { role } = labPart(lab);
-  const isAlike = (later: Lab): boolean => labPart(later).role === role && referenceOf(later) === referenceOf(lab);
+  const { role, protocol } = labPart(lab);
+  const isAlike = (later: Lab): boolean =>
+    labPart(later).role === role && labPart(later).protocol === protocol && electiveOf(later) === electiveOf(lab);
   return labNames().slice(labNames().indexOf(lab)).filter(isAlike);
 }
 
