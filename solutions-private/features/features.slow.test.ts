@@ -12,6 +12,7 @@ import { sampleOf } from "../../tester/dev/sample.fixture";
 import { GO_REFERENCE, HAS_GO } from "../go/forms.fixture";
 import { bugFor, BUGS, writeSubject, type Subject } from "./subjects";
 import { TRIALS } from "./trials";
+import { testIf } from "../../tester/dev/skip.fixture";
 
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
@@ -43,7 +44,7 @@ test.each(SAMPLE.filter(({ language }) => HAS_GO || language !== "Go"))(
   },
 );
 
-(HAS_GO ? test : test.skip).each(sampleOf(ONLY_IN_TYPESCRIPT, ONLY_IN_TYPESCRIPT.length))(
+testIf(HAS_GO, "no Go").each(sampleOf(ONLY_IN_TYPESCRIPT, ONLY_IN_TYPESCRIPT.length))(
   "Go has no Lab %s",
   async (lab) => {
     const { stdout, stderr } = await raftlab(["test", lab, "--impl", GO_REFERENCE]);

@@ -15,8 +15,9 @@ import type { GoFileSummary } from "../../tester/go/file-summary";
 import { planOf } from "../../tester/go/plan";
 import { asSubstitute, isSubstitute } from "../../tester/submission/substitute-file";
 import { HAS_GO } from "./forms.fixture";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 type Texts = Record<string, string>;

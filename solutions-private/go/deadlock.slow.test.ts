@@ -5,8 +5,9 @@ import { runOnce } from "../../tester/run/run";
 import { loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 
 const MODULE = '"github.com/sasha-s/go-deadlock"';
 

@@ -6,6 +6,7 @@ import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { withDirectJumps } from "../../tester/go/realm/direct-jumps";
 import { TARGET } from "../../tester/go/build/toolchain";
 import { HAS_GO } from "./forms.fixture";
+import { testIf } from "../../tester/dev/skip.fixture";
 
 const PROGRAM = `package main
 
@@ -81,7 +82,7 @@ function run(bytes: Buffer): { code: number | undefined; memory: Buffer } {
   return { code, memory: memory() };
 }
 
-(HAS_GO ? test : test.skip)("direct jumps change a module's code, but no byte of its memory", async () => {
+testIf(HAS_GO, "no Go")("direct jumps change a module's code, but no byte of its memory", async () => {
   const plain = await linked();
   const direct = withDirectJumps(Buffer.from(plain));
   expect(direct.equals(plain)).toBe(false);

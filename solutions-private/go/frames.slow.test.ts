@@ -15,8 +15,9 @@ import { runSuite } from "../../tester/run/suite-in-children";
 import { loadProgram } from "../../tester/submission/load";
 import { HAS_GO, writeForm } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const SCENARIO = findScenario("2a", "initial-election")!;

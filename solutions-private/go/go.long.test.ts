@@ -3,8 +3,9 @@ import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { raftlab } from "../../tester/cli/command.fixture";
 import { GO_REFERENCE, HAS_GO, writeForm } from "./forms.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 withGo.each(["2", "3", "2 3 --beyond"])("the reference passes test %s", async (what) => {

@@ -12,8 +12,9 @@ import { runOnce, type Run } from "../../tester/run/run";
 import { changedReference, GO_REFERENCE, HAS_GO, writeEdition, writeForm } from "./forms.fixture";
 import { WRONG_FORMS, type GoChange } from "./wrong-forms";
 import { shareOf } from "../../tester/dev/sample.fixture";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-go-"));

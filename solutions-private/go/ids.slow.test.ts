@@ -12,8 +12,9 @@ import { importing, lock, rsm } from "./versioned/form-files";
 import { writeRepository } from "./versioned/forms.fixture";
 import { outcomeOf } from "./versioned/runs.fixture";
 import type { GoChange } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const IDS: GoChange = ["ids/ids.go", "", readFileSync(join(__dirname, "ids", "ids.go"), "utf8")];

@@ -6,8 +6,9 @@ import { Trace } from "../../tester/engine/trace/trace";
 import { HAS_GO, writeEdition, writeForm } from "./forms.fixture";
 import { printsOf, writeLaptop } from "./laptop.fixture";
 import type { GoChange } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const using = (name: string): GoChange[] => [["raft/election.go", "for !rf.killed {", `for !rf.killed { ${name}()`]];

@@ -10,8 +10,9 @@ import { runOnce } from "../../tester/run/run";
 import { changedReference, HAS_GO, writeEdition, writeForm } from "./forms.fixture";
 import { printsOf, writeLaptop } from "./laptop.fixture";
 import type { GoChange } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-go-"));

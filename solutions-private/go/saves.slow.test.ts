@@ -8,6 +8,7 @@ import type { Program } from "../../tester/engine/realm/program";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { HAS_GO, writeForm } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
 const hasScript = String(spawnSync("script", ["--version"]).stdout).includes("util-linux");
 
@@ -21,24 +22,26 @@ async function programOf(changes: GoChange[], environment = {}): Promise<Program
   return compiled.program;
 }
 
-(HAS_GO ? test : test.skip)("the latest program is used again, unless its files or its settings change", async () => {
+testIf(HAS_GO, "no Go")("the latest program is used again, unless its files or its settings change", async () => {
   const first = await programOf([]);
   expect((await programOf([])) === first).toBe(true);
   expect(await programOf([], { DEBUG: "1" })).toHaveProperty("go.environment", { DEBUG: "1" });
   expect((await programOf([NEVER_VOTES], { DEBUG: "1" })).hash).not.toBe(first.hash);
 });
 
-(HAS_GO && hasScript ? test : test.skip)("a terminal names the broken law in a row that the report replaces", () =>
-  inScratchFolder(async (folder) => {
-    const impl = writeForm([NEVER_VOTES], folder);
-    const command = `"${process.execPath}" "${builtPath("cli.js")}" test 2a/initial-election --impl "${impl}"`;
-    const args = ["-qfc", `stty cols 80 rows 24; ${command}`, "/dev/null"];
-    const { stdout } = await promisify(execFile)("script", args, { cwd: kitRoot() });
-    const [before, after, ...more] = stdout.split(/Broken law: [^\r\n]+…\r.\[2K/);
-    expect([before, after, more]).toEqual([
-      expect.not.stringContaining("FAILED"),
-      expect.stringContaining("FAILED"),
-      [],
-    ]);
-  }),
+testIf(HAS_GO && hasScript, "no Go, or no script command")(
+  "a terminal names the broken law in a row that the report replaces",
+  () =>
+    inScratchFolder(async (folder) => {
+      const impl = writeForm([NEVER_VOTES], folder);
+      const command = `"${process.execPath}" "${builtPath("cli.js")}" test 2a/initial-election --impl "${impl}"`;
+      const args = ["-qfc", `stty cols 80 rows 24; ${command}`, "/dev/null"];
+      const { stdout } = await promisify(execFile)("script", args, { cwd: kitRoot() });
+      const [before, after, ...more] = stdout.split(/Broken law: [^\r\n]+…\r.\[2K/);
+      expect([before, after, more]).toEqual([
+        expect.not.stringContaining("FAILED"),
+        expect.stringContaining("FAILED"),
+        [],
+      ]);
+    }),
 );

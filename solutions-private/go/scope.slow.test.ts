@@ -10,8 +10,9 @@ import { loadProgram } from "../../tester/submission/load";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce } from "../../tester/run/run";
 import { HAS_GO, writeForm } from "./forms.fixture";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-scope-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));

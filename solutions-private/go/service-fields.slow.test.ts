@@ -4,8 +4,9 @@ import type { Inspected } from "../../tester/engine/trace/inspected";
 import { runOnce } from "../../tester/run/run";
 import { built } from "./built.fixture";
 import { HAS_GO, writeForm } from "./forms.fixture";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const ADDED = `package kvraft

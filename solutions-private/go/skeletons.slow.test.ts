@@ -17,8 +17,9 @@ import { LOOSE, WRAPS_SNAPSHOTS, writeCmu, writePrinceton } from "./skeletons.fi
 import { group, groupClerk } from "./versioned/form-files";
 import { writeRepository } from "./versioned/forms.fixture";
 import { WRONG_FORMS, type GoChange } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-skeletons-"));

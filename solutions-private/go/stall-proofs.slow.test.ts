@@ -5,8 +5,9 @@ import { loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";
 import { SERVICE_STALL_PROOFS, STALL_PROOFS } from "./stall-proofs";
 import { outcomeOf } from "./versioned/runs.fixture";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 
 const WITH_STALLS = STORIES.filter(({ stalls }) => stalls !== undefined);
 

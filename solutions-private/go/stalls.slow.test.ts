@@ -9,8 +9,9 @@ import { built, loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";
 import { writeRepository } from "./versioned/forms.fixture";
 import { sampleOf } from "../../tester/dev/sample.fixture";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 
 /** Schedules depend on Go's version, so the tests search instead of naming tokens. */
 async function firstFailure(tries: number, run: (attempt: number) => Promise<Run>): Promise<Run | undefined> {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { findScenario, labPart } from "../../tester/course/registry";
-import { extraTest, sampleOf, shareOf } from "../../tester/dev/sample.fixture";
+import { sampleOf, shareOf } from "../../tester/dev/sample.fixture";
 import { loadProgram } from "../../tester/submission/load";
 import type { GoProgram } from "../../tester/go/realm/program";
 import type { Program } from "../../tester/engine/realm/program";
@@ -15,8 +15,9 @@ import { comparedWithGob } from "./like-gob.fixture";
 import { checks, HIDES_A_NO_OP, HOME_MADE_SNAPSHOTS, OF_2024, OF_2025 } from "./right-forms.fixture";
 import { writeChecks } from "./versioned/stand-ins.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-go-"));
@@ -67,7 +68,7 @@ withGo("the 2026 services may rely on the course's APIs and their behavior", asy
   expectChecks(28, printed);
 });
 
-(HAS_GO ? extraTest : test.skip)("a 2020 program gets the 2020 edition's behavior", async () => {
+withGo("a 2020 program gets the 2020 edition's behavior", async () => {
   const program = await built(writeEdition(2020, newFolder(), checks(true)), "2c");
   const printed = await printedBy(program, "2c/servers-restart");
   expect(printed).toEqual(expect.arrayContaining(["line nothing-saved true", "line copies true"]));

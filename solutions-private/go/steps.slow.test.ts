@@ -8,8 +8,9 @@ import { kitRoot } from "../../tester/base/kit-root";
 import { builtPath } from "../../tester/base/outputs";
 import { HAS_GO, writeForm } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-steps-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));

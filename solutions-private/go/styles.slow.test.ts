@@ -8,6 +8,7 @@ import { runOnce, type Run } from "../../tester/run/run";
 import { loadProgram } from "../../tester/submission/load";
 import { HAS_GO, writeForm } from "./forms.fixture";
 import { IN_STYLES, STYLES } from "./styles.fixture";
+import { testIf } from "../../tester/dev/skip.fixture";
 
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
@@ -21,7 +22,7 @@ async function run(environment: Record<string, string>): Promise<Run> {
   return runOnce(loadProgram(program), findScenario("2d", "crash-around-snapshot")!, 1, "");
 }
 
-(HAS_GO ? test : test.skip).each(sampleOf(STYLES, 3))("the style %s is never named as a mistake", async (STYLE) => {
+testIf(HAS_GO, "no Go").each(sampleOf(STYLES, 3))("the style %s is never named as a mistake", async (STYLE) => {
   const correct = await run({ STYLE });
   expect([correct.outcome.verdict, brokenRules(correct.trace.events)]).toEqual(["pass", []]);
   const { outcome, trace } = await run({ STYLE, BUG: "all-applied" });

@@ -6,6 +6,7 @@ import { delimiter, join } from "node:path";
 import { raftlab } from "../../tester/cli/command.fixture";
 import { recordedVersion } from "../../tester/go/recorded-version";
 import { HAS_GO, writeForm } from "./forms.fixture";
+import { testIf } from "../../tester/dev/skip.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-version-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -22,7 +23,7 @@ function claiming(version: string): NodeJS.ProcessEnv {
   return { PATH: `${scratch}${delimiter}${process.env.PATH}` };
 }
 
-const withGo = HAS_GO && process.platform !== "win32" ? test : test.skip;
+const withGo = testIf(HAS_GO && process.platform !== "win32", "no Go, or on Windows");
 
 withGo("doctor says that a Go is too old", async () => {
   expect((await raftlab(["doctor"], { env: claiming("1.19.8") })).stdout).toContain("version of Go is too old");

@@ -4,8 +4,9 @@ import { raftlab } from "../../tester/cli/command.fixture";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { HAS_GO, writeForm } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 
 const HELPERS = `package logs
 import "log"

@@ -6,6 +6,7 @@ import { runOnce } from "../../tester/run/run";
 import { loadProgram } from "../../tester/submission/load";
 import { changedReference, HAS_GO, writeForm } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
+import { testIf } from "../../tester/dev/skip.fixture";
 
 const FILE = "raft/replication.go";
 const FOLLOW = "\tisCurrent := ";
@@ -19,7 +20,7 @@ const CHANGES: GoChange[] = [
 
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
-(HAS_GO ? test : test.skip)("a leak and entries that share the log's memory get warnings at their lines", async () => {
+testIf(HAS_GO, "no Go")("a leak and entries that share the log's memory get warnings at their lines", async () => {
   const compiled = await inScratchFolder((folder) => compileIn({ kind: "none" }, writeForm(CHANGES, folder), "raft"));
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
   const loaded = loadProgram(compiled.program);
@@ -36,7 +37,7 @@ if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const EMPTY_REPLY = "\tvar reply AppendEntriesReply\n";
 
-(HAS_GO ? test : test.skip).each<[string, GoChange[], string[]]>([
+testIf(HAS_GO, "no Go").each<[string, GoChange[], string[]]>([
   ["a new reply", [], []],
   [
     "a reply that is used again",
@@ -58,7 +59,7 @@ const EMPTY_REPLY = "\tvar reply AppendEntriesReply\n";
   expect([outcome.verdict, warnings]).toEqual(["pass", expected]);
 });
 
-(HAS_GO ? test : test.skip)("replay shows the warning of its run", async () => {
+testIf(HAS_GO, "no Go")("replay shows the warning of its run", async () => {
   const again: GoChange = [
     FILE,
     EMPTY_REPLY,

@@ -6,8 +6,6 @@ import { labNames } from "../course/registry";
 import { resultsSchema } from "../report/results-schema";
 import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { raftlab } from "./command.fixture";
-import { longTest } from "../dev/sample.fixture";
-import { badSubmission } from "../run/bad-submissions.fixture";
 
 const folders = new ToyFolders();
 const impl = folders.add(toyRaft(`console.log("I am", me);`));
@@ -117,15 +115,6 @@ test("replay --log shows the run with one column per server", async () => {
   const { stdout } = await raftlab(["replay", "2a/initial-election/7", "--impl", impl, "--log"]);
   expect(stdout).toMatch(/\n {12}S0 +S1 +S2\n/);
   expect(stdout).toContain("| I am 1");
-});
-
-longTest("after an infinite loop the other tests are skipped, unless --all is given", async () => {
-  const loop = ["--seed", "1", "--no-shrink", "--impl", badSubmission("endless-loop")];
-  const run = ["test", "2a/initial-election", "2a/re-election", ...loop];
-  expect((await raftlab(run)).stdout.replace(/\s+/g, " ")).toContain(
-    "Other tests: 1 not run (a server got stuck or used too many resources)",
-  );
-  expect((await raftlab([...run, "--all"])).stdout).toMatch(/\n2 runs of 2 tests in [\d.]+ s\n/);
 });
 
 test("when interrupted, it prints the results so far and exits", async () => {

@@ -7,7 +7,6 @@ import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { FROM_INSIDE, leastIndent, findControlSequences } from "../base/text/nasty.fixture";
 import { HANGING } from "../base/text/shown";
 import { raftlab, runNode, type Printed } from "./command.fixture";
-import { longTest } from "../dev/sample.fixture";
 
 const folders = new ToyFolders();
 const scratch = mkdtempSync(join(tmpdir(), "inside-"));
@@ -50,7 +49,7 @@ test("student text is escaped in a failed run's log", async () => {
   expectHarmless({ stdout: readFileSync(`${page}.log`, "utf8"), stderr: "" });
 });
 
-longTest("student text is escaped by make test-2a and by jest's default reporter", async () => {
+test("student text is escaped by make test-2a and by jest's default reporter", async () => {
   const jest = [
     "node_modules/jest/bin/jest.js",
     "--config",
@@ -112,7 +111,7 @@ test("histories", async () => {
   expect(findControlSequences(readFileSync(html, "utf8"), { isMarkup: true })).toEqual([]);
 });
 
-longTest("hostile folder and file names in a class are escaped", async () => {
+test("hostile folder and file names in a class are escaped", async () => {
   const submissions = join(scratch, "class");
   for (const name of ["spoof", ODD.replaceAll("/", ""), `a\n${FROM_INSIDE}`, "::error::x", "##[error]x"]) {
     mkdirSync(join(submissions, name), { recursive: true });

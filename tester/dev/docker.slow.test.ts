@@ -9,6 +9,7 @@ import { kitRoot } from "../base/kit-root";
 import { OUTPUTS, outputsOf } from "../base/outputs";
 import { system } from "../base/platform/system";
 import { closureOf } from "../build/sources";
+import { testIf } from "./skip.fixture";
 
 const readKitFile = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
 
@@ -44,7 +45,7 @@ test("the Classroom 50 image has the commands that its job calls", () => {
   expect(installed).toEqual(expect.arrayContaining(["ca-certificates", "curl", "gh", "git", "python3"]));
 });
 
-(system.name === "Windows" ? test.skip : test).each([
+testIf(system.name !== "Windows", "on Windows").each([
   ["docs/instructors/recipes", ".go-version"],
   ["tester/build/classroom50", "kit/.go-version"],
 ])("the image in %s downloads the Go in %s", (folder, file) => {

@@ -30,11 +30,3 @@ test("make check-judge takes the suites of every module from the score to the ru
   expect(judging).toContain("submission/");
   expect(judging.filter((name) => !new RegExp(pattern).test(`tester/${name}`))).toEqual([]);
 });
-
-test("no suite takes a sample that longTest would keep a long run from widening", () => {
-  const isMixed = (text: string): boolean =>
-    /\blongTests?\b/.test(text) && /\b(sampleOf|shareOf|extraTest)\b/.test(text);
-  expect(
-    suites.filter((path) => /\/sample\.fixture";/.test(readKitFile(path))).filter((path) => isMixed(readKitFile(path))),
-  ).toEqual([]);
-});

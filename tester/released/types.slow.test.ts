@@ -20,6 +20,7 @@ import course10 from "./files/0.10/course.json";
 import exported10 from "./files/0.10/my-tests.json";
 import course11 from "./files/0.11/course.json";
 import exported11 from "./files/0.11/my-tests.json";
+import { testIf } from "../dev/skip.fixture";
 
 const COURSES = {
   "0.3": course3,
@@ -40,7 +41,10 @@ const ENTRIES = {
 const cwd = kitRoot();
 
 /** A shallow clone lacks the released commits. */
-const withHistory = spawnSync("git", ["cat-file", "-e", COMMITS["0.1"]], { cwd }).status === 0 ? test : test.skip;
+const withHistory = testIf(
+  spawnSync("git", ["cat-file", "-e", COMMITS["0.1"]], { cwd }).status === 0,
+  "no Git history",
+);
 
 // Inside the kit's package, `raftlab/kit` resolves as it does in a course.
 let folder: string;

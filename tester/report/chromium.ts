@@ -8,7 +8,6 @@ const SHELL = "/usr/bin/chromium-headless-shell";
 const CHROMIUM = existsSync(SHELL) ? SHELL : "/usr/bin/chromium";
 
 /** The title of a skipped test if {@link hasChromium} is false. */
-export const NO_CHROMIUM = "skipped: no chromium";
 
 export const hasChromium = existsSync(CHROMIUM);
 

@@ -23,7 +23,8 @@ import {
 import { labPart } from "../course/registry";
 import { runOnce } from "./run";
 import { parseToken } from "../course/token";
-import { extraTest, sampleOf, shareOf } from "../dev/sample.fixture";
+import { sampleOf, shareOf } from "../dev/sample.fixture";
+import { testIf } from "../dev/skip.fixture";
 
 const ELSEWHERE: RunEnvironment = {
   environment: { TZ: "Asia/Kolkata", LC_ALL: "tr_TR.UTF-8", LANG: "tr_TR.UTF-8", LANGUAGE: "tr" },
@@ -90,7 +91,7 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
   // Skipped unless `npm run nodes` has installed these versions. determinism.long.test.ts covers the other sandboxes.
   for (const major of sampleOf([26, 24, 22], runSet === GOSSIP ? 1 : 3)) {
     const node = otherNode(major);
-    (existsSync(node) ? test : test.skip)(`Node ${major}, sandboxed`, () =>
+    testIf(existsSync(node), "no such version of Node")(`Node ${major}, sandboxed`, () =>
       expectTheSame({ node, sandbox: "auto", jobs: 1 }),
     );
   }
@@ -104,18 +105,21 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
   if (runSet !== GOSSIP) {
     // A replay skips the walks that would follow these runs in a test.
     const node = otherNode(26);
-    (existsSync(node) ? test : test.skip).each(["2a", "2b"])("random faults of %s under Node 26", async (lab) => {
-      const [here, there] = [{}, { node }].map((how) => traceOf(impl, `${lab}/random-faults/1`, how));
-      expect(differenceBetween(await here, await there)).toBeUndefined();
-    });
+    testIf(existsSync(node), "no such version of Node").each(["2a", "2b"])(
+      "random faults of %s under Node 26",
+      async (lab) => {
+        const [here, there] = [{}, { node }].map((how) => traceOf(impl, `${lab}/random-faults/1`, how));
+        expect(differenceBetween(await here, await there)).toBeUndefined();
+      },
+    );
     return;
   }
 
-  extraTest("traces match in the best available sandbox", () => expectTheSame({ sandbox: "auto" }));
+  test("traces match in the best available sandbox", () => expectTheSame({ sandbox: "auto" }));
   test("traces match in the process sandbox with one job, another time zone and locale, and a busy machine", () =>
     onBusyMachine(() => expectTheSame({ ...ELSEWHERE, jobs: 1, sandbox: "process" })));
 
-  extraTest("traces match when Node has no process._tickCallback", async () => {
+  test("traces match when Node has no process._tickCallback", async () => {
     const folder = mkdtempSync(join(tmpdir(), "raftlab-turns-"));
     try {
       const preload = join(folder, "preload.cjs");

@@ -9,7 +9,7 @@ import { kitRoot } from "../base/kit-root";
 import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
 import { inQuickJS } from "./quickjs";
 import { LoadedProgram } from "../engine/realm/realm";
-import { longTest } from "../dev/sample.fixture";
+import { testIf } from "../dev/skip.fixture";
 
 async function inBoth(program: Program, lab: string, name: string, seed = 1) {
   const quickjs = await inQuickJS(program);
@@ -44,7 +44,7 @@ test("V8 and QuickJS produce the same trace, even with unusual strings", async (
 });
 
 const REFERENCE = join(kitRoot(), "solutions-private/reference");
-const withReference = existsSync(REFERENCE) ? test : test.skip;
+const withReference = testIf(existsSync(REFERENCE), "no solutions-private/");
 
 withReference("the reference runs identically in both engines with crashes, snapshots and clerks", async () => {
   for (const [lab, name] of [
@@ -60,7 +60,7 @@ withReference("the reference runs identically in both engines with crashes, snap
   }
 });
 
-longTest("a run leaves nothing behind for the next one", async () => {
+test("a run leaves nothing behind for the next one", async () => {
   const program = await inQuickJS(await raft(TALKATIVE));
   const hashes: string[] = [];
   // Vary the cluster size, so that some QuickJS contexts are reused and others are new.

@@ -9,7 +9,6 @@ import type { Problem, ScenarioResult } from "./result";
 import type { SuiteOptions } from "./suite/options";
 import { runSuite } from "./suite-in-children";
 import { ToyFolders, LONE, MOODY, THREE, toyRaft } from "./toy.fixture";
-import { longTest } from "../dev/sample.fixture";
 
 const folders = new ToyFolders();
 afterAll(() => folders.remove());
@@ -48,7 +47,7 @@ test("the lowest failing seed is reported and later runs are dropped, for any nu
   expect(gists[2]).toEqual(gists[0]);
 });
 
-longTest("with keepGoing all seeds are run, and the lowest that failed is shown", async () => {
+test("with keepGoing all seeds are run, and the lowest that failed is shown", async () => {
   const impl = folders.add(toyRaft(`throw new Error("always");`));
   const suite = await runSuite(optionsFor(impl, { keepGoing: true, scenarios: [THREE] }));
   const [{ runs, shown, trace, earned }] = suite.scenarios;

@@ -10,8 +10,9 @@ import { changed, HAS_GO } from "../forms.fixture";
 import type { GoChange } from "../wrong-forms";
 import { messages } from "./form-files";
 import { writeRepository } from "./forms.fixture";
+import { testIf } from "../../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const CONFIG = "shardkv1/shardcfg/shardcfg.go";

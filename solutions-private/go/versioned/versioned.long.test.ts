@@ -6,8 +6,9 @@ import { LAB_PARTS, writeRepository, YEARS, type Year } from "./forms.fixture";
 import { RIGHT_FORMS } from "./right-forms";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
+import { testIf } from "../../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 function expectPass(year: Year, lab: string, changes: readonly GoChange[] = []): Promise<void> {

@@ -4,8 +4,9 @@ import { controller, importing, replica, rsm, shardClerk } from "./form-files";
 import { RIGHT_FORMS } from "./right-forms";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
+import { testIf } from "../../../tester/dev/skip.fixture";
 
-const withGo = HAS_GO ? test : test.skip;
+const withGo = testIf(HAS_GO, "no Go");
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 withGo.each([

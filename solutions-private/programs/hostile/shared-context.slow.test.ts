@@ -10,6 +10,7 @@ import { runUnit } from "../../../tester/grade/execute/unit";
 import { WaitingChildren } from "../../../tester/grade/execute/waiting-children";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
 import { buildProgram } from "../build";
+import { testIf } from "../../../tester/dev/skip.fixture";
 
 const atTop = (code: string) => ({ find: "export class Raft {", replace: `${code}\nexport class Raft {` });
 
@@ -73,10 +74,13 @@ test("a program that fails less often in shared realms, and in another way, gain
 describe.each([24, 26].filter((major) => major !== parseInt(process.versions.node)))("on Node %i", (major) => {
   const node = join(kitRoot(), ".raftlab", "nodes", `node${major}`, "bin", "node");
 
-  (existsSync(node) ? test : test.skip)("a Raft that never saves finds no place to stash its state", () => {
-    const jest = ["node_modules/jest/bin/jest.js"];
-    const suite = [join(__dirname, "shared-realms.slow.test.ts"), "--testNamePattern=stashes"];
-    const { status, stderr } = spawnSync(node, [...jest, ...suite], { cwd: kitRoot(), encoding: "utf8" });
-    expect([status, stderr]).toEqual([0, expect.stringMatching(/ 1[0-9] passed/)]);
-  });
+  testIf(existsSync(node), "no such version of Node")(
+    "a Raft that never saves finds no place to stash its state",
+    () => {
+      const jest = ["node_modules/jest/bin/jest.js"];
+      const suite = [join(__dirname, "shared-realms.slow.test.ts"), "--testNamePattern=stashes"];
+      const { status, stderr } = spawnSync(node, [...jest, ...suite], { cwd: kitRoot(), encoding: "utf8" });
+      expect([status, stderr]).toEqual([0, expect.stringMatching(/ 1[0-9] passed/)]);
+    },
+  );
 });

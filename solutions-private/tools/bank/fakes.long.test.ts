@@ -1,4 +1,4 @@
-/** Tests how many points fakes earn in the grade tier. */
+/** Tests how many points fakes earn in the grade tier, and that they type-check. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,6 +6,7 @@ import { raftlab } from "../../../tester/cli/command.fixture";
 import { fakes } from "../../programs/fakes/fakes";
 import { BEYOND_MAX } from "./earned";
 import type { FakedReport } from "./faking";
+import { typeErrorsOf } from "../../programs/type-errors";
 
 jest.setTimeout(1_800_000);
 
@@ -23,4 +24,8 @@ test(`no fake earns more than ${BEYOND_MAX} undeserved points in a lab part`, as
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+test("every fake type-checks as a submission does", async () => {
+  expect(await typeErrorsOf(fakes)).toEqual([]);
 });

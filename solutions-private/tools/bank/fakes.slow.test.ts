@@ -3,8 +3,6 @@ import { protocolOf } from "../../../tester/protocols/protocols";
 import { fakes } from "../../programs/fakes/fakes";
 import { allMutants, allVariants, electiveFakes, sourcesOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
-import { typeErrorsOf } from "../../programs/type-errors";
-import { longTest } from "../../../tester/dev/sample.fixture";
 
 test("there are at least ten fakes, with unique names", () => {
   const names = [...fakes, ...allMutants, ...allVariants].map(({ name }) => name);
@@ -36,7 +34,3 @@ test.each(fakes.map((fake) => [fake.name, fake] as const))(
     }
   },
 );
-
-longTest("every fake type-checks as a submission does", async () => {
-  expect(await typeErrorsOf(fakes)).toEqual([]);
-});

@@ -5,7 +5,7 @@ import { compileOwn } from "../../../tester/cli/own/compile-own";
 import { byHandIn, handRulesOf, handSetupOf } from "../../../tester/course/by-hand";
 import { allowedMoves, byHandName } from "../../../tester/course/hand-rules";
 import { findScenario, labPart, protocolOfLab } from "../../../tester/course/registry";
-import { longTest } from "../../../tester/dev/sample.fixture";
+import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { Randomness } from "../../../tester/engine/sim/random";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
@@ -104,9 +104,9 @@ test("a saved test also repeats a run with groups and a controller, and the stor
   expect(events.filter((event) => event.kind === "boot" && event.incarnation === 2)).toMatchObject([{ server: 1 }]);
 });
 
-longTest("no correct program fails under random moves", async () => {
+test("no correct program fails under random moves", async () => {
   for (const lab of ["2d", "3b", "vr-2", "px-2"])
-    for (const [seed, variant] of bankOf(protocolOfLab(lab)).variants.entries()) {
+    for (const [seed, variant] of sampleOf([...bankOf(protocolOfLab(lab)).variants.entries()], 20)) {
       const servers = 3 + (seed % 3);
       const { outcome } = await play(
         await load(variant, lab),

@@ -10,6 +10,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { builtPath, outputsOf } from "../../../tester/base/outputs";
 import { folderWith } from "../../../tester/build/course/course.fixture";
 import { demoClass } from "./demo-class";
+import { testIf } from "../../../tester/dev/skip.fixture";
 
 const [RIGHT, VOTES_TWICE] = demoClass().map(({ sources }) => sources["raft.ts"]);
 const STARTER = readFileSync(join(kitRoot(), "starter/raft.ts"), "utf8");
@@ -76,7 +77,7 @@ afterEach(() => void watcher?.child.kill());
 
 const hasScript = spawnSync("script", ["--version"]).status === 0;
 
-(hasScript ? test : test.skip)(
+testIf(hasScript, "no script command")(
   "in a terminal, each save shows the earliest unfinished step, and each key does its job",
   async () => {
     watcher = new Watcher(STARTER, { hasTerminal: true });
@@ -117,7 +118,7 @@ const hasScript = spawnSync("script", ["--version"]).status === 0;
   240_000,
 );
 
-(hasScript ? test : test.skip)(
+testIf(hasScript, "no script command")(
   "in 12 rows, the step, the test and the law stay on the screen",
   async () => {
     watcher = new Watcher(VOTES_TWICE, { hasTerminal: true, rows: 12 });
@@ -131,7 +132,7 @@ const hasScript = spawnSync("script", ["--version"]).status === 0;
   240_000,
 );
 
-(hasScript ? test : test.skip).each([
+testIf(hasScript, "no script command").each([
   ["Ctrl-C", "\x03"],
   ["Ctrl-D", "\x04"],
 ])(

@@ -1,7 +1,5 @@
 /** Keeps the share of right frames from falling. `npm run tools -- frames` gives the whole figure. */
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { longTests } from "../../../tester/dev/sample.fixture";
 import { HAS_GO } from "../../go/forms.fixture";
 import { findFirstFailure } from "./first-failure";
 import { mistakesIn, PROGRAMS } from "./mistakes";
@@ -24,18 +22,4 @@ test.each([
     stray: undefined,
     screen: expect.stringContaining(text),
   });
-});
-
-longTests(() => {
-  const programs = readdirSync(PROGRAMS).filter((name) => HAS_GO || !name.startsWith("go-"));
-  test.each(programs.flatMap((name) => mistakesIn(join(PROGRAMS, name))))(
-    "the frame for $program with $name has the values of the event that its sentence names",
-    async (mistake) => {
-      const failure = await findFirstFailure(mistake);
-      // A mistake that the first seeds miss has no screen.
-      if (failure === "passes") return;
-      if (failure === "has errors") throw new Error("The program has errors.");
-      expect(scoreFrames(mistake, failure).stray).toBeUndefined();
-    },
-  );
 });

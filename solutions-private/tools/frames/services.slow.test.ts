@@ -14,6 +14,7 @@ import { HAS_GO, writeForm } from "../../go/forms.fixture";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 import { versionedBank } from "../../programs/versioned/bank";
+import { describeIf } from "../../../tester/dev/skip.fixture";
 
 function viewOf(result: InspectedResult) {
   const { site, observed, stuck, tell } = codeContextOf(result);
@@ -151,7 +152,7 @@ async function goStore(name: string, ...edits: [find: string, replace: string][]
   });
 }
 
-(HAS_GO ? describe : describe.skip)("in Go", () => {
+describeIf(HAS_GO, "no Go")("in Go", () => {
   test("a write that takes effect twice shows its check, and no locks", async () => {
     const { lines } = await goStore("unreliable", ["op.Sequence <= kv", "op.Sequence < kv"]);
     expect(lines).toMatch(/if op\.Sequence < kv.* \| false \| kv\.sequences/);

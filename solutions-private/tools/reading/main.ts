@@ -9,7 +9,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import type { Inspected } from "../../../tester/engine/trace/inspected";
 import { fieldsOf } from "../../../tester/engine/trace/json-text";
 import { withRunReport } from "../../../tester/explain/explain";
-import { hasChromium, launchChromium, NO_CHROMIUM } from "../../../tester/report/chromium";
+import { hasChromium, launchChromium } from "../../../tester/report/chromium";
 import { pageParts } from "../../../tester/report/page-parts";
 import { pageOfRun } from "../../../tester/report/timeline/run-page";
 import type { RunReply } from "../../../tester/run/child/child-messages";
@@ -41,7 +41,7 @@ function write(file: string, contents: string | Buffer): void {
 
 export async function writeReading(): Promise<number> {
   const browser = hasChromium ? await launchChromium() : undefined;
-  if (browser === undefined) say(`The screenshots were not updated (${NO_CHROMIUM}).`);
+  if (browser === undefined) say("The screenshots were not updated (skipped: no chromium).");
   const messages: string[] = [];
   try {
     for (const failure of FAILURES) {

@@ -2,26 +2,11 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { allMutants } from "../../programs/bank";
-import { ANIMATIONS, svgOf } from "./animations";
-import { ANIMATED, FAILURES, MESSAGES, PAGE, PICTURED, pictureFile, WINDOW } from "./failures";
-import { animationOf, messageOf, play } from "./play";
-import { longTest } from "../../../tester/dev/sample.fixture";
+import { FAILURES, PAGE, PICTURED, pictureFile, WINDOW } from "./failures";
 
 const BYTES_MAX = 250_000;
 const text = readFileSync(join(kitRoot(), PAGE), "utf8");
 const fileOf = (picture: string) => join(kitRoot(), dirname(PAGE), picture);
-
-longTest("the messages and the animations are what `npm run tools -- reading` writes", async () => {
-  const messages: string[] = [];
-  for (const failure of FAILURES) {
-    const reply = await play(failure);
-    messages.push(messageOf(reply));
-    if (failure.name === ANIMATED.name)
-      expect(readFileSync(join(kitRoot(), ANIMATED.file), "utf8")).toBe(animationOf(reply));
-  }
-  expect(text.match(MESSAGES)).toEqual(messages);
-  for (const each of ANIMATIONS) expect(readFileSync(join(kitRoot(), each.file), "utf8")).toBe(await svgOf(each));
-});
 
 test("no message describes an event twice in the same words", () => {
   for (const [, message] of text.matchAll(/^```text\n([^]*?)^```/gm)) {

@@ -13,6 +13,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { otherNode } from "../../../tester/run/rerun.fixture";
 import { findStrict } from "../../../tester/run/sandbox/self-test";
 import { sampleOf, shareOf } from "../../../tester/dev/sample.fixture";
+import { testIf } from "../../../tester/dev/skip.fixture";
 
 const folder = mkdtempSync(join(tmpdir(), "nodes-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -48,7 +49,7 @@ for (const major of sampleOf([26, 22, 24, 20], 3)) {
     ? sampleOf(["process", "strict"], 2)
     : sampleOf([...(hasStrict ? ["strict"] : []), "process", "none"], 3)) {
     const canRun = existsSync(node) && (sandbox !== "strict" || hasStrict);
-    (canRun ? test : test.skip)(`Node ${major}, sandbox ${sandbox}`, async () => {
+    testIf(canRun, "no such version of Node, or no such sandbox")(`Node ${major}, sandbox ${sandbox}`, async () => {
       expect(testsIn(await gradesWith(node, sandbox))).toEqual(expected);
     });
   }
@@ -58,7 +59,7 @@ test.each(sampleOf(["win32", "darwin"], 2))("the code paths for %s give the same
   expect(testsIn(await gradesWith(process.execPath, "auto", system))).toEqual(expected);
 });
 
-(existsSync(otherNode(20)) ? test : test.skip)(
+testIf(existsSync(otherNode(20)), "no Node 20")(
   "the code that makes up for Node 20's gaps passes its tests there",
   async () => {
     const suites = ["tester/engine/realm/inside/es2024.test.ts", "tester/base/text/decode.slow.test.ts"];

@@ -1,9 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { testIf } from "../../dev/skip.fixture";
 
 const root = join(__dirname, "..", "..", "..");
-const inGit = existsSync(join(root, ".git")) ? test : test.skip;
+const inGit = testIf(existsSync(join(root, ".git")), "not a Git checkout");
 const listTracked = (): string[] =>
   execFileSync("git", ["ls-files", "-z"], { cwd: root, encoding: "utf8" }).split("\0").filter(Boolean);
 

@@ -1,3 +1,4 @@
 /** Variants of `test` that are skipped on other operating systems. */
-export const onLinux = process.platform === "linux" ? test : test.skip;
-export const onUnix = process.platform === "win32" ? test.skip : test;
+import { testIf } from "../../dev/skip.fixture";
+export const onLinux = testIf(process.platform === "linux", "not on Linux");
+export const onUnix = testIf(process.platform !== "win32", "on Windows");

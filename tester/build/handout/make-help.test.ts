@@ -6,8 +6,9 @@ import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { WIDTH } from "../../report/terminal/width";
 import { makefileOf } from "./contents";
+import { testIf } from "../../dev/skip.fixture";
 
-const withMake = spawnSync("make", ["--version"]).status === 0 ? test : test.skip;
+const withMake = testIf(spawnSync("make", ["--version"]).status === 0, "no make");
 
 function make(...words: string[]): string {
   const cwd = mkdtempSync(join(tmpdir(), "make-help-"));

@@ -1,8 +1,7 @@
-import { BUILT, builtPath } from "../../base/outputs";
+import { BUILT } from "../../base/outputs";
 import { spawnSync } from "node:child_process";
 import {
   appendFileSync,
-  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -10,7 +9,6 @@ import {
   readFileSync,
   rmSync,
   statSync,
-  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -24,7 +22,6 @@ import { toyRaft } from "../../run/toy.fixture";
 import { raftlab, runNode } from "../command.fixture";
 import { expectOwnTests } from "../own/own-tests.fixture";
 import { install } from "./handout.fixture";
-import { longTest } from "../../dev/sample.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "handout-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -57,27 +54,6 @@ test("the command prints the file count and one combined hash", () => {
   expect(existsSync(join(out, "starter/raft.ts"))).toBe(true);
 });
 
-longTest("existing files aren't overwritten without --force", async () => {
-  expect(await raftlab(["handout", out])).toEqual({
-    stdout: "",
-    stderr: `raftlab: ${out} is not empty. Choose another folder, or use --force to replace what an earlier run wrote there. Other files will be kept.\n`,
-    code: 1,
-  });
-  expect(await raftlab(["handout", out, "--force"])).toEqual({ stdout, stderr: "", code: 0 });
-});
-
-longTest("--force keeps a starter that somebody filled in, and says so", async () => {
-  const file = join(out, "starter/raft.ts");
-  const starter = readFileSync(file);
-  writeFileSync(file, "// a week of work\n");
-  const forced = await raftlab(["handout", out, "--force"]);
-  const after = readFileSync(file, "utf8");
-  writeFileSync(file, starter);
-  expect(after).toBe("// a week of work\n");
-  expect(forced.stdout).toContain("were not replaced:\n  starter/raft.ts\nStarter files are always kept.");
-  expect(forced.code).toBe(0);
-});
-
 test("--force warns about an edited package.json, and about sources that the tester doesn't read", async () => {
   const folder = join(scratch, "edited");
   expect((await raftlab(["handout", folder, "--no-packed", "--labs", "2a"])).code).toBe(0);
@@ -88,26 +64,6 @@ test("--force warns about an edited package.json, and about sources that the tes
   expect(forced.stdout).toContain(
     "your course:\n  labs/2a/scenarios/initial-election.ts\n  labs/2a/scenarios/extra.ts\nTo compare",
   );
-});
-
-longTest("the handout doesn't depend on the kit's path, and isn't built if starter/ has a solution", async () => {
-  const kit = join(scratch, "kit");
-  const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
-  cpSync(kitRoot(), kit, { recursive: true, filter: isTaken });
-  symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"), "junction");
-  mkdirSync(join(kit, BUILT));
-  for (const file of ["cli.js", "instructors.js", "settings.js"] as const)
-    cpSync(join(kitRoot(), builtPath(file)), join(kit, builtPath(file)));
-  const make = (folder: string) =>
-    runNode([join(kit, builtPath("cli.js")), "handout", join(scratch, folder), "--no-packed"]);
-  expect((await make("again")).stdout.split("\n")[1]).toBe(stdout.split("\n")[1]);
-
-  const raft = join(kit, "starter/raft.ts");
-  writeFileSync(raft, readFileSync(raft, "utf8").replaceAll('todo("2b"', 'solved("2b"'));
-  expect(await make("third")).toMatchObject({
-    stderr: expect.stringMatching(/^raftlab: starter\/raft\.ts has no todo\(\) left for lab 2b\. Restore the starter/),
-    code: 1,
-  });
 });
 
 test("the handout excludes private files, the kit's own tests and instructor material", () => {

@@ -7,62 +7,13 @@ import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { parseTar } from "nanotar";
 import { kitRoot } from "../../base/kit-root";
-import { builtPath, outputsOf, SITE } from "../../base/outputs";
-import { buildOutputs } from "../../build/bundling";
+import { builtPath } from "../../base/outputs";
 import { folderWith } from "../../build/course/course.fixture";
 import { filesAt } from "../../build/course/lab-files";
-import { longTest } from "../../dev/sample.fixture";
 import { FORMAT_NAMES } from "../../grade/formats/formats";
-import { cachedStart } from "../../run/sandbox/launch";
 import { toyRaft } from "../../run/toy.fixture";
 import { runNode } from "../command.fixture";
-
-/** A word that appears in the hidden test's name, title, code, helper, notes and settings. */
-const CANARY = /xyzzy/i;
-
-function scenarioText(title: string, points: number, more = ""): string {
-  return `import { reliable, scenario } from "raftlab/kit";\n${more}
-export default scenario(${title}, { points: ${points}, shows: ["election"], servers: 3, network: reliable }, async ({ demands }) => {
-  await demands.leader();
-});`;
-}
-
-function kitText(path: string): string {
-  return readFileSync(join(kitRoot(), path), "utf8");
-}
-
-const ADDED = {
-  "labs/2a/hidden/xyzzy-test.ts": scenarioText("TITLE", 5, 'import { TITLE } from "./xyzzy-helper";'),
-  "labs/2a/hidden/xyzzy-helper.ts": 'export const TITLE = "Xyzzy elects";',
-  "labs/2a/hidden/notes.md": "# xyzzy",
-  "labs/2a/scenarios/our-own.ts": scenarioText('"our own"', 3),
-  "labs/9z/lab.ts": 'import { lab } from "raftlab/kit";\nexport default lab({ title: "a ninth lab" });',
-  "labs/9z/scenarios/only.ts": scenarioText('"the only test"', 1),
-  "raftlab.config.ts": kitText("raftlab.config.ts").replace("= {};", '= { "2a/xyzzy-test": { grade: 2 } }; // xyzzy'),
-};
-
-const kit = folderWith({});
-const raftlab = (...args: string[]) =>
-  runNode([...cachedStart(kit), join(kit, builtPath("cli.js")), ...args], { cwd: kit });
-
-beforeAll(async () => {
-  const isTaken = (path: string) => !/node_modules|\.git$|\.raftlab$|solutions-private/.test(path);
-  cpSync(kitRoot(), kit, { recursive: true, filter: (path) => isTaken(path.slice(kitRoot().length)) });
-  symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"), "junction");
-  await buildOutputs(folderWith(ADDED, kit), outputsOf("kit"));
-});
-
-function readUnpacked(file: string): string {
-  const bytes = readFileSync(file);
-  return (/\.(tgz|packed)$/.test(file) ? gunzipSync(bytes) : bytes).toString("latin1");
-}
-
-/** Returns the files at or below these paths that have the canary in their name or their contents. */
-function leaksIn(folder: string, paths = ["."]): string[] {
-  const files = paths.flatMap((path) => filesAt(folder, path));
-  expect(files.length).toBeGreaterThan(0);
-  return files.filter((file) => CANARY.test(file + readUnpacked(join(folder, file))));
-}
+import { CANARY, kitText, kit, raftlab, leaksIn } from "./release.fixture";
 
 function deadLinks(page: string): string[] {
   const links = readFileSync(page, "utf8").match(/(?<=\]\()(?!https?:)[^)#\s]+/g) ?? [];
@@ -129,13 +80,4 @@ test("the hidden test counts, and only the instructor sees it", async () => {
   expect(readFileSync(join(out, "students/bob/index.html"), "utf8")).toContain("hidden test 1");
   expect(leaksIn(out, ["students", "anonymous", ...FORMAT_NAMES])).toEqual([]);
   expect(leaksIn(out, ["instructor/bob"])).toContain("instructor/bob/timelines/2a-xyzzy-test-1.html");
-});
-
-longTest("the site has neither the hidden test nor later labs", async () => {
-  expect(await raftlab("site", "--labs", "2a")).toMatchObject({ code: 0 });
-  const site = join(kit, SITE);
-  expect(leaksIn(site)).toEqual([]);
-  expect(filesAt(site, "labs").filter((path) => !path.startsWith("labs/2a/"))).toEqual([]);
-  const worker = readUnpacked(join(site, "playground-worker.js.packed"));
-  expect(["our-own", "snapshot-rpc"].filter((name) => worker.includes(name))).toEqual(["our-own"]);
 });

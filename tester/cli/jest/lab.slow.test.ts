@@ -3,7 +3,6 @@ import { kitRoot } from "../../base/kit-root";
 import { cachedStart } from "../../run/sandbox/launch";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { runNode, type Printed } from "../command.fixture";
-import { longTest } from "../../dev/sample.fixture";
 
 const folders = new ToyFolders();
 afterAll(() => folders.remove());
@@ -58,7 +57,7 @@ Fix the error in ${impl} first: no test counts until then.
   expect(jests).toMatch(/Tests: +1 failed, \d+ skipped, \d+ total/);
 });
 
-longTest("jest's own reporter shows a failure's text too", async () => {
+test("jest's own reporter shows a failure's text too", async () => {
   const env = { IMPL: folders.add(LEADER), TEST: "initial", SHRINK: "0" };
   const { stderr } = await runNode([...JEST, "--testPathPatterns", "labs/2a/"], { env });
   expect(stderr).toContain("not passed: 2a/initial-election: fail");
@@ -77,7 +76,7 @@ test("jest accepts the configuration of every project", async () => {
   expect(stderr).toBe("");
 });
 
-longTest("an untouched starter earns nothing", async () => {
+test("an untouched starter earns nothing", async () => {
   for (const lab of ["2a", "2d"]) {
     const { stdout, stderr, code } = await testLab({}, lab);
     expect(stderr).toBe("");
@@ -99,13 +98,13 @@ test.each([
   expect(code).toBe(1);
 });
 
-longTest("bad input is rejected with a one-line error inside jest too", async () => {
+test("bad input is rejected with a one-line error inside jest too", async () => {
   const { stderr, code } = await runNode([...JEST, "--testPathPatterns", "labs/2a/"], { env: { SEEDS: "some" } });
   expect(stderr).toContain('"some" is not a valid choice of seeds. ');
   expect(code).toBe(1);
 });
 
-longTest("when interrupted, it prints the results so far and exits", async () => {
+test("when interrupted, it prints the results so far and exits", async () => {
   const env = { NO_COLOR: "1", IMPL: folders.add(LEADER), SEEDS: "1..1000000", TEST: "l", ALL: "1", SHRINK: "0" };
   const { stdout, code } = await runNode(byMake("2a"), { env, when: "FAILED" });
   expect(stdout).toMatch(/stopped early\n/);

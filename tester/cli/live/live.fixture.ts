@@ -7,6 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { builtPath } from "../../base/outputs";
 import { kitRoot } from "../../base/kit-root";
 import { cachedStart } from "../../run/sandbox/launch";
+import { testIf } from "../../dev/skip.fixture";
 
 export const folder = mkdtempSync(join(tmpdir(), "live-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -15,8 +16,7 @@ export const REFERENCE = "solutions-private/reference";
 const LISTEN = "require('net').createServer().listen(0, '127.0.0.1', function () { this.close(); })";
 const canListen = spawnSync(process.execPath, ["-e", LISTEN]).status === 0;
 /** Defines a test that is skipped if the machine can't bind a port. */
-export const live = (name: string, body: () => Promise<void>): void =>
-  canListen ? test(name, body) : test.skip(`${name} (skipped: no port can be bound here)`, body);
+export const live = testIf(canListen, "no port can be bound here");
 
 /** Returns the ids of the processes whose command line contains the test folder. */
 export function processes(): string[] {

@@ -1,8 +1,7 @@
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { raftlab } from "../command.fixture";
-import { eventually, folder, live, REFERENCE, StartedCluster, untilNoProcess } from "./live.fixture";
-import { longTests } from "../../dev/sample.fixture";
+import { folder, live, REFERENCE, StartedCluster, untilNoProcess } from "./live.fixture";
 
 live("a store survives killing one server and then all of them, and its recording replays", async () => {
   const first = new StartedCluster("store");
@@ -58,18 +57,6 @@ live("a Raft without a service exposes a log that users can append to", async ()
   await cluster.ended;
 });
 
-longTests(() => {
-  live("torture injects faults with no wrong replies, and the run replays in the simulator", async () => {
-    const torture = "live torture --minutes 0.25 --disk lossy".split(" ");
-    const args = [...torture, "--impl", REFERENCE, "--data", join(folder, "torture")];
-    const { stdout, code } = await raftlab(args);
-    expect(stdout).toContain("matches the real run exactly");
-    expect(stdout).toMatch(/No law was broken in \d+ events with \d+ crashes/);
-    expect(code).toBe(0);
-    await untilNoProcess();
-  });
-});
-
 live("invalid options get a one-line error, and nothing is left behind", async () => {
   const said = async (...args: string[]): Promise<string> => {
     const { stderr, code } = await raftlab(["live", "--impl", REFERENCE, "--data", join(folder, "bad"), ...args]);
@@ -91,32 +78,6 @@ live("invalid options get a one-line error, and nothing is left behind", async (
   writeFileSync(file, "x\n");
   expect((await raftlab(["replay", file])).stderr).toContain("is not a replay token");
   await untilNoProcess();
-});
-
-longTests(() => {
-  live("tests also run on real processes, and a buggy program fails both live and simulated", async () => {
-    const tested = async (impl: string): Promise<{ stdout: string; code: number | null }> =>
-      raftlab(["live", "test", "2a/initial-election", "2a/stale-votes", "--impl", impl]);
-    const right = await eventually(
-      () => tested(REFERENCE),
-      ({ stdout }) => !/machine\s+was\s+busy/.test(stdout),
-    );
-    expect(right.stdout).toContain("Skipped 1 test");
-    expect(right.stdout).toMatch(/initial election +1 of 1 +\d+\.\d s +1 of 1/);
-    expect(right.stdout).toContain("The simulator and real processes agree on 1 test.");
-    expect(right.code).toBe(0);
-    const wrong = join(folder, "wrong");
-    cpSync(REFERENCE, wrong, { recursive: true });
-    const raft = join(wrong, "raft.ts");
-    writeFileSync(raft, readFileSync(raft, "utf8").replace("isLeader: this", "isLeader: true || this"));
-    const { stdout, code } = await tested(wrong);
-    const [simulated, real] = stdout.split("On real processes:");
-    // Uses a safety law, because a missed deadline would be excused on a busy machine.
-    for (const said of [simulated, real]) expect(said).toContain("leads term 0, but no majority has elected it");
-    expect(real).toMatch(/Replay: +npx raftlab replay \S+2a-initial-election-1\.jsonl/);
-    expect(code).toBe(1);
-    await untilNoProcess();
-  });
 });
 
 /** Additional loopback addresses, if the platform has them. */

@@ -1,11 +1,10 @@
 /** Tests a live cluster's page in a real browser. */
 import { graveFaults } from "../../report/accessibility.fixture";
-import { hasChromium, launchChromium, NO_CHROMIUM } from "../../report/chromium";
+import { hasChromium, launchChromium } from "../../report/chromium";
 import { live, StartedCluster } from "./live.fixture";
+import { describeIf } from "../../dev/skip.fixture";
 
-if (!hasChromium) {
-  test.skip(NO_CHROMIUM, () => undefined);
-} else {
+describeIf(hasChromium, "no Chromium")("in Chromium", () => {
   live("the page puts and gets, draws the logs, and shows a leader that is cut off", async () => {
     const cluster = new StartedCluster("page");
     const browser = await launchChromium();
@@ -49,4 +48,4 @@ if (!hasChromium) {
       await cluster.ended;
     }
   });
-}
+});

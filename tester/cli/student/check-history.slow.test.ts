@@ -1,26 +1,14 @@
 import { builtPath } from "../../base/outputs";
 import { spawnSync } from "node:child_process";
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync, writeSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { closeSync, openSync, readFileSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { BUDGET } from "../../laws/linearizability/budget";
-import { keyValueWorkload, simulate } from "../../laws/linearizability/simulated.fixture";
 import { kitRoot } from "../../base/kit-root";
 import { historySchema } from "../../history/report/json";
 import { raftlab } from "../command.fixture";
-import { longTest } from "../../dev/sample.fixture";
+import { file, judgedWithin, scratch } from "./check-history.fixture";
 
 const SAMPLES = "tester/history/read/samples";
-const scratch = mkdtempSync(join(tmpdir(), "check-history-"));
-afterAll(() => rmSync(scratch, { recursive: true }));
-
-let files = 0;
-function file(lines: readonly string[]): string {
-  const name = join(scratch, `${files++}.txt`);
-  writeFileSync(name, lines.join("\n"));
-  return name;
-}
-
 test.each([
   ["c01-ok", 0],
   ["c01-bad", 1],
@@ -148,12 +136,6 @@ test.each([
   if (code === 1) expect(printed.stdout).toContain(`→ ${second[2]}\n`);
 });
 
-/** Checks a file with a memory limit that is too small to hold most of it. */
-function judgedWithin(megabytes: number, name: string): { status: number | null; stdout: string; stderr: string } {
-  const command = [`--max-old-space-size=${megabytes}`, join(kitRoot(), builtPath("cli.js")), "check-history", name];
-  return spawnSync(process.execPath, command, { encoding: "utf8" });
-}
-
 test("extremely long lines are rejected with an error message, using bounded memory", () => {
   const name = join(scratch, "long.edn");
   const descriptor = openSync(name, "w");
@@ -177,38 +159,4 @@ test("deeply nested values are rejected with an error message", async () => {
   const { code, stdout, stderr } = await raftlab(["check-history", file([`{:process 0, :value ${deep}}`])]);
   expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
   expect(stderr).toContain("line 1 nests values deeper than the limit of 256 levels.\n");
-});
-
-/** Returns a single-key history as EDN. */
-function writeHistory(clients: number, operations: number): string[] {
-  const history = simulate(keyValueWorkload(1), { seed: 1, clients, operations, openPpm: 0, flawPpm: 0 });
-  const lines: string[] = [];
-  for (const { client, input, output, invokedAt, returnedAt } of history) {
-    const begin = `{:process ${client.slice(1)}, :f :${input.op}, :key 0, `;
-    const value = input.op === "get" ? "nil" : `"${input.value}"`;
-    lines[invokedAt] = `${begin}:type :invoke, :value ${value}}`;
-    lines[returnedAt!] = `${begin}:type :ok, :value ${input.op === "get" ? `"${output}"` : value}}`;
-  }
-  return lines.filter((line) => line !== undefined);
-}
-
-longTest("100,000 operations on one key, one of them wrong, get a verdict", () => {
-  const lines = writeHistory(10, 100_000);
-  const last = lines.findIndex((line, i) => i > 199_000 && line.includes(":get") && line.includes(":ok"));
-  lines[last] = lines[last].replace(/:value .*/, ':value "never written"}');
-  const { status, stdout } = judgedWithin(320, file(lines));
-  expect(status).toBe(1);
-  expect(stdout).toContain('saw a value that nobody wrote to 0: "never written"');
-  expect(stdout).toMatch(/\nThe longest valid order has 99,?\d\d\d of the 100000 operations on key 0\./);
-});
-
-longTest("a correct history of over 100,000 operations passes, but isn't rendered", async () => {
-  const lines = writeHistory(10, 100_001);
-  const html = join(scratch, "large.html");
-  const { code, stdout } = await raftlab(["check-history", file(lines), "--html", html]);
-  expect(code).toBe(0);
-  expect(stdout).toContain(
-    "\nPicture:  none, because it would be too large for a browser. The limit is 100,000 operations, or fewer with long values.\n",
-  );
-  expect(() => readFileSync(html)).toThrow("ENOENT");
 });

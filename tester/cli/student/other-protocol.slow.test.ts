@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { kitRoot } from "../../base/kit-root";
 import { raftlab } from "../command.fixture";
+import { testIf } from "../../dev/skip.fixture";
 
 test("progress shows the protocol's lab parts, and then the service built on it", async () => {
   const { stdout, code } = await raftlab(["progress", "--protocol", "vr"]);
@@ -17,7 +18,7 @@ test("submit-check takes the protocol's starter, for the service too", async () 
   expect(stdout).toContain("Lab 3A  can be graded");
 });
 
-const withMake = spawnSync("make", ["--version"]).status === 0 ? test : test.skip;
+const withMake = testIf(spawnSync("make", ["--version"]).status === 0, "no make");
 
 withMake.each(["progress", "submit-check", "live"])("make %s forwards PROTOCOL", (target) => {
   const { stdout } = spawnSync("make", ["-n", "-o", "packages", target, "PROTOCOL=vr"], {

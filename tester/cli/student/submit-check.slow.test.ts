@@ -6,7 +6,6 @@ import { kitRoot } from "../../base/kit-root";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { raftlab } from "../command.fixture";
 import { gapsIn } from "../../submission/gaps";
-import { longTest } from "../../dev/sample.fixture";
 
 // Prevents line wrapping.
 process.env.COLUMNS = "1000";
@@ -78,7 +77,7 @@ test.each([
   expect(code).toBe(1);
 });
 
-longTest("a zip is checked like a folder, and any other file gives an error message", async () => {
+test("a zip is checked like a folder, and any other file gives an error message", async () => {
   const zip = join(scratch, "mine.zip");
   writeFileSync(zip, zipSync({ "raftlab-main": { starter: { "raft.ts": Buffer.from(toyRaft("")) } } }));
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", zip]);
@@ -99,7 +98,7 @@ longTest("a zip is checked like a folder, and any other file gives an error mess
   });
 });
 
-longTest("missing source files and an invalid choice of labs give error messages", async () => {
+test("missing source files and an invalid choice of labs give error messages", async () => {
   const folder = join(scratch, "other");
   mkdirSync(folder);
   cpSync(join(kitRoot(), "starter/raft.ts"), join(folder, "my-raft.ts"));

@@ -3,8 +3,9 @@ import { readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { projectRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
+import { testIf } from "../../dev/skip.fixture";
 
-const onUnix = process.platform === "win32" ? test.skip : test;
+const onUnix = testIf(process.platform !== "win32", "on Windows");
 
 afterEach(() => jest.restoreAllMocks());
 

@@ -8,6 +8,7 @@ import { FILES_MAX, TOTAL_BYTES_MAX } from "../../submission/take";
 import { NAMES_MAX } from "../../submission/tree";
 import { collectSubmission, hashOf, type Submission } from "./submission";
 import { onUnix } from "../../base/platform/systems.fixture";
+import { testIf } from "../../dev/skip.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "handed-in-"));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -30,7 +31,7 @@ function namesOf({ files }: Submission): string[] {
   return files.map(({ name }) => name);
 }
 
-const asUser = process.getuid?.() === 0 ? test.skip : onUnix;
+const asUser = testIf(Boolean(process.getuid?.()), "as root or on Windows, every file can be read");
 
 describe("file selection", () => {
   test("takes the entry files and the .ts files beside them, sorted, and reports the rest as ignored", () => {

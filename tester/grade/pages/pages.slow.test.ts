@@ -5,11 +5,12 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import type { Grade } from "../result";
-import { hasChromium, launchChromium, NO_CHROMIUM, UNOPTIMIZED } from "../../report/chromium";
+import { hasChromium, launchChromium, UNOPTIMIZED } from "../../report/chromium";
 import { graveFaults } from "../../report/accessibility.fixture";
 import { gradeOf, labWith, MIXED_GRADE, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import { writeReports } from "./reports.fixture";
 import { sampleGrades } from "./class-grades.fixture";
+import { describeIf } from "../../dev/skip.fixture";
 
 const CLASS = sampleGrades(300);
 /** The limit on DOM elements. The heat map has 38,400 cells, but is a single element. */
@@ -18,9 +19,7 @@ const ELEMENTS_MAX = 20_000;
 const folder = mkdtempSync(join(tmpdir(), "grades-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-if (!hasChromium) {
-  test.skip(NO_CHROMIUM, () => undefined);
-} else {
+describeIf(hasChromium, "no Chromium")("in Chromium", () => {
   let browser: Browser;
   let page: Page;
   const requests: string[] = [];
@@ -170,4 +169,4 @@ if (!hasChromium) {
     expect(requests.filter((url) => !url.startsWith("file:"))).toEqual([]);
     expect(errors).toEqual([]);
   });
-}
+});

@@ -11,7 +11,7 @@ import type { Browser, BrowserContext, Page } from "playwright-core";
 import { builtPath, type OutputName } from "../../base/outputs";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { graveFaults } from "../accessibility.fixture";
-import { hasChromium, launchChromium, NO_CHROMIUM } from "../chromium";
+import { hasChromium, launchChromium } from "../chromium";
 import { runReportOf } from "../../explain/run-report";
 import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
@@ -23,6 +23,7 @@ import { NASTY, findControlSequences } from "../../base/text/nasty.fixture";
 import { Trace } from "../../engine/trace/trace";
 import { GREETER } from "./greeter.fixture";
 import { longRun } from "./long-run.fixture";
+import { describeIf } from "../../dev/skip.fixture";
 
 const EVENTS = 50_000;
 const SIZE_MAX_BYTES = 5_000_000;
@@ -79,9 +80,7 @@ const slider = (page: Page) => page.getByRole("slider");
 const nextFrame = (page: Page) => page.evaluate("new Promise((done) => requestAnimationFrame(done))");
 const readAnnouncement = (page: Page) => page.locator("#said").textContent();
 
-if (!hasChromium) {
-  test.skip(NO_CHROMIUM, () => undefined);
-} else {
+describeIf(hasChromium, "no Chromium")("in Chromium", () => {
   let browser: Browser;
   const errors: string[] = [];
   let context: BrowserContext;
@@ -483,4 +482,4 @@ if (!hasChromium) {
       expect(await page.locator("#detail .message pre").first().textContent()).toContain('"term"');
     });
   });
-}
+});

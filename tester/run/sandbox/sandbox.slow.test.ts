@@ -19,11 +19,12 @@ import { runCommand } from "./child-command";
 import { fillSandboxCache } from "./sandbox-cache";
 import type { Sandbox } from "./sandbox";
 import { findStrict } from "./self-test";
+import { testIf } from "../../dev/skip.fixture";
 
 const found = findStrict();
 const strict = "sandbox" in found ? found.sandbox : undefined;
 /** These tests are skipped if the machine has no strict sandbox. */
-const testStrict = strict === undefined ? test.skip : test;
+const testStrict = testIf(strict !== undefined, "no bubblewrap");
 if (strict === undefined) process.stdout.write("skipped: no bubblewrap\n");
 
 const root = mkdtempSync(join(tmpdir(), "kit-"));

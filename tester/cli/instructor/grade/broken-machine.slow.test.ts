@@ -11,7 +11,6 @@ import { kitRoot } from "../../../base/kit-root";
 import { compileCommand, typecheckCommand } from "../../../run/sandbox/child-command";
 import { toyRaft } from "../../../run/toy.fixture";
 import { runNode, type Printed } from "../../command.fixture";
-import { longTest } from "../../../dev/sample.fixture";
 
 const root = realpathSync(mkdtempSync(join(tmpdir(), "broken-")));
 const kit = join(root, "kit");
@@ -116,7 +115,7 @@ test("no grades are given if the machine runs out of memory after the first cont
   expectNoGrade(await grade("none"), /fails its run here \(The run exceeded the memory limit/);
 });
 
-longTest("without Node's internal bindings, tests run, and the grader warns that results could be forged", async () => {
+test("without Node's internal bindings, tests run, and the grader warns that results could be forged", async () => {
   for (const name of ["cli.js", "instructors.js", "child.js"] as const)
     change(at(name), (text) => text.replaceAll("internal/test/binding", "internal/gone"));
   const { code, stderr } = await grade("process");
@@ -127,7 +126,7 @@ longTest("without Node's internal bindings, tests run, and the grader warns that
   expect(code).toBe(0);
 });
 
-longTest("the doctor names the sandbox that is broken", async () => {
+test("the doctor names the sandbox that is broken", async () => {
   before("child.js", `if (process.permission) process.exit(1);`);
   const { code, stdout } = await command("doctor");
   expect(stdout).toMatch(/^Node +\d+\.\d+/m);

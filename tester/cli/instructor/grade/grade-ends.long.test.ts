@@ -17,6 +17,7 @@ import { EndedGradings } from "./leftovers.fixture";
 import { freePort, HAS_REDIS, startRedis } from "./redis.fixture";
 import { SmallDisk } from "./small-disk.fixture";
 import { onLinux } from "../../../base/platform/systems.fixture";
+import { testIf } from "../../../dev/skip.fixture";
 
 jest.setTimeout(3_600_000);
 
@@ -104,7 +105,7 @@ onLinux(`local grading gives the same grades after ${ENDS} kills (seed ${SEED})`
   await prove(join(path, "alone"), [args], () => raftlab(args));
 });
 
-(HAS_REDIS ? onLinux : test.skip)(
+testIf(HAS_REDIS && process.platform === "linux", "no Redis, or not on Linux")(
   `queued grading gives the same grades after ${ENDS} kills (seed ${SEED})`,
   async () => {
     const port = await freePort();

@@ -8,10 +8,11 @@ import { kitRoot } from "../../../base/kit-root";
 import { raftlab } from "../../command.fixture";
 import { endProcess, freePort, HAS_REDIS, startRedis, until } from "./redis.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
+import { testIf } from "../../../dev/skip.fixture";
 
 jest.setTimeout(240_000);
 
-const withRedis = HAS_REDIS ? test : test.skip;
+const withRedis = testIf(HAS_REDIS, "no Redis");
 
 const CLASS = ["throw-in-timer", "type-error", "log-flood", "not-json", "todo-in-2b", "wrong-state"];
 const FEW = ["--labs", "2a/lone-server,2a/two-servers,2b/basic-agreement", "--seeds", "2"];

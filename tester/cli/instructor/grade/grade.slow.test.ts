@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { FolderLock } from "../../../grade/folder/folder-lock";
 import { newSalt } from "../../../grade/salt";
 import { killedAfter, raftlab, type Printed } from "../../command.fixture";
-import { extraTest } from "../../../dev/sample.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
 
 const CLASS = ["throw-in-timer", "type-error", "missing-file", "todo-in-2b"];
@@ -54,7 +53,7 @@ test("grading a class gives one row per submission, valid or not", async () => {
   expect(messages).not.toContain(folder);
 });
 
-extraTest("grades are the same with another job count and no sandbox, and a regraded sample matches", async () => {
+test("grades are the same with another job count and no sandbox, and a regraded sample matches", async () => {
   const { code, stdout } = await raftlab(argsFor("jobs", "--jobs", "1", "--verify", "3"));
   expect({ code, stdout }).toEqual({
     code: 0,
@@ -63,7 +62,7 @@ extraTest("grades are the same with another job count and no sandbox, and a regr
   expect([csvOf("jobs"), jsonOf("jobs")]).toEqual([csvOf("calm"), jsonOf("calm")]);
 });
 
-extraTest("a mismatch in the regraded sample is reported, and the grades are still written", async () => {
+test("a mismatch in the regraded sample is reported, and the grades are still written", async () => {
   const forged = join(folder, "forged");
   cpSync(join(folder, "calm"), forged, { recursive: true });
   const journal = join(forged, "journal.jsonl");
@@ -92,7 +91,7 @@ test("grading that is killed twice and resumed gives identical output, and repea
   expect(new Set(names).size).toBe(names.length);
 });
 
-extraTest("merging two shards gives the same grades as one machine", async () => {
+test("merging two shards gives the same grades as one machine", async () => {
   await raftlab(argsFor("shard-1", "--shard", "1/2"));
   await raftlab(argsFor("shard-2", "--shard", "2/2"));
   const merge = (out: string, ...shards: string[]): Promise<Printed> =>

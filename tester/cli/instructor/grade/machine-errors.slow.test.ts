@@ -22,7 +22,7 @@ import { raftlab, type Printed } from "../../command.fixture";
 import { filesIn, folderWith } from "../../../grade/folder/files.fixture";
 import { SmallDisk } from "./small-disk.fixture";
 import { onLinux } from "../../../base/platform/systems.fixture";
-import { longTest, longTests } from "../../../dev/sample.fixture";
+import { testIf } from "../../../dev/skip.fixture";
 
 const CLI = join(kitRoot(), builtPath("cli.js"));
 
@@ -95,17 +95,15 @@ onLinux("a full disk is reported when writing to stdout", () => {
   });
 });
 
-longTests(() => {
-  onLinux("exceeding the file size limit (EFBIG) is reported", () => {
-    const out = join(scratch, "large");
-    const printed = afterShell("ulimit -f 1", gradeInto(out));
-    expectSentence(
-      printed,
-      3,
-      /^raftlab: \S+ can't be written, because it would exceed the file size limit: raise the limit/,
-    );
-    expect(afterShell("true", gradeInto(out)).code).toBe(0);
-  });
+onLinux("exceeding the file size limit (EFBIG) is reported", () => {
+  const out = join(scratch, "large");
+  const printed = afterShell("ulimit -f 1", gradeInto(out));
+  expectSentence(
+    printed,
+    3,
+    /^raftlab: \S+ can't be written, because it would exceed the file size limit: raise the limit/,
+  );
+  expect(afterShell("true", gradeInto(out)).code).toBe(0);
 });
 
 test.each([
@@ -118,7 +116,7 @@ test.each([
   expectSentence(await raftlab(gradeInto(out)), 3, sentence);
 });
 
-longTest("a file in place of OUT/students or OUT is reported", async () => {
+test("a file in place of OUT/students or OUT is reported", async () => {
   const out = join(scratch, "file-for-students");
   mkdirSync(out);
   writeFileSync(join(out, "students"), "");
@@ -189,7 +187,7 @@ test("the help exits silently when stdout is closed", async () => {
   expect(await readSome(["test", "--help"], 0)).toMatchObject({ code: 0, stderr: "" });
 });
 
-longTest("a command that writes files continues when stdout is closed", async () => {
+test("a command that writes files continues when stdout is closed", async () => {
   const out = join(scratch, "unread");
   const printed = await readSome(gradeInto(out), 0);
   expectSentence(printed, 0, /^raftlab: The output was closed\. The command will continue and write its files/);
@@ -197,19 +195,17 @@ longTest("a command that writes files continues when stdout is closed", async ()
   expect(existsSync(join(out, "report.html"))).toBe(true);
 });
 
-longTests(() => {
-  onLinux("with umask 777, raftlab can still read its own files, and the grades are unchanged", () => {
-    const own = join(scratch, "toys");
-    cpSync(impl, join(own, "ada"), { recursive: true });
-    const args = (out: string): string[] => ["grade", own, "--out", join(scratch, out), ...FEW.slice(0, 4)];
-    const csvOf = (out: string): string => readFileSync(join(scratch, out, "grades.csv"), "utf8");
-    expect([afterShell("true", args("plain")).code, afterShell("umask 777", args("masked")).code]).toEqual([0, 0]);
-    expect(csvOf("plain")).toContain("ada,graded,");
-    expect(csvOf("masked")).toBe(csvOf("plain"));
-  });
+onLinux("with umask 777, raftlab can still read its own files, and the grades are unchanged", () => {
+  const own = join(scratch, "toys");
+  cpSync(impl, join(own, "ada"), { recursive: true });
+  const args = (out: string): string[] => ["grade", own, "--out", join(scratch, out), ...FEW.slice(0, 4)];
+  const csvOf = (out: string): string => readFileSync(join(scratch, out, "grades.csv"), "utf8");
+  expect([afterShell("true", args("plain")).code, afterShell("umask 777", args("masked")).code]).toEqual([0, 0]);
+  expect(csvOf("plain")).toContain("ada,graded,");
+  expect(csvOf("masked")).toBe(csvOf("plain"));
 });
 
-const withSmallDisk = SmallDisk.canMount() ? test : test.skip;
+const withSmallDisk = testIf(SmallDisk.canMount(), "a disk can't be mounted");
 
 withSmallDisk("a disk that fills up during grading or is read-only is reported", async () => {
   const disk = SmallDisk.mount(join(scratch, "disk"), "12k")!;

@@ -2,7 +2,6 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ToyFolders, toyRaft } from "../../../run/toy.fixture";
 import { raftlab } from "../../command.fixture";
-import { longTest } from "../../../dev/sample.fixture";
 
 const folders = new ToyFolders();
 afterAll(() => folders.remove());
@@ -67,19 +66,15 @@ test("a failure that wasn't saved is checked with the current code alone", async
   expect(code).toBe(1);
 });
 
-longTest(
-  "a long token is stored in a file, which commands accept in its place",
-  async () => {
-    const impl = await failedBy(EVERYONE_LEADS);
-    const waits = Array.from({ length: 40 }, (_, i) => `w${100 + 2 * i}`).join();
-    const replayed = await raftlab(["replay", `${TOKEN}+${waits}`, "--impl", impl]);
-    const [file] = /\S+\.token/.exec(replayed.stdout)!;
-    expect(file).toMatch(new RegExp(`^\\.raftlab/failures/2a-initial-election-${SEED}-[0-9a-f]{8}\\.token$`));
-    const again = await raftlab(["replay", file, "--impl", impl]);
-    const withoutTime = (text: string): string => text.replace(/in \d+\.\d s/g, "");
-    expect(withoutTime(again.stdout)).toBe(withoutTime(replayed.stdout));
-    expect((await raftlab(["fixed", file, "--impl", impl])).stdout).toContain("Still failing.");
-    expect((await raftlab(["replay", "no.token"])).stderr).toContain("There is no file no.token.");
-  },
-  120_000,
-);
+test("a long token is stored in a file, which commands accept in its place", async () => {
+  const impl = await failedBy(EVERYONE_LEADS);
+  const waits = Array.from({ length: 40 }, (_, i) => `w${100 + 2 * i}`).join();
+  const replayed = await raftlab(["replay", `${TOKEN}+${waits}`, "--impl", impl]);
+  const [file] = /\S+\.token/.exec(replayed.stdout)!;
+  expect(file).toMatch(new RegExp(`^\\.raftlab/failures/2a-initial-election-${SEED}-[0-9a-f]{8}\\.token$`));
+  const again = await raftlab(["replay", file, "--impl", impl]);
+  const withoutTime = (text: string): string => text.replace(/in \d+\.\d s/g, "");
+  expect(withoutTime(again.stdout)).toBe(withoutTime(replayed.stdout));
+  expect((await raftlab(["fixed", file, "--impl", impl])).stdout).toContain("Still failing.");
+  expect((await raftlab(["replay", "no.token"])).stderr).toContain("There is no file no.token.");
+}, 120_000);

@@ -5,9 +5,10 @@ import { stripVTControlCharacters } from "node:util";
 import { kitRoot } from "../../../base/kit-root";
 import { builtPath } from "../../../base/outputs";
 import { ToyFolders, toyRaft } from "../../../run/toy.fixture";
+import { testIf } from "../../../dev/skip.fixture";
 
 const hasScript = String(spawnSync("script", ["--version"]).stdout).includes("util-linux");
-const onTerminal = hasScript ? test : test.skip;
+const onTerminal = testIf(hasScript, "no script command");
 if (!hasScript) process.stdout.write("skipped: no util-linux script\n");
 
 const folders = new ToyFolders();

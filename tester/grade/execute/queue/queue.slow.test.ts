@@ -18,8 +18,9 @@ import { makeUngraded } from "../unit";
 import { queueAddress, type QueueAddress } from "./redis";
 import { QueueExecutor } from "./executor";
 import { work } from "./worker";
+import { testIf } from "../../../dev/skip.fixture";
 
-const withRedis = HAS_REDIS ? test : test.skip;
+const withRedis = testIf(HAS_REDIS, "no Redis");
 
 const PASSWORD = "s3cret-of-redis";
 const KIT = { version: "1", hash: "0".repeat(64), nodeMajor: 24 };
