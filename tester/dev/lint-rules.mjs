@@ -54,6 +54,10 @@ export default {
       "Check the result of this wait. Otherwise use reach, which records a mark, or waitUpTo.",
       [`ExpressionStatement > ${WAIT}`, `ExpressionStatement > UnaryExpression > ${WAIT}`],
     ),
+    "no-empty-match": forbid("Every value matches {} here. Compare this field with toEqual.", [
+      "CallExpression[callee.property.name='toMatchObject'] > ObjectExpression[properties.length=0]",
+      "CallExpression[callee.property.name='toMatchObject'] Property > ObjectExpression[properties.length=0]",
+    ]),
     "no-raw-output": forbid("Sanitize output with shown(), shownLine() or line``, and print it with cli/say.ts.", [
       "CallExpression[callee.object.object.name='process'][callee.property.name='write']",
       "CallExpression[callee.object.name='console']",

@@ -16,6 +16,8 @@ const VIOLATIONS = {
   files: ["eslint(no-restricted-imports)", 'export { writeTexts } from "../base/platform/files";'],
   size: ["eslint(complexity)", `f(() => ${"a && ".repeat(15)}a);`],
   promise: ["typescript(no-floating-promises)", "Promise.resolve();"],
+  match: ["raftlab(no-empty-match)", "expect(a).toMatchObject({});", "expect(a).toMatchObject([{ b: { c: {} } }]);"],
+  skip: ["eslint(no-restricted-properties)", "f(test.only);", "f(a ? describe : describe.skip);"],
   width: ["raftlab(comment-width)", "// ".padEnd(121, "a"), `/** ${"a ".repeat(60)}*/`],
 };
 type ViolationKind = keyof typeof VIOLATIONS;
@@ -23,6 +25,7 @@ type ViolationKind = keyof typeof VIOLATIONS;
 const ALLOWED = [
   "declare function f(...all: unknown[]): void;",
   "f(...a, await a.until(f), Math.PI);",
+  "expect(a).toMatchObject([{}, { b: [] }]);",
   "const [first] = [...a, 1];",
   "// ".padEnd(120, "a"),
   "// https://".padEnd(121, "a"),
@@ -35,13 +38,13 @@ const KIT: ViolationKind[] = [...EVERYWHERE, "width", "pairs"];
 const PRODUCT: ViolationKind[] = [...KIT, "chance", "size", "promise"];
 const EXPECTED: Record<string, ViolationKind[]> = {
   "labs/2a/a.ts": [...PRODUCT, "wait", "node"],
-  "labs/2a/a.test.ts": [...KIT, "chance"],
+  "labs/2a/a.test.ts": [...KIT, "chance", "match", "skip"],
   "starter/a.ts": EVERYWHERE,
   "solutions-private/tools/bank/a.ts": [...KIT, "size"],
   "solutions-private/programs/hostile/a.ts": EVERYWHERE,
   "solutions-private/programs/hostile/a/a.ts": [],
   "tester/cli/a.ts": [...PRODUCT, "output"],
-  "tester/cli/a.test.ts": [...KIT, "chance"],
+  "tester/cli/a.test.ts": [...KIT, "chance", "match", "skip"],
   "tester/cli/say.ts": PRODUCT,
   "tester/course/a.ts": [...PRODUCT, "wait"],
   "tester/engine/realm/a.ts": [...KIT, "size", "promise"],

@@ -14,7 +14,6 @@ import { allMutants, sourcesOf } from "../../programs/bank";
 import { stepPrograms } from "../../programs/steps/steps";
 import { LeakSearch, SAME_SHAPE, tokensOf, type Leak, type FileText } from "./search";
 import { secrets } from "./secrets";
-import { sampleOf } from "../../../tester/dev/sample.fixture";
 
 /** Search hits that aren't leaks, each with its reason. */
 const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
@@ -123,7 +122,7 @@ test("nothing from the solutions is in the playground", () => {
 test("the files that students read and edit cause no false alarm", () => {
   const read = handout.filter(({ path }) => /^(starter|labs|docs)\//.test(path));
   expect(read.length).toBeGreaterThan(20);
-  expect(search.find(sampleOf(read, 10))).toEqual([]);
+  expect(search.find(read)).toEqual([]);
 });
 
 test("every allowed match still exists", () => {

@@ -72,7 +72,7 @@ const shown = blocks.flatMap(({ page, commands, output }) => (output === undefin
 
 test.each(shown)("$page shows what $commands prints", ({ commands, output }) => {
   const text = commands.map(run).join("");
-  if (!isShown(output, text)) expect(text).toBe(output);
+  expect(isShown(output, text) ? output : text).toBe(output);
 });
 
 // mentions.test.ts checks the names and options of all commands.

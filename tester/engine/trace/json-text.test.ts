@@ -27,7 +27,7 @@ const mangled = fc
 
 test("agrees with JSON.parse on which strings are valid", () => {
   fc.assert(
-    fc.property(mangled, (text) => isJson(text) === parses(text)),
+    fc.property(mangled, (text) => expect(isJson(text)).toBe(parses(text))),
     { seed: 1, numRuns: shareOf(20_000, 4) },
   );
 });

@@ -22,9 +22,12 @@ describe.each(readdirSync(FOLDER))("%s", (file) => {
     }
     test(lines[0].replace(/^# /, ""), () => {
       const output = outputOf(lines, definitions);
-      if (process.env.GOLDEN !== "write") return expect(output).toBe(expected?.trim());
-      blocks[nth] = `${input}${DASHES}\n${output}`;
-      writeFileSync(join(FOLDER, file), `${blocks.join("\n\n")}\n`);
+      const isWriting = process.env.GOLDEN === "write";
+      if (isWriting) {
+        blocks[nth] = `${input}${DASHES}\n${output}`;
+        writeFileSync(join(FOLDER, file), `${blocks.join("\n\n")}\n`);
+      }
+      expect(output).toBe(isWriting ? output : expected?.trim());
     });
   }
 });

@@ -101,19 +101,18 @@ const mayBeRead = (what: string, { kind }: Sandbox): boolean =>
 const ONE_IN = 4;
 
 describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
-  onUnix.each(sandbox.kind === "none" ? MISHAPS : sampleOf(MISHAPS, ONE_IN))(
+  const harmful = MISHAPS.filter(([what]) => !mayBeRead(what, sandbox));
+  onUnix.each(sandbox.kind === "none" ? harmful : sampleOf(harmful, ONE_IN))(
     "%s: reported as a fault",
-    async (what, happen) => {
+    async (_, happen) => {
       const candidate = stageCandidate();
       happen(candidate.impl);
       const result = await gradeInSandbox(candidate, sandbox);
-      if (!mayBeRead(what, sandbox)) {
-        expect(result).toMatchObject({ status: "fault", earned: 0, tests: [] });
-        expect(result.because).toMatch(
-          /^The grader's own copy of the submission changed during grading \(.*\)\. Run the same/,
-        );
-        expect(result.because).not.toContain(folder);
-      }
+      expect(result).toMatchObject({ status: "fault", earned: 0, tests: [] });
+      expect(result.because).toMatch(
+        /^The grader's own copy of the submission changed during grading \(.*\)\. Run the same/,
+      );
+      expect(result.because).not.toContain(folder);
     },
   );
 

@@ -288,8 +288,9 @@ describe("invalid histories are reported with line numbers", () => {
   test("truncating or corrupting a valid file never makes the reader throw", () => {
     const text = PAIR.join("\n");
     for (let i = 0; i < text.length; i++) {
-      for (const put of ["", "}", "]", '"', "\n", "#", "\\"]) readHistory(text.slice(0, i) + put + text.slice(i + 1));
-      readHistory(text.slice(i));
+      for (const put of ["", "}", "]", '"', "\n", "#", "\\"])
+        expect(() => readHistory(text.slice(0, i) + put + text.slice(i + 1))).not.toThrow();
+      expect(() => readHistory(text.slice(i))).not.toThrow();
     }
   });
 });

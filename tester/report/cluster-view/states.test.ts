@@ -73,7 +73,8 @@ test("without fields, vote, role, log and commit index come from messages and ar
 
 test("all state is unknown before the first event", () => {
   const [state] = after([boot(0)])(-1);
-  expect(state).toMatchObject({ isUp: false, term: {}, votedFor: {}, log: {}, commitIndex: {} });
+  expect(state.isUp).toBe(false);
+  expect([state.term, state.votedFor, state.log, state.commitIndex]).toEqual([{}, {}, {}, {}]);
 });
 
 test("inspected fields take precedence over values inferred from messages", () => {

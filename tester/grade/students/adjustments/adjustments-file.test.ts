@@ -152,10 +152,8 @@ describe("a word that could mean two students", () => {
 });
 
 test("added points may name their lab part", () => {
-  expect(read("student,add,lab,reason\naq1,1,Lab 2B,x\naq1,2,,y").get("quillada_77")).toMatchObject([
-    { lab: "2b" },
-    {},
-  ]);
+  const adjustments = read("student,add,lab,reason\naq1,1,Lab 2B,x\naq1,2,,y").get("quillada_77")!;
+  expect(adjustments.map(({ lab }) => lab)).toEqual(["2b", undefined]);
 });
 
 test.each([
