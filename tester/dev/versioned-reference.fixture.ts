@@ -3,9 +3,9 @@ import { existsSync, mkdtempSync, readdirSync, renameSync, rmSync } from "node:f
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { BUILT } from "../base/outputs";
-import { writeTexts } from "../base/platform/files";
 import { sha256 } from "../base/platform/sha256";
 import { readText } from "../base/read-text";
+import { writeWholeFile } from "../base/whole-file";
 
 /** Returns a folder with the services and the reference's raft.ts. Suites share it, so don't change its files. */
 export function assembleVersionedReference(): string {
@@ -23,7 +23,7 @@ export function assembleVersionedReference(): string {
 function writeWholeFolder(folder: string, texts: Record<string, string>): void {
   const draft = mkdtempSync(`${folder}-`);
   try {
-    writeTexts(draft, texts);
+    for (const [path, text] of Object.entries(texts)) writeWholeFile(join(draft, path), text);
     renameSync(draft, folder);
   } catch (error) {
     rmSync(draft, { recursive: true });
