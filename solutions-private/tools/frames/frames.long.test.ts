@@ -6,14 +6,21 @@ import { findFirstFailure } from "./first-failure";
 import { mistakesIn, PROGRAMS } from "./mistakes";
 import { scoreFrames } from "./score";
 
+/** The mistakes that the first seeds miss, so they have no screen. Every other one must fail. */
+const MISSED = [
+  "classes/commit-not-capped-by-new-entries",
+  "classes/replicators-not-stopped",
+  "go-mutex/election-keeps-timer",
+  "go-timers/commits-old-terms",
+  "reducer/campaign-does-not-reset-ticks",
+];
+
 const programs = readdirSync(PROGRAMS).filter((name) => HAS_GO || !name.startsWith("go-"));
 test.each(programs.flatMap((name) => mistakesIn(join(PROGRAMS, name))))(
   "the frame for $program with $name has the values of the event that its sentence names",
   async (mistake) => {
     const failure = await findFirstFailure(mistake);
-    // A mistake that the first seeds miss has no screen.
-    if (failure === "passes") return;
-    if (failure === "has errors") throw new Error("The program has errors.");
-    expect(scoreFrames(mistake, failure).stray).toBeUndefined();
+    const stray = typeof failure === "string" ? failure : scoreFrames(mistake, failure).stray;
+    expect(stray).toBe(MISSED.includes(`${mistake.program}/${mistake.name}`) ? "passes" : undefined);
   },
 );
