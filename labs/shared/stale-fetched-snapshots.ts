@@ -1,4 +1,4 @@
-import { goal, reliable, scenario, SETTLE_MS, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { goal, scenario, SETTLE_MS, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { anotherLeaderCommits, disconnectFollower, untilHeld } from "./cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, twoSnapshots } from "./compaction";
 import { releasedMessages } from "./goals/history";
@@ -23,7 +23,6 @@ export default scenario(
     points: 5,
     goals: ["compaction", overtaken],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "hold", "snapshot"],
   },

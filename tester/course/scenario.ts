@@ -282,7 +282,8 @@ export function scenario(
   checkValue(`the scenario "${title}"`, "the third argument", body, FUNCTION);
   checkGroups(title, data);
   const { plan, ...rest } = withBothNames(data, "faults");
-  return { ...rest, ...(plan && { summary: `The test's plan: ${plan}` }), title, body };
+  if (plan) rest.summary = `The test's plan: ${plan}`;
+  return { ...rest, title, body };
 }
 
 /** Adds the required goals to `shows`. The settings haven't been validated yet. */

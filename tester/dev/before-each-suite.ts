@@ -6,7 +6,7 @@ import { IS_LONG } from "./sample.fixture";
 jest.setTimeout(600_000);
 
 // A test that returns early, or loops over nothing, has checked nothing.
-beforeEach(() => expect.hasAssertions());
+beforeEach(expect.hasAssertions);
 
 // Each suite loads its modules anew. V8's other options are in the npm script `jest:kit`.
 optimizeLate();

@@ -42,9 +42,7 @@ export default scenario("a read from a leader that was deposed", DATA, (context)
 );
 
 /** The variant for courses that let a client wait at a deposed leader until the partition heals. */
-export const readInAMinority = scenario("a read from a leader in a minority", { ...DATA }, (context) =>
-  readAtTheDeposed(context),
-);
+export const readInAMinority = scenario("a read from a leader in a minority", DATA, readAtTheDeposed);
 
 async function readAtTheDeposed(context: ScenarioContext, then?: typeof pastTheMinority): Promise<void> {
   const { cluster, demands, clients } = context;

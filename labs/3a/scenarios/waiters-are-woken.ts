@@ -69,7 +69,7 @@ export default scenario("a deposed leader rejects its waiting clients", DATA, (c
  * The variant for courses that let a handler keep waiting until its log entry is replaced. Only the usual time limits
  * apply.
  */
-export const deposedWithWaiters = scenario("a leader is deposed while clients wait", { ...DATA }, (context) =>
+export const deposedWithWaiters = scenario("a leader is deposed while clients wait", DATA, (context) =>
   depose(context, { isTimed: false }),
 );
 

@@ -15,5 +15,5 @@ export default scenario(
     ...withGroups(9),
     faults: ["crash", "restart"],
   },
-  (context) => joinsAndLeaves(context),
+  joinsAndLeaves,
 );
