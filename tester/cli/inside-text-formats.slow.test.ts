@@ -220,7 +220,10 @@ test.each(FORMAT_NAMES)("%s", (name) => {
   fc.assert(
     fc.property(anyNasty, (text) => {
       const grade = gradeOf(text);
-      for (const { text: written } of classFiles(name, [grade], CONTEXT)) {
+      // Some formats are written only for a grade that is final.
+      const [graded, rejected] = grade.labs;
+      const final = { ...grade, labs: [labWith(graded.tests.slice(0, 1)), rejected] };
+      for (const { text: written } of classFiles(name, [grade, final], CONTEXT)) {
         // Annotations are workflow commands by design, one per line. Their contents must not inject further commands.
         const lines = name === "github-annotations" ? written.replace(/^::(error|warning) /gm, "") : written;
         const isMarkup = name === "github-summary";
