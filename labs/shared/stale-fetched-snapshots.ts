@@ -1,4 +1,4 @@
-import { goal, reliable, scenario, SETTLE_MS, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { goal, scenario, SETTLE_MS, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { anotherLeaderCommits, disconnectFollower, untilHeld } from "./cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, twoSnapshots } from "./compaction";
 import { releasedMessages } from "./goals/history";
@@ -19,12 +19,10 @@ const overtaken = goal("a held snapshot reaches a server that has installed anot
 export default scenario(
   "a stale snapshot arrives late, several times",
   {
-    summary:
-      "The test's plan: hold a snapshot on its way to a lagging server, and deliver it after that server has moved on.",
+    plan: "hold a snapshot on its way to a lagging server, and deliver it after that server has moved on.",
     points: 5,
     goals: ["compaction", overtaken],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "hold", "snapshot"],
   },

@@ -49,8 +49,7 @@ const writeAtDeposed = requestGoal(
 );
 
 const DATA = {
-  summary:
-    "The test's plan: replace a leader while clients wait for it, and then let it hear from the other servers again.",
+  plan: "replace a leader while clients wait for it, and then let it hear from the other servers again.",
   points: 6,
   goals: ["failover", replacedWhileWaiting, retryInLaterTerm, writeAtDeposed],
   servers: 3,
@@ -70,7 +69,7 @@ export default scenario("a deposed leader rejects its waiting clients", DATA, (c
  * The variant for courses that let a handler keep waiting until its log entry is replaced. Only the usual time limits
  * apply.
  */
-export const deposedWithWaiters = scenario("a leader is deposed while clients wait", { ...DATA }, (context) =>
+export const deposedWithWaiters = scenario("a leader is deposed while clients wait", DATA, (context) =>
   depose(context, { isTimed: false }),
 );
 

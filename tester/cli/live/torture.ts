@@ -12,9 +12,15 @@ import { Session } from "../../live/session";
 import { torture } from "../../live/torture";
 import { protocolOf } from "../../protocols/protocols";
 import { EXIT } from "../../run/outcome";
-import { labPart } from "../../course/registry";
 import { parseIntegerInRange } from "../choose";
-import { parseDiskKind, parseLiveFacts, prepareDataFolder, compileForLive, type LiveCommandOptions } from "./options";
+import {
+  mayCrash,
+  parseDiskKind,
+  parseLiveFacts,
+  prepareDataFolder,
+  compileForLive,
+  type LiveCommandOptions,
+} from "./options";
 import { replayLive } from "./replay";
 import { say } from "../say";
 import { resolveSubmission } from "../submission";
@@ -50,7 +56,7 @@ export async function tortureLive(rawOptions: TortureCommandOptions): Promise<nu
     say(line`${seconds} s  ${counted(operations, "operation")}, ${counted(kills, "kill")}`);
   };
   const { forgets } = protocolOf(program.protocol).differences ?? {};
-  const tolerated = { crashes: labPart(rawOptions.lab).search?.mayCrash ?? true, forgets: forgets !== undefined };
+  const tolerated = { crashes: mayCrash(rawOptions.lab), forgets: forgets !== undefined };
   let guard: Guard | undefined;
   try {
     await session.start(0);

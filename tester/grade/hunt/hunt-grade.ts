@@ -67,8 +67,13 @@ function compileSubmissionToLines(sources: Sources): string[] {
   }
 }
 
-/** Returns the number of lines added or the number removed between `before` and `impl`, whichever is larger. */
-export function countChangedLines(before: string, impl: string): number {
+/**
+ * Counts the lines of `before` that `impl` lacks, and those of `impl` that `before` lacks. Returns the larger number.
+ *
+ * Order is ignored. A diff would take all points of the fix from a student who moves a long method, and the limit only
+ * has to keep out another program, which has other lines.
+ */
+export function countUnmatchedLines(before: string, impl: string): number {
   const old = compileToLines({ stdin: { contents: before, loader: "ts" } });
   const now = compileSubmissionToLines(new Sources(impl));
   const copies = groupBy(old, String);
@@ -136,7 +141,7 @@ function gradeHuntLab(lab: LabGrade, exercise: Exercise | undefined, impl: strin
   }
   if (lab.status !== "graded") return { ...lab, points };
   const answer = new Sources(impl).findByName(HUNT_FILE)?.text ?? "";
-  const tests = [gradeFix(lab, countChangedLines(exercise.program, impl)), gradeRule(answer, exercise)];
+  const tests = [gradeFix(lab, countUnmatchedLines(exercise.program, impl)), gradeRule(answer, exercise)];
   return { ...scoreLab(lab.lab, tests, RULES), ...(lab.thoroughness && { thoroughness: lab.thoroughness }) };
 }
 
