@@ -171,6 +171,7 @@ function addInstructors(raftlab: Command): void {
   // Don't load the instructors' bundle for a student's command, because that would take a third of the startup time.
   if (raftlab.commands.some((each) => each.name() === process.argv[2])) return;
   if (hasBundle) return load().addInstructors(raftlab);
+  // In a handout, add hidden stubs that explain why these commands are missing.
   for (const name of INSTRUCTOR_COMMANDS) {
     const command = raftlab
       .command(name, { hidden: true })

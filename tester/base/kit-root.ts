@@ -34,6 +34,7 @@ export function kitRoot(): string {
  * the kit.
  */
 export function projectRoot(): string {
+  // The kit may be at COURSE/.raftlab/kits/NAME, at PROJECT/tester/package, or at PROJECT/node_modules/raftlab.
   const above = dirname(kitRoot());
   const course = dirname(dirname(above));
   if (above === join(course, COURSE_KITS)) return course;

@@ -124,6 +124,7 @@ class Update {
     if (!found.isFile()) return false;
     const bytes = readFileSync(file);
     if (this.contents.get(path)?.equals(bytes)) return true;
+    // The file is as the previous run wrote it. It may be replaced, unless it is one that the user gets only once.
     return sha256([bytes]) === this.before.get(path) && !(place === path && this.isGivenOnce(path));
   }
 

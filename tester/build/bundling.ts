@@ -11,6 +11,10 @@ import { LICENSES, Licenses } from "./licenses";
 import { formatJsonFile } from "../base/text/json";
 import { withOldPaths } from "./course-sources/old-paths";
 
+/**
+ * The esbuild options for each place where an output runs: in Node, in a server's isolated context (a realm), inside a
+ * compiled submission, or in a web page.
+ */
 const BUNDLING = {
   node: { bundle: true, platform: "node", format: "cjs", target: "node20", external: Object.keys(EXTERNALS) },
   realm: { bundle: true, platform: "browser", format: "iife", target: "es2022" },

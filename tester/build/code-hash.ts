@@ -28,7 +28,10 @@ interface HashedModule {
 /** Matches an import in esbuild's minified output. */
 const IMPORT = /\b(from|import|import\(|require\()"([^"]+)"/g;
 
-/** Matches a law's `often` text, which names the usual cause of a violation. */
+/**
+ * Matches the `often` text of a law (an invariant that the tester checks). That text is a hint about the usual cause of
+ * a violation.
+ */
 const HINT = /(?<=\boften[:=])(?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`(?:[^`\\$]|\\.)*`)/g;
 
 const LOADERS: Readonly<Record<string, Loader>> = { ".css": "css", ".json": "json" };
@@ -87,6 +90,8 @@ export class CodeHasher {
     const withoutPaths = code.replace(IMPORT, (whole, keyword: string, name: string) => {
       const imported = this.aliases.get(name) ?? resolveImport(name, file);
       if (imported !== undefined) imports.push(imported);
+      // A relative path is dropped, so that moving a file changes no hash. A package keeps its name, and gets its
+      // version.
       return name.startsWith(".") ? keyword : `${whole}${imported === undefined ? versionOf(name, file) : ""}`;
     });
     return { hash: hashOf(withoutPaths.replace(HINT, "")), imports, hints: withoutPaths.match(HINT) ?? [] };

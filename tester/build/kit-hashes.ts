@@ -172,6 +172,7 @@ class KitHasher {
  */
 function seedsOf(kit: string, parts: readonly LabFiles[], tests: VerdictSettings["tests"] = {}): string[] {
   const hidden = findLabs(kit).flatMap(({ lab, hidden }) => hidden.map((name) => `${lab}/${name}`));
+  // A count is "QUICK,GRADE", so "," means that the settings give the test neither number.
   const counts = Object.entries(tests).map(([test, set]) => [test, [set?.quick, set?.grade].join()] as const);
   return counts
     .filter(
@@ -191,7 +192,12 @@ function zeroPointTests(lab: string, tests: VerdictSettings["tests"] = {}): stri
     .sort();
 }
 
-/** @throws Error if a source can't be read */
+/**
+ * Returns the hashes of the kit and of each lab part. A part's `open` hash covers what students get, and its `graded`
+ * hash adds the hidden tests.
+ *
+ * @throws Error if a source can't be read
+ */
 export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs(kit)): Promise<KitHashes> {
   const hasher = new KitHasher(kit);
   const [code, settings, partHashes] = await Promise.all([

@@ -55,6 +55,7 @@ function starterFolderOf(root: string, lab: string): string {
 function listStarterSources(release: Release, folder: string, labs: readonly string[]): string[] {
   const others = labNames().map((lab) => posix.join("starter", starterFolderOf(release.root, lab), "/"));
   const own = posix.join("starter", folder, "/");
+  // Raft's starter contains the other protocols' folders, so leave out a file that belongs to a deeper starter.
   const isOwn = (path: string): boolean =>
     path.startsWith(own) && others.every((other) => other.length <= own.length || !path.startsWith(other));
   const gaps = labs.flatMap((lab) => labPart(lab).gaps);
@@ -80,6 +81,7 @@ export function collectSiteData(release: Release, readings: FolderContents): Kit
       .map(({ name, title }) => ({ name, title })),
     starter: starterFolderOf(root, lab),
     files: listStarterSources(release, starterFolderOf(root, lab), [lab]),
+    // The rules for the playground's mode in which a student drives a run by hand.
     hand: handRulesOf(labPart(lab)),
   }));
   const starterIn = (folder: string): Record<string, string> => {

@@ -24,12 +24,14 @@ function collectForProtocol(impl: string, protocol: string): Submission {
  * @throws UsageError
  */
 export function resolveProtocol(labs: readonly string[], { impl, protocol }: ProtocolOptions): string {
+  // A lab part that tests a service, such as key/value, can run on any protocol's replica, so it names no protocol.
   const named = [...new Set(labs.filter((lab) => !runsOnAnyReplica(lab)).map(protocolOfLab))];
   if (protocol === undefined && named.length > 1)
     throw new UsageError(`These lab parts use different protocols: ${named.join(", ")}. Run one protocol at a time.`);
   if (protocol !== undefined || !labs.some(runsOnAnyReplica))
     return chooseProtocol(protocol) ?? named.at(0) ?? defaultProtocol();
   const found = chooseForLabs(labs, (each) => collectForProtocol(impl, each));
+  // The code for these lab parts is spread over several folders. `fault` is the message that says so.
   if (found.isSplit) throw new UsageError(found.fault!);
   return named.at(0) ?? found.protocol ?? defaultProtocol();
 }

@@ -23,6 +23,10 @@ export function chooseGradedScope(impl: string): void {
   useScopeOf(impl, currentCourse().gradedScope);
 }
 
+/**
+ * With the setting "auto", uses the scope of the course that goes with the submission's language. Otherwise, or for
+ * TypeScript, the course's own scope applies.
+ */
 function useScopeOf(impl: string, setting: string): void {
   useScope(setting === "auto" ? languageOfFiles(readSubmittedFiles(impl))?.course.scope : undefined);
 }

@@ -43,6 +43,7 @@ export function chooseRun(text: string): ChosenRun {
   if (run === undefined) throw new UsageError(`"${token}" is not a replay token. A token has the form ${TOKEN_FORM}.`);
   checkTypedEdits(run.edits);
   const scenario = findTestByName(run.lab, run.scenario);
+  // A counterexample's token holds a list of steps, which includes its own number of servers.
   if ((findStepList(run.edits)?.servers ?? 0) > Math.max(SERVERS_MAX, scenario.servers))
     throw new UsageError("This counterexample has more servers than its test allows.");
   return { run: { ...run, protocol: chooseProtocol(run.protocol) ?? protocolOfLab(run.lab) }, scenario };

@@ -53,8 +53,11 @@ export function checkLabsSupported(
     .flatMap((text) => text.toLowerCase().split(","))
     .map((name) => name.split("/")[0].trim())) {
     const gaps = findPartsNamed(word, (lab) => lab).map((lab) => whyNotInEdition(edition, lab));
+    // The edition supports at least one of the selected parts, so the name is fine.
     if (gaps.includes(undefined)) continue;
+    // Perhaps the student typed their own course's number. Look for our parts that have this number in that edition.
     const equivalentParts = findPartsNamed(word, (lab) => editionLabNumbers(edition)?.[lab]?.toLowerCase());
+    // Several parts mean a whole lab, so drop the part's letter: "2a" becomes "2".
     const ourName = equivalentParts.length > 1 ? equivalentParts[0].slice(0, -1) : equivalentParts.at(0);
     if (ourName !== undefined)
       throw new UsageError(

@@ -1,4 +1,10 @@
-/** Stores each test's latest result, for `raftlab progress` and for rerunning failed tests in `--watch`. */
+/**
+ * Stores each test's latest result, for `raftlab progress` and for rerunning failed tests in `--watch`.
+ *
+ * A score can be provisional. Besides its ordinary runs, a test has extra runs: audits, which replay a passing run and
+ * then inject faults, and walks, which inject random faults from the start. If a lab part has a failure, each of its
+ * tests also gets some spare seeds.
+ */
 import { join, resolve } from "node:path";
 import { BUILT } from "../base/outputs";
 import { tryParseJson } from "../base/text/json";
@@ -25,8 +31,9 @@ export interface LatestResult {
   compiled?: string | undefined;
   /** Set if only an audit or a walk failed or was skipped, in which case the test keeps its points. */
   keepsPoints?: true;
-  /** The stored name of `penalizedBy`. */
+  /** The failed extra run that cost the test points, if any. A `TestScore` calls this field `penalizedBy`. */
   cappedBy?: PenalizedRun | undefined;
+  /** The families (kinds) of audits and walks that failed. */
   failedFamilies?: Family[] | undefined;
   /**
    * The share of its points that the test earned, from 0 to 1. Files written by older versions lack this field and the
@@ -68,8 +75,8 @@ export function latestResults(impl: string, project = projectRoot()): Readonly<R
 }
 
 /**
- * Returns what a test's score still lacks. Under the scoring scale, a test's spare seeds depend on all tests of its lab
- * part, so a suite with only some of them can't settle the test's share.
+ * Returns what a test's score still lacks. Whether a test needs spare seeds depends on all tests of its lab part, so
+ * the score stays provisional if the suite ran only some of them.
  */
 function whatIsMissing({ lab, lacks, verdict }: ScenarioResult, suite: readonly ScenarioResult[]): TestScore["lacks"] {
   const hasRun = (name: string): boolean => suite.some((each) => each.lab === lab && each.scenario === name);
@@ -84,6 +91,7 @@ function toLatestResult(
   compiled?: string,
 ): LatestResult {
   const { points, earned, penalizedBy: cappedBy, failedFamilies, lacks } = result;
+  // A pass isn't final until its audits and walks have run.
   const verdict = lacks === "audits" && result.verdict === "pass" ? "unknown" : result.verdict;
   const keepsPoints = verdict !== "pass" && earned > 0 && earned === points;
   const score = {
@@ -97,8 +105,8 @@ function toLatestResult(
 }
 
 /**
- * Whether a stored failure still stands: the program is the same, and a better result only left out the seed that
- * failed.
+ * Whether a stored failure should stay in place of a new, better result. It should if the program is the same and the
+ * new suite didn't run the seed that failed, as after `make test-2a SEED=1`.
  */
 function stillFails(previous: LatestResult | undefined, current: LatestResult, { runs }: ScenarioResult): boolean {
   if (previous?.failedSeed === undefined || runs.some(({ seed }) => seed === previous.failedSeed)) return false;
@@ -112,6 +120,7 @@ export function storedScore(latest: LatestResult, points: number): TestScore {
   const { verdict, keepsPoints, cappedBy: penalizedBy, failedFamilies, share } = latest;
   if (share !== undefined)
     return { points, earned: roundPoints(points * share), penalizedBy, failedFamilies, lacks: latest.lacks };
+  // A file from an older version has no share, so infer the score and what it lacks from the verdict.
   const lacks = verdict !== "unknown" ? "spare seeds" : keepsPoints ? "audits" : "runs";
   return { points, earned: verdict === "pass" || keepsPoints ? points : 0, penalizedBy, lacks };
 }

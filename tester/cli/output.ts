@@ -57,6 +57,7 @@ export interface Screen {
 
 const MAKE_ERROR_LINE = line`make: *** [Makefile:56: test-2a] Error 1`;
 
+/** Returns the number of terminal rows that the other output takes, which a failure message must leave free. */
 function rowsAfter({ footer = MAKE_ERROR_LINE, parts, hasSavedRuns }: Screen, width: number): number {
   return countRows([footer], width) + parts - 1 + (hasSavedRuns ? 1 : 0);
 }
@@ -78,17 +79,21 @@ export function createTerminalReport(
     height: rowsLeft(),
     ...(screen && {
       rowsTaken: () => countRows(takeStderrLines(), width) + rowsAfter(screen, width),
+      // The advice after a pass: try other seeds with `rehearse`, and submit if this was the last lab part.
       rehearsal: (labs) => [
         rehearsalOffer(labs, impl, screen.protocol),
         ...labs.slice(-1).flatMap((lab) => (nextLab(lab, edition) === undefined ? submitOffer(lab, impl) : [])),
       ],
       reminders: (suite) => takeReminder(impl, passedParts(suite)),
+      // A gap is a `todo` call that is still in the student's code.
       gapIn: (lab) => findFirstGap(impl, lab, screen.protocol),
     }),
     testCount: (lab) => scenariosOf(lab).length,
     after: (lab) => nextLab(lab, edition),
+    // For a submission written for another course: that course's numbers for our lab parts.
     numbers: editionLabNumbers(edition),
     hiddenPoints: hiddenTestPoints,
+    // The optional tests that go beyond what the course requires.
     beyond: (lab) => testsOutsideScope(lab).map(({ name }) => name),
     isOnline: isInPlayground,
     onFirstFailure: (failure) => saveLastShown({ token: failure.shown!.token, impl }),
@@ -103,10 +108,12 @@ export function offersHint(failure: ExplainedResult): boolean {
   return areHintsAllowed() && hasHint(failure);
 }
 
+/** Whether to suggest `raftlab shrink`, which searches for a shorter run that fails in the same way. */
 export function canShrink({ shown: run, trace }: ExplainedResult): boolean {
   return trace !== undefined && isWorthShrinking(traceOf(run!, trace).events, run!.violation!);
 }
 
+/** Returns where and how the timeline page and the log of a failed run are written. */
 export function failureFiles(): SuiteOutputOptions["failures"] {
   return {
     folder: failuresFolder(),
@@ -125,6 +132,7 @@ export function printRuns(suite: Rerun, verbose = false): void {
   if (suite.fault !== undefined) report.fault(suite.fault, suite.faultCause);
 }
 
+/** Prints the table of `--marks`: how often each test reached the situations that it aims for. */
 export function printMarks({ scenarios }: SuiteResult): void {
   if (scenarios.length === 0) return;
   print(line`\n${renderMarksTable(scenarios, paintOfOutput(), widthOfOutput())}\n`);

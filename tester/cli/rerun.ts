@@ -21,7 +21,13 @@ export function seedsOf({ run }: ChosenRun): SeedChoice {
   return { kind: "range", first: run.seed, last: run.seed };
 }
 
-/** Reruns a token's run in a monitored child process, and retains its trace even if it passes. */
+/**
+ * Reruns a token's run in a monitored child process, and retains its trace even if it passes. A failure is saved for
+ * later commands, unless `environment` is given.
+ *
+ * @param inspects for which results to also record the servers' fields and the executed lines
+ * @param environment extra environment variables for a program in another language
+ */
 export async function rerunInChild(
   chosen: ChosenRun,
   impl: string,

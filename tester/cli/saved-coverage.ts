@@ -34,6 +34,7 @@ export function lcovText(impl: string, programs: readonly Coverage[]): string {
 export function saveCoverage(suite: SuiteResult, width: number, project = projectRoot()): Shown | undefined {
   const { impl, coverage = [], scenarios } = suite;
   if (coverage.length === 0) return undefined;
+  // The saved coverage is discarded when this key changes: with the kit, the sources or the folder.
   const owner = `${kitIdentity().hash} ${hashSources(impl)} ${resolve(impl)}`;
   const checkpoint = new Checkpoint<{ programs: Coverage[] }>(join(project, BUILT, "coverage.json"), owner);
   const lcov = join(project, LCOV_FILE);
@@ -57,6 +58,13 @@ function isFullyCovered(lab: string, tests: ReadonlySet<string>): boolean {
   return scenariosOf(lab).every((test) => tests.has(fullName(test)));
 }
 
+/**
+ * Returns a note on the branches of the student's code that no test has run.
+ *
+ * @param lastPart the last lab part whose tests all ran in this suite
+ * @param suiteCoverage the coverage of this suite alone
+ * @param programs the coverage accumulated since the code last changed, for each compiled program
+ */
 function buildCoverageNote(
   lastPart: string,
   suiteCoverage: readonly Coverage[],
@@ -70,6 +78,8 @@ function buildCoverageNote(
   const parts = labsAbout(suiteCoverage.at(-1)!.protocol).filter((lab) => labPart(lab).role === labPart(lastPart).role);
   const hasGap = (lab: string): boolean =>
     files.some(({ text }) => new RegExp(`todo\\(\\s*["'\`]${lab}\\W`).test(text));
+  // A branch may belong to a later lab part that the student has written (it has no `todo` left) but not tested. The
+  // note names the last such part.
   const later = parts.includes(lastPart) ? parts.slice(parts.indexOf(lastPart) + 1) : [];
   const firstGap = later.findIndex(hasGap);
   const written = firstGap < 0 ? later : later.slice(0, firstGap);
@@ -83,7 +93,8 @@ function buildCoverageNote(
     files.filter(({ name, text }) => isUnderTest(name) && !isGivenFile(text)).map(({ name }) => name),
   );
   const branches = mergeBranches(programs).filter(({ file }) => filesUnderTest.has(file));
-  // `parts` has no electives, so its tests never run the code for changes of voters.
+  // `parts` leaves out the elective lab parts. If the code handles changes of voters, which only electives test, some
+  // of its tests haven't run.
   const hasRunAllParts =
     parts.every((lab) => isFullyCovered(lab, tests)) && !files.some(({ text }) => text.includes("isVoterChange"));
   return branches.length === 0

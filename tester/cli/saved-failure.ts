@@ -100,7 +100,9 @@ function findExcessOldest(folder: string, names: readonly string[]): string[] {
  */
 export function deleteFixedFailures({ impl, scenarios }: SuiteResult, folder: string, failing = ""): void {
   const passed = scenarios
+    // A seed doesn't count as fixed while its audits (extra runs that add faults to it) haven't run.
     .flatMap(({ runs, lacks }) => (lacks === "audits" ? [] : runs))
+    // In a token and in a file name, the edits follow the first "+". The text before it names the test and the seed.
     .filter(({ verdict, token }) => verdict === "pass" && token !== failing.split("+")[0]);
   const stems = new Set(passed.map(({ token }) => `${filePrefixOf(impl)}${fileNameOf(token)}`));
   ignoreMachineErrors(() => {

@@ -64,6 +64,7 @@ export function resolveSubmission(impl: string, protocol = defaultProtocol()): s
   checkExists(impl);
   // Follow a symlink that the user typed, as submit-check does.
   const real = realpathSync(impl);
+  // In another language, the path may name just one package. Use the folder of the whole submission then.
   const whole = loadLanguages()
     .flatMap((language) => language.folderAround(real) ?? [])
     .at(0);

@@ -1,6 +1,7 @@
 /**
  * Handles a suite's results for a command: explains each result, writes the files for each failure, and prints the
- * report.
+ * report. The base class does the printing. Its `firstToFix` is the failure that the student is shown in full, once
+ * there is one. A saved run is one that failed in an earlier command, and is replayed before the tests.
  */
 import { line, paragraph, shownLine, type Shown } from "../base/text/shown";
 import { withRunReport, type ExplainedResult } from "../explain/explain";
@@ -34,6 +35,7 @@ export class SuiteOutput extends TerminalReport {
   constructor(private readonly settings: SuiteOutputOptions) {
     super({
       ...settings,
+      // While a saved run still fails, don't suggest the next lab part or a rehearsal.
       after: (lab) => (this.savedRunFailure === undefined ? settings.after?.(lab) : undefined),
       rehearsal: (labs) => (this.savedRunFailure === undefined ? (settings.rehearsal?.(labs) ?? []) : []),
       writeTimeline: (failure) => this.draw(failure),
@@ -52,10 +54,12 @@ export class SuiteOutput extends TerminalReport {
     this.note = "broken law";
   }
 
-  /** Says what a long wait is for. Once a broken law has been named, the screen waits only for its recording. */
+  /** Shows what a long wait is for in place of the progress bar, or removes that note if `wait` is undefined. */
   waiting(wait: Wait | undefined): void {
     const { progress, guide, width = WIDTH } = this.settings;
+    // In `make watch`, the failure and the keys are already on the screen, and the suite goes on silently.
     if (guide !== undefined && this.firstToFix !== undefined) return;
+    // The row names a broken law whose report is still to come. Only the wait for that run's recording may replace it.
     if (this.note === "broken law" && this.firstToFix === undefined && wait?.stage !== "recording") return;
     if (wait !== undefined) progress?.note(waitLine(wait, width));
     else if (this.note === "wait") progress?.clear();
@@ -87,7 +91,8 @@ export class SuiteOutput extends TerminalReport {
 
   scenario(result: ScenarioResult): void {
     this.hasFailed ||= result.verdict !== "pass";
-    // This failure's report may be held back, and then the bar must return.
+    // Remove any note about a broken law or a wait. This failure's report may be held back, and the progress bar must
+    // then return.
     if (result.verdict === "fail" && this.firstToFix === undefined) {
       this.settings.progress?.clear();
       this.note = undefined;
@@ -119,7 +124,8 @@ export class SuiteOutput extends TerminalReport {
     if (this.isLong) {
       if (this.hasPrinted(failure)) return;
       this.settings.write(line`\n`);
-      // `fixed` and `hint` stay with the failure that the summary says to fix first.
+      // A second report prints the saved run in full. It must not become the last failure shown, because `fixed` and
+      // `hint` should use the one that the summary says to fix first.
       new SuiteOutput({ ...this.settings, ...(this.firstToFix && { onFirstFailure: () => undefined }) }).early(failure);
     }
     const doTestsPass = scenarios.every(({ verdict }) => verdict === "pass");

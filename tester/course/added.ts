@@ -104,6 +104,7 @@ export function withSharedPoints<T extends ScenarioDefinition>(
   isScoped = false,
   omittedPoints?: number,
 ): T[] {
+  // A test changes the list if it was added, or if the settings drop it by giving it 0 points.
   const changesList = (test: T): boolean => test.isAdded ?? (hasConfiguredPoints(test) && test.points === 0);
   if (!isScoped && omittedPoints === undefined && tests.some(hasConfiguredPoints) && !tests.some(changesList))
     return [...tests];
@@ -113,5 +114,6 @@ export function withSharedPoints<T extends ScenarioDefinition>(
     sharing.map((test) => test.points),
     LAB_POINTS - fixedPoints,
   );
+  // A test that doesn't share has the index -1, and so keeps its own points.
   return tests.map((test) => ({ ...test, points: points[sharing.indexOf(test)] ?? test.points }));
 }

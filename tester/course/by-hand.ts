@@ -25,6 +25,7 @@ function publicTests({ scenarios }: LabPart): ScenarioDefinition[] {
 export function handRulesOf(part: LabPart): HandRules {
   const { service, search } = part;
   const tests = publicTests(part);
+  // For each test with groups: its number of servers, and those of them that run no Raft replica ("plain" servers).
   const layouts = tests.flatMap((test) => {
     const groups = buildGroups({ ...test, service: service?.interface });
     return groups === undefined
@@ -38,6 +39,7 @@ export function handRulesOf(part: LabPart): HandRules {
     // Without groups, any size is allowed. With groups, the size must match a test, whose layout of groups is then
     // used.
     sizes: layouts.length === 0 ? SIZES : [...new Set(layouts.map(([size]) => size))].sort((a, b) => a - b),
+    // Reversed, so that the first test of each size wins.
     plain: Object.fromEntries(layouts.reverse()),
     mayStart: service === undefined && (search?.mayStart ?? true),
     mayRestart: search?.mayCrash ?? tests.some((test) => faultsOf(test).includes("restart")),

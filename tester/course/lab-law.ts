@@ -133,7 +133,8 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => Ru
     if (!contexts.has(run))
       contexts.set(run, { ...contextOf(run.servers, groupsIn(run)), hasOwnMessages: run.facts.hasOwnMessages });
     const handlers = checkHandlers(owner, watch(contexts.get(run)!));
-    // After a stall, a server may act late, and its reported state may be outdated.
+    // After a stall (the tester's delay of one thread), a server may act late, and its reported state may be outdated.
+    // So a law about progress, or one that reads `state` events, stops checking at the first stall.
     const endsAtStall = isSafety === false || handlers.state !== undefined;
     let hasEnded = false;
     return (event) => {

@@ -229,8 +229,9 @@ function checkChangingVoters(owner: string, definition: LabDefinition): void {
 }
 
 /**
- * Checks that a part with audits or walks says which operations they may issue. In a service with groups, they
- * only read.
+ * Checks that a part with audits or walks (extra runs with injected faults) says which operations they may issue,
+ * through `search` or its service's `walk`. A service with groups needs neither for its audits, which only read, or for
+ * the walks of a test with an `aroundWalk`.
  */
 function checkFollowUps(
   owner: string,
@@ -251,6 +252,7 @@ export function withPoints(points: number, test: ScenarioDefinition): ScenarioDe
   return { ...test, points };
 }
 
+/** A test's name in its lab part, and the course's settings that affect it. */
 interface ScenarioPlacement extends Pick<Abilities, "stallsCount" | "hasRanges" | "hasLoads" | "hasWideWalks"> {
   name?: string;
   scope?: LabScope;
@@ -271,6 +273,7 @@ function walkIn({ scenarios, service }: LabPart, name: string): Abilities["walk"
   return scenarios[name]?.walk ?? service?.walk;
 }
 
+/** Returns what a test's extra runs (audits and walks) may do. */
 function abilitiesIn(
   part: LabPart,
   { name = "", scope = {}, continuations, ...demands }: ScenarioPlacement,

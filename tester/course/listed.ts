@@ -14,24 +14,31 @@ import { traitsOf } from "./test-traits";
 import { isWalkable, walkDimensionsOf, WITH_CLERKS } from "./walks";
 import { SERVERS_MAX } from "../engine/trace/edit";
 
-/** Returns the steps that a list may take: whatever the test does, or a walk or an audit of it. */
+/**
+ * Returns which kinds of steps a list may take. A counterexample must not demand more than the test does, so it may do
+ * only what the test does, or one of the test's extra runs (audits and walks).
+ */
 function rulesOf(test: Scenario): StepRules {
+  // `walkable` has the lab part's values, even in a student's own test, which has no `abilities`.
   const { abilities, service, hasWalks } = { ...test, ...test.walkable };
   const faults = faultsOf(test);
   return {
     ...traitsOf({ ...test, abilities }),
     ...(service && isWalkable(test) && WITH_CLERKS),
-    // A student may keep an exported test in an earlier lab part, which saves nothing.
+    // `script` marks a student's own test. A student may move an exported test to an earlier lab part, whose servers
+    // save nothing, so that part decides about crashes.
     ...(test.script && !service && hasWalks && { survivesCrashes: abilities!.mayCrash }),
     // A test that replaces the service's server can't answer the service's clerk.
     ...(test.groups && !service?.hasGroups && { walk: undefined, outlastsFaults: false }),
     mayStart: service === undefined && (abilities?.mayStart === true || !hasWalks),
     mayPause: hasWalks === true || abilities?.isAudited === true || faults.includes("pause"),
     mayKill: faults.includes("kill"),
+    // Whether the test's walks may be large in some dimension, such as the delay of messages.
     isWide: walkDimensionsOf({ ...test, abilities }).length > 0,
   };
 }
 
+/** Whether the list may deliver a request twice. It may if the test, its walks or its audits ever do. */
 function repeatsRequests(test: Scenario, rules: StepRules): boolean {
   if (test.asksOnce) return false;
   const isInWalks =
@@ -41,6 +48,7 @@ function repeatsRequests(test: Scenario, rules: StepRules): boolean {
   );
 }
 
+/** Returns the test with the list as its script. The network is reliable, because the list names every fault itself. */
 export function withStepList(test: Scenario, playback: Playback): Scenario {
   const { servers, snapshotBytes } = playback.list;
   const rules = rulesOf(test);

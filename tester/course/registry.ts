@@ -40,6 +40,7 @@ export function isLab(name: string): boolean {
  */
 function withAddition(part: LabPart, addition: Addition): LabPart {
   const { since, service = part.service, walks, scenarios, laws, requires } = addition;
+  // `laterRows` names the changes of releases that are newer than the course's `defaults` (defaults.ts).
   if (currentCourse().laterRows.includes(since)) return part;
   const own = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => isAdded));
   const listed = Object.fromEntries(Object.entries(part.scenarios).filter(([, { isAdded }]) => !isAdded));
@@ -73,6 +74,7 @@ export function labPart(name: string): LabPart {
 export function protocolOfLab(name: string): string {
   const chosen = defaultProtocol();
   const protocol = isLab(name) ? labPart(name).protocol : chosen;
+  // If the course has chosen a dialect of the part's protocol, the dialect applies.
   return protocol === baseProtocolOf(chosen) ? chosen : protocol;
 }
 
@@ -139,6 +141,8 @@ export function useScope(name: string | undefined): void {
 }
 
 /**
+ * Returns the name of the active scope: the one passed to `useScope`, or else the course's.
+ *
  * @param languageScope the scope of the usual course of a submission's language, which applies if the setting is `auto`
  */
 export function currentScope(languageScope = "all"): string {
@@ -172,7 +176,8 @@ export function allowsServers(lab: string, servers: number): boolean {
  */
 export function inheritedFields(lab: string, name: string, part = labPart(lab)) {
   const { continuations, scope, chargesStalls, hasRanges } = currentCourse();
-  // This uses the setting, not the active scope: with "auto", stalls count.
+  // Whether a failure with stalls (delays of single threads) costs points. This uses the setting, not the active scope:
+  // with "auto", stalls count.
   const stallsCount = continuations && chargesStalls && scope !== "go-labs";
   const hasLoads = hasRanges && currentScope() !== "go-labs";
   const hasWideWalks = hasLoads && currentCourse().hasWideWalks;
@@ -228,8 +233,9 @@ function buildTests(lab: string, part: LabPart, scopeName: string): Tests {
 }
 
 /**
- * Returns the tests that count by a lab part's definition. With defaults before 0.6, those that the course drops are
- * left out.
+ * Returns the tests among which a lab part's audits are shared out: those that have points in the part's own
+ * definition, whatever the course's settings give them. With defaults before 0.6, those that the course drops are left
+ * out.
  */
 function definedTestsOf(lab: string): Scenario[] {
   if (!isLab(lab)) return [];
@@ -289,6 +295,7 @@ export function findScenario(lab: string, name: string): Scenario | undefined {
   const found = everyTestOf(lab).find((scenario) => scenario.name === name) ?? ownTest(lab, name);
   if (found !== undefined || !isLab(lab)) return found;
   const { search } = labPart(lab);
+  // A token from an older release may name a walk as a scenario of its own. The part's first test stands in for it.
   const oldWalk = OLD_WALKS.test(name) ? scenariosOf(lab).at(0) : undefined;
   const definition =
     (oldWalk && { ...oldWalk, title: "random faults" }) ??

@@ -54,7 +54,10 @@ export interface SeedSchedule {
   spares?: readonly number[] | undefined;
 }
 
-/** Whether a test's goals decide its number of runs in a tier. */
+/**
+ * Whether a test's goals, the situations that it tries to create, decide its number of runs in a tier. It then runs one
+ * seed, and more only until it has reached them.
+ */
 export function endsAtGoals(test: SeedCounts, tier: Tier): boolean {
   return (test.goals?.length ?? 0) > 0 && test[tier] === undefined && test.seeds === undefined;
 }

@@ -21,12 +21,16 @@ import { SERVERS_MIN } from "../stories/story";
 import { NARROW_WALK_VERSION } from "../stories/versions";
 import type { WalkState } from "../stories/generator/moves";
 
-/** What a walk with clerks may do. The network itself refuses to repeat a request where the test forbids it. */
+/**
+ * The traits that every walk of a service has, whatever the test's own: servers may crash, and clerks (clients) must
+ * get their replies once the faults end. The network itself refuses to repeat a request where the test forbids it.
+ */
 export const WITH_CLERKS = { survivesCrashes: true, outlastsFaults: true } as const;
 
 /** The size of the tester's snapshots in half of the walks. Some programs send them in pieces. */
 const LARGE_SNAPSHOT_BYTES = 2_500;
 
+/** The default `aroundWalk`, for a test that needs no setup: the faults hit the whole cluster. */
 const walkAlone: AroundWalk = ({ cluster }, walk) => walk(cluster.servers);
 
 /** Whether a walk can replace this test's script. Only the lab knows how to start a service with groups. */
@@ -44,8 +48,9 @@ export function walkDimensionsOf(test: Scenario): DimensionName[] {
 }
 
 /**
- * Returns the dimensions that every grade walks to the end of their range. Under a service, stories reach the heavy
- * ends more cheaply. With snapshots, the log never gets long, and earlier lab parts have tested long outages.
+ * Returns the dimensions in which every grade plays a walk of the maximum size. It leaves out the heavy loads under a
+ * service, where stories (scripted sequences of faults) reach them more cheaply. With snapshots, it leaves out `log`,
+ * which never gets long, and `outage`, which earlier lab parts have tested.
  */
 export function dimensionsWalkedToEnd(test: Scenario): DimensionName[] {
   const skipped: DimensionName[] = traitsOf(test).compacts ? ["log", "outage"] : [];
@@ -56,6 +61,7 @@ export function dimensionsWalkedToEnd(test: Scenario): DimensionName[] {
 
 /** Says why a test can't play this walk, if it can't. */
 export function whyUnwalkable(test: Scenario, edit: EditOf<"walk"> | undefined): string | undefined {
+  // Only a large walk has an `extent`: its dimension and its size.
   if (edit?.extent === undefined) return undefined;
   const { dimension } = edit.extent;
   const allowed = edit.version === NARROW_WALK_VERSION ? [] : dimensionsOf(walkTraitsOf(test, edit.servers));
@@ -81,7 +87,8 @@ export function withWalk(test: Scenario, edit: EditOf<"walk"> | undefined): Scen
     });
     if (schedule !== undefined) await endWalk(schedule);
   };
-  // A service whose writes are never duplicated has nothing to fear from other duplicates.
+  // `asksOnce` stops the network from duplicating clients' requests. A service whose writes are never duplicated has
+  // nothing to fear from other duplicates.
   const asksOnce = test.asksOnce ?? (test.service?.neverTwice && true);
   const snapshotBytes = edit.draw % 2 === 0 ? LARGE_SNAPSHOT_BYTES : test.snapshotBytes;
   return {

@@ -26,6 +26,7 @@ export function absencesAt(events: readonly TraceEvent[], n: number, from: NodeI
     else if ("server" in event && event.server < run.servers)
       states.set(event.server, ABSENCE_AFTER[event.kind] ?? states.get(event.server) ?? "");
   }
+  // If `from` itself is disconnected, only it is reported as cut off, not every server that it can't reach.
   const isAlone = links.isDisconnected(from);
   const describeLink = (id: NodeId): string => {
     if (links.isDisconnected(id)) return "cut off";

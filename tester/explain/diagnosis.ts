@@ -13,7 +13,10 @@ export interface Rule {
   words: string;
   /** The section of the paper that states the rule. */
   source: string;
-  /** The method that `words`, or a finding of this rule, names by a bare word such as `start`. */
+  /**
+   * The API method, such as `start`, that `words` or a finding of this rule mentions. Reports respell it for the
+   * submission's language.
+   */
   method?: Violation["method"];
 }
 
@@ -68,13 +71,13 @@ export interface Fact {
   /** The nodes whose source code the report may show. The first is the one that acted. */
   nodes?: NodeId[] | undefined;
   /**
-   * The events that it is about, most relevant first. If something has stopped, they are the end and the last time it
-   * happened.
+   * The numbers of the events that the fact is about, most relevant first. For an activity that has stopped, they are
+   * the run's last event and the activity's last occurrence.
    */
   at?: number[] | undefined;
   /** The log index that it is about. */
   index?: number | undefined;
-  /** The method that `text` names by a bare word. */
+  /** The API method that `text` mentions, as in `Rule.method`. */
   method?: Rule["method"];
   subcase?: Subcase | undefined;
 }

@@ -21,17 +21,20 @@ export function clarityOf(failure: Failure | undefined): Clarity {
 export interface FailureTraits {
   hasNoPoints?: boolean;
   cannotReplay?: boolean;
+  /** Set if the failure came from a run that the tester added, with new faults, after the test's own run had passed. */
   isExtraRun: boolean;
   /**
    * Set if the run's seed isn't 1. A failure on seed 1 is preferred, because the student's terminal runs that seed
    * first.
    */
   isLaterSeed?: boolean;
+  /** Set if the submission's own error, such as an uncaught exception, ended the run. */
   isOwnError: boolean;
   clarity: Clarity;
   isLong?: boolean;
 }
 
+/** Returns a sort key, to be compared item by item. A smaller number means an easier failure. */
 function drawbacksOf(traits: FailureTraits): number[] {
   const { hasNoPoints, cannotReplay, isExtraRun, isLaterSeed, isOwnError, clarity, isLong } = traits;
   const drawbacks = [

@@ -17,6 +17,11 @@ import { adviceFor } from "./read-again";
 import { explainRun } from "./service/explain-service";
 import { explainStalls, hasCauseBesidesStalls } from "./stalled-run";
 
+/**
+ * What a result has recorded of its run. `trace` is the whole trace as JSONL. If that was too long to keep,
+ * `traceExceeds` is set, and a stuck run has its `beginning` instead. `states` holds the servers' fields, if a replay
+ * recorded them.
+ */
 type Traces = Pick<ScenarioResult, "trace" | "traceExceeds" | "beginning" | "states">;
 type TracedRun = Traces & { shown: RunOutcome };
 
@@ -62,6 +67,8 @@ function buildReport({ shown: run, trace, traceExceeds, beginning, states }: Tra
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
   if (first.kind === "run" && first.facts.isHunt) return runReportOf(run);
   const { n, atUs } = events.at(-1)!;
+  // The beginning of a long trace doesn't reach the violation, so diagnose it as if the run had failed at its last
+  // event.
   const lastViolation = isLong ? { ...violation, n, atUs } : violation;
   const report = withAbsentServers(buildDiagnosedReport(run, events, lastViolation, states), events, lastViolation);
   const failure = report.failure!;
@@ -74,9 +81,11 @@ function buildReport({ shown: run, trace, traceExceeds, beginning, states }: Tra
 function withAbsentServers(report: RunReport, events: readonly TraceEvent[], violation: Violation): RunReport {
   const failure = report.failure!;
   const { origin, facts } = failure;
+  // Absent servers may explain a fact, or an "unmet" event, which is a missed deadline for progress.
   const isRelevant = facts.length > 0 || events.at(violation.n)?.kind === "unmet";
   const absent =
     isRelevant && describeAbsentServers(events, eventOfViolation(events, violation), violation.servers.at(0));
+  // `origin` is the first broken rule. The remark says which of the servers involved were absent at that event.
   const remark = origin && describeAbsentAmong(report.diagnosis!.broken[0].servers, events, origin.n);
   const changes = {
     origin: remark ? { ...origin, what: line`${origin.what} (${shown(remark)})` } : origin,
@@ -85,6 +94,11 @@ function withAbsentServers(report: RunReport, events: readonly TraceEvent[], vio
   return { ...report, failure: { ...failure, ...changes } };
 }
 
+/**
+ * Diagnoses a failure and builds its report. `run.stalls` is set if the run fails only because the tester delayed
+ * single threads. The report then blames those delays, unless the diagnosis shows another cause, in which case it
+ * doesn't mention them.
+ */
 function buildDiagnosedReport(
   run: RunOutcome,
   events: readonly TraceEvent[],

@@ -34,8 +34,8 @@ const FALLBACK_EXPLAINER: Explainer = {
 };
 
 /**
- * Wraps an explainer so that it leaves out the rules that a dialect (a variant of Raft with changed rules) doesn't
- * have.
+ * Wraps an explainer for a dialect, a variant of Raft with changed rules. `without` lists the paper's rules that the
+ * dialect drops, and `changed` names the law that checks the dialect's own rule.
  */
 function inDialect(explainer: Explainer, { changed, without }: Dialect): Explainer {
   const isRequired = ({ rule }: Broken): boolean => !without.includes(rule);
@@ -87,6 +87,10 @@ function explainerOf(events: readonly TraceEvent[]): Explainer {
   return events.some(({ kind }) => kind === "stall") ? allowingForStalls(forDialect) : forDialect;
 }
 
+/**
+ * Lists the rules that a run certainly broke, in trace order. If the run has several groups of replicas, each group is
+ * analyzed as if it ran alone.
+ */
 export function brokenRules(events: readonly TraceEvent[], states?: readonly Inspected[]): Broken[] {
   const [run] = events;
   if (run?.kind !== "run" || groupsIn(run).length === 0) return explainerOf(events).brokenRules(events, states);

@@ -30,6 +30,10 @@ function traitsOf({ shown: run, runReport }: ExplainedResult): FailureTraits {
   };
 }
 
+/**
+ * Returns the position of the lab step that a result's run belongs to. `shown` is the run that was chosen to represent
+ * the test.
+ */
 function stepOf({ shown: run }: ScenarioResult): number {
   return run === undefined ? AFTER_STEPS : labStepOfRun(run);
 }
@@ -63,19 +67,28 @@ function endsStep({ lab, scenario: name }: ScenarioResult, step: number): boolea
 }
 
 /**
- * Whether to report `best` without waiting for more results. A failed extra run is never enough, because a later test
- * may fail in its own run. After a broken law, it waits briefly for an error such as an uncaught exception, which is
- * easier to fix. The wait can be brief because such an error usually ends many tests.
+ * Whether to report `best` without waiting for more results. `later` holds the results that came after the first
+ * failure.
+ *
+ * After a broken law, it waits briefly for an error such as an uncaught exception, which is easier to fix. The wait can
+ * be brief because such an error usually ends many tests.
  */
 function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]): boolean {
+  // A failed extra run (a follow-up) is never enough, because a later test may fail in its own run.
   if (isFailedFollowUp(best.shown!)) return false;
+  // The test hit a `todo`, or all tests of its step have run, so no later result can be chosen.
   if (best.verdict === "not-started" || [best, ...later].some((each) => endsStep(each, stepOf(best)))) return true;
+  // An error is already the easiest kind of failure. After a runaway program or a long run, more runs would be slow.
   if (isOwnError(best.shown!) || isStuck(best) || isLong(best)) return true;
   if (isInDoubt(best) && later.length < LOOK_AHEAD_RESULTS) return false;
   return sumBy(later, ({ shown: run }) => run?.stats.events ?? 0) >= LOOK_AHEAD_EVENTS;
 }
 
-/** Makes the same choice while a suite is still running, and asks for no more runs than it needs. */
+/**
+ * Makes the choice of `firstToFix` while a suite is still running, and asks for no more runs than it needs. `failure`
+ * is the suite's first failure, `isRepeated` says that it was run early because it also failed last time, and `others`
+ * runs the other tests on demand. Returns undefined if the suite should continue instead.
+ */
 export async function chooseFirstToFix({
   failure,
   isRepeated,
@@ -91,8 +104,8 @@ export async function chooseFirstToFix({
     results.push(explainIfBetter(next.value, firstToFix(results)!));
   }
   const best = firstToFix(results)!;
-  // Wait, because another test's audit may show the cause. But if this run also failed last time, it was already the
-  // best choice then.
+  // If an extra run failed and its cause is unknown, wait, because another test's extra run may show the cause. But if
+  // this run also failed last time, it was already the best choice then.
   const shouldWait = isFailedFollowUp(best.shown!) && !hasKnownCause(best) && !isLong(best) && !isRepeated;
   return shouldWait ? undefined : best;
 }

@@ -21,11 +21,13 @@ export function findForeignSnapshot(run: TraceIndex, { law, n }: Violation): Fin
   const text =
     violatingEvent?.kind === "save" || violatingEvent?.kind === "applySnapshot" ? violatingEvent.snapshot : undefined;
   if (law !== "snapshots-cover-what-was-applied" || text === undefined) return undefined;
+  // A service did make this snapshot, so it isn't foreign.
   if (run.events.some((event) => event.kind === "snapshot" && event.snapshot === text)) return undefined;
   const message = run.sendingOf(run.turnOf(violatingEvent)!.trigger);
   if (message === undefined) return undefined;
   const json = message.kind === "send" ? message.args : message.reply;
   const saved = run.eventsOf("save", message.server, 0, message.n).findLast(({ snapshot }) => snapshot);
+  // Blame the sender only if it had saved a snapshot, and its message carried the foreign one and not the saved one.
   if (saved === undefined || !json.includes(JSON.stringify(text))) return undefined;
   if (json.includes(JSON.stringify(saved.snapshot).slice(1, -1))) return undefined;
   const boot = run.eventsOf("boot", message.server, saved.n, message.n).at(-1);

@@ -26,6 +26,7 @@ export function selectKeyEvents(
   words?: MessageWords,
 ): KeyEvent[] {
   const selector = new KeyEventSelector(run, words);
+  // Each candidate event gets a priority, from 0 (the highest) to 7. Only the best `LINES_MAX` events are shown.
   const end = Math.min(violation.n, run.events.length - 1);
   if (firstFinding !== undefined) selector.mark(firstFinding.n, 0);
   if (firstFinding?.earlier !== undefined) selector.mark(firstFinding.earlier, 1);

@@ -14,6 +14,10 @@ import { RECENT_US, type TraceIndex } from "./trace-index";
 /** The requests whose handlers return nothing in the starter code. */
 const UNANSWERED: readonly string[] = ["commit", "startViewChange", "doViewChange"];
 
+/**
+ * Returns the facts that suit the unmet demand. "calm" demands that a working leader stays in office. The other names
+ * are demands for a leader, a common term, agreement on a command, and recovery.
+ */
 export function collectMessageFacts(run: TraceIndex, violation: Violation): Fact[] {
   if (violation.law === "calm") return describeLastContact(run);
   return ["leader", "same-term", "agreement", "recovery"].includes(violation.law)

@@ -49,6 +49,7 @@ function raftPhrases(events: readonly TraceEvent[]): MessagePhrases {
   const hasGroups = (events[0] as EventOf<"run">).facts.groups !== undefined;
   const traces = hasGroups ? splitIntoGroups(events).map((group) => group.events) : [events];
   const worlds = traces.map((trace) => new World(trace));
+  // Replay each trace without detectors, only to fill in the parsed calls.
   for (const world of worlds) world.show([]);
   const worldOf = (send: EventOf<"send">): World | undefined => worlds.find((world) => world.requestOf(send));
   return {
@@ -70,6 +71,7 @@ function phraseRaftRequest(send: EventOf<"send">, world: World | undefined): Req
     return { term, text: `vote request for term ${term}`, election: "ask" };
   }
   if (request.kind === "install") return { term, text: `snapshot up to index ${request.lastIncludedIndex}` };
+  // `isLoaded` means that the request may carry entries that can't be read, so it isn't called a heartbeat.
   if (request.kind === "heartbeat") return { term, text: request.isLoaded ? phraseByMethod(send).text : "heartbeat" };
   return { term, text: describeAppend(request) };
 }

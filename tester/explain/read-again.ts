@@ -42,6 +42,8 @@ export function adviceFor(
   if (run.facts.changesVoters && past.some(isChange)) return { readAgain: "" };
   const { name } = protocolIn(events);
   const readAgain = readAgainFor(first.rule, name);
+  // The lab part must teach the broken rule, and also whatever the run used before the mistake. So take the latest of
+  // those parts.
   const needs = [first.rule, ...past.flatMap(ruleBehind)];
   const teachingLabs = [...new Set(needs)].map((rule) => findTeachingLab(rule, name));
   const lab = labsAbout(name).findLast((each) => teachingLabs.includes(each));

@@ -1,5 +1,8 @@
 /**
  * Turns a run and its diagnosis into text. The terminal, the timeline page, report files and grades all show this text.
+ *
+ * `Shown` is text that is safe to print, made with `shown()` or the `line` template. An empty `line` leaves a field out
+ * of the report.
  */
 import { counted } from "../base/text/counted";
 import { escapeDeep, type Displayed } from "../base/text/displayed";
@@ -33,6 +36,7 @@ export interface Failure {
   violation: Displayed<Violation>;
   /** The key for grouping failures: the text of the first broken rule if it is certain, or else the law's title. */
   cause: string;
+  /** The first broken rule, proven or guessed, if the diagnosis found one. */
   origin?: FirstBrokenRule | undefined;
   /** A server that flooded the run with timers or requests while it had no work, and the source lines responsible. */
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
@@ -116,6 +120,8 @@ function buildFailure(
     logs,
     ...readDiagnosis(rawViolation, origin, diagnosis, run.stats.servers),
     often: rawViolation.often === "" || origin?.isNews === true ? line`` : line`Often: ${shown(rawViolation.often)}`,
+    // If the run fails only because the tester delayed single threads, the descriptions of those delays replace the
+    // facts.
     ...(run.stalls && { facts: run.stalls.map(shown), often: line`` }),
     ...(run.stalls && origin === undefined && { rule: line`` }),
   };
@@ -204,7 +210,7 @@ export function withSource(words: Shown, source: Shown): Shown {
   return source.length === 0 ? words : line`${words} (${source})`;
 }
 
-/** Formats when a law was broken and by which servers. `all` is the number of servers in the run. */
+/** Formats when a law was broken and by which servers. `serverCount` is the number of servers in the run. */
 function formatTimeAndServers({ atUs, servers }: Violation, all: number): Shown {
   // A run that the watchdog killed reports zero servers. Its time is known only if the violation names a server.
   if (all === 0 && atUs === 0 && servers.length === 0) return line`at an unknown time`;

@@ -17,13 +17,16 @@ const STALLS_MAX = 3;
 const REPEATING_FACTS = ["refusals", "same-snapshot"];
 
 /**
- * The detectors assume that a turn's effects follow from its input, but a stalled thread acts on older input. So a
- * finding counts only if the run shows it before its own server's first stall. One that doesn't count may still be
- * true, and may have misled the other servers, so no later finding counts either.
+ * Returns the broken rules that the run's stalls can't have faked. The detectors assume that what a server does follows
+ * from the event that it is handling, but a stalled thread acts on an older event. So a finding counts only if the run
+ * shows it before its own server's first stall. One that doesn't count may still be true, and may have misled the other
+ * servers, so no later finding counts either.
  */
 export function findingsBeforeStalls(explainer: Explainer, events: readonly TraceEvent[]): Broken[] {
   const stalls = findStallSpans(events).map(({ stall }) => stall);
   const all = explainer.brokenRules(events);
+  // Caches the findings of the trace up to each stall. The key `undefined` stands for no stall, and so for the whole
+  // trace.
   const findingsByStall = new Map<TraceEvent | undefined, Broken[]>([[undefined, all]]);
   const isShownBefore = (stall: TraceEvent | undefined, { n, rule }: Broken): boolean => {
     if (!findingsByStall.has(stall)) {

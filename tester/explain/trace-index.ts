@@ -10,6 +10,7 @@ import { groupBy } from "../base/group-by";
 export type NodeEvent = TraceEvent & { server: NodeId };
 
 export class TraceIndex {
+  /** The trace's first event, which describes the run. */
   readonly run: EventOf<"run">;
   /** The number of servers, not counting clerks, and their IDs. */
   readonly servers: number;

@@ -11,6 +11,7 @@ const SYSTEMS =
 const PROCESSORS =
   "386|amd64|amd64p32|arm|armbe|arm64|arm64be|loong64|mips|mipsle|mips64|mips64le|mips64p32|mips64p32le|" +
   "ppc|ppc64|ppc64le|riscv|riscv64|s390|s390x|sparc|sparc64|wasm";
+/** Matches the end of a file's base name that limits it to a platform, such as `_windows` or `_linux_arm64`. */
 const SUFFIX = new RegExp(`_((?:${SYSTEMS})_(?:${PROCESSORS})|${SYSTEMS}|${PROCESSORS})(?:_test)?$`);
 
 function isTagSet(tag: string, minor: number): boolean {
@@ -87,6 +88,7 @@ function newClause(): Clause {
   return { any: false, all: true, negates: false };
 }
 
+/** Returns the state after one more operand of `&&`. The operand is negated first if a `!` preceded it. */
 function and({ any, all, negates }: Clause, value: boolean): Clause {
   return { any, all: all && value !== negates, negates: false };
 }

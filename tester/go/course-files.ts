@@ -1,15 +1,17 @@
 /**
- * Provides the kit's replacements for the course's files, which are compiled into the submission's packages.
+ * Provides the kit's replacements for the files that MIT's Go labs hand out, such as persister.go. They are compiled
+ * into the submission's packages.
  *
  * Students change the course's files, so the build adds a name only if the submission doesn't declare it. It uses the
- * student's own persister, and adds a save to each method that sets the state or the snapshot. Every edition and every
- * addition thus works without a copy in the kit.
+ * student's own persister, and adds a save to the simulated disk to each method that sets the state or the snapshot.
+ * The kit thus needs no copy of each year's files, and a student's additions to them work too.
  */
 import type { SubmittedFile } from "../submission/file-selection";
 
 /** The suffix of every file name that the kit adds. */
 export const KIT_FILE_SUFFIX = "raftlab.go";
 
+/** A file that goes into the build. */
 export interface PlannedFile extends SubmittedFile {
   /**
    * Where the file comes from. Only the submission's files are instrumented. Of a `fallback` file, the build uses the
@@ -23,6 +25,7 @@ export interface PlannedFile extends SubmittedFile {
   imports?: Record<string, string>;
 }
 
+/** The package of the submission to which a replacement file is added. */
 export interface CoursePackage {
   folder: string;
   name: string;
@@ -55,6 +58,10 @@ export class CourseFiles {
   }
 }
 
+/**
+ * Turns a file of the kit into a `fallback` file of the package `into`. The build constraint on its first line lets it
+ * use generics, regardless of the version in the student's go.mod.
+ */
 function fallback(into: CoursePackage, file: string, source: string): PlannedFile {
   const text = `//go:build go1.21\n\n${source.replace(/^package \w+/m, `package ${into.name}`)}`;
   return { name: `${into.folder}/${file}-${KIT_FILE_SUFFIX}`, text, origin: "fallback" };

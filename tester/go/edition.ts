@@ -42,6 +42,8 @@ export function findRaftFolder(files: readonly SubmittedFile[]): string {
   const folders = files.map(({ name }) => posix.dirname(name));
   const rafts = folders.filter((_, i) => files[i].name.endsWith("/raft.go"));
   const service = folders.find((folder) => SERVICE_FOLDERS.includes(posix.basename(folder)));
+  // Without a raft.go, the other packages show the edition. RAFT_FOLDERS[0] is raft1, as in the editions with
+  // SERVICE_FOLDERS, and RAFT_FOLDERS[1] is raft, as in the older ones with KV_FOLDER.
   const older = service === undefined ? folders.find((folder) => posix.basename(folder) === KV_FOLDER) : undefined;
   const usual = rafts.find((folder) => RAFT_FOLDERS.includes(posix.basename(folder)));
   return usual ?? rafts[0] ?? posix.join(posix.dirname(service ?? older ?? ""), RAFT_FOLDERS[older ? 1 : 0]);
@@ -71,21 +73,30 @@ export function detectSkeleton(files: readonly SubmittedFile[]): Skeleton {
   return detectEdition(files).skeleton;
 }
 
-/** A Raft that has the interface for snapshots can be tested with them, whatever its skeleton. */
+/**
+ * Returns the first skeleton that fits the clues, adjusted to the student's code. A Raft that has the interface for
+ * snapshots can be tested with them, even if its skeleton had none.
+ */
 function closestSkeleton(clues: SkeletonClues): Skeleton {
   const closest = SKELETONS.find((each) => each.fits(clues))!;
+  // `installsAtOnce` means that the course's tester never calls CondInstallSnapshot. Some students add that call to
+  // their copy of the tester, and then the kit makes it too.
   const skeleton = asksToInstall(clues) ? { ...closest, installsAtOnce: false } : closest;
   const hasMore = takesSnapshots(clues) && skeleton.persister !== undefined;
   return hasMore ? { ...skeleton, parts: [...skeleton.parts, "snapshots", "store-snapshots"] } : skeleton;
 }
 
+/** Returns the name that a skeleton shares with the other editions of its course, or else its own title. */
 export function seriesOf({ title, series = title }: Skeleton): string {
   return series;
 }
 
 const NOT_IN_GO = "This lab part doesn't exist in Go, so there is no grade.";
 
-/** Returns why these tests can't run on a skeleton, if they can't. */
+/**
+ * Returns why these tests can't run on a skeleton, if they need a feature that it lacks. `role` is what the program
+ * acts as: "raft", "kv", or the name of a service.
+ */
 function gapInParts(
   skeleton: GoProgram["go"]["skeleton"],
   role: string,
@@ -119,17 +130,21 @@ function chooseTargetForEdition(
   tests: readonly TestNeeds[],
 ): TargetOrGap {
   const name = role === "raft" ? role : role.name;
+  // Set if the role is a service whose lab lists its Go packages. If the skeleton has services, those packages are the
+  // target.
   const table = role === "raft" ? undefined : (role.languages?.go as GoService | undefined);
   if (table !== undefined && skeleton.parts.includes("services")) {
     const gap = gapOfExtension(files, table);
     return gap === undefined ? { target: table } : { gap };
   }
+  // Code that lacks names which the closest skeleton requires was written for a skeleton that the kit doesn't know.
   const missing = findMissingNames(skeleton, clues);
   if (missing.length > 0)
     return { gap: describeUnknownSkeleton(skeleton, clues, `this code lacks ${missing.join(", ")}`) };
   if (table === undefined && name !== "raft" && name !== "kv")
     return { gap: "raftlab doesn't support this lab in Go, so there is no grade." };
   const gap = gapInParts(skeleton, name, tests);
+  // `untaken` is a message about the course's labs that raftlab doesn't test.
   if (gap !== undefined) return { gap: `${gap} ${skeleton.untaken}` };
   return name === "raft" ? { target: name } : chooseStoreTarget(skeleton, clues);
 }
@@ -139,6 +154,10 @@ function chooseStoreTarget({ allows }: Skeleton, clues: SkeletonClues): TargetOr
   return allows.includes("store-without-raft") && !hasRaft(clues) ? { gap } : { target: "kv" };
 }
 
+/**
+ * Describes a submission's edition to the rest of the kit, which can then ask without a build whether a lab part gets a
+ * grade.
+ */
 export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition {
   const edition = detectEdition(files);
   const { clues, skeleton } = edition;

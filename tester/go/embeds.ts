@@ -22,6 +22,7 @@ export function isEmbedded(pattern: string, path: string): boolean {
 /** Matches a glob with `*`, `?` and `[a-z]`, in time proportional to the product of the two lengths. */
 function matches(glob: string, name: string): boolean {
   const letters = [...name];
+  // The lengths of the prefixes of the name that the glob can match so far, in ascending order.
   let reached = [0];
   for (const part of glob.match(/\[[^\]]+\]|./gu) ?? []) {
     if (part === "*") reached = [...Array(letters.length + 1).keys()].filter((at) => at >= reached[0]);

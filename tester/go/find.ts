@@ -84,6 +84,10 @@ function listFoldersBelow(folders: FolderListings, top: Path): Path[] {
   return queue;
 }
 
+/**
+ * Returns the nearest folder with a go.mod, from `raft` up to `top`. Without one, returns the parent of a folder with
+ * one of Raft's usual names, and otherwise `raft` itself.
+ */
 function rootOf(folders: FolderListings, top: Path, raft: Path): Path {
   for (let length = raft.length; length >= top.length; length--)
     if (folders.has(raft.slice(0, length), GO_MOD)) return raft.slice(0, length);
@@ -104,6 +108,8 @@ function scoreCandidate(folders: FolderListings, top: Path, raft: Path): number[
   // Since 2025 the folder is called raft1. In earlier editions, a folder with this name is a student's copy.
   const isNewer = segments.at(-1) === "raft1" && texts.some((text) => /\/(tester1|raftapi)"/.test(text));
   return [
+    // In order: a library that Go would build; not in a draft's folder; has the course's folder name; directly in the
+    // module; directly in src; shallow; of the newer edition; long.
     mayBeIncluded(main) && parseHeader(main).package !== "main",
     !segments.some(isDraft),
     isNewer || segments.at(-1) === "raft",
@@ -126,8 +132,12 @@ export function findGo(tree: Tree, top: Path): GoPlace | undefined {
   return { root: rootOf(folders, top, raft), raft, others, store: findStoreElsewhere(folders, top, raft, all) };
 }
 
-/** Finds the store in a repository that has one source tree for each assignment. Of several, the last is the newest. */
+/**
+ * Finds the key/value store's package in a repository that has one source tree for each assignment, such as
+ * hw2/src/raft and hw3/src/kvraft. Of several, the last is the newest.
+ */
 function findStoreElsewhere(folders: FolderListings, top: Path, raft: Path, all: readonly Path[]): Path | undefined {
+  // Only the older editions, whose folder is called raft, need this search, and only if the store isn't next to Raft.
   if (raft.at(-1) !== RAFT_FOLDERS[1] || folders.has(raft.slice(0, -1), KV_FOLDER, "folder")) return undefined;
   const isStore = (folder: Path): boolean => folder.at(-1) === KV_FOLDER && folders.has(folder, "server.go");
   return all
@@ -145,6 +155,7 @@ function findServicesWithoutRaft(folders: FolderListings, top: Path, all: readon
   const service = newer ?? packages.find((folder) => folder.at(-1) === KV_FOLDER);
   if (service === undefined) return undefined;
   const parent = service.slice(0, -1);
+  // Raft's folder would be raft in the older editions (index 1), and raft1 in the newer ones (index 0).
   const raft = [...parent, RAFT_FOLDERS[newer === undefined ? 1 : 0]];
   return { root: rootOf(folders, top, parent), raft, others: [], lacksRaft: true };
 }

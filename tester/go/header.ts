@@ -16,9 +16,12 @@ const WORD = /\/\/.*|\/\*[^]*?(?:\*\/|$)|["`]([^"`\n]*)["`]|([\p{L}\p{N}_]+)/gu;
 
 export function parseHeader(source: string): Header {
   const header: Header = { package: "", imports: [] };
+  // The last name that was read, or undefined before `package`. After a path it is "import", so that the next path in a
+  // group has no alias.
   let previous: string | undefined;
   for (const [, path, name] of source.matchAll(WORD)) {
     if (path === undefined && name === undefined) continue;
+    // Stop if the file doesn't start with `package`, or at the first declaration.
     if (previous === undefined ? name !== "package" : ["func", "type", "var", "const"].includes(name)) break;
     if (previous === "package") header.package = name ?? "";
     else if (path !== undefined)

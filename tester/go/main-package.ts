@@ -35,6 +35,7 @@ function generateServerMain(
 ): SubmittedFile {
   const own = Object.entries(folders).flatMap(([alias, folder]) => (folder ? `${alias} "submission/${folder}"` : []));
   const { make, start, message, index } = skeleton.names;
+  // The first statement only uses each import, because Go rejects an unused one.
   const init = `_, _, _ = raft.${make}, labrpc.Ends, codec.Encode
 guest.Skeleton.Start, guest.Skeleton.Message, guest.Skeleton.Index = "${start}", "${message}", "${index}"
 guest.Skeleton.AllowsNegativeTerms = ${skeleton.allows.includes("negative-terms")}
@@ -53,9 +54,12 @@ export function generateRaftMain(
   const { make } = skeleton.names;
   const isVariadic = raft.some(({ functions }) => functions.some((each) => each.name === make && each.isVariadic));
   const own = isVariadic ? `guest.Variadic(raft.${make})` : `raft.${make}`;
+  // `disk` is the package that declares the persister. A skeleton without persistence has none.
   const persister = folders.disk === undefined ? "struct{}{}" : "disk.RaftlabPersister()";
   const needsInts =
     skeleton.allows.includes("int-commands") && raft.some(({ text }) => stripComments(text).includes(".(int)"));
+  // A skeleton (a course's starter code) with another interface has an `adapter`: Go source that declares the
+  // constructor `adapted`.
   const server = `guest.Raft(${skeleton.adapter === undefined ? own : "adapted"}, ${persister}, boot)`;
   const calls = raftCalls(`${skeleton.adapter === undefined ? `raft.${make}` : "adapted"}(nil, 0, ${persister}, nil)`);
   return generateServerMain(skeleton, folders, server, `codec.NumbersCommands = ${needsInts}\n${calls}`);
@@ -88,6 +92,10 @@ function formatPairs(names: Readonly<Record<string, string>>): string {
   return `labrpc.Pairs{${pairs.join(", ")}}`;
 }
 
+/**
+ * Returns the file that declares the constructor of one class of servers or clients. It is either the lab's own Go
+ * source, or an alias of the first listed constructor that the submission declares.
+ */
 function generateClassFile(name: string, each: GoClass, { declares }: SubmittedCode): SubmittedFile {
   const file = `${name}-${KIT_FILE_SUFFIX}`;
   if ("source" in each) return { name: file, text: HEAD + each.source };

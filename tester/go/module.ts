@@ -26,6 +26,7 @@ export function findCandidateFolders(path: string, from: string, goMod: string |
   if (goMod === undefined && !path.startsWith("."))
     return [...own, ...path.split("/").map((_, i, segments) => segments.slice(i).join("/"))];
   if (goMod === undefined || own.length > 0) return own;
+  // The import may name another module that a `replace` line of go.mod maps to a local folder.
   return [...goMod.matchAll(/^\s*(?:replace\s+)?(\S+)(?: +v\S+)? +=> +(\.\/\S+)/gm)]
     .filter(([, name]) => `${path}/`.startsWith(`${name}/`))
     .map(([, name, folder]) => posix.join(folder, path.slice(name.length)).replace(/\/$/, ""));

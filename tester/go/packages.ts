@@ -87,7 +87,9 @@ export function classifyImport(path: string, from: string, module: string | unde
   if (path.startsWith(".")) return { kind: "own", folder: posix.join(from, path) };
   if (module !== undefined && path.startsWith(`${module}/`))
     return { kind: "own", folder: path.slice(module.length + 1) };
+  // MIT's modules are named after the course's number, such as 6.824 or 6.5840.
   if (/^6\.\d+\//.test(path)) return { kind: "own", folder: path.slice(path.indexOf("/") + 1) };
+  // A path that starts with a domain, such as github.com.
   if (/^[^/]*\.[a-z]+\//.test(path)) return { kind: "outside" };
   return [...RAFT_FOLDERS, API_FOLDER].includes(name) ? { kind: "own", folder: name } : { kind: "standard" };
 }

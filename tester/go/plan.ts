@@ -1,4 +1,8 @@
-/** Plans the build of a Go submission: its packages in dependency order, with the files that the kit adds. */
+/**
+ * Plans the build of a Go submission: its packages in dependency order, with the files that the kit adds. The planner
+ * starts at the packages that the lab requires, and follows their imports. A skeleton is the starter code of one
+ * edition of a course.
+ */
 import { posix } from "node:path";
 import type { BuildWarning } from "../engine/runtime/program";
 import type { GoService } from "../submission/language-list";
@@ -49,6 +53,7 @@ export interface Use {
 export interface GoPlan {
   /** Each package comes after those that it imports. The last is the kit's package main. */
   packages: GoPackage[];
+  // The standard packages that the build imports.
   standard: string[];
   /**
    * The minor language version in go.mod, if there is one. It determines the semantics of loop variables and timers.
@@ -59,6 +64,7 @@ export interface GoPlan {
   sources: GoFileSummary[];
   /** The submission's other files that the build uses: go.mod and the embedded files. */
   data: SubmittedFile[];
+  // The student's errors that planning has found, such as a missing package or a forbidden import.
   problems: Problem[];
   /** The changes to the course's files that the build undoes. */
   warnings: BuildWarning[];
@@ -80,7 +86,10 @@ export interface GoWorld {
   kitFile(path: string): string;
   isStandard(path: string): boolean;
   mayBecomeStandard(path: string): boolean;
-  /** See `BuildRequest`. */
+  /**
+   * Whether the submission is held to its course's starter code. If so, the build restores the persister's original
+   * methods, and looks up the student's own names for a service's RPCs.
+   */
   holdsToSkeleton?: boolean | undefined;
 }
 
@@ -171,9 +180,11 @@ class Planner {
       this.addMain([generateStoreMain(this.plan.skeleton, folders)]);
   }
 
+  /** Adds the packages of a service, given the lab's table of its Go constructors, methods and fields. */
   addService(table: GoService): void {
     const filesIn = (folder: string): GoFileSummary[] => this.filesIn(this.besideRaft(folder));
     const named = this.world.holdsToSkeleton ? withOwnMethods(table, filesIn) : table;
+    // A string is the reason why the kit can't recognize one of the service's RPCs.
     if (typeof named === "string") {
       this.plan.gap ??= named;
       return;
@@ -212,6 +223,10 @@ class Planner {
     return { ...file, origin: "kit", imports };
   }
 
+  /**
+   * Adds a package to the plan, after the packages that it imports. If the submission lacks one of the course's
+   * packages, the kit's version is used.
+   */
   private addPackage(folder: string): void {
     if (this.visited.has(folder)) return;
     this.visited.add(folder);
@@ -222,6 +237,7 @@ class Planner {
       this.plan.packages.push({ path: `submission/${folder}`, files });
       return;
     }
+    // The only package that can be without files here is the persister's, which the kit then supplies.
     const name = own.length === 0 ? "tester" : own[0].package || "raft";
     const isRaft = folder === this.raft;
     const hasPersister = folder === this.persisterFolder;
@@ -270,6 +286,10 @@ class Planner {
     });
   }
 
+  /**
+   * Returns the kit's replacements for the course's files in this package: the persister, the tester's helpers, and the
+   * names that the course's tests declare.
+   */
   private courseFiles(into: CoursePackage): PlannedFile[] {
     const { course } = this;
     const names = into.folder === this.raft ? "raft" : NAMES_FOLDERS.get(this.fromRaft(into.folder));

@@ -25,12 +25,14 @@ export function withOwnMethods(
   const handlers = files.flatMap(({ functions }) => functions).filter(({ request }) => request !== "");
   // A package without handlers is unfinished, and fails the tests.
   if (handlers.length === 0) return table;
+  // A handler counts as called if its name ends a string literal, as in `Call("KVServer.Freeze", …)`.
   const isCalled = (name: string): boolean => files.some(({ text }) => text.includes(`${name.split(".")[1]}"`));
   const methods = { ...table.methods };
   for (const [method, word] of Object.entries(table.steps.words)) {
     const handlersMatching = (key: "name" | "request"): string[] =>
       handlers.filter((each) => each[key].toLowerCase().includes(word)).map(({ name }) => name);
     const usual = `${table.receiver}.${method}`;
+    // The candidates, best first.
     const found = [
       ...handlersMatching("name").filter((name) => name === usual),
       ...handlersMatching("name"),

@@ -71,8 +71,9 @@ function moveToFolder(folder: string, { name, text }: SubmittedFile): SubmittedF
 }
 
 /**
- * Substitutes the course's Raft. The services determine the skeleton, since the student's Raft may be missing or
- * unreadable.
+ * Substitutes the course's Raft. Returns undefined if the submission isn't in Go, or was written for another `series`
+ * of skeletons (another course's starter code). The services determine the skeleton, since the student's Raft may be
+ * missing or unreadable.
  */
 function withRaft(
   files: readonly SubmittedFile[],

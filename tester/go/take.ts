@@ -49,6 +49,10 @@ function usesAny(sources: readonly string[], names: readonly string[], pkg: stri
   return names.some((name) => name !== "_" && words.has(name) && !own.has(name) && !isCourseName(pkg, name));
 }
 
+/**
+ * Collects a submission's files by following imports from the Raft package and the services. It throws a `Refusal` if
+ * the submission can't be graded.
+ */
 class GoFileSelector {
   private readonly files: SubmittedFile[] = [];
   private readonly ignored: string[] = [];
@@ -72,6 +76,7 @@ class GoFileSelector {
     else this.add(GO_MOD, this.goMod);
     const folder = raft.slice(root.length).join("/");
     const beside = (name: string): string => posix.join(posix.dirname(folder), name);
+    // Mark the course's test helpers as visited, so that no import takes them. The kit has its own.
     this.seen.add(beside(HELPERS_FOLDER));
     this.takePackage(folder);
     if (!this.place.lacksRaft && !this.files.some(({ name }) => posix.basename(name) === RAFT_FILE))
@@ -90,6 +95,7 @@ class GoFileSelector {
   private takeStore(store: Path, folder: string): void {
     const other = new GoFileSelector(this.folders, { root: store.slice(0, -1), raft: [], others: [] });
     other.isReadingRaft = false;
+    // Skip that tree's own raft folder, because the submission's Raft has already been chosen.
     other.seen.add(RAFT_FOLDERS[1]);
     other.takePackage(KV_FOLDER);
     for (const { name, text } of other.files) this.add(posix.join(folder, "..", name), text);

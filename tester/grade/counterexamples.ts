@@ -44,6 +44,8 @@ export function testsToShrink(lab: LabGrade): string[] {
 function failsOnlyWhenGraded(test: TestGrade): boolean {
   if (failedOnHiddenSeed(test)) return true;
   const { seed, edits = "" } = parseToken(test.failure!.token) ?? {};
+  // The edits in a token are the changes made to the seed's plain run, so only an audit or a walk has any. "random
+  // faults" is the family of walks.
   return edits !== "" && (seed !== 1 || familyOf(edits) === "random faults");
 }
 

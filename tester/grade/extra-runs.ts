@@ -14,6 +14,8 @@ export const EXTRA_RUN_EXPLANATION = "After a test's own run passes, the tester 
 export function extraRunName(test: TestGrade): string | undefined {
   if (test.failure === undefined) return undefined;
   const family = familyOfFailure(test.failure);
+  // The failure names no kind of extra run. If the test still keeps its points, an extra run must have failed, unless
+  // the test broke only laws that the course's own tests don't check.
   if (family === undefined) return keepsPoints(test) && !breaksOnlyUnchecked(test) ? "an extra run" : undefined;
   return family === WALKS ? "an extra run with random faults" : `an extra run after "${test.title}"`;
 }

@@ -62,6 +62,7 @@ function parseCount(typed: string): number | false {
   return /^\d{1,6}$/.test(typed) && Number(typed) > 0 && Number(typed);
 }
 
+/** Returns the rule for an option of the library API that takes a whole number from `min` to `max`. */
 export function within(min: number, max: number): FieldRule {
   const fits = (value: unknown) => Number.isInteger(value) && (value as number) >= min && (value as number) <= max;
   return { wanted: `a whole number from ${min} to ${max}`, fits };

@@ -1,6 +1,9 @@
 /**
  * The grading plan: the tests, seeds and points for every submission of a class. Public seeds are 1, 2, 3 and so on.
  * Hidden seeds are derived from the course's secret salt, so that students can't tune their code to them.
+ *
+ * A tier says how many seeds each test gets: "quick" is what students run, and "grade" is what the grader runs. Some
+ * tests instead end once they have reached their goals, the situations that they must exercise.
  */
 import { createHash, createHmac } from "node:crypto";
 import { GOAL_ATTEMPTS, endsAtGoals, scheduleFor, seedCountOf, SEEDS_MAX, type SeedSchedule } from "../course/tiers";
@@ -136,7 +139,11 @@ function withSpares(scenario: PlannedScenario, plan: SeedPlan, { schedule }: Req
   return { seeds, schedule: { ...schedule, spares: seeds } };
 }
 
-/** Plans a test that ends once it has reached its goals. With a salt, only hidden runs can end it. */
+/**
+ * Plans a test that ends once it has reached its goals. The schedule's `seeds` always run, and its `retries` run while
+ * a goal is still missing. With a salt, only hidden runs can end the test. The public seed then runs only after a
+ * failure, unless `runsPublicSeed` is set.
+ */
 function seedsUntilGoals(scenario: PlannedScenario, plan: SeedPlan): Required<PlannedSeeds> {
   const seeds = seedList(scenario, plan, GOAL_ATTEMPTS + (plan.key === undefined ? 0 : 1), 1);
   if (plan.key === undefined) return { seeds, schedule: { seeds: seeds.slice(0, 1), retries: seeds.slice(1) } };

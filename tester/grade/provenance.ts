@@ -119,6 +119,10 @@ export function describeChanges(before: Provenance, now: Provenance): string[] {
   return differences(before, now).map(([what, was, is]) => `${what}: ${is} instead of ${was}`);
 }
 
+/**
+ * One respect in which two gradings can differ: a phrase for the difference, and a function that returns the value to
+ * compare.
+ */
 type Aspect = [what: string, of: (each: Provenance) => unknown];
 
 function perLab(field: "points" | "tests" | "seeds"): Aspect[1] {
@@ -136,7 +140,8 @@ function kitAspect(one: GraderKit, other: GraderKit): Aspect {
 
 function differences(one: Provenance, other: Provenance): [what: string, first: unknown, second: unknown][] {
   const aspects: Aspect[] = [
-    // Grades from before the setting existed don't say which defaults their course had.
+    // The `defaults` setting names the release whose defaults the course uses. Older grades don't record it. If either
+    // grading lacks it, both values are undefined, so they count as equal.
     ["the defaults of a different release", (each) => defaultsOf(one) && defaultsOf(other) && defaultsOf(each)],
     kitAspect(one.kit, other.kit),
     ["a different major version of Node", ({ kit }) => kit.nodeMajor],
@@ -164,6 +169,7 @@ function differences(one: Provenance, other: Provenance): [what: string, first: 
   return listed.map(([what, valueOf]) => [what, valueOf(one), valueOf(other)]);
 }
 
+/** Returns the release whose defaults the course used, if the grades record it. */
 export function defaultsOf({ settings }: Provenance): string | undefined {
   return z.object({ defaults: z.string() }).safeParse(settings).data?.defaults;
 }

@@ -263,6 +263,7 @@ export const unitSchema = doneSchema.extend({
 
 export type TestGrade = z.infer<typeof testSchema>;
 export type LabGrade = z.infer<typeof labSchema>;
+/** A finished lab part of one submission, as one line of the journal records it. */
 export type Unit = z.infer<typeof unitSchema>;
 
 /**
@@ -325,6 +326,7 @@ const absentSchema = studentSchema.extend({
   mayOwn: z.array(z.string()).optional(),
 });
 
+/** A student on the roster who has no submission. */
 export type Absent = z.infer<typeof absentSchema>;
 
 /** The schema of grades.json, which reports, formats and comparisons read. */
@@ -364,8 +366,9 @@ export function isPending({ verdict, points }: TestGrade): boolean {
 }
 
 /**
- * False if the watchdog killed the run, which leaves no trace, or if the run depends on the machine and may not fail
- * again.
+ * Whether the test's failure can be replayed and explained. It can't if the watchdog killed the run, which leaves no
+ * trace (the violation's event number `n` is then 0), or if the run depends on the machine and may not fail again (the
+ * test then has a `note`).
  */
 export function hasDiagnosis({ failure, note }: TestGrade): boolean {
   return failure !== undefined && failure.violation.n > 0 && note === undefined;
@@ -415,7 +418,10 @@ export function possiblyOwnedSubmissions({ grades, absent = [] }: Pick<GradesFil
   return new Set(absent.flatMap(({ open, mayOwn }) => (open === undefined ? [] : (mayOwn ?? openForReason(open)))));
 }
 
-/** Returns the lab parts that the kit can't test in this submission, such as `2D`. */
+/**
+ * Returns the lab parts that the kit can't test in this submission, such as `2D`. Grading again won't give them a
+ * grade.
+ */
 export function untaken({ labs }: Pick<Grade, "labs">): string[] {
   return labs.filter(({ isUnsupported }) => isUnsupported).map(({ lab }) => lab.toUpperCase());
 }

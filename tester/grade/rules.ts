@@ -22,6 +22,7 @@ export function withSettings<T extends Choices>(options: T, zone?: Zone): T & De
   // A bug hunt takes place after its lab part's deadline, so that deadline doesn't apply.
   const labsDue = options.hunt === undefined ? chooseScenarios(labs) : [];
   const times = labsDue.flatMap(({ lab }) => late.due[lab] ?? []);
+  // If the lab parts have different deadlines, the latest one counts.
   const due = times.sort((a, b) => parseMoment(b, { zone })! - parseMoment(a, { zone })!).at(0);
   const hasPenalty = due !== undefined || (options.due !== undefined && currentCourse().penalizesAnyDeadline);
   return {

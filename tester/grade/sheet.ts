@@ -1,6 +1,7 @@
 /**
  * Builds a stored grade's score sheet, which leads from the tests' points through weights, late penalty and adjustments
- * to the total, and formats it as text.
+ * to the total, and formats it as text. A score's `certainty` is "final", "bound" (at least this many points, because
+ * some runs are missing) or "missing" (no grade).
  */
 import { capDeductions, type Deduction, type NamedTestScore } from "../score/part-score";
 import { roundPoints } from "../score/round-points";
@@ -33,7 +34,10 @@ export function sheetOf(grade: SheetInput): GradeSheet {
   return scoreSheet({ parts: labs.map(partOf), lateness, adjustments, isMissing: isUnsettled(grade) }, worth);
 }
 
-/** Grades of versions up to 0.5 record no bound for a lab part with an unknown test. */
+/**
+ * Returns a stored lab part as the rules of scoring read it. Grades of versions up to 0.5 record no lower bound
+ * (`atLeast`) for a lab part with an unknown test, so its score counts as missing.
+ */
 function partOf(lab: LabGrade): PartResult<TestGrade> {
   const { lab: name, tests, points, earned, atLeast } = lab;
   const isMissing = atLeast === undefined && !isLabGraded(lab);

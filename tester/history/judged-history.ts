@@ -23,6 +23,8 @@ function toPageOperations(
 ): PageOperation[] {
   const places = new Map(order.map((each, i) => [each, i]));
   const states = formatStatesAfter(history, order);
+  // The verdict "not" means not linearizable. Its `smallest` is a small set of operations without a valid order, and
+  // `stuck` has the candidates that failed to extend the longest valid order.
   const violation = verdict.kind === "not" ? verdict : undefined;
   const isSmallest = new Set(violation?.smallest);
   const isStuck = new Set(violation?.stuck);

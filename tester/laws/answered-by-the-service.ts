@@ -25,6 +25,7 @@ export const answeredByTheService: Law = {
   source: "Raft §5.3, §8",
   kind: "other",
   watches: ["invoke", "ok"],
+  // Creates the checker for one run, which gets each event and returns a violation or undefined.
   fold: ({ servers }, before, { committed: majority }) => {
     const open = new Map<number, PendingOperation>();
     return (event) => {
@@ -45,6 +46,8 @@ function checkAnswer(
 ): ViolationDetails | undefined {
   const { server: clerk, value } = invoke;
   const operationText = `${nameOf(clerk, servers)}'s ${formatCall(invoke, brief)}`;
+  // The servers that heard from the clerk after the operation began, and that the clerk has heard from since, directly
+  // or through others.
   const reached = before.listReached(clerk, clerk, epoch);
   const violation = (what: string, expected: string): ViolationDetails => {
     return { servers: [clerk], what, expected, got: formatServers(reached, servers) };

@@ -47,7 +47,8 @@ export const appliedInOrder: Law = {
         case "apply": {
           const serverProgress = progress.get(event.server)!;
           const isNext = event.index - 1 === serverProgress.applied && event.index - 1 <= highest;
-          // Formatting a name costs more than the check.
+          // The name is needed only for a violation, and formatting it costs more than the check, so skip it for an
+          // entry that is in order.
           const name = isNext ? "" : nameIn(run, event.server);
           const violation =
             checkApply(serverProgress, event, highest + 1, name) ?? checkUpperBound(event, highest + 1, name);
@@ -68,7 +69,11 @@ export const appliedInOrder: Law = {
   },
 };
 
-/** @param last the highest index that any server may apply now */
+/**
+ * Checks that an entry directly follows the last one that its server applied, and updates `progress`.
+ *
+ * @param maxIndex the highest index that any server may apply now
+ */
 function checkApply(
   progress: ApplyProgress,
   { server, index }: EventOf<"apply">,
@@ -79,7 +84,8 @@ function checkApply(
   progress.applied = Math.max(index, expected - 1);
   if (index === expected) return undefined;
   const details = { servers: [server], expected: `index ${expected}`, got: `index ${index}` };
-  // Time limits grow with the index, so no run may go on after an index above `last`.
+  // A `clause` names a part of the law that a course may choose not to check, in which case the run continues. Time
+  // limits grow with the index, so a gap that goes beyond `maxIndex` gets no clause, and always ends the run.
   if (index > expected) return { ...details, what: `${name} skips an entry.`, ...(index <= last && { clause: "gap" }) };
   const isCovered = index > 0 && index <= (progress.covered ?? 0);
   const what = `${name} applies index ${index} ${isCovered ? "after a snapshot that covers it" : "a second time"}.`;
@@ -87,6 +93,10 @@ function checkApply(
   return { ...details, what, ...(index > 0 && { clause: "repeated-entry" }) };
 }
 
+/**
+ * Checks that a delivered snapshot is ahead of the entries that its server has applied, and updates `progress`. A
+ * server may deliver the snapshot that it booted from.
+ */
 function checkSnapshot(
   progress: ApplyProgress,
   { server, index, snapshot }: EventOf<"applySnapshot">,
@@ -106,7 +116,7 @@ function checkSnapshot(
   };
 }
 
-/** Reports an entry or snapshot whose index is above `last`. */
+/** Reports an entry or snapshot whose index is above `maxIndex`. */
 function checkUpperBound(
   { kind, server, index }: EventOf<"apply" | "applySnapshot">,
   last: number,

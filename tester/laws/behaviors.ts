@@ -1,3 +1,7 @@
+/**
+ * Detects the behaviors that a test is meant to exercise, such as an election or a log compaction, in the events of a
+ * run. A test names the behaviors that its run must show, so that a program can't pass by doing nothing.
+ */
 import { canonical } from "../engine/trace/canonical";
 import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { Quorum } from "../engine/trace/majority";

@@ -45,6 +45,7 @@ export const committedByAMajority: Law = {
       // The command was never passed to `start`. `onlyStartedCommands` reports that.
       if (known === undefined) return undefined;
       const stored = findKnownHolders(event, known, before);
+      // The sets of voters whose majority could have committed this index. There are several only if the voters change.
       const deciding = voters.deciding(event.index);
       if (deciding.mayBeMadeBy(stored)) return undefined;
       const wholeCluster = deciding.wholeClusterMajority(run);
@@ -57,7 +58,8 @@ export const committedByAMajority: Law = {
         what: `${name} applies index ${event.index}, but it can't know yet that a majority stores it.`,
         expected: `${needed} known to have ${brief(event.command)}${wholeCluster?.weightsNote ?? ""}`,
         got: stored.length === 0 ? "none" : stored.map((id) => nameIn(run, id)).join(", "),
-        // The leader was in touch with a majority after the command arrived.
+        // If the leader heard from a majority after it got the command, the violation gets a clause: a name under which
+        // a course may choose not to check this milder case.
         ...(known.some(hasHeardMajority) && { clause: "early-commit" }),
       };
     };

@@ -12,8 +12,8 @@ const ENDLESS =
   "so a loop that waits needs `await sleep(…)`.";
 
 /**
- * Fails code that never returns to the event loop. It counts steps, not time, so the result is the same on every
- * machine.
+ * Fails code that never returns to the event loop. The tester counts loop iterations and calls, not time, so the result
+ * is the same on every machine.
  */
 export const endlessEvent: Law = {
   name: ENDLESS_EVENT,

@@ -12,8 +12,8 @@ interface KnownClock {
 }
 
 /**
- * A node's knowledge when it sent a message. Stamps are immutable, so a node reuses its stamp until it learns something
- * new.
+ * What a node knew when it sent a message: its own vector clock, and its latest copy of each server's clock. Stamps are
+ * immutable, so a node reuses its stamp until it learns something new.
  */
 interface Stamp {
   readonly clock: readonly number[];
@@ -26,6 +26,10 @@ class NodeKnowledge {
    * The latest known epoch of each node. The array may be too short to include nodes that this node hasn't heard from.
    */
   readonly clock: number[];
+  /**
+   * This node's latest copy of each server's clock, by server. It tells what this node knows about what that server
+   * knows.
+   */
   readonly rows: (KnownClock | undefined)[] = [];
   private applied: readonly number[] | undefined;
   private version = 0;
@@ -47,6 +51,7 @@ class NodeKnowledge {
     this.current = undefined;
   }
 
+  /** Merges the stamp of a received message into this node's knowledge. */
   learn(stamp: Stamp): void {
     if (stamp === this.current) return;
     const { clock, rows } = stamp;
@@ -66,6 +71,7 @@ class NodeKnowledge {
     if (isNew) this.current = undefined;
   }
 
+  /** Records that the server has applied an entry, with what it knew at that moment. */
   apply(): void {
     this.applied = this.clock.slice();
     this.current = undefined;
@@ -96,7 +102,10 @@ export class HappenedBefore {
   /** What the sender knew when it sent each request and reply, indexed by call number. */
   private readonly requests: Stamp[] = [];
   private readonly replies: Stamp[] = [];
-  /** The messages that each node has sent in its current turn: `call` for a request, and `~call` for a reply. */
+  /**
+   * The messages that each node has sent in its current turn (its handling of one input): `call` for a request, and
+   * `~call`, which is negative, for a reply.
+   */
   private readonly sent: number[][] = [];
   private readonly terms: number[] = [];
   private readonly tracksApplies: boolean;
@@ -105,6 +114,7 @@ export class HappenedBefore {
     this.tracksApplies = run.role !== "raft";
   }
 
+  /** Updates the nodes' knowledge with the next event of the trace. */
   see(event: TraceEvent): void {
     switch (event.kind) {
       case "arm":
@@ -189,7 +199,9 @@ export class HappenedBefore {
   }
 
   /**
-   * Starts a new epoch, and restamps the messages already sent in this turn. That is safe, since none has arrived yet.
+   * Starts a new epoch that includes the messages already sent in this turn. A new term is reported only at the end of
+   * a turn, although those messages may have carried it, so they get a new stamp. That is safe, since none has arrived
+   * yet.
    */
   private beginEpochWithTurn(node: NodeId): void {
     const knowledgeOf = this.knowledgeOf(node);

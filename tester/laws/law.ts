@@ -19,9 +19,9 @@ export type ViolationDetails = Pick<LawResult, "servers" | "what" | "expected" |
 export type Judgment = LawResult & { isUnchecked?: true };
 
 /**
- * What a violation proves. In an audit or a walk, a `wrong result` that the trace shows directly costs points at once.
- * A missed `deadline`, and any `other` violation such as an inference or a count, costs points only if it leads to harm
- * or keeps happening.
+ * What a violation proves, which matters in extra runs (those that add random or scripted faults to a test). There, a
+ * `wrong result` that the trace shows directly costs points at once. A missed `deadline`, and any `other` violation
+ * such as an inference or a count, costs points only if it leads to harm or keeps happening.
  */
 export type CheckKind = (typeof CHECK_KINDS)[number];
 
@@ -45,8 +45,8 @@ export interface Law {
    */
   isSafety?: boolean | undefined;
   /**
-   * @internal True if the law applies only until the first stall, for example because it needs `getState` to be
-   *   current.
+   * @internal True if the law applies only until the tester first stalls (holds back) a thread, for example because it
+   * needs `getState` to be current.
    */
   endsAtStall?: boolean | undefined;
   /** @internal True if the law applies only until the first kill. */
@@ -71,7 +71,8 @@ export interface Law {
  *
  * @param without the names of the laws and demands to turn off
  * @param voting the protocol's definition of a majority
- * @param unchecked the laws and clauses after whose violation the function can be given further events
+ * @param unchecked the laws and clauses that the program's own course doesn't check. Their violations are marked
+ * `isUnchecked`, and the run may continue after them.
  */
 export function judge(
   laws: readonly Law[],

@@ -1,8 +1,9 @@
 /**
  * The linearizability law: clients must see a single copy of the service that executes one operation at a time.
  *
- * The check is a search, so it doesn't run at every event. At an unmet demand, a bad history is reported first, because
- * it says more.
+ * The check is a search, so it doesn't run at every event, but only when the run ends. A run also ends when the cluster
+ * misses a demand (progress that the test requires in time). If the history is wrong by then, that is reported instead
+ * of the demand, because it says more about the bug.
  */
 import { nameOf, formatSeconds, type EventOf, type NodeId } from "../engine/trace/event";
 import type { ViolationDetails, Law } from "./law";

@@ -8,9 +8,10 @@ export function showsBehaviors(behaviors: Readonly<Record<Behavior, BehaviorChec
 }
 
 /**
- * Checks that a run shows the behavior that its test exercises, as listed in the run's first event. Without this law, a
- * program that does nothing could pass, since it violates no safety law. A run with edits is exempt, because the edits
- * may have removed the behavior. If the scenario ended early, the verdict is unknown.
+ * Checks that a run shows the behavior that its test exercises, such as an election, as listed in the run's first
+ * event. Without this law, a program that does nothing could pass, since it violates no safety law. A run with edits
+ * (changes such as a skipped fault) isn't checked, because the edits may have removed the behavior. If the scenario
+ * ended early, the verdict is unknown.
  */
 export const showsItsPoint: Law = {
   name: "shows-its-point",
@@ -29,6 +30,7 @@ function createFold(behaviors: Readonly<Record<Behavior, BehaviorCheck>>): Law["
     const hasReplicas = run.facts.groups?.some(({ isPlain }) => isPlain === undefined) ?? true;
     // A replicated service must order its writes through the log, so the run must also show agreement.
     const needsAgreement = run.role !== "raft" && shows.length > 0 && hasReplicas;
+    // An empty string means that the run has no edits.
     const required = run.edits === "" ? [...shows, ...(needsAgreement ? ["agreement"] : [])] : [];
     const folds = new Map(
       required.map((behavior) => [behavior as Behavior, behaviors[behavior as Behavior].fold(majority)]),

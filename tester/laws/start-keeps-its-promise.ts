@@ -1,3 +1,11 @@
+/**
+ * The law that `start` tells the truth: about being leader, about the term, and about the index that a command will
+ * have.
+ *
+ * A turn is a server's handling of one input. The trace lists a turn's effects first and the server's new `getState`
+ * result last, so in mid-turn the known term and role may be outdated. Some violations are therefore held until the
+ * turn ends. A violation's `clause` names a milder case that a course may choose not to check.
+ */
 import { canonical } from "../engine/trace/canonical";
 import { nameIn, type Naming, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { brief } from "../engine/trace/brief";
@@ -16,6 +24,7 @@ const EFFECTS: ReadonlySet<TraceEvent["kind"]> = new Set([
   "log",
 ]);
 
+/** What `getState` and `start` have reported for one server since its boot. */
 interface ServerRecord {
   term: number;
   isLeader: boolean;
@@ -49,11 +58,15 @@ export const startKeepsItsPromise: Law = {
       if (!starting[event.server] && !isLeaderOf(record, event.term)) return undefined;
       const finding = onStarted(record, event, lastCommand.get(event.server)!, run);
       if (finding === undefined || record.isLeader || record.term !== event.term) return finding;
-      // A thread that polls its votes may have won earlier in this turn. Then the turn ends with a new state.
+      // `start` claims leadership of the current term, but the last `getState` didn't. A thread that polls its votes
+      // may have won earlier in this turn, in which case the turn ends with a new state. So hold the violation until
+      // then.
       pending ??= { ...finding, n: event.n, atUs: event.atUs };
       return undefined;
     };
     return untilStall(new LeadershipClaims(run), (event) => {
+      // Resolve a held violation: drop it if the server's state changed in that turn, and report it once the turn is
+      // over.
       if (pending !== undefined) {
         const isSameServer = "server" in event && event.server === pending.servers[0];
         const hasNewState = isSameServer && event.kind === "state";
@@ -94,7 +107,9 @@ export const startKeepsItsPromise: Law = {
 
 type LawFold = ReturnType<Law["fold"]>;
 
-/** Uses `check` until the tester first stalls a thread, and only the weaker check of `claims` from then on. */
+/**
+ * Uses `check` until the tester first stalls (holds back) a thread, and only the weaker check of `claims` from then on.
+ */
 function untilStall(claims: LeadershipClaims, check: LawFold): LawFold {
   let hasStalls = false;
   return (event) => {
@@ -136,6 +151,9 @@ function isLeaderOf(known: ServerRecord, term: number): boolean {
   return known.isLeader && known.term === term;
 }
 
+/**
+ * Checks one result of `start` against the server's role, term and previous index, and records the accepted command.
+ */
 function onStarted(
   known: ServerRecord,
   event: EventOf<"started">,
@@ -176,6 +194,7 @@ function onState(known: ServerRecord, event: EventOf<"state">): undefined {
   return undefined;
 }
 
+/** Checks that a leader applies the command that it accepted for this index in its current term. */
 function onApply(known: ServerRecord, event: EventOf<"apply">, run: Naming): ViolationDetails | undefined {
   const { server, index } = event;
   const promised = known.promised.get(index);

@@ -29,8 +29,11 @@ export const submissionErrors: Law = {
       const { text, frames, how, code, todo, halt } = event.error;
       const caller = callers[current.get(event.server) ?? -1] as NodeId | undefined;
       const name = nameOf(event.server, servers);
+      // A request for a missing handler fails at the receiver, but the mistake is the caller's, so name the caller.
       const subject = code === "no-handler" && caller !== undefined ? nameOf(caller, servers) : name;
       const verb = how === "throw" ? "threw " : how === "rejection" ? "has an unhandled rejection: " : "";
+      // Add a colon before a text that is a sentence of its own. The texts about missing methods continue the subject:
+      // `S0 calls "Raft.x", but …`.
       const colon = verb === "" && subject === name && code !== "no-such-method" ? ": " : " ";
       const what = todo === undefined ? `${subject}${colon}${verb}${text}` : describeTodo(todo);
       const error = { kind: halt ?? "other", text } as const;

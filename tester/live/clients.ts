@@ -37,6 +37,7 @@ export class Clerks {
     if (place >= 0) this.free.splice(place, 1);
   }
 
+  /** Takes a free clerk, or boots a new one, or else waits until one is free. */
   private clerk(): NodeId | Promise<NodeId> {
     const clerk = this.free.pop();
     if (clerk !== undefined) return clerk;
@@ -79,6 +80,7 @@ export class LogClient {
     return isCommitted ? index : undefined;
   }
 
+  /** Follows what the servers report. The effects are `["state", term, isLeader]` and `["apply", index, command]`. */
   handleEffect(node: NodeId, effect: Effect): void {
     // Give up when the server stops being the leader, because a new leader may overwrite its entries.
     if (effect[0] === "state" && !effect[2]) this.failPending(node);

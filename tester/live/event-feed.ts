@@ -19,7 +19,7 @@ const VALUE_MAX = 200;
 
 export class EventFeed {
   private events: TraceEvent[] = [];
-  /** `count` is the number of the next event. No event from the number in the next field onward has been dropped. */
+  /** `count` is the number of the next event. No event whose number is `completeFrom` or higher has been dropped. */
   private count = 0;
   private completeFrom = 0;
   private readonly timers = new Map<NodeId, Set<number>>();
@@ -73,6 +73,8 @@ export class EventFeed {
       if (event !== undefined) this.add(event);
     }
     if (timers === undefined) return;
+    // `timers` lists all of the node's pending timers. Those that are new were armed, and those that are missing are
+    // gone.
     const before = this.timers.get(server) ?? new Set();
     for (const [timer, delayUs] of timers) if (!before.delete(timer)) this.add({ kind: "arm", server, timer, delayUs });
     for (const timer of before) this.add({ kind: "disarm", server, timer });

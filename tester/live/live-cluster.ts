@@ -41,6 +41,7 @@ import { protocolOf } from "../protocols/protocols";
 
 export interface LiveOptions {
   program: Program;
+  // The settings that a replay of the records needs, such as the seed and the number of servers.
   facts: LiveFacts;
   /** The folder for the cluster's disks and records. */
   data: string;
@@ -95,6 +96,7 @@ export class LiveCluster {
       writeFileSync(join(data, "facts.json"), JSON.stringify(facts));
     });
     const lastUs = Math.max(0, ...recordsIn(data).map((file) => this.completeRecord(dirname(file))));
+    // The cluster's clock continues just after the last line of any earlier record.
     const originUs = steadyUs() - lastUs - 1;
     this.clock = new WallClock(originUs);
     const secret = randomBytes(16).toString("hex");
@@ -206,6 +208,7 @@ export class LiveCluster {
       this.clock.see(this.completeRecord(this.folderOf(id)));
       this.options.gone(id, how);
     });
+    // The process has already exited.
     if (this.processes.get(`S${id}`) !== started) return;
     const { program, facts } = this.options;
     const booted = new Promise<void>((resolve) => this.booting.set(id, resolve));
@@ -313,6 +316,7 @@ export class LiveCluster {
 
   private handleOutput(output: FromNode): void {
     this.clock.see(output.atUs);
+    // A message without effects is a progress marker (see `records`).
     if (output.effects.length === 0) this.doneUs.set(output.node < this.size ? `S${output.node}` : CLERKS, output.atUs);
     this.booting.get(output.node)?.();
     this.booting.delete(output.node);
@@ -324,6 +328,10 @@ export class LiveCluster {
     }
   }
 
+  /**
+   * Updates a server's view from one of its effects, or answers the caller that waits for this result of `start` or of
+   * a clerk's operation.
+   */
   private track(node: NodeId, effect: Effect): void {
     const server = this.servers[node];
     if (effect[0] === "state") {
@@ -368,11 +376,16 @@ export class LiveCluster {
     return nameOf(node, this.size);
   }
 
+  /** Applies a network fault and records it. `number` counts the faults that cut links, and is 0 for the others. */
   private fault(fault: Fault, number = 0): void {
     this.calls.network.links.apply(fault);
     this.recordEvent(buildFaultEvent(fault, number, this.size));
   }
 
+  /**
+   * Appends an event of the tester, such as a fault, to its record. `call` is given for a lost message, and identifies
+   * its RPC.
+   */
   recordEvent(event: EventData, call?: string): void {
     if (call === undefined) this.feed.add(event);
     this.record.append({ kind: "deed", atUs: this.clock.nowUs, happening: event, call });

@@ -160,6 +160,7 @@ export class Nemesis {
     calls.network.release(first);
     await waitUntil(() => leader.applied > applied);
     await sleep(ANSWERED_MS);
+    // The callback selects the held messages to deliver, so this drops them all.
     calls.network.release(later, () => []);
   }
 
@@ -218,6 +219,10 @@ export class Nemesis {
     this.cluster.heal();
   }
 
+  /**
+   * Kills one server of a healthy cluster, and waits until it has recovered what it had applied. This is the only crash
+   * that a protocol without saved state must tolerate.
+   */
   private async killAndWait(): Promise<void> {
     await this.healEverything();
     const id = this.victim();

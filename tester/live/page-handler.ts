@@ -29,6 +29,10 @@ const BODY = `${topBar([], `<h1 class="crumb">Your servers, live</h1><span id="p
 </div>
 </main>`;
 
+/**
+ * Returns the page's line about the laws, the invariants that are checked while the cluster runs. A `breach` with
+ * `unknown` set is a check that couldn't decide.
+ */
 function describeLawStatus(lastCheck: Guard["lastCheck"]): ClusterStatus["laws"] {
   if (lastCheck === undefined)
     return { isBroken: false, text: "The run is too long to check live. Record it and replay it to check the laws." };
@@ -87,6 +91,7 @@ export class PageHandler {
     const [page, ...rest] = path;
     if (rest.length > 0 || method !== "GET" || (page !== "" && page !== "sight")) return undefined;
     if (secret !== this.session.secret) return answer(403, "Use the address that raftlab live printed.");
+    // `/sight` is the stream of updates that the page subscribes to.
     if (page === "sight") return this.stream(response);
     const html = renderDocument({ title: "raftlab live", body: BODY, isServed: true, ...readPageParts("live-page") });
     return { status: 200, text: html, type: "text/html; charset=utf-8" };

@@ -53,8 +53,10 @@ export async function runReal({ program, scenario, seed, file, signal }: RealRun
   const record = (event: EventData): void => {
     if (event.kind === "end") return;
     live.recordEvent(event);
+    // The cluster has failed to make the progress that the scenario requires in time.
     if (event.kind === "unmet") abortRun();
   };
+  // `cluster` is what the scenario drives, as in a simulated run. It reaches the processes of `live` through `host`.
   const cluster = new ClusterEngine({
     ...scenario,
 

@@ -75,6 +75,7 @@ export class Switchboard implements Nodes {
     });
   }
 
+  /** Sends an event to a node's process, if the node is up. */
   give(node: NodeId, event: EventIn, from: { call?: string; sentAtUs?: number } = {}): void {
     this.connections.get(node)?.write({ kind: "event", node, event, ...from });
   }
@@ -83,11 +84,13 @@ export class Switchboard implements Nodes {
     return this.connections.get(node)?.incarnation;
   }
 
+  /** Called by the network when a request arrives at a node. */
   request(node: NodeId, request: number, method: string, text: string): void {
     const { call, sentAtUs, json } = openEnvelope(text);
     this.give(node, ["request", request, method, json], { call, sentAtUs });
   }
 
+  /** Called by the network when a node's RPC ends. `text` is the reply, or undefined if there is none. */
   settle(node: NodeId, call: number, text: string | undefined): void {
     const { calls } = this.connections.get(node)!;
     const localNumber = calls.get(call)!;

@@ -85,7 +85,10 @@ export async function downloadClass(
   return { contents: save(), fetched, replaced, problems };
 }
 
-/** A folder keeps its name for good, even when its owner's name changes or is revealed. */
+/**
+ * Returns a submission for each student or team that has work, with its folder and the files still to fetch. A folder
+ * keeps its name for good, even when its owner's name changes or is revealed.
+ */
 function planSubmissions(
   participants: readonly Participant[],
   last: ClassFile["submissions"],
@@ -145,7 +148,10 @@ async function fetchFiles(
 
 const TOO_LARGE = `a submission may have at most ${SUBMISSION_BYTES_MAX / 2 ** 20} MiB`;
 
-/** The smaller files count first, so that a video never keeps the code out. */
+/**
+ * Whether a file must be skipped because its submission is too large. The smaller files count toward the limit first,
+ * so that a video never keeps the code out.
+ */
 function isOverLimit(file: RemoteFile, files: readonly RemoteFile[]): boolean {
   const counted = files.filter(({ sizeBytes }) => sizeBytes <= file.sizeBytes);
   return counted.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) > SUBMISSION_BYTES_MAX;
@@ -173,7 +179,8 @@ function describeClass(
     due: timeOf(assignment.dueMs),
     students: participants.map(({ dueMs, work, ...student }) => ({
       ...student,
-      // A bare number could be another student's id on a roster.
+      // Without a unique id, use the platform's user number. It gets a prefix, because a bare number could be another
+      // student's id on a roster.
       id: ifUnique("id", student.id) || `${platform.toLowerCase()}-${student.user}`,
       login: ifUnique("login", student.login),
       due: timeOf(dueMs),

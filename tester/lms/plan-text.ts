@@ -20,6 +20,8 @@ export function planLines(plan: readonly Step[]): string[] {
   const changes = plan
     .filter((step) => step.kind === "send")
     .map(({ cell, mark }) => {
+      // If the points stay the same, say why the grade is sent anyway: the page is new, or the last upload needs a
+      // repair.
       const inputs = cell.points !== mark.points ? [] : [cell.pages.at(-1) === mark.page.name ? "repair" : "new page"];
       return { who: cell.name, before: cell.points, after: mark.points, inputs, notes: [] };
     });
@@ -55,6 +57,7 @@ export function cautionLines(plan: readonly Step[], assignment: Assignment, char
 }
 
 export function outcomeLines(outcomes: readonly Step[]): string[] {
+  // After an upload, "same" means that the platform has the student's points and page.
   const uploaded = outcomes.filter(({ kind }) => kind === "same").map(({ cell }) => cell);
   const changed = uploaded.filter(
     ({ points, counted }) => counted !== undefined && Math.abs(counted - points!) > 0.005,

@@ -21,7 +21,7 @@ export interface Result {
 export type Step = { cell: Cell } & (
   | { kind: "send"; mark: Mark }
   | { kind: "same" | "no submission" }
-  /** A student is `left` alone for good, and `held` until the instructor has done something. */
+  /** `left`: the student is left alone for good. `held`: her grade waits until the instructor has done something. */
   | { kind: "left" | "held"; why: string }
 );
 
@@ -34,6 +34,7 @@ export function decide(cell: Cell, result: Result | undefined, assignment: Assig
   if (cell.version !== version) return { cell, kind: "held", why: `has submitted since the download${retainedText}` };
   if (isWithheld) return { cell, kind: "held", why: `has no grade yet${retainedText}` };
   if (mark !== undefined) return decideOnMark(cell, mark, assignment);
+  // She has no grade in the graded folder, but the platform still has the points of an earlier upload.
   const isLost = points !== undefined && points === uploadedPoints(cell.pages);
   return isLost
     ? { cell, kind: "held", why: `has lost the grade: remove the ${points} by hand` }
@@ -43,6 +44,7 @@ export function decide(cell: Cell, result: Result | undefined, assignment: Assig
 function decideOnMark(cell: Cell, mark: Mark, assignment: Assignment): Step {
   const { points } = cell;
   if (isDelivered(cell, mark)) return { cell, kind: "same" };
+  // Points that differ from both the new mark and the last upload were entered by a person, and are never overwritten.
   if (points !== undefined && points !== mark.points && points !== uploadedPoints(cell.pages))
     return { cell, kind: "left", why: `has ${points}, entered by hand; raftlab gives ${mark.points}` };
   if (cell.closed !== undefined) return { cell, kind: "held", why: `doesn't get ${mark.points}: ${cell.closed}` };
@@ -51,6 +53,10 @@ function decideOnMark(cell: Cell, mark: Mark, assignment: Assignment): Step {
   return { cell, kind: "send", mark };
 }
 
+/**
+ * Whether the platform already has the mark: the same points, the page as the newest one and not duplicated, and no
+ * late deduction on top of points that already include the course's penalty.
+ */
 function isDelivered({ points, pages, isPenalized }: Cell, mark: Mark): boolean {
   const hasPageOnce = pages.at(-1) === mark.page.name && pages.at(-2) !== mark.page.name;
   return points === mark.points && hasPageOnce && !(isPenalized && mark.isFinal);
@@ -59,7 +65,12 @@ function isDelivered({ points, pages, isPenalized }: Cell, mark: Mark): boolean 
 const SHARED_GRADE_REASON =
   'is in a group whose grades must differ: turn on "Assign Grades to Each Student Individually"';
 
-/** @param results by user */
+/**
+ * Decides for each student. Where the platform gives one grade to a whole group, a grade is sent only if it is right
+ * for every member.
+ *
+ * @param results by user
+ */
 export function planUpload(
   cells: readonly Cell[],
   results: ReadonlyMap<string, Result>,
@@ -75,7 +86,10 @@ export function planUpload(
   });
 }
 
-/** Whether a teammate may get a mark too. An excused one is skipped, but a waived late policy would end her excuse. */
+/**
+ * Whether it is harmless that sending `mark` for `cell` also writes it for this teammate. The platform skips an excused
+ * teammate, unless the write also waives the late policy, which would end her excuse.
+ */
 function mayShare(teammate: Step, mark: Mark, cell: Cell): boolean {
   if (teammate.cell.isExcused) return !(cell.isPenalized && mark.isFinal);
   if (teammate.kind === "send") return teammate.mark.points === mark.points;

@@ -35,6 +35,7 @@ export function readGradedClass(out: string): GradedClass {
       `The submissions in ${out} didn't come from raftlab download, so there is nowhere to upload to.`,
     );
   const chargesLateness = (provenance?.late?.percentADay ?? 0) > 0;
+  // Is there a graded submission that belongs to no known student, and wasn't declared to be nobody's?
   const hasUnmatched = grades.some(({ students = [], isForNobody }) => students.length === 0 && !isForNobody);
   const gradeOf = gradeFinder(grades);
   const byUser = new Map(rows.map((row) => [personOf(row).canvasId, row]));
@@ -42,6 +43,8 @@ export function readGradedClass(out: string): GradedClass {
     const row = byUser.get(user);
     const grade = row && gradeOf(row);
     if (grade && hasTotal(grade)) return { version, mark: markFor(grade, out, maximum, chargesLateness) };
+    // She has submitted (her version isn't ""), and her work may be one that wasn't matched to her. Her grade is then
+    // withheld, instead of counting as no submission.
     const mayBeUnmatched = version !== "" && (row === undefined || hasUnmatched);
     return { version, isWithheld: mayBeUnmatched || (row !== undefined && awaitsGrade(row)) };
   };
@@ -57,6 +60,10 @@ function awaitsGrade(row: StudentRow): boolean {
   return row.submissions.length > 0 || row.isWaiting || row.isMissing || hasLostSubmission(row);
 }
 
+/**
+ * Returns what to upload for a grade: its points scaled to `maximum`, its report page, and a comment. `isFinal` says
+ * that the points already include the course's late penalty.
+ */
 function markFor(grade: Grade, out: string, maximum: number, isFinal: boolean): Mark {
   const sheet = sheetOf(grade);
   const points = scalePoints(sheet, maximum);

@@ -9,7 +9,11 @@ import type { Session } from "./open-service";
 import { decide, type Result, type Step } from "./plan";
 import type { OnProgress } from "./service";
 
-/** Returns each sent student's state afterward. It is `same` only if the platform was asked, and has her mark. */
+/**
+ * Sends the planned grades, and returns a new `Step` for each of those students. Its kind is `same` only if a fresh
+ * reading shows that the platform has her mark (her points and report page). A failure gives the kind `held`, with its
+ * reason.
+ */
 export async function uploadMarks(
   session: Session,
   plan: readonly Step[],

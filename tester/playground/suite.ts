@@ -92,6 +92,7 @@ class ResultSender {
     this.choose(firstToFix(this.results) ?? (isSingleTest ? this.results[0] : undefined));
   }
 
+  /** Sends a test's timeline as HTML, with the source line that the failure points to. */
   sendPage(name: string): void {
     const result = this.results.find(({ scenario }) => scenario === name);
     if (result?.verdict !== "pass" && result?.verdict !== "fail") return;
@@ -105,6 +106,7 @@ class ResultSender {
     if (page !== undefined) send({ kind: "page", name, token: result.shown!.token, page, site });
   }
 
+  /** Tells the web page which test to show first. Only the first choice counts. */
   private choose(result: ExplainedResult | undefined): void {
     if (this.first !== undefined || result === undefined) return;
     this.first = result;
@@ -126,6 +128,10 @@ function acceptsEdits(edits: string): boolean {
   }
 }
 
+/**
+ * Compiles the submission and runs the requested tests, sending each result as it arrives. Returns undefined if the
+ * code doesn't compile or the edits are invalid.
+ */
 async function test(request: TestRequest, assets: Assets): Promise<SuiteSummary | undefined> {
   const { files, lab, test: name, seeds, edits, columns } = request;
   if (!acceptsEdits(edits)) return undefined;

@@ -17,6 +17,7 @@ const paint = createPaint(true);
 
 /** @param width the number of characters on a line of the report */
 export function buildTestRow(result: ExplainedResult, width: number): TestRow {
+  // Of a test's runs, `shown` is the one that its report describes.
   const { scenario: name, title, verdict, shown: run, trace, runs, runReport } = result;
   const row = { name, title, verdict, cause: "", note: "", report: "" };
   if (verdict === "pass") {

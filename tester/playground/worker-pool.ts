@@ -28,6 +28,7 @@ export class WorkerPool implements Runner {
     this.limit = typeof jobs === "number" ? pLimit(jobs) : jobs;
   }
 
+  /** Returns another pool for the same program, which shares this pool's limit on jobs but is closed separately. */
   beside(): Runner {
     return new WorkerPool(this.program, this.assets, this.limit);
   }

@@ -37,7 +37,8 @@ export function judgeRun(
   const all = lawsOf(protocol, labLaws);
   const createJudge = (laws: readonly Law[], of = run): Judge => judge(laws, of, without, protocol.voting, unchecked);
   const replicaLaws = lawsOf(protocol).filter(({ name }) => isLawOfReplicas(protocol, name));
-  // The tester doesn't ask a killed server for its state, so it can't judge what that does with its last messages.
+  // The tester doesn't ask a killed server for its state, so it can't judge how that server handles its last messages.
+  // The laws about replicas therefore stop at the first kill.
   const untilKill = (law: Law): Law => ({ ...law, endsAtKill: replicaLaws.some(({ name }) => name === law.name) });
   if (groupsIn(run).length === 0) return createJudge(all.map(untilKill));
   const wholeRunLawNames = [...LAWS_OF_ANY_CODE, ...labLaws].map(({ name }) => name);
@@ -73,6 +74,8 @@ function routeToGroups(views: readonly GroupView[], judgeOf: (view: GroupView) =
     if (!("server" in event) || event.kind === "arm" || event.kind === "disarm") return undefined;
     const groupJudge = judgeByServer.get(event.server);
     if (groupJudge !== undefined) return groupJudge(event);
+    // The remaining events belong to clerks. When an operation returns, each group that it called is shown both its
+    // invocation and its result.
     if (event.kind === "invoke") {
       invokes.set(event.server, event);
       called.set(event.server, new Set());

@@ -16,7 +16,14 @@ import { storyNamed } from "../stories/library";
 const GROUP_LOSS_SUMMARY = "cut power to one group and restarted a bare majority first";
 const SINGLE_SERVER_STALLS_SUMMARY = `sent overlapping requests while it could delay ${THREAD}s`;
 
-/** Returns undefined for a run that isn't an audit, or that failed before its audit began. */
+/**
+ * Returns a sentence such as "This is an extra run: from 1.200 s, the tester let only S0 and S1 continue."
+ *
+ * The audit is read from the run's edits, the changes to a run that its token lists. An "isolation" edit lets only some
+ * servers continue, a "powerCut" crashes servers and restarts some of them first, and a "continuation" plays stories
+ * (scripted sequences of faults). Returns undefined for a run that isn't an audit, or that failed before its audit
+ * began.
+ */
 export function describeAudit(outcome: RunOutcome): Shown | undefined {
   const { lab, scenario, edits, auditedAtUs, stats } = outcome;
   // A run whose process was killed has no `auditedAtUs`, even if it was an audit.
@@ -48,6 +55,10 @@ function describeLastFaults({ names }: ContinuationAudit, test: Scenario | undef
   return shown(`${actions.slice(-2).join(", and later ")}${actions.length > 2 ? ", among other faults" : ""}`);
 }
 
+/**
+ * Returns what a story does, as a phrase that follows "the tester". Two stories need other words in a scenario with
+ * replica groups or with racing requests.
+ */
 function describeFaultStory(name: string, test: Scenario | undefined): string {
   if (name === "loss" && test?.groups !== undefined) return GROUP_LOSS_SUMMARY;
   if (name === "stalls" && test?.abilities?.race !== undefined) return SINGLE_SERVER_STALLS_SUMMARY;

@@ -1,6 +1,10 @@
 /**
- * Chooses the sentences that best explain a failed run, from the violated law, the first broken rule of the protocol,
- * and the facts that were observed. The terminal prints them above the code excerpt, and the failure's page at its top.
+ * Chooses the sentences that best explain a failed run. The terminal prints them above the code excerpt, and the
+ * failure's page at its top.
+ *
+ * The candidates are a failure's `violation` (the invariant that failed, called a law), its `origin` (the first rule of
+ * the protocol that was broken, or may have been), its `facts` (observations from the trace), and the `CodeContext`
+ * (what a replay with instrumentation found).
  */
 import { shown, type Shown } from "../base/text/shown";
 import type { Failure, RunReport } from "../explain/run-report";
@@ -9,7 +13,7 @@ import type { CodeContext } from "./code-context";
 export interface BestSentences {
   /**
    * The part of the failure that they come from. `rule` is the first broken or suspected rule, and `law` is the
-   * violation.
+   * violation. `stalls` means the facts of a run in which the tester delayed threads and no rule is suspected.
    */
   source: "law" | "rule" | "stalls" | "facts";
   /** The most important one comes first. */
@@ -42,9 +46,14 @@ export function chooseBestSentences(
   const { stuck, isLocked } = context;
   const { violation, origin, facts } = failure;
   const law = { source: "law", sentences: [violation.what] } as const;
+  // `isNews` is false if the broken rule's text adds nothing to the violation's message. The message then stands in for
+  // it.
   const rule = origin?.isNews === true ? ({ source: "rule", sentences: [origin.what] } as const) : law;
+  // `isLocked` means that a lock was never released, or that the reader of applyCh stopped. `stuck` says who waits
+  // where.
   const blocked = isLocked ? stuck : describeStuckClerk(run, failure, stuck);
   if (blocked !== undefined) return { source: "facts", sentences: blocked };
+  // A violation has stack frames if it points into the student's code, as an uncaught exception does.
   if (violation.frames.length > 0) return law;
   if (origin?.isCertain === true) return rule;
   const replayed = replayedSentences(failure, context);

@@ -1,7 +1,10 @@
 /**
- * Fits the report of a failed run into a given number of terminal rows: the violated law, the cause and one code
- * excerpt. If no cause is known, it shows the last steps of the run's narrative. The report's parts claim rows in order
- * of importance; `replay` and the timeline show what didn't fit.
+ * Fits the report of a failed run into a given number of terminal rows: the violated law (an invariant), the cause and
+ * one code excerpt, called the frame. If no cause is known, it shows the last steps of the run's narrative.
+ *
+ * The report is made of named parts. Each is a function that returns as much of its text as fits in a number of rows.
+ * `buildParts` lists them in the order in which they are printed, and `listClaims` in the order in which they get rows.
+ * `replay` and the timeline show what didn't fit.
  */
 import { line, shown, shownLine, type Shown } from "../base/text/shown";
 import { type Failure, type RunReport } from "../explain/run-report";
@@ -37,7 +40,7 @@ import { WIDTH } from "./terminal/width";
 import { describeTest } from "./test-note";
 
 export interface BriefOptions extends FailureOptions {
-  /** Names a `todo` that is still in the code. */
+  /** A warning that names a `todo` stub that is still in the student's code. */
   gap?: readonly Shown[] | undefined;
   /** Lines with a command to try, and the line that names the timeline. They aren't wrapped. */
   offers?: readonly Shown[] | undefined;
@@ -52,7 +55,10 @@ export interface BriefOptions extends FailureOptions {
  */
 const MEASURED_DEMANDS: readonly string[] = ["traffic", "state-size", "snapshot-size", "operation-speed", "own"];
 
-/** The part that holds the best sentences, by their source. */
+/**
+ * The lead is the part that holds the best sentences (see best-sentence.ts). This maps their source to that part's
+ * name.
+ */
 const LEAD_PART_BY_SOURCE = { law: "what", rule: "origin", stalls: "facts", facts: "facts" } as const;
 
 /**
@@ -105,6 +111,13 @@ function lastStepsPart({ violation }: Failure, { codeContext, width = WIDTH }: B
   };
 }
 
+/**
+ * Returns the parts that say what failed.
+ *
+ * `test`: what the test or its audit did. `law`: the heading. `what`: the violation's message. `printed`: the code's
+ * last output. `stack`: the stack trace. `compared`: the expected and actual values. `harm`: whether a failure in an
+ * extra run costs points. `evidence`: the clients' operations.
+ */
 function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptions) {
   const { paint, width = WIDTH } = options;
   const { violation, title, place } = failure;
@@ -122,10 +135,18 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
     stack: leadingPart(frames, width),
     compared: wholePart(compared, width),
     harm: wholePart(indentLines([describeHarm(run)]), width),
+    // The section starts with a blank line, which this report drops.
     evidence: (rows: number) => evidenceSection(failure, options, rows + 1).slice(1),
   };
 }
 
+/**
+ * Returns the parts that say why it failed.
+ *
+ * `story`: the whole narrative of a counterexample. `rule`: the name of the first broken rule of the protocol.
+ * `origin`: the event that broke it. `earlierLab`: the lab that teaches it. `facts`: observations from the trace.
+ * `storm`: a server that flooded the run with timers or requests. `often`: common causes. The rest are warnings.
+ */
 function causeParts(failure: Failure, best: BestSentences, options: BriefOptions) {
   const { codeContext, gap = [], warnings = [], paint, width = WIDTH } = options;
   const leadsWithFact = LEAD_PART_BY_SOURCE[best.source] === "facts";
@@ -154,6 +175,7 @@ function buildParts(run: RunReport["run"], failure: Failure, best: BestSentences
     ...lawParts(run, failure, options),
     ...causeParts(failure, best, options),
     steps: isExplained ? () => [] : lastStepsPart(failure, options),
+    // The blank lines around the code excerpt are parts too, so that a full screen can do without them.
     aboveFrame: () => (codeContext?.site === undefined ? [] : [line``]),
     frame: (rows: number) => codeSection(options, rows),
     belowFrame: () => [line``],
@@ -181,6 +203,7 @@ function listClaims(
   const measured: Claim[] = MEASURED_DEMANDS.includes(law) || source === "law" ? [["compared", 4]] : [];
   // The other facts are in the same part as the best sentences. Limit the first claim to the best sentences, so that
   // the code excerpt gets its rows before the other facts.
+  // If not even one of them fits, the length is 0, and the claim falls back to the maximum.
   const factRows = sentencesPart(indentLines(sentences), width)(LEAD_ROWS).length || LEAD_ROWS;
   return [
     ["law"],
@@ -188,9 +211,12 @@ function listClaims(
     ["printed", 3],
     ["gap"],
     ["firstWarning"],
+    // Some excerpts, such as a listing of the lines that ran, can't be shown in so few rows. They claim the usual
+    // height at once.
     ["frame", frame(SHORT_FRAME_ROWS).length > 0 ? SHORT_FRAME_ROWS : USUAL_FRAME_ROWS],
     ["page"],
     ["offers"],
+    // This failure costs points only because several extra runs repeated it, so the explanation gets its rows early.
     ...(harm === "repeated" ? [["harm"] satisfies Claim] : []),
     ...measured,
     ["origin"],
@@ -208,6 +234,7 @@ function listClaims(
     ["compared"],
     ["evidence", 7],
     ["story"],
+    // The narrative's steps get rows this early only if there is no code excerpt.
     ["steps", frame(Infinity).length === 0 ? undefined : 0],
     ["warnings"],
     ["aboveFrame"],

@@ -13,7 +13,7 @@ export interface CodeContext extends FoundCode {
   story?: Narrative;
   /**
    * Returns the numbered steps that led to the failure. It is lazy, because selecting them takes a while and a brief
-   * report doesn't show them.
+   * report often doesn't show them.
    */
   tell?: (() => RunNarrative) | undefined;
 }

@@ -1,6 +1,9 @@
 /**
  * Formats a code frame for the terminal: an excerpt of consecutive lines from one function of the student's code. One
- * line may be marked with carets, a note and the values that it read. A `Site` says which line that is.
+ * line may be marked with carets, a note and the values that it read. A `Site` says which line that is; its `within` is
+ * the enclosing function.
+ *
+ * A line is a line of source code, and a row is a row of the terminal. The marker is the row of carets.
  */
 import { codeFrameColumns } from "@babel/code-frame";
 import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
@@ -24,7 +27,8 @@ const WRAPPED_REACH = 2;
 const COMMENT_OR_PRINT = /^\s*(\/\/|[\w.]*(print|debug|log)\w*\(.*["`])/i;
 /**
  * The fraction of a frame's other lines that come before the marked one. It is smaller if the marked line enters a
- * block, because the block's body then matters.
+ * block, because the block's body then matters. It is larger (`ofWindow`) if the code that matters ends at the marked
+ * line.
  */
 const SHARE_ABOVE = { usually: 0.6, ofBlock: 0.3, ofWindow: 0.85 };
 
@@ -49,6 +53,7 @@ function renderHeading(site: Site, { impl, width }: FrameOptions): Shown[] {
 
 function shareAbove({ source, line: marked, isTrue, endsWindow }: Site): number {
   if (endsWindow) return SHARE_ABOVE.ofWindow;
+  // The marked line enters a block if it is a condition that was true, or a `select`.
   return (isTrue ?? /^\s*select \{/.test(source[marked - 1])) ? SHARE_ABOVE.ofBlock : SHARE_ABOVE.usually;
 }
 
@@ -81,7 +86,10 @@ function escapeCode(code: string): Shown {
   return shownLine(code.replaceAll("\t", "  "));
 }
 
-/** Returns where the marker starts and ends in an escaped line. */
+/**
+ * Returns where the marker starts and ends in an escaped line. It covers the site's column if there is one, or else the
+ * line's condition if the note is about that, or else the whole line.
+ */
 function findMarkerSpan(
   text: string,
   { file, source, line: marked, column, isOfCondition }: Site,
@@ -94,6 +102,7 @@ function findMarkerSpan(
   if (inOtherLanguage !== undefined) return inOtherLanguage;
   const opening = isOfCondition ? /^[\s}]*(else )?(if|while) ?\((?=.)/.exec(text) : null;
   if (opening === null) return [text.search(/\S/), text.length];
+  // Find the parenthesis that closes the condition.
   let end = opening[0].length;
   for (let depth = 0; end < text.length && (depth > 0 || text[end] !== ")"); end++)
     depth += Number(text[end] === "(") - Number(text[end] === ")");
@@ -114,10 +123,12 @@ function renderRows(
     line: site.line,
     column: offset - indent + 1,
   }));
+  // Pad the excerpt with empty lines, so that Babel prints the right line numbers.
   const code = "\n".repeat(first - 1) + texts.map((text) => text.slice(indent)).join("\n");
   const rows = codeFrameColumns(code, { start, end }, { linesAbove: at, linesBelow: last - site.line })
     .split("\n")
     .map((row) => `  ${row}`);
+  // Take out Babel's row of carets, so that `rows` and `texts` have the same indices.
   const [marker] = rows.splice(at + 1, 1);
   // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
   const escapeAndCut = (row: string): Shown => cutTo(shownLine(row), width);
@@ -126,6 +137,7 @@ function renderRows(
     const pieces = isWrapped ? wrapRow(row, width) : [row];
     if (i !== at) return pieces.map(escapeAndCut);
     const carets = pieces.length > 1 ? markerUnder(pieces) : marker;
+    // The run has no evidence against this line, so show its values without the carets and Babel's ">".
     if (site.isUnmarked) {
       const values = valueRows(carets, site, width).map(escapeAndCut).map(paint.faint);
       return [...pieces.with(0, pieces[0].replace(">", " ")).map(escapeAndCut), ...values];

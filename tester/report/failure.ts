@@ -1,7 +1,10 @@
 /**
- * Formats the full report of a failed run for the terminal: the violated law, the first broken rule, the events that
- * led to it, an excerpt of the student's code, and the command that replays the run. brief-failure.ts reuses its
- * sections for the short form.
+ * Formats the full report of a failed run for the terminal: the violated law (an invariant), the first broken rule of
+ * the protocol, the events that led to it, an excerpt of the student's code, and the command that replays the run.
+ * brief-failure.ts reuses its sections for the short form.
+ *
+ * The texts come ready-made in a `Failure`, whose `origin` is that first broken rule. A `CodeContext` adds what a
+ * replay with instrumentation found. `Shown` is text that has been escaped for a terminal.
  */
 import type { ScenarioResult, SmallerRun } from "../run/result";
 import { fitToWidth } from "./terminal/wrap";
@@ -28,7 +31,9 @@ export interface FailureOptions {
   /** The folder to quote source lines from, if the code that ran isn't in `impl`. */
   sources?: string | undefined;
   width?: number | undefined;
+  /** The path of the run's HTML page, if one was written. */
   timeline?: string | undefined;
+  /** A smaller run that also fails. */
   smaller?: SmallerRun | undefined;
   codeContext?: CodeContext | undefined;
   /** The most important one comes first. Each is shown whole or not at all. */
@@ -63,7 +68,11 @@ function listSection(heading: Shown, items: readonly Shown[], paint: Paint, widt
   return lines.length === 0 ? [] : [EMPTY, line`  ${heading}:`, ...lines];
 }
 
-/** If the evidence doesn't fit, keeps the lines nearest to the cause. Lines without events are kept from both ends. */
+/**
+ * Lists the clients' operations that prove the violation (its `evidence`). If they don't fit in `rows`, it keeps those
+ * whose event numbers (`evidenceAt`) are nearest to the cause. If they have no event numbers, it keeps lines from both
+ * ends of the list.
+ */
 export function evidenceSection(
   { violation: { evidence = [], evidenceAt, n }, causeAt = n }: Failure,
   { paint, width = WIDTH }: FailureOptions,
@@ -147,7 +156,10 @@ export function originLines({ origin }: Failure): Shown[] {
   return origin?.isNews === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
 }
 
-/** Returns the sentences about who is stuck where, and then the facts of the trace. Absent servers are named once. */
+/**
+ * Returns the sentences about who is stuck where or about a wrong reply, and then the facts of the trace. The sentences
+ * about who votes and which servers are absent come right after the first one.
+ */
 export function collectFacts(
   { facts, voters, absent }: Failure,
   { codeContext }: Pick<FailureOptions, "codeContext">,
@@ -155,11 +167,15 @@ export function collectFacts(
   const { stuck, observed, isLocked } = codeContext ?? {};
   const all = [...new Set([...(stuck ?? []), ...(observed ? [observed] : []), ...facts])];
   if (voters !== undefined) all.splice(1, 0, voters);
+  // The sentences about a stuck run name the absent servers already, unless they are about a lock.
   const areAbsentNamed = stuck !== undefined && !isLocked;
   // Put the absent servers near the top: they qualify the first fact, and a small screen drops the last facts first.
   return absent === undefined || areAbsentNamed ? all : all.toSpliced(voters === undefined ? 1 : 2, 0, absent);
 }
 
+/**
+ * Returns a heading and its lines: the key events that the diagnosis picked (`story`), or else the run's last events.
+ */
 function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
   if (story.length === 0) return [line`Last events`, before];
   return [line`What led to this`, story.map(({ atUs, text }) => line`${formatSeconds(atUs)}  ${text}`)];
@@ -205,6 +221,7 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
   const { what, frames, compared } = violationLines(failure.violation, options);
   const story = options.codeContext?.story;
   const earlierText = [failure.violation.what, ...(story?.lines ?? []).map(({ text }) => text)].join(" ");
+  // Leave out the facts that the violation's message or the narrative already states.
   const facts = collectFacts(failure, options).filter((fact) => !earlierText.includes(fact));
   const code = codeSection(options);
   const sections: Shown[][] = [
@@ -215,6 +232,8 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
     // This list can be long, so it comes after the first broken rule.
     evidenceSection(failure, options),
     storySection(failure, options),
+    // `waiting` says what each server was waiting for. `hidden` names the messages and saved state that the tester
+    // can't read.
     listSection(line`At the end`, failure.waiting, paint, width),
     listSection(line`Not seen`, failure.hidden, paint, width),
     logSection(failure.logs, paint, width),

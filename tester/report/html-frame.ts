@@ -1,6 +1,7 @@
 /**
  * Builds and renders the code frame of every HTML page: an excerpt of the student's code that wraps long lines, marks
- * one line, and shows the values that the lines read.
+ * one line, and shows the values that the lines read. A `Site` says which line to mark, and `within` which function. If
+ * the site has a `listing` (the lines that ran for one request), the frame shows that instead.
  */
 import { shownLine } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
@@ -49,6 +50,7 @@ const VALUES_MAX = 8;
 /** Matches a comment, a string, a keyword of any supported language, or the name in a call. */
 const TOKEN =
   /(\/\/.*|\/\*.*?(?:\*\/|$))|("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`)|(?<![.\w])(async|await|break|case|catch|class|const|continue|default|defer|else|export|false|for|func|function|go|if|import|let|new|nil|null|of|private|range|readonly|return|select|switch|this|throw|true|try|type|undefined|var|void|while)\b|(\b\w+(?=\())|\w+|[^]/gu;
+/** The HTML tag for each capture group of `TOKEN`: comment, string, keyword and call. */
 const TOKEN_TAGS = ["small", "q", "b", "i"];
 
 const MARKERS = { marked: "▲ ", "marked neutral": "▸ ", ran: "" };

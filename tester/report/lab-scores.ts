@@ -11,14 +11,15 @@ export interface LabScore extends PartScore {
   /** The points of the tests that have a result. */
   pointsRun: number;
   /**
-   * Set if the course's `safetyCap` rule is "scale" and some runs are missing. The missing seeds can move `earned`
-   * either way, so `atLeast` is far below it.
+   * Set if the course's `safetyCap` rule is "scale" and some runs are missing. The missing seeds can then move `earned`
+   * either way, so `atLeast` (the score if all missing runs fail) is far below it.
    */
   isEstimate?: true;
 }
 
 /** Whether all the runs that decide the points were played. Only then does a command print points. */
 export function isMeasured({ atLeast }: LabScore): boolean {
+  // `atLeast` is set only if missing runs could change the score.
   return atLeast === undefined;
 }
 
@@ -30,6 +31,8 @@ export function scoreLab(
 ): LabScore {
   const rules = courseRules();
   const pointsRun = sumBy(results, (test) => test.points);
+  // One placeholder stands for all public tests that weren't run. `lacks: "runs"` tells the scorer that a test's score
+  // isn't final.
   const rest: NamedTestScore = { points: Math.max(0, LAB_POINTS - hiddenPoints - pointsRun), earned: 0, lacks: "runs" };
   // For partial credit, the grader runs more seeds of a failed test than a student's command does.
   const tests = results.map((test): NamedTestScore =>

@@ -28,7 +28,10 @@ function codeOf(line: StepLine): string {
   return cutShown(shownLine(line.text.replaceAll("\t", "  ").trimEnd()), CODE_MAX);
 }
 
-/** Removes the indentation that a function's lines share, but keeps its body apart from a missing first line. */
+/**
+ * Returns a line's code without the indentation that its function's lines share. If the function's first line (its
+ * "head") isn't listed, two spaces remain, so that the lines still look like a body.
+ */
 function dedent(line: StepLine, all: readonly StepLine[]): string {
   const sameFunction = all.filter((each) => isSameFunction(each, line));
   const outermost = Math.min(...sameFunction.map((each) => codeOf(each).search(/\S/)));
@@ -57,6 +60,8 @@ function lineRows(
   const values = line.values.map((read) => `${read.text} = ${read.value}`).filter((value) => !printedValues.has(value));
   // A lookup that decides a condition is often the whole mistake.
   const isDecisiveLookup = outcome !== undefined && LOOKUP.test(code);
+  // These notes get a row of their own if they don't fit beside the code: the outcome, and up to two values of a
+  // comparison.
   const needed = [
     ...notes,
     ...((allowsExtraRow || isDecisiveLookup) && COMPARISON.test(code) ? values.slice(0, 2) : []),
@@ -85,7 +90,10 @@ function renderLines(lines: readonly StepLine[], layout: Layout): Shown[] {
   });
 }
 
-/** Returns at most `rows` rows, or none if too few lines fit. */
+/**
+ * Returns at most `rows` rows, or none if too few lines fit. To shorten the listing, it keeps the lines that ran least
+ * often in the run.
+ */
 export function renderListing(lines: readonly StepLine[], layout: Layout, rows: number): Shown[] {
   const least = rows < ROWS_MIN ? lines.length : 1;
   for (let count = Math.min(rows, lines.length); count >= least; count--)

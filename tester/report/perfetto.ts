@@ -147,6 +147,8 @@ class TraceWriter {
 
   private addNodeEvent(event: TraceEvent, node: NodeId, text: string): void {
     this.outage(event, node);
+    // A "trigger" starts a node's handling of an event, and an "effect" is something that the node does while handling
+    // it.
     const part = partOf(event);
     // A `resume` event needs no slice. One is created with the first effect of the work that queued up during the
     // pause.
@@ -285,8 +287,10 @@ class TraceWriter {
 
 /** Shortens each event's slice so that it doesn't overlap the same node's next event. */
 function fitSlices(sorted: readonly TraceRecord[]): void {
+  // Going back in time, track for each thread the time of the slice seen last, and the next later time.
   const next = new Map<number, { ts: number; after: number }>();
   for (const record of sorted.toReversed()) {
+    // Only the slices of handled events have `effects`.
     if (record.args?.effects === undefined) continue;
     const seen = next.get(record.tid);
     const after = seen === undefined ? Infinity : seen.ts === record.ts ? seen.after : seen.ts;

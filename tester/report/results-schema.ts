@@ -29,6 +29,10 @@ export const problemSchema = z.strictObject({
 
 export const violationSchema = violation.strict();
 
+/**
+ * How well the runs covered the cluster's abstract states: `situations` counts the distinct states, `once` those that
+ * only one run reached, and `unseen` is `once` as a fraction of all occurrences.
+ */
 export const thoroughnessSchema = z.strictObject({
   runs: count,
   situations: count,
@@ -36,8 +40,13 @@ export const thoroughnessSchema = z.strictObject({
   unseen: z.number().min(0).max(1),
 });
 
+/** An event's index in the trace, and its virtual time in microseconds. */
 const eventPosition = { n: count, atUs: count };
 
+/**
+ * The explanation of a failed run: the protocol's rules that were `broken` (`isHint` if only suspected), observed
+ * `facts`, the key events (`story`), and what each server was `waiting` for at the end.
+ */
 const diagnosisSchema = z.strictObject({
   broken: z.array(
     z.strictObject({
@@ -68,6 +77,7 @@ const diagnosisSchema = z.strictObject({
   earlierLab: z.string().optional(),
 });
 
+/** The lines of the student's code that ran for one event. */
 const ranSchema = z.strictObject({
   ...eventPosition,
   server: count,

@@ -50,6 +50,7 @@ function toStoredDiagnosis({ runReport }: ExplainedResult): StoredRun["diagnosis
 function toStoredScenario(result: ExplainedResult): Results["scenarios"][number] {
   const { lab, scenario, title, points, earned, verdict, isComplete, seedsPlanned, wallMs, shown } = result;
   const runs = result.runs.map((run) =>
+    // Only the one run that the report shows for this test has a diagnosis.
     run === shown
       ? { ...toStoredRun(run), diagnosis: toStoredDiagnosis(result), ran: collectExecutedLines(result) }
       : toStoredRun(run),

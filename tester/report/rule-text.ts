@@ -17,6 +17,7 @@ export function phraseAsRequirement(words: string): string {
 
 /** Returns a failure's first broken rule. If that rule isn't certain, returns the broken law instead. */
 export function describeBrokenRule({ run, diagnosis, failure }: RunReport): { text: string; source: string } {
+  // `withOwnNames` spells method names as the submission's language does, such as `GetState` for `getState`.
   const renamed = withOwnNames({ run, diagnosis });
   const { title, source } = renamed.run.violation!;
   const broken = failure?.origin?.isCertain ? renamed.diagnosis!.broken[0] : { words: title, source };

@@ -29,13 +29,18 @@ export function pathInProject(file: string, project = projectRoot()): string {
 }
 
 /**
- * A test's summary describes its whole script. So the summary is left out if some of the script was replaced: by a
- * counterexample's list of steps, by an extra run's faults (a walk or an audit), or by a user's moves.
+ * Returns the sentence that says what a test did, with the file that defines it.
+ *
+ * A test's summary describes its whole script, so it is left out if the run's edits (the changes that its token lists)
+ * replaced some of the script. The edit "moves" is a user's own moves, "list" is a counterexample's steps, and "walk"
+ * is random faults from the start. `auditedAtUs` is set for an audit, which replays a passing run up to that time and
+ * then injects new faults.
  */
 export function describeTest({ lab, scenario, edits, auditedAtUs }: RunOutcome): Shown | undefined {
   const kinds = parseEdits(edits).map(({ kind }) => kind);
   if (kinds.includes("moves")) return undefined;
   if (kinds.includes("list")) return line`This run is a counterexample: a list of steps replaces the test's script.`;
+  // A walk with an `extent` also takes one dimension, such as the delay of messages, to a given size.
   const { extent } = filterEdits(parseEdits(edits), "walk").at(-1) ?? {};
   if (extent !== undefined)
     return shownLine(

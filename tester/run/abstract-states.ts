@@ -86,6 +86,7 @@ class StateAbstraction {
     }
     const servers = this.servers.map(({ condition, isLeader, term, applied }) => {
       return (
+        // The digit packs three flags: is leader (4), is behind in term (2), and is behind in applied entries (1).
         condition[0] + (4 * Number(isLeader) + 2 * Number(term < highest.term) + Number(applied < highest.applied))
       );
     });

@@ -6,7 +6,10 @@ export type BranchTimes = number[];
 
 export const NEVER = -1;
 
-/** Wraps a program to record the branches that its realms execute, without affecting its runs. */
+/**
+ * Wraps a program to record the branches that its realms (the isolated contexts of its servers and clients) execute,
+ * without affecting its runs.
+ */
 export class BranchLog implements Bootable {
   readonly program: Bootable["program"];
   readonly sharedRealm: Bootable["sharedRealm"];
@@ -46,6 +49,7 @@ export class BranchLog implements Bootable {
   private collect(realm: Mailbox): void {
     this.realms.delete(realm);
     const { firstUs } = this;
+    // The realm returns pairs of a branch number and a time, as a list with a leading comma.
     const numbers = JSON.parse(`[${realm.branches?.().slice(1) ?? ""}]`) as number[];
     for (let i = 0; i < numbers.length; i += 2) {
       const branch = numbers[i];

@@ -23,13 +23,18 @@ import { verdictOfLawResult } from "./verdict";
 /** The arguments that define a run. */
 export type RunArguments = [loaded: Bootable, scenario: Scenario, seed: number, edits: string, options?: RunOptions];
 
-/** The simulations of a run. They are the same one, unless the run has a power cut. */
+/**
+ * The simulations of a run. A power cut (a crash of all servers) ends the first one, and the last one continues from
+ * the servers' disks. In any other run, both are the same object.
+ */
 export interface Simulations {
   first: Simulation;
   last: Simulation;
 }
 
 /**
+ * Builds the outcome that a child process reports for a finished run.
+ *
  * @param trace the last simulation's trace, up to its failure
  * @param startCpuMs the CPU time at which the run began, in ms
  */
@@ -55,10 +60,13 @@ export function buildOutcome(
     ...collectOutput(violation, trace, cluster, language),
     ...languageOfFailure(violation, language),
     ...(breaksSafetyLaw(violation, scenario, protocol) && { breaksSafety: true }),
+    // The trace is a shortened copy only if the run went on after breaking an "unchecked" law: an invariant that the
+    // course's original tests don't check.
     ...(trace !== last.trace && { failedFamilies: [UNCHECKED] }),
     stats: statsOf(cluster, last.trace),
     ...goals,
     marks: cluster.marks.all,
+    // A storm is a server that stayed busy although it had no commands, which may explain the failure.
     storm: verdictOfLawResult(last.violation) === "fail" ? cluster.storm : undefined,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
     ...(last.playback && { skippedSteps: last.playback.skippedCount(violation !== undefined) }),
@@ -69,7 +77,10 @@ export function buildOutcome(
   };
 }
 
-/** A passing run has reached its required goals, since a law checks those. */
+/**
+ * Reports which of the test's optional goals (situations that it tries to create) a passing, unedited run has reached.
+ * A goal given as a string is required, and the run would have failed without it.
+ */
 function reportGoals({ goals = [] }: Scenario, played: Simulation): Pick<RunOutcome, "goals"> {
   const optionalGoals = goals.filter((each) => typeof each !== "string");
   if (optionalGoals.length === 0 || played.violation !== undefined || played.edited.all.length > 0) return {};
@@ -142,7 +153,10 @@ function addSourceLines(
   return { ...violation!, frames: cluster.busyFrames(event.server) };
 }
 
-/** Returns the violation to report, if the run has a verdict. A bug hunt omits `often`, which could reveal the bug. */
+/**
+ * Returns the violation to report, if the run has a verdict. In a bug hunt, an exercise in which students look for a
+ * planted bug, this omits the hint about common causes (`often`), which could reveal the bug.
+ */
 function violationToReport(violation: LawResult | undefined, isHunt: true | undefined): LawResult | undefined {
   if (violation === undefined || violation.unknown !== undefined) return undefined;
   return isHunt ? { ...violation, often: "" } : violation;

@@ -19,9 +19,11 @@ export async function driveScenario(
 ): Promise<void> {
   let failure: unknown;
   cluster.sim.at(RUN_LIMIT_MS * 1_000, () => {
-    // Edits may have removed whatever the scenario is waiting for. That isn't an error, so just end the run.
+    // Edits (changes to the run, such as a skipped fault) may have removed whatever the scenario is waiting for. That
+    // isn't an error, so just end the run.
     if (cluster.edits.changesScenario) return end();
-    // Each demand has a deadline, but a program that barely meets every deadline can take more than an hour in total.
+    // Each demand for progress has a deadline, but a program that barely meets every deadline can take more than an
+    // hour in total. So blame the program, unless the scenario's own sleeps took up at least half of the time.
     if (cluster.sleptMs < RUN_LIMIT_MS / 2)
       return cluster.unmet("end", [], "the test to finish within an hour", "it is still running");
     onScenarioError(new Error(`scenario ${scenario.lab}/${scenario.name} doesn't end within an hour of virtual time`));

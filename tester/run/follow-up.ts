@@ -1,10 +1,13 @@
 /**
  * Plays the follow-ups of a passing run. They are extra runs: audits, which replay the run up to some event and then
- * inject faults, and in some tests walks, which inject random faults from the start.
+ * inject faults, and in some tests walks, which inject random faults from the start. The order is audits, walks, and
+ * then audits with stalls (delays of single threads). `Suspicions` decides which failures cost points and which are
+ * only warnings.
  *
- * They happen inside the request for one seed, so they depend on neither the order of runs nor the number of jobs. Each
- * has its own limits on time and memory. A failed one is repeated from its token before it is reported, so the report
- * shows exactly what a replay will. The exception is a long one that was played from that very token.
+ * Follow-ups happen inside the request for one seed, so they depend on neither the order of runs nor the number of
+ * jobs. Each has its own limits on time and memory. A failed one is repeated from its token (the text that replays a
+ * run) before it is reported, so the report shows exactly what a replay will. The exception is a long one that was
+ * played from that very token.
  */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
@@ -63,6 +66,7 @@ interface FollowUpResults {
   runs: number;
   /** The token of a run that ended early. */
   unfinished?: string | undefined;
+  // Statistics to copy into the final outcome.
   reported?: Pick<RunOutcome, "auditGoals" | "locks">;
 }
 
@@ -84,6 +88,7 @@ export async function runFollowUps(
   const suspicions = new Suspicions(loaded, scenario, original.outcome.seed, plan, plan.audits !== "all");
   const options = { ...plan, suspicions };
   const isAudited = scenario.abilities?.isAudited === true;
+  // Walks follow only the test's own run, not one with edits (changes to its schedule).
   const hasWalks = passed.edited.all.length === 0 && walkEventsOf(scenario) > 0;
   if (!hasAudits(loaded, scenario) && !hasWalks) return original;
   const before = cpuMs();
@@ -93,7 +98,8 @@ export async function runFollowUps(
     hasWalks && shouldContinue ? await unlessStopped(runWalks(loaded, scenario, passed, options), NONE) : NONE;
   const failed = [...audits.failed, ...walks.failed];
   await addHarmfulFlood(failed, suspicions);
-  // Stalls come last. They may cost no points, and must then hide no failure that does.
+  // Audits with stalls come last. Unless the course sets `stallsCount`, their failures are only warnings, and must not
+  // hide a failure that costs points.
   const stalls =
     failed.length === 0 ? await unlessStopped(runStallAudits(loaded, scenario, passed, options), NONE) : NONE;
   if (scenario.abilities?.stallsCount) failed.push(...stalls.failed);
@@ -116,7 +122,11 @@ export async function runFollowUps(
   };
 }
 
-/** A run that broke only unchecked laws gets all its follow-ups too, or else one bug would hide the others. */
+/**
+ * A run may break only "unchecked" laws, invariants that the course's original tests don't check. It then plays to its
+ * end, and `whole` holds its full trace. This returns it both as a passing run and as a failure, so that it still gets
+ * its follow-ups. Otherwise one bug would hide the others.
+ */
 function withoutUnchecked(original: Run): { passed: Run; unchecked: Run[] } {
   if (original.whole === undefined) return { passed: original, unchecked: [] };
   return {
@@ -146,13 +156,18 @@ async function runWalks(
   return { ...walked, failed: zeroOrOne(walked.failed) };
 }
 
-/** Checks the postponed message floods for harm, one at a time, until there is a failure. */
+/**
+ * A flood is an extra run that exceeded a budget, and checking it for harm is slow, so that was postponed. This checks
+ * the floods one at a time, until there is a failure.
+ */
 async function addHarmfulFlood(failed: Run[], suspicions: Suspicions): Promise<void> {
   for (const edits of suspicions.floods)
     if (failed.length === 0) failed.push(...zeroOrOne(await suspicions.charge(edits)));
 }
 
-/** A test with a race has only the audit with stalls. */
+/**
+ * A test with a `race` has a single server. Its only audit is the one with stalls, which needs a language with threads.
+ */
 function hasAudits({ program }: Bootable, { abilities }: Scenario): boolean {
   return abilities?.isAudited === true || (abilities?.race !== undefined && languageOf(program)?.hasThreads === true);
 }
@@ -183,7 +198,9 @@ function withStallWarning(passed: Run, { failed, unfinished }: FollowUpResults):
 }
 
 /**
- * Audits the run, after removing any audit from its edits. If that audit named continuations, the same ones are played.
+ * Audits a passing run. The run may itself be an audit that a student replays, and that passes after a code change. The
+ * audit is then removed from its edits, and similar audits are tried from other events. If it played stories (scripted
+ * sequences of faults), the same ones are played.
  */
 async function runAudits(
   loaded: Bootable,

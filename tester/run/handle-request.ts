@@ -1,6 +1,8 @@
 /**
- * Executes one run request inside a child process or a browser's worker. It plays the run, checks whether a violation
- * in an extra run does harm, plays the audits and walks that follow a pass, and builds the reply.
+ * Executes one run request inside a child process or a browser's worker, and builds the reply. It plays the run, and
+ * after a pass also its follow-ups: audits, which inject faults into a replay of the run, and walks, which inject
+ * random faults from the start. If the requested run is itself such an extra run and fails, this checks whether its
+ * violation does harm (harm.ts).
  */
 import type { Bootable } from "../engine/runtime/mailbox";
 import type { Inspected } from "../engine/trace/inspected";
@@ -49,7 +51,8 @@ interface ResolvedRequest extends Omit<RunRequest, "isShared"> {
 
 function resolveRequest(request: RunRequest, { sharedRealm }: Bootable): ResolvedRequest {
   const isReplay = request.trace === "always";
-  // A run that someone will look at gets fresh realms, like the one that a failure was reported from.
+  // Shared realms (one JavaScript context for all servers) are only a shortcut. A run that someone will look at gets
+  // fresh ones, like the run that its failure was reported from.
   const mayShare = sharedRealm !== undefined && !request.inspects && !isReplay;
   return {
     ...request,
@@ -77,14 +80,19 @@ export async function handleRequest(
   const states: Inspected[] | undefined = request.inspects && [];
   const begins = (next: string): void => notify?.({ kind: "follow-up", edits: next });
   const baseOptions = optionsOf(request, watch, notify);
+  // A candidate is a list of steps that the shrinker tries. It needs only a brief outcome.
   if (candidate) return playCandidate(program, scenario, seed, edits, { ...baseOptions, candidate });
   const { run: played, log } = await playOrTake(program, scenario, request, { ...baseOptions, states }, holder);
   const run = needsHarm(request, played) ? await assessHarm(program, scenario, played, baseOptions) : played;
+  // A test's own run has no edits. It gets follow-ups even if it broke a law that the course's original tests don't
+  // check. A run with edits must pass outright.
   const hasFollowUps = followUpPlan && (edits === "" ? passesCheckedLaws(run.outcome) : run.outcome.verdict === "pass");
   const finalRun = hasFollowUps
     ? await runFollowUps(log ?? program, scenario, run, { ...baseOptions, ...followUpPlan, begins })
     : run;
   const answer = buildReply(request, finalRun);
+  // The servers' states describe the requested run, so they wouldn't match a follow-up. They are also useless if a
+  // requested trace was omitted.
   const includesStates = !hasFollowUps && (answer.trace !== undefined || request.trace === "never");
   return { ...answer, branches: log?.times(), states: includesStates ? states : undefined };
 }
@@ -124,13 +132,19 @@ function busyReporter(notify: (notice: Notice) => void): RunOptions["onEvents"] 
   };
 }
 
-/** Requests with the same key have the same ordinary run. */
+/**
+ * Returns the key under which a passing run is cached. Requests with the same key play the same run, apart from its
+ * follow-ups.
+ */
 function keyOf(request: ResolvedRequest): string {
   const { isShared, skipsHash, branches, without } = request;
   return JSON.stringify([tokenOf(request), isShared, skipsHash, branches, without]);
 }
 
-/** An inspected run needs no check for harm, because it only repeats one whose outcome is known. */
+/**
+ * Only an extra run, or a run that is to be judged like one, is checked for harm. An inspected run isn't, because it
+ * only repeats a run whose outcome is known, to record the servers' fields.
+ */
 function needsHarm({ inspects, asExtraRun }: ResolvedRequest, run: Run): boolean {
   return !inspects && (asExtraRun ?? isExtraRun(run.outcome));
 }

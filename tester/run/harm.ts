@@ -1,11 +1,12 @@
 /**
- * Finds out whether a violation in an extra run (an audit or a walk) does harm, since only harm costs points. The run
- * is played again and continues past the violation, to see if it gives a wrong result or gets stuck
- * (docs/internals/search.md#only-harm-costs-points).
+ * Finds out whether a violation in an extra run (an audit or a walk, which inject faults beyond the test's own) does
+ * harm, since only harm costs points. The run is played again and continues past the violation, to see if it gives a
+ * wrong result or gets stuck (docs/internals/search.md#only-harm-costs-points).
  *
- * That second run checks no law of the kind `other`, and each deadline that expires at the violation or later is four
- * times as long. It ends at the budgets that bound its cost, or before a flood can fill the memory. The outcome's
- * `harm` says what happened, but the token still shows the first violation. None of this slows a passing run.
+ * Each law (invariant) has a kind: `wrong result`, `deadline` or `other`. The second run checks no law of the kind
+ * `other`, and each deadline that expires at the violation or later is four times as long. It ends at the budgets that
+ * bound its cost, or before a flood of messages can fill the memory. The outcome's `harm` says what happened, but the
+ * run's token still replays the first violation. None of this slows a passing run.
  */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
@@ -36,7 +37,7 @@ export async function assessHarm(loaded: Bootable, scenario: Scenario, run: Run,
   const before = cpuMs();
   // The second run needs CPU time of its own.
   options.onProgress?.();
-  // An error in shared realms would prove nothing.
+  // Use a fresh JavaScript context for each server. An error in a shared one might be caused by the sharing.
   const { last } = await simulateRun(loaded, scenario, seed, edits, {
     ...options,
     isShared: false,
@@ -46,7 +47,11 @@ export async function assessHarm(loaded: Bootable, scenario: Scenario, run: Run,
   return { ...run, outcome: { ...outcome, harm, cpuMs: outcome.cpuMs + cpuMs() - before } };
 }
 
-/** @param first the violation that the run continued past */
+/**
+ * Classifies how the continued run ended.
+ *
+ * @param first the violation that the run continued past
+ */
 function classifyHarm(
   { failure, isCutShort, trace }: Pick<Simulation, "failure" | "isCutShort" | "trace">,
   first: Violation,
@@ -54,7 +59,8 @@ function classifyHarm(
 ): Harm {
   const isDeadline = ({ law }: Violation): boolean => classifyCheck(law, laws).kind === "deadline";
   if (failure !== undefined && failure.unknown === undefined) return isDeadline(failure) ? "stuck" : "wrong result";
-  // A cluster that retries in vain may exceed a budget before its extended deadline.
+  // A cluster that retries in vain may exceed a budget, and be cut short, before its extended deadline. It counts as
+  // stuck if it had missed a deadline and has made no progress since.
   return isCutShort && isDeadline(first) && !trace.events.slice(first.n).some(isProgress) ? "stuck" : "none";
 }
 

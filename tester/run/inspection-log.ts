@@ -1,6 +1,11 @@
 /**
  * Collects what an inspected run reports after each turn (a server's handling of one event), including the values that
- * probes in the student's code have read. To bound the memory, it drops the values from the middle of a long run.
+ * probes (instrumentation in the student's code) have read. To bound the memory, it drops the values from the middle of
+ * a long run.
+ *
+ * A turn's `ran` lists the branches that it executed. Its `probed` has one line for each report, which starts with the
+ * probe's number. For a probe that watches a wait, `+` and a number follow when the wait begins, and `-` and a number
+ * when it ends.
  */
 import type { Inspected } from "../engine/trace/inspected";
 
@@ -17,7 +22,7 @@ export class InspectionLog {
   private firstChars = 0;
   private readonly charsByPath = new Map<string | undefined, number>();
   private lastChars = 0;
-  /** The turns that aren't among the first. Those before `oldest` have lost their values. */
+  /** The turns that aren't among the first. Those before the index in the next field have lost their values. */
   private readonly later: Inspected[] = [];
   private oldest = 0;
   /**
@@ -33,6 +38,7 @@ export class InspectionLog {
     this.states.push(turn);
     for (const [, probe] of probed.matchAll(/^(\d+) \+\d/gm)) this.waits.add(probe);
     const pathChars = this.charsByPath.get(ran) ?? 0;
+    // An early turn keeps its values for good. Any other turn keeps them only while it is among the latest.
     if (this.firstChars < FIRST_CHARS && pathChars < PATH_CHARS) {
       this.firstChars += probed.length;
       this.charsByPath.set(ran, pathChars + probed.length);
@@ -52,6 +58,7 @@ export class InspectionLog {
     if (probed === "") return;
     this.lastChars -= probed.length;
     const waits = [...probed.matchAll(/^(\d+) [+-]\d[^\n]*\n/gm)].filter(([, probe]) => this.waits.has(probe));
+    // Matches the probe at the start of each report, and the probes on an earlier `?` line.
     const lost = new Set(probed.match(/^\d+|(?<=^\?)[\d,]+/gm));
     turn.probed = `?${[...lost].join()}\n${waits.map(([report]) => report).join("")}`;
   }

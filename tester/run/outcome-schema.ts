@@ -1,4 +1,11 @@
-/** The schema of a run's outcome. It validates replies from child processes and describes the output of `--json`. */
+/**
+ * The schema of a run's outcome. It validates replies from child processes and describes the output of `--json`.
+ *
+ * A run is one simulation of a test with a seed. A passing run may be followed by extra runs, or follow-ups: audits,
+ * which inject faults into a replay of it, and walks, which inject random faults from the start. A law is an invariant
+ * that is checked against the trace. A goal is a situation that a test tries to create. A stall is a delay of one
+ * thread.
+ */
 import * as z from "zod";
 import { violationSchema } from "../laws/violation";
 import { GOAL_CHARS_MAX, GOALS_MAX } from "../laws/goals/goal";
@@ -90,7 +97,10 @@ export const outcomeSchema = z.object({
    * follow-up.
    */
   followUps: count.optional(),
-  /** The families of the follow-up runs that failed, and that of unchecked laws. Older files lack this field. */
+  /**
+   * The families of faults (crashes, outages, ...) whose follow-up runs failed. Broken laws that the course's original
+   * tests don't check form one more family. Older files lack this field.
+   */
   failedFamilies: list(z.enum(FAMILIES), FAMILIES.length).optional(),
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),

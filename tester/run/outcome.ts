@@ -55,7 +55,10 @@ export function harmlessWarning({ law, title }: Pick<Violation, "law" | "title">
   return { law, text: `an extra run broke the law "${title}", but the tester saw no harm.`, token };
 }
 
-/** A failure does the most harm, then a broken law, then a check without a result, and last a remark on the code. */
+/**
+ * Ranks a warning, the most serious first: a failed extra run, a broken law, an extra run without a result (its token
+ * has edits, after a `+`), and last a remark on the code.
+ */
 function harmRank({ isFailure, law, token }: SeenWarning): number {
   return [isFailure === true, law !== undefined, token.includes("+"), true].indexOf(true);
 }

@@ -23,22 +23,34 @@ import { Simulation, type RunOptions } from "./simulation";
 import { LONG_EVENTS } from "./limits";
 import type { RunOutcome } from "./outcome";
 
-/** A finished run. `edited` holds its edits, and those that could be applied next. */
+/**
+ * A finished run. `edited` holds its edits (the changes to its schedule that its token lists), and those that could be
+ * applied next.
+ */
 export interface Run {
   outcome: RunOutcome;
   trace: Trace;
   edited: Edits;
-  /** Set if the run broke only unchecked laws. `trace` then ends at the first violation, and this is all of it. */
+  /**
+   * Set if the run broke only "unchecked" laws, invariants that the course's original tests don't check. The run then
+   * plays to its end: `trace` stops at the first violation, and this is the full trace.
+   */
   whole?: Trace | undefined;
 }
 
+/**
+ * Simulates a run. If its edits include a power cut (a crash of all servers), that takes two simulations: `first` plays
+ * up to the cut, and `last` boots new servers from the saved state. Otherwise both are the same object.
+ */
 export async function simulateRun(...run: ConstructorParameters<typeof Simulation>): Promise<Simulations> {
   const [, , , , { states }] = run;
   const first = new Simulation(...run);
   await first.runFromStart();
   const powerCut = first.edited.last("powerCut");
+  // There is no power cut, or the run failed before it got there.
   if (powerCut === undefined || (first.violation !== undefined && first.trace.events.length - 1 <= powerCut.n))
     return { first, last: first };
+  // Drop the server states that were recorded after the power cut.
   while ((states?.at(-1)?.n ?? 0) > powerCut.n) states!.pop();
   const last = new Simulation(...run);
   await last.runAfterPowerCut(first.trace.events);
@@ -53,8 +65,9 @@ function confirmedLawsOf({ program }: Bootable): Set<string> {
 }
 
 /**
- * Whether a run in shared realms must be repeated, which costs three times as much as the run. An error may come from a
- * frozen built-in, whatever caused the earlier ones.
+ * Whether a run in shared realms must be repeated in fresh ones, which costs three times as much as the run. One
+ * confirmation for each law is enough. But an uncaught error is always repeated, because it may come from a frozen
+ * built-in.
  */
 function needsFreshRealms(loaded: Bootable, { violation }: Simulation): boolean {
   if (violation === undefined) return false;
@@ -93,7 +106,11 @@ export async function runOnce(
   return finishRun(played, startCpuMs, [loaded, scenario, seed, edits, options]);
 }
 
-/** @param startCpuMs the CPU time at which the run began */
+/**
+ * Turns the finished simulations into a `Run`, after any repeat that its failure calls for.
+ *
+ * @param startCpuMs the CPU time at which the run began
+ */
 async function finishRun(
   { first, last }: Simulations,
   startCpuMs: number,
@@ -105,6 +122,7 @@ async function finishRun(
   }
   const { trace, whole } = cutAtFailure(last, options);
   const outcome = buildOutcome({ first, last }, trace, startCpuMs, [loaded, scenario, seed, edits, options]);
+  // The run exceeded a budget in a way that may be the tester's doing, so it passes with a warning.
   if (last.isCutShort && last.failure === undefined)
     return { outcome: withUnfinishedAudit(outcome, outcome.token), trace, edited: first.edited };
   if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
@@ -128,6 +146,7 @@ function withoutStalls({ playback, cluster, edited }: Simulation): string {
       ...playback.list,
       steps: filterSteps(playback.list.steps, ({ kind }) => kind !== "stall"),
     });
+  // An audit plays its stalls in rounds. Listing only the rounds' numbers plays the same rounds without any stall.
   const only = roundsOf(cluster.stalls!.played);
   return printEdits(edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only } : edit)));
 }
@@ -153,7 +172,7 @@ function stallsToBlame({ events }: Trace, control: Run): Pick<RunOutcome, "stall
 const NOT_REPEATED = "An extra run didn't pass at first, but passed when it was replayed.";
 
 /**
- * Returns a failed run as its token plays it. If that passes, the verdict is `unknown`.
+ * Replays a failed extra run from its token, and returns the result. If the replay passes, the verdict is `unknown`.
  *
  * @param played the simulation that failed. A long one may be returned as it is, with no CPU time of its own.
  * @throws Error if the rerun passes and the failure was in shared realms

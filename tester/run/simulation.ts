@@ -1,10 +1,11 @@
 /**
  * One simulation of a run. It sets up a simulated cluster, plays a scenario on it, records the trace, and checks each
- * event against the laws (invariants).
+ * event against the laws (invariants). Each server's code runs in a realm, an isolated context.
  *
- * The run's edits can turn it into an audit, which injects faults from some event on, a walk, which injects random
- * faults from the start, or a fixed list of steps. A run may also be told to continue past its violation, to see
- * whether that does any harm.
+ * The run's edits (changes to its schedule, written in its token) can turn it into an audit, which injects faults from
+ * some event on, a walk, which injects random faults from the start, or a fixed list of steps. An audit is a power cut
+ * (all servers crash), an isolation of a bare majority, or a continuation, which plays stories (scripted sequences of
+ * faults). A run may also be told to continue past its violation, to see whether that does any harm.
  */
 import { endOfEvent } from "../base/platform/end-of-event";
 import { formatToken, type Scenario, type ScenarioContext } from "../course/scenario";
@@ -48,6 +49,7 @@ export function unreachableMaxMs(role: Role): number {
   return role === "raft" ? 6_999 : 99;
 }
 
+/** The empty fields of a result that has only an `unknown` reason, for a run that can't be played. */
 const NO_VIOLATION = {
   law: "",
   title: "",
@@ -64,7 +66,10 @@ const NO_VIOLATION = {
 
 const OBSERVE_EVERY_EVENTS = 256;
 
-/** A walk in which the leaders have accepted this many commands has had a burst. */
+/**
+ * A walk or a list of steps in which the leaders have accepted this many commands counts as having had a burst of
+ * commands.
+ */
 const BURST_MIN = 40;
 
 /** Under a heavy load, a correct program applies an entry at least this often. */
@@ -100,6 +105,7 @@ export interface RunOptions {
   continuesFromUs?: number | undefined;
   /** Whether a run passes if it breaks only laws that the program's course doesn't check. */
   ignoresUnchecked?: boolean | undefined;
+  // Set if the run plays a list of steps that the shrinker is trying.
   candidate?: Candidate | undefined;
   /** The debugger's hook. */
   wrapMailbox?: MailboxWrapper | undefined;
@@ -193,6 +199,7 @@ export class Simulation {
   private readonly judgeEvent: (event: TraceEvent) => Judgment | undefined;
   /** The realms whose resources must be released when the run ends. */
   private readonly realmsToRelease: Mailbox[] = [];
+  // Set once a law is violated or a demand for progress is unmet.
   private isBroken = false;
   /** The work done since the run last asked for more CPU time, in events. */
   private work = 0;
@@ -226,6 +233,7 @@ export class Simulation {
     const run = this.trace.record(0, first) as EventOf<"run">;
     const unchecked = uncheckedLawsOf(scenario, loaded.program);
     const protocol = protocolOf(loaded.program.protocol);
+    // A run that continues past its violation checks only for wrong results and missed deadlines.
     const without = this.continuesPastViolation ? checksOfKind("other", lawsOf(protocol, scenario.laws)) : [];
     this.judgeEvent = judgeRun(protocol, scenario.laws ?? [], run, without.concat(options.without ?? []), unchecked);
   }
@@ -305,6 +313,7 @@ export class Simulation {
   private takeOver(audit: Audit | ContinuationAudit): Promise<void> {
     const { cluster, scenario } = this;
     const sent = { to: cluster.servers, part: "request" } as const;
+    // A story may redeliver old requests, so collect those that the scenario sends before the audit starts.
     const before = audit.kind === "continuation" ? cluster.capture(sent).seen : [];
     const startAudit = (): Promise<void> => {
       // Abandoning the scenario closed the earlier capture, so start a new one.
@@ -313,6 +322,7 @@ export class Simulation {
     };
     return new Promise((resolve) => {
       const begin = (): void | Promise<void> => {
+        // Nothing can be required of a killed server, so the scenario goes on without the audit.
         if (cluster.servers.some((id) => cluster.server(id).killed)) return;
         cluster.abandonScenario();
         this.auditedAtUs = cluster.nowUs;
@@ -323,6 +333,7 @@ export class Simulation {
     });
   }
 
+  // Receives every event of the cluster. It records the event, checks it against the laws, and ends the run if it must.
   private readonly record = (data: EventData): void => {
     if (this.isOver) return;
     const { kind } = data;
@@ -342,6 +353,10 @@ export class Simulation {
     if (this.triggers.length > 0) this.fireTriggers(event.n);
   };
 
+  /**
+   * Whether the run ends here without failing: it has gone on long enough past its violation, or it has exceeded a
+   * budget (`overrun`) or looped endlessly in a way that is excused.
+   */
   private shouldCutShortAt(data: EventData): boolean {
     const { kind } = data;
     if (this.overtime >= OVERTIME_EVENTS_MAX) return kind !== "end";
@@ -387,6 +402,7 @@ export class Simulation {
     return this.edited.last("walk") !== undefined || this.playback !== undefined;
   }
 
+  /** Whether the run's walk or one of its stories puts a heavy load on the servers, such as very many commands. */
   get isHeavy(): boolean {
     const { extent } = this.edited.last("walk") ?? {};
     if (extent && DIMENSIONS[extent.dimension].isHeavy) return true;
@@ -405,7 +421,8 @@ export class Simulation {
     if (stalls!.isOn && runaway.budget === "events") return true;
     // A list may be longer than any test, so the budgets of a whole run prove nothing.
     if (this.playback !== undefined && RUN_BUDGETS.includes(runaway.budget)) return true;
-    // Steps can deliver the terms or the large commands of many seconds at once.
+    // A list of steps holds messages back, and can then deliver the terms or the large commands of many seconds at
+    // once.
     if (this.cluster.network.keeper !== undefined && ["terms", "bytes"].includes(runaway.budget)) return true;
     // A leader that repairs a log once for each command of a walk's burst may exceed a budget, but holds no elections.
     if (this.isWalkOrList && this.cluster.accepted >= BURST_MIN && runaway.budget !== "terms") return true;

@@ -1,16 +1,17 @@
 /**
- * Decides which failed extra runs (audits and walks) of one seed cost points, and turns the others into warnings. A
- * violation costs points if it does harm when the run continues past it (harm.ts), or if the same law fails in several
- * independent runs. Until then it is only a suspicion.
+ * Decides which failed extra runs of one seed cost points, and turns the others into warnings. An extra run is an
+ * audit, which injects faults into a replay of a passing run, or a walk, which injects random faults from the start. A
+ * violation of a law (an invariant) costs points if it does harm when the run continues past it (harm.ts), or if the
+ * same law fails in several independent runs. Until then it is only a suspicion.
  *
- * A flood is a run that exceeded a budget, and it is expensive to continue. A student's run needs only one failure, so
- * it checks floods for harm last, and only if nothing else has failed and floods haven't recurred. A grade needs every
- * family of failures, so it checks each flood at once.
+ * A flood is a run that exceeded a budget, and it is expensive to continue. A student's command needs only one failure,
+ * so it checks floods for harm last, and only if nothing else has failed and floods haven't recurred. A grade needs
+ * every family of failures, so it checks each flood at once.
  *
- * To give a law the chance to recur, a story with a harmless violation uses all its attempts, and the quick tier goes
- * on to a grade's walks. A walk isn't followed by more of its size, because those would repeat its rare situation, and
- * with it any bound that is unfair there. So a harmless violation that needs the end of a range usually stays a
- * warning.
+ * The callers give a law the chance to recur: after a harmless violation, an audit uses all its attempts, and a
+ * student's command goes on to a grade's walks. But a walk isn't followed by more of the same size, because those would
+ * repeat its rare situation, and with it any bound that is unfair there. So a harmless violation that appears only in
+ * the largest walks usually stays a warning.
  */
 import { getOrInsert } from "../base/get-or-insert";
 import type { Scenario } from "../course/scenario";
@@ -23,7 +24,10 @@ import { assessHarm } from "./harm";
 import { harmlessWarning, isHarmless, REPEATS_MIN, type OutcomeWarning } from "./outcome";
 import { confirmFailure, type Run } from "./run-once";
 
-/** The harmless violations of one law. */
+/**
+ * The harmless violations of one law: the warning for the first, and the independent runs that showed one (see
+ * `originOf`).
+ */
 interface Suspicion {
   first: OutcomeWarning;
   origins: Set<string>;
@@ -65,8 +69,9 @@ export class Suspicions {
   }
 
   /**
-   * Like {@link charge}, but may only add a flood to {@link floods} until floods have recurred. Playing one on costs
-   * several times as much as finding the next, which may make its harm irrelevant.
+   * Judges a failed extra run like {@link charge}, except that a flood may only be added to {@link floods}, to be
+   * checked later. Continuing a flood costs several times as much as finding another, and once floods have recurred,
+   * they cost points whether or not they do harm.
    *
    * @param played the simulation that failed, whose trace this may discard
    */

@@ -46,11 +46,16 @@ function anyLacks(tests: readonly TestScore[], what: TestScore["lacks"]): boolea
   return tests.some((test) => test.points > 0 && test.lacks === what);
 }
 
+/**
+ * Applies a safety cap, a percentage of `allPoints`, if any test has a run that triggers it (`penalizedBy`). Without a
+ * cap, nothing is deducted.
+ */
 function applyCap(tests: readonly NamedTestScore[], safetyCap: number | undefined, allPoints: number): Penalties {
   const limit = Math.floor((allPoints * (safetyCap ?? 100)) / 100);
   const isCapped = safetyCap !== undefined && tests.some(({ penalizedBy }) => penalizedBy !== undefined);
   const least = Math.min(sumEarned(tests), limit);
   const earned = isCapped ? least : sumEarned(tests);
+  // Missing audits can only trigger the cap, so they don't matter if the cap wouldn't lower the score.
   const isFinal = !anyLacks(tests, "runs") && (!anyLacks(tests, "audits") || earned === least);
   return {
     deductions: capDeductions(tests, earned),
@@ -60,8 +65,9 @@ function applyCap(tests: readonly NamedTestScore[], safetyCap: number | undefine
 }
 
 /**
- * Spare seeds, which a test runs once its lab part has a failure, can raise or lower its points. So a test that still
- * lacks any run adds nothing to the lower bound.
+ * Applies the scale's percentage deductions. If runs are missing, the deductions are an estimate, with a lower bound.
+ * Spare seeds, the additional seeds that a test runs once its lab part has a failure, can raise or lower its points. So
+ * a test that still lacks any run adds nothing to the lower bound.
  */
 function applyScale(tests: readonly NamedTestScore[]): Penalties {
   const hasFailed = tests.some(({ points, earned, penalizedBy }) => earned < points || penalizedBy !== undefined);
@@ -88,6 +94,8 @@ function withoutAudits(test: NamedTestScore): NamedTestScore {
  */
 export function canSkipAudits(tests: readonly TestScore[], rules: PartRules, pointsElsewhere = 0): boolean {
   if (rules.safetyCap === "scale") return tests.some(losesPoints);
+  // Assume that every unfinished test earns all its points. If the score is final even then without audits, they can't
+  // change it.
   const atBest = tests.map(({ points, earned, penalizedBy, lacks }): TestScore => ({
     points,
     earned: lacks === "runs" ? points : earned,

@@ -79,7 +79,10 @@ export async function exploreProgram(
   return { coverage: explorer.coverage, isComplete, wallMs: performance.now() - beganAtMs };
 }
 
-/** A schedule that has been run, and the deviations that can extend it. */
+/**
+ * A schedule that has been run. `edits` are its deviations, and `choices` are the further deviations that can extend
+ * it. A `Choice` is a deviation and the number of the event at which it happens.
+ */
 interface ExploredSchedule {
   edits: readonly Choice[];
   choices: readonly Choice[];
@@ -96,6 +99,7 @@ export class Explorer {
   readonly finished: string[] = [];
   /** The number of known schedules. It grows as the search finds more to extend. */
   total = 1;
+  // The fingerprints of the runs so far. Two runs with the same one differ only in the order of independent events.
   private readonly shapes = new Set<string>();
   private passed = 0;
 
@@ -110,6 +114,7 @@ export class Explorer {
     let level = yield* this.tryAll([[]]);
     for (let depth = 1; depth <= this.bounds.deviations; depth++) {
       const isLast = depth === this.bounds.deviations;
+      // The journal covers only the last level. Earlier levels run again, because their runs supply the choices.
       const open = level.filter(({ edits }) => !isLast || !this.isDone(printChoices(edits)));
       this.total += sumBy(open, ({ choices }) => choices.length);
       level = [];

@@ -16,8 +16,8 @@ import { parseEdits, printEdits } from "../engine/trace/edit";
 /** One out of every `FRESH_RUN_EVERY` runs starts from scratch, with a new seed. */
 const FRESH_RUN_EVERY = 2;
 /**
- * The search samples this many discoveries and continues from the rarest. Most branches are common, so their sample is
- * large.
+ * For each kind of discovery, the search samples this many and continues from the rarest. `met` stands for abstract
+ * states. Most branches are common, so their sample is large.
  */
 const CANDIDATES = { met: 4, branches: 40, rules: 2 };
 type CandidateKind = keyof typeof CANDIDATES;
@@ -103,8 +103,8 @@ export class Guide {
   private recordDiscovery(kind: CandidateKind, { id, fault }: Reached, run: RunName): void {
     const known = this.byName.get(`${kind} ${id}`);
     if (known === undefined) return this.add(kind, { id, runs: 1, chosen: 0, run, fault });
-    // A run can be forked only at a random fault, so prefer a run that had one. For a branch or a rule, also prefer the
-    // run that gets there sooner, because it is cheaper to replay.
+    // A run can be forked only at a random fault, and `fault` is 0 before the first one. So prefer a run that had one.
+    // For a branch or a rule, also prefer the run that gets there sooner, because it is cheaper to replay.
     const isBetter = known.fault === 0 || (kind !== "met" && fault > 0 && fault < known.fault);
     known.runs++;
     if (isBetter) {
@@ -149,7 +149,10 @@ export class Guide {
   }
 }
 
-/** Returns a run that is identical up to the given discovery, and has different faults after it. */
+/**
+ * Returns a run that is identical up to the given discovery, and has different faults after it. A `redraw` edit reseeds
+ * the random faults from a given one on, and `draw` is its seed.
+ */
 function forkRun({ run, fault }: Discovery, draw: number): RunName {
   const retained = parseEdits(run.edits).filter((edit) => edit.kind !== "redraw" || edit.fault <= fault);
   return { ...run, edits: printEdits([...retained, { kind: "redraw", fault: fault + 1, draw }]) };

@@ -29,8 +29,8 @@ import { buildAuditEdits, findBrokenRules, type Suspicion } from "./suspicions";
 const BATCH = 16;
 
 /**
- * In every group of this many runs, one is audited and one is diagnosed. Each of those costs as much as one or two more
- * runs.
+ * In every group of this many runs, one is audited (replayed with extra faults), and one is diagnosed (its trace is
+ * checked against the protocol's rules). Each of those costs as much as one or two more runs.
  */
 const INSPECT_EVERY = 4;
 
@@ -74,6 +74,7 @@ export async function searchGuided(
 
 /** Builds a request. An audited run doesn't record branches, because its audits' branches would be mixed in. */
 function buildRequest(name: RunName, position: number): RunRequest {
+  // Slot 0 gets a trace for the diagnosis, and slot 1 gets audits.
   const slot = position % INSPECT_EVERY;
   const more = slot === 1 ? ({ followUpPlan: QUICK_FOLLOW_UPS } as const) : ({ branches: true } as const);
   return { ...name, trace: slot === 0 ? "always" : "unless passed", abstractStates: true, ...more };

@@ -1,7 +1,10 @@
 /**
  * Issues the client operations of stories (scripted sequences of faults) when the test has a service, and demands that
- * they get answers. Each operation comes from a clerk, a client of the service. If the service has no `walk`, we know
- * of no write that is always valid, so clerks only read.
+ * they get answers. workload.ts documents the public methods.
+ *
+ * Each operation comes from a clerk, a client of the service. "Other clients" are those of another class, such as a
+ * shard controller. A service's `walk` lists operations that are always valid. If it has none, we know of no such
+ * write, so clerks only read.
  */
 import { BACKUP_PER_ENTRY_MS, UNAPPLIED_MAX } from "../engine/cluster/bounds";
 import type { Clerk } from "../engine/cluster/clerk";
@@ -49,6 +52,7 @@ export class ClerkWorkload implements Workload {
   ) {
     const { walk, service } = traits;
     this.operations = new Operations(events);
+    // The walk's read is an operation's name followed by its arguments, so a length of 2 means that it takes one key.
     this.read = walk === undefined ? findReadOperation(service!) : walk.read.length === 2 ? walk.read[0] : undefined;
     this.keys = this.recentKeys().filter((key) => typeof key === "string");
   }
@@ -80,6 +84,7 @@ export class ClerkWorkload implements Workload {
   }
 
   async demandLoad(): Promise<void> {
+    // Each answered operation starts a queued one. Repeat until the queue stops shrinking.
     for (let left = Infinity; this.queued < left;) {
       left = this.queued;
       await this.demandAnswers();
@@ -140,7 +145,12 @@ export class ClerkWorkload implements Workload {
     return this.traits.outlastsFaults && (this.cluster.groups?.length ?? 1) === 1 && this.isPlain(op);
   }
 
-  /** @param clerk the only clerk that must get its reply */
+  /**
+   * Requires replies to the pending operations, those of controllers first. If replies aren't required, or some group
+   * has no healthy majority, it only waits a while.
+   *
+   * @param clerk the only clerk that must get its reply
+   */
   async demandAnswers(clerk?: Clerk, isRequired = this.traits.outlastsFaults): Promise<void> {
     const { cluster } = this;
     const pendingOperations = (): EventOf<"invoke">[] =>
@@ -148,6 +158,7 @@ export class ClerkWorkload implements Workload {
     await cluster.waitUpTo(1, () => false);
     const limitMs = isRequired ? this.replyDeadlineMs() : undefined;
     if (limitMs === undefined) return cluster.waitUpTo(OPERATION_MS, () => pendingOperations().length === 0);
+    // A controller's operation takes many requests, so each distinct one extends its deadline, up to a limit.
     const lastStep = this.operations.steps() + DEADLINE_EXTENSIONS_MAX;
     const steps = (): number => Math.min(this.operations.steps(), lastStep);
     await this.demandCompletion(() => this.others().filter(({ server }) => cluster.isUp(server)), limitMs, steps);
@@ -206,6 +217,7 @@ export class ClerkWorkload implements Workload {
     const before = highest("appliedBefore");
     const forgotten = this.traits.hasRanges ? Math.max(0, before - highest("applied")) : before + UNAPPLIED_MAX;
     const entries = forgotten + highest("uncommitted");
+    // With several groups, an operation may have to wait for two of them in turn.
     return Math.min(2, groups.length) * Math.max(...eachMs) + entries * BACKUP_PER_ENTRY_MS;
   }
 
@@ -242,7 +254,10 @@ export class ClerkWorkload implements Workload {
     return this.traits.walk?.read ?? this.write(0);
   }
 
-  /** Returns an operation that probably goes through a log. Different `variety` values may reach different groups. */
+  /**
+   * Returns an operation that probably goes through a log: a write if the service has a `walk`, and otherwise a read.
+   * Different `variety` values may reach different groups.
+   */
   private write(variety: number, bytes = 0): OperationCall | undefined {
     const { keys, traits } = this;
     if (traits.walk !== undefined) return traits.walk.write(this.cluster.command(this.label, bytes));

@@ -19,8 +19,8 @@ import type { Stream } from "../engine/sim/random";
 import type { NodeId } from "../engine/trace/event";
 
 /**
- * The chance of a stall in an untried segment. None is certain, because a stall hides its thread's later segments for a
- * round.
+ * The chance of a stall in an untried segment, by the segment's kind, in parts per million. None is certain, because a
+ * stall hides its thread's later segments for a round.
  */
 const UNTRIED_PPM: Record<CodeSegment["kind"], number> = { gap: 900_000, step: 550_000, wait: 100_000 };
 
@@ -40,15 +40,18 @@ const DRAW_MAX = 1_000_000_000;
 
 export class StallInjector {
   /**
-   * The segments that this story has stalled, each with its release conditions or its server's role, and those that it
-   * spares.
+   * The segments that this story has stalled or spares. Each name is the segment's key, followed by its release
+   * conditions, by `leader` or `follower`, by nothing (`setInService`), or by `usual` if it is spared.
    */
   private readonly tried = new Set<string>();
   private hasTriedMore = false;
   private storyCount = 0;
   /** Whether the rounds go through the segments systematically, instead of choosing at random. */
   isExhaustive = false;
-  /** Undefined outside an audit with stalls. */
+  /**
+   * The seed of the current stall policy's random choices. It is undefined outside an audit with stalls, and the
+   * methods that set a policy then do nothing.
+   */
   private draw: number | undefined;
   /** The server of the latest stall policy. */
   target: NodeId | undefined;
@@ -63,11 +66,14 @@ export class StallInjector {
     this.isExhaustive = count === "exhaustive";
     this.tried.clear();
     for (let round = first; round < first + (count === "exhaustive" ? ROUNDS_MAX : count); round++) {
+      // A token may list only some of the rounds.
       if (!stalls!.beginRound(round)) continue;
       // Each round has its own random choices, so leaving one out doesn't change those of the others.
       this.draw = rng.restart(round, draw).int(1, DRAW_MAX);
       this.hasTriedMore = false;
       await play();
+      // If the round found no new segment, an exhaustive audit is done, and a random one starts over. Neither applies
+      // if the token lists the stalls.
       if (this.hasTriedMore || stalls!.areListed) continue;
       if (this.isExhaustive) break;
       this.tried.clear();
@@ -76,11 +82,15 @@ export class StallInjector {
     rng.restart(0, draw);
   }
 
-  /** Stalls some of the threads that run on this server from now on. Each waits for a random one of `untils`. */
+  /**
+   * Stalls some of the threads that run on this server from now on. Each waits for a random one of `untils`, the events
+   * that release it, such as a new term.
+   */
   set(server: NodeId, ...untils: Until[]): void {
     const chosen = new Set<number>();
     this.setPolicy([server], untils, (segment, { pass, rng }) => {
       const { key } = segment;
+      // Another thread has already passed this segment. Stall this one only if that one was stalled.
       if (pass > 1) return rng.chance(chosen.has(key) ? NEXT_THREAD_PPM : 0);
       const name = `${key} ${untils.join()}`;
       if (this.tried.has(`${key} usual`) || !this.isChosen(segment, this.tried.has(name), rng)) return false;

@@ -58,6 +58,7 @@ export function whyUnrepeatable(test: string, edits: readonly Edit[], token: str
     names.flatMap((name) => RETIRED.get(name) ?? []),
   );
   const version = walks.at(0)?.version;
+  // A walk without a version in its token comes from 0.6 or earlier.
   const last = stories.sort().at(0) ?? (walks.length > 0 || OLD_WALKS.test(test) ? "0.6" : undefined);
   if (last === undefined) return undefined;
   const origin = version === undefined ? `${last} or earlier` : `0.${version}`;

@@ -60,8 +60,8 @@ export interface Workload {
 }
 
 /**
- * Returns the servers that must make progress now. Every configuration that may be in force needs a majority that is
- * healthy and still has its log.
+ * Returns the servers that must make progress at this point, or undefined if no progress can be required. Every
+ * configuration that may be in force needs a majority that is healthy and still has its log.
  */
 export function mustProgress(cluster: ClusterEngine, servers: readonly NodeId[]): NodeId[] | undefined {
   const members = cluster.healthy(servers);

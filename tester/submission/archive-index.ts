@@ -48,7 +48,7 @@ export class ArchiveIndex<Entry extends TreeItem> {
     }
   }
 
-  /** See `Tree.strays`. */
+  /** The entries that point outside the archive, each with its reason, for a message. See `Tree.strays`. */
   get strays(): string[] {
     return this.outsiders.map(({ name, why }) => `${showName(name)} (${why})`);
   }

@@ -21,6 +21,7 @@ export function findGapsInFile({ name, text }: SubmittedFile): (RemainingGap & {
   const code = blankCommentsAndStrings(text);
   let line = 1;
   let lineStart = 0;
+  // A match inside a comment or a string is blank in `code`, so its first letter is no longer "t".
   const calls = [...text.matchAll(TODO)].filter(({ index }) => code[index] === "t");
   return calls.map(({ 1: lab, 3: what, index }) => {
     const lines = text.slice(lineStart, index).split(/\r\n?|\n/);

@@ -1,5 +1,7 @@
 /**
- * The interface for a language other than TypeScript. tester/load-languages.ts registers the implementations.
+ * The interface for a language other than TypeScript. tester/load-languages.ts registers the implementations. Such a
+ * submission was written for another course: it fills in that course's skeleton (its starter code), and may include
+ * that course's own tester.
  *
  * One type lists all that a language must provide, so no code compares a language's name. Its id is stored in programs
  * and grades. TypeScript has no entry, because its compiler needs esbuild, which a run's child process must not load.
@@ -67,12 +69,14 @@ export interface TestNeeds {
  * programs.
  */
 export interface Tool {
+  /** The program and its arguments. */
   line: readonly string[];
   env: Readonly<Record<string, string>>;
   reads: readonly string[];
   scratch: string;
 }
 
+/** How a tool ended: it succeeded, it rejected the code and printed why, or it exceeded a resource limit. */
 export type ToolEnd = { kind: "done" } | { kind: "refused"; printed: string } | { kind: "excess"; problem: Problem };
 
 /**
@@ -117,9 +121,15 @@ interface LanguageRunning {
   load(program: Program): Bootable;
   /** The factor by which a run's CPU time limit is multiplied. */
   cpuFactor: number;
-  /** The cost of one event in the budgets of walks and spare seeds, relative to TypeScript. */
+  /**
+   * The cost of one event, relative to TypeScript. It scales the budgets of walks (runs with random faults) and of the
+   * seeds that a lab part gets in addition after a failure.
+   */
   eventWeight: number;
-  /** The number of seeds in the quick tier, for a test whose goals don't decide that. */
+  /**
+   * The number of seeds that a test gets by default, unless it runs until it has reached the situations that it aims
+   * for.
+   */
   quickSeeds: number;
   /** The time limit for shrinking a failure, as a fraction of the CPU time that the lab part's own runs took. */
   shrinkingShare: number;
@@ -128,7 +138,7 @@ interface LanguageRunning {
    * trace.
    */
   traceMax: number;
-  /** Whether its realms can stall a thread (`Mailbox.chooseStall`). */
+  /** Whether the tester can stall (delay) one thread of a server in this language. See `Mailbox.chooseStall`. */
   hasThreads?: boolean;
 }
 
@@ -143,7 +153,9 @@ export interface Syntax {
 /** The fields of a violation that a language reads or changes. */
 export interface RewordableViolation {
   law: string;
+  /** The number of the event at which the law (an invariant of the trace) was violated. */
   n: number;
+  /** Three texts of the report: what happened, what was expected, and what often causes it. */
   what: string;
   expected: string;
   often: string;
@@ -151,6 +163,7 @@ export interface RewordableViolation {
   isInDoubt?: true | undefined;
 }
 
+/** What failure reports need in order to speak of code in this language. */
 interface Inspecting {
   syntax: Syntax;
   /** Adds language-specific details to a violation. */

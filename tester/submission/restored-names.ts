@@ -38,8 +38,11 @@ export class RestoredNames implements Tree {
       (imports ??= this.importsIn(folder, items)).includes(`./${name.replace(/\.ts$/, "")}`);
     return items.map((item) => {
       const name = originalName(item.name);
+      // Leave alone a name that is unchanged or that a lab loads as it is, and anything but a file.
       if (name === item.name || isEntryFile(item.name) || item.kind !== "file") return item;
+      // Don't guess between several versions, and don't rename a file that is imported by its present name.
       if (versions.get(foldName(name))!.length > 1 || isImported(item.name)) return item;
+      // Restore only a name that a lab loads, or that some file imports.
       if (!isMainFile(name) && !isEntryFile(name) && !isImported(name)) return item;
       this.actual.set([...folder, name].join("/"), item.name);
       return { ...item, name };
@@ -57,6 +60,7 @@ export class RestoredNames implements Tree {
     this.tree.close();
   }
 
+  /** Returns the relative imports of a folder's sources, one on each line. */
   private importsIn(folder: Path, items: readonly TreeItem[]): string {
     const sources = items.filter(({ name, kind }) => kind === "file" && originalName(name).endsWith(".ts"));
     return sources

@@ -1,6 +1,9 @@
 /**
  * Finds the folder with the source files in a submission. Students often zip their whole repository, or a parent
  * folder.
+ *
+ * An entry file is one that a lab loads: raft.ts, replica.ts, server.ts or client.ts. The first two are main files,
+ * which hold the replica. `entries` lists the files that the course's services load, which may be in a subfolder.
  */
 import { few } from "../base/text/few";
 import { archiveEnding, foldName, isSystemFile, OWN_FOLDER, showName } from "./file-name";
@@ -98,6 +101,8 @@ function narrowIfPossible<T>(items: readonly T[], isBetter: (item: T) => boolean
  */
 function foldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[] {
   const found = surveyFiles(tree).files.flatMap((file) => {
+    // How many names to drop from the file's path to get the submission's folder: 2 for a service's file in its
+    // subfolder, 1 for an entry file, and 0 for a file that shows nothing.
     const depth = entries.includes(foldName(file.slice(-2).join("/"))) ? 2 : Number(isEntryFile(file.at(-1)!));
     return depth === 0 ? [] : [{ folder: file.slice(0, -depth), isMain: isMainFile(file.at(-1)!) }];
   });
@@ -108,8 +113,10 @@ function foldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[
 }
 
 /**
- * Returns the one folder with code, or `usual` if that has a service or there is no code. Identical folders count as
- * one.
+ * Searches the whole tree, and returns the one folder with code. Identical folders count as one. Returns `usual`, the
+ * expected place, if it has a service's files or if there is no code anywhere.
+ *
+ * @throws Refusal if several folders have different code
  */
 function searchFolders(
   tree: Tree,
@@ -139,6 +146,10 @@ function findInOtherLanguage(tree: Tree): SourceLocation | undefined {
   );
 }
 
+/**
+ * Descends through wrapper folders, each of which is the only item with code in its parent, until it finds starter/ or
+ * the sources.
+ */
 function findTypeScriptFolder(tree: Tree, protocol: string, entries: readonly string[]): SourceLocation {
   const folders = entries.filter((path) => path.includes("/")).map((path) => path.split("/")[0]);
   let place: SourceLocation = { folder: [], notes: [] };
@@ -148,6 +159,7 @@ function findTypeScriptFolder(tree: Tree, protocol: string, entries: readonly st
     if (starter !== undefined) return starter;
     const only = onlyCodeIn(items);
     if (only?.kind !== "folder" || wrapperDepth === WRAPPER_DEPTH_MAX) return place;
+    // A service's own subfolder is part of the submission, and not a wrapper around it.
     const isOwn = ({ name }: TreeItem): boolean => entries.includes(foldName(`${only.name}/${name}`));
     if (listSorted(tree, [...place.folder, only.name]).some(isOwn)) return place;
     place = {

@@ -70,6 +70,7 @@ class FileSelector {
   /** The files that the labs load, directly or through imports. */
   private readonly loaded = new Set<ListedItem>();
   private readonly notes = new Set<string>();
+  /** Those of the notes that say why an imported file can't be used. */
   private readonly refusals = new Set<string>();
   private bytes = 0;
 
@@ -82,6 +83,10 @@ class FileSelector {
     this.listing = new Listing(tree, folder);
   }
 
+  /**
+   * Takes the entry files, the other `.ts` files at the top, any ambient files (which declare global types without
+   * being imported), and then whatever the entry and ambient files import.
+   */
   all({ takesAmbient }: { takesAmbient: boolean }): FileSelection {
     const { top } = this.listing;
     const entries = top.filter(

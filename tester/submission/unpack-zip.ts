@@ -48,6 +48,7 @@ interface PlacedEntry extends ZipEntry, TreeItem {
   path: Path;
 }
 
+/** Decides where an entry goes. Anything inside node_modules or .git is reduced to that folder, which stays empty. */
 function placeEntry(entry: ZipEntry & TreeItem): PlacedEntry {
   const path = splitPath(entry.name).map((name) => storableName(name));
   const end = path.findIndex((name) => UNREAD.includes(name)) + 1 || path.length;

@@ -57,6 +57,10 @@ let isScheduled = false;
 /** Whether `drain` may be called now. It is false inside a microtask, where V8 can't drain its microtask queue. */
 let mayDrain = false;
 
+/**
+ * Runs in a `setImmediate`, when no microtask is pending. It calls the waiting callbacks one by one, and drains the
+ * microtasks after each.
+ */
 function endTurns(): void {
   isScheduled = false;
   for (let turns = 0; turns < TURNS_IN_A_ROW && waiting.length > 0; turns++) {

@@ -62,8 +62,13 @@ function checkName(name: string, path: string): void {
     throw new UsageError(`Rename ${path}: a name may contain only lowercase letters, digits and hyphens.`);
 }
 
+/**
+ * @param listed the paths that the part's lab.ts imports
+ * @param definitions the files with a default export in the part's own folders
+ */
 function buildLabFiles(lab: string, listed: readonly string[], own: readonly Definition[]): LabFiles {
   checkName(lab, `labs/${lab}`);
+  // The build adds the files that lab.ts doesn't import, and all hidden tests.
   const added = own.filter(({ path }) => isSecret(path) || !listed.includes(path));
   for (const { path, kind, name } of added) {
     checkName(name, path);
@@ -95,6 +100,7 @@ function scanLabs(root: string): { parts: LabFiles[]; unused: Unused[] } {
   const definitions = [...sources.values()].flatMap(definitionIn);
   const orphans = definitions.filter(({ lab }) => !labs.includes(lab));
   const sourceOf = (lab: string, name: string): LabSource => sources.get(`labs/${lab}/${name}.ts`)!;
+  // The imports of a lab.ts with a syntax error are unknown, so a test that it imports would seem lost.
   if (!labs.some((lab) => sourceOf(lab, "lab").hasSyntaxError)) checkNoneIsLost([...sources.values()], orphans);
   const ownOf = (lab: string): Definition[] => definitions.filter((each) => each.lab === lab);
   const parts = labs.map((lab) =>

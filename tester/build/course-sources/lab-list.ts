@@ -9,6 +9,11 @@ import { ADDED_KINDS, isSecret, describeSecretImport, type LabFiles } from "./la
 
 export const LAB_LIST = "labs/labs.ts";
 
+/**
+ * Returns the module's source. For each lab part, it exports `withAdded(lab, { lab: "2a", scenarios: {…}, modules: {…}
+ * })` under the part's name. `scenarios`, `hidden` and `laws` have the definitions that lab.ts doesn't import, and
+ * `modules` has the modules of the public tests by path.
+ */
 export function generateLabList(parts: readonly LabFiles[]): string {
   const imports: string[] = [];
   const addImport = (path: string, form: "" | "* as " = ""): string => {

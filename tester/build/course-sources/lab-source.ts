@@ -1,6 +1,6 @@
 /**
- * Finds the imports of a source file in labs/, and the tests, laws and lab parts that it defines, without running it.
- * The build uses this to discover tests, and to report files that would never run.
+ * Finds the imports of a source file in labs/, and the tests, laws (invariants) and lab parts that it defines, without
+ * running it. The build uses this to discover tests, and to report files that would never run.
  */
 import { posix } from "node:path";
 import type { AnyNode, CallExpression, ImportDeclaration, VariableDeclarator } from "acorn";
@@ -13,6 +13,7 @@ export const CODE = /\.[cm]?[jt]sx?(\.txt)?$/i;
 
 export const KIT = "raftlab/kit";
 
+/** The functions of raftlab/kit that define a test, a law and a lab part. */
 const DEFINERS = ["scenario", "law", "lab"];
 
 /** A value that a top-level statement computes, and its variable. The name is `""` if there is none. */
@@ -147,6 +148,7 @@ export class LabSource {
     return defined.map(({ name }) => name);
   }
 
+  /** Whether a named export is the result of a call, which could be a definition made through a helper. */
   exportsCall(): boolean {
     const exported = this.statements.filter(({ type }) => type === "ExportNamedDeclaration").flatMap(valuesOf);
     return exported.some(({ value }) => value?.type === "CallExpression");
@@ -157,6 +159,7 @@ export class LabSource {
     if (!/\.test\.\w+$/.test(this.path)) return false;
     const calls = this.nodes.filter((node) => node.type === "CallExpression");
     const hasTests = calls.some((call) => ["test", "it", "describe"].includes(firstNameIn(call)));
+    // A jest suite calls `lab("2a")` with a name, while a definition calls `lab({…})`.
     const runsLab = this.callsOf(["lab"]).some(({ arguments: [first] }) => first?.type === "Literal");
     return hasTests || runsLab || this.hasSyntaxError;
   }

@@ -28,6 +28,7 @@ type LabSources = ReadonlyMap<string, LabSource>;
 function closureOf(roots: readonly LabSource[], sources: LabSources): Set<LabSource> {
   const reached = new Set(roots);
   for (const source of reached) {
+    // A test that lab.ts imports but never uses isn't part of the lab, so it doesn't count as reached.
     const unusedImports = source.path.endsWith("/lab.ts") ? source.unusedImports() : [];
     for (const path of source.imports())
       if (sources.has(path) && !unusedImports.includes(path)) reached.add(sources.get(path)!);

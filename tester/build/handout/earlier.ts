@@ -45,6 +45,8 @@ function readHintsSetting(out: string): boolean {
  * UsageError
  */
 export function fillInFromEarlierHandout(out: string, { labs, force, packed, hints }: HandoutOptions): HandoutChoice {
+  // The earlier handout's SHA256SUMS lists every file that was written, after its hash and two spaces. A lab's README
+  // shows that it was a handout, and files in tester/ outside package/ show that it had the sources.
   const sums = readTextOrEmpty(out, SUMS);
   const isHandout = / {2}labs\/.+\/README\.md$/m.test(sums);
   const before = labNames().filter((lab) => isHandout && existsSync(join(out, "labs", lab, "README.md")));

@@ -109,6 +109,7 @@ export function generateReadme(release: Pick<Release, "root" | "labs">): string 
       return `| ${lab.toUpperCase()} | ${link}${lab === first ? ": start here" : ""} |`;
     });
   const { title, sentence } = subjectOf(labs);
+  // The starter files that students must complete in the first lab part.
   const files = [...new Set(gapsOf(first))].map((file) => `\`${file}\``);
   const page = withExample(readText(root, README), first)
     .replace("# Raft", `# ${title}`)

@@ -82,6 +82,7 @@ export function selectStarterFiles(release: Release): string[] {
   const { root, labs } = release;
   // Another protocol's folder has its own copy of a service's files.
   const needed = labs.filter((lab) => protocolIn(release, lab) === protocolOfLab(lab)).flatMap(gapsOf);
+  // The starter is released in units: a file directly in starter/, or the whole subfolder that contains a file.
   const unitOf = (path: string): string => (posix.dirname(path) === STARTER ? path : posix.dirname(path));
   const gaps = labNames().flatMap((lab) => labPart(lab).gaps);
   const isReleased = (unit: string): boolean => needed.map(unitOf).includes(unit);
@@ -91,6 +92,7 @@ export function selectStarterFiles(release: Release): string[] {
   // In a checkout, take only the needed files: maintainers experiment in starter/, so any other file may be a solution.
   const offered = projectRoot() === kitRoot() ? [SETTINGS, ...needed.map(unitOf)] : [STARTER];
   const given = offered.flatMap((path) => listFiles(root, path)).filter((path) => !isLater(path));
+  // A stray file defines a test, a law or a lab part, and so belongs in labs/.
   const stray = given.find((path) => isStray(root, path));
   if (stray !== undefined)
     throw new UsageError(

@@ -26,6 +26,8 @@ const NOT_NEEDED = /^tester\/(dev|cli\/(jest|own)|build\/installed)\//;
  */
 function throwIfSettingsError(course: string, objection: string | undefined): void {
   if (objection === undefined) return;
+  // A message may start with a setting's path, as in `grading.late: …`, and may quote a name. These are the words to
+  // find in the file.
   const path = /^(\S+): /.exec(objection)?.[1].split(".") ?? [];
   const name = /"(.+?)"/.exec(objection)?.slice(1) ?? [];
   const words = /Unrecognized/.test(objection) || path.length === 0 ? [...path, ...name] : path;

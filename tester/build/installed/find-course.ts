@@ -47,6 +47,7 @@ export function ownerOf(program: string): string | undefined {
   return findDependentFolder(installedIn(program) ?? dirname(program));
 }
 
+/** Returns the folder in whose node_modules a path lies, or undefined if it is in none. */
 function installedIn(path: string): string | undefined {
   const at = path.indexOf(`${sep}node_modules${sep}`);
   return at < 0 ? undefined : resolve(path.slice(0, at + 1));
@@ -84,6 +85,7 @@ export function findCourse({ kit, program, cwd }: Invocation): string | undefine
   }
   // npx starts a checkout through a link in its own cache folder, which isn't a course.
   if (project === undefined) return undefined;
+  // A folder that depends on raftlab is a course even without a settings file.
   if (own !== undefined) return own;
   throw new UsageError(
     "This folder is not part of a course: change to your course folder, or create one with raftlab init DIR.",

@@ -24,7 +24,9 @@ const COURSE_FOLDERS = ["labs", "starter"];
 export class Overlay {
   /** Remarks on the course's settings. */
   readonly notes: string[] = [];
+  /** The course's files, by path. */
   private readonly own: ReadonlyMap<string, Buffer>;
+  /** The installed package's files, by path. */
   private readonly sources: ReadonlyMap<string, Buffer>;
   /**
    * The packages that the kit can resolve but the course can't, because they are nested or belong to a linked checkout.

@@ -69,7 +69,8 @@ export function generateCompleteSettings(kit: string, course: string, note?: (te
     );
   const release = given.defaults ?? inferRelease(course, given);
   const settings = defaultSettings(kit, release);
-  // A course from 0.3 looks the same after it has run under 0.4.
+  // The sources of a course from 0.3 don't show whether it has since been graded under 0.4, which added the safety cap.
+  // So the instructor must decide.
   const caution =
     settings.grading.safetyCap !== "none"
       ? ""

@@ -67,7 +67,12 @@ const PLATFORMS = {
   },
 } as const satisfies Record<string, Platform>;
 
-/** Returns the rules as arguments of `raftlab grade-one`. @throws UsageError */
+/**
+ * Returns the grading rules (lab parts, seeds, deadline and so on) as arguments of `raftlab grade-one`, and prints a
+ * note on each rule that the bundle won't apply.
+ *
+ * @throws UsageError
+ */
 function ruleArguments(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
   const timeZone = options.timeZone ?? machineZoneName();
   const zone = zoneNamed(timeZone);
@@ -77,6 +82,9 @@ function ruleArguments(options: BundleFlags, plan: GradingPlan, platform: Platfo
     zone,
     timeZone,
   );
+  // `routesAgree` means that a platform must give the same scores as `raftlab grade`. It is false in a course with
+  // defaults before 0.6, whose bundles ignore the lab parts' weights, and apply a late penalty only if it was typed on
+  // this command line.
   const { routesAgree } = currentCourse();
   const isLateLeftOut = Boolean(rules.latePenalty) && platform.hasTime && !options.isPenaltyTyped && !routesAgree;
   const leftOut = [
@@ -95,8 +103,15 @@ function ruleArguments(options: BundleFlags, plan: GradingPlan, platform: Platfo
 /** The raw command-line options of `raftlab bundle`. */
 type RawBundleOptions = ChoiceTexts & NonRuleOptions;
 
+/**
+ * The parsed options. `isPenaltyTyped` says that `--late-penalty` came from the command line, not from the course's
+ * settings.
+ */
 type BundleFlags = Choices & NonRuleOptions & { isPenaltyTyped: boolean };
 
+/**
+ * The options that aren't grading rules. `ByLanguage` adds one for each other language: the folder of its toolchain.
+ */
 interface NonRuleOptions extends ByLanguage<string> {
   salt?: string;
   timeout: string;
@@ -149,6 +164,7 @@ function warnSaltIsUnused(): void {
     printer.note("This bundle can't carry your salt, so its scores may differ from those of raftlab grade.");
 }
 
+/** Writes the zip. If it replaces an earlier bundle, warns about that bundle's options that the new one lacks. */
 function writeBundle(zip: string, bytes: Uint8Array): void {
   const dropped = isFile(zip) ? droppedOptions(readFileSync(zip), bytes) : [];
   writeUserFile(zip, bytes);
@@ -189,6 +205,7 @@ function bundleForGradescope(zip: string, options: BundleFlags): number {
   const plan = buildPlanFromOptions({ ...options, salt }, printer);
   const hasHiddenTests = testsOf(plan).some(({ isHidden }) => isHidden);
   const args = gradescopeArgs(options, plan, salt !== undefined, hasHiddenTests);
+  // `--replica` names the course's own Raft, on which services are graded in place of the student's.
   const replica = loadSubstituteReplica(options.replica, plan)?.bundled;
   const language = languageOfFiles(replica?.files ?? []);
   if (language !== undefined && options[language.id] === undefined)
@@ -222,7 +239,9 @@ function graderArgs(options: BundleFlags, plan: GradingPlan, platform: Platform)
 function gradescopeArgs(options: BundleFlags, plan: GradingPlan, isSalted: boolean, hasHiddenTests: boolean): string[] {
   const { hiddenTests = "visible", showHiddenRuns } = options;
   const hasSecrets = isSalted || hasHiddenTests;
-  // Without a preview, a skipped lab part would reveal a failure on hidden seeds or tests.
+  // The grader skips a lab part that depends on a failed one, so a skipped part would reveal a failure on hidden seeds
+  // or tests. With current defaults (`routesAgree`), students see a separate preview instead. With older defaults,
+  // every part must run.
   const mustRunAll = hasSecrets && hiddenTests !== "visible" && !currentCourse().routesAgree;
   if (mustRunAll && !options.runAll && plan.labs.length > 1)
     noteOlderDefaults(

@@ -21,8 +21,9 @@ export interface Cost {
 }
 
 /**
- * Returns each lab part's median cost (not the mean, since a busy machine causes outliers). Only full scores count,
- * because a failing submission's cost depends on its bug. Reused results cost nothing and are skipped.
+ * Returns each lab part's median cost (not the mean, since a busy machine causes outliers). A unit is the grading of
+ * one submission in one lab part. Only full scores count, because a failing submission's cost depends on its bug.
+ * Reused results cost nothing and are skipped.
  */
 export function computeCosts(units: readonly Unit[]): Cost[] {
   return labNames().flatMap((lab) => {
@@ -48,6 +49,7 @@ export function costs(folder: string): number {
     ["lab", ({ lab }) => lab.toUpperCase()],
     ["runs", ({ runs }) => runs.toLocaleString("en-US")],
     ["CPU (s)", ({ cpuS }) => cpuS.toFixed(0)],
+    // This is runs * 60 / cpuS, rounded to the nearest hundred.
     ["runs per CPU minute", ({ runs, cpuS }) => (Math.round((runs * 0.6) / cpuS) * 100).toLocaleString("en-US")],
   ];
   const [head, ...body] = rows.map(([title, cellOf]) => [title, ...found.map(cellOf)]);

@@ -32,6 +32,7 @@ function drawDialect(student: Student, key: Buffer, among: readonly Dialect[]): 
   return among[Number(digest.readBigUInt64BE(0) % BigInt(among.length))];
 }
 
+/** Returns the roster's team columns, to be copied to the output. Each has one cell per student. */
 function teamColumnsOf({ labTeams, students, grouping }: Roster): readonly UnreadColumn[] {
   if (labTeams.length > 0) return labTeams;
   const cells = students.map(({ team }) => team);

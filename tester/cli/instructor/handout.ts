@@ -63,6 +63,7 @@ function describeRelease(release: Release, requested: readonly string[]): Shown[
 }
 
 export async function handout(out: string, options: HandoutOptions): Promise<number> {
+  // `before` lists the lab parts that the folder already has, and `asked` those that this command requests.
   const { before, asked, ...choice } = fillInFromEarlierHandout(out, options);
   const release = buildRelease(kitRoot(), [...before, ...asked]);
   const addsLabParts = before.length > 0 && release.labs.length > before.length;

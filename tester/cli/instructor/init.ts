@@ -37,8 +37,9 @@ function findKitSource({ kit }: InitOptions): [spec: string, from: string] {
 }
 
 /**
- * Returns the course's files and its install command. If the folder already depends on raftlab, its package.json is
- * left alone, so the install command must name the vendored copy of raftlab.
+ * Returns the course's files and its install command. The course gets a vendored copy of raftlab, which is a package
+ * stored inside the course's folder. If the folder already depends on raftlab, its package.json is left alone, so the
+ * install command must name that copy.
  */
 function planCourseFiles(
   folder: string,
@@ -53,6 +54,7 @@ function planCourseFiles(
   if (isInstalled) files.delete("package.json");
   for (const existingName of [".npmrc", ...loadLanguages().map(({ versionFile }) => versionFile)])
     if (existsSync(join(folder, existingName))) files.delete(existingName);
+  // A source needs no copy if it is already inside the course's folder, or if it isn't a local path.
   const isInside = pathOfSpec(...source)?.startsWith(resolve(folder) + sep) ?? true;
   if (isInstalled && isInside) return { files, install: "npm install" };
   const install = isInstalled ? `npm install ${vendored.spec}` : "npm install";
@@ -68,6 +70,8 @@ export function init(folder: string, options: InitOptions): number {
     makeFolder(dirname(join(folder, path)));
     writeFileSync(join(folder, path), text, { flag: "wx" });
   }
+  // Unless .npmrc has its own `yes` setting, add the one that stops npx from downloading a package that isn't
+  // installed.
   if (!/^\s*yes\s*=/m.test(readText(folder, ".npmrc"))) appendFileSync(join(folder, ".npmrc"), `\n${NO_FETCH}`);
   say(line`Wrote a course to ${shownLine(folder)}:`);
   for (const path of files.keys()) say(line`  ${shownLine(path)}`);

@@ -35,6 +35,7 @@ function addFiles(contents: Map<string, Buffer>, folder: string, files: readonly
 function collectReadableSubmissions(submissions: string, scratch: string): JplagSubmission[] {
   const all: JplagSubmission[] = [];
   for (const { name, path, open } of listSubmissions(submissions, scratch, printer).submissions) {
+    // `open` is set if the instructor must settle something about this submission first. It gives the reason.
     const { files, problem = open } = collectSubmission(path);
     if (problem !== undefined) {
       sayToStderr(line`Left out: ${showName(name)}: ${shown(problem)}`);

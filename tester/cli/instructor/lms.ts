@@ -60,6 +60,7 @@ export function download(url: string, out: string): Promise<number> {
 function downloadLines({ contents, fetched, replaced, problems }: DownloadResult, out: string): string[] {
   const { students, submissions } = contents;
   const unclaimed = submissions.filter(({ folder }) => !students.some((student) => student.folder === folder));
+  // A student's `version` identifies the latest submission, and is "" if there is none.
   const absent = students.filter(({ version }) => version === "").map(({ name }) => name);
   const teamless = students.filter(({ version, folder }) => version !== "" && folder === undefined);
   const candidates = few(
@@ -88,6 +89,8 @@ export function upload(out: string, { yes = false }: { yes?: boolean }): Promise
     if (assignment.obstacles.length > 0)
       throw new UsageError(`Nothing was uploaded. ${assignment.obstacles.join(" ")}`);
     const results = graded.resultsFor(assignment.maximum);
+    // The plan has an entry for each student's cell in the platform's gradebook. Its kind is "send" for a grade to
+    // upload, and "held" for one that must wait until the instructor has done something.
     const plan = planUpload(await session.service.listCells(showProgress("read")), results, assignment);
     for (const sentence of planLines(plan)) printer.result(sentence);
     const count = plan.filter(({ kind }) => kind === "send").length;

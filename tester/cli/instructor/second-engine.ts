@@ -24,6 +24,7 @@ export async function replayInQuickJS(token: string, options: SubmissionOptions)
   const chosen = chooseRepeatableRun(token);
   const impl = submissionFolder(options, chosen.run.protocol);
   const [result] = (await rerunInChild(chosen, impl)).scenarios;
+  // `shown` is the run that the result reports. Without a hash, it left no trace to compare.
   const quickJsTrace = result?.shown?.traceHash ? await traceInQuickJS(impl, chosen) : undefined;
   if (result?.trace === undefined || quickJsTrace === undefined) {
     say(line`\nSkipped QuickJS: there is no trace to compare.`);

@@ -19,7 +19,7 @@ interface JestCli {
   yargsOptions: Record<string, { alias?: string | string[] }>;
 }
 
-/** Returns the words without `=`, so that a value always follows its option. */
+/** Splits each `--option=value` into two words, so that a value always follows its option. */
 function separateValues(words: readonly string[]): string[] {
   return words.flatMap((word) => /^(--[^=]+)=(.*)$/.exec(word)?.slice(1) ?? word);
 }
@@ -58,6 +58,8 @@ export function buildJestCall(test: Command, words: readonly string[]): string[]
   if (!foreign.some(isJestOption)) return undefined;
   const [lab, marker, ...rest] = words;
   const isMixed = flags.some((flag) => !foreign.includes(flag) && !isJestOption(flag));
+  // Only the form that an npm script produces is handed over, such as `2a --variables --watch`: one lab part (not the
+  // student's own tests), the placeholder for make's variables, and then options that jest knows.
   if (marker === VARIABLES && lab !== "mine" && !flags.includes(lab) && !isMixed)
     return [join(folder, "bin", "jest.js"), "--selectProjects", "labs", "--testPathPatterns", `./labs/${lab}`, ...rest];
   // A bare `--json` has more likely lost its file, which the command reports itself.

@@ -126,6 +126,7 @@ export function lab(name: string): void {
   const scenarios = labOptions.scenarios.filter(({ title }) =>
     new RegExp(namePattern, "i").test(`lab ${name} ${title}`),
   );
+  // A plain `npx jest`, which names no file or test, skips the lab parts that still have a `todo`.
   const suite = isBare && isUnwritten(labOptions.impl, name, labOptions.protocol) ? describe.skip : describe;
   suite(`lab ${name}`, () => {
     let run: LabRun;

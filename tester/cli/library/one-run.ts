@@ -34,6 +34,7 @@ interface RunInputs {
   edits: string;
 }
 
+/** Resolves a token (`2a/initial-election/7`), or a test's name (`2a/initial-election`), which gets seed 1. */
 function resolveName(test: string): RunInputs {
   const isName = parseToken(test) === undefined && parseToken(`${test}/1`) !== undefined;
   const { run, scenario } = chooseRun(isName ? `${test}/1` : test);

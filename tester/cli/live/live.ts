@@ -37,7 +37,13 @@ import { paintOfOutput, say } from "../say";
 const RESPAWN_MS = 1_000;
 const PORT_MAX = 65_535;
 
+/**
+ * Starts the cluster and its web page, prints the servers' events, and returns the exit code. The cluster stops on
+ * Ctrl-C, or when a server reaches a `todo` of the starter code.
+ */
 export async function live(options: LiveCommandOptions): Promise<number> {
+  // The facts are the settings that a recording needs for its replay: the lab part, the number of servers, the seed and
+  // so on.
   const facts = parseLiveFacts(options);
   const port = parseIntegerInRange(options.port, 0, PORT_MAX, "a port");
   const network = networkNamed(options.net);
@@ -47,6 +53,7 @@ export async function live(options: LiveCommandOptions): Promise<number> {
   await prepareDataFolder(data, options, program, facts);
   const remote = await connectRemoteServers(options, data, program);
   let isOver = false;
+  // Resolves with the error of the `todo` that a server reached, or with undefined on Ctrl-C.
   const { promise, resolve: end } = defer<Thrown | undefined>();
   const ended = promise.finally(() => (isOver = true));
   interruptSignal().addEventListener("abort", () => end(undefined));
@@ -64,6 +71,7 @@ export async function live(options: LiveCommandOptions): Promise<number> {
   };
   const gone = (node: NodeId, how: string): void => {
     printEvent(node, line`is down (${shown(how)})`);
+    // Only servers are restarted. The ids from `facts.servers` up belong to clients.
     if (options.respawn && !isOver && node < facts.servers)
       setTimeout(() => void session.cluster.restart(node), RESPAWN_MS);
   };
@@ -75,6 +83,7 @@ export async function live(options: LiveCommandOptions): Promise<number> {
     // If a server hit a `todo` while booting, `isOver` is already set.
     if (!isOver) {
       say(greeting(session, program, facts.lab, boundPort));
+      // The guard checks the laws (Raft's invariants) against the recording while the cluster runs.
       page.guard = new Guard(session.cluster, data);
       void page.guard.run().then((breach) => breach !== undefined && !isOver && say(violationText(breach)));
     }
@@ -129,7 +138,10 @@ function greeting({ cluster, secret }: Session, { role }: Program, lab: string, 
   ]);
 }
 
-/** Describes an effect, if it is one that the user should see. */
+/**
+ * Describes an effect (an action that a server reports), if the user should see it. Effects are tuples: `["state",
+ * term, isLeader]`, `["log", …, text]` or `["throw", …]`. `term` is the protocol's word for a term, such as "view".
+ */
 function describeEffect(effect: Effect, { term }: Numbers = RAFT_NUMBERS): Shown | undefined {
   if (effect[0] === "state")
     return effect[2]

@@ -75,6 +75,7 @@ export function parseHosts(hosts: string): string[] {
   });
 }
 
+/** Parses the settings that the data folder stores in facts.json. With `--hosts`, there is one server per host. */
 export function parseLiveFacts({ lab, servers, seed, maxRaftState, hosts }: LiveCommandOptions): LiveFacts {
   const count = hosts === undefined ? servers : String(parseHosts(hosts).length);
   return {

@@ -1,4 +1,7 @@
-/** `raftlab replay FILE`: replays a live cluster's recording in the simulator, and checks the laws. */
+/**
+ * `raftlab replay FILE`: replays a live cluster's recording in the simulator, and checks the laws (the invariants that
+ * a trace must satisfy). A `breach` is a violation of one.
+ */
 import { counted } from "../../base/text/counted";
 import { isFile } from "../../base/disk";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";

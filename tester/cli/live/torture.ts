@@ -56,6 +56,8 @@ export async function tortureLive(rawOptions: TortureCommandOptions): Promise<nu
     say(line`${seconds} s  ${counted(operations, "operation")}, ${counted(kills, "kill")}`);
   };
   const { forgets } = protocolOf(program.protocol).differences ?? {};
+  // `crashes` says whether the lab part requires surviving a crash. `forgets` means that a restarted server recovers
+  // its state from its peers, so only one server may crash at a time.
   const tolerated = { crashes: mayCrash(rawOptions.lab), forgets: forgets !== undefined };
   let guard: Guard | undefined;
   try {

@@ -39,6 +39,8 @@ function instrumentScript(code: string): string {
   const treeOf = (text: string): Node => parse(text, { ecmaVersion: 2022 });
   const hooked = withInsertions(code, discardHooks(treeOf(code))).text;
   const counted = withInsertions(hooked, collectCountInsertions(treeOf(hooked), hooked, STEPS)).text;
+  // The inserted code counts operations, and calls `$raftlabStepsOver` when the count passes STEPS_MAX. Starting
+  // STEPS_PER_CHECK below that limit turns it into a periodic call of the BUSY hook, which detects an endless loop.
   const reset = `${STEPS}=${STEPS_MAX - STEPS_PER_CHECK}`;
   return `"use strict";let ${reset};const ${STEPS}Over=()=>{${BUSY}();${reset};};${counted}`;
 }

@@ -1,6 +1,9 @@
 /**
  * The server that `bootServer` returns to a student's unit test. It runs alone in its realm (an isolated JavaScript
- * context), and the test controls its clock, its peers and its disk.
+ * context), and the test controls its clock, its peers and its disk. testing.ts documents the public methods.
+ *
+ * This class and the realm exchange tuples. Events go in, such as `["request", number, method, args]`. Effects come
+ * out, such as `["send", number, to, method, args]`. Both are defined in engine/runtime/mailbox.ts.
  */
 import { join } from "node:path";
 import type { ApplyMsg, Json, Peer, RaftState, StartResult } from "../../api";
@@ -102,6 +105,7 @@ export class SteppedServer implements OneServer {
     this.clock.cancelAll();
     this.lastState = { term: 0, isLeader: false };
     this.realm = this.loaded.realm();
+    // The seed of the server's `Math.random`. Each boot gets a different one.
     const dice = new Randomness(seed).entropy(me, ++this.incarnation);
     const group =
       this.surroundings.group === undefined ? undefined : { name: this.surroundings.group, first: 0, size: servers };
@@ -127,7 +131,7 @@ export class SteppedServer implements OneServer {
       await this.deliver(["fire", timer]);
   }
 
-  /** Delivers an input, and runs the immediates that follow it. */
+  /** Delivers one event, and then runs the `setImmediate` callbacks that are due before the next event. */
   private async turn(event: EventIn): Promise<void> {
     this.loop.beforeInput();
     await this.deliver(event);
@@ -150,6 +154,7 @@ export class SteppedServer implements OneServer {
         return this.send(effect);
       case "answer":
         return this.replyCallbacks[effect[1] - 1](effect[2]);
+      // "arm" sets a timer, and "disarm" clears one.
       case "arm":
         return this.loop.set(effect[1], effect[2]);
       case "disarm":
@@ -175,16 +180,22 @@ export class SteppedServer implements OneServer {
     }
   }
 
+  /**
+   * Handles an RPC that the server has sent. It ends once: with a reply from `peers` or from the test, with `lose`, or
+   * with the timeout.
+   */
   private send([, number, to, method, args]: Extract<Effect, ["send", ...unknown[]]>): void {
     const { realm } = this;
     let isOpen = true;
     const settle = async (reply?: string): Promise<void> => {
+      // The call has already ended, or the server has restarted since it made the call.
       if (!isOpen || realm !== this.realm) return;
       isOpen = false;
       await this.turn(reply === undefined ? ["noreply", number] : ["reply", number, reply]);
     };
     const replySoon = (reply: string): void => this.schedule(LATENCY_US, () => settle(reply));
     this.schedule(NO_REPLY_US, settle);
+    // A call to itself goes to the server's own handler, and the test doesn't see it.
     if (to === this.surroundings.me) return this.schedule(LATENCY_US, () => this.sendRequest(method, args, replySoon));
     const settleManually = async (reply?: string): Promise<void> => {
       if (!isOpen) throw new Error(`This call to ${method} has already finished: it was answered or lost.`);

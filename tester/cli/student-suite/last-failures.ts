@@ -31,12 +31,15 @@ export function loadLastFailures(impl: string): EarlyRun[] {
 }
 
 /**
- * Saves the failures among `results`, simplest first. Keeps older ones that weren't rerun. Ignores write errors.
+ * Saves the failures among `results`, and retains older ones that weren't rerun. Ignores write errors.
  *
- * @param first the failure that the student saw. Its lab part goes in front, and it comes first among its equals.
+ * @param first the failure that the student saw. The failures of its lab part go in front, simplest first, and it wins
+ * a tie.
  */
 export function saveLastFailures(impl: string, results: readonly ScenarioResult[], first?: ScenarioResult): void {
   const before = loadLastFailures(impl);
+  // An older failure is dropped if its test has a new failure, or if its seed has run again, including its audits
+  // (extra runs that add faults).
   const isStillUnresolved = ({ lab, name, seed }: EarlyRun): boolean =>
     !results.some((each) => {
       const isDecided =

@@ -17,6 +17,10 @@ import { forgetRuns, saveRun } from "./saved-runs";
 import { saveLastFailures, loadLastFailures } from "./last-failures";
 import { findFirstGap } from "./unwritten";
 
+/**
+ * The parts of the terminal report that a suite drives. `firstToFix` is the failure that the student is shown in full,
+ * once there is one. `early` reports that failure before the other tests have ended.
+ */
 export type StudentOutput = Pick<
   SuiteOutput,
   "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "reportSmaller"
@@ -40,6 +44,8 @@ export async function runForStudent(
   const compiled = new Map<string, string>();
   const early = startsWithLastFailure ? loadLastFailures(impl) : [];
   const shrink = shrinks && !isOneScreen ? createShownFailureShrinker(() => output.firstToFix) : undefined;
+  // In one-screen mode, only the first failure is shown in full. After it, the other tests need only a score, not an
+  // explanation.
   const needsOnlyScore = (): boolean => isOneScreen && output.firstToFix !== undefined;
   const chooseFirst = startsWithLastFailure ? createChooser(options, output) : undefined;
   const suiteOptions = {
@@ -87,6 +93,8 @@ function createListener(
     progress: (done, total) => output.progress(done, total),
     rebuilding: (run) => output.rebuilding?.(run),
     waiting: (wait) => output.waiting?.(wait),
+    // The runs saved from earlier failures have been replayed. Forget the obsolete ones, and report one that still
+    // fails.
     savedRuns: ({ failure, obsolete }, program) => {
       forgetRuns(impl, obsolete);
       if (failure === undefined) return;

@@ -50,6 +50,7 @@ function parseBounds(lab: string, options: ExploreFlags): SearchSpace {
     const searched = labNames().filter((each) => labPart(each).search !== undefined);
     throw new UsageError(`raftlab explore supports only these lab parts: ${listed(searched)}.`);
   }
+  // Called only because it throws if the lab part has no search scenario for this many servers.
   scenarioNamed(lab, `explored-${bounds.servers}`);
   return bounds;
 }

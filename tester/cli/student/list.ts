@@ -45,6 +45,8 @@ function formatTable(scenarios: readonly ListedScenario[], width: number): Shown
 export function list(selectors: readonly string[], { impl = DEFAULT_IMPL }: { impl?: string }): number {
   // Check only a folder that the user chose: listing the tests doesn't need the default starter folder.
   if (impl !== DEFAULT_IMPL) checkExists(impl);
+  // A submission in another language may be written for an edition of another course, which has only some of our lab
+  // parts.
   const edition = detectEdition(impl);
   if (edition !== undefined) checkLabsSupported(selectors, impl, edition);
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
@@ -58,6 +60,7 @@ export function list(selectors: readonly string[], { impl = DEFAULT_IMPL }: { im
       say(each);
   }
   sayWrapped(line`\n${LEGEND}`);
+  // `untaken` is a message that lists that course's unsupported labs.
   if (edition !== undefined && selectors.length === 0) sayWrapped(line`\n${shown(edition.untaken)}`);
   return 0;
 }

@@ -41,10 +41,13 @@ interface ProgressRow {
   failed: number;
   /** The number of tests that reached unwritten code. */
   notStarted: number;
-  /** Says that the lab part loses more than the points of its failed tests. */
+  /** Notes for a lab part that loses more than the points of its failed tests, such as "2 deductions" or "capped". */
   deducted: Shown[];
   isRun: boolean;
-  /** Set if runs without a result could still change the points. The row then counts the tests. */
+  /**
+   * Set if the points aren't final, because runs that could change them haven't been made. The row then shows how many
+   * tests passed instead of points.
+   */
   tests: { passed: number; all: number } | undefined;
   /**
    * Whether any of the lab part's results come from an older version of the code. Editing a comment in TypeScript
@@ -69,6 +72,7 @@ async function buildRow(
   const results = scenariosOf(lab).map(({ name, points }) => ({ points, latest: latest[`${lab}/${name}`] }));
   const withResults = results.filter((each) => each.latest !== undefined);
   const notStarted = withResults.filter((each) => each.latest.verdict === "not-started").length;
+  // `keepsPoints` marks a test in which only an extra run with more faults failed. It still counts as passed.
   const passed = withResults.filter((each) => each.latest.verdict === "pass" || each.latest.keepsPoints).length;
   const score = scoreLab(
     lab,
@@ -125,6 +129,7 @@ function nextLine(rows: readonly ProgressRow[], protocol: string | undefined, nu
   const name = shownLine(next.lab);
   const isOther = protocol !== undefined && protocol !== protocolOfLab(next.lab);
   const variable = isOther ? line` PROTOCOL=${shownLine(protocol)}` : "";
+  // `numbers` is set for a student of another course, and has that course's numbers for our lab parts.
   if (numbers !== undefined) return line`Next: ${labTitle(next.lab, numbers)}. Read your course's handout.`;
   const isFirst = next.lab === defaultLabs()[0] && !isOther;
   return line`Next: make ${isFirst ? line`watch` : line`test-${name}${variable}`}. What to build: labs/${name}/README.md`;
@@ -140,6 +145,8 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   const protocolIn = (lab: string): string => resolveProtocol([lab], { impl, protocol: requestedProtocol });
   const given = resolveSubmission(impl, requestedProtocol);
   const paint = paintOfOutput();
+  // A submission in another language may be written for an edition of another course, which has only some of our lab
+  // parts.
   const edition = detectEdition(given);
   const usual = edition === undefined ? labsInOrder() : labsAbout(defaultProtocol());
   const requestedLabs = requestedProtocol === undefined ? usual : labsFor(requestedProtocol);

@@ -84,6 +84,8 @@ function runOwnTests(options: TestOptions, watched: WatchContext | undefined): P
 
 function deriveRunOptions({ jobs, keepGoing = false, first, all, verbose, json, shrink, ...more }: TestOptions) {
   return {
+    // By default, the report shows one failure and fits on one screen. Any option that asks for more detail turns that
+    // off.
     isOneScreen: ![all, verbose, keepGoing, json, more.lcov, more.marks, more.compareWithGrade].some(Boolean),
     jobs: chooseJobs(jobs),
     keepGoing,
@@ -117,7 +119,10 @@ export function selectTests(selectors: readonly string[], { name, beyond, impl }
 
 type RequestedSuite = StudentSuite & Required<Pick<StudentSuite, "protocol" | "savedRuns" | "confinement">>;
 
-/** A full report and a search over many seeds keep the lab part's own order. */
+/**
+ * By default, tests run in the suggested order of work, so that the first failure is the one to fix first. A full
+ * report (`--all`) and a search over many seeds keep the lab part's own order.
+ */
 function inRunningOrder(
   tests: readonly ListedScenario[],
   { all, seeds = "quick" }: TestOptions,
@@ -145,6 +150,10 @@ export function buildSuiteOptions(tests: readonly ListedScenario[], options: Tes
   return { impl, protocol, scenarios, seeds, base, savedRuns, confinement, ...deriveRunOptions(options) };
 }
 
+/**
+ * Runs `raftlab test`, and returns the exit code. `watched` is given for a round of `--watch`, which reuses its child
+ * processes.
+ */
 export async function test(
   selectors: readonly string[],
   options: TestOptions,
@@ -162,6 +171,7 @@ export async function test(
   };
   const report = createTerminalReport(impl, { verbose: options.verbose === true, printsAll: options.all }, screen);
   const { warm = new WarmProcesses(confinement), signal = options.signal ?? interruptSignal() } = watched ?? {};
+  // `--in-process` makes a single run in this process, for a debugger.
   const suite = options.inProcess
     ? await inProcess(impl, scenarios, options, protocol)
     : await runForStudent({ ...request, signal, ...(watched && { startsWithLastFailure: true }) }, report, warm);

@@ -60,7 +60,9 @@ export function createSourceLister(): (folder: string) => string[] {
     const startedAtMs = performance.now();
     const listing = findSources(folder);
     const stamp = stampOf(folder, listing.consulted);
-    // A new stamp may hide a change that came during the search, or in the same step of the clock as an earlier one.
+    // An unchanged stamp doesn't prove much at first: a file may have changed during the search, or twice within one
+    // tick of the file system's clock. So the cache is trusted (`isSettled`) only once the stamp had been stable for a
+    // whole tick when a search began.
     const stampedAtMs = stamp === cache?.stamp ? cache.stampedAtMs : performance.now();
     cache = { ...listing, stamp, stampedAtMs, isSettled: startedAtMs - stampedAtMs >= CLOCK_STEP_MS };
     return listing.sources;

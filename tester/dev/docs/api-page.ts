@@ -41,6 +41,7 @@ function proseOf(node: ts.Node): string {
     .trim();
 }
 
+/** Collects the declarations that make up the public API. */
 class Surface {
   readonly entries = new Map<ts.Symbol, ApiEntry>();
 

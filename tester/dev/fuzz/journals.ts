@@ -19,6 +19,10 @@ interface JournalCase {
   edits: TextEdit[];
 }
 
+/**
+ * Returns an entry of the grading journal: one submission's result for one lab part. `groundHash` identifies what it
+ * was graded with, so an unknown hash makes the entry outdated.
+ */
 function unitOf(submission: string, groundHash: string, result: Unit["result"]): Unit {
   const cost = { cpuMs: 12, wallMs: 30, attempts: 1 };
   return { submission, submissionHash: "s1", groundHash, result, cost };

@@ -28,6 +28,8 @@ export interface EffectContext {
  */
 export function findViolation(effects: readonly Effect[], at: number, context: EffectContext): string | undefined {
   const { process, isServer, servers, calls, event } = context;
+  // An effect is a tuple that starts with its kind, such as ["send", call, to, method, args], ["answer", request,
+  // reply], ["arm", timer, delayUs] or ["done", operation, result].
   const effect = effects[at];
   if (isServer && effect[0] === "done") return "does something that only a clerk can do";
   if (!isServer && !CLERK_EFFECTS.has(effect[0])) return "does something that only a server can do";

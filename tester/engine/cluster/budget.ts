@@ -80,6 +80,7 @@ export interface BusySecond {
 
 export type BudgetName = keyof typeof BUDGETS;
 
+/** Counts one server's usage of one budget. */
 class BudgetMeter {
   spent = 0;
   private readonly limit: number;

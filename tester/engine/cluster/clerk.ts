@@ -71,7 +71,8 @@ export class Clerk {
 }
 
 /**
- * Whether an operation's arguments and result are strings, which a trace stores in a short form (trace/operations.ts).
+ * Whether an operation has the shape of a key/value operation: a read that takes a key and returns a string, or a write
+ * that takes a key and a value and returns nothing. A trace stores these in a short form (trace/operations.ts).
  */
 function isOnStrings({ takes, returns, isWrite }: OperationSignature): boolean {
   return `${Object.values(takes).join()}:${returns}` === (isWrite ? "string,string:void" : "string:string");
@@ -86,6 +87,10 @@ export function acceptsArguments(operations: ClerkService["operations"], op: str
   return types.length === args.length && types.every(isOfType);
 }
 
+/**
+ * Checks a call against the service's interface, and encodes it. A key/value operation gets `key` and `value`. Any
+ * other operation gets `args`, its arguments as JSON, so the presence of `args` tells the two forms apart.
+ */
 function buildRequest({ name, operations }: ClerkService, op: string, args: readonly Json[]): ClerkRequest {
   if (!Object.hasOwn(operations, op))
     throw new Error(`this scenario calls ${op}, but the service "${name}" has no such operation`);

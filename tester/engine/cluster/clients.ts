@@ -30,8 +30,11 @@ export function operationWithinMs(
 }
 
 /**
- * Creates the clerks of the lab part's service, and requires progress for them. The service's model checks their
- * results.
+ * Creates the clerks (clients) of the lab part's service, and requires their operations to finish in time. Whether the
+ * results are correct is checked elsewhere, against the service's model.
+ *
+ * Shrinking replays a failed run without some of its faults, commands and waits. A requirement that may depend on the
+ * omitted ones is then skipped, which is what `demands.isWaived` tests.
  */
 export class Clients {
   private readonly clerks: Clerk[] = [];
@@ -96,6 +99,7 @@ export class Clients {
   async answered(...clerks: readonly Clerk[]): Promise<void> {
     const { cluster } = this;
     const awaited = clerks.length > 0 ? clerks : this.clerks;
+    // The healthy majority: the servers that must make progress now.
     const members = this.demands.owing();
     for (const { id } of awaited) this.assertCanReach(id, members);
     const limitMs = operationWithinMs(cluster, cluster.servers, members);

@@ -72,6 +72,7 @@ export interface ClusterSetting {
 /** A real clock and real server processes, which replace the simulated ones. */
 interface RealWorld {
   clock: RunClock;
+  /** Creates the object that runs the server processes. */
   host: (options: HostOptions) => Hosting;
 }
 
@@ -82,27 +83,36 @@ export interface ClusterOptions extends ClusterSetting {
   role: Role;
   /** The service's interface. Absent if the servers run only a replica. */
   service?: ServiceInterface | undefined;
+  /** Whether clients and servers may exchange messages that the lab's README doesn't specify. */
   hasOwnMessages?: true | undefined;
+  /** The departures from the usual rules that this run tolerates. See `allows`. */
   leniencies?: readonly Leniency[] | undefined;
   /**
    * Whether the course tests the ends of the ranges that the READMEs allow. If so, deadlines count only the entries
    * that a server may lack, snapshots grow with large commands, and the budgets for terms and volume apply.
    */
   hasRanges?: boolean | undefined;
+  /** Whether prints beyond the budget are dropped instead of failing the run. */
   dropsExcessPrints?: boolean | undefined;
+  /** Whether the scenario gets the term of `getState` when a leader's `start` returns a different one. */
   correctsTerms?: boolean | undefined;
   /** Deadlines that expire at this time or later are extended. */
   overtimeFromUs?: number | undefined;
+  /** The longest time that a caller takes to learn that a server is unreachable. */
   unreachableMaxMs: number;
+  /** How the protocol under test differs from Raft. */
   differences?: Differences | undefined;
   voting?: Voting | undefined;
   changesVoters?: true | undefined;
   edits: Edits;
   record: Recorder;
+  /** Creates a realm: the isolated context in which one server or clerk runs. */
   realm: () => Mailbox;
+  /** Updated before each event, so that a watchdog can report which server hung, and when. */
   watch?: { server: number; atUs: number } | undefined;
   inspected?: HostOptions["inspected"];
   real?: RealWorld | undefined;
+  /** The state that survived a power cut, if this cluster continues a run after one. */
   durable?: DurableState | undefined;
 }
 
@@ -125,6 +135,7 @@ export class ClusterEngine implements Cluster {
   readonly rng: Stream;
   /** @deprecated The old name of `rng`. */
   readonly dice: Stream;
+  /** Counts how often the scenario reached, or missed, the situations that it tried to set up. */
   readonly marks = new Marks();
   /** Undefined if all servers form one cluster of replicas. */
   readonly groups: readonly Group[] | undefined;
@@ -196,6 +207,7 @@ export class ClusterEngine implements Cluster {
     if (durable !== undefined) this.inherit(durable);
   }
 
+  /** Continues the clock, the command count and the snapshots from before a power cut. */
   private inherit({ atUs, accepted, served }: DurableState): void {
     this.sim.nowUs = atUs;
     this.accepted = accepted;
@@ -209,6 +221,7 @@ export class ClusterEngine implements Cluster {
       randomness: this.randomness,
       nowUs: () => this.nowUs,
       later: ({ id, incarnation }, delayUs, action) => {
+        // After `takeOver`, only the scenario decides when snapshots are taken.
         if (this.network.keeper !== undefined) return;
         this.sim.after(delayUs, () => {
           const server = this.server(id);
@@ -507,6 +520,10 @@ export class ClusterEngine implements Cluster {
     return this.options.differences ?? {};
   }
 
+  /**
+   * Whether the server has the log. This can be false only in a protocol that keeps its log in memory, between a crash
+   * and the recovery.
+   */
   remembers(id: NodeId): boolean {
     return this.recoveries?.remembers(id) ?? true;
   }
@@ -530,7 +547,10 @@ export class ClusterEngine implements Cluster {
    */
   accepted = 0;
 
-  /** The commands that leaders have accepted since the start of the run or the power cut, in order. */
+  /**
+   * The commands that leaders have accepted since the start of the run or the power cut, in order, each with the result
+   * of `start`.
+   */
   readonly taken: (Started & { server: NodeId; command: unknown })[] = [];
 
   /**
@@ -572,10 +592,13 @@ export class ClusterEngine implements Cluster {
   }
 
   /**
-   * Calls a `start` that may block, say on a lock. Calls to a server never overlap, so each result matches its command.
+   * Calls a `start` that may block, say on a lock. Calls to one server never overlap, so that each result matches its
+   * command: if an earlier call is still open, this waits for it to return and then tries again.
    */
   private async startAndWait(id: NodeId, command: unknown): Promise<Started | undefined> {
     const server = this.server(id);
+    // Returns the record of the new call, whose `answer` is set once `start` returns, or undefined if an earlier call
+    // is still open. An empty record means that the server is down or paused.
     const begin = async (): Promise<Server["starting"]> => {
       if (server.starting !== undefined) return undefined;
       const answer = server.isRunning ? await this.host.start(id, JSON.stringify(command)) : undefined;
@@ -593,6 +616,7 @@ export class ClusterEngine implements Cluster {
         this.accepted++;
         return undefined;
       }
+      // Stop if this was our own call, or if the wait timed out. Otherwise the earlier call has returned, so try again.
       if (own !== undefined || !isOver) return this.recordStartResult(id, command, own?.answer);
     }
   }
@@ -606,7 +630,11 @@ export class ClusterEngine implements Cluster {
     return started;
   }
 
-  /** Starts a new clerk. It can reach every server until it is partitioned or disconnected. */
+  /**
+   * Starts a new clerk. It can reach every server until it is partitioned or disconnected.
+   *
+   * @param clientClass the name of one of the service's `otherClients`, to run instead of the ordinary clerk
+   */
   clerk(runs?: string): Promise<Clerk> {
     const { service } = this.options;
     if (service === undefined) throw new Error("this scenario starts a clerk, but its lab part has no service");
@@ -640,6 +668,7 @@ export class ClusterEngine implements Cluster {
     return new Promise((resolve) => {
       this.sim.after(0, async () => {
         const result = await action();
+        // The generation changes when the scenario is abandoned, and an abandoned scenario must never resume.
         if (generation === this.waiting.generation) resolve(result);
         await endOfEvent();
       });
@@ -687,8 +716,8 @@ export class ClusterEngine implements Cluster {
   }
 
   /**
-   * Whether a server may have a majority's votes: it was in its term before a fault cut it off, and no other leads that
-   * term.
+   * Whether a cut-off server may still win an election with votes that it got earlier. That is possible if it was
+   * already in its current term while it could reach a majority, and no other server leads that term.
    */
   mayHaveVotes(id: NodeId): boolean {
     const { term } = this.server(id);
@@ -696,6 +725,10 @@ export class ClusterEngine implements Cluster {
     return term === this.electableTerms[id] && !this.except(id).some(hasWon);
   }
 
+  /**
+   * Applies a change to the network's links, and records it in the trace. `number` is the fault's number for edits, or
+   * 0 for a change that edits can't skip, such as a repair.
+   */
   private fault(fault: Fault, number = 0): void {
     this.network.links.apply(fault);
     this.options.record(buildFaultEvent(fault, number, this.size));
@@ -741,6 +774,7 @@ export class ClusterEngine implements Cluster {
   }
 
   hold(selector: Selector): Hold {
+    // If an edit skips this fault, the scenario gets this hold, which never catches a message.
     let held: HeldMessages = { selector, caught: [] };
     this.injectFault((fault) => {
       this.fault({ verb: "hold", messages: describeSelector(selector, (node) => this.name(node)) }, fault);
@@ -817,6 +851,7 @@ export class ClusterEngine implements Cluster {
   }
 
   boot(...servers: readonly NodeId[]): Promise<void> {
+    // Called only because it throws if a server is undefined.
     this.name(...servers);
     for (const id of servers) this.sim.after(0, () => (this.server(id).isUp ? undefined : this.host.boot(id)));
     return this.waitUpTo(Math.max(1, this.bootMs), () => servers.every((id) => this.server(id).isUp));

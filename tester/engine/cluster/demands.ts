@@ -1,6 +1,10 @@
 /**
  * The progress that a scenario can require of a cluster, such as "elect a leader" or "agree on a command", each within
- * a time limit. Only a healthy majority (healthy-majority.ts) is required to make progress.
+ * a time limit. Only a healthy majority (healthy-majority.ts) is required to make progress. In this file, `members` are
+ * the servers of that majority, and `cluster.unmet` records a missed requirement, which fails the run.
+ *
+ * Shrinking replays a failed run with edits that omit some of its faults, commands and waits. A correct program may
+ * then miss a requirement that relied on an omitted action, so most requirements check `isWaived` before they fail.
  */
 import type { Disk } from "./disk";
 import { utf8Bytes } from "../../base/platform/utf8";
@@ -58,8 +62,9 @@ function ifAccepted(started: Started | undefined): Started | undefined {
  * requirement fails the run. Require progress only while a majority is healthy.
  */
 export class Demands {
-  /** The commands that `agree` has submitted, as canonical JSON, and how often a leader accepted one of its retries. */
+  /** The commands that `agree` has submitted, as canonical JSON. */
   private readonly submitted = new Set<JsonText>();
+  /** How often a leader has accepted a second or later copy of a command from `agree`. */
   private retries = 0;
 
   constructor(private readonly cluster: ClusterEngine) {}
@@ -81,8 +86,8 @@ export class Demands {
   }
 
   /**
-   * Whether shrinking has removed a step of any kind in `parts`. Callers then skip requirements that depend on the
-   * step.
+   * Whether the run's edits have omitted an action of one of these kinds, such as a fault. Edits that change the set of
+   * nodes count as omitting a fault. Callers then skip the requirements that may depend on the action.
    */
   isWaived(...parts: readonly ScenarioPart[]): boolean {
     const { edits } = this.cluster;
@@ -172,6 +177,8 @@ export class Demands {
       const server = cluster.server(leader);
       return !server.isLeader || server.term !== term;
     };
+    // In an edited run, the majority may not be healthy here. `owing` then throws, so the program isn't blamed for an
+    // election.
     if (cluster.edits.changesScenario) this.owing();
     if ((await cluster.untilOver(moved, forMs)) && !this.isWaived("command", "wait")) {
       const members = cluster.healthy(this.servers) ?? this.servers;
@@ -185,13 +192,15 @@ export class Demands {
   }
 
   /**
-   * Returns the healthy servers if they are a minority by count but a majority by weighted votes, and otherwise none.
+   * Returns the healthy servers if they are fewer than a majority by count, and otherwise an empty list. Such servers
+   * can be healthy only under a voting rule that lets them act, such as weighted votes.
    */
   private weightedMajority(): NodeId[] {
     const members = this.cluster.healthy() ?? [];
     return members.length < this.cluster.majority ? members : [];
   }
 
+  /** Whether these servers are exactly half of the voters. */
   private isHalf(members: readonly NodeId[]): boolean {
     const { committed } = this.voters;
     return 2 * committed.votersAmong(members).length === committed.voters.length;
@@ -207,6 +216,7 @@ export class Demands {
    */
   async noLeader(among: readonly NodeId[], forMs: number): Promise<void> {
     const { cluster } = this;
+    // The voting rule lets these few servers elect a leader, so require the opposite: that they do.
     if (this.weightedMajority().some((id) => among.includes(id))) {
       await this.leader();
       return;
@@ -215,6 +225,7 @@ export class Demands {
     const before = new Set(among.map(leadershipKey));
     const elected = (): NodeId | undefined =>
       among.find((id) => cluster.server(id).isLeader && !before.has(leadershipKey(id)) && !cluster.mayHaveVotes(id));
+    // If an edit has omitted the fault that cut these servers off, they may legitimately elect a leader.
     const isEnforceable = !cluster.edits.changesScenario || !among.some((id) => cluster.reachesMajority(id));
     if ((await cluster.untilOver(() => elected() !== undefined, forMs)) && isEnforceable) {
       const id = elected()!;
@@ -228,6 +239,7 @@ export class Demands {
     const { cluster } = this;
     const members = this.owing();
     const command = options.command ?? cluster.command(label, options.sizeBytes);
+    // An edit has skipped this command, so return a plausible index without submitting anything.
     if (cluster.edits.next("command") === undefined) return cluster.accepted;
     const whoApplies =
       options.by === "majority"
@@ -288,6 +300,7 @@ export class Demands {
       Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
     const before = highestLeaderTerm();
     if (await cluster.until(() => behind().length === 0 || isExcused(), cluster.deadlineMs(limitMs))) return;
+    // The time is up, but a leader that was elected in the meantime gets another chance, here or in the next case.
     if (cluster.hasService && highestLeaderTerm() > before && this.hasLeaderChanged)
       return this.appliedAfterElection(index, members, isExcused);
     if (before >= 0 && highestLeaderTerm() > before) {
@@ -359,6 +372,7 @@ export class Demands {
   private async noneApplied(isForbidden: (index: number, command: JsonText) => boolean, forMs: number): Promise<void> {
     const { cluster } = this;
     const minority = this.weightedMajority();
+    // The voting rule lets these few servers commit, so require the opposite: that they do.
     if (minority.length > 0) {
       await this.agree(`by ${this.describeMinority(minority)}`);
       return;
@@ -538,6 +552,9 @@ export class Demands {
     return members.filter((id) => this.cluster.hasApplied(id, index, canonicalCommand));
   }
 
+  /**
+   * Records that `agree` ran out of time, which ends the run. The result, 0, only stands in for the command's index.
+   */
   private failAgreement(
     members: readonly NodeId[],
     command: unknown,

@@ -64,10 +64,12 @@ function applyEvent(event: TraceEvent, durable: DurableState): void {
 }
 
 /**
- * Returns a crash event for each server that is up after event `n`. If a server is partway through a turn's effects,
- * its crash is listed first, because the laws expect that crash right after the server's last completed effect.
+ * Returns a crash event for each server that is up after event `n`. The power may fail while a server is partway
+ * through the effects (sends, saves and so on) of handling one event. Its crash then has the number of effects that
+ * happened in `kept`, and the number that were lost in `cut`. That crash is listed first, because the laws expect it
+ * right after the server's last completed effect.
  *
- * @param events the trace, which must include the rest of the interrupted turn
+ * @param events the trace, which must include the lost effects
  */
 export function buildCrashEvents(events: readonly TraceEvent[], n: number, size: number): EventData[] {
   const up = new Map<NodeId, number>();

@@ -73,6 +73,7 @@ export class Groups {
 
   private operationMs(name: string, clerks: readonly Clerk[]): number {
     const { links } = this.cluster.network;
+    // The group's healthy majority.
     const members = this.demandsOf(name).owing();
     if (!clerks.every(({ id }) => members.every((server) => links.isOpen(id, server) && links.isOpen(server, id))))
       throw new Error(`this scenario demands an answer for a clerk that can't reach the majority of ${name}`);

@@ -1,7 +1,10 @@
 /**
  * The tester's side of a simulated run. Each server and clerk runs in its own realm (an isolated JavaScript context or
  * Wasm instance). In a turn, the host delivers one event to a realm, collects the effects that its code caused, such as
- * sends, saves and timers, and performs them in order.
+ * sends, saves and timers, and performs them in order. Events and effects are tuples that start with their kind, such
+ * as `["arm", timer, delayUs]` (runtime/mailbox.ts).
+ *
+ * Edits are changes to a run that are written in its replay token, such as an extra crash or a timer that fires early.
  */
 import { Calls, type Nodes } from "../net/calls";
 import type { Edits } from "../trace/edits";
@@ -50,6 +53,7 @@ export interface HostOptions {
   edits: Edits;
   /** Whether an edit may crash this server now. It may not if too few other servers would still have the log. */
   mayCrash: (server: NodeId) => boolean;
+  /** Whether timers fire exactly on time. */
   isPunctual?: true | undefined;
   /** Whether the budgets for terms and volume apply. */
   hasRanges?: boolean | undefined;
@@ -57,7 +61,9 @@ export interface HostOptions {
   dropsExcessPrints?: boolean | undefined;
   /** Whether a run goes on after `start` has returned a wrong term. The scenario then gets the term of `getState`. */
   correctsTerms?: boolean | undefined;
+  /** The state that survived a power cut, if this host continues a run after one. */
   durable?: DurableState | undefined;
+  /** Creates a realm for a node that is booting. */
   realm: () => Mailbox;
   role: Role;
   /** The servers' `maxRaftState` in Lab 3, or −1 for no limit. */
@@ -111,6 +117,7 @@ export class Host implements Nodes {
   private readonly budgets: Budget[];
   private readonly operations = new Map<number, OpenOperation>();
   private operationNumber = 0;
+  /** The random stream that decides how late each timer fires. */
   private readonly lateness: Stream;
   /** The seconds of virtual time in which a command was submitted. */
   private readonly commandSeconds = new Set<number>();
@@ -227,6 +234,7 @@ export class Host implements Nodes {
       ...(setup.role === "clerk" && setup.runs && { runs: setup.runs }),
     });
     const group = among && { name: among.name, first: among.servers[0], size: among.servers.length };
+    // The seed of the realm's random numbers, which differs for each node and each boot.
     const dice = randomness.entropy(process.id, incarnation);
     const serial = this.servers.reduce((sum, each) => sum + each.incarnation, this.clerks.length);
     const boot: Boot = { ...setup, serial, servers, group, groups, dice, isInspected: this.options.inspected && true };
@@ -312,6 +320,7 @@ export class Host implements Nodes {
     await this.turn(this.process(clerk), buildOperationEvent(operation, request));
   }
 
+  /** Returns how often the node has booted, or undefined while it is down. */
   incarnation(node: NodeId): number | undefined {
     const { realm, incarnation } = this.process(node);
     return realm === undefined ? undefined : incarnation;
@@ -348,6 +357,10 @@ export class Host implements Nodes {
     });
   }
 
+  /**
+   * Called when a node's next timer or immediate is due. Normally fires it. A node with `pausesAtTimer` is paused
+   * instead, between two rounds of its event loop, so that the timer is overdue when the node resumes.
+   */
   private onAlarm(process: Process): void | Promise<void> {
     const { pausesAtTimer, isRunning, loop } = process;
     if (!pausesAtTimer || !isRunning || loop!.isAmidRound) return this.fireDue(process);
@@ -386,6 +399,8 @@ export class Host implements Nodes {
     if (server.slowUntilUs > sim.nowUs)
       realm.deliver(sim.nowUs + server.aheadUs, ["slow", server.slowUntilUs - sim.nowUs]);
     realm.deliver(sim.nowUs + server.aheadUs, event);
+    // The turn ends once the node's pending promise callbacks have run. If that can't be done synchronously, wait for
+    // them.
     if (realm.hasOwnMicrotasks || endEventNow()) return this.endTurn(server, realm, event);
     return this.endTurnLater(server, realm, event);
   }
@@ -416,6 +431,10 @@ export class Host implements Nodes {
     return effect[0] === "arm" && effect[1] > lastTimer;
   }
 
+  /**
+   * Checks and performs a turn's effects in order. If the node is to crash during this turn, only the effects before
+   * the crash happen.
+   */
   private perform(server: Process, event: EventIn, effects: readonly Effect[]): void {
     const effectsBeforeCrash = server.crashPlan?.(effects) ?? this.applyCrashEdit(server, effects);
     const count = Math.min(effectsBeforeCrash ?? effects.length, effects.length);
@@ -428,8 +447,9 @@ export class Host implements Nodes {
   }
 
   /**
-   * If an edit crashes this server (never a clerk) in this turn, schedules its restart and returns the number of
-   * effects before the crash.
+   * Handles an edit such as "crash S1 before its 40th visible effect" (a send, save, reply or apply). If that effect is
+   * in this turn, schedules the server's restart and returns the number of effects before the crash. Edits never crash
+   * a clerk.
    */
   private applyCrashEdit(server: Process, effects: readonly Effect[]): number | undefined {
     const { edits, sim } = this.options;
@@ -514,6 +534,7 @@ export class Host implements Nodes {
     this.options.record({ kind: "started", server: id, ...started });
   }
 
+  /** Records a server's new result of `getState`. */
   private state(server: Server, term: number, isLeader: boolean): void {
     const { record, sim, hasRanges } = this.options;
     // A server that resumes from a pause may find the messages of many elections, so those terms don't count against
@@ -545,6 +566,7 @@ export class Host implements Nodes {
     if (this.options.hasRanges && this.volume > BUDGETS.volume.limit) this.budgets[id].overrun("volume");
   }
 
+  /** Sets a timer for a node, with a small random delay added. */
   private arm(server: Process, timer: number, delayUs: number): void {
     const { sim, record } = this.options;
     server.lastTimer = timer;
@@ -559,8 +581,8 @@ export class Host implements Nodes {
   }
 
   /**
-   * Runs a server's clock ahead to a timer. Firing that timer alone would let it overtake others, which Node never
-   * does.
+   * Makes a timer fire early, for an edit, by running the server's clock ahead to it. Firing that timer alone would let
+   * it overtake other timers, which Node never does.
    */
   private expireEarly(server: Process, timer: number): void {
     const loop = server.loop!;
@@ -575,6 +597,10 @@ export class Host implements Nodes {
     if (server.loop!.clear(timer)) this.options.record({ kind: "disarm", server: server.id, timer });
   }
 
+  /**
+   * Writes to a server's disk. `saved` is the snapshot as the program saved it, which may wrap the tester's snapshot in
+   * data of its own. The trace then gets both forms.
+   */
   private save(server: Server, state: string, saved: string | undefined): void {
     server.disk.save(state, saved);
     const snapshot = saved && (this.options.stateMachine?.unwrap(saved) ?? saved);
@@ -608,6 +634,10 @@ export class Host implements Nodes {
   }
 }
 
+/**
+ * Reads what a replay shows about the turn that just ended: the node's changed fields, the code that ran, and the lines
+ * that printed.
+ */
 function inspect(realm: Mailbox): Omit<Inspected, "n" | "server"> {
   const path = { ran: realm.ran?.(), probed: realm.probed?.() || undefined };
   const fields = realm.inspect?.() || "{}";

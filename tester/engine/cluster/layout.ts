@@ -29,6 +29,7 @@ export function buildGroups({ servers, groups, service }: LayoutOptions): Group[
   if (groups !== undefined && service?.hasGroups !== true && !isSubstitute)
     throw new Error("this scenario has groups, but its lab part has no service with hasGroups");
   if (groups === undefined)
+    // A plain server has no replica beneath it. Such servers form one group, so that the group can carry this flag.
     return service?.server.isPlain && [{ name: service.name, servers: range(0, servers), isPlain: true }];
   let next = 0;
   return groups.map(({ name, size, runs }) => {

@@ -55,6 +55,7 @@ export class Recoveries {
    */
   remembers(id: NodeId): boolean {
     const { isUp, incarnation, commands, applied, appliedBefore } = this.cluster.server(id);
+    // `incarnation` counts boots. A server that hasn't booted yet, or is in its first boot, has lost nothing.
     if (incarnation === 0) return true;
     const hasCaughtUp = commands.size > 0 && applied >= appliedBefore;
     return isUp && (incarnation === 1 || hasCaughtUp || this.timedOut.get(id) === incarnation);
@@ -117,6 +118,8 @@ export class Recoveries {
     const probe = this.takesCommands ? await cluster.startAgain(leader, cluster.command("set restart_seq")) : undefined;
     const before = cluster.server(leader).applied;
     if ((await cluster.until(isOver, cluster.deadlineMs(withinMs))) || isOver()) return false;
+    // The time is up. The server must have applied what the leader had applied when the wait began, and also the probe
+    // command if the leader has applied it.
     const requiredIndex = Math.min(cluster.server(leader).applied, Math.max(before, probe?.index ?? 0));
     const { applied, appliedBefore, incarnation, disk } = cluster.server(id);
     // The tester can't read a service's snapshot, so it assumes that the snapshot covers all entries applied before the
@@ -132,8 +135,8 @@ export class Recoveries {
   }
 
   /**
-   * Returns the healthy servers that have the log, if they form a majority and can reach this server without loss or
-   * delay.
+   * Returns the helpers of a recovering server: the other healthy servers that have the log. Returns undefined unless
+   * they form a majority and can reach this server without loss or delay.
    */
   private helpersOf(id: NodeId): NodeId[] | undefined {
     const { network } = this.cluster;
@@ -146,7 +149,9 @@ export class Recoveries {
   }
 
   /**
-   * Returns a key that covers the leader, its term and `helpersOf(id)`, or undefined unless they all share that term.
+   * Returns a string that changes whenever the conditions for this server's recovery change: its incarnation, the
+   * leader, the leader's term, or the helpers. Returns undefined unless there is a leader and all helpers share its
+   * term.
    */
   private leadershipKey(id: NodeId): string | undefined {
     const { cluster } = this;

@@ -3,8 +3,10 @@
  * rest of its server keeps running (docs/internals/search.md#stalls). This file decides which threads are held, and
  * when they are released.
  *
- * A segment is the code that a thread runs up to a scheduling point. Stalls come in rounds, each under a policy. Every
- * round and stall has a number, so that a replay can repeat only some of them.
+ * A segment is the code that a thread runs up to a scheduling point, and a pass is one execution of a segment. Stalls
+ * come in rounds, each under a policy that chooses them. Every round and stall has a number, so that a replay can
+ * repeat only some of them. A round's number is a multiple of `NUMBERS_PER_ROUND`, and its stalls have the numbers
+ * between that and the next multiple.
  */
 import type { Effect, EventIn, CodeSegment } from "../runtime/mailbox";
 import type { Stream } from "../sim/random";
@@ -20,7 +22,10 @@ function onEffect(matches: (effect: Effect) => boolean): ReleaseCondition {
   return (_, effects) => effects.some(matches);
 }
 
-/** The later turns of its server that can end a stall. */
+/**
+ * For each kind of stall, the test of whether a later turn (the server's handling of one event) ends it. `term` waits
+ * for the server to report a new state as a non-leader, and `elected` for it to become leader.
+ */
 const RELEASE_CONDITIONS = {
   request: ([kind]) => kind === "request" || kind === "start",
   reply: ([kind]) => kind === "reply",
@@ -64,6 +69,7 @@ interface Stall {
   until: Until;
   /** True until the end of the turn in which it began. */
   isNew: boolean;
+  /** Whether the thread is to be released at the end of its server's next turn. */
   isDue: boolean;
 }
 
@@ -95,10 +101,12 @@ export class Stalls {
   private round = 0;
   private policy: StallPolicy | undefined;
   private chooser: StallChooser | undefined;
+  /** The number of passes under the current policy, by server and segment. */
   private readonly passes = new Map<string, number>();
   private readonly current = new Set<Stall>();
   /**
-   * The numbers that have been drawn, with or without a stall. Each counts only the first time, so it names one pass.
+   * The stall numbers that have been drawn, whether or not a stall followed. A number that comes up again is ignored,
+   * so that each number identifies one pass.
    */
   private readonly used = new Set<number>();
 
@@ -157,6 +165,7 @@ export class Stalls {
     if (segment.endsAtLock) this.lockAt(segment).isTried ||= drawn !== undefined;
     if (drawn !== undefined) return this.begin({ ...drawn, server, point: segment.point }, segment);
     for (const stall of this.current)
+      // This thread passes the point freely, so it overtakes any thread of its server that is stalled there.
       stall.isDue ||= stall.until === "overtaken" && stall.server === server && stall.point === segment.point;
     return 0;
   }
@@ -167,8 +176,9 @@ export class Stalls {
   }
 
   /**
-   * A stall's number depends only on the round, the policy, the segment and the pass. So it stays the same if other
-   * stalls are left out.
+   * Decides whether the thread in this segment is stalled, and returns the stall's number and what it waits for. The
+   * number depends only on the round, the policy, the segment and the pass, so it stays the same if a replay leaves out
+   * other stalls.
    */
   private draw(id: NodeId, segment: CodeSegment): Pick<Stall, "number" | "until"> | undefined {
     const { policy, options } = this;
@@ -192,6 +202,7 @@ export class Stalls {
     const { sim, record } = this.options;
     const stall = { ...drawn, isNew: true, isDue: drawn.until === "idle" };
     this.current.add(stall);
+    // A stall's number implies its round, so the round's first stall replaces the round's own number in the list.
     if (!isStall(this.played.at(-1)!)) this.played.pop();
     this.played.push(stall.number);
     record({ kind: "stall", server: stall.server.id, stall: stall.number, ...segment.describe() });

@@ -1,5 +1,6 @@
 /**
- * Plans for crashing a server in the middle of an event.
+ * Plans for crashing a server in the middle of an event. A plan gets the effects (saves, sends, replies and so on) of
+ * each event, and returns how many of them happen before the crash, or undefined to wait for a later event.
  *
  * A crash must be able to fall between a save and a send. So the host performs the first few effects of the event, and
  * drops the rest. Throwing an exception from `save` wouldn't work: a student's `try` would catch it, and the handler
@@ -95,7 +96,9 @@ export function afterEffects(count: number): CrashPlan {
   };
 }
 
-/** Crashes in the next event that has visible effects, after at most `count` of them. */
+/**
+ * Crashes in the next event that has visible effects (sends, saves, replies or applies), after at most `count` of them.
+ */
 export function afterVisibleEffects(count: number): CrashPlan {
   return (effects) => {
     const visible = effects.flatMap((effect, i) => (isVisibleEffect(effect) ? [i] : []));

@@ -36,6 +36,7 @@ export async function regroup(cluster: Cluster): Promise<void> {
   }
 }
 
+/** Waits for a leader among the members, and returns whether there is one that lasts for `KEEPS_LEADING_MS`. */
 async function waitForStableLeader(cluster: ClusterEngine, members: readonly NodeId[]): Promise<boolean> {
   const hasLeader = (): boolean => cluster.claimant(members) !== undefined && !hasOutdatedLeader(cluster, members);
   return (
@@ -44,8 +45,9 @@ async function waitForStableLeader(cluster: ClusterEngine, members: readonly Nod
 }
 
 /**
- * Whether a member leads a term that a healthy voter has left behind. If it has missed a change, it may never call that
- * voter. It then refuses every vote, and so do its followers.
+ * Whether a member still leads a term that is lower than a healthy voter's term. Such a leader may have missed the
+ * change that added the voter, and so may never call it and learn the newer term. The leader and its followers then
+ * keep refusing the voter's requests for votes.
  */
 export function hasOutdatedLeader(cluster: ClusterEngine, members: readonly NodeId[]): boolean {
   const voters = cluster.votersOf().possible.votersAmong(members);

@@ -1,5 +1,6 @@
 /**
- * Steps that act on one timer or one message. They work with any implementation, and do nothing if there is no target.
+ * Small faults that act on one timer or one message: make a server time out, or hold or drop a message in transit. They
+ * work with any implementation, and do nothing if there is no target.
  */
 import { engineOf } from "../cluster/cluster";
 import type { Server } from "../cluster/server";
@@ -33,6 +34,7 @@ export async function timeOut(cluster: Cluster, id: NodeId): Promise<void> {
     if (server.aheadUs + leftUs > endUs) return;
     // A service may rely on leases (Raft §8), so its servers' clocks jump together.
     server.runAhead(leftUs, engine.hasService ? engine.servers.map((each) => engine.server(each) as Server) : []);
+    // Let the timer fire, without advancing the run's clock.
     await cluster.waitUpTo(0, () => false);
   }
 }

@@ -64,15 +64,16 @@ async function campaign(cluster: Cluster, id: NodeId): Promise<void> {
   for (let attempt = 0; attempt < ATTEMPTS && !leads(); attempt++) {
     const { term } = cluster.server(id);
     await giveHeadStart(cluster, id, others);
+    // The server's timer expired, but its term didn't change, so it is probably asking for pre-votes.
     if (cluster.server(id).term === term) return campaignWithPreVote(cluster, id);
     await cluster.waitUpTo(SAVED_MS, leads);
   }
 }
 
 /**
- * With PreVote, pausing the others isn't enough: once resumed, they may reject the pre-votes and win an election
- * themselves. So the requests that they initiate are dropped. A deposed leader's requests pass, since only the answers
- * make it step down.
+ * Helps a candidate win in a program with PreVote. Pausing the other servers isn't enough there: once resumed, they may
+ * reject the pre-votes and win an election themselves. So this drops the requests that they initiate. A deposed
+ * leader's requests are let through, because only the replies to them make it step down.
  */
 async function campaignWithPreVote(cluster: Cluster, candidateId: NodeId): Promise<void> {
   const candidate = cluster.server(candidateId);
@@ -148,6 +149,8 @@ export async function committed<T extends Pick<Started, "index">>(
 ): Promise<T | undefined> {
   const isApplied = (): boolean => taken !== undefined && cluster.server(leader).applied >= taken.index;
   const engine = engineOf(cluster);
+  // Look up which command was accepted at this index, to check that the leader applied that command and not one that
+  // replaced it.
   const atIndex = engine.taken.filter(({ index }) => index === taken?.index);
   const submitted = atIndex.filter(({ server }) => server === leader).at(-1) ?? atIndex.at(-1);
   const isItsCommand = (): boolean =>

@@ -50,6 +50,7 @@ export const SWARM_CRASHES = ["crash", "crash within", "restart"] as const;
 /** The probability that a crashed server restarts at each step of the schedule. */
 const RESTART_PPM = percent(30);
 
+/** The maximum number of old requests that one fault delivers again. */
 const OLD_REQUESTS = 12;
 
 /** How long to wait for a commit before crashing the leader anyway. A healthy cluster commits within this time. */

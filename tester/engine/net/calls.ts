@@ -24,6 +24,10 @@ export interface Nodes {
   held(): void | Promise<void>;
 }
 
+/**
+ * An RPC, as the caller's side sees it. `incarnation` is the caller's boot count when it sent the request, so that a
+ * caller that has restarted since doesn't get the reply.
+ */
 interface PendingCall {
   readonly number: number;
   readonly from: NodeId;
@@ -35,6 +39,7 @@ interface PendingCall {
   settled: boolean;
 }
 
+/** A request that a node has received and not yet answered. */
 interface Handling {
   readonly call: PendingCall;
   /** The request's number on its link. */
@@ -51,6 +56,10 @@ export class Calls implements Receiver {
   private countedBytes = 0;
   /** The open calls, by number. */
   private readonly calls: (PendingCall | undefined)[] = [];
+  /**
+   * The requests that are being handled, by request number. Each delivery gets a new request number, so a call that is
+   * duplicated has several.
+   */
   private readonly handling = new Map<number, Handling>();
   lastCall = 0;
   private lastRequest = 0;
@@ -142,7 +151,8 @@ export class Calls implements Receiver {
     for (const [request, { call, number }] of this.handling) {
       if (call.to !== node) continue;
       this.handling.delete(request);
-      // If a `keeper` has taken over the network, it also decides when the caller notices the crash.
+      // A scenario that delivers every message itself (`Network.keeper`) also decides when the caller notices the
+      // crash.
       if (this.network.keeper === undefined)
         this.settleLater(call, this.network.crashNoticeUs(call.from, call.to, number));
     }
@@ -153,6 +163,7 @@ export class Calls implements Receiver {
     else this.arriveReply(message);
   }
 
+  /** Records a lost message, and schedules the failure of its call. The loss of a duplicate doesn't affect the call. */
   lose(message: Message, why: LossReason): void {
     const { part, from, to, copy } = message;
     this.record({ kind: "lose", call: message.call, part, from, to, why });
@@ -171,7 +182,7 @@ export class Calls implements Receiver {
     if (this.nodes.incarnation(message.to) === undefined) return this.lose(message, "down");
     const { from, to, number, method, text, copy } = message;
     // A duplicate may arrive after its call has settled. The receiver can't know that, so it handles the request
-    // anyway.
+    // anyway. It gets a placeholder call that is already settled, and its reply is then dropped as late.
     const call = this.calls[message.call] ?? {
       number: message.call,
       from,
@@ -196,6 +207,7 @@ export class Calls implements Receiver {
     this.settle(call, message.text);
   }
 
+  /** Fails the call after `delayUs`, or at its deadline if that comes first, unless a reply arrives in the meantime. */
   private settleLater(call: PendingCall, delayUs: number): void {
     this.sim.at(Math.min(this.sim.nowUs + delayUs, Math.max(call.deadlineUs, this.sim.nowUs)), () => this.expire(call));
   }

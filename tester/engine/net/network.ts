@@ -59,11 +59,16 @@ export class Network {
   neverTwice: readonly string[] = [];
   /** Requests from nodes with this id or higher are never duplicated. */
   neverTwiceFrom: NodeId = Infinity;
-  /** While this is set, it gets each message between two nodes, which arrives only through {@link handOver}. */
+  /**
+   * Lets a scenario deliver every message itself. While this is set, it gets each message between two different nodes,
+   * and the message arrives only when it is passed to {@link handOver}.
+   */
   keeper: ((message: Message) => void) | undefined;
   /** The links, indexed by sender and then by receiver. */
   private readonly linksBySender: Link[][] = [];
+  /** Set if an edit gives each link a fixed delay, in place of the random delays. */
   private readonly priorities: Priorities | undefined;
+  /** The number of duplicates of each request so far, by call number. */
   private readonly copies = new Map<number, number>();
   private readonly fates: Stream;
   private holds: HeldMessages[] = [];
@@ -116,6 +121,7 @@ export class Network {
     void this.deliver(as === "copy" ? this.copyOf(message) : message);
   }
 
+  /** Delivers a duplicate of an old request soon, unless such requests may not be duplicated. */
   repeat(request: Message): void {
     if (!this.mayRepeat(request)) return;
     this.sim.after(this.profile.minUs, () => this.deliver(this.copyOf(request)));
@@ -199,6 +205,7 @@ export class Network {
     return this.randomness.stream("news", from, to, number).int(0, this.unreachableMaxUs);
   }
 
+  /** Returns the number of messages that have been sent from one node to another. */
   sentOn(from: NodeId, to: NodeId): number {
     return this.link(from, to).sent;
   }
@@ -207,6 +214,11 @@ export class Network {
     return ((this.linksBySender[from] ??= [])[to] ??= { sent: 0, arrivedAtUs: -1 });
   }
 
+  /**
+   * Decides a message's delay, and whether it is lost or duplicated. An edit (a change written in the run's replay
+   * token) can override this for one message: it can lose, delay or duplicate ("double") the message, or exempt it from
+   * the profile's random faults. A node's messages to itself are always exempt.
+   */
   private drawMessageFate(from: NodeId, to: NodeId, number: number, usual: NetworkProfile): Fate {
     const edit = from === to ? "exempt" : this.edits.messageEdit(from, to, number);
     const linkProfile = usual.links?.[`${from}>${to}`] ?? usual;

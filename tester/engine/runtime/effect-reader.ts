@@ -33,6 +33,7 @@ export class EffectReader {
   /** Like {@link read}, for a list of effects in JSON. */
   readJson(text: string): Effect[] {
     const list = parseJson(text);
+    // If the text isn't a list, a count that isn't a number makes `read` report that the effects can't be read.
     return Array.isArray(list) ? this.read(list, list.length) : this.read([], undefined);
   }
 

@@ -22,7 +22,10 @@ import { IMMEDIATE_US } from "./wire";
  */
 const IDLE_ROUND_US = 1_000;
 
-/** Timers that expire together. `atUs` is their place in the order, and `alarm` says when they may run. */
+/**
+ * Timers that expire together. `atUs` is their nominal expiry time, which sets their place in the order. `alarm` is the
+ * simulator event that fires when they may actually run, which includes their random lateness.
+ */
 interface Batch extends Due {
   /** In the order in which they were set, including those that have been cleared. */
   readonly timers: number[];
@@ -33,8 +36,12 @@ interface Batch extends Due {
 export type LoopClock = Pick<Clock, "nowUs" | "at" | "cancel">;
 
 export class EventLoop {
-  /** Everything that has neither run nor been cleared. An immediate has no batch. */
+  /**
+   * The timers and immediates that have neither run nor been cleared, by number. A timer maps to its batch, and an
+   * immediate to undefined.
+   */
   private readonly pending = new Map<number, Batch | undefined>();
+  /** The pending batches, by `atUs`. */
   private readonly batches = new Map<number, Batch>();
   private readonly queue = new DueQueue<Batch>();
   private immediates: number[] = [];
@@ -46,6 +53,7 @@ export class EventLoop {
   private phase: number[] = [];
   /** Whether the realm's latest event was an immediate. */
   private isAfterImmediate = false;
+  /** How far `skip` has moved this loop ahead of the simulator's clock, in total. */
   private skippedUs = 0;
 
   /** @param wake tells the host to fire whatever {@link next} returns, until it returns undefined */
@@ -75,7 +83,7 @@ export class EventLoop {
     const batch = this.pending.get(timer);
     if (batch !== undefined && --batch.uncleared === 0) {
       this.dequeue(batch);
-      // A batch may have been waiting for this one.
+      // Batches run in order, so the next batch may have expired already and been waiting for this one.
       const first = this.queue.peek();
       if (first !== undefined && hasFired(first.alarm)) this.wakeAfter(0);
     }
@@ -139,6 +147,10 @@ export class EventLoop {
     this.immediatesAlarm &&= this.reschedule(this.immediatesAlarm, this.immediatesAlarm.atUs - us);
   }
 
+  /**
+   * Adds a timer to the batch for its expiry time. `orderUs` is the delay that decides its place in the order.
+   * `delayUs` is the exact delay, before which it must not fire, and `lateUs` is added to that if the batch is new.
+   */
   private enqueue(timer: number, orderUs: number, delayUs: number, lateUs: number): void {
     const { nowUs } = this.clock;
     const atUs = nowUs + this.skippedUs + orderUs;
@@ -163,8 +175,9 @@ export class EventLoop {
   }
 
   /**
-   * Immediates follow every other kind of event. After them, expired timers have their turn. Returns false if nothing
-   * is due.
+   * Fills `phase` with the callbacks that run next, and returns false if nothing is due. As in Node, pending immediates
+   * run first after a timer or a message. After immediates, the expired timers run. Immediates follow other immediates
+   * only if no timer has expired and their own alarm has fired.
    */
   private beginPhase(): boolean {
     const alarm = this.immediatesAlarm;
@@ -206,6 +219,7 @@ export class EventLoop {
   }
 }
 
+/** The simulator clears an event's `action` when it runs or cancels the event. */
 function hasFired(alarm: Scheduled): boolean {
   return alarm.action === undefined;
 }

@@ -27,7 +27,10 @@ export interface Boot {
   group?: { name: string; first: number; size: number } | undefined;
   /** A clerk's number among the clerks. */
   client?: number | undefined;
-  /** The `runs` of each client that has booted before this one, or "" for a clerk. */
+  /**
+   * For each client that has booted before this one: the name of its class in `otherClients`, or "" for an ordinary
+   * clerk.
+   */
   earlier?: readonly string[] | undefined;
   /** This boot's number among all boots of the run's servers and clerks, from 1. */
   serial?: number | undefined;
@@ -66,8 +69,8 @@ export type EventIn =
   | [kind: "fire", timer: number]
   | MethodCall
   /**
-   * Tells the realm that its slow service won't read for another `leftUs`. It precedes each event, and isn't a separate
-   * turn.
+   * Tells the realm that the service above its replica is slowed down, and won't read applied entries for another
+   * `leftUs`. The host sends this just before another event, and collects no effects for it.
    */
   | [kind: "slow", leftUs: number]
   /** Releases a stalled thread. */
@@ -169,8 +172,9 @@ export interface Mailbox {
   /** Called when the realm's server crashes, just before the host discards the realm. */
   ended?: (() => void) | undefined;
   /**
-   * Set by the host. A realm with threads calls it in each segment, and holds the thread if it returns a stall's
-   * number, not 0.
+   * Set by the host. A realm with threads calls it whenever a thread ends a segment. The result is 0 if the thread may
+   * continue. Otherwise it is the number of a stall, and the realm holds the thread until an `unstall` event with that
+   * number.
    */
   chooseStall?: ((segment: CodeSegment) => number) | undefined;
   /** True if `start` may block and return in a later event. */

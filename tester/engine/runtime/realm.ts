@@ -142,6 +142,7 @@ export class Realm implements Mailbox {
   deliver(nowUs: number, event: EventIn): void {
     const { deliver, rejected, writeStack } = this.entryPoints;
     this.context.isInEvent = true;
+    // From now on, unhandled promise rejections are reported to this realm.
     own(rejected);
     // The stack writer stays installed until `collect`, because the event's microtasks run after this function returns.
     installStackWriter(writeStack);

@@ -73,7 +73,7 @@ export interface Audit {
   members: readonly NodeId[];
 }
 
-/** An audit that runs a sequence of stories (prepared fault schedules). */
+/** An audit that replays a run up to an event, and then plays a sequence of stories (scripted sequences of faults). */
 export interface ContinuationAudit {
   kind: "continuation";
   /** The number of the last unchanged event. */
@@ -83,8 +83,8 @@ export interface ContinuationAudit {
   /** The stories to play (stories/library.ts). */
   names: readonly string[];
   /**
-   * The numbers of the stalls that happen, and of the rounds that are played without any (stalls.ts). By default, all
-   * are.
+   * Restricts the stalls (delays of single threads), which come in numbered rounds. It lists the numbers of the stalls
+   * that happen, and of the rounds that are played without any (stalls.ts). By default, all of them are played.
    */
   only?: readonly number[] | undefined;
 }
@@ -118,7 +118,10 @@ export type Edit =
   | { kind: "priorities"; draw: number; depth: number; within: number }
   /** Replaces random fault number `fault` and all later ones with new ones, using `draw` as the seed. */
   | { kind: "redraw"; fault: number; draw: number }
-  /** Replaces the test's fault schedule with a walk. `version` names the generator. */
+  /**
+   * Replaces the test's fault schedule with a walk: random faults from the start, seeded by `draw`. `version` names the
+   * generator.
+   */
   | { kind: "walk"; servers: number; draw: number; version?: number | undefined; extent?: Extent | undefined }
   /** Manual moves from the playground. Only the scenario in course/by-hand.ts performs them. */
   | { kind: "moves"; moves: readonly Move[] }
@@ -177,6 +180,7 @@ const FIELDS: Readonly<Record<string, EditField | undefined>> = {
   only: {
     pattern: /(?:\.\d+(?:-\d+)*)?/,
     read: (text) => (text === "" ? undefined : NUMBERS.read(text.slice(1)).filter((stall) => stall > 0)),
+    // An empty list is written as ".0", to tell it apart from no list at all.
     write: (only: number[] | undefined) => (only === undefined ? "" : `.${NUMBERS.write(only) || 0}`),
   },
   version: {

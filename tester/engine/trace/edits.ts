@@ -29,13 +29,14 @@ export class Edits {
     this.hasCrashes = this.pendingCrashes.length > 0;
   }
 
+  /** Returns the last edit of one of these kinds, which is the one that counts. */
   last<Kind extends Edit["kind"]>(...kinds: readonly Kind[]): EditOf<Kind> | undefined {
     return filterEdits(this.all, ...kinds).at(-1);
   }
 
   /**
-   * Returns the number (from 1) of the next fault, command or wait. Returns undefined if an edit omits it or omits node
-   * `by`.
+   * Counts the scenario's next fault, command, wait or step, and returns its number, from 1. Returns undefined if the
+   * caller must skip the action, because an edit omits it or omits the node `by` that would perform it.
    */
   next(part: ScenarioPart, by?: NodeId): number | undefined {
     const number = ++this.counts[part];

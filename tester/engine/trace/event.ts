@@ -170,8 +170,9 @@ export type DemandName = (typeof DEMAND_NAMES)[number];
 /** The content of an event, without its number and time. */
 export type EventData =
   /**
-   * The first event of every trace. It lists all inputs of the run except the submission. `shows` lists the situations
-   * that the run must reach before it ends (laws/behaviors.ts).
+   * The first event of every trace. It lists all inputs of the run except the submission. `edits` are the changes to
+   * the run, in the syntax of a replay token (edit.ts), or "" if there are none. `shows` lists the situations that the
+   * run must reach before it ends (laws/behaviors.ts).
    */
   | {
       kind: "run";
@@ -204,8 +205,8 @@ export type EventData =
   /** A node boots. If `runs` is set, it says which of the service's `otherClients` the node runs. */
   | { kind: "boot"; server: NodeId; incarnation: number; runs?: string | undefined }
   /**
-   * For a mid-turn crash, `kept` is the number of effects performed, and `cut` the number dropped. Both are 0 between
-   * turns.
+   * A server may crash partway through the effects (sends, saves and so on) of handling one event. `kept` is then the
+   * number of effects performed, and `cut` the number dropped. Both are 0 for a crash between events.
    */
   | { kind: "crash"; server: NodeId; incarnation: number; kept: number; cut: number }
   | { kind: "pause"; server: NodeId }

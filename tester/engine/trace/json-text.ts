@@ -114,6 +114,7 @@ function scanLiteral(): boolean {
   return found !== undefined;
 }
 
+/** Reads one JSON value at the current position, and returns whether it is valid. It may nest `depth` more levels. */
 function value(depth: number): boolean {
   skipSpace();
   const unit = text.charCodeAt(at);
@@ -127,6 +128,7 @@ function value(depth: number): boolean {
 function scanList(close: number, depth: number): boolean {
   at++;
   skipSpace();
+  // The list is empty. Skip its closing bracket, and return true.
   if (text.charCodeAt(at) === close) return at++ >= 0;
   for (;;) {
     if (close === CLOSE_OBJECT && !name()) return false;

@@ -8,7 +8,10 @@ import type { EventOf, TraceEvent } from "./event";
 /** The word for a thread in messages. Only one language has threads, so traces don't record the word. */
 export const THREAD = "goroutine";
 
-/** A stall's number is its round's number plus an offset below this. The number of a round is a multiple of this. */
+/**
+ * Stalls are tried in rounds. A round's number is a multiple of this constant, and a stall's number is its round's
+ * number plus a smaller offset. So 30000 is the third round, and 39183 is a stall in it.
+ */
 export const NUMBERS_PER_ROUND = 10_000;
 
 export function roundOf(number: number): number {
@@ -20,6 +23,7 @@ export function roundsOf(numbers: readonly number[]): number[] {
   return [...new Set(numbers.map(roundOf))];
 }
 
+/** Whether a number names a stall, and not a whole round. */
 export function isStall(number: number): boolean {
   return number !== roundOf(number);
 }

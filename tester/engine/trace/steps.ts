@@ -102,8 +102,8 @@ export function isDelivery({ kind }: Step): boolean {
 }
 
 /**
- * Returns the steps at the chosen positions, with their references renumbered. A reference to a step that is gone
- * moves to the next one, but an operation that depends on such a step goes with it.
+ * Returns the steps that `shouldRetain` accepts, with their references to other steps renumbered. A reference to a
+ * removed step moves to the next retained one. An `ask` that must come after a removed step is removed too.
  */
 export function filterSteps(steps: readonly Step[], shouldRetain: (step: Step, at: number) => boolean): Step[] {
   const retained: Step[] = [];

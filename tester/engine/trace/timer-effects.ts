@@ -19,7 +19,10 @@ const EFFECTS: Readonly<Partial<Record<TraceEvent["kind"], TimerStep["until"]>>>
   overrun: "error",
 };
 
-/** The network never holds a node's messages to itself, so they count like its timers. */
+/**
+ * Whether a turn (a node's handling of one input) begins without input from another node: a timer fires, or the node
+ * resumes. The network never holds a node's messages to itself, so those count too.
+ */
 export function isSpontaneous(trigger: Trigger): boolean {
   if (trigger.kind === "deliver" || trigger.kind === "return") return trigger.from === trigger.server;
   return trigger.kind === "fire" || trigger.kind === "resume";
@@ -29,6 +32,7 @@ export function effectOf(event: TraceEvent): TimerStep["until"] | undefined {
   return EFFECTS[event.kind];
 }
 
+/** Whether this event is the effect that the timer step waits for. */
 export function isAwaitedBy({ until, method, peer }: TimerStep, event: TraceEvent): boolean {
   if (effectOf(event) !== until) return false;
   return event.kind !== "send" || (methodName(event.method) === method && event.to === (peer ?? event.to));

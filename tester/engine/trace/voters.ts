@@ -44,7 +44,9 @@ export class Voters {
   changes: readonly ProposedChange[] = [];
   /** The configurations that may be in force: a server can win an election with any of them. */
   possible: Configurations;
+  /** Every command that was passed to `start` and not rejected. They give the term of an entry when it is applied. */
   private readonly proposals: Proposal[] = [];
+  /** Each server's current term. */
   private readonly terms: number[] = [];
   /** The highest index that any server has applied, and a lower bound on that entry's term. */
   private applied = { index: 0, term: 0 };
@@ -58,6 +60,7 @@ export class Voters {
     this.possible = new Configurations([this.committed]);
   }
 
+  /** Updates the voters with the next event of the run. */
   see(event: EventData): void {
     if (!this.mayChange) return;
     if (event.kind === "state") this.terms[event.server] = event.term;
@@ -77,17 +80,26 @@ export class Voters {
     return this.changes.length > 0 || this.history.length > 1;
   }
 
-  /** Every configuration so far, also the lost ones. A server that is behind or wrong may go by any of them. */
+  /**
+   * Every configuration so far, including those of changes that were never committed. A server that is behind or wrong
+   * may go by any of them.
+   */
   get ever(): Configurations {
     return this.deciding(0);
   }
 
-  /** The changes that may still be committed. None can follow an applied entry of a later term. */
+  /**
+   * The changes that may still be committed: those beyond the highest applied index. A change from a term before that
+   * entry's term is excluded, because terms never decrease along a log.
+   */
   get open(): ProposedChange[] {
     return this.changes.filter(({ index, term }) => index > this.applied.index && term >= this.applied.term);
   }
 
-  /** Returns the configurations that may commit an index. A leader uses its newest one for earlier entries too. */
+  /**
+   * Returns the configurations whose majority may commit an index: the one in force at that index, and those of all
+   * later changes, since a leader uses its newest configuration for earlier entries too.
+   */
   deciding(index: number): Configurations {
     if (!this.haveChanged) return this.possible;
     const base = this.history.filter((each) => each.index <= index).at(-1) ?? this.history[0];
@@ -110,6 +122,10 @@ export class Voters {
     if (change) this.update([...this.changes, change]);
   }
 
+  /**
+   * Completes the server's latest proposal with the index that `start` returned, or drops it if `index` is undefined
+   * because the server wasn't the leader.
+   */
   private recordStartResult(server: NodeId, index: number | undefined): void {
     const place = this.proposals.map((each) => each.server).lastIndexOf(server);
     const proposal = this.proposals[place];
@@ -120,7 +136,8 @@ export class Voters {
   }
 
   private commit(index: number, command: JsonText): void {
-    // A retry may put the same command at the same index in several terms.
+    // Find a lower bound on the entry's term. A retry may put the same command at the same index in several terms, so
+    // take the lowest.
     const terms = this.proposals
       .filter((each) => each.command === command && (each.index === index || each.index === Infinity))
       .map(({ term }) => term);

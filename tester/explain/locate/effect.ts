@@ -1,7 +1,8 @@
 /**
  * Finds the statement in a submission that produced an effect in the trace, such as a send, a save or a reply. It
- * searches the steps that a replay recorded in that turn (a server's handling of one event). It relies only on the
- * lab's interface, so it fits every protocol.
+ * searches the steps (reads, writes, calls and conditions) that a replay recorded in that turn (a server's handling of
+ * one event). A step's `probe` is its place in the source, and its `result` is the value as text. The search relies
+ * only on the lab's interface, so it fits every protocol.
  */
 import { methodName, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
@@ -13,6 +14,7 @@ import type { AnnotatedStep, Recording } from "../replay/recording";
 import { ANYTHING, APPLIES, calls, type Action } from "./actions";
 import type { RunCursor } from "./run-cursor";
 
+/** Matches the code that builds the message that hands a snapshot to the service. */
 const INSTALLS: Action = [(probe) => builtField(probe)?.toLowerCase() === "snapshotindex"];
 
 /** Whether the trace may lack a turn's last effects, because the server crashed or the run ended. */
@@ -54,17 +56,20 @@ function lastStepOf(cursor: RunCursor, method: string): Step | undefined {
   return stepsIn(cursor, method).findLast(({ probe }) => probes.includes(probe));
 }
 
-/** Returns the turn's last write that changed a field that `getState` reports. At a boot, every write does. */
+/** Returns the turn's last write that changed a field that `getState` reports. Returns undefined at a boot. */
 function findStateChange(cursor: RunCursor): Step | undefined {
   const { run, turn } = cursor;
+  // The search needs an earlier turn to compare with, and a boot has none.
   if (turn?.previous === undefined) return undefined;
   const fields = fieldsBehind(run, stepsIn(cursor, "getState"));
   const isNew = (write: Step): boolean =>
+    // An empty result means that the written value wasn't recorded, so the write may have changed the field.
     write.result === "" ||
     write.result !== run.lastBefore(write, run.structure.writersOf(changedField(write.probe)))?.result;
   return cursor.steps([(probe) => fields.includes(changedField(probe)!)]).findLast(isNew);
 }
 
+/** Returns the step that produced an effect, if it was found, and the note to print beside that step's line. */
 function findProducer(cursor: RunCursor, effect: TraceEvent): [AnnotatedStep | undefined, note: string] | undefined {
   const { run } = cursor;
   switch (effect.kind) {

@@ -38,6 +38,7 @@ const BY_LAW = new Map(Object.entries(LAW_LOCATORS));
 const FRAMES_MAX = 3;
 
 export interface Located {
+  /** The suspect step. Its `says` is a sentence for the report, and `isUnmarked` means that its line gets no caret. */
   step?: Suspect;
   /** For a lack of progress: what stopped or keeps repeating, where in the code, and which servers are absent. */
   stuck?: string[] | undefined;
@@ -45,6 +46,11 @@ export interface Located {
   isLocked?: true;
 }
 
+/**
+ * One search for the suspect of a failure. In the report, `failure.origin` is the first broken rule, proven or guessed,
+ * and `run.stalls` is set if the run fails only because the tester delayed single threads. A trace event of kind
+ * "unmet" is a missed deadline.
+ */
 class SuspectSearch {
   private readonly violation: Violation;
   private readonly isCertain: boolean;
@@ -121,6 +127,10 @@ class SuspectSearch {
     );
   }
 
+  /**
+   * Follows the first broken rule of the diagnosis. Unless that rule is proven, a fact about the service takes
+   * precedence. A run with stalls follows only a proven rule, and otherwise shows the delayed thread.
+   */
   private whereDiagnosed(): Suspect {
     const { run, diagnosis, failure } = this.report;
     const isUsed = run.stalls === undefined ? failure!.origin !== undefined : this.isCertain;
@@ -141,10 +151,15 @@ class SuspectSearch {
     return stall === undefined || isElsewhere ? undefined : locateStall(this.run, stall);
   }
 
+  /**
+   * Runs the locator of a broken rule. The rules of Raft and of services have their own locators. Any other protocol
+   * gets the statement behind the finding's event, unless the finding is only a guess about a lack of progress.
+   */
   private whereBroken({ rule, subcase, servers: nodes, n, ranAt = [n], isHint }: Broken): Suspect {
     const general = isHint && isAboutProgress(this.violation) ? undefined : findStatementBehind;
     const locator = this.isRaft || SERVICE_RULES.some((each) => each === rule) ? BY_RULE.get(rule) : general;
-    // The finding's own event says which of its turn's effects matters.
+    // `ranAt` lists the events whose code should be shown. If the finding's own event is in the same turn, use that
+    // event instead, because it says which of the turn's effects matters.
     const isOwnTurn = this.run.lines.turnAt(ranAt[0]) === this.run.lines.turnAt(n);
     return this.follow(locator, { subcase, nodes, at: locator === findStatementBehind && isOwnTurn ? [n] : ranAt });
   }

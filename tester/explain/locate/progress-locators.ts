@@ -1,7 +1,11 @@
 /**
  * The locators for a Raft run that makes no progress in elections or replication. Each takes one kind of fact from the
- * diagnosis, such as "no-heartbeat", and picks the recorded step of the submission's code that the report shows as the
- * suspect.
+ * diagnosis, such as "no-heartbeat", and picks the recorded step (a read, write, call or condition) of the submission's
+ * code that the report shows as the suspect.
+ *
+ * The cursor starts at the fact's node and event, and `cursor.is` tests the fact's subcase. `changes("next")` matches
+ * writes to nextIndex, whatever the program calls it. `whyNot` and its relatives find the step that kept an action from
+ * happening. A suspect's `says` is a sentence for the report.
  */
 import type { Probe } from "../../engine/runtime/program";
 import { findChoosingStep, inputsOf } from "../replay/flow";
@@ -62,26 +66,36 @@ function locateRefusedVote(cursor: RunCursor): Suspect {
   return comparison !== undefined && comparison.position > vote.position ? comparison : last;
 }
 
-/** The cursor's nodes are a follower that keeps rejecting entries, and its leader. */
+/** Locates why a follower keeps rejecting entries. The cursor's nodes are that follower and its leader. */
 function locateRefusal(cursor: RunCursor): Suspect {
   const [follower, leaderId] = cursor.subject.nodes;
   const leader = cursor.on(leaderId).atEnd;
+  // The leader asks for a previous entry that can't exist, so suspect the code that built the request.
   if (cursor.is("impossible-entry")) return leader.lastBuilt("previous");
   if (cursor.is("had-entry-at-boot")) return locateRestore(cursor);
+  // The follower's own handler is at fault.
   if (cursor.is("has-entry", "other-term", "same-hint")) return cursor.mostSpecificStep;
   if (cursor.is("lost-snapshot")) return undefined;
+  // The follower may have lost entries in a crash. The suspect has a note only if a turn changed the log and saved
+  // nothing.
   const lost = locateUnsaved(cursor.back("crash"), "log");
   if (lost?.note !== undefined) return lost;
+  // Otherwise, suspect how the leader moves nextIndex after a rejection.
   const reply = leader.back("return", ({ from }) => from === follower);
   return reply.first(changes("next")) ?? whyUnchanged(reply, "next");
 }
 
-/** The leader's record of its follower is suspect only if it hasn't reached the index that was confirmed. */
+/**
+ * Locates why a leader doesn't commit the fact's index, although followers confirmed it. The search follows the data:
+ * from matchIndex to the commit index, and then to the code that applies.
+ */
 function locateNotCommitted(cursor: RunCursor): Suspect {
   if (cursor.is("commit-announced")) return locateNotApplied(cursor);
+  // A write without a recorded value gives NaN, so it never counts as behind.
   const isBehind = (write: Step | undefined): boolean => Number(write?.result || NaN) < cursor.subject.index!;
   const match = cursor.lastInTurn(changes("match"));
   const commit = cursor.lastInTurn(changes("commit"));
+  // The commit index moved in this turn, and no stale matchIndex held it back, so the trouble lies in applying.
   if (commit !== undefined && !(isBehind(commit) && isBehind(match))) return locateNotApplied(cursor);
   if (match === undefined) return whyUnchanged(cursor, "match");
   if (isBehind(match)) return cursor.lastChange("match");
@@ -107,12 +121,18 @@ function findUnappliedCommit({ atEnd }: RunCursor): Step | undefined {
   return Number(commit?.result) > Math.max(...applied) ? commit : undefined;
 }
 
+/**
+ * Locates why a server doesn't apply what it has committed. `commit` is the write of the commit index, if it was found,
+ * and `blocking` is the step that keeps the applier from running.
+ */
 function locateStoppedApplier(cursor: RunCursor, commit: Step | undefined): Suspect {
   const blocking = whyNot(cursor, APPLIES, activityFrom(cursor, commit?.turn.n ?? cursor.n));
   if (commit === undefined) return blocking;
+  // The applier waits for a signal, which the code that committed should have sent.
   if (blocking?.kind === "signal") return { ...commit, says: blocking.says };
   if (blocking !== undefined && blocking.kind !== "condition") return blocking;
-  // The turn that committed came closer to applying than later ones did.
+  // If the turn that committed went on toward applying and stopped at a condition, prefer that condition to those of
+  // later turns.
   const closest = whyNotHere(cursor.to(commit), APPLIES);
   return closest !== undefined && closest.position > commit.position ? closest : (blocking ?? commit);
 }

@@ -2,6 +2,10 @@
  * The locators for Raft's rules and laws. Each takes one kind of finding from the diagnosis, such as "one-vote-a-term",
  * and picks the step of the student's code (a read, write, call or condition that a replay recorded) that the report
  * shows as the suspect.
+ *
+ * The cursor starts at the finding's server and event, and `cursor.is` tests the finding's subcase. `changes("vote")`
+ * matches writes to votedFor, whatever the program calls it. "base" is the index of the server's snapshot, "previous"
+ * is a request's prevLogIndex or prevLogTerm, and "included" is its lastIncludedIndex or lastIncludedTerm.
  */
 import type { RuleName } from "../raft/rule";
 import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
@@ -37,6 +41,7 @@ const locateLogWrite: Locator = (cursor) => cursor.first(changes("log")) ?? whyN
 /** Suspects the count of the votes, or whatever kept a candidate from counting them. */
 export function locateVoteCount(cursor: RunCursor): Suspect {
   const { run, turn } = cursor;
+  // The finding is at the arrival of a vote, so the candidate had its majority and didn't become leader.
   if (cursor.event?.kind === "return") return findWaitAfterMajority(cursor) ?? whyNotHere(cursor, changes("role"));
   // A new leader sends heartbeats at once, so they show where it won if no field holds its role.
   const won = cursor.lastInTurn(changes("role")) ?? cursor.first(APPENDS);
@@ -44,15 +49,24 @@ export function locateVoteCount(cursor: RunCursor): Suspect {
   const isRoleCheck = (all: Step[]): boolean => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
   // A condition of an earlier turn ran before the deciding vote arrived.
   const guardsOf = (step: Step | undefined): Step[] => conditionsOf(run, step).filter((test) => test.turn === turn);
+  // Skip a condition such as `role === CANDIDATE`, to reach the one that counts the votes.
   return guardsOf(won).find((test) => !isRoleCheck(readsOf(run, test))) ?? guardsOf(won).at(0);
 }
 
+/**
+ * Suspects the step that decided the last change of the vote. A change in the finding's own turn is taken to be the new
+ * vote and is skipped, unless the finding is about a save.
+ */
 function locateClearedVote(cursor: RunCursor): Suspect {
   return cursor.deciderOf(
     cursor.last(changes("vote"), ({ turn }) => turn !== cursor.turn || cursor.event?.kind === "save"),
   );
 }
 
+/**
+ * Suspects the code that cleared the vote, if it ran after the first vote (`cursor.earlier`). Otherwise suspects the
+ * check that let the second vote through.
+ */
 function locateSecondVote(cursor: RunCursor): Suspect {
   const cleared = locateClearedVote(cursor);
   return (cleared?.turn.n ?? 0) > cursor.earlier.n ? cleared : cursor.check("vote");
@@ -92,6 +106,7 @@ function locateEarlyCommit(cursor: RunCursor): Suspect {
   const isAhead =
     cursor.is("unfit-reply") &&
     cursor.event?.kind === "apply" &&
+    // An unrecorded value gives NaN, which counts as ahead.
     !(Number(cursor.last(changes("match"))?.result || NaN) < cursor.event.index);
   return isAhead ? cursor.lastChange("match") : locateCommit(cursor);
 }

@@ -16,6 +16,7 @@ import { endOf, type AnnotatedStep, type Recording } from "../replay/recording";
 import { builds, changes, reads, type Action } from "./actions";
 import { Vocabulary, type Part, type StatePart } from "./vocabulary";
 
+/** What the cursor is about: the relevant fields of a finding, a fact or a violation. */
 interface Subject {
   subcase?: Subcase | undefined;
   /** The first node is the one that acted. */
@@ -62,7 +63,10 @@ export class RunCursor {
     return (this.found ??= this.run.lines.turnAt(this.subject.repeats ? this.run.recordedLike(this.n) : this.n));
   }
 
-  /** The cursor at its second event. */
+  /**
+   * The cursor at its subject's second event, which is the earlier event that the finding refers to, such as a first
+   * vote.
+   */
   get earlier(): RunCursor {
     return this.at(this.subject.at[1]);
   }
@@ -116,7 +120,11 @@ export class RunCursor {
     return this.run.structure.find(...action.map((filter) => (probe: Probe) => filter(probe, this.names)));
   }
 
-  /** Returns the steps of the event's turn that take an action. Routine code counts only if nothing else does. */
+  /**
+   * Returns the steps of the event's turn that take an action. An action is a filter over probes, the instrumented
+   * places of the source. Routine code, such as `getState`, runs whatever happens, so it counts only if nothing else
+   * does.
+   */
   steps(action: Action): Step[] {
     const probes = new Set(this.probesOf(action));
     const all = (this.turn && this.run.lines.stepsOf(this.turn))?.filter(({ probe }) => probes.has(probe)) ?? [];
@@ -145,8 +153,9 @@ export class RunCursor {
   }
 
   /**
-   * A turn may apply many entries, or send to many peers. Returns the pass through a step's statement whose values are
-   * those of the event. If that pass wasn't recorded, the step has no values.
+   * A statement may run many times in one turn, for example once for each entry applied or each peer. Each execution is
+   * a pass. Returns the pass through a step's statement whose values are those of the cursor's event. If that pass
+   * wasn't recorded, the step has no values.
    */
   matchingPass<Found extends Step>(step: Found | undefined): Found | undefined {
     const { event, run } = this;
@@ -156,8 +165,12 @@ export class RunCursor {
     const passes = run.lines.stepsOf(step.turn).filter(isPass);
     if (passes.length < 2) return step;
     const values = valuesIn(event);
+    // Score each pass by how many of its values occur in the event. The pass's own result counts twice, and each input
+    // once.
     const fits = passes.map((pass) => [pass, pass, ...inputsOf(run, pass)].filter((each) => values.has(each.result)));
     const best = Math.max(...fits.map(({ length }) => length));
+    // A probe reports only a limited number of passes, so the right one may be missing. Position -1 makes a step
+    // without values.
     if (best === 0) return passes.length > PROBE_REPORTS_MAX && values.size > 0 ? { ...step, position: -1 } : step;
     return { ...step, ...passes[fits.findLastIndex(({ length }) => length === best)] };
   }
@@ -185,6 +198,7 @@ export class RunCursor {
     return conditionsOf(this.run, step).at(0);
   }
 
+  /** Returns the step that decided that a step would run, such as the call of the helper function that holds it. */
   deciderOf(step: Step | undefined): Step | undefined {
     return findDecidingStep(this.run, step);
   }

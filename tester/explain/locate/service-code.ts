@@ -1,7 +1,12 @@
 /**
  * Chooses the lines of a service, such as a key/value store, that a failure report lists. It needs no guess at the
  * mistake: it takes the request whose reply or effect was wrong, and lists the lines of its handler and of its pass
- * through the apply loop. A `Try` is one attempt of a clerk (a client) to send an operation to a server.
+ * through the apply loop. The `show` functions print nothing: each returns a suspect that carries such a listing.
+ * `showFailingRequest` is the main entry point.
+ *
+ * A `Try` is one attempt of a clerk (a client) to send an operation to a server. A `Delivery` is an entry or snapshot
+ * that Raft hands to the service, and a pass is the iteration of the apply loop that handles it. An operation's
+ * `invoke` and `ok` are the events of its start and its result.
  *
  * This approach isn't used for Raft itself, where mistakes take effect long before anything looks wrong.
  */
@@ -20,7 +25,12 @@ import { RequestSteps } from "../service/request-steps";
 import type { ServiceOperation, Try } from "../service/service-run";
 import type { Suspect } from "./run-cursor";
 
-/** @param about what the lines ran for, such as `for C0's get` */
+/**
+ * Builds a suspect that lists `lines` for event `n`. It is anchored at the most rarely run line, has no caret, and has
+ * position -1 because it is no recorded step.
+ *
+ * @param about what the lines ran for, such as `for C0's get`
+ */
 function buildListing(run: Recording, n: number, lines: StepLine[], about: string): Suspect {
   const turn = run.lines.turnAt(n);
   const rarest = rarestLines(lines, 1).at(-1);
@@ -36,6 +46,7 @@ function showTurn(run: Recording, events: readonly TraceEvent[]): Suspect {
   const { tasks } = RequestSteps.of(run);
   const lists = events.flatMap(({ n }) => {
     const turn = run.lines.turnAt(n);
+    // A leading "?" marks a turn whose values weren't recorded. Any other turn has steps, and needs no fallback.
     const branches = turn?.probed.startsWith("?") ? run.lines.branchesOf(turn) : [];
     const lines = listBranchLines(
       run,
@@ -53,6 +64,7 @@ export function showTry(run: Recording, attempt: Try | undefined): Suspect {
   const steps = RequestSteps.of(run);
   const ran = steps.ofTry(attempt);
   const last = attempt.answer ?? ran.delivery ?? attempt.arrival;
+  // `isOwn` means that the reply came from the request's own log entry. If another entry caused it, name that one too.
   const entry = ran.isOwn || ran.delivery === undefined ? "" : ` and index ${ran.delivery.index}`;
   const about = `for ${steps.service.nameRequest(attempt)}${entry}`;
   const step = showTurn(run, [last]) ?? buildListing(run, last.n, steps.listTry(ran), about);
@@ -110,13 +122,17 @@ function showFaultyWrite(run: Recording, write: ServiceOperation, get: Try): Sus
   const steps = RequestSteps.of(run);
   const entries = write.entries.filter(({ n }) => n < get.answer!.n);
   const isRepeated = get.operation.ok!.value!.split(write.invoke.value!).length > 2;
+  // The get saw the value twice, and the write is in the log twice: the later entry should have been skipped as a
+  // duplicate.
   if (isRepeated && entries.length > 1) return showWrite(run, write, entries.at(-1)!.index, get);
+  // The write was acknowledged before any log entry held it.
   const isUnlogged = write.isTraceable && write.ok !== undefined && (entries.at(0)?.n ?? Infinity) > write.ok.n;
   if (isRepeated || isUnlogged) return showTry(run, steps.service.decidingTry(write));
   const applies = steps.service.eventsOf("apply", get.arrival.server, 0, get.answer!.n);
   const passes = applies
     .filter(({ index }) => entries.some((each) => each.index === index))
     .map((each) => steps.ofWholePass(each));
+  // The get's server applied the write's entries, but none of those passes stored the value.
   const isSkipped = passes.length > 0 && passes.every((pass) => pass.length > 0 && !findStore(steps, pass, write));
   return isSkipped ? showWrite(run, write, entries[0].index, get) : undefined;
 }
@@ -130,6 +146,10 @@ function showLastWrite(run: Recording, get: Try): Suspect {
   return last && ok!.value!.includes(last.invoke.value!) ? showWrite(run, last, last.entries[0].index, get) : undefined;
 }
 
+/**
+ * Shows the code behind a get with a wrong result. It prefers the `write` that the get missed or saw twice, then the
+ * last write to the key if the get's reply was ordinary, and then the get itself.
+ */
 function showWrongGet(run: Recording, write: ServiceOperation | undefined, get: Try): Suspect {
   const ofWrite = write?.invoke.value ? showFaultyWrite(run, write, get) : undefined;
   return (
@@ -171,6 +191,8 @@ export function showFailingRequest(run: Recording, violation: Violation, observe
   const request = findFailingRequest(RequestSteps.of(run).service, violation);
   if (request === undefined) return undefined;
   const { operation, last, isOfResult } = request;
+  // `last` is the deciding try. `isOfResult` means that the violation is about the operation's result rather than one
+  // reply.
   if (!isOfResult) return showTry(run, last);
   if (last === undefined || isDecidedByClerk(operation, last)) return showClerk(run, operation) ?? showTry(run, last);
   const isGet = operation.ok!.value !== undefined && last.answer !== undefined;

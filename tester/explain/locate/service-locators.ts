@@ -14,11 +14,16 @@ import { activityOf, findWaitOfRequest, whyNot } from "./why-not";
 import { findRestoringWrite } from "./raft-locators";
 import { showLastPass, showTry } from "./service-code";
 
+/** Restricts an action (a filter over places in the code) to the service's code, as opposed to Raft's. */
 function inService({ run }: RunCursor, action: Action): Action {
   const { tasks } = RequestSteps.of(run);
   return action.map((filter) => (probe, names) => tasks.isInService(probe) && filter(probe, names));
 }
 
+/**
+ * Suspects the code that restores the service from a snapshot. The event's turn must have decoded one, unless the
+ * finding is about a repeated operation. If this server has no recorded decoding, any server's will do.
+ */
 function locateSnapshotRead(cursor: RunCursor): Suspect {
   const decodes = inService(cursor, calls("decode"));
   if (!cursor.is("repeated") && cursor.first(decodes) === undefined) return undefined;
@@ -49,6 +54,8 @@ export const SERVICE_RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
 export const SERVICE_FACT_LOCATORS: Record<string, Locator> = {
   "changed-retry": (cursor) => cursor.last(calls("send")),
   "same-label": (cursor) => {
+    // Two operations carry the same ID. If one clerk sent both, suspect its numbering. Otherwise suspect the write that
+    // chose the clerk's ID, which is taken to be the last value of several characters written in its first turn.
     const [clerk, other] = cursor.subject.nodes;
     const idWrite = cursor
       .on(clerk)
@@ -63,7 +70,11 @@ export const SERVICE_FACT_LOCATORS: Record<string, Locator> = {
   "last-snapshot": ({ run, subject }) => showLastPass(run, subject.nodes[0]),
 };
 
-/** The cursor's events are the request's end, its arrival, and the apply of its entry if there was one. */
+/**
+ * Shows why a request got no useful reply: the wait that holds its handler if the request is still pending, or else the
+ * lines that ran for it. The cursor's events (`subject.at`) are the request's end, its arrival, and the apply of its
+ * entry if there was one.
+ */
 function showMissingReply(cursor: RunCursor): Suspect {
   const { run, subject } = cursor;
   const attempt = RequestSteps.of(run).service.tryAt(subject.at[1]);
@@ -78,6 +89,7 @@ function locateUselessRequest(cursor: RunCursor): Suspect {
   return locateRetryDecision(cursor) ?? (event?.kind === "send" ? showLastPass(run, event.to) : undefined);
 }
 
+/** Suspects the innermost wait that still holds a clerk, or else whatever keeps it from sending. */
 function locateSilentClerk(cursor: RunCursor): Suspect {
   const activity = activityOf(cursor);
   const waits = activity.openWaits();
@@ -86,7 +98,10 @@ function locateSilentClerk(cursor: RunCursor): Suspect {
   return wait === undefined ? whyNot(cursor, calls("send")) : blockingStepAt(activity, wait);
 }
 
-/** A leader that sends only when a timer fires either set that timer for the command, or wasn't prompted to send. */
+/**
+ * For a leader that sends a new entry only when a timer fires. If the timer was set in the turn that took the command
+ * (`earlier`), suspects that timer. Otherwise suspects the code that appended the entry without sending it.
+ */
 function locateTimerSend({ run, turn, earlier }: RunCursor): Suspect {
   const timer = findTimerSource(run, turn);
   if (timer?.turn === earlier.turn) return timer;

@@ -78,6 +78,7 @@ function findEnclosingPlace(
     };
   const indentOf = (number: number): number => source[number - 1].search(/\S/);
   let { last } = innermost;
+  // Include the closing brackets that follow the function's last statement.
   while (/^\s*[)\]}][\s)\]},;]*$/.test(source[last] ?? "") && indentOf(last + 1) >= indentOf(innermost.line)) last++;
   return { file, source, line, within: { name: innermost.name, first: innermost.line, last } };
 }
@@ -101,6 +102,10 @@ export function buildSite(run: Recording, step: AnnotatedStep): Site | undefined
   );
 }
 
+/**
+ * Returns the note beside the marked line: the locator's own, or else the outcome of the line's condition, such as
+ * "this was true".
+ */
 function buildNote(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition" | "isTrue"> {
   if (annotated.note !== undefined) return { note: annotated.note };
   const tests = run.lines

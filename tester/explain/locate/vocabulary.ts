@@ -55,6 +55,10 @@ function byFrequency(names: readonly string[]): string[] {
 export class Vocabulary {
   private readonly namesByPart = new Map<Part, ReadonlySet<string>>();
 
+  /**
+   * For each part, how to infer its field names from the replay. This is used only if no name in the program matches
+   * the usual pattern.
+   */
   private readonly learners: Partial<Record<Part, () => string[]>> = {
     term: () => this.fieldsReadByGetState((read, { term }) => read.result === `${term}`).slice(0, 1),
     role: () =>
@@ -82,6 +86,10 @@ export class Vocabulary {
 
   constructor(private readonly run: Recording) {}
 
+  /**
+   * Returns the program's field names for a part of the state or of a message, such as `votedFor` for "vote". The set
+   * may be empty.
+   */
   namesOf(part: Part): ReadonlySet<string> {
     if (!this.namesByPart.has(part)) {
       const fieldOf = part in STATE_NAMES ? changedField : builtField;
@@ -158,6 +166,7 @@ export class Vocabulary {
           ? event.args
           : event.reply,
     );
+    // To parse few messages, keep one for each beginning, ignoring numbers.
     const beginnings = new Map(texts.map((text) => [text.slice(0, 60).replace(/\d+/g, ""), text]));
     const messages = [...beginnings.values()].slice(0, 4 * SAMPLE_SIZE).map(parseFields);
     return [...new Map(messages.map((message) => [Object.keys(message).join(), message])).values()];

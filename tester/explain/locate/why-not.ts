@@ -2,6 +2,10 @@
  * Works out from a replay why a submission didn't do something, such as send a heartbeat or change a field. It finds
  * the condition or wait that blocked the action, and follows it back to the field behind it. The locators, which choose
  * the line that a failure report shows, share these helpers.
+ *
+ * A probe is an instrumented place in the source, and a step is one recorded evaluation of it. An `Action` is a filter
+ * over probes, and the targets are the probes that would take the action. A `NodeActivity` is what one node did between
+ * two events. A step's `says` is a sentence for the report.
  */
 import { listed } from "../../base/text/shown";
 import type { Probe } from "../../engine/runtime/program";
@@ -63,7 +67,8 @@ export function whyUnchanged(cursor: RunCursor, part: StatePart): AnnotatedStep 
   const message = turn && describeMessage(cursor, turn);
   const lastCheck = lastCheckOfMessage(cursor);
   if (lastCheck === undefined || field === undefined || message === undefined) return blocking;
-  // A loop that spins has a condition in every turn, whatever the turn handles.
+  // Accept the condition only if it ran inside a function that reads the message. A loop that spins has a condition in
+  // every turn, whatever the turn handles.
   const functionOf = ({ probe }: Step) => run.structure.functionAround(probe);
   const handlers = cursor.steps(READS_MESSAGE).map(functionOf);
   if (blocking && [blocking, ...callersOf(run, blocking)].some((step) => handlers.includes(functionOf(step))))
@@ -79,6 +84,7 @@ function lastCheckOfMessage(cursor: RunCursor): Step | undefined {
   const lastCheck = cursor
     .steps(TESTS)
     .findLast((test) => readsOf(run, test).some(({ probe }) => reads.includes(probe)));
+  // A leading "?" marks a turn whose steps weren't all recorded.
   if (lastCheck === undefined || turn!.probed.startsWith("?")) return undefined;
   const usesChannel = ({ probe }: Step): boolean =>
     structure.functionAround(probe) === structure.functionAround(lastCheck.probe) &&
@@ -92,14 +98,18 @@ function lastCheckOfMessage(cursor: RunCursor): Step | undefined {
  */
 export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(cursor)): BlockingStep | undefined {
   const peer = cursor.subject.nodes.at(1);
-  // Winning an election sends heartbeats too, but a leader doesn't wait for that.
+  // Winning an election sends heartbeats too, but a leader doesn't wait for another win. So the search for callers
+  // stops at the code that makes a leader.
   const stop = action === APPENDS ? lastWin(cursor)?.probe : undefined;
   const chain = callChain(activity, cursor.probesOf(action), stop);
   const blocking = findBlockingStep(activity, chain, peer);
   if (blocking === undefined) return undefined;
+  // A loop waits to be woken. It may have been woken already, and gone back to waiting without acting.
   if (blocking.kind === "signal" && peer === undefined)
     return findSkippedPass(cursor, blocking, chain.flat()) ?? blocking;
   if (blocking.kind !== "condition") return peer === undefined ? blocking : withPeersValues(activity, blocking, peer);
+  // A condition blocked the action. Look for the reason behind it: a flag that is never reset, or a deadline that keeps
+  // moving.
   return findStuckFlag(activity, blocking, peer) ?? findRenewal(cursor, activity, blocking) ?? blocking;
 }
 
@@ -122,7 +132,10 @@ function lastWin(cursor: RunCursor): Step | undefined {
   return won.lastInTurn(changes("role"));
 }
 
-/** If a flag decided a condition, returns what kept it from being reset. */
+/**
+ * If a boolean field decided a condition, as in `if (this.isSending) return`, returns what kept that field from being
+ * reset.
+ */
 function findStuckFlag(
   activity: NodeActivity,
   blocking: BlockingStep,
@@ -203,8 +216,9 @@ export function findWaitOfRequest(cursor: RunCursor): AnnotatedStep | undefined 
 }
 
 /**
- * The cursor's events are a candidate's deciding vote, and its request for that vote. Returns the wait that keeps it
- * from the code that makes a leader, if other replies are missing.
+ * Explains a candidate that has a majority of votes but still waits for the other replies. Returns the wait that keeps
+ * it from the code that makes a leader, or undefined if no reply is missing. The cursor's events are the arrival of the
+ * deciding vote, and the request for that vote.
  */
 export function findWaitAfterMajority(cursor: RunCursor): BlockingStep | undefined {
   const { run } = cursor;
@@ -215,9 +229,11 @@ export function findWaitAfterMajority(cursor: RunCursor): BlockingStep | undefin
   const targets = callChain(activity, leaderWrites.length > 0 ? leaderWrites : cursor.probesOf(APPENDS))
     .slice(0, 2)
     .flat();
-  // If each peer has a task of its own, the deciding vote has just ended a wait at the same place.
+  // These are the waits that ended in this turn, which report a result that starts with "-". If each peer has a task of
+  // its own, the other tasks wait at the same place, and that is harmless.
   const ended = cursor.steps([({ kind }) => kind === "wait"]).filter(({ result }) => result.startsWith("-"));
-  // A task that asks one peer after another waits there again, and may not have looked at its count.
+  // A single task that asks one peer after another begins its next wait in this turn. That wait is at fault only if no
+  // condition, such as a check of the vote count, blocked the win.
   const hasNoBlockingCondition = findBlockingCondition(run, targets, activity.turns.slice(0, 1)) === undefined;
   // A task whose last condition was false may have counted the votes, and then failed to wake the one that waits.
   const hasCounted = cursor.lastInTurn(TESTS)?.result === "false";

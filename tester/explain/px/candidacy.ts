@@ -37,7 +37,11 @@ export class Candidacy {
       const known = decided.find((each) => each.slot === slot);
       return known === undefined ? accepted.find((each) => each.slot === slot) : { ...known, ballot: Number.MAX_VALUE };
     });
+    // Each promise reports a ballot and a command for the slot. A decided command outranks every ballot, and a promise
+    // with nothing for the slot gets ballot -1.
     const sorted = promise.map((each) => each ?? { ballot: -1, command: "" }).sort((a, b) => a.ballot - b.ballot);
+    // The leader takes the highest ballot among any `needed` promises, so the lowest `needed - 1` reports can never
+    // win.
     const possible = sorted.slice(this.needed - 1);
     // The candidate's own acceptor may hold a newer command that no message has revealed.
     const own = Math.max(this.own.accepted.get(slot)?.ballot ?? 0, this.own.proposed.get(slot) ?? 0);

@@ -49,6 +49,12 @@ interface ObservedPaxosServer {
   decided: number;
 }
 
+/**
+ * Follows a run and collects the rules that it breaks. An RPC has four events: `send` and `deliver` of the request,
+ * then `answer` when the reply is sent, and `return` when it arrives. A `state` event is a change in what getState
+ * reports, and its `term` is the ballot. An incarnation is a server's life from one boot to the next crash: a server
+ * that contradicts an earlier incarnation has failed to save its state.
+ */
 export class PaxosWatch {
   readonly findings: Findings<PaxosRuleName>;
   readonly calls = new Map<number, PaxosCall>();
@@ -118,6 +124,8 @@ export class PaxosWatch {
     this.calls.get(call)?.arrivals.push(n);
     const request = this.calls.get(call)?.request;
     const observed = this.observed[server];
+    // If the request doesn't say how far the log is decided, assume that any slot may be, so that no apply is blamed
+    // wrongly.
     if (request?.kind === "accept") observed.decided = Math.max(observed.decided, request.decided ?? Infinity);
     if (request?.kind === "decide") observed.decided = Math.max(observed.decided, lastDecidedSlot(request));
   }

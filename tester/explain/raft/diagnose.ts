@@ -28,6 +28,8 @@ export function diagnose(
   states?: readonly Inspected[],
 ): Explanation {
   const { world, findings } = runDetectors(events, states);
+  // Some programs give their service other indices than those of their log. Findings that compare the two are then
+  // dropped.
   const isRenumbered = hasOwnIndices(world);
   const relevant = keepReliable(findings, isRenumbered).filter((finding) => canHaveCaused(finding, world, violation));
   const certain = withoutHarmlessRepeats(relevant, events, violation);
@@ -67,7 +69,8 @@ function findActionAfterKill({ events }: World, { law, n, atUs, servers, what }:
 }
 
 /**
- * The tester asks for a server's state only when a turn ends, so it knows nothing of a turn that a limit has cut off.
+ * Whether a finding is from the turn (a server's handling of one event) that a limit cut off. The tester asks for a
+ * server's state only when a turn ends, so such a finding is unreliable.
  */
 function isInUnfinishedTurn({ servers, atUs }: RaftFinding, last: TraceEvent | undefined): boolean {
   const isCut = last?.kind === "overrun" || (last?.kind === "throw" && isEndless(last.error));
@@ -78,6 +81,7 @@ function isInUnfinishedTurn({ servers, atUs }: RaftFinding, last: TraceEvent | u
 function canHaveCaused(finding: RaftFinding, { events }: World, violation: Violation): boolean {
   const { rule, n, provenBy } = finding;
   if (isInUnfinishedTurn(finding, events[violation.n])) return false;
+  // Such a finding counts only if its own event also violated the law that `provenBy` names.
   if (provenBy !== undefined && (provenBy !== violation.law || n !== violation.n)) return false;
   // These two rules affect only liveness. A missing reply may also make its caller throw.
   if (rule === "timer-reset-by-the-right-things") return isAboutProgress(violation);
@@ -98,7 +102,10 @@ function isMissed(events: readonly TraceEvent[], server: NodeId, n: number): boo
   return events.slice(n + 1).find(isEnd)?.kind === "crash";
 }
 
-/** These rules are about what a server holds in memory. A save is evidence for them only if it shows that. */
+/**
+ * These rules are about what a server holds in memory, but their detectors read its saves. Such a finding is dropped if
+ * a replay shows that the save differed from the memory.
+ */
 const MEMORY_RULES: readonly RuleName[] = [
   "vote-kept-in-its-term",
   "vote-survives-a-crash",

@@ -65,6 +65,7 @@ export function mayBeInMemory(saved: SavedState | undefined, { log }: FieldsInMe
   return saved === undefined || log === undefined || log.equals(saved);
 }
 
+/** A server's fields after the turn whose last event has number `n`. */
 interface TurnEnd extends FieldsInMemory {
   n: number;
   server: NodeId;
@@ -89,6 +90,7 @@ export class Memory {
     return this.confirmed(this.endOf(turn));
   }
 
+  /** Returns the fields recorded after a turn. A turn that ended early (`isCut`) has none. */
   private endOf({ server, trigger, effects, isCut }: Turn): TurnEnd | undefined {
     return isCut ? undefined : this.endsOf(server)[this.firstFrom(server, (effects.at(-1) ?? trigger).n)];
   }

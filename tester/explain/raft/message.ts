@@ -49,9 +49,11 @@ export type RaftRequest =
       leaderCommit: number | null | undefined;
     }
   /**
-   * A leader's message with no log position. Its flag is set if it may carry entries or a snapshot that we can't read.
+   * A leader's message with no log position. `isLoaded` is set if it may carry entries or a snapshot that we can't
+   * read.
    */
   | { kind: "heartbeat"; term: number; isLoaded: boolean; leaderCommit?: number | null | undefined }
+  // `texts` holds all the strings in the request, one of which is the snapshot.
   | { kind: "install"; term: number; lastIncludedIndex: number; lastIncludedTerm: number; texts: string[] };
 
 export type VoteRequest = Extract<RaftRequest, { kind: "vote" }>;

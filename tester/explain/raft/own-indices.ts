@@ -41,6 +41,7 @@ const WITHOUT_INDICES: readonly RuleName[] = [
  */
 export function keepReliable(found: readonly RaftFinding[], isRenumbered: boolean): RaftFinding[] {
   const ofTerms = found.filter(({ rule }) => rule === "one-current-term");
+  // If getState and the messages disagree about the term, every other finding may be false.
   if (ofTerms.length > 0) return ofTerms;
   const indicesDisagree = isRenumbered || found.some(({ rule }) => rule === "start-keeps-its-word");
   return found.filter(({ rule }) => !indicesDisagree || WITHOUT_INDICES.includes(rule));

@@ -1,3 +1,6 @@
+/**
+ * Reconstructs a Raft server's log from its messages, for the diagnosis of programs whose saves don't show their logs.
+ */
 import type { LogEnd, AppendRequest } from "./message";
 
 /**
@@ -6,6 +9,7 @@ import type { LogEnd, AppendRequest } from "./message";
  * contradicts an earlier one.
  */
 export class ReportedLog {
+  /** The term of each known entry. Position 0 holds index 1. */
   private readonly terms: number[] = [];
   private isKnown = true;
   /**
@@ -82,11 +86,13 @@ export class ReportedLog {
   take({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, n: number): void {
     if (this.reportedTermAt(prev) !== prevLogTerm) return this.forget();
     const end = prev + entries.length;
+    // The first entry that is new to the log or replaces one, or -1 if the log has them all already.
     const conflict = entries.findIndex(({ term }, i) => this.terms[prev + i] !== term);
     if (conflict >= 0) this.lastGrowthAt = n;
     if (conflict >= 0 && prev + conflict < this.terms.length)
       this.lengthMax = Math.max(this.lengthMax, this.terms.length);
     if (conflict >= 0) this.terms.splice(prev + conflict, Infinity, ...entries.slice(conflict).map(({ term }) => term));
+    // Entries that were replaced or confirmed again are no longer in doubt.
     if (conflict >= 0 && prev + conflict < this.uncertainFrom) this.uncertainFrom = Infinity;
     else if (end >= this.uncertainFrom) this.uncertainFrom = end < this.terms.length ? end + 1 : Infinity;
     if (conflict >= 0 || end >= this.terms.length) this.short = undefined;

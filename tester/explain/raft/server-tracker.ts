@@ -40,9 +40,14 @@ export interface SavedLogChange {
   later: ObservedEntry[];
 }
 
+/**
+ * What the tracker remembers about a server, besides the state that the page shows. A value is inferred only while
+ * `fields` lacks the real one.
+ */
 interface Bookkeeping {
   /** The latest values of the fields of the server's Raft object, in this incarnation. */
   fields: Fields;
+  /** The items of the server's own `log` field, including a dummy first entry if it has one. */
   entries: ObservedEntry[];
   /** Whether the log starts with a dummy entry, such as one for index 0. */
   hasDummy: boolean | undefined;
@@ -253,6 +258,7 @@ class RaftServers extends Servers<ObservedRaftState> {
     const book = this.bookkeeping[id];
     let { log: own } = this.states[id];
     if (Array.isArray(inspected.log)) {
+      // A replay records a log as a change: the number of entries that stay, followed by the new ones.
       const [kept, ...later] = inspected.log as [number, ...unknown[]];
       book.entries = [...book.entries.slice(0, kept), ...later.map(entryOf)];
     }
@@ -274,6 +280,7 @@ class RaftServers extends Servers<ObservedRaftState> {
     const { value: before } = this.states[id].log;
     const index = entries[0]?.index;
     if (index !== undefined && index > 0) return growLog(before, index, entries);
+    // A first entry without a term, or with term 0, is a dummy. The first log seen decides.
     if (entries.length > 0) book.hasDummy ??= !entries[0].term;
     else book.hasDummy ??= false;
     const name = SNAPSHOT_INDEX.find((each) => integer(fields[each]) !== undefined);

@@ -105,7 +105,7 @@ function nameWithAbsence(world: World, id: NodeId, from: NodeId): string {
   return absence === undefined ? world.name(id) : `${world.name(id)} (${absence})`;
 }
 
-/** A message from an older term is no sign of a leader. */
+/** Returns the arrival of the last message from a leader. A message from an older term is no sign of a leader. */
 function lastAppend(world: World, id: NodeId): EventOf<"deliver"> | undefined {
   const states = world.eventsOf("state", id);
   const reportedTermBefore = (n: number): number => states.findLast((state) => state.n < n)?.term ?? 0;

@@ -1,6 +1,11 @@
 /**
- * The Raft diagnosis's model of a run. It replays the trace turn by turn (a turn is one server's handling of one
- * event), tracks the state of servers and RPCs, and passes each turn to the detectors, which look for broken rules.
+ * The Raft diagnosis's model of a run. It replays the trace turn by turn, tracks the state of servers and RPCs, and
+ * passes each turn to the detectors, which look for broken rules.
+ *
+ * A turn is one server's handling of one event, its trigger, and has effects such as sends and saves. After a pause,
+ * one turn handles all the triggers that queued up (`waited`). A turn that `isCut` ended early. An RPC has four events:
+ * "send" and "deliver" of the request, then "answer" when the reply is sent, and "return" when it arrives, or else
+ * "noreply".
  */
 import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -17,8 +22,9 @@ import { groupBy } from "../../base/group-by";
 export interface Scene {
   world: World;
   turn: Turn;
-  /** The server's state just before the effect being examined. */
+  /** The server whose turn it is, in its state just before the effect being examined. */
   now: ObservedNode;
+  /** The server's state when the turn began. */
   before: ServerSummary;
   /** The RPC that started the turn, if the trigger is a `deliver`, a `return` or a `noreply`. */
   call: ObservedCall | undefined;
@@ -28,9 +34,9 @@ export interface Scene {
 
 export interface Observer {
   begin?(scene: Scene): void;
-  /** Called before the effect is applied to `scene.now`. */
+  /** Called before the effect is applied to the server's state. */
   effect?(effect: TraceEvent, scene: Scene): void;
-  /** Called after all of the turn's effects have been applied to `scene.now`. */
+  /** Called after all of the turn's effects have been applied to the server's state. */
   end?(scene: Scene): void;
   close?(world: World): void;
 }
@@ -49,8 +55,8 @@ export class World extends ConfirmedParse {
   saves = { read: 0, unread: 0 };
 
   /**
-   * The voters up to the current event. A detector judges a count by all configurations so far, so that it never takes
-   * a mistake about who votes for a broken rule of Raft.
+   * The voters up to the current event. A detector judges a count by all configurations so far, so that a mistake about
+   * membership is never reported as a broken rule of Raft.
    */
   readonly voters = votersAtStart(this.events);
   readonly savedStates = this.parsed.savedStates;
@@ -91,6 +97,8 @@ export class World extends ConfirmedParse {
    * indices.
    */
   majorityIndexWith(others: readonly number[]): number {
+    // `fewest` is the size of the smallest majority. This server is one of them, and positions count from 0, hence the
+    // 2.
     return [...others].sort((a, b) => b - a)[this.voters.ever.fewest - 2] ?? 0;
   }
 
@@ -135,6 +143,7 @@ export class World extends ConfirmedParse {
     for (const each of detectors) each.end?.(scene);
   }
 
+  /** Returns the RPC that a trigger belongs to, and records whether its sender now has the outcome. */
   private callOf(trigger: Trigger): ObservedCall | undefined {
     const call = "call" in trigger ? this.calls.get(trigger.call) : undefined;
     if (call !== undefined && trigger.kind !== "deliver") call.isSettled = true;

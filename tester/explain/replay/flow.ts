@@ -3,6 +3,10 @@
  * is one read, write, call or condition that the replay recorded. From a step, it finds the steps that produced its
  * values, the conditions that let it run, and the call that led to it. It pairs a read with a write by their last name
  * and their value, so it needs no identities of objects.
+ *
+ * A step's `probe` is its place in the source, its `result` is the value as text (empty if it wasn't recorded), and its
+ * `turn` is the handling of one event in which it ran. `pathOf` splits an expression into names: `this.log[i].term`
+ * gives `this`, `log` and `term`.
  */
 import { PROBE_REPORTS_MAX } from "../../engine/runtime/wire";
 import type { Probe } from "../../engine/runtime/program";
@@ -40,7 +44,8 @@ function guardsOf(run: Recording, step: Step): Step[] {
   return [...own, ...outer].flatMap((branch) => {
     const test = run.lastBefore(step, structure.testsOf(branch));
     if (test === undefined || branch.test === undefined) return test ?? [];
-    // In a long loop, the last report may be of an earlier pass, so its values would mislead.
+    // A probe reports only a limited number of times in a turn. So in a long loop, the last report may be of an earlier
+    // iteration, and its values would mislead. Position -1 keeps the place but drops the values.
     const passes = run.lines.stepsOf(test.turn).filter(({ probe }) => probe === test.probe);
     const isOwn = test.result === `${branch.test.isTrue}` && test !== passes.at(PROBE_REPORTS_MAX - 1);
     return isOwn ? test : { ...test, position: -1 };
@@ -75,7 +80,10 @@ export function sourceOf(run: Recording, read: Step): Step | undefined {
   const enclosing = structure.functionAround(read.probe);
   const previous: Step | undefined = run.lines.stepsOf(read.turn)[read.position - 1];
   const callee = previous && structure.functionAround(previous.probe);
+  // The read is the result of a call, so the value comes from the called function's last step.
   if (callee !== enclosing && callee?.name === path.at(-1)) return previous;
+  // Otherwise try, in order: a write to the field, an assignment to the variable, and the call that passed it as a
+  // parameter.
   const setsVariable = (probe: Probe): boolean =>
     probe.kind !== "field" &&
     targetOf(probe).length === 1 &&
@@ -127,10 +135,14 @@ export function fieldsBehind(run: Recording, steps: readonly Step[]): string[] {
   );
 }
 
-/** Returns the step that chose the number of a write. A function that stores its argument leaves that to its caller. */
+/**
+ * Returns the step that chose the number that a write stores. If the write only copies a parameter, as in
+ * `setCommit(n)`, that is the call, and otherwise the write itself.
+ */
 export function findChoosingStep(run: Recording, write: Step | undefined): Step | undefined {
   const reads = write === undefined ? [] : readsOf(run, write);
-  // A function that keeps the larger of two values computes nothing either.
+  // A value that equals one of the statement's reads was copied rather than computed. That includes taking the larger
+  // of two values.
   const isComputed = write?.result !== "" && !reads.some(({ result }) => result === write?.result);
   const isNumber = ({ probe, result }: Step): boolean =>
     pathOf(probe).length === 1 && /^\d+$/.test(result) && !write!.probe.text.includes(`[${probe.text}]`);

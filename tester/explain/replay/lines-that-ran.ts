@@ -2,6 +2,10 @@
  * Finds which of the submission's lines ran during a given event, and with which values. It uses an inspected run, a
  * replay that logs the branches and the probes (instrumented expressions) of each turn. A turn is a node's handling of
  * one event.
+ *
+ * A branch is a function or a block of the source. A turn's `ran` lists the numbers of the branches that it entered,
+ * such as `,3,7`, and that list is its path. A step is one recorded evaluation of a probe, and an execution is the
+ * steps of one run of a statement.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { Branch, Code } from "../../engine/runtime/program";
@@ -135,6 +139,9 @@ export class RunLines {
   }
 
   /**
+   * Returns the last execution of a line in a turn or, if the line threw, the execution that threw. Returns undefined
+   * if that can't be told.
+   *
    * A turn goes on after an async function throws, so the line may run again. If anything ran after its last execution,
    * the one that threw is the one that read the least. If they all read the same, it doesn't matter which.
    */
@@ -198,6 +205,7 @@ export class RunLines {
     return inReadingOrder([...lines.values()]);
   }
 
+  /** Returns the outcome of the condition at `place` (`file:line`), given the branches that ran in the turn. */
   private findTested(place: string, ran: ReadonlySet<Branch>): ConditionOutcome | undefined {
     const branches = this.tests.get(place);
     if (branches === undefined) return undefined;
@@ -220,6 +228,7 @@ export class RunLines {
   }
 }
 
+/** Whether a step is the end of a wait, which is reported as "-" and the wait's id. */
 function endsWait({ probe, result }: Step): boolean {
   return probe.kind === "wait" && result.startsWith("-");
 }

@@ -77,6 +77,7 @@ function endTurn(
 function collectEvent(node: UnassignedEvents, event: TraceEvent): void {
   if (event.kind === "pause" || event.kind === "resume") node.isPaused = event.kind === "pause";
   else if (isTrigger(event)) node.triggers[node.isPaused || MESSAGES.has(event.kind) ? "push" : "unshift"](event);
+  // A crash belongs to a turn only if it struck during one, in which case it counts the effects that it kept and cut.
   else if (partOf(event) !== "other" || (event.kind === "crash" && event.kept + event.cut > 0))
     node.effects.push(event);
 }

@@ -16,6 +16,7 @@ export function pathOf(probe: Probe): string[] {
   if (!paths.has(probe)) {
     let depth = 0;
     const parts = probe.text.replace(/^len\((.*)\)$/, "$1").match(/[\w$]+|[([]|[)\]]/g) ?? [];
+    // A bracket only changes the depth: both of its comparisons are false for balanced brackets.
     const isOuter = (part: string): boolean =>
       "([".includes(part) ? depth++ < 0 : ")]".includes(part) ? depth-- < 0 : depth === 0 && part !== "length";
     paths.set(probe, parts.filter(isOuter));

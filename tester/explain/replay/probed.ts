@@ -15,6 +15,7 @@ export interface Report {
 /** A report, and its place in the run. */
 export interface Step extends Report {
   turn: LoggedTurn;
+  /** The step's index among the reports of its turn. It is -1 for a made-up step, which has no values. */
   position: number;
 }
 

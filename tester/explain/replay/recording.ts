@@ -70,7 +70,10 @@ export class Recording {
     return this.spectrum.rarityOf(taken ?? this.structure.around(probe).at(0));
   }
 
-  /** Returns the last recorded event on the node, of the kind and from the peer of event `n`. That is usually `n`. */
+  /**
+   * Returns `n` if that event's turn was recorded. Otherwise returns the last recorded event that is like it: of the
+   * same kind, on the same node and from the same peer.
+   */
   recordedLike(n: number): number {
     const isLost = (event: TraceEvent): boolean => this.lines.turnAt(event.n)?.isLost === true;
     const keyOf = (event: TraceEvent): string => `${event.kind} ${serverOf(event)} ${"from" in event && event.from}`;
@@ -111,7 +114,9 @@ export class Recording {
    */
   lastBefore({ turn, position }: Moment, probes: readonly Probe[], fits?: (step: Step) => boolean): Step | undefined {
     if (probes.length === 0) return undefined;
-    // Most turns have none of these probes, and aren't worth parsing.
+    // A turn's `probed` text has a line for each report, starting with the probe's number. Most turns have none of
+    // these probes, so search that text before parsing it. A first line such as `?12,14` lists the probes whose reports
+    // were lost.
     const numbers = probes.map((probe) => this.structure.numberOf(probe)).join("|");
     const mention = new RegExp(`^(?:${numbers}) `, "m");
     const gap = new RegExp(`^\\?.*\\b(?:${numbers})\\b`);

@@ -5,6 +5,10 @@
  * One turn, a server's handling of one event, may apply many entries and answer many requests. So it is split into
  * **stretches**, in which one task runs. A stretch begins where a wait ends, or where the apply loop begins its
  * **pass** over the next message. The ids of waits link the stretches of a task, which needs no call stacks.
+ *
+ * A probe is an instrumented place in the source. A turn's `probed` text has a line for each report: the probe's
+ * number, then its result. A wait reports `+id` when it begins and `-id` when it ends. A text that starts with "?" has
+ * lost reports, and a turn without `previous` is a boot.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import { groupBy } from "../../base/group-by";
@@ -254,11 +258,17 @@ export class ServiceTasks {
     return turn.isLost || isDropped || this.hasMixedPasses(turn);
   }
 
+  /**
+   * Whether a turn made more passes than a probe may report, so that its last reports may come from different passes.
+   */
   private hasMixedPasses(turn: LoggedTurn): boolean {
     return this.countPasses(turn) === PROBE_REPORTS_MAX + 1 && !languageOfFile(this.head!.file)?.hasThreads;
   }
 
-  /** A promise's callback runs without a wait. So a pass keeps only the functions that it has called. */
+  /**
+   * Returns a stretch's steps without those of unrelated callbacks. A promise's callback runs without a wait, so it
+   * starts no stretch of its own. A pass therefore keeps only the functions that it has called.
+   */
   private withoutCallbacks({ steps, pass }: Stretch): Step[] {
     const { structure } = this.run;
     if (pass === undefined || languageOfFile(steps[0].probe.file)?.hasThreads) return steps;

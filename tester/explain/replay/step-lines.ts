@@ -1,6 +1,9 @@
 /**
  * Turns the steps that a replay recorded for one task, such as a request's handler, into a listing of source lines with
  * their values. A listing of all lines that ran for an event would mix several tasks.
+ *
+ * A step is one evaluation of a probe (an instrumented expression), and a branch is a function or a block of the
+ * source.
  */
 import type { Branch } from "../../engine/runtime/program";
 import { withConstantName } from "./constant-names";
@@ -74,7 +77,8 @@ function valuesOf(
 ): ProbedValue[] {
   const last = lineSteps.findLast(({ probe }) => probe.kind === "read");
   if (last === undefined || !hasValues(last)) return [];
-  // A loop may go through the requests of all clients.
+  // The line ran several times in the turn, as in a loop over the requests of all clients, so its values may be another
+  // task's.
   if (lineSteps.filter(({ probe, turn }) => probe === last.probe && turn === last.turn).length > 1) return [];
   const execution = run.lines.executionOf(last).filter((step) => lineSteps.includes(step));
   const values = run.lines.valuesOf(last.turn, line, execution).map((each) => withConstantName(run, last, each));
@@ -93,6 +97,7 @@ export function listBranchLines(
   hasValues: (step: Step) => boolean = () => true,
 ): StepLine[] {
   const isInClutter = (branch: Branch): boolean => CLUTTER.test(run.structure.functionOf(branch).name ?? "");
+  // Make up a turn that ran only these branches, in the format that `linesOf` expects: `,3,7`.
   const numbers = branches.flatMap((branch) => (isInClutter(branch) ? [] : `,${run.code.branches!.indexOf(branch)}`));
   let isInCall = false;
   return run.lines.linesOf({ ran: numbers.join(""), frames: [] }).flatMap((line): StepLine[] => {

@@ -27,6 +27,11 @@ const ATTEMPTS_MAX = 2;
 /** The demands that limit a size or a duration. No single event explains their failure. */
 const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
 
+/**
+ * Diagnoses a failed run. If the replicas are at fault, or a stack trace shows the place, it keeps the protocol's key
+ * events. Otherwise it replaces them (`story`) with what the failing client did. An "invoke" event is the start of a
+ * client's operation, and a rule with `isHint` is only a guess.
+ */
 export function explainRun(
   events: readonly TraceEvent[],
   violation: Violation,

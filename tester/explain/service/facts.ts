@@ -32,6 +32,7 @@ function collectObservations(run: ServiceRun, violation: Violation): Record<stri
   if (violation.law === "budget") return { "stuck-meanwhile": findStuckClerk(run.events) };
   const subject = run.failedOperation(violation);
   if (subject === undefined) return {};
+  // The operation returned (`ok`), so its result was wrong, unless the violation is that it took too long.
   if (subject.ok !== undefined && violation.law !== "longest-wait")
     return {
       "write-applied": describeMissedWrite(run, subject),

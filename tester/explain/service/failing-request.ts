@@ -31,7 +31,11 @@ function waitingTry(run: ServiceRun, server: NodeId | undefined, { atUs }: Trace
   return tries.find(({ answer, arrival }) => answer === undefined && atUs - arrival.atUs >= WAITING_US);
 }
 
-/** Returns the try that a violation is about, unless an operation's result or a demand shows it. */
+/**
+ * Returns the try that a violation is about. Returns undefined if the violating event is an operation's result ("ok"),
+ * a missed deadline ("unmet") or an exceeded budget ("overrun"), because no single request shows those. `evidenceAt`
+ * lists the events that the violated law cites.
+ */
 function citedTry(run: ServiceRun, { evidenceAt = [], servers }: Violation, end: TraceEvent): Try | undefined {
   if (["ok", "unmet", "overrun"].includes(end.kind)) return undefined;
   if (end.kind === "throw") {

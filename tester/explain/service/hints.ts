@@ -65,12 +65,22 @@ function firstOf<Item>(
   return undefined;
 }
 
+/**
+ * Tries the guesses for one failure. An operation has its start (`invoke`), its result (`ok`), the RPC whose reply
+ * ended it (`endedBy`), and, for a write, the log `entries` that hold its value. Those are known only if the write
+ * `isTraceable`, which means that its value is unique in the run.
+ */
 class Guesses {
   constructor(
     private readonly run: ServiceRun,
     private readonly violation: Violation,
   ) {}
 
+  /**
+   * Returns the first guess that fits. A misread rejection comes first, because it makes every later symptom
+   * meaningless. For a get, the writes to its key come next, starting with the one that the violation names, and the
+   * read itself comes last.
+   */
   first(): ServiceHint | undefined {
     const { law, writeAt } = this.violation;
     const subject = this.run.failedOperation(this.violation);
@@ -97,6 +107,7 @@ class Guesses {
       each.endedBy!.answer.reply.replace(JSON.stringify(each.ok?.value ?? ""), "");
     const alike = run.operations.filter((each) => (each.invoke.op === "get") === (invoke.op === "get") && each.ok);
     const usual = alike.filter((each) => each !== operation && each.endedBy?.isAtLeader).map(replyWithoutValue);
+    // Leaders have a usual reply only if some of their replies are equal, once the values are removed.
     const isUnusual = new Set(usual).size < usual.length && !usual.includes(replyWithoutValue(operation));
     const isSuspect = isUnusual && !SUCCESS.test(replyWithoutValue(operation)) && !run.leadsAfter(endedBy.answer);
     if (!REFUSAL.test(replyWithoutValue(operation)) && !isSuspect) return undefined;

@@ -47,6 +47,12 @@ export function hasLayers([run]: readonly TraceEvent[]): boolean {
   return run?.kind === "run" && (run.facts.tellsLayers === true || groupsIn(run).length > 0);
 }
 
+/**
+ * Diagnoses a failed run of a service, and sets `layer` to the sentence that says who is at fault, or to "" if that is
+ * unknown. The cases are, in order: the violated law is about the replicas, the run has no replicas, an error was
+ * thrown, and the law is about the service. A group is one cluster of replicas, and its `places` map its event numbers
+ * to those of the whole run.
+ */
 export function diagnoseLayers(
   events: readonly TraceEvent[],
   violation: Violation,

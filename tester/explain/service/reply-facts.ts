@@ -1,6 +1,9 @@
 /**
  * Writes the sentence that goes with a listing of a service's code in a failure report. It says what the replay shows
  * about a reply or an entry, such as that the server replied when it applied another request's entry.
+ *
+ * A `Try` is one arrival of a client's request at a server. A step is a read, write, call or condition that the replay
+ * recorded, and a pass is the apply loop's iteration over one entry.
  */
 import { listed } from "../../base/text/shown";
 import { formatSeconds, type EventOf } from "../../engine/trace/event";
@@ -15,7 +18,11 @@ const INDICES_MAX = 3;
 /** Values are compared by this many characters, because the replay may truncate a longer string. */
 const VALUE_PREFIX_LENGTH = 20;
 
-/** Says when a server replied: at once, at its request's entry for the second time, or at another request's entry. */
+/**
+ * Says when a server replied, if that is unusual: at once to a retry, at its request's entry for the second time, or at
+ * another request's entry. `delivery` is the applied entry that led to the reply, and `isOwn` says whether it holds
+ * this request.
+ */
 export function describeReply(
   steps: RequestSteps,
   attempt: Try,
@@ -38,6 +45,10 @@ export function describeReply(
   return `${replied} when it applied index ${delivery.index}. It had already applied the same request at ${places}.`;
 }
 
+/**
+ * Describes a server that answers a repeated request in the turn of its arrival, without saving or sending anything,
+ * although it got the first copy as leader.
+ */
 function describeRetry({ service }: RequestSteps, attempt: Try): string | undefined {
   const { operation, send, arrival, answer } = attempt;
   const { trigger, effects = [] } = service.turnOf(answer!) ?? {};
@@ -95,6 +106,8 @@ export function describeDivergence(
     if (pass.length === 0 || (findStore(steps, pass, write) !== undefined) === isStored) continue;
     const [executed, skipped] = (isStored ? [entry, other] : [other, entry]).map(({ server }) => service.name(server));
     const difference = `${executed} executed index ${entry.index}, but ${skipped} didn't`;
+    // `fork` is the first condition with different outcomes in the two passes. Report the first field before it that
+    // they read differently.
     const fork = ownPass.findIndex((step, i) => step.probe.kind === "test" && step.result !== pass.at(i)?.result);
     const isDifferent = (step: Step, i: number): boolean =>
       i < fork && step.probe === pass.at(i)?.probe && step.probe.kind === "read" && step.result !== pass[i].result;

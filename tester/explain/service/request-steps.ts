@@ -2,6 +2,10 @@
  * Collects the steps (the reads, writes, calls and conditions that a replay recorded) that a server took for one client
  * request, and for no other. They are those of the request's handler, and of the apply loop's pass over the entry that
  * led to the reply. A failure report lists their lines.
+ *
+ * A `Try` is one arrival of a request at a server. A `Delivery` is an entry or snapshot that the replica hands to the
+ * service, and a pass is the apply loop's iteration over it. A `Stretch` is a part of a turn (a server's handling of
+ * one event) in which one task runs.
  */
 import type { TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
@@ -79,6 +83,8 @@ export class RequestSteps {
       const isOwn = this.isOwn(delivery, attempt, handler);
       return { handler, delivery, isOwn, others: this.ofDelivery(delivery) };
     }
+    // No entry led to the reply. If it was sent in a later turn, another task such as a timeout prompted it, so include
+    // that task's steps.
     const isPrompted = turn !== undefined && turn !== first?.turn && !tasks.hasPass(turn);
     const prompting = isPrompted ? tasks.stretchesIn(turn).filter((each) => !stretches.includes(each)) : [];
     return { handler, delivery, isOwn: false, others: tasks.stepsIn(prompting) };
@@ -110,7 +116,11 @@ export class RequestSteps {
     );
   }
 
-  /** Returns the pass that led to a reply, among those of its turn. */
+  /**
+   * Returns the pass that led to a reply, among those of its turn. If the turn applied several entries, the candidates
+   * are the passes that ran the code that wakes a handler. It prefers the pass over the request's own entry, then the
+   * one over the index that the handler waits for, and then pairs passes and replies in order.
+   */
   private findWakingPass(own: Try, turn: LoggedTurn, handler: readonly Step[]): Stretch | undefined {
     const passes = this.tasks.passesIn(turn).filter(({ pass }) => (pass!.delivery?.n ?? Infinity) < own.answer!.n);
     if (turn.effects.filter(isDelivery).length <= 1) return passes.at(0);
@@ -129,7 +139,10 @@ export class RequestSteps {
     return possibleWakers.find(isOwn) ?? possibleWakers.find(isAwaited) ?? inOrder;
   }
 
-  /** Returns the reports that passes always make before a reply, and that no turn without a reply has. */
+  /**
+   * Learns which code wakes a handler. Returns the probe reports (see `reportsOf`) that passes always make in a turn
+   * with a reply, and that no turn without a reply has.
+   */
   private learnWakingReports(): string[] {
     const { run, tasks } = this;
     const turns = new Set(run.events.flatMap((event) => (isDelivery(event) && run.lines.turnAt(event.n)) || []));
@@ -142,7 +155,10 @@ export class RequestSteps {
     return common.filter((report) => !quiet.some(({ probed }) => `\n${probed}`.includes(report)));
   }
 
-  /** Returns the start of each report as the recording has it, with the outcome if it is a test's. */
+  /**
+   * Returns a pass's steps as they start in a turn's recorded text (`probed`): a newline and the probe's number,
+   * followed by the outcome if it is a condition.
+   */
   private reportsOf(pass: Stretch): string[] {
     const decisive = this.tasks.stepsIn([pass]).filter(({ probe }) => probe.kind !== "wait");
     return decisive.map(

@@ -54,6 +54,7 @@ export interface ServiceOperation {
 
 export class ServiceRun extends TraceIndex {
   readonly operations: ServiceOperation[] = [];
+  /** Each client's most recent operation. */
   private readonly latest = new Map<NodeId, ServiceOperation>();
   private readonly attempts = new Map<number, RpcAttempt>();
   private readonly byCall = new Map<number, ServiceOperation>();
@@ -61,6 +62,7 @@ export class ServiceRun extends TraceIndex {
   private readonly copies = new Map<number, Try[]>();
   /** The try of each arrival and each reply, by event number. */
   private readonly tries = new Map<number, Try>();
+  /** The traceable writes, keyed by their value as JSON. */
   private readonly writes = new Map<string, ServiceOperation>();
   /** Lists a text once for each time that it is an operation's name, key or value. */
   private readonly uses: ReadonlyMap<string, readonly string[]>;
@@ -232,6 +234,7 @@ export class ServiceRun extends TraceIndex {
       this.attempts.set(event.call, operation.attempts.at(-1)!);
       this.byCall.set(event.call, operation);
     }
+    // A timeout or a failed call came after the last reply, so that reply didn't end the operation.
     if (event.kind === "fire" || event.kind === "noreply") operation.endedBy = undefined;
     if (event.kind === "return")
       operation.endedBy = operation.attempts.find((each) => each === attempt) as AnsweredAttempt | undefined;

@@ -20,8 +20,16 @@ interface Delay {
   operation: ServiceOperation;
 }
 
+/**
+ * What happened once the timer fired, for each stage at which an operation can be delayed. The text completes "waiting
+ * for a timer before it …".
+ */
 const STAGE_TEXTS = { clerk: "goes on", send: "sends the entry to the other servers", answer: "replies" };
 
+/**
+ * Follows an operation backward from its result, through the messages that caused each turn (a node's handling of one
+ * event). It records a delay wherever a timer, rather than a message, started the turn.
+ */
 function findDelays(run: ServiceRun, operation: ServiceOperation): Delay[] {
   const { invoke, ok } = operation;
   const delays: Delay[] = [];
@@ -73,6 +81,7 @@ export function describeSlowOperations(run: ServiceRun): Record<string, Observat
     last &&
     `${run.name(last.fire.server)} spends at least ${mean(sumBy(own, lengthOf) / 1_000)} ms of that waiting for a timer before it ${STAGE_TEXTS[last.step]}.`;
   const text = [`${takes}${sends}.`, waits ?? []].flat().join(" ");
+  // `sends` is non-empty if operations need many requests. Those retries then explain more than any timer.
   if (sends !== "") return { "many-requests": { text, nodes: [invoke.server], at: [(endedBy?.send ?? invoke).n] } };
   if (last === undefined) return { "time-spent": { text } };
   const at = [last.fire.n, (last.operation.endedBy?.arrival ?? last.from).n];

@@ -16,6 +16,10 @@ import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
 /** An RPC returns within 7 s, so a client that is silent for longer has stopped retrying. */
 const SILENCE_US = 8_000_000;
 
+/**
+ * Returns observations by kind of fact, the most useful first. An operation has its start (`invoke`), its result (`ok`)
+ * if it returned, and its RPCs (`attempts`).
+ */
 export function describeStuckOperation(
   run: ServiceRun,
   subject: ServiceOperation,
@@ -62,6 +66,7 @@ function eventsOf(run: ServiceRun, attempt: RpcAttempt, endN: number): number[] 
   return [endN, attempt.arrival!.n, ...[findMatchingApply(run, attempt) ?? []].flat().map(({ n }) => n)];
 }
 
+/** Reports the request that a server left unanswered longest, unless a fault on that server explains the wait. */
 function describeLongestWait(
   run: ServiceRun,
   { invoke, attempts }: ServiceOperation,
@@ -89,7 +94,11 @@ function describeLongestWait(
   };
 }
 
-/** Reports which servers received an operation's last requests, and what a leader did with them. */
+/**
+ * Reports which servers received the later half of an operation's requests, and what a leader did with them. The kind
+ * of the fact says where to look: "no-leader-asked" if the clerk asked the wrong servers, "reply-not-taken" if it
+ * ignored a good reply, and "leader-refuses" if the leader refused or never replied.
+ */
 function describeServersAsked(
   run: ServiceRun,
   { invoke, ok, attempts }: ServiceOperation,

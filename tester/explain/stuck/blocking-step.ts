@@ -1,6 +1,11 @@
 /**
  * Finds out why some code, such as the sending of a heartbeat, didn't run on a stuck node. It walks back from that code
  * to its callers, until the replay's recording shows a condition, a wait or a stopped timer that blocked it.
+ *
+ * The targets are the probes (instrumented places in the source) that should have run. A `NodeActivity` is what the
+ * node did in the period of interest, as turns that each handle one event. A result's `kind` is "wait" for a wait for a
+ * reply, a timer or a lock, "signal" for a wait that only the node's own code can end, and "lapse" for a timer that
+ * nothing has set again.
  */
 import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/runtime/program";
@@ -85,7 +90,8 @@ export function findBlockingStep(
   const newWaits = waits.filter(({ turn }) => turn.n >= (activity.turns.at(-1)?.n ?? Infinity));
   const definite = findBlockingWait(activity, [...all, ...timerSetters(structure, all)], newWaits);
   if (definite?.kind === "wait") return definite;
-  // The handler of a reply may send again, but rightly doesn't if all is well. It is in the way only if it ends a loop.
+  // The handler of a reply may send again, but rightly doesn't if all is well. So in a reply's turn, a condition counts
+  // as blocking only if it ends a loop.
   const isReply = ({ trigger }: LoggedTurn): boolean => peer !== undefined && trigger?.kind === "return";
   const conditionAt = (level: readonly Probe[]): BlockingStep | undefined =>
     turns.flatMap((turn) => findBlockingCondition(run, level, [turn], isReply(turn)) ?? []).at(0);

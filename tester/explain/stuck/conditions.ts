@@ -1,6 +1,9 @@
 /**
  * Finds the condition that kept a stuck node from reaching some code (the target), in the replay of a failed run. For
  * example: "S0 didn't reach raft.ts:90, because the condition at raft.ts:85 was false."
+ *
+ * A branch is a function or a block of the source, a probe is an instrumented expression, and a turn is a node's
+ * handling of one event.
  */
 import type { Branch, Probe } from "../../engine/runtime/program";
 import { readsOf } from "../replay/flow";
@@ -28,6 +31,8 @@ function forksAt(structure: ProgramStructure, branch: Branch): Fork[] {
   const own = structure.branchesIn(structure.functionOf(branch));
   const isLoop = structure.isLoop(branch);
   const isExit = (each: Branch): boolean => {
+    // A "rest" branch is the code that follows a statement which may exit early, so the earlier returns and continues
+    // can skip it.
     if (branch.kind === "rest")
       return (
         each.decidedAt >= branch.decidedAt &&
@@ -43,12 +48,16 @@ function forksAt(structure: ProgramStructure, branch: Branch): Fork[] {
   ];
 }
 
-/** Every program skips itself in a loop over the peers. */
+/**
+ * Whether a condition is like `peer === this.me`. Every program skips itself in a loop over the peers, so that is never
+ * the cause.
+ */
 function skipsItself(run: Recording, test: Step): boolean {
   const reads = readsOf(run, test);
   return reads.length === 2 && reads.some(({ probe }) => /^(me|self|id)$/.test(pathOf(probe).at(-1) ?? ""));
 }
 
+/** Returns the step at which a turn took this fork away from the target, or undefined if it didn't. */
 function blockingStepIn(
   run: Recording,
   turn: LoggedTurn,
@@ -60,6 +69,7 @@ function blockingStepIn(
   const steps = run.lines.stepsOf(turn);
   const tests = run.structure.testsOf(branch);
   const isReached = run.lines.branchesOf(turn).includes(run.structure.around(target)[0]);
+  // The exit has no condition of its own, as in a `case` or a `catch`, so point to its last line.
   if (branch.test === undefined) {
     const exit = { file: branch.file, line: branch.lines.at(-1) ?? branch.line };
     const says = `${when} didn't reach ${formatPlace(target)}, because it exited at ${formatPlace(exit)}.`;

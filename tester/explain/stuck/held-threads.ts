@@ -35,11 +35,17 @@ export function locateStall(run: Recording, stall: Stall): AnnotatedStep | undef
   return { ...step, endsWindow: true };
 }
 
-/** Returns the call that led to a stall, in the innermost function that holds the thread's step before it too. */
+/**
+ * Returns the call that led to a stall, in the innermost function that also holds the thread's previous action. Returns
+ * undefined if that action is above the stall in the same function, where the window is already visible.
+ */
 function callAround(run: Recording, stall: Stall, held: Step): Step | undefined {
   const { structure } = run;
+  // `stall.did` describes what the thread did before the stall. Its last item ends like `at file:12 (in name)`.
   const [, file, line] = / at (\S+):(\d+) \(in \S+\)$/.exec(stall.did.at(-1) ?? "") ?? [];
   const earlier = structure.functionAt({ file, line: Number(line) });
+  // The turn's recording has a line `stall 2` where stall 2 happened. The reports before that line give its position
+  // among the steps.
   const mark = held.turn.probed.search(new RegExp(`^stall ${stall.stall}$`, "m"));
   if (earlier === undefined || mark < 0) return undefined;
   if (earlier === structure.functionAt(held.probe) && Number(line) < held.probe.line) return undefined;

@@ -2,7 +2,8 @@
  * Explains a server whose threads wait for a lock that is never released: which thread took it, and why that thread
  * still holds it. It works on the recording of a failed run's replay.
  *
- * The readers of an `RWMutex` aren't known.
+ * A `Wait` is a blocked thread, and its `object` says what it waits for, such as `reply 5`, `timer` or `lock …`. A
+ * probe is an instrumented place in the source. The readers of an `RWMutex` aren't known.
  */
 import type { Probe } from "../../engine/runtime/program";
 import { formatSeconds, serverOf, type NodeId } from "../../engine/trace/event";
@@ -14,7 +15,10 @@ import { endOf, formatPlace, type AnnotatedStep, type Recording } from "../repla
 import { NodeActivity, type Wait } from "./node-activity";
 import { blockingCallers } from "./waits";
 
-/** A lock that has been held for less time may still be released. A demand may run out in an election timeout. */
+/**
+ * A lock that has been held for less time may still be released. The run may simply have ended at a short deadline,
+ * such as one election timeout.
+ */
 const HELD_US = 250_000;
 /** The same, if the holder waits for a reply or a timer, which ends by itself. */
 const HELD_WAITING_US = 1_000_000;
@@ -24,9 +28,11 @@ const CALLS_MAX = 3;
 
 /** What `Inspected.probed` says about the holder of a lock. */
 interface LockHolder {
+  /** The thread that waits for the lock. */
   waiter: Wait;
   /** Undefined if the holder has ended. */
   holder: Wait | undefined;
+  /** The place where the holder took the lock. `atUs` is the time. */
   taken: Probe;
   atUs: number;
   /**
@@ -87,6 +93,8 @@ function endsByItself(activity: NodeActivity, hold: LockHolder): boolean {
 function findLockHolders(activity: NodeActivity): LockHolder[] {
   const waits = activity.openWaits();
   return waits.flatMap((waiter) => {
+    // The numbers are: the id of the holder's own wait (0 if the holder has ended), the probe and the time at which it
+    // took the lock, and the line of its last exit (0 if none).
     const [, id, probe, atUs, line] = /^lock (\d+) (\d+) (\d+) (\d+)$/.exec(waiter.object)?.map(Number) ?? [];
     const taken = activity.run.code.probes?.[probe];
     const holder = waits.find((each) => each.id === id);
@@ -128,7 +136,7 @@ function describeHolder(activity: NodeActivity, hold: LockHolder): AnnotatedStep
 
 /**
  * Whether the holder left the code that should have released the lock. A `return` that calls a function may not have
- * ended.
+ * ended. A jump such as `continue` counts only if the same thread has come back around to lock again.
  */
 function hasLeft({ structure }: NodeActivity, { waiter, holder, taken }: LockHolder, exit: SourceLine): boolean {
   if (holder === undefined) return true;

@@ -63,6 +63,7 @@ export class NodeActivity {
     const open = new Map<string, Wait>();
     const latest = new Map<Probe, LoggedTurn>();
     for (const turn of this.turnsSinceBoot.toReversed())
+      // The recording has a line such as `12 +3 reply 5` when wait 3 begins at probe 12, and `12 -3` when it ends.
       for (const [, number, sign, id, object] of turn.probed.matchAll(/^(\d+) ([+-])(\d+) ?(.*)$/gm)) {
         const probe = this.structure.probes.at(Number(number));
         if (probe?.kind !== "wait") continue;

@@ -1,4 +1,8 @@
-/** Finds a service that has stopped reading the messages that its replica delivers, and where its reader waits. */
+/**
+ * Finds a service that has stopped reading the messages (committed entries and snapshots) that its replica delivers,
+ * and where its reader waits. It works on the recording of a failed run's replay. A pass is the reader's handling of
+ * one message, and `says` is a sentence for the report.
+ */
 import type { NodeId } from "../../engine/trace/event";
 import { protocolIn } from "../../protocols/protocols";
 import { formatPlace, type AnnotatedStep, type Recording } from "../replay/recording";
@@ -50,7 +54,7 @@ function findStoppedReaderOn(run: Recording, server: NodeId, n: number): Stopped
   const says = describeUnread(run, activity.name, unread, lastPass?.pass!.delivery);
   if (lastPass === undefined) return { says };
   const own = tasks.follow(lastPass, n).waits.filter(({ probe }) => tasks.isInService(probe));
-  // A reader that waits for its next message has taken several in one pass.
+  // If the reader waits for its next message, it hasn't stopped. It only took several messages in one pass.
   if (own.some(({ probe }) => tasks.isReceive(probe))) return undefined;
   const wait = activity.openWaits().find(({ id }) => own.some(({ result }) => parseInt(result) === id));
   if (wait === undefined) return lastPass.turn.effects.includes(unread.at(-1)!) ? undefined : { says, lastPass };
@@ -58,7 +62,10 @@ function findStoppedReaderOn(run: Recording, server: NodeId, n: number): Stopped
   return { says: `${says} ${since}`, wait: blockingStepAt(activity, wait), lastPass };
 }
 
-/** Without an apply loop in the recording, a service that has served no client has read nothing. */
+/**
+ * For a recording in which no apply loop was found: whether the service has read nothing. That is so if its code was
+ * recorded, and no client's operation ever returned.
+ */
 function isNeverRead(run: Recording): boolean {
   const { tasks, service } = RequestSteps.of(run);
   const boots = service.eventsOf("boot").flatMap(({ n }) => run.lines.turnAt(n) ?? []);

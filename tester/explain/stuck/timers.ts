@@ -1,6 +1,9 @@
 /**
  * Connects the timers of a failed run's replay with the calls that set them, so that the report on a stuck node can
  * point to a timer that is too long or was never set again.
+ *
+ * In the trace, a timer is set by an "arm" event and expires in a "fire" event. A probe is an instrumented place in the
+ * source, a step is one evaluation of it, and a turn is a node's handling of one event.
  */
 import type { Probe } from "../../engine/runtime/program";
 import type { LoggedTurn } from "../replay/logged-turns";
@@ -22,7 +25,10 @@ export function timerSetters(structure: ProgramStructure, places: readonly Probe
   return structure.find((probe) => setsTimer(probe) && places.some((place) => isAt(probe, place)));
 }
 
-/** Describes the last timer that one of the calls set, unless it keeps firing. */
+/**
+ * Describes the last timer that one of the calls set. The kind is "timer" if it is still pending, and "lapse" if
+ * nothing has set it again during the activity's period. Returns undefined if it keeps firing.
+ */
 export function describeLastTimer(activity: NodeActivity, setters: readonly Probe[]): BlockingStep | undefined {
   const set = activity.lastStepAt(setters);
   if (set === undefined) return undefined;
@@ -45,7 +51,8 @@ export function findTimerSource(run: Recording, turn: LoggedTurn | undefined): B
   if (turn?.trigger?.kind !== "fire") return undefined;
   const { structure, lines } = run;
   const before = new NodeActivity(run, turn.server, 0, turn.n - 1);
-  // A helper's wait ends first, and then that of its caller, which knows why it waits.
+  // A wait reports `+id` when it begins and `-id` when it ends. The turn starts with the waits that the timer ended. A
+  // helper's wait ends first, and then that of its caller, which knows why it waits, so take the last.
   const steps = lines.stepsOf(turn);
   const firstOther = steps.findIndex(({ probe, result }) => probe.kind !== "wait" || result.startsWith("+"));
   const ended = steps.slice(0, firstOther === -1 ? undefined : firstOther).at(-1);

@@ -1,6 +1,10 @@
 /**
  * Finds the wait (an `await` or a blocking call) that keeps a stuck node from reaching some code, and says what it
  * waits for. It works on the recording of a failed run's replay.
+ *
+ * The targets are the probes (instrumented places in the source) that should have run. A `NodeActivity` is what the
+ * node did in the period of interest. A wait's `object` says what it is for: `reply 5` is the reply to the node's fifth
+ * request since its boot, and `timer 2` is a timer.
  */
 import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/runtime/program";
@@ -26,7 +30,8 @@ export function precedes(activity: NodeActivity, wait: Probe, target: Probe, isF
   const { structure } = activity;
   const [first, second] = [wait, target].map((probe) => structure.around(probe));
   if (first.at(-1) !== second.at(-1)) return false;
-  // A retry after a reply doesn't keep the requests going, unless it has always done so.
+  // A wait for a reply doesn't block a retry further down that has never run, because the requests don't depend on that
+  // retry.
   const isRetry = isForReply && target.text !== "" && activity.lastStepAt([target]) === undefined;
   return (
     (wait.line < target.line && !isRetry) || first.some((branch) => structure.isLoop(branch) && second.includes(branch))
@@ -97,7 +102,10 @@ export function isOtherPeersPause(activity: NodeActivity, wait: Wait, open: read
   return peers.length > 0 && !peers.includes(peer);
 }
 
-/** If several tasks wait at a step's place, its values are shown only if they are certainly the peer's. */
+/**
+ * If several tasks wait at a step's place, its values are shown only if they are certainly the peer's. Position -1
+ * hides them.
+ */
 export function withPeersValues(activity: NodeActivity, step: BlockingStep, peer: NodeId): BlockingStep {
   const tasks = activity.openWaits().filter(({ probe }) => probe === step.probe);
   const own = tasks.find(({ turn }) => turn === step.turn);
@@ -123,6 +131,10 @@ function receiversIn(events: readonly TraceEvent[]): NodeId[] {
   return events.flatMap((event) => (event.kind === "send" ? event.to : []));
 }
 
+/**
+ * Returns what a wait is for, such as `a reply from S1`. Returns undefined if that is unknown, or if its reply or timer
+ * has already ended.
+ */
 function describeWaitObject(activity: NodeActivity, wait: Wait): string | undefined {
   const [kind, number] = wait.object.split(" ");
   if (kind === "timer" && activity.eventsSinceBoot.some((each) => endsTimer(each, Number(number)))) return undefined;

@@ -28,6 +28,13 @@ interface VrCall {
   answers: VrReply[];
 }
 
+/**
+ * Follows a run and collects the rules that it breaks. An RPC has four events: "send" and "deliver" of the request,
+ * then "answer" when the reply is sent, and "return" when it arrives. A "state" event is a change in what getState
+ * reports, and its `term` is the view. A message named "other" is one that isn't recognized by name, such as a state
+ * transfer. A replica's `asked` is the highest view change that it has requested, and `unread` holds the views for
+ * which it got a message that we can't read.
+ */
 export class VrWatch {
   readonly findings: Findings<VrRuleName>;
   readonly calls = new Map<number, VrCall>();
@@ -39,7 +46,7 @@ export class VrWatch {
   /** Whether any message has carried a commit-number in the field that the starter code uses for it. */
   private hasCommitNumbers = false;
 
-  /** @param others the number of other replicas needed for a majority: f, out of 2f + 1 replicas */
+  /** @param backupsNeeded the number of other replicas needed for a majority: f, out of 2f + 1 replicas */
   constructor(
     private readonly run: Naming,
     private readonly others: number,
@@ -310,6 +317,7 @@ export class VrWatch {
     const reply = call.answers[0];
     replica.normalAtMost = Math.max(replica.normalAtMost, ...call.answers.map((each) => each.view ?? 0));
     if (name === "recovery") this.recordRecoveryReplies(event, replica, call.answers);
+    // The reply may carry a whole state, so forget what was known about the replica's log, commit-number and status.
     if (name === "recovery" || name === "other") {
       replica.committed = Number.POSITIVE_INFINITY;
       replica.latestViewReceived = Math.max(replica.latestViewReceived, ...call.answers.map((each) => each.view ?? 0));

@@ -19,6 +19,8 @@ export interface Mistake {
 export function begins(replica: ObservedReplica, view: number, opNumber: number, others: number): Mistake | undefined {
   const logs: DescribedLogs = replica.logs.get(view) ?? new Map();
   const isOlder = [...logs.values()].every((log) => log !== undefined && log.lastNormalView < replica.normalIn);
+  // The primary's own log is from a later view than all that it received, so it must win. But the new log is longer
+  // than its own can be.
   if (isOlder && opNumber > replica.opNumberAtMost) {
     const what = `starts view ${view} with a log that ends at ${opNumber}. Its own log is from view ${replica.normalIn}, and only logs from earlier views were that long`;
     return { rule: "best-log-wins", what };
@@ -36,6 +38,7 @@ export function begins(replica: ObservedReplica, view: number, opNumber: number,
  */
 export function checkExecution(replica: ObservedReplica, index: number): Mistake | undefined {
   const { applied, isPrimary } = replica;
+  // `forming` is the view that the replica is about to lead, before getState shows it, or 0 if there is none.
   const view = replica.forming > 0 ? replica.forming : replica.view;
   if (applied === undefined || index === applied + 1 || !(isPrimary || replica.forming > 0)) return undefined;
   const received = [...(replica.logs.get(view)?.values() ?? [])];

@@ -29,6 +29,10 @@ export class ProgressHints {
     this.replicas = run.ids.flatMap((id) => activitySinceBoot(id, run) ?? []);
   }
 
+  /**
+   * Chooses the guess by the unmet demand. For a command that didn't complete, it looks for a missing primary, then for
+   * a backup that is behind the primary, and otherwise at the primary itself.
+   */
   hint(): ProgressHint | undefined {
     const { law, servers } = this.violation;
     const named = this.replicas.filter(({ id }) => servers.includes(id));

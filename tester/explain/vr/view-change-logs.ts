@@ -35,6 +35,8 @@ export function findIgnoredBetterLog(
 ): DescribedLog | undefined {
   const ranked = [...logs.values()].filter((log) => log !== undefined).sort(byRank);
   if (ranked.length < logs.size || ranked.length < others || others === 0) return undefined;
+  // Even if the primary used only the `others` worst logs that it received, its choice must be at least as good as the
+  // best of those.
   const worst = ranked[ranked.length - others];
   const mayBeOwn = byRank({ ...worst, lastNormalView: normalAtMost, opNumber }, worst) <= 0;
   const wasReceived = ranked.some((log) => log.opNumber === opNumber && byRank(log, worst) <= 0);

@@ -74,10 +74,12 @@ export async function buildGo(
   request: BuildRequest,
   runner: ToolRunner,
 ): Promise<Compiled> {
+  // `isOwn` means that the user builds their own code, as opposed to grading somebody else's.
   if (!runner.isOwn || request.isInstrumented) return buildUncached(submittedFiles, request, runner);
   const inputs = JSON.stringify([submittedFiles, request]);
   if (latest?.inputs === inputs) return latest.compiled;
   const compiled = await buildUncached(submittedFiles, request, runner);
+  // `lint` is undefined if `go vet` was stopped, and such a result isn't reused.
   if (compiled.ok && compiled.lint !== undefined) latest = { inputs, compiled };
   return compiled;
 }
@@ -100,7 +102,11 @@ async function buildUncached(
   }
 }
 
-/** Builds the whole target if possible, and otherwise without one or all of its optional classes. */
+/**
+ * Builds the whole target if possible. A service may have optional classes of servers or clients, which need packages
+ * that the student may not have finished. If the whole doesn't build, tries without one of those, and otherwise without
+ * all.
+ */
 async function buildTarget(
   files: readonly SubmittedFile[],
   target: GoTarget,
@@ -128,6 +134,10 @@ async function resultIfOk(building: Promise<Compiled>): Promise<Compiled | undef
   return compiled?.ok ? compiled : undefined;
 }
 
+/**
+ * Rewrites, compiles and links the planned packages. If the request asks for it, also builds an instrumented copy,
+ * which reports the lines that it runs.
+ */
 async function buildPlan(
   plan: GoPlan,
   target: GoTarget,
@@ -179,11 +189,15 @@ async function buildPlan(
   return { ok: true, program, lint: asWarnings(module.lint) };
 }
 
+/**
+ * Returns what the submission's course allows beyond the kit's rules and, on request, the invariants that its tests
+ * don't check.
+ */
 function leniencyOf({ skeleton }: GoPlan, listsUnchecked = false): Pick<GoProgram, "leniencies" | "unchecked"> {
   return { leniencies: skeleton.allows, unchecked: listsUnchecked ? skeleton.unchecked : undefined };
 }
 
-/** Builds the module, unless it is in the cache. */
+/** Builds the module, unless it is in the cache. If the code doesn't compile, returns the array of problems instead. */
 async function buildOrLoadModule(
   plan: GoPlan,
   rewritten: Rewritten,
@@ -226,7 +240,12 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
   };
 }
 
-/** Returns the module, or the problems of the first package that fails to compile. */
+/**
+ * Returns the module, or the problems of the first package that fails to compile.
+ *
+ * @throws KitFault if the errors may not be the student's: the code may need a newer Go, or the kit lacks or broke
+ * something
+ */
 async function compileAndLink(
   plan: GoPlan,
   rewritten: Rewritten,
@@ -238,6 +257,7 @@ async function compileAndLink(
   const newer = [...plan.unknown, ...rewritten.unknown.filter(mayBeNewer)].filter((use) =>
     all.some((error) => isAbout(error, use)),
   );
+  // An error is certain if a newer Go would report it too.
   const isCertain = (error: Problem): boolean =>
     error.text !== "too many errors" && !newer.some((use) => isAbout(error, use) || mayFollowFrom(error, use));
   const errors = findStudentErrors(all.filter(isCertain), rewritten, plan, site.go);
@@ -247,6 +267,7 @@ async function compileAndLink(
       ? newer[0]
       : (findNewerSyntax(errors, plan.sources, site.go) ?? findUnknownSyntax(problems, plan.language, site.go));
   if (unknown !== undefined) throw missingFeatureError(unknown, site.go, recordedVersion());
+  // Compile once more with only the imports redirected. If the errors disappear, the kit's rewrites caused them.
   const plain = await rewrite(plan, packages, "plain", site);
   if ((await compileAll(plan, plain, packages, site)).some(isCertain)) {
     checkSkeletonInterface(errors, plan);
@@ -316,6 +337,7 @@ async function compileAll(
   const sources = sourceFolderOf(site);
   const own = plan.packages.map(({ path }, i) => `packagefile ${path}=${archiveOf(site, i)}\n`);
   const list = writeText(join(scratch, "packages"), compiled + own.join(""));
+  // Use the version in go.mod, raised for an instrumented build (one with `branches`), and capped at the installed one.
   const language = `-lang=go1.${Math.min(Math.max(plan.language ?? go.minor, branches ? PROBES_MINOR : 0), go.minor)}`;
   const options = [language, "-complete", "-nolocalimports", "-pack", "-dwarf=false", "-trimpath", sources];
   for (const [i, each] of plan.packages.entries()) {

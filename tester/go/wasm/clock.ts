@@ -58,6 +58,8 @@ export class GoClock {
   recordFiring(timer: number): boolean {
     const earlyNs = (this.armed.get(timer) ?? 0) - this.nowNs;
     this.armed.delete(timer);
+    // The tester may fire a timer early on purpose. The clock then jumps to the due time, and stays that far ahead of
+    // the run's.
     if (earlyNs >= TIMER_MIN_NS) this.skip(earlyNs);
     else this.nowNs += Math.max(0, earlyNs);
     return this.dueNs <= this.nowNs;
@@ -75,6 +77,7 @@ export class GoClock {
   arm(withinNs: number): WireField[] | undefined {
     const delayNs = Math.max(TIMER_MIN_NS, Math.min(this.dueNs - this.nowNs, withinNs));
     if (delayNs > TIMER_MAX_MS * TIMER_MIN_NS) return undefined;
+    // A host timer that fires no later than that is enough.
     for (const dueNs of this.armed.values()) if (dueNs <= this.nowNs + delayNs) return undefined;
     this.armed.set(++this.lastTimer, this.nowNs + delayNs);
     return ["arm", this.lastTimer, Math.ceil(delayNs / NS_PER_US)];

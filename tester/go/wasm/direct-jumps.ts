@@ -42,14 +42,17 @@ function simplify(code: Buffer): void {
   const reader = new ByteReader(code);
   reader.at = dispatch.length;
   const entries = Array.from({ length: reader.number() + 1 }, () => ({ at: reader.at, block: reader.number() }));
+  // The blocks that must stay reachable through the table.
   const used = new Set<number>();
   let ended = 0;
+  // How many other blocks, such as an `if`, are open at this place.
   let nested = 0;
   for (const stretch of reader.rest().toString("latin1").matchAll(STRETCH) as Iterable<(string | undefined)[]>) {
     const [all, target, label = "", start, afterCall] = stretch;
     reader.at += all!.length;
     if (target !== undefined) {
       const { block } = entries[new ByteReader(Buffer.from(target, "latin1")).number()];
+      // A backward jump still needs the table. A forward jump gets the label of its target's block instead.
       if (block < ended) used.add(block);
       else overwrite(code, reader.at - label.length, nested + block - ended);
     } else if (start !== undefined) nested++;

@@ -143,6 +143,7 @@ export class FileSystem {
   resize(file: FileNode, size: number): void {
     if (file.kind !== "file") return;
     const { length } = file.stored;
+    // False once the limit on stored bytes has cut off the file's end. Such a file's buffer never grows again.
     const isWhole = file.size <= length;
     if (size < file.size) this.reallocate(file, Math.min(size, length));
     else if (size > length && isWhole) this.reallocate(file, Math.max(size, 2 * length));

@@ -167,11 +167,15 @@ function idleImports(caller: CallingInstance, files: Functions): Functions {
     poll_oneoff(firstAt: number, eventAt: number, count: number, countAt: number) {
       const { bytes, words, world } = caller;
       // If Go has a pending timer, the first poll subscription is for the clock.
+      // The offsets are those of WASI's `subscription` and `event`: 8 is a subscription's type, 24 its timeout, and 10
+      // an event's type.
       const hasTimer = bytes[firstAt + 8] === CLOCK_EVENT;
       const delayNs = hasTimer
         ? words.getUint32(firstAt + 24, true) + WORD * words.getUint32(firstAt + 28, true)
         : Infinity;
       const lastAt = firstAt + (count - 1) * SUBSCRIPTION_BYTES;
+      // The runtime would sleep while `step` reads descriptor 0, so all goroutines are blocked. Report that read as
+      // ready.
       isIdle = delayNs > 0 && bytes[lastAt + 8] === READ_EVENT;
       if (isIdle) {
         world.idle(delayNs);

@@ -1,6 +1,7 @@
 /**
- * Reads a Go server's fields from its memory, for the visualization of a run. No Go code executes, so the run isn't
- * affected.
+ * Reads a Go server's fields from its WebAssembly memory after each event, and reports what has changed, for the
+ * visualization of a run. No Go code executes, so the run isn't affected. It reports three things: the protocol's
+ * standard fields, such as `currentTerm`, as JSON; the log; and, if the code isn't secret, every field as text.
  */
 import type { ReplicaClass } from "../../engine/runtime/entries";
 import { ServiceFields, type Receiver } from "./service-fields";
@@ -38,6 +39,7 @@ interface TextField {
 interface FieldLocations {
   fields: NamedValue[];
   log: MemoryValue | undefined;
+  // Every field that is shown as text. Empty unless `showsAllFields` is set.
   all: TextField[];
   pointers: [at: number, target: number][];
 }
@@ -109,7 +111,10 @@ export class GoInspection {
     if (this.replica.showsAllFields) this.receivers.set(receiver[0], receiver);
   }
 
-  /** Returns what has changed, in the form of `Mailbox.inspect`. */
+  /**
+   * Returns what has changed as a JSON object, such as `{"currentTerm":3}`, or "" if nothing has or the budget is
+   * spent.
+   */
   changes(bytes: Buffer): string {
     this.bytes = bytes;
     this.valuesLeft += VALUES_PER_EVENT;
@@ -155,6 +160,7 @@ export class GoInspection {
       return this.listTextFields(name, { at: this.word(at), shape: elem });
     if (fields === undefined)
       return kind === "map" || valueShapeOf(shape) ? [{ name, at, shape: valueShapeOf(shape) }] : [];
+    // The types of sync/atomic start with a field named `_`, and store their value last.
     const isAtomic = fields[0]?.[0] === "_";
     return fields
       .filter(([own]) => own !== "persister")
@@ -206,7 +212,10 @@ export class GoInspection {
     return this.logChange(same, later);
   }
 
-  /** Reports the change to the log, given that its first `same` entries are unchanged and `later` follows them. */
+  /**
+   * Reports the change to the log, given that its first `same` entries are unchanged and `later` follows them. The
+   * report is a list of the number of entries retained, and then the new entries.
+   */
   private logChange(same: number, later: readonly string[]): string[] {
     const isFirst = this.reportedLog === undefined;
     const reported = (this.reportedLog ??= []);
@@ -234,6 +243,7 @@ export class GoInspection {
     return [...own, ...own.flatMap(([, place]) => this.collectFields(place, pointers))];
   }
 
+  /** Reads a pointer or a length. Go gives it 8 bytes, but the low 4 suffice in WebAssembly. */
   private word(at: number): number {
     return this.bytes.readUInt32LE(at);
   }

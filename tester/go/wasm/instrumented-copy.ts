@@ -41,6 +41,10 @@ class StepScript {
   readonly effects: string[] = [];
 }
 
+/**
+ * The instrumented instance, and the `BootState` (clock, randomness and other imports) that feeds it from the script of
+ * the graded instance's latest step.
+ */
 export class InstrumentedCopy implements BootState {
   readonly recorder: GoRecorder;
   /**
@@ -109,6 +113,7 @@ export class InstrumentedCopy implements BootState {
       return result;
     } finally {
       this.nowUs = nowUs;
+      // The copy has diverged if only one of the two crashed, or if their effects differ.
       this.isAbandoned ||=
         this.replayAndDetectCrash(call) !== hasCrashed || this.effects.join() !== this.script.effects.join();
       this.effectsLeft -= this.effects.length;
@@ -129,6 +134,7 @@ export class InstrumentedCopy implements BootState {
     return this.nowNs;
   }
 
+  /** Skips to the time at which the graded instance next had all its goroutines blocked. */
   idle(): void {
     const { anchors } = this.script;
     while (this.next < anchors.length && !anchors[this.next].isIdle) this.next++;

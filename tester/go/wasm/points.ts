@@ -59,7 +59,7 @@ interface GoroutineProgress {
 
 export class Goroutines {
   private readonly all = new Map<number, GoroutineProgress>();
-  /** The goroutines that have passed a point in this turn. */
+  /** The goroutines that have passed a point in this turn, that is, while the server handles the current event. */
   private readonly running = new Set<number>();
 
   constructor(private readonly points: readonly (InstrumentedPoint | undefined)[]) {}
@@ -74,16 +74,21 @@ export class Goroutines {
   pass(id: number, number: number): CodeSegment | undefined {
     const point = this.points[number];
     const before = this.all.get(id) ?? { last: TESTER_CALLS, locks: 0 };
+    // A use of shared state under a lock isn't a place for a stall. `point` is undefined for the negative numbers,
+    // which are calls from the tester.
     if (point?.kind === "access" && (before.locks > 0 || KILL_CHECK.test(point.function))) return undefined;
+    // The goroutine began this segment in an earlier turn, so it has slept or waited for a reply or a lock on the way.
     const hasWaited = !this.running.has(id) && !CHANNEL_KINDS.includes(this.points[before.last]?.kind);
     this.running.add(id);
     this.all.set(id, advanceProgress(before, point, number));
     if (point === undefined || ["enter", "unlock", "return"].includes(point.kind)) return undefined;
     // Go reuses the ids of goroutines, so `before` may describe one that has ended.
     if (point.kind === "start") return this.segmentOf({ last: TESTER_CALLS, locks: 0 }, number, "gap");
+    // The build numbers the point before a `Wait` just below its `wake` point. The lock is released in between.
     if (point.kind === "wake") return this.segmentOf({ last: number - 1, locks: before.locks - 1 }, number, "wait");
     // Delaying a handler before it has done anything is the same as delaying its request.
     if (before.last === TESTER_CALLS) return undefined;
+    // A segment is a `wait` if the goroutine waited in it, a `gap` if it ends at a lock, and otherwise a `step`.
     return this.segmentOf(before, number, hasWaited ? "wait" : point.kind === "lock" ? "gap" : "step");
   }
 
@@ -94,6 +99,7 @@ export class Goroutines {
   ): CodeSegment {
     const point = this.points[number]!;
     return {
+      // One number for the pair of points at which the segment starts and ends.
       key: Math.max(0, last + 1) * this.points.length + number,
       point: number,
       kind,

@@ -64,6 +64,8 @@ export function bootStep({
  */
 export function nodeStep(boot: Boot, service: ServiceInterface): GoStep {
   const { me, runs, maxRaftState, state = "", snapshot = "" } = boot;
+  // A node's `runs` names one of the service's other classes of server or client. Without it, the node has the default
+  // class. A client's `me` is negative.
   const serverOf = (name: string | undefined): ServerClass => service.otherServers?.[name ?? ""] ?? service.server;
   const { groups: all = [{ name: "", servers: [...Array(boot.servers).keys()], runs: undefined }] } = boot;
   const groups = all.map(({ name, servers, runs }) => {

@@ -97,6 +97,10 @@ export class LoadedGo implements Bootable {
   }
 }
 
+/**
+ * One boot of a server or a client. The simulator drives it as a `Mailbox`, by calling `deliver` and then `collect` for
+ * each event. The module calls back into it as its `BootState`, for the time, random bytes, output and effects.
+ */
 class GoRealm implements Mailbox, BootState {
   readonly hasOwnMicrotasks = true;
   readonly mayWait = true;
@@ -159,6 +163,7 @@ class GoRealm implements Mailbox, BootState {
     try {
       if (event[0] === "boot") this.boot(JSON.parse(event[1]) as Boot);
       else if (!isObsoleteTimer) this.run(encodeEvent(event));
+      // A deadlock. The module answers with its goroutines' stacks, which `effect` turns into the failure.
       if (this.blockedCall !== 0 && this.stalled.size === 0 && this.waitedNs >= DEADLOCK_S * 1e9) this.run(DUMP);
     } catch (error) {
       this.instance = undefined;
@@ -167,6 +172,10 @@ class GoRealm implements Mailbox, BootState {
     }
   }
 
+  /**
+   * Returns the validated effects of the latest event, with a timer for the next wake-up and any failure, and forgets
+   * them.
+   */
   collect(): Effect[] {
     const { effects: raw, state, failure } = this;
     // Print the runtime's output too: Go's builtin `println` writes to the runtime's descriptor, so its text ends up
@@ -230,6 +239,7 @@ class GoRealm implements Mailbox, BootState {
   }
 
   private run(step: GoStep): void {
+    // Forget the previous due time. The module reports a new one when it becomes idle.
     this.clock.idle(Infinity);
     const blockedCall = this.call((instance) => instance.step(step, this.chooseStall !== undefined)) ?? 0;
     if (blockedCall !== this.blockedCall) this.waitedNs = 0;
@@ -306,6 +316,10 @@ class GoRealm implements Mailbox, BootState {
     return lines.flatMap((line) => this.allowance.take(line, this.nowUs) ?? []).map((line) => ["log", "log", line]);
   }
 
+  /**
+   * Receives one effect from the module. It handles those that are meant for the realm itself, and queues the others
+   * for `collect`.
+   */
   effect(kind: number, raw: RawEffect): void {
     const fields = EFFECTS[kind]?.(...raw) ?? ["unknown"];
     const { go } = this.loaded.program;

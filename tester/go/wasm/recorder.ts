@@ -38,6 +38,7 @@ export class GoRecorder {
 
   note([kind, number, goroutine, address]: NoteArguments, bytes: Buffer, nowUs: number): void {
     if (this.isMuted) return;
+    // Another goroutine is running, so any operation that the previous one had begun has blocked.
     if (goroutine !== this.goroutine) this.waits.block();
     this.goroutine = goroutine;
     if (kind === RAN) this.branches.add(number);
@@ -54,12 +55,17 @@ export class GoRecorder {
     this.lines.push(`stall ${number}`);
   }
 
+  /** Returns the numbers of the branches that ran since the last call, such as `,3,7`, and forgets them. */
   ran(): string {
     const ran = this.branches.size === 0 ? "" : `,${[...this.branches].join()}`;
     this.branches.clear();
     return ran;
   }
 
+  /**
+   * Returns this turn's reports, one per line, such as `12 true` for probe 12, and forgets them. A first line such as
+   * `?4,9` lists the probes whose values were left out.
+   */
   probed(): string {
     this.waits.endTurn();
     const { lines, outdated } = this;

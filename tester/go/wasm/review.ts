@@ -42,6 +42,8 @@ export function review(instance: Instance): RunWarning[] {
     return dump;
   };
   listen((_, raw) => warnings.push(describeCallMistake(raw)));
+  // The module's `review` emits the mistakes of its calls as effects, and returns the number of goroutines that may
+  // have leaked.
   if (instance.review() < LEAKED_MIN) return warnings;
   return [...warnings, ...findLeaks(dumpAfter(JUMPS), () => dumpAfter(MORE_JUMPS))];
 }

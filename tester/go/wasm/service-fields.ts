@@ -47,7 +47,9 @@ export class ServiceFields {
     return this.fieldsOf(struct).flatMap(([own, field]): [string, string][] => {
       const name = `${prefix}.${own}`;
       const target = own === "persister" ? undefined : this.targetOf(field);
+      // Omit nil, hidden types, and a pointer to a struct that is already listed.
       if (target === undefined || !isShown(target.type) || (target !== field && this.listed.has(target.at))) return [];
+      // Only the submission's own structs are split into their fields. Any other value is one line of text.
       if (target.type.kind !== "struct" || !isOwn(target.type) || depth === DEPTH_MAX)
         return this.isListOfHidden(target.type) ? [] : [[name, this.formatField(field)]];
       this.listed.add(target.at);
@@ -166,6 +168,7 @@ export class ServiceFields {
   }
 }
 
+/** Whether a type has no private fields, or has them in one of the submission's packages. */
 function isOwn({ owner }: RuntimeType): boolean {
   return owner === "" || owner.startsWith("submission");
 }

@@ -1,7 +1,9 @@
 /**
  * Tracks where a Go server's goroutines wait, and which of them holds each lock, from the notes that an instrumented
- * build reports. It writes the lines for waits in `Inspected.probed`, from which a report explains what a server was
- * blocked on.
+ * build reports. From its output, a report explains what a server was blocked on.
+ *
+ * A probe is the number of an operation in the source. The line `7 +3 timer` says that wait 3 has blocked at probe 7,
+ * for a timer, and `7 -3` says that it has ended. A wait that ends without blocking isn't reported.
  *
  * If a program takes a lock in a way that has no note, such as `TryLock`, the lock's holder isn't named.
  */
@@ -57,6 +59,9 @@ export class Waits {
     private readonly report: (line: string) => void,
   ) {}
 
+  /**
+   * Records that a goroutine starts an operation that may block. `lock` is the address of the lock that it takes, or 0.
+   */
   begin(goroutine: number, probe: number, lock: number): void {
     const wait = { probe, goroutine, lock };
     this.fresh.push(wait);
@@ -69,6 +74,9 @@ export class Waits {
     if (wait !== undefined) wait.rpc ??= rpc;
   }
 
+  /**
+   * Records that a goroutine's operation has finished. If the operation took a lock, the goroutine becomes its holder.
+   */
   end(goroutine: number, probe: number, atUs: number): void {
     if (!this.open.get(goroutine)?.some((each) => each.probe === probe)) return;
     // An inner wait is still open only if it ended in a panic.
@@ -86,6 +94,10 @@ export class Waits {
     else this.holds.set(wait.lock, { probe, atUs, goroutine, call, root: calls[0] });
   }
 
+  /**
+   * Records that a goroutine calls a function that may take a lock. `exit` records each jump in that call, and `leave`
+   * its end.
+   */
   enter(goroutine: number): void {
     push(this.calls, goroutine, { exit: 0 });
   }
@@ -130,6 +142,11 @@ export class Waits {
     }
   }
 
+  /**
+   * Returns what a wait is for, such as `timer` or `reply 12`. For a lock with a known holder, it is `lock` and four
+   * numbers: the holder's own wait (0 if the holder has ended), the probe and the time at which it locked, and the line
+   * of its latest exit.
+   */
   private reasonOf(wait: GoroutineWait): string {
     const waitsFor = this.probes[wait.probe]?.waitsFor ?? "";
     if (waitsFor === "reply") return wait.rpc === undefined ? "" : `reply ${wait.rpc}`;

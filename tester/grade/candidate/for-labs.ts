@@ -70,6 +70,10 @@ function detectProtocol(files: readonly SubmittedFile[]): string {
   return OTHER_PROTOCOLS.find(({ replica }) => replica.handlers.every(isNamed))?.name ?? UNKNOWN_PROTOCOL;
 }
 
+/**
+ * Whether the submission has the file in which students write this lab part: the replica's file, or the service's first
+ * file.
+ */
 function hasFileOf({ files }: Submission, lab: string): boolean {
   const { service } = labPart(lab);
   const needed = service === undefined ? protocolOf(protocolOfLab(lab)).replica.file : filesOf(service.interface)[0];
@@ -112,6 +116,8 @@ function chooseStarter(labs: readonly string[], collect: Collect): Submission {
 function isSplit(labs: readonly string[], chosen: Submission, collect: Collect): boolean {
   const runsOnAnyProtocol = labs.every(runsOnAnyReplica);
   return labs.some((lab) => {
+    // Every starter folder has the services' files, so a service is "in another folder" if it has fewer `todo` calls
+    // there.
     if (runsOnAnyProtocol) return countTodos(collectMostComplete([lab], collect), [lab]) < countTodos(chosen, [lab]);
     return !hasFileOf(chosen, lab) && hasFileOf(collect(protocolOfLab(lab)), lab);
   });
@@ -125,6 +131,7 @@ export function chooseForLabs(labs: readonly string[], collectUncached: Collect)
   if (isSplit(labs, submission, collect))
     return { files: [], ignored: [], notes: [], problem: SPLIT_MESSAGE, fault: SPLIT_MESSAGE, isSplit: true };
   const built = protocolImplementedIn(labs);
+  // A protocol is recorded only if a service is being graded, and it runs on a replica other than Raft.
   if (!labs.some(runsOnAnyReplica) || built === defaultProtocol() || !isOnOtherReplica(submission.files))
     return submission;
   return { ...submission, protocol: built ?? detectProtocol(submission.files) };

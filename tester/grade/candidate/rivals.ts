@@ -49,6 +49,9 @@ export function declaresRaft(text: string): boolean {
 const PLATFORM_FILE_NAME =
   /^(?:.*(?:_\d+_\d+|anon_\w{5}_\d+|_assignsubmission_file|_\d{4}(?:-\d\d){5})_|\d+-\d+ - .* - )(.+)$/;
 
+/**
+ * Whether this is the main file under the name that a course platform gave it, such as Canvas's `ann_123_456_raft.ts`.
+ */
 function isUploadedMain(name: string): boolean {
   return isMainFile(originalName(PLATFORM_FILE_NAME.exec(name)?.[1] ?? ""));
 }
@@ -64,7 +67,8 @@ export interface OtherVersions {
 }
 
 /**
- * Returns the files that hold another Raft than the main file does.
+ * Looks for a file that holds a different Raft from the main file's. It returns the first rival, or else the first
+ * spare. Files are first picked by name and location, and only those are read and compared.
  *
  * @param files the files that were selected from `folder`
  * @param isOrdered set for separate uploads, whose order decides between the files
@@ -77,13 +81,15 @@ export function findOtherVersions(
 ): OtherVersions {
   const main = mainFileOf(files);
   const isBlank = hasNoWork(files);
-  // In a copy of the handout, the student's own tests ran the main file.
+  // The student handed in a copy of the whole handout, with her work in starter/. Her own tests ran that main file, so
+  // it is almost certainly the one she meant.
   const isInHandout = !isBlank && folder.includes("starter");
   const top = folder.slice(0, folder.indexOf("starter")).join("/");
   const isAtTop = (path: Path): boolean => path.slice(0, -1).join("/") === top && isSource(path.at(-1)!);
   const isBeside = (path: Path): boolean => path.slice(0, -1).join("/") === folder.join("/");
   const isImported = (name: string): boolean =>
     files.some(({ text }) => text.includes(`./${name.replace(/\.ts$/, "")}`));
+  // For example `raft (1).ts` beside `raft.ts`, unless its name marks it as a draft or the code imports it.
   const isCopy = (path: Path): boolean => {
     const name = path.at(-1)!;
     return isBeside(path) && !isMainFile(name) && isMainFile(originalName(name)) && !isDraft(name) && !isImported(name);
@@ -99,6 +105,8 @@ export function findOtherVersions(
     return !isOrdered && isBeside(path) && isSource(name) && !isMainFile(name) && !isDraft(name) && !isUsed;
   };
   const isSpare = (path: Path): boolean => isUnused(path) || (isInHandout && isAtTop(path));
+  // A second upload of the main file is a rival even in a copy of the handout. Elsewhere, so are a renamed copy, a
+  // source file in another folder, and any source file if the main file has no work in it.
   const isRival = (path: Path): boolean =>
     (isSpare(path) && isUploadedMain(path.at(-1)!)) ||
     (!isInHandout && (isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path)))));

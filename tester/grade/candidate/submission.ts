@@ -28,6 +28,7 @@ import { declaresRaft, hasNoWork, findOtherVersions, type OtherVersions } from "
 export { isEntryFile } from "../../submission/take";
 export type { SubmittedFile } from "../../submission/file-selection";
 
+/** How many strays, the entries whose paths lead outside the upload, are listed as ignored. */
 const STRAYS_MAX = 20;
 /** The maximum number of text files that are searched for code. */
 const TEXTS_MAX = 20;
@@ -99,6 +100,8 @@ function classifyNonCode(tree: Tree, { files, isComplete }: Survey): Submission[
     .filter((file) => !isArchive(file))
     .map((file) => file.at(-1)!)
     .filter((name) => !isDocument(name) && !isTestFile(name));
+  // There may still be code if some files weren't seen, or if a name could be source, text, a patch or an archive, or
+  // has no extension.
   if (!isComplete || names.some((name) => /\.([cm]?tsx?|go|txt|rtf|patch|diff|bundle|zip)\b|^[^.]*$/i.test(name)))
     return undefined;
   return names.length === 0 ? "documents" : "other files";
@@ -137,6 +140,9 @@ function folderInRepository(tree: Tree, folder: Path, files: readonly SubmittedF
 /** The contents of an archive inside a submission. */
 type InnerArchive = Submission & { archive: string };
 
+/**
+ * Collects one upload. It counts the inner archives that it opens, so that the limit applies to the upload as a whole.
+ */
 class Collector {
   private archivesOpened = 0;
 
@@ -208,10 +214,12 @@ class Collector {
   /** Looks for the code in the archives of a tree that has no usable code of its own. */
   private collectFromArchives(tree: Tree, nesting: number, own: Submission): Submission {
     const survey = surveyFiles(tree);
+    // The tree has a main file that was refused. Report that problem, instead of grading an archive in its place.
     if (survey.files.some((file) => isMainFile(file.at(-1)!))) return own;
     const instead = classifyNonCode(tree, survey);
     const packed = this.unpackArchives(tree, nesting, survey.files);
     if (packed.length === 0) return { ...own, instead };
+    // Several archives are acceptable only if they all hold the same files.
     if (new Set(packed.map(({ files }) => hashOf(files))).size > 1) {
       const names = packed.map(({ archive }) => archive).join(", ");
       throw new Refusal(
@@ -224,6 +232,7 @@ class Collector {
       ...inner,
       notes: inner.problem === undefined ? [`The files were read from ${archive}.`, ...inner.notes] : inner.notes,
       problem: inner.problem && `${archive}: ${inner.problem}`,
+      // The upload counts as having no code only if neither the tree nor the archive may hold any.
       instead: instead && inner.instead,
       doubt: inner.doubt ?? (instead === undefined ? `There may be code outside ${archive} too.` : undefined),
     };

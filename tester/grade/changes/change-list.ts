@@ -1,6 +1,7 @@
 /**
  * Compares two gradings of a class, and lists the students whose grade or files differ, each with short clauses that
- * say why, such as "new files".
+ * say why, such as "new files". It works on pairs of standings: `was` is what the earlier grading gave a student, and
+ * `is` is what the current one gives her. A cell is her entry in one column of the gradebook.
  *
  * Each student appears once. The list doesn't guess what the instructor intended, so she can judge whether a change is
  * a mistake or a decision.
@@ -61,6 +62,8 @@ export function buildChangeList(
   options: ListOptions = {},
 ): ChangeList {
   const pairs = pairStandings(before, after).filter(({ was, is }) => [was, is].some(isOfInterest));
+  // A guess is an uncertain match of a student to a submission or a gradebook row. One that most students share is
+  // stated once for the class.
   const guesses = findCommonGuesses(pairs);
   const all = pairs.flatMap((pair) => {
     const own = findNewGuesses(pair).filter(({ kind }) => !guesses.has(kind));
@@ -68,6 +71,7 @@ export function buildChangeList(
     const notes = [...own.map(({ text }) => text), ...change.notes];
     return change.isWorthListing || own.length > 0 ? { ...identityOf(pair), inputs: change.inputs, notes } : [];
   });
+  // Students whose total changed come first, and each group is sorted by name.
   const sortKeyOf = (each: Change): string =>
     `${Number(before && each.before === each.after)} ${each.who.toLowerCase()}`;
   all.sort((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1));
@@ -150,6 +154,10 @@ function whyGone({ grade }: Standing, { provenance }: GradesFile): string {
     : "no longer in the class";
 }
 
+/**
+ * Explains how a student's grade differs from the earlier grading, and decides whether the difference deserves a line
+ * in the list.
+ */
 function laterChange(pair: Pair, after: GradesFile, options: ListOptions): Clauses {
   const { was, is } = pair;
   if (is === undefined) return { inputs: [whyGone(was!, after)], notes: [], isWorthListing: hasNewTotal(pair) };
@@ -178,6 +186,10 @@ function hasNewCircumstances(was: Grade | undefined, is: Grade | undefined): boo
   return !!was && !!is && (was.lateness?.days !== is.lateness?.days || teamChanges(was, is).length > 0);
 }
 
+/**
+ * Returns what is compared to tell whether a student's gradebook cells changed: their contents, the columns that are
+ * excused or locked, and whether the gradebook lists her.
+ */
 function cellStateOf(standing: Standing | undefined): unknown {
   const { published, closedColumns, listedBy = [] } = standing?.row ?? {};
   return [Object.entries(published?.cells ?? {}), closedColumns, listedBy.includes("gradebook")];

@@ -43,6 +43,7 @@ function hasNewInformation(list: ChangeList, old: ChangeList): boolean {
   );
 }
 
+/** Merges a new list of changes into the saved history. The saved list stays if the new one adds nothing to it. */
 export function updateHistory(
   old: History | undefined,
   { newTotals = [], ...list }: ChangeList,
@@ -52,9 +53,11 @@ export function updateHistory(
   const { changes, changedOn } =
     old && !hasNewInformation(list, old.changes) ? old : { changes: list, changedOn: today };
   const submissionsWithPage = new Set<Change["submission"]>(grades.map(({ submission }) => submission));
+  // A report links each change to its submission's page, so drop the names of submissions that have no page.
   const linked = changes.changes.map((each) =>
     submissionsWithPage.has(each.submission) ? each : { ...each, submission: undefined },
   );
+  // A saved change of a total is dropped if its submission is gone or has a different total in the new list.
   const isCurrent = ({ submission, after }: Change): boolean =>
     submissionsWithPage.has(submission) &&
     list.changes.every((each) => each.submission !== submission || each.after === after);

@@ -1,6 +1,10 @@
 /**
  * Explains a student's grade in the list of changes between two gradings. Each input that is unusual or has changed
  * (files, lateness, team, adjustments, test results) gets a short clause, such as "penalty: now 10%".
+ *
+ * A standing is what one grading gives one student. A grade with `isAbsent` has no submission, only a manual
+ * adjustment. A submission is open while the instructor must settle a question about it, and its total is withheld if
+ * it is flagged as late but has no time.
  */
 import type { Adjustment } from "../../score/corrections";
 import { isSameAdjustment } from "../students/adjustments/adjustments-file";
@@ -75,6 +79,8 @@ export function describeChangedInputs(was: Standing | undefined, is: Standing, t
       ...describeUnusualInputs(is),
       ...status,
     ];
+  // Changed tests are named only if the files are the same and there is a total. New files explain new results by
+  // themselves.
   const tests =
     hasNewFiles(old, now) || now.isAbsent || status.length > 0 ? [] : describeTestChanges(old, now, testsMax);
   return [
@@ -119,9 +125,11 @@ function changedLatenessInputs(was: Standing, is: Standing): string[] {
     ...late,
     timeMs: Date.parse(grade!.times?.submitted ?? ""),
   }));
-  // A time is stored only if there is a deadline.
+  // `timeMs` is NaN if no time is stored, which Object.is treats as equal to itself. A time is stored only if there is
+  // a deadline, so compare times only if both gradings have one.
   const hasNewTime = !Object.is(old.timeMs, now.timeMs) && old.dueMs !== undefined && now.dueMs !== undefined;
   const hasNewDeadline = old.dueMs !== now.dueMs || old.graceMinutes !== now.graceMinutes;
+  // The late days have changed, so if the time and the deadline are the same, the extension must be the cause.
   const hasNewExtension = was.extension !== is.extension || (!hasNewTime && !hasNewDeadline);
   return [hasNewTime && "time", hasNewExtension && "extension", hasNewDeadline && "deadline"].filter(
     (each) => each !== false,

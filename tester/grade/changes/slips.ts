@@ -9,7 +9,10 @@ import { isWaived } from "../students/missing-time";
 import { describeAdjustment, hasNewFiles } from "./inputs";
 import type { Pair, Standing } from "./standing";
 
-/** Returns the submission time in whole minutes, because a spreadsheet drops the seconds when it saves a file again. */
+/**
+ * Returns the submission time in whole minutes, because a spreadsheet drops the seconds when it saves a file again. An
+ * unknown time gives NaN, so `===` and `<` are false for it.
+ */
 function minuteOf({ times }: Grade): number {
   return times === undefined ? NaN : Math.floor(Date.parse(times.submitted) / 60_000);
 }
@@ -21,16 +24,19 @@ function currentStateNotes({ grade, row }: Standing): string[] {
   return [missing, grade!.timeDispute, waiver].filter((note) => typeof note === "string");
 }
 
+/** Returns the warnings for one student, given her earlier standing (`was`) and her current one (`is`). */
 export function findSlips({ was, is }: Pair): string[] {
   if (is?.grade === undefined) return [];
   const states = currentStateNotes(is);
   if (was?.grade === undefined) return states;
   const parts = hasTotalForOtherParts(was.grade, is.grade) ? ["the total was set for other lab parts"] : [];
   if (hasNewFiles(was.grade, is.grade)) return [...findSlipsInNewFiles(was.grade, is.grade), ...parts, ...states];
+  // With the same files and the same time (or still no time), don't repeat the notes that the earlier grading gave.
   const oldNotes = Object.is(minuteOf(was.grade), minuteOf(is.grade)) ? currentStateNotes(was) : [];
   return [...parts, ...states.filter((note) => !oldNotes.includes(note))];
 }
 
+/** Whether a total that the instructor set by hand is unchanged, although the graded lab parts have changed. */
 function hasTotalForOtherParts(was: Grade, is: Grade): boolean {
   const [old, now] = [was, is].map(({ labs }) => labs.map(({ lab }) => lab).join());
   return old !== now && hasSetTotal(is) && areSameAdjustments(was.adjustments, is.adjustments);
@@ -38,6 +44,8 @@ function hasTotalForOtherParts(was: Grade, is: Grade): boolean {
 
 function findSlipsInNewFiles(was: Grade, is: Grade): string[] {
   const isOlder = (is.uploadOrder ?? Infinity) < (was.uploadOrder ?? 0) || minuteOf(is) < minuteOf(was);
+  // Adjustments that were made before the new files arrived may not apply to them. Adding 0 points is harmless, unless
+  // it stood for a missing submission.
   const old = (is.adjustments ?? []).filter(
     (each) =>
       (each.points !== 0 || each.kind === "total" || was.isAbsent) &&

@@ -119,6 +119,11 @@ async function gradeWithPreviews(
   return withPreviews(grades, all, plan, { ...context, done }).finally(() => progress.clear());
 }
 
+/**
+ * Opens the journal and decides which of its results may be reused. A result is filed under its "ground hash", a hash
+ * of everything besides the submission that it depends on, such as the tester's version and the lab part's plan.
+ * `counts` says whether a saved result may be reused.
+ */
 function prepareGraderContext(
   all: readonly Candidate[],
   plan: GradingPlan,

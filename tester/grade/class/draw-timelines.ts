@@ -54,6 +54,7 @@ export async function drawTimelines(requested: readonly PlannedTimeline[], conte
     await Promise.all(groups.map((group) => limit(drawTimelinesOfProgram, group, context, onProgress)))
   ).flat();
   progress.clear();
+  // A run that is too long to draw gets only a small marker file. It counts as handled, but not as drawn.
   const made = requested.length - missingTimelines(requested, out).length;
   const drawn = requested.filter(({ file }) => existsSync(join(out, file))).length;
   if (missing.some(({ isCodeOnly }) => !isCodeOnly)) listener.result(formatSummary(drawn, requested, out));
@@ -136,6 +137,8 @@ async function makeTimeline(timeline: PlannedTimeline, context: ProgramContext):
     if (!context.pages.has(key)) context.pages.set(key, await renderTimelinePage(timeline, context));
     const page = context.pages.get(key);
     if (page === undefined) return {};
+    // An empty page means that the trace was too large. A marker is saved in its place, so that the run isn't repeated
+    // next time.
     const file = page === "" ? codeFileFor(timeline.file) : timeline.file;
     writeWholeFile(join(context.out, file), `${page}${keyLine(timeline.key)}`);
     return "made";
@@ -180,12 +183,14 @@ async function renderTimelinePage(timeline: PlannedTimeline, context: ProgramCon
   const { scenarios, fault } = await runSuite(options, {}, warm);
   if (fault !== undefined) throw new KitFault(fault);
   const [result] = scenarios;
+  // `shown` is the run that the result reports. It must fail with the same message as the graded run did.
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
   if ((result.trace?.length ?? Infinity) > GRADED_TRACE_MAX) return "";
   const parts = readPageParts("timeline-page");
   try {
     const explained = withRunReport(result);
     const code = excerptLine(serializeExcerpt(explained));
+    // Only the excerpt of the student's code is needed for this run, without a drawing.
     if (timeline.isCodeOnly) return code;
     // Timelines in a grades folder show the code that ran at each point, but not the whole files.
     const page = renderRunPage({ ...explained, omitsFiles: true }, timeline.folder, parts, buildCodeContext(explained));

@@ -1,6 +1,9 @@
 /**
  * Helpers for `grade-one`, which grades a single upload, as in an autograder. Without a class's download and roster, it
  * must work out for itself whether the upload can be graded, how late it is, and how the lab parts are weighted.
+ *
+ * If the course's `routesAgree` is set, `grade-one` gives the same grade as `raftlab grade`. A course with older
+ * defaults keeps the differences between the two commands, and gets a note about each.
  */
 import { collectForLabs } from "../candidate/for-labs";
 import { objectionToSoleUpload } from "../candidate/submission";

@@ -26,12 +26,16 @@ export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTes
   salt?: string | undefined;
 }
 
+/** Plans the tests and seeds of the chosen lab parts. The salt is the secret from which hidden seeds are derived. */
 export function buildPlanFromOptions(options: PlanOptions, listener: Listener): GradingPlan {
   const { labs = [], salt, seeds = "grade", runAll = false, hiddenTests = "visible" } = options;
   const scenarios = chooseScenarios(labs);
   const { key, phrase } = loadSalt(salt, listener);
   const count = seeds === "grade" ? undefined : seeds;
+  // The platform is to hide results from students for now, and there are hidden seeds or hidden tests to hide.
   const isWithheld = hiddenTests !== "visible" && (key !== undefined || scenarios.some(({ isHidden }) => isHidden));
+  // Students should still see something. Under older defaults (`routesAgree` is off), a public seed is added to the
+  // runs that count. Otherwise Gradescope shows a preview: separate runs of public seeds that earn no points.
   const runsPublicSeed = isWithheld && !currentCourse().routesAgree;
   const labPlans = planInEachScope(() =>
     planLabs(chooseScenarios(labs), { key, phrase, count, runsPublicSeed }, partRulesOf(options)),

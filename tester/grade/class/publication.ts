@@ -73,6 +73,11 @@ const ANONYMOUS_FOLDER = "anonymous";
 
 const SHOWN_MAX = 10;
 
+/**
+ * The outputs of one grading. The constructor computes them, `write` saves them, and `finish` saves them again once the
+ * timelines (HTML pages that show a failed run) have been drawn. `past` is what the folder held before this command,
+ * and `memory` is the options that the folder saves for the next command.
+ */
 export class Publication {
   private readonly graded: GradesFile;
   private readonly timelines: PublishedContents["timelines"];
@@ -117,6 +122,8 @@ export class Publication {
     const remarks = gradebook?.remarks;
     const changesSinceCompared = compared && buildChangeList(compared, graded, { remarks, testsMax: Infinity });
     const changesSinceLast = buildChangeList(past.before, graded, { remarks });
+    // Normally the list shows the changes since the folder's last grading. It shows those since the --compare grades if
+    // the folder has no earlier grading, or if both lists are the same.
     this.changes =
       changesSinceCompared && (changesSinceLast.isFirst || isDeepStrictEqual(changesSinceLast, changesSinceCompared))
         ? changesSinceCompared
@@ -139,7 +146,9 @@ export class Publication {
 
   get exitCode(): number {
     const { absent = [], provenance } = this.graded;
-    // A student without a grade may be waiting for a submission in another shard, which isn't this grading's problem.
+    // An absent student with `open` is waiting for a decision. `mayOwn` lists the submissions that may be hers, and is
+    // empty if her graded submission has been lost. In a shard only a loss counts, because the other submissions may
+    // belong to another shard.
     const isWaiting = absent.some(
       ({ open, mayOwn }) => open !== undefined && (!provenance?.shard || mayOwn?.length === 0),
     );
@@ -183,6 +192,7 @@ export class Publication {
   private reportOutputs(): void {
     const { out, anonymous, format: formats = [] } = this.options;
     for (const { open, mayOwn } of this.graded.absent ?? [])
+      // An empty `mayOwn` means that the student's graded submission has been lost.
       if (mayOwn?.length === 0) warning(this.listener).result(open!);
     this.reportDeadline();
     const missed = this.graded.grades.filter((grade) => testsOf(grade).some((each) => each.notExercised));
@@ -195,6 +205,7 @@ export class Publication {
     const hasChanged =
       !this.changes.isFirst &&
       this.changes.changes.some(({ after, inputs }) => after !== undefined && inputs.length > 0);
+    // The reminder is left out if there is a feedback zip, or if the platform's download describes the assignment.
     if (hasChanged && !this.feedback && this.memory.assignment === undefined)
       this.listener.result(`Send the listed students their pages again: ${join(out, "students")}`);
     this.reportGradebook();

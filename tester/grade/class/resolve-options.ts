@@ -151,7 +151,12 @@ function unsavedMatches({ match }: GradeOptions, { memory }: EarlierGrading): st
   return match?.filter((each) => !memory?.choices.match?.includes(each));
 }
 
-/** A folder that has no options of its own starts with those of the folder that it is compared with. */
+/**
+ * Loads the options that earlier commands saved. A folder that has none starts with those of the folder that --compare
+ * names.
+ *
+ * @returns `past`, the output folder's own previous grading, and `earlier`, the grading that the options come from
+ */
 function loadSavedOptions(
   typed: GradeOptions,
   assignment: Assignment | undefined,
@@ -180,6 +185,7 @@ function withPlatformsDeadline(
 ): GradeOptions {
   const { due, forget = [] } = typed;
   const saved = forget.includes("due") ? undefined : memory?.choices.due;
+  // A saved deadline is the instructor's own if it differs from the one that the previous download gave.
   const isSetByInstructor =
     due !== undefined || (saved !== undefined && Date.parse(saved) !== memory?.assignment?.dueMs);
   if (assignment === undefined || isSetByInstructor) return typed;

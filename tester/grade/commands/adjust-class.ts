@@ -49,6 +49,7 @@ export function adjustClass(typed: AdjustOptions, listener: Listener): number {
   try {
     heldFolder.copies.restore();
     const stored = readGradesFile(typed.out);
+    // Use the defaults of the release under which the class was graded.
     const defaults = RELEASES.find((each) => each === (stored.provenance && defaultsOf(stored.provenance)));
     return withDefaults(defaults, () => adjust(typed, listener));
   } finally {
@@ -71,6 +72,11 @@ function checkOptions(typed: AdjustOptions): void {
     );
 }
 
+/**
+ * Does the command's work while the folder is locked: reads the saved grades, joins the gradebook's students to them,
+ * applies the adjustments, and writes the outputs. `memory` is the options that the folder saved. Returns the exit
+ * code.
+ */
 function adjust(typed: AdjustOptions, baseListener: Listener): number {
   const { out, env } = typed;
   const earlier = collectNotices("outcome", (listener) => readEarlierGrading(out, listener));

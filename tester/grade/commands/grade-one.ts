@@ -129,6 +129,7 @@ class SingleGrading {
       journal: new GradeJournal(join(this.scratch, "journal.jsonl")),
       atOnce: 1,
       signal,
+      // An empty `toShrink` postpones the search for counterexamples until the grade has been written.
       execute: (each, lab) => local.execute(each, { ...lab, toShrink: [] }),
       counts: () => true,
       done: (unit) => {

@@ -55,6 +55,8 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const log = new NoticeLog(baseListener, past.memory?.remarks);
   const listener = log.about("outcome");
   const shares = readShardGrades(folders, options);
+  // Sections each know only their own submissions. Rewrite them as shards of one class, so that the rest can treat both
+  // alike.
   const sections = areSections(shares) ? sectionsToShards(shares) : undefined;
   const merged = mergeShards(folders, sections ?? shares, options, warning(listener));
   if (folders.some((folder) => realPath(folder) === realPath(out)))
@@ -79,6 +81,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   createOutputFolder(out);
   const heldFolder = new LockedFolder(out, listener);
   try {
+    // Read the output folder again now that it is locked.
     const now = readEarlierGrading(out, listener);
     const contents = { graded, timelines, isMerge: true };
     const publication = new Publication(contents, outputs, now, log);

@@ -57,7 +57,8 @@ export async function addCounterexample(
     shrinkFirst(result, tests, work, async (request) => {
       const reply = await run({ ...request, traceMax: GRADED_TRACE_MAX });
       cpuMs += reply.outcome.cpuMs;
-      // The watchdog has ended this run, so the smallest list so far depends on the machine.
+      // A run without a trace hash was killed by the watchdog. The smallest list so far would then depend on the
+      // machine, so give up.
       if (reply.played === undefined && reply.outcome.traceHash === "") throw new GivenUp();
       return reply;
     }),
@@ -96,6 +97,7 @@ function toStudentCounterexample({
   if (!isPublic || outcome.skippedSteps !== 0 || outcome.token.length > TOKEN_MAX) return undefined;
   const { events } = Trace.parse(trace!);
   const methods = new Set(events.flatMap((event) => (event.kind === "send" ? methodName(event.method) : [])));
+  // A timer step may name an RPC method. A name that this public run never sends could be text from the hidden run.
   if (list.steps.some((step) => step.kind === "timer" && step.method && !methods.has(step.method))) return undefined;
   const mistakeAt = explain({ shown: outcome, trace }).failure?.origin?.n;
   const story = buildNarrativeTexts(events, mistakeAt).map((sentence) => cutShown(shownLine(sentence), SENTENCE_MAX));

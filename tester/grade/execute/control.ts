@@ -110,6 +110,7 @@ function fillCaches({ impl }: Staged, { sandbox, limits }: Confinement): void {
   );
 }
 
+/** Compiles and checks the control program through the gate, as a submission is. @throws ControlFailure */
 async function compileControl({ impl, hash }: Staged, conditions: ControlConditions): Promise<Program> {
   const { confinement, signal, isAboutTime } = conditions;
   const cpuLimitMs = GATE_CPU_LIMIT_MS * (isAboutTime ? CONTROL_TIME_SHARE : 1);

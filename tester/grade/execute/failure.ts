@@ -1,7 +1,9 @@
 /**
- * Builds the failure message and diagnosis that a grade stores for each failed test. Diagnosis takes an eighth of the
- * CPU time needed to grade a class, so long traces go to worker threads. Otherwise every submission's child processes
- * would sit idle while they waited for their next run.
+ * Builds the failure message and diagnosis that a grade stores for each failed test. A test's result has one run to
+ * report, called `shown`.
+ *
+ * Diagnosis takes an eighth of the CPU time needed to grade a class, so long traces go to worker threads. Otherwise
+ * every submission's child processes would sit idle while they waited for their next run.
  */
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import type { CodeContext } from "../../report/code-context";
@@ -53,7 +55,10 @@ export function explainFailure(result: ScenarioResult, sources: string): TestGra
   return run.harm === "repeated" ? { ...found, isRepeated: true } : found;
 }
 
-/** A grade has no code frames, but lists the numbered steps if the whole trace could be diagnosed. */
+/**
+ * Returns what a message shows besides the failure. A grade never quotes the student's code, but it includes the
+ * narrative, the numbered account of the run, if the whole trace could be diagnosed.
+ */
 function narrativeContext(runReport: RunReport, { trace }: ScenarioResult): CodeContext {
   if (runReport.diagnosis === undefined || trace === undefined || trace.length > GRADED_TRACE_MAX) return {};
   return { tell: () => buildRunNarrative(runReport, traceOf(runReport.run, trace).events) };

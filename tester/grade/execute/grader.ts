@@ -1,6 +1,8 @@
 /**
  * The grading loop: grades each submission's lab parts in order, and reuses results from the journal, the file of
- * finished lab parts. `verifyByRegrading` grades a sample again without the journal.
+ * finished lab parts. A `Candidate` is a submission that is ready to run, and a `Unit` is one line of the journal. A
+ * fault is an error of the machine or the kit, which gives no grade instead of 0 points. `verifyByRegrading` grades a
+ * sample again without the journal.
  */
 import { indexBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
@@ -145,6 +147,10 @@ class SubmissionGrader {
     return undefined;
   }
 
+  /**
+   * Returns one lab part's result: from the journal if possible, or else by running its tests. Returns undefined if
+   * canceled.
+   */
   private async lab(lab: LabPlan): Promise<LabGrade | undefined> {
     const { journal, counts, signal, done: onDone, kit } = this.context;
     const { name: submission, hash: submissionHash, fault } = this.candidate;

@@ -125,6 +125,7 @@ function testMismatch(
 ): string | undefined {
   if (test.hidden !== isHidden) return isHidden ? "it should be marked as hidden" : "it shouldn't be marked as hidden";
   if (test.points !== points) return `its maximum is ${test.points} points instead of ${points}`;
+  // A test with a schedule may use fewer seeds than the plan lists. It then records the plan's number in `seedsMax`.
   const seedCount = Math.max(test.seedsPlanned, (schedule && test.seedsMax) ?? 0);
   if (seedCount !== seeds.length) return `it has ${seedCount} seeds instead of ${seeds.length}`;
   // A test with a machine-dependent result earns no points.

@@ -71,7 +71,10 @@ export class LocalExecutor {
     return done;
   }
 
-  /** Adds the counterexample to a result whose plan had an empty `toShrink`. */
+  /**
+   * Adds a counterexample, a short run that fails in the same way, to a finished result. This is for a caller that has
+   * postponed the search by giving the plan an empty `toShrink`.
+   */
   async withCounterexample(candidate: Candidate, lab: LabPlan, result: LabGrade): Promise<LabGrade> {
     const tests = testsToShrink(result);
     if (tests.length === 0) return result;
@@ -81,6 +84,10 @@ export class LocalExecutor {
       : result;
   }
 
+  /**
+   * Compiles the submission, reuses what it can of an earlier result for the same program, and runs the remaining
+   * tests.
+   */
   private async grade(
     candidate: Candidate,
     lab: LabPlan,
@@ -97,6 +104,10 @@ export class LocalExecutor {
     return rerun && { ...mergeRerunTests(lab, kept, rerun), cost: rerun.cost };
   }
 
+  /**
+   * Runs a lab part's tests, and then searches for a counterexample. If the machine may have caused a failure, a
+   * control run must pass before the result counts.
+   */
   private async run({ impl, hash }: Candidate, program: Program, lab: LabPlan): Promise<Done | undefined> {
     const done = await runUnit({ impl, hash }, program, lab, this.conditions, this.children);
     if (done?.controlReason !== undefined)

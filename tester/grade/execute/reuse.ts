@@ -50,9 +50,13 @@ export function findReusableResult(
 ): { kept: SavedResult; rest: LabPlan } | undefined {
   const compiled = hashCompiledProgram(program);
   const hasSameSources = (each: SavedResult): boolean => each.program!.sources === program.hash;
+  // With different sources, a result is unusable if a passing run printed a source position (`logsLines`), which may
+  // have moved.
   const fitting = earlier.filter(
     (each) => each.program?.compiled === compiled && (hasSameSources(each) || !each.program.logsLines),
   );
+  // An exact result can be reused whole, with its failure messages. From any other, only the tests that passed without
+  // warnings are reused.
   const exact = fitting.find((each) => each.isOwn && each.hasCurrentMessages && hasSameSources(each));
   const found = exact ?? fitting.at(0);
   if (found === undefined) return undefined;

@@ -74,8 +74,9 @@ export async function runUnit(
   const beganAtMs = performance.now();
   let cpuMs = 0;
   /**
-   * The first pass is a quick one: its runs share realms (JavaScript contexts), and only those that will be repeated
-   * are hashed.
+   * The first pass is a quick one: it uses shared realms (JavaScript contexts) instead of fresh ones, and only the runs
+   * that will be repeated are hashed. The runner's `isMixed` means that some results came from shared realms, although
+   * the program has turned out to need fresh ones. That ends the pass early.
    */
   let isQuick = true;
   for (let attempts = 1; ; attempts++) {

@@ -35,7 +35,8 @@ export function inheritOptions(
         buildClassList(before, submissionsOfOtherShards(before)),
         listener,
       );
-  // The old export may be gone, or be the next lab's by now, so it isn't taken over.
+  // The old gradebook export may be gone, or may be the next lab's by now, so it isn't inherited. The option that names
+  // its student column is inherited only if this command gives a gradebook.
   const matching = typed.gradebook === undefined ? [] : (["gradebookStudent"] as const);
   const { roster, gradebook } = memory.choices;
   if (typed.gradebook === undefined && gradebook && !roster && !typed.roster)
@@ -47,7 +48,8 @@ export function inheritOptions(
     ...optionsWithTrait("inherited"),
     ...matching,
   ]);
-  // Without a deadline, a roster that an old version didn't record can't change a total.
+  // `unnamed` lists the file options, such as --roster, whose paths an old version didn't record. Without a deadline,
+  // such a roster can't change a total, so the instructor needn't name it again.
   const unnamed = choices.due === undefined ? [] : (memory.unnamed ?? []);
   return {
     folder,

@@ -49,7 +49,8 @@ export class AssignmentCheck {
     const old = past.before === undefined ? (past.memory?.firstParts ?? parts) : partsIn(past.before);
     const first = past.memory?.firstParts ?? old;
     const isStillGraded = (part: string): boolean => parts.includes(part);
-    // One of the first parts must remain. Otherwise adding 2B and then removing 2A would pass 2A's options on to 2B.
+    // It is the same assignment if parts were only added, or only removed. After a removal, one of the first parts must
+    // remain. Otherwise adding 2B and then removing 2A would pass 2A's options on to 2B.
     this.isSameAssignment =
       old.every(isStillGraded) || (parts.every((part) => old.includes(part)) && first.some(isStillGraded));
     this.old = old;

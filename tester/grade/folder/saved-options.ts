@@ -47,7 +47,9 @@ export interface FolderOptions {
 }
 
 /**
- * Resolves a command's options. Command-line options override remembered ones, which override the course's settings.
+ * Resolves a command's options. Command-line options (`typed`) override remembered ones, which override the course's
+ * settings. `past` is the output folder's previous grading. The remembered options normally come from that folder too,
+ * but a new folder takes them from the one that --compare names.
  */
 export class SavedOptions<T extends TypedOptions> {
   /** The class's time zone: from the command line, or else the remembered one, or else the machine's. */
@@ -93,12 +95,18 @@ export class SavedOptions<T extends TypedOptions> {
       );
   }
 
+  /**
+   * Refuses a missing or accidentally changed salt. Salts are compared by their fingerprints, because a folder never
+   * stores the salt itself.
+   */
   private checkSalt(plan: GradingPlan): void {
     const { typed, past } = this;
     const fingerprint = plan.salt;
     if (past.memory === undefined) return this.warnOfMissingSalt(fingerprint);
     const isForgotten = this.forgotten.includes("salt");
     const given = { fingerprint, isTyped: typed.salt !== undefined, isPartialRegrade: typed.only !== undefined };
+    // An old folder used a salt but didn't record which. Accept the given one, unless its seeds show that it is
+    // another.
     const mayBeSame =
       past.memory.salt === UNKNOWN_SALT && past.before !== undefined && !hasOtherHiddenSeeds(past.before, plan);
     const objection =
@@ -247,7 +255,10 @@ export function mergeMatches(commands: readonly Choices[]): Choices {
   return match.length === 0 ? {} : { match };
 }
 
-/** Drops the matches that only withdrew the grade of a lost submission, so that a new one of that name counts. */
+/**
+ * `--match` can assign a submission to nobody (an empty owner), which withdraws its grade. If that submission is gone,
+ * this drops the match from the saved options, so that a new submission of that name counts.
+ */
 export function withCurrentMatches(
   memory: RememberedOptions,
   typed: readonly string[] | undefined,
@@ -288,6 +299,7 @@ export function reusedChoices(
     forgotten.includes("labs") || (typed.labs !== undefined && typed.labs.join() !== choices.labs?.join());
   const isDropped = (name: ChoiceName): boolean =>
     (typed[name] !== undefined && !OPTIONS[name].traits?.includes("list")) ||
+    // Forgetting an option also drops the options that need it.
     forgotten.some((each) => each === name || each === OPTIONS[name].needs) ||
     (hasOtherLabs && fromSettings.includes(name) && (name === "due" || name === "latePenalty"));
   return pickChoices(
@@ -313,6 +325,8 @@ export function saltObjection(remembered: string | undefined, given: SaltGiven):
   if (fingerprint === remembered) return undefined;
   if (fingerprint === undefined)
     return "was graded with hidden seeds, but the salt is missing: set RAFTLAB_SALT or use --salt, or add --forget salt to grade the whole class without hidden seeds.";
+  // When the whole class is regraded, a first salt or one typed as --salt is deliberate. A different one from the
+  // environment may be an accident.
   if (!isPartialRegrade && (isTyped || remembered === undefined)) return undefined;
   const source = isTyped ? "--salt" : "RAFTLAB_SALT";
   const advice = "add --forget salt to regrade the whole class with the new salt.";

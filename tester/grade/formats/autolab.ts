@@ -14,6 +14,7 @@ import { labScores } from "./lab-scores";
 export function formatAutolab(grade: Grade, sheet: GradeSheet = sheetOf(grade)): Shown {
   const { parts, certainty } = sheet;
   // A part without a grade gets null, which Autolab leaves blank. If we omitted the scores, Autolab would record a 0.
+  // Every lab part is graded, but the total is withheld, so no part's score may be recorded either.
   const isWithheld = certainty === "missing" && parts.every((part) => part.certainty === "final");
   const scores = labScores(sheet).map((score, i) => [
     parts[i].lab,

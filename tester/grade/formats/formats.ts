@@ -1,6 +1,9 @@
 /**
  * The table of result formats for grading platforms (Gradescope, Autolab, JUnit and others), and the common code that
  * removes hidden details from a grade before it is formatted.
+ *
+ * The course's `routesAgree` means that the platforms get the same numbers as `raftlab grade`. It is off in a course
+ * that keeps the defaults from before version 0.6.
  */
 import { folderName } from "../candidate/folder-name";
 import { withoutCounterexamples } from "../counterexamples";

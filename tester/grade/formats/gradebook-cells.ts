@@ -30,6 +30,11 @@ export const NO_CHANGE: CellChange = {};
 
 const REMOVE_BY_HAND = "remove it by hand if the platform has it";
 
+/**
+ * Decides the cells of one column. A `Row` is a row of the export, and a `StudentRow` is the grader's own record of the
+ * student. Its `published` lists the points that earlier gradings wrote for her. Points are withdrawn if they were
+ * written once and no longer count.
+ */
 export class ColumnCells {
   /** How the platform takes this column's grades. */
   readonly gradeColumn: ReturnType<typeof openGradeColumn>;
@@ -121,11 +126,13 @@ export class ColumnCells {
     const text = this.textAt(row);
     const isEmpty = this.isEmpty(row);
     if (earlier === value) return {};
+    // Some platforms may not import a 0 as a grade. `whenZero` is the platform's warning about that.
     if (this.gradeColumn.whenZero !== undefined && value === 0)
       return {
         note: `${this.gradeColumn.whenZero}${isEmpty ? "" : `, or the grade stays ${text}`}`,
         isUrgent: !isEmpty,
       };
+    // The cell is empty or has points that this folder wrote, so nobody's manual grade is overwritten.
     if (isEmpty || published?.points.some((each) => each.value === earlier))
       return { note: this.gradeColumn.whenChanged?.(row) };
     return { note: `the import replaces the platform's ${text}`, isUrgent: true };

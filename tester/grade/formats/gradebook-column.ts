@@ -1,6 +1,7 @@
 /**
  * Helpers for filling in a gradebook's grade column: which other columns an import needs, how to parse and format the
- * column's numbers, and how to scale a total to its maximum.
+ * column's numbers, and how to scale a total to its maximum. A `GradeColumn` has one platform's rules for such a
+ * column. `table.columnsOf("most")` gives the columns that hold the maximum points.
  */
 import { hasSuffix, isCalculated } from "../platforms/platforms";
 import type { GradeColumn } from "../platforms/platform";

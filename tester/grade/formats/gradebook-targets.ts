@@ -128,9 +128,11 @@ function askToCheckColumn({ name }: Column, parts: readonly string[]): string {
 }
 
 /**
- * A course may renumber its labs, so a column that names none of the graded parts gets them all. If it names another
- * lab part, the instructor must confirm it with --gradebook-column.
+ * Decides which lab parts go into the one column that gets grades. A course may renumber its labs, so a column that
+ * names none of the graded parts gets them all. If it names another lab part, the instructor must confirm it with
+ * --gradebook-column.
  *
+ * @param isChosen whether --gradebook-column names this column
  * @throws TableError
  */
 function targetForSingleColumn(column: Column, graded: readonly string[], isChosen: boolean): Target {
@@ -140,14 +142,18 @@ function targetForSingleColumn(column: Column, graded: readonly string[], isChos
   const check = askToCheckColumn(column, graded);
   const title = normalizeTitle(column, graded);
   const namesLetter = /\d[a-z](?![a-z])/i.test(title);
+  // A title such as `Raft Part 1` is for only some of the graded parts, but doesn't say which.
   if (!isChosen && graded.length > 1 && /\bparts?\b/i.test(title) && !namesLetter)
     throw new TableError(
       `its column ${name} doesn't say which of ${labsInWords(graded)} it is for: grade only those parts with --labs, and confirm the column with --gradebook-column`,
     );
+  // The title names graded parts, so the column gets those. Ask for a check if it also names other parts, or has other
+  // words.
   if (parts.length > 0) {
     const isGuess = named.length > parts.length || (!isChosen && hasExtraWords(column, graded));
     return { column, parts, notes: [...describeUnplacedParts(column, parts, graded), ...(isGuess ? [check] : [])] };
   }
+  // The title names only lab parts that aren't being graded, such as `Lab 3A` when 2A is.
   if (named.some((lab) => isInUse(lab, graded)) && namesLetter && !isChosen)
     throw new TableError(
       `its column ${name} is for ${labsInWords(named)}, but these grades are for ${labsInWords(graded)}: correct --labs, or confirm the column with --gradebook-column`,
@@ -171,7 +177,10 @@ function describeUnplacedParts({ name }: Column, parts: readonly string[], grade
   return [`${inQuotes(name)} gets only ${labsInWords(parts)}. No column gets ${labsInWords(rest)}.`];
 }
 
-/** `excused` has the lab parts that take no share of it. */
+/**
+ * A manual change to a student's points. `excused` lists the lab parts from which she is excused, which get no share of
+ * it.
+ */
 type Adjustment = NonNullable<Grade["adjustments"]>[number] & { excused?: readonly string[] };
 
 /** Returns the lab parts that share an adjustment: the one that it names, or else all that aren't excused. */
@@ -223,6 +232,8 @@ export function sheetForParts(grade: Grade, parts: readonly string[]): { grade: 
   if (own.labs.length === grade.labs.length || own.labs.length === 0) return { grade, sheet: sheetOf(grade) };
   const balances = grade.labs.map(({ lab }) => ({ lab, points: balanceOf(grade, [lab]) }));
   if (balances.every(({ points }) => points >= 0)) return { grade: own, sheet: sheetOf(own) };
+  // Some part is below 0. Shrink every positive part by the same factor, so that the columns still add up to the total,
+  // and record the difference as one more adjustment.
   const credits = balances.filter(({ points }) => points > 0);
   const creditOf = (all: typeof credits): number => sumBy(all, ({ points }) => points);
   const remainingShare = Math.max(0, creditOf(balances)) / (creditOf(credits) || 1);

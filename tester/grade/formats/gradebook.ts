@@ -135,6 +135,10 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
   };
 }
 
+/**
+ * Decides what to write into each student's cells: her points if she has a total that counts, an empty text if points
+ * that were published earlier have been withdrawn, and otherwise nothing.
+ */
 function decideCells(
   { entries }: Gradebook,
   targetColumns: readonly ColumnCells[],
@@ -153,8 +157,11 @@ function decideCells(
     const changeOf = (cells: ColumnCells, row: Row): CellChange => {
       if (isInOtherShard(student, found)) return NO_CHANGE;
       if (grade !== undefined) return cells.filled(row, grade, student);
+      // She has no grade, and no earlier points need erasing. The cell stays, with at most a note.
       if (!cells.isWithdrawn(row, student))
         return isEnrolled(student) ? cells.leaveCell(row) : found ? OFF_ROSTER : NO_CHANGE;
+      // Her earlier points were withdrawn. Empty the cell, unless that has already been done or she isn't on the
+      // roster. In those cases, only remind the instructor.
       const isErased = wasEmptied(student) && cells.isEmpty(row);
       return isErased || !isEnrolled(student) ? cells.withdrawn(row) : cells.clearCell();
     };
@@ -263,7 +270,13 @@ function columnsToWrite(
   return table.columns.filter((each) => neededColumns.has(each));
 }
 
-/** Writes the header, any rows about the assignments, and these students. No platform imports a title row. */
+/**
+ * Returns the CSV text: the header, any rows that belong to no student (such as the maximum points), and the students'
+ * rows. A title row above the header is left out, because no platform imports one.
+ *
+ * @param written the students whose new cell texts are applied
+ * @param listed the students whose rows are included
+ */
 function formatGradebookCsv(
   { table, entries }: Gradebook,
   columns: readonly Column[],
@@ -284,7 +297,7 @@ function formatGradebookCsv(
       return { text: texts.get(row)?.get(index) ?? text, quoted };
     });
   const { layout } = table.sheet;
-  // A platform expects tabs only in a file with another ending.
+  // Platforms expect commas instead of tabs in a file whose name ends in .csv.
   const separator = layout.separator === "\t" ? "," : layout.separator;
   return formatCsv([table.header, ...table.rows.filter(isIncluded)].map(cellsOf), { ...layout, separator });
 }

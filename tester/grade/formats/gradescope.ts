@@ -1,4 +1,8 @@
-/** Gradescope's results.json (gradescope-autograders.readthedocs.io, "Autograder Specifications"). */
+/**
+ * Gradescope's results.json (gradescope-autograders.readthedocs.io, "Autograder Specifications"). It is built from
+ * score items, one for each test or deduction. An item's `open` is its result on the public seeds, which students may
+ * see while the results of the hidden seeds are withheld.
+ */
 import { escapeDeep } from "../../base/text/displayed";
 import { formatJsonFile } from "../../base/text/json";
 import { line, paragraph, type Shown } from "../../base/text/shown";
@@ -119,6 +123,10 @@ function hasPublicCounterpart({ isHiddenTest, earned }: ScoreItem): boolean {
   return !isHiddenTest && earned >= 0;
 }
 
+/**
+ * Returns the test whose points students see only later. It is numbered and named to follow the item's test for the
+ * public seeds.
+ */
 function scoreDelayedItem(number: string, item: ScoreItem, part: LabSheet, visibility: Visibility): GradescopeTest {
   if (!hasPublicCounterpart(item)) return scoreItem(number, item, part, visibility);
   return { ...scoreItem(`${number}.2`, item, part, visibility), name: `${item.name} (all seeds)` };

@@ -8,8 +8,10 @@ import { sheetOf, type GradeSheet } from "../sheet";
 type Amount = Pick<Sheet, "earned" | "points">;
 
 /**
- * Returns each lab part's share of the total. A penalty is divided in proportion to the points that each part earned,
- * and an addition in proportion to the points that each part lost.
+ * Divides the total among the lab parts, so that their scores add up to it. The subtotal is their sum before the late
+ * penalty and the adjustments. A penalty is divided in proportion to the points that each part earned, and an addition
+ * in proportion to the points that each part lost. A total above the maximum is divided in proportion to the parts'
+ * maximums.
  *
  * @param parts the points to spread it over; by default the weighted ones
  */

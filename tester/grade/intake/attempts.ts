@@ -1,6 +1,7 @@
 /**
  * A platform's download can hold several uploads by one student or team. This groups them into attempts (one archive,
- * one folder, or a set of separately uploaded files), and reads each attempt's files.
+ * one folder, or a set of separately uploaded files), and reads each attempt's files. An entry is whole if it is an
+ * attempt by itself, and loose if it is one of several uploaded files.
  */
 import { groupBy } from "../../base/group-by";
 import { foldName, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
@@ -39,6 +40,7 @@ function restoreOriginalNames(uploads: readonly { file: string; path: string }[]
   const sources = uploads.filter(({ file }) => /\.ts$/i.test(originalName(file)));
   const imported = new Set(sources.flatMap(({ path }) => readImports(path)));
   const files = uploads.map(({ file }) => (imported.has(stemOf(file)) || isDraft(file) ? file : originalName(file)));
+  // A name is needed if the code imports it, or if the tester loads a file of that name.
   const isNeeded = (file: string): boolean => imported.has(stemOf(file)) || isEntryFile(`${stemOf(file)}.ts`);
   const withoutVersion = (file: string): string => file.replace(version, "");
   return files.map((file) => {
@@ -47,6 +49,7 @@ function restoreOriginalNames(uploads: readonly { file: string; path: string }[]
     // upload named `log-2.ts` is a re-upload of `log.ts`.
     const isOriginalName =
       isNeeded(file) && !(isNeeded(plain) && files.some((other) => other !== file && withoutVersion(other) === file));
+    // Remove the suffix only if the name without it is needed, or was uploaded too.
     return !isOriginalName && (isNeeded(plain) || files.includes(plain)) ? plain : file;
   });
 }
@@ -100,11 +103,16 @@ function findNewerMainFile(
     .map((path) => path.replace(/\.[jt]s$/, ""));
   const mainText = readTextOrEmpty(tree, [main.file]);
   const rival = entries.find(({ file, order }) => {
+    // Skip the main file itself, older uploads, tests, documentation and type declarations.
     if (file === main.file || order < main.order || isTestFile(file) || /\.(md|d\.ts)$/.test(file)) return false;
+    // Skip the files that the code imports, and JavaScript that was uploaded together with the main file.
     if (imported.includes(`./${file.replace(/\.[jt]s$/, "")}`) || (order === main.order && file.endsWith(".js")))
       return false;
     const text = readTextOrEmpty(tree, [file]);
+    // For example `raft (2).txt`: the main file's name with another extension.
     const isVersion = /^raft[-\d ()]*\.(?!ts$)/i.test(file) && !isDocument(file);
+    // In a language with packages, the Raft may be declared in another file than the main one. That file isn't a second
+    // version.
     const isHelper = languageOfFile(file) !== undefined && !isMainFile(file) && !declaresRaft(mainText);
     return text !== mainText && (isVersion || (declaresRaft(text) && !isHelper));
   });
@@ -120,8 +128,8 @@ function readLooseAttempt(uploads: readonly DownloadEntry[], labs: readonly stri
 }
 
 /**
- * Returns the attempts, newest first. If the platform doesn't say where an attempt ends, only an archive with code ends
- * one.
+ * Returns the attempts, newest first. If the platform doesn't say which loose files belong together, they count as one
+ * attempt until a folder or an archive that may hold code is uploaded.
  */
 export function groupIntoAttempts(entries: readonly DownloadEntry[], labs: readonly string[]): Attempt[] {
   const wholes = entries.filter(({ isWhole }) => isWhole).map((entry) => readWholeAttempt(entry, labs));

@@ -25,5 +25,6 @@ export function findDiscarded(
 ): DownloadEntry[] {
   const named = entries.filter((entry) => namesOfAttempt(entry).some(isForNobody));
   const others = entries.filter((entry) => !named.includes(entry) && !isLooseDocument(entry));
+  // An unknown order is NaN, and `!(a > b)` then treats the other attempt as possibly earlier.
   return named.filter(({ order }) => others.some((other) => !(other.order > order)));
 }

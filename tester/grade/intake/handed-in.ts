@@ -64,6 +64,10 @@ interface IntakeOptions {
 
 const DISCARDED = { state: "replaced", reason: "A --match gives it to nobody, so an earlier attempt counts." } as const;
 
+/**
+ * Groups the download's entries by who uploaded them, and chooses the attempt that counts for each student or team.
+ * Returns the submissions, and a ledger row for every entry.
+ */
 export function buildInventory(
   download: Download,
   { roster, labs = [], isForNobody = () => false }: IntakeOptions = {},

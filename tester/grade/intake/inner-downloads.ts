@@ -26,6 +26,8 @@ import { addClaim, type Unclaimed } from "../students/match/unclaimed";
 
 /**
  * Returns a folder's name without the assignment, as `ada` for `raft-labs-ada` or for GitHub's `raft-labs-ada-main`.
+ *
+ * @param start the prefix that most submissions' names share
  */
 function loginIn(folder: string, start: string): string {
   const name = folder.replace(/-(main|master)$| ?\(\d+\)$/, "");
@@ -40,7 +42,9 @@ function isSameSubmitter(one: Submitter, other: Submitter): boolean {
 }
 
 /**
- * Whether an upload may be by a submission's author. Anyone may be the author of a folder that its manifest lacks.
+ * Whether an upload in an inner download may have the same author as a submission in the class folder. Plain folders
+ * are compared by the logins in their names, a platform's files by their authors, and a manifest's entries by their
+ * submitters. If the manifest lacks the upload, anyone may be its author.
  */
 function mayShareAuthor({ name, author, submitters, start = "" }: HandedIn, upload: InnerUpload): boolean {
   if (upload.source === "folders") return loginIn(name, start) === loginIn(upload.owner, start);
@@ -75,6 +79,8 @@ class InnerDownloads {
   at(entry: HandedIn): { reason: string; rivals: HandedIn[]; students: Enrolled[] } | undefined {
     const { name, path, start } = entry;
     const known = this.uploadsOf(entry, (folder) => this.isStudentFolder(folder, entry));
+    // In a folder with a name such as `late`, any subfolder that may be named after a student counts, even if it
+    // matches nobody.
     const uploads = known.length === 0 && isCollection(name) ? this.uploadsOf(entry, mayNameStudent) : known;
     if (typeof path !== "string" || uploads.length === 0) return undefined;
     const students = uploads.flatMap((upload) => this.teams.withTeammates(this.authorsOf({ start, ...upload })));

@@ -86,13 +86,16 @@ function findUploads(tree: Tree, folder: Path, clues: UploadClues): InnerUpload[
   const items = all.filter(({ name }) => !isHousekeeping(name) && !isDocument(name));
   const names = items.map(({ name }) => name);
   const read = parseUploadNames(names, clues.roster);
+  // Every entry has a name that a platform generated, so this is that platform's download.
   if (read.size > 0 && read.size === names.length)
     return [...read.values()].map((upload) => ({ ...upload, source: upload.platform }));
   if (
+    // A repository or source code is one submission, not a download.
     names.some((name) => REPOSITORY_MARKER.test(name) || CODE_NAME.test(name)) ||
     all.some(({ name }) => name === ".git")
   )
     return [];
+  // Otherwise look for a platform's manifest, then for folders named after students, and finally one level deeper.
   const exported = PLATFORMS.flatMap((platform) => listedUploads(platform, tree, folder, all));
   if (exported.length > 0) return exported;
   const foldersAndArchives = items.filter(({ name, kind }) => kind === "folder" || archiveEnding(name) !== undefined);

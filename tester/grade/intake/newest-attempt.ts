@@ -71,6 +71,7 @@ function missingFromPackage(files: readonly SubmittedFile[], older: readonly Sub
  */
 function whyUngradable(newest: Attempt, older: readonly Attempt[]): string | undefined {
   const { problem, instead, fault, doubt } = newest.contents;
+  // An error of the machine isn't a question for the instructor. Grading reports it, and the next command retries.
   if (fault !== undefined) return undefined;
   // A download may have only the last attempt, so a report that was handed in afterward hides the code.
   if (instead === "documents" && newest.entries.every(isLooseDocument))
@@ -111,11 +112,18 @@ function findTies(newest: Attempt, others: readonly Attempt[]): Attempt[] {
   // Two entries have one path if their names differ only in encoding.
   const differs = ({ path, contents }: Attempt): boolean =>
     path === newest.path || hashOf(contents.files) !== hashOf(newest.contents.files);
+  // An unknown order is NaN, and `!(a < b)` then counts the other attempt as a tie.
   return others.filter((other) => !(other.order < newest.order) && differs(other));
 }
 
+/**
+ * Chooses the attempt to grade among one student's entries, and gives each entry its row in the ledger. The submission
+ * is open if needed files couldn't be unpacked, if two different attempts may both be the newest, or if the newest
+ * can't be graded.
+ */
 export function chooseAttempt(entries: readonly DownloadEntry[], labs: readonly string[]): ChosenAttempt {
   const all = groupIntoAttempts(entries, labs);
+  // Attempts that hold only documents, such as a report, are passed over, unless there is nothing else.
   const [attempt = all[0], ...older] = all.filter(({ contents }) => contents.instead !== "documents");
   const ties = findTies(attempt, older);
 

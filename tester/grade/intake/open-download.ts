@@ -60,6 +60,8 @@ export function withoutWrapper(rawDownload: Download, scratch: string, roster?: 
   if (only === undefined || other !== undefined || manifest.submissions.size > 0) return download;
   const isStudent = (name: string): boolean => roster !== undefined && matchSubmission(roster, name).owners.length > 0;
   const { name, kind } = only;
+  // The only entry is a submission, not a wrapper, if it has a student's name or a name that a platform clearly
+  // generated.
   const isUpload =
     roster?.lookUp(withoutArchiveEnding(name)).length ||
     parseUploadNames([name], roster).get(name)?.platform.names?.isUnmistakable;

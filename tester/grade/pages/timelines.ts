@@ -174,6 +174,8 @@ export function findStaleTimelines(all: readonly PlannedTimeline[], folder: stri
   return files.filter((file) => {
     if (!TIMELINE_NAME.test(basename(file))) return false;
     const key = readKey(file);
+    // A file counts as raftlab's if it ends with a key, has a planned name, or is a temporary file. Any other file
+    // stays.
     const isOurs = key !== undefined || known.has(file) || file.endsWith(".new");
     return isOurs && !current.has(`${file} ${key}`);
   });

@@ -54,11 +54,17 @@ function identityOf({ person, rows }: GradebookEntry): string | Row {
   return person.id === "" && person.login === "" ? rows[0] : JSON.stringify({ ...person, section: "" });
 }
 
-/** Skips the rows that a platform adds to the students. */
+/**
+ * Returns the entry for one row, or none for a row that isn't a student, such as the maximum points. A handle is an id
+ * or a login.
+ *
+ * @param student the column that --gradebook-student names
+ */
 function parseEntry(table: Table, row: Row, student: Column | undefined): GradebookEntry[] {
   const person = parsePerson(table, row);
   if (person === undefined && IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0)) return [];
   const text = student === undefined ? "" : table.text(row, student);
+  // The usual case: the row's own columns identify the student, and --gradebook-student adds nothing to them.
   if (person !== undefined && (student === undefined || (student.meaning === "id" && text === person.participant)))
     return [{ person, compared: person, rows: [row] }];
   if (person === undefined && text === "") return [];

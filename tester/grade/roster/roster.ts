@@ -85,6 +85,8 @@ export class Roster {
 
   /** @throws TableError */
   constructor(source: TableSource, options: RosterOptions = {}) {
+    // An unquoted separator shifts a row's later cells. Such a row becomes a problem of its student instead of an error
+    // for the whole table.
     const shifted = new Map<number, RowError>();
     const table = rosterTable(new Table(source, [], shifted));
     if (options.labs !== undefined && !options.isIndividual)

@@ -94,7 +94,12 @@ function chooseClassListing({ roster, book, options, reading = {} }: LedgerOptio
   return book === undefined ? NO_LISTING : readGradebookAsRoster(options.gradebook!, book, reading, listener);
 }
 
-/** Joins the tables, reads the download with their help, and applies the instructor's matches. @throws UsageError */
+/**
+ * Builds the table of students and the list of submissions, which depend on each other. It first joins the roster, the
+ * gradebook and the previous grading into a provisional table, and reads the download with its help. It then applies
+ * the instructor's --match options. If the submissions show that two rows are the same student, it joins the tables
+ * again with those links. @throws UsageError
+ */
 function joinClass(
   download: Download,
   listing: Listing,
@@ -116,6 +121,7 @@ function joinClass(
     matchableNames(inventory.submissions),
     new Set(stored.flatMap(({ published }) => published?.submission ?? [])),
   );
+  // Without a list of students, --match can only discard an attempt.
   if (unlinked === undefined) {
     const discarded = inventory.submissions.flatMap((each) => each.discarded ?? []);
     if (filterMatches(newMatches, (name) => !discarded.includes(name)).length > 0)

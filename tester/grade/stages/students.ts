@@ -25,9 +25,12 @@ export function completeStudentTable(
   if (table === undefined) return stored.some(({ published }) => published) ? { students: rowsOfDeparted(stored) } : {};
   const typed = new ConfirmedMatches(typedMatches);
   const hashes = new Map(files.map(({ name, hash }) => [name, hash]));
+  // There are no grades yet. This call only finds out which submissions each student has.
   const { attempts } = attributeGrades([], submissions, { late, roster: table, hashes });
   const rows = table.students.map(({ key, row, extension, status, isOffRoster }): StudentRow => {
     const own = attempts.get(key) ?? [];
+    // She is waiting if an undecided submission may be hers. Her work is missing if the platform says that she
+    // submitted, but the download has nothing of hers.
     const isWaiting = (own.length === 0 && waiting.has(key)) || undefined;
     const isMissing = (status?.hasSubmitted && own.length === 0 && !isWaiting && !isOffRoster) || undefined;
     return { ...row, submissions: own, extension: extension || undefined, isMissing, isWaiting };

@@ -1,6 +1,10 @@
 /**
  * Attributes a class's grades to students: adds each grade's authors and lateness, from the roster and the platform,
  * and collects the problems in matching them, such as a student with several submissions.
+ *
+ * A submission's `authors` are the students whom its name or a --match identifies. Its `owners` are the authors and
+ * their teammates. Its `students` are the owners for whom it counts, since teammates may each have handed in a copy.
+ * `confirmed` is the instructor's --match for it, and is "" if that gives it to nobody.
  */
 import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "../time/deadline";
@@ -199,6 +203,9 @@ function selectCountingSubmissions(
   return own.length > 0 ? own : [...submissions].sort((a, b) => daysLateOf(a) - daysLateOf(b)).slice(0, 1);
 }
 
+/**
+ * Returns how a student came to own a submission: by an id, a guess, the instructor's --match, or through a teammate.
+ */
 function matchedBy(
   student: Enrolled,
   submission: OwnedSubmission,

@@ -42,6 +42,10 @@ function lastFactsOf({ published, submissions, extension = "" }: StudentRow): Fa
   return { ...none, extension, submittedAtMs: time ? Date.parse(time) : undefined, formerTeam: published.team };
 }
 
+/**
+ * Combines a student's times from the table that lists the class (`own`) with those from the gradebook beside it
+ * (`exported`).
+ */
 function combineTimes(
   { submissions }: StudentRow,
   own: Times,
@@ -63,7 +67,8 @@ export function buildClassTable(rows: readonly StudentRow[], listing: Listing): 
   const bySignature = new Map(listing.students.map((student) => [signatureOf(student), student]));
   const listedAs = (row: StudentRow): Enrolled | undefined =>
     row.listedBy.includes(listing.table) ? bySignature.get(signatureOf(row[listing.table]!)) : undefined;
-  // If the roster has no teams, the gradebook's may name a submission, but their members share no other.
+  // If the roster has no teams, a student gets her team from the gradebook. That name can then identify a submission,
+  // but the team's members don't share any other submission, because `grouping` stays "none".
   const hasTeams = listing.students.some(({ team }) => !isNoTeam(team));
   const personOf = personFinder(rows);
   const students = rows.map((row): ClassMember => {

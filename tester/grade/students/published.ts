@@ -84,7 +84,9 @@ export function isByHand({ isAbsent, labs }: Grade): boolean {
 }
 
 /**
- * Records the submission of each student who has a grade, and withdraws the points of each adjustment that is gone.
+ * Returns the table of students, updated with what this grading publishes. A student with a total gets her submission
+ * recorded. For a student without one, points that were entered by hand are withdrawn if their adjustment is gone.
+ * Nothing is withdrawn while her grade is only on hold, or if another shard may have it.
  *
  * @param before the folder's last grades
  */

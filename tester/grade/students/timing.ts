@@ -60,7 +60,8 @@ export function resolveTiming(submission: Dated & Ownership, timed: readonly Enr
     .filter((ms) => platformMs === undefined || daysAt(ms) !== daysAt(platformMs));
   const exportedMs = latestOf(timed.flatMap(({ exportedAtMs }) => exportedAtMs ?? []));
   const times = { submittedAtMs: latestOf(rosterTimesMs) ?? platformMs ?? exportedMs, extension };
-  // A date has no time zone, so it is evidence of lateness, but no time to charge by.
+  // A date in a file's name has no time zone. It can show that the work is late, but it isn't exact enough to compute a
+  // penalty from.
   const isDatedLate = rule.percentADay > 0 && datesMs.some((ms) => daysAt(inZone(ms, rule.zone)) !== undefined);
   const waitsForTime = isDatedLate && times.submittedAtMs === undefined;
   const isLate = submission.isLate || waitsForTime;
@@ -68,6 +69,8 @@ export function resolveTiming(submission: Dated & Ownership, timed: readonly Enr
   const statuses = timed.flatMap(({ status }) => status ?? []);
   const dispute = waitsForTime ? undefined : findTimeDispute({ ...submission, statuses, exportedMs }, times, rule);
   const lateness = latenessOf({ isLate, ...times }, rule);
+  // An unreadable row in the gradebook matters only if there is a penalty, and the work is late or has no time. The row
+  // might then have the time or an extension.
   const needsExport = rule.percentADay > 0 && (times.submittedAtMs === undefined || lateness);
   const problems = [
     ...owners.flatMap((each) => each.problem ?? ((needsExport && !each.isOffRoster && each.exportError) || [])),
@@ -121,6 +124,7 @@ function findTimeDispute(
 /** Compares the late days that count with those of the platform. In a team, one member's status must agree. */
 export function statusDispute(own: number | undefined, statuses: readonly SubmissionStatus[]): string | undefined {
   const clearStatuses = statuses.filter(({ isLate, days, reopenedOn }) => !reopenedOn && (isLate || days === 0));
+  // A status without a number of days only says "late", which agrees with any late days.
   if (clearStatuses.length === 0 || clearStatuses.some(({ days }) => (days === undefined ? own : days === (own ?? 0))))
     return undefined;
   const [{ days }] = clearStatuses;

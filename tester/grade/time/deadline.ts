@@ -69,6 +69,7 @@ export function latenessOf({ isLate, submittedAtMs, extension }: HandIn, rule: L
   if (submittedAtMs === undefined || rule.dueMs === undefined) return isLate ? { percent: 0 } : undefined;
   const deadline = deadlineWith(extension, rule.dueMs, rule.zone);
   const countedMs = submittedAtMs - (rule.graceMinutes ?? 0) * MINUTE_MS;
+  // Start from a low estimate and count up in calendar days, because a day may have 23 or 25 hours.
   let days = Math.max(0, Math.floor((countedMs - deadline) / (24 * HOUR_MS)) - 1);
   while (daysAfter(deadline, days, rule.zone) < countedMs) days++;
   return days === 0 ? undefined : { days, percent: Math.min(100, days * rule.percentADay) };

@@ -19,6 +19,7 @@ export type ModelName = (typeof MODELS)[number];
 
 /** The operations of a history and their results, from a file in any format. */
 export interface ParsedHistory extends Paired<unknown, unknown> {
+  /** The name of the model. */
   name: ModelName;
   // The types are `unknown` because the model is chosen at run time. This is safe, since the inputs were parsed for
   // that model.

@@ -102,6 +102,11 @@ function countUpTo(events: readonly TraceEvent[], n: number): number {
   return countBefore(events, n + 1);
 }
 
+/**
+ * Pairs each handled message with its request and with the states of both ends. It reads the trace in turns: a turn is
+ * one input to a node (`trigger`) and the `effects` that it caused. A turn that ends a pause also handles the inputs in
+ * `waited`.
+ */
 function collectDeliveries(run: RunView): Delivery[] {
   type Origin = Pick<Delivery, "request" | "sent" | "sender">;
   const requests = new Map<number, Origin>();

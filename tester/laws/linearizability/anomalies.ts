@@ -46,6 +46,8 @@ export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: I
   const gets = operations.filter(({ input, output }) => input.op === "get" && output !== undefined);
   const readings: Reading[] = [];
   for (const get of gets.sort((a, b) => a.returnedAt! - b.returnedAt!)) {
+    // Split the get's result into the writes that it shows. If some of it matches no write, this returns that text
+    // instead of a list.
     const shows = writers.in(get.output!);
     if (!Array.isArray(shows)) return describe.describeUnwritten(get, shows.rest);
     const twice = firstRepeated(shows);
@@ -76,6 +78,7 @@ class AnomalyDescriber {
     return this.anomaly("lost write", get, [write, get], what, expectedAnswer(write, mayBeHidden));
   }
 
+  /** Describes a get that missed a write which the get `seenBy` saw. */
   stale({ get, write, mayBeHidden }: MissedWrite, seenBy: KeyValueOperation): Anomaly {
     const what = `${this.describeWrite(write)}, and ${this.get(seenBy)} saw it, but ${this.get(get)} didn't.`;
     return this.anomaly("stale read", get, [write, seenBy, get], what, expectedAnswer(write, mayBeHidden));

@@ -34,6 +34,7 @@ export class Answers {
     return this.nodeBytes + (this.grams?.bytes ?? 0);
   }
 
+  /** Returns the node of an answer that was passed to the constructor. */
   at(answer: string): number {
     return this.nodeOf.get(answer)!;
   }
@@ -53,6 +54,7 @@ export class Answers {
     return node;
   }
 
+  /** Whether the node's prefix starts with `text`. */
   startsWith(node: number, text: string): boolean {
     return this.length[node] >= text.length && this.text[node].startsWith(text);
   }
@@ -63,7 +65,10 @@ export class Answers {
     return this.grams.mayContain(text);
   }
 
-  /** Whether `answer` starts with the prefix that `node` stands for. */
+  /**
+   * Whether the answer of node `answer` starts with the prefix of `node`, that is, whether it lies in that node's
+   * subtree.
+   */
   isBelow(node: number, answer: number): boolean {
     const number = this.first[answer];
     return this.first[node] <= number && number < this.last[node];
@@ -110,6 +115,7 @@ export class Answers {
     let number = 0;
     while (stack.length > 0) {
       const node = stack.pop()!;
+      // `~node` on the stack marks the end of that node's subtree.
       if (node < 0) {
         this.last[~node] = number;
         continue;

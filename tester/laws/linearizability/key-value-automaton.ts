@@ -1,3 +1,7 @@
+/**
+ * Compiles the model of a key/value store, for the operations on one key, into a state machine with numbered states.
+ * The linearizability search runs it instead of comparing strings.
+ */
 import { Answers, NOWHERE } from "./answers";
 import { WRONG, type Automaton } from "./automaton";
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
@@ -22,7 +26,10 @@ export class KeyValueAutomaton implements Automaton {
   /** For each operation, the node of the value that a get returned or that a put wrote. */
   private readonly nodes: Int32Array;
 
-  /** See `keyValueStoreHints` for `mark` and `hasOnlyTexts`. */
+  /**
+   * @param stringPrefix the prefix that marks a stored value as a string, or "" if all values are strings
+   * @param hasOnlyTexts whether every put writes a string, so that an append is always valid
+   */
   constructor(
     private readonly operations: readonly Operation<KeyValueInput, KeyValueOutput>[],
     private readonly mark: string,
@@ -44,6 +51,7 @@ export class KeyValueAutomaton implements Automaton {
     const { input, output, returnedAt } = this.operations[operation];
     switch (input.op) {
       case "get": {
+        // State 0 is the unwritten key, for which a get may also return the empty string with its prefix.
         const isRight =
           output === undefined || state === this.nodes[operation] || (state === 0 && output === this.mark);
         return isRight ? state : WRONG;
@@ -81,6 +89,7 @@ export class KeyValueAutomaton implements Automaton {
   private append(state: number, text: string): number {
     if (state === LOST_TEXT) return LOST_TEXT;
     if (state === LOST_OTHER) return WRONG;
+    // Appending to a value that isn't a string is invalid.
     if (state !== 0 && !this.hasOnlyTexts && !this.answers.startsWith(state, this.mark)) return WRONG;
     const node = this.answers.walk(state, state === 0 ? this.mark + text : text);
     return node === NOWHERE ? LOST_TEXT : node;

@@ -1,4 +1,8 @@
-/** Finds a get that misses a write that it must have seen, which is a lost write or a stale read (anomalies.ts). */
+/**
+ * Finds a get that misses a write that it must have seen, which is a lost write or a stale read (anomalies.ts). It
+ * works on readings. A reading is a completed get, the writes whose values make up its result (`shows`), and the put
+ * that the result starts with, if any (`base`).
+ */
 import { lowerBound } from "../../base/lower-bound";
 import type { KeyValueOperation, Reading } from "./reading";
 
@@ -68,6 +72,7 @@ class SeenWrites {
     return base === undefined || isAfter(write, base) || this.behind.get(base)!.has(write);
   }
 
+  /** Returns how many of the writes that a get saw were due for it. */
   countDueIn({ get, shows }: Reading): number {
     return shows.filter((write) => this.dueAt.get(write)! < get.invokedAt).length;
   }
@@ -85,6 +90,8 @@ class SeenWrites {
     for (const { reading, i } of inOrder) {
       const { get, base } = reading;
       while (next < due.length && due[next].at < get.invokedAt) byInvocation.add(due[next++].write.invokedAt);
+      // Without a put in the result, every write that took effect before the get is due. With one, only those that
+      // certainly came after that put are: they were invoked after it returned, or some get saw them after it.
       if (base === undefined) counts[i] = next;
       else
         counts[i] = byInvocation.countAfter(base.returnedAt ?? Infinity) + lowerBound(behind.get(base)!, get.invokedAt);
@@ -112,6 +119,7 @@ class SeenWrites {
   }
 }
 
+/** Whether `write` was invoked after the other operation had returned. */
 function isAfter(write: KeyValueOperation, { returnedAt }: KeyValueOperation): boolean {
   return returnedAt !== undefined && returnedAt < write.invokedAt;
 }

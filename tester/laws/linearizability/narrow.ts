@@ -37,6 +37,8 @@ export function narrowToWindow(
 ): Narrowed {
   const whole = { part, originalOf: (operation: UntypedOperation) => operation };
   if (part.hints === undefined || part.operations.length <= SHORT) return whole;
+  // The failed search never looked at operations invoked after this time. `end` becomes the number of completed
+  // operations invoked up to then.
   const until = search.horizon;
   let end = part.returned;
   while (end > 0 && part.invokedAt[end - 1] > until) end--;
@@ -80,6 +82,8 @@ export class HistoryWindow {
     for (const [i, operation] of operations.entries()) {
       if (invokedAt[i] > until || returnedAt[i] < invokedAt[first]) continue;
       const overlapsFirst = i !== first && invokedAt[i] < returnedAt[first];
+      // A read that overlaps the first write is dropped. Any other operation with a result to check becomes pending,
+      // below.
       if (overlapsFirst && hints!.observes(operation.input, operation.output)) continue;
       const isOpen = returnedAt[i] > until || (overlapsFirst && isAnswer[i] === 1);
       this.keep(operation, isOpen ? { ...operation, output: undefined, returnedAt: undefined } : operation);

@@ -25,7 +25,7 @@ export class Part<Input, Output, State extends string | number> {
    * The completed operations' events, in time order: `i` for an invocation, and `i + operations.length` for its return.
    */
   readonly events: Int32Array;
-  /** The read-only operations, in order of return. */
+  /** The observers, which are the completed read-only operations, in order of return. */
   readonly observers: readonly number[];
   /**
    * The writes that may make an observer's result reachable again (see `SearchHints.mayReopen`), in order of
@@ -67,6 +67,7 @@ export class Part<Input, Output, State extends string | number> {
     this.groups = this.group();
   }
 
+  /** Returns a part with the same model and other operations. */
   of(operations: readonly Operation<Input, Output>[]): Part<Input, Output, State> {
     return new Part(this.model, this.hints, operations);
   }
@@ -77,6 +78,7 @@ export class Part<Input, Output, State extends string | number> {
     return this.hints!.reopens(this.operations[write].input, input, output!);
   }
 
+  /** Whether the operation overwrites the whole state, like a put. */
   forgets(operation: number): boolean {
     return this.hints !== undefined && this.hints.forgets(this.operations[operation].input);
   }
@@ -88,6 +90,10 @@ export class Part<Input, Output, State extends string | number> {
     return answers !== undefined && answers.every((i) => done[i] === 1);
   }
 
+  /**
+   * Groups the pending operations (those that never returned) by input, leaving out those that can't explain any
+   * result.
+   */
   private group(): number[][] {
     const { hints, automaton, operations } = this;
     const groups = new Map<string, number[]>();
@@ -103,6 +109,7 @@ export class Part<Input, Output, State extends string | number> {
     return [...groups.values()];
   }
 
+  /** Merges the invocations and returns of the completed operations into one list, in the encoding of `events`. */
   private merge(byReturn: readonly number[]): Int32Array {
     const events = new Int32Array(this.returned * 2);
     let calls = 0;

@@ -1,3 +1,8 @@
+/**
+ * Works out which results each write of a history can affect, so that the linearizability search needn't try every
+ * order of writes that nobody sees. Operations are identified by their index: completed ones first, in order of
+ * invocation, and then pending ones.
+ */
 import type { SearchHints } from "./search-hints";
 import type { Operation } from "./operation";
 
@@ -83,6 +88,8 @@ export class Relevance {
     const count = part.operations.length;
     const inProgress = new Set<number>();
     for (const event of part.events) {
+      // An event below `count` is the invocation of that operation. Any other is the return of operation `event -
+      // count`.
       if (event >= count) inProgress.delete(event - count);
       else {
         if (part.hints!.isAlwaysRight(part.operations[event].input))
@@ -92,6 +99,10 @@ export class Relevance {
     }
   }
 
+  /**
+   * Returns the operations whose results the write can affect, or undefined if that is unknown: a pending operation may
+   * depend on the write, or there are too many operations to examine.
+   */
   private findAffected(write: number, inProgress: ReadonlySet<number>): AffectedOperations | undefined {
     const { part } = this;
     const until = this.overwrittenAt(part.returnedAt[write]);

@@ -1,3 +1,9 @@
+/**
+ * Searches for an order of a history's operations that explains all their results, which is what makes the history
+ * linearizable. It works on one part (the operations on one key, see part.ts), whose operations are identified by
+ * index. An observer is a read-only operation, and a pending operation is one that never returned. To "take" an
+ * operation is to append it to the order under construction.
+ */
 import { WRONG } from "./automaton";
 import type { CheckBudget } from "./budget";
 import type { Part } from "./part";
@@ -33,6 +39,7 @@ export class OrderFinder {
    */
   horizon = -1;
   private length = 0;
+  /** The order under construction. Its first `length` entries are valid. */
   private readonly order: Int32Array;
   /** The longest order that ended in a dead end. `shared` is the length of its common prefix with `order`. */
   private readonly longest: Int32Array;
@@ -41,7 +48,8 @@ export class OrderFinder {
 
   private readonly count: number;
   /**
-   * A circular doubly linked list of the remaining invocations and returns, in time order. The head is at 2 × count.
+   * A circular doubly linked list of the remaining invocations and returns, in time order. Operation `i` is invoked at
+   * node `i`, and returns at node `count + i`. The head is at 2 × count.
    */
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
@@ -61,6 +69,7 @@ export class OrderFinder {
   /** The number of operations taken from each group. `groupOf` maps each pending operation to its group. */
   private readonly doneOf: Int32Array;
   private readonly groupOf: Int32Array;
+  /** 1 for each operation that has been taken. */
   private readonly done: Uint8Array;
   /** The number of results that are still unexplained. */
   private unexplained = 0;
@@ -99,6 +108,11 @@ export class OrderFinder {
     this.linkAll();
   }
 
+  /**
+   * Runs the search. It is a depth-first search with an explicit stack: at each depth, `cursor` is the next candidate
+   * to try, `end` is where that depth's candidates end, and `lengthAt` is the length of the order to return to when
+   * backtracking.
+   */
   run(budget: CheckBudget): OrderSearchResult {
     const cursor = new Int32Array(this.count + 1);
     const end = new Int32Array(this.count + 1);
@@ -250,6 +264,9 @@ export class OrderFinder {
     this.after[this.top++] = after;
   }
 
+  /**
+   * Whether one of the next few observers can no longer get its result, from this state or through any remaining write.
+   */
   private isDeadEnd(state: number): boolean {
     const { part, nextObserver, count } = this;
     let observer = nextObserver[count];
@@ -308,11 +325,15 @@ export class OrderFinder {
     return this.visited.add(this.words, length);
   }
 
+  /** Writes one word of the key that `markVisited` builds. */
   private word(at: number, word: number): void {
     if (at === this.words.length) this.words = twice(this.words);
     this.words[at] = word;
   }
 
+  /**
+   * Appends an operation to the order, and removes it from the lists of remaining operations. `undoTo` reverses this.
+   */
   private take(operation: number): void {
     if (operation < this.part.returned) {
       unlink(this.next, this.previous, operation + this.count);

@@ -3,9 +3,10 @@ import type { Part } from "./part";
 import { OrderFinder } from "./search";
 
 /**
- * Returns a minimal set of a part's operations that still isn't linearizable. Observers can always be removed. A write
- * is removed only if the model's `SearchHints` show that no remaining result depends on it. Otherwise, removing it
- * could itself create a violation, one that the whole history doesn't have. Without `SearchHints`, nothing is removed.
+ * Returns the indices of a minimal set of a part's operations (those on one key) that still isn't linearizable.
+ * Observers, which are read-only operations, can always be removed. A write is removed only if the model's
+ * `SearchHints` show that no remaining result depends on it. Otherwise, removing it could itself create a violation,
+ * one that the whole history doesn't have. Without `SearchHints`, nothing is removed.
  *
  * @param part a part that isn't linearizable
  * @param budget the limit for all searches together. If it runs out, the set may not be minimal.

@@ -53,6 +53,8 @@ export class LiveNode {
    */
   async turn(event: EventIn, more: Pick<RecordedTurn, "call" | "incarnation"> = {}): Promise<void> {
     const { clock, record, disk } = this.services;
+    // Events and effects are tuples that start with their kind, such as `["fire", timer]` and `["save", state,
+    // snapshot]`.
     if (event[0] === "fire") this.delaysUs.delete(event[1]);
     else this.loop.beforeInput();
     const atUs = clock.nowUs;
@@ -60,6 +62,8 @@ export class LiveNode {
     await endOfEvent();
     const effects = this.realm.collect();
     const count = effects.filter(([kind]) => kind === "save").length;
+    // The disk's count of saves once these are done. After a kill, comparing it with the disk shows which effects
+    // happened.
     const saves = count === 0 || disk === undefined ? undefined : disk.number + count;
     record.append({ kind: "turn", atUs, node: this.id, event, effects, saves, ...more });
     this.perform(atUs, effects);

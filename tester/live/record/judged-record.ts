@@ -87,6 +87,7 @@ export function readTurns(file: string): DeliveredEvent[] {
 }
 
 export interface RecordVerdict {
+  // The first violation. If its `unknown` is set, the check couldn't decide, and that field says why.
   breach: LawResult | undefined;
   /** The number of events checked, including the one with the violation. */
   events: number;
@@ -110,6 +111,8 @@ const LATE_MS = 100;
  * the tested behavior.
  */
 function excuseIfBusy(breach: LawResult, data: EventData, lateUs: number): LawResult {
+  // An `unmet` event is a missed deadline, and the law `showsItsPoint` fails a run that never reached the situation
+  // under test.
   const isDemand = data.kind === "unmet" || breach.law === showsItsPoint.name;
   const lateMs = Math.round(lateUs / 1_000);
   if (!isDemand || lateMs < LATE_MS) return breach;

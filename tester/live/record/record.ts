@@ -168,6 +168,8 @@ export function completeRecord(file: string, saves: number): number {
   const writer = new RecordWriter(file);
   const { last } = writer;
   if (last?.kind === "turn" && last.saves !== undefined && last.saves > saves) {
+    // The first save that is missing from the disk is where the effects were cut off. The negative index counts back to
+    // it.
     const places = last.effects.flatMap(([kind], i) => (kind === "save" ? [i] : []));
     writer.append({ kind: "cut", atUs: last.atUs, kept: places.at(saves - last.saves)! });
   }

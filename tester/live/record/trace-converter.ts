@@ -1,4 +1,8 @@
-/** Converts the record of a real run to the events of a simulator trace. */
+/**
+ * Converts the record of a run on real processes to the events of a simulator trace, so that the same checks and
+ * reports work on both. A record has two kinds of line: a `turn` is one event that a node handled, with its effects,
+ * and a `deed` is an action of the tester or the network, such as a crash or a lost message.
+ */
 import { utf8Bytes } from "../../base/platform/utf8";
 import { encodeAnswer } from "../../engine/cluster/clerk";
 import { toThrown } from "../../engine/runtime/thrown";
@@ -133,6 +137,9 @@ export class TraceConverter {
     }
   }
 
+  /**
+   * Returns the run-wide ID of an RPC or an operation, given the number that its node uses for it in the current boot.
+   */
   private keyOf(node: NodeId, localNumber: number): string {
     return `${node}.${this.nodes.get(node)!.incarnation}.${localNumber}`;
   }

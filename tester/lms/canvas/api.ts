@@ -84,7 +84,8 @@ export class CanvasApi {
     const { status, headers } = reply;
     if (status < 300) return reply;
     const text = reply.body.toString();
-    // Older versions throttle with 403, and refuse an action with 401, but without that header.
+    // Older versions of Canvas throttle with status 403. They also refuse a forbidden action with 401, so a 401 means a
+    // bad token only if it has the WWW-Authenticate header.
     if (status === 403 && /rate limit exceeded/i.test(text)) throw new Outage("Canvas limits the rate of requests");
     if (status === 401 && headers.has("www-authenticate"))
       throw new Unauthorized(this.connection.quote(reasonIn(text)));

@@ -1,6 +1,7 @@
 /**
  * Connects `raftlab download` and `raftlab upload` to an assignment in Canvas: it lists the students and their
  * submissions, and saves grades. A student's page, her HTML grade report, is attached to a comment on her submission.
+ * Her `Cell` is her current entry in the gradebook, and a `Mark` is the points, page and comment that she should get.
  */
 import * as z from "zod";
 import { groupBy } from "../../base/group-by";
@@ -166,8 +167,10 @@ class CanvasService implements Service {
     const path = this.pathOf(user);
     const submission = this.submissions.get(user)!;
     const fields: [string, string][] = [["submission[posted_grade]", String(points)]];
+    // Final points already include the course's late penalty, so stop Canvas from deducting its own.
     if (isFinal && this.isPenalized(submission)) fields.push(["submission[late_policy_status]", "none"]);
     const pages = this.pagesOf(submission);
+    // Find the newest comments that already have this page. If there is one, it isn't attached again.
     const copies = pages.slice(pages.findLastIndex(({ name }) => name !== page.name) + 1);
     if (copies.length === 0) {
       const id = await this.api.upload(`${path}/comments/files`, { name: page.name, content: page.read() });
@@ -244,12 +247,15 @@ function withoutName({ id }: User): User {
   return { id, name: `Student ${id}`, enrollments: [] };
 }
 
-/** Canvas may tell two files of one name apart by a number. */
+/** Removes the number that Canvas may add to tell two files of one name apart, as in `…-1a2b3c4d-2.html`. */
 function withoutCount(name: string): string {
   return name.replace(/(-[0-9a-f]{8})-\d+\.html$/, "$1.html");
 }
 
-/** A score without a grader comes from the policy for missing work. */
+/**
+ * Returns the points that a grader entered. A score without a grader is ignored, because it comes from Canvas's policy
+ * for missing work.
+ */
 function enteredPoints({ entered_score, score, grader_id }: Submission): number | undefined {
   const points = grader_id ? (entered_score ?? score) : undefined;
   // Canvas adds its deduction back to get this number, which can leave a rounding error.
@@ -266,7 +272,10 @@ function workOf(submission: Submission, owner: string): Work | undefined {
   return submittedAtMs ? { owner, version: versionOf(submission), submittedAtMs, files } : undefined;
 }
 
-/** Returns a group's work, unless its members differ. A student who changes groups takes her submission along. */
+/**
+ * Returns a group's work, or undefined if its members have different submissions. That can happen because a student who
+ * changes groups takes her submission along.
+ */
 function sharedWork({ id }: Group, members: readonly Submission[]): Work | undefined {
   const submitted = members.filter(({ submitted_at }) => submitted_at);
   return new Set(submitted.map(versionOf)).size === 1 ? workOf(submitted[0], `group ${id}`) : undefined;

@@ -1,6 +1,7 @@
 /**
  * Connects `raftlab download` and `raftlab upload` to an assignment in Moodle: it lists the students and their
- * submissions, and saves grades. A student's page, her HTML grade report, is one of her feedback files.
+ * submissions, and saves grades. A student's page, her HTML grade report, is one of her feedback files. Her `Cell` is
+ * her current entry in the gradebook, and a `Mark` is the points and page that she should get.
  */
 import * as z from "zod";
 import { idSchema, Refusal } from "../connection";
@@ -122,13 +123,20 @@ class MoodleService implements Service {
     });
   }
 
-  /** Only a grade for the newest attempt reaches the gradebook, and saving it opens yet another one. */
+  /**
+   * Returns why a grade must not be saved for this attempt, or undefined if it may be. Only a grade for the newest
+   * attempt reaches the gradebook. If that attempt was reopened automatically and is still unused, grading it would use
+   * it up and open yet another one.
+   */
   private whyAttemptIsLost({ status, number }: Attempt): string | undefined {
     const isLost = reopensAttempts(this.settings) && status === "reopened" && number + 1 < this.settings.maxattempts;
     return isLost ? `a new grade would cost an unused attempt, so ${GRANT_MANUALLY}` : undefined;
   }
 
-  /** Moodle lists a suspended account, but answers no question about it. */
+  /**
+   * Lists the students, and calls `read` for each. Suspended and unconfirmed accounts are skipped: Moodle lists them,
+   * but answers no question about them.
+   */
   private async mapUsers<T>(read: (user: User) => Promise<T>, onProgress: OnProgress): Promise<T[]> {
     const args = { assignid: this.settings.id, groupid: 0, filter: "", includeenrolments: 0 };
     const users = await this.api.read("mod_assign_list_participants", args, z.array(userSchema));
@@ -177,13 +185,20 @@ class MoodleService implements Service {
     return items.find(({ itemmodule, iteminstance }) => itemmodule === "assign" && iteminstance === this.settings.id);
   }
 
-  /** An earlier attempt's grade stands while the gradebook has it, or has none because the names are hidden. */
+  /**
+   * Returns the points that a grader has entered for a student. If her last attempt has no grade, an earlier attempt's
+   * grade still counts, provided that the gradebook has a grade. With anonymous grading the gradebook is always empty,
+   * so the earlier grade counts regardless.
+   *
+   * @param gradebookPoints her points in the gradebook, if any
+   */
   private async findPoints(user: string, attempts: Attempt[], counted?: number): Promise<number | undefined> {
     const newest = attempts.findLast(({ points }) => points !== undefined)?.points;
     const last = attempts.at(-1)!.points;
     if (!isBlind(this.settings)) return counted === undefined ? last : newest;
     if (last !== undefined) return last;
-    // While the gradebook is empty, the status has a grade only if it also has feedback.
+    // While the gradebook is empty, Moodle's submission status includes a grade only if it also has feedback. So ask
+    // for the assignment's grades directly.
     const args = { "assignmentids[0]": this.settings.id };
     const { assignments } = await this.api.read("mod_assign_get_grades", args, gradesSchema);
     return assignments.flatMap(({ grades }) => grades).find(({ userid }) => userid === user)?.grade ?? newest;

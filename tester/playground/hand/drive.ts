@@ -52,6 +52,7 @@ export class Drive {
     return this.timed.filter((each) => each.atUs <= atUs);
   }
 
+  /** Returns a copy in which these moves are made at `atUs`, and all later moves are discarded. */
   with(atUs: number, moves: readonly TimedMove["move"][]): Drive {
     const timed = [...this.upTo(atUs), ...moves.map((move) => ({ atUs, move }))];
     return new Drive(timed, Math.min(BY_HAND_MAX_US, atUs + AFTERWARDS_US));
@@ -71,6 +72,7 @@ export class Drive {
    */
   timeForMove(events: readonly TraceEvent[], place: number, cursorUs: number): number {
     const last = this.upTo(cursorUs).at(-1);
+    // A move that directly follows another gets the same time.
     if (last?.atUs === cursorUs && !DEFERRED.includes(last.move.kind)) return cursorUs;
     const shownUs = events[place].atUs;
     const nextUs = events.find(({ atUs }) => atUs > shownUs)?.atUs ?? Infinity;
@@ -85,7 +87,10 @@ export function eventIndexAt(events: readonly TraceEvent[], atUs: number): numbe
   return events.findLastIndex((event) => event.atUs <= atUs);
 }
 
-/** Returns the player's cursor for a virtual time, which may fall between two events. */
+/**
+ * Returns the animation player's cursor for a virtual time, which may fall between two events. `place` is the index of
+ * the earlier event, and `ms` the position in the playback.
+ */
 export function cursorAt({ events, pace }: RunAnimation, atUs: number): Cursor {
   const place = eventIndexAt(events, atUs);
   if (place === events.length - 1) return { place, ms: pace.ms[place] };

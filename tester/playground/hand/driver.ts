@@ -64,12 +64,15 @@ async function run(
   const moves = allowedMoves(given, handRulesOf(part), servers);
   const definition = findByHandScenario(part, byHandName(servers), moves)!;
   const name = title === undefined ? byHandName(servers) : `${OWN_PREFIX}${testNameFor(title)}`;
+  // An unsaved run carries its moves as edits, which are part of the token that replays it. A saved test makes the
+  // moves in its code, so it has none.
   const edits = title === undefined && moves.length > 0 ? printEdits([{ kind: "moves", moves }]) : "";
   const states: Inspected[] = [];
   const { outcome, trace } = await runOnce(loaded, { ...definition, ...inheritedFields(lab, name) }, seed, edits, {
     states,
   });
   if (title === undefined) return { outcome, events: trace.events, states };
+  // Whether this protocol's servers lose their state in a crash.
   const forgets = protocolOf(protocolOfLab(lab)).differences?.forgets !== undefined;
   const test = { lab, name: testNameFor(title), title, seed, setting: handSetupOf(part, servers), moves, forgets };
   return {

@@ -28,6 +28,7 @@ interface MessageClaim {
 
 const offer = (label: string, move: TimedMove["move"]): Offer => ({ label, move: () => move });
 
+/** The menus of one run. `drive` is the list of the user's timed moves, and `animation` holds the run's events. */
 export class Offers {
   private readonly claims: MessageClaim[];
 
@@ -40,6 +41,8 @@ export class Offers {
     const holdFaults = animation.events.filter((event) => event.kind === "fault" && event.verb === "hold");
     let holds = 0;
     this.claims = drive.timed
+      // Only `hold` and `drop` have `newer`. It identifies their message, as the number of later messages on the same
+      // link.
       .flatMap(({ atUs, move }) => ("newer" in move ? [{ atUs, move }] : []))
       .map(({ atUs, move }, i) => ({
         atUs,
@@ -48,6 +51,7 @@ export class Offers {
       }));
   }
 
+  /** Returns the menu for what the user clicked, at the moment that the picture shows. */
   at(target: SpriteTarget, moment: Moment): Offer[] {
     const earlierMoves = this.drive.upTo(moment.atUs).map(({ move }) => move);
     switch (target.kind) {
@@ -104,6 +108,7 @@ export class Offers {
     const { from, to } = message;
     if (from === to) return [];
     const claim = this.claims.findLast(({ atUs, sent }) => sent === message.sent && atUs <= nowUs);
+    // The message has been dropped, or is held and hasn't been released or discarded since.
     if (claim !== undefined && !earlierMoves.some((move) => "hold" in move && move.hold === claim.hold)) {
       const { hold } = claim;
       if (hold === undefined || !isHeld) return [];
@@ -136,6 +141,7 @@ function connectionOffer(node: NodeId, earlierMoves: readonly TimedMove["move"][
   return offer("Disconnect", { kind: "disconnect", node });
 }
 
+/** Whether the latest move that affects this direction of a link has cut it. */
 function isCut({ from, to }: LinkDirection, earlierMoves: readonly TimedMove["move"][]): boolean {
   const last = earlierMoves.findLast((move) => {
     if (!("from" in move) || "newer" in move) return move.kind === "heal";

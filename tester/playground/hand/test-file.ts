@@ -117,6 +117,8 @@ class Writer {
     const from = this.id(move.from);
     const to = this.id(move.to);
     if (move.kind === "cutOneWay") return [`cluster.cut(${from}, ${to});`];
+    // `cut` and `mend` apply to both directions. The other moves hold or drop one message, and `newer` counts the later
+    // messages on its link.
     if (!("newer" in move)) return [`cluster.${move.kind}(${from}, ${to});`, `cluster.${move.kind}(${to}, ${from});`];
     const message = `{ from: ${from}, to: ${to}${move.newer === 0 ? "" : `, newer: ${move.newer}`} }`;
     if (move.kind === "drop") return [`${this.addImport("dropMessage")}(cluster, ${message});`];

@@ -49,12 +49,16 @@ export class TestChoice {
    */
   selectToken(token: string): boolean {
     const [, lab, test, seed = ""] = /^([^/]+)\/([^/]+)\/(.+)$/.exec(token) ?? [];
+    // The Seeds field takes a seed with edits (`7+f3`) as it is, and a plain seed as a range (`7..7`).
     return this.set(lab, test, seed.includes("+") ? seed : `${seed}..${seed}`);
   }
 
+  /** Fills the form. Returns false, and changes nothing, if there is no such lab part or test. */
   private set(lab: string | undefined, test: string | undefined, seeds: string): boolean {
     const part = this.labs.find((each) => each.lab === lab);
     if (part === undefined) return false;
+    // A run that the user drove by hand has a test name that gives its number of servers. That test is listed only
+    // while it is selected.
     const isByHand = part.hand.sizes.includes(parseByHandSize(test ?? "") ?? 0);
     const tests = [{ name: "", title: "all tests" }, ...part.tests];
     if (isByHand) tests.push({ name: test!, title: "driven by hand" });

@@ -39,13 +39,16 @@ export interface PageServices {
 
 interface CurrentRun {
   request: DriveRequest;
+  // The user's moves with their times, and the time at which the run ends.
   drive: Drive;
   outcome: RunOutcome;
+  // Builds the menu of possible moves for a clicked server, link or message.
   offers: Offers;
 }
 
 export class HandPane {
   private readonly view: ClusterViewer;
+  /** The text beside the picture: the verdict, the list of moves and the token. */
   private readonly record = new HandRecord(
     (atUs) => this.seek(atUs),
     (place) => this.services.openPlace(place),
@@ -95,7 +98,10 @@ export class HandPane {
     find("no-restart").hidden = mayRestart;
   }
 
-  /** Shows the run that a token names. Returns false unless it is a hand-driven run whose only edits are its moves. */
+  /**
+   * Shows the run that a token (the text that replays a run) names. Returns false unless it is a hand-driven run with
+   * nothing but its moves, which follow `+u`.
+   */
   open(token: string): boolean {
     const [, lab, name = "", seed, text] = /^([^/]+)\/([^/]+)\/(\d+)\+u([^,]+)$/.exec(token) ?? [];
     const servers = parseByHandSize(name) ?? 0;
@@ -160,6 +166,7 @@ export class HandPane {
     return this.view.player.animation;
   }
 
+  /** The cluster's state at the player's cursor. The cursor's `place` is the index of the last event shown. */
   private get now(): Moment {
     const moment = computeMoment(this.animation, this.view.player.cursor);
     return { ...moment, atUs: Math.round(moment.atUs) };
@@ -224,7 +231,11 @@ export class HandPane {
     this.enqueue(async () => this.current && task(this.current));
   }
 
-  /** @param plays whether to play from the start, or else to wait at the last move */
+  /**
+   * Starts a new run with the form's servers and seed, and clears the undo history.
+   *
+   * @param plays whether to play from the start, or else to wait at the last move
+   */
   private begin(drive: Drive, plays = true): void {
     if (!this.seed.reportValidity()) return;
     this.view.pause();
@@ -246,6 +257,7 @@ export class HandPane {
   ): Promise<boolean> {
     const request = { ...setting, files: this.services.files(), moves: drive.moves };
     const result = await this.services.run(request);
+    // The user has switched to another lab part in the meantime.
     if (request.lab !== this.lab.lab) return false;
     if ("problem" in result) {
       this.record.say(result.problem, "problem");
@@ -253,6 +265,7 @@ export class HandPane {
     }
     const { outcome, events, states } = result;
     const { violation } = outcome;
+    // The code reaches a `todo` before any move, so list what is missing instead of showing a run.
     if (violation?.todo !== undefined && drive.timed.length === 0) {
       if (this.current !== undefined) this.showScene();
       this.record.showGaps(violation.todo, this.services.files());
@@ -327,8 +340,10 @@ export class HandPane {
    */
   private handleEnd(how: "play" | "step"): boolean {
     const { current, animation, view } = this;
+    // A rerun is under way, and may make the run longer.
     if (this.pending > 0) return how === "play";
     const isRequested = how === "step" || this.isAtEnd;
+    // A recorded scene can't be extended, so Play starts it again.
     if (current === undefined && isRequested && how === "play") view.seek(0);
     if (current === undefined) return isRequested && how === "play";
     const { drive, outcome } = current;

@@ -58,6 +58,7 @@ class Playground {
       run: (request) => this.suite!.drive(request),
       explain: (token) => this.replay(token),
       openPlace: (place) => this.openPlace(place),
+      // A page that was opened from a link stores no token, because its code isn't the user's stored code.
       remember: (token) => void (linked ?? keep("choice", { hand: token })),
     });
     this.choice = new TestChoice(kit.labs, (lab) => {

@@ -55,6 +55,7 @@ export class Workspace {
 
   open(name: string, line?: number): void {
     if (!(name in this.files)) return;
+    // Starter files in subfolders get a tab only if they are open, or if this lab part needs them.
     const isShown = (each: string): boolean =>
       each === name || !each.includes("/") || !(each in this.starter) || this.lab.files.includes(each);
     this.tabs.show(Object.keys(this.files).filter(isShown), name);
@@ -106,6 +107,7 @@ export class Workspace {
     // Reload the files when another tab changes them, or when the user navigates back to this page.
     for (const event of ["storage", "pageshow"])
       addEventListener(event, () => {
+        // `unkept` is the warning that the browser refused to store a change.
         if (this.externalFiles === undefined && find("unkept").hidden) this.load();
       });
   }

@@ -10,8 +10,8 @@ interface Joined {
 
 /**
  * Checks that a primary starts a view only after it has heard from f of the other 2f replicas in that view (VR §4.2
- * step 3). View 0 is exempt. A crash during a turn can hide which view a replica entered, so that turn counts as
- * entering every view.
+ * step 3). View 0 needs no view change, so it isn't checked. A replica that crashes partway through an event (`cut >
+ * 0`) doesn't report which view it entered, so it counts as having entered every view.
  */
 export const begunByAMajority: Law = {
   name: "begun-by-a-majority",

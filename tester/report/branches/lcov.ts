@@ -8,6 +8,8 @@ export function formatLcov(branches: readonly SourceBranch[], pathOf: (file: str
   const records = [...files.keys()].sort().flatMap((file) => {
     const inFile = files.get(file)!;
     const functions = functionRecords(inFile.filter(({ kind }) => kind === "function"));
+    // A "rest" is the remainder of a block after an await or a possible exit. It isn't a choice, so it counts only for
+    // lines.
     const others = branchRecords(inFile.filter(({ kind }) => kind !== "function" && kind !== "rest"));
     return ["TN:", `SF:${pathOf(file)}`, ...functions, ...others, ...lineRecords(inFile), "end_of_record"];
   });
@@ -27,7 +29,10 @@ function functionRecords(functions: readonly SourceBranch[]): string[] {
   ];
 }
 
-/** Returns the BRDA records. A dash means that the branch's condition was never evaluated. */
+/**
+ * Returns the BRDA records. Branches are numbered within `decidedAt`, the line of the statement that selects them. A
+ * dash means that the condition was never evaluated, because the enclosing branch (`within`) never ran.
+ */
 function branchRecords(branches: readonly SourceBranch[]): string[] {
   const sorted = [...branches].sort((a, b) => a.decidedAt - b.decidedAt);
   const counts = sorted.map(({ count }) => count);

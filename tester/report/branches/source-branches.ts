@@ -20,6 +20,7 @@ export function mergeBranches(programs: readonly Coverage[]): SourceBranch[] {
     for (const [i, branch] of branches.entries()) {
       const location = `${branch.line} ${branch.file}`;
       countsByLine.set(location, (countsByLine.get(location) ?? 0) + 1);
+      // A branch's index differs between programs, so identify it as the nth branch that starts on its line.
       const key = `${countsByLine.get(location)} ${location}`;
       const within = branch.within === undefined ? undefined : programBranches[branch.within];
       programBranches[i] = all.get(key) ?? { ...branch, count: 0, within };

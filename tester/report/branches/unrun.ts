@@ -15,6 +15,7 @@ const NOT_MEANT_TO_RUN = /\bthrow\b|\bconsole\./;
 const QUOTED_MIN = 30;
 
 export interface UnrunOptions {
+  /** The submission's folder, as the user typed it. */
   impl: string;
   width: number;
   textAt(file: string, line: number): string;
@@ -45,6 +46,7 @@ export function describeUnrunBranches(branches: readonly SourceBranch[], options
   ]);
 }
 
+/** Whether a student should hear that a line never ran. That excludes throws, prints and the handout's own lines. */
 function isWorthListing(text: string): boolean {
   return !NOT_MEANT_TO_RUN.test(text) && !isGivenLine(text);
 }
@@ -53,9 +55,12 @@ function isWorthListing(text: string): boolean {
 function findUnrunBlocks(branches: readonly SourceBranch[], { textAt, hasRunAllParts }: UnrunOptions): SourceBranch[] {
   const linesIn = new Map<SourceBranch, number[]>();
   for (const branch of branches) {
+    // Attribute the branch's lines to the outermost enclosing branch that never ran, so that nested blocks are listed
+    // once.
     let outermost = branch;
     while (outermost.within?.count === 0) outermost = outermost.within;
     const { kind, count } = outermost;
+    // List only blocks and whole functions. A function that never ran may serve a lab part whose tests haven't run.
     if (count > 0 || !(kind === "block" || (kind === "function" && hasRunAllParts))) continue;
     // A stub belongs to a lab part that the student may not have yet.
     if (branch.lines.some((number) => STUB.test(textAt(branch.file, number)))) continue;

@@ -17,7 +17,10 @@ import { STYLE } from "./style";
 
 interface SvgOptions {
   title: string;
-  /** The steps to play. If absent, the animation plays the events between the indices `from` and `until`. */
+  /**
+   * The key events to play: the steps of a failure's narrative, each with its caption. If absent, the animation plays
+   * all events between the indices `from` and `until`.
+   */
   keyEvents?: readonly PlayerStep[];
   from?: number;
   until?: number;
@@ -43,7 +46,14 @@ const FILE_STYLE = `.cv .ground{fill:var(--paper)}
 .cv .legend text.committed{text-anchor:middle;fill:var(--paper)}
 .cv .legend text.pending{text-anchor:middle;fill:var(--c)}`;
 
-/** Records an animation's pictures. `caption` gives the caption's number of lines and its position above the scene. */
+/**
+ * Plays the animation and records a picture every `PICTURE_MS`, until the player has been paused for `REST_MS`. Returns
+ * the SVG elements and their CSS, every caption that was shown, and the height of the tallest scene.
+ *
+ * @param until the index of the last event to play, if there are no key events
+ * @param stillStep the key event that the still picture shows
+ * @param caption the caption's number of lines, and its position above the scene
+ */
 function recordAnimation(
   player: Player,
   until: number,
@@ -78,6 +88,8 @@ function recordAnimation(
     if (player.mode === "paused") restMs += PICTURE_MS;
     player.advance(PICTURE_MS);
     const isOver = player.cursor.place >= until || writer.pictures * PICTURE_MS >= LENGTH_MAX_MS;
+    // `goTo` pauses the player, which starts the final rest. With key events, the player pauses by itself after the
+    // last one.
     if (!hasKeyEvents && isOver) player.goTo(Math.min(until, player.cursor.place));
   }
   return { ...writer.render(still ?? writer.pictures - 1), said: captions, height };

@@ -1,6 +1,7 @@
 /**
  * Writes the caption of the cluster view, the animated picture of a run: one sentence about the current event, such as
- * "S1 receives the command 7". A `place` is an index into the animation's events.
+ * "S1 receives the command 7". A `place` is an index into the animation's events. A turn is one event at a node
+ * together with its effects, and a flight is a message on its way.
  */
 import { abridge } from "../../base/text/abridge";
 import { lowerBound } from "../../base/lower-bound";
@@ -57,6 +58,7 @@ function describeFault(fault: EventOf<"fault">, name: RunAnimation["name"]): str
   switch (fault.verb) {
     case "disconnect":
     case "reconnect": {
+      // A fault that names no node gets the general description below.
       if (isIdle(fault)) break;
       const state = fault.verb === "disconnect" ? "cut off" : "reconnected";
       return `${names(fault.nodes)} ${fault.nodes.length === 1 ? "is" : "are"} ${state}`;
@@ -79,13 +81,19 @@ function describeFault(fault: EventOf<"fault">, name: RunAnimation["name"]): str
   return `Test step: ${describeFaultEvent(fault)}`;
 }
 
+/**
+ * Describes what the event at `place` changed: an action of the tester, an error, a new role, or a longer or shorter
+ * log. Returns undefined if there is nothing to say.
+ */
 function describeChange(animation: RunAnimation, place: number): string | undefined {
   const event = animation.events[place];
   const describer = new EventDescriber([], animation.servers, animation.picture);
+  // These are the protocol's words for a term and an index, not numbers.
   const { term, index } = describer.numbers;
   const action = describeTesterAction(event, animation.name);
   if (action !== undefined || !("server" in event)) return action;
   const who = animation.name(event.server);
+  // The label starts with a symbol and a space, which a sentence doesn't need.
   if (event.kind === "throw" || event.kind === "overrun") return `${who} ${describer.label(event)!.slice(2)}`;
   // Leave out a long command. It is usually a service's, and tells the reader little.
   if (event.kind === "apply" && event.command.length > COMMAND_MAX) return `${who} applies ${index} ${event.index}`;
@@ -137,6 +145,10 @@ export function describeTurn(animation: RunAnimation, place: number): string {
   return animation.kinds.addKinds(sentences.join(". ")) || describeLatestChange(animation, last);
 }
 
+/**
+ * Describes the first event of a turn: a timer, a missing reply, an action of the tester, or what happened to a
+ * message.
+ */
 function describeTrigger(animation: RunAnimation, place: number): string | undefined {
   const event = animation.events[place];
   if (event.kind === "fire") return `${animation.name(event.server)}'s timer fires`;

@@ -34,6 +34,7 @@ export class ClientKinds {
     return sentence.replace(CLIENT_NAME, (text, before: string = "", number: string | undefined, at: number) => {
       const node = this.servers + Number(number);
       const kind = this.of(node);
+      // Leave JSON strings, ordinary clerks, and names that already follow their kind.
       if (kind === undefined || before.toLowerCase() === `${kind.toLowerCase()} `) return text;
       const word = at === 0 && before === "" ? kind.charAt(0).toUpperCase() + kind.slice(1) : kind;
       return `${before}${word} ${nameOf(node, this.servers)}`;

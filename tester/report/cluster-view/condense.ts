@@ -29,6 +29,7 @@ export function condense(events: readonly TraceEvent[], recentCount: number): Tr
     const count = counts.get(key) ?? 0;
     if (count >= (RETAINED_PER_NODE[event.kind] ?? 0)) continue;
     retained.push(event);
+    // The loop goes back in time. A heal undoes the earlier cuts, so an infinite count drops every fault before it.
     counts.set(key, event.kind === "fault" && event.verb === "heal" ? Infinity : count + 1);
   }
   return [...retained.reverse(), ...events.slice(firstRecent)];

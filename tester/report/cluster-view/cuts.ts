@@ -34,6 +34,7 @@ export class Cuts {
     return (from, to) => links.isOpen(from, to);
   }
 
+  /** Returns whom server `id` can reach in both directions. `voters` says which sets of servers may form a majority. */
   reachOf(id: NodeId, group: readonly NodeId[], place: number, voters: Configurations): Reach {
     const isOpen = this.at(place);
     const connected = group.filter((each) => isOpen(each, OUTSIDER));

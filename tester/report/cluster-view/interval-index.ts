@@ -13,9 +13,15 @@ export interface EventInterval {
 
 /** An index of intervals. The cost of a lookup doesn't grow with the length of the run. */
 export class IntervalIndex<T extends EventInterval> {
+  /**
+   * For each block of `EVENTS_PER_BUCKET` events, the intervals that may overlap it. An interval's `until` may be set
+   * after it was added.
+   */
   private readonly buckets: T[][] = [[]];
 
-  /** Adds an interval that starts at `now` or earlier. `now` must never decrease. */
+  /**
+   * Adds an interval that starts at event `currentIndex` or earlier. `currentIndex` must never decrease between calls.
+   */
   add(interval: T, now = interval.from): void {
     const last = Math.floor(now / EVENTS_PER_BUCKET);
     while (this.buckets.length <= last) {

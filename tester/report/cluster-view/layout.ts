@@ -36,6 +36,7 @@ export interface GroupBox extends Area {
 
 export interface LayoutContents {
   groups: readonly AnimatedGroup[];
+  /** The number of clients. */
   clerks: number;
   /** Returns the height of a group's logs, or 0 if it shows none. */
   logsPx(group: AnimatedGroup): number;
@@ -64,6 +65,7 @@ export class Layout {
     private readonly width: number,
   ) {
     const [first] = contents.groups;
+    // A run without replica groups has one group with an empty name.
     this.height = first.name === "" ? this.placeCluster(first) : this.placeGroups();
   }
 
@@ -129,8 +131,10 @@ export class Layout {
     const count = servers.length;
     const isSmall = size === "small";
     const r = isSmall || count > 7 ? 22 : 29;
+    // Angles run clockwise from the top. Two servers are turned by a quarter, so that they stand side by side.
     const angles = servers.map((_, i) => (2 * Math.PI * i) / count - (count === 2 ? Math.PI / 2 : 0));
     const isTight = area.width < 400 && count <= 5;
+    // The ring is an ellipse with the radii `rx` and `ry`. `r` is the radius of one server.
     const ry = count === 1 ? 0 : isSmall ? 22 + 11 * count : Math.min(170, (isTight ? 58 : 76) + 10 * count);
     const widest = Math.max(0.5, ...angles.map(Math.sin));
     // If there is room, make the ring a little wider than it is tall, because its labels are wide.
@@ -139,6 +143,7 @@ export class Layout {
     servers.forEach((id, i) => {
       const sin = Math.sin(angles[i]);
       const cos = Math.cos(angles[i]);
+      // At the far left and right of a large ring, move the label outward.
       const shift = isSmall || Math.abs(sin) < 0.7 || count < 4 ? 0 : Math.sign(sin) * 14;
       const x = area.x + area.width / 2 + rx * sin;
       const y = middle - ry * cos;

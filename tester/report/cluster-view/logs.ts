@@ -53,6 +53,7 @@ export function chooseColumns(
   const last = Math.max(focusIndex ?? 0, ...logs.map((log) => log.last + 1));
   if (last <= maxColumns) return Array.from({ length: maxColumns }, (_, i) => i + 1);
   const ends = logs.flatMap((log) => [log.last, Math.min(log.last, log.committed)]);
+  // Columns are added around these indices, at a growing distance, until they and their gaps fill the width.
   const anchors = [focusIndex ?? last, last, findFirstConflict(logs) ?? last, ...others, ...ends].filter(
     (index) => index > 0,
   );
@@ -78,8 +79,11 @@ export function chooseColumns(
  * Draws the logs of one group. If the highlighted server has an unsaved entry, an extra row shows the log on its disk.
  */
 export class GroupLogs {
+  /** The extra row "on disk": whose it is, the saved log, and the first index that is in memory but not saved. */
   private readonly disk: { server: NodeId; log: LogRow; unsaved: number } | undefined;
+  /** The log index to highlight and keep in view. */
   private readonly focusIndex: number | undefined;
+  /** If agreement failed, the first index that each late server didn't apply, in ascending order. */
   private readonly overdue: readonly number[];
 
   constructor(
@@ -200,6 +204,7 @@ function buildDiskRow(inMemory: LogRow, { server, first, terms }: DiskLog) {
  * entry.
  */
 function progressShapes({ next, match }: PeerProgress, columns: readonly number[]): Shape[] {
+  // An index of 0 gets no sign, because 0 stands for a gap in `columns`.
   const [nextAt, matchAt] = [next, match].map((index) => (index ? columns.indexOf(index) : -1));
   return [
     ...(nextAt < 0 ? [] : [nextSign(middleOf(nextAt), CELL.heightPx)]),
@@ -223,9 +228,11 @@ function middleOf(column: number): number {
   return NAME_PX + (column + 0.5) * CELL.widthPx;
 }
 
+/** Draws one row: a bar for the snapshot, and then a cell with its term for each entry. A column of 0 is a gap. */
 function cellShapes(log: LogRow, columns: readonly number[], snapshotWord: string): Shape[] {
   const { widthPx, heightPx } = CELL;
   const middle = heightPx / 2;
+  // Count the columns that the snapshot covers. A gap (0) counts if the index just before the next column is covered.
   const covered = columns.filter((index, i) => (index || columns[i + 1] - 1) <= log.snapshot).length;
   const shapes: Shape[] = [];
   if (covered > 0) {
@@ -248,6 +255,7 @@ function cellShapes(log: LogRow, columns: readonly number[], snapshotWord: strin
     const className = `${index <= log.committed ? "committed" : "pending"} ${toHueClass(term)}`;
     const digits = term === undefined ? "" : term > 999 ? `…${term % 100}` : String(term);
     const cell = box(className, leftOf(i), 0, widthPx - 3, heightPx);
+    // A shape's third element is its tooltip.
     if (command !== "") cell[2] = shownLine(brief(command, 130));
     shapes.push(cell, text(className, middleOf(i), middle, digits));
   });

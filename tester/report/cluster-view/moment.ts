@@ -89,12 +89,16 @@ export function computeMoment(animation: RunAnimation, cursor: Cursor): Moment {
   const groups = animation.groups.at(place);
   const isOpen = animation.cuts.at(place);
   const timers = animation.timers.at(place).sort((a, b) => a.dueUs - b.dueUs);
+  // A log that the tester can't read from the server's fields is inferred from the trace, and the inference can be
+  // wrong.
   const isWrong = isInferenceWrong(animation, place);
   const states = animation.states.at(place);
   const servers = states.map((state, id): ServerAppearance => {
+    // A plain group's servers run no replica, so they have no role or term.
     const { servers: group = [id], isPlain } = groups.find((each) => each.servers.includes(id)) ?? {};
     const voters = animation.votersAt(place, group);
     const reach = animation.cuts.reachOf(id, group, place, voters);
+    // The first majority is that of the committed configuration.
     const removal = voters.majorities[0].voters.includes(id) ? "" : "not a voter";
     const serverTimers = timers.filter(({ server }) => server === id);
     const { isUp, isPaused } = state;
@@ -128,6 +132,7 @@ export function describeTrouble(isPaused: boolean, reach: Reach): string {
   return isSeparated(reach) ? reach : "";
 }
 
+/** Returns the note under a running server: a candidate's count of votes, or else the protocol's own note, or "". */
 function describeServerNote(animation: RunAnimation, id: NodeId, group: readonly NodeId[], place: number): string {
   const state = animation.states.at(place)[id];
   if (!state.isUp) return "";
@@ -140,6 +145,7 @@ function describeServerNote(animation: RunAnimation, id: NodeId, group: readonly
   return animation.picture.noteOf?.(state, (peer) => animation.name(group[peer] ?? peer)) ?? "";
 }
 
+/** Returns the simulated time at the cursor, interpolated between its event and the next. */
 function virtualTimeAt({ events, pace }: RunAnimation, { place, ms }: Cursor): number {
   const { atUs } = events[place];
   const next = events[place + 1];
@@ -170,6 +176,8 @@ function countVotes(animation: RunAnimation, id: NodeId, place: number): number 
   const grantedCalls = new Set<number>();
   const voters = new Set([id]);
   let first = Math.max(0, place - ELECTION_LOOKBACK);
+  // Search backward, so a granted reply is seen before its request, which names the voter. Stop at the start of the
+  // turn in which the server's state last changed, because the election began there.
   for (let at = place; at >= first; at--) {
     const event = animation.events[at];
     if (!("server" in event) || event.server !== id) continue;
@@ -190,6 +198,10 @@ function isInferenceWrong(animation: RunAnimation, place: number): boolean {
   });
 }
 
+/**
+ * Returns a server's row in the picture of the logs. If its log is unreadable or can't be trusted, the row is built
+ * from the entries that it has applied.
+ */
 function buildLogRow(
   animation: RunAnimation,
   applied: Applied,
@@ -212,6 +224,10 @@ function buildLogRow(
   return { isApplied: false, snapshot, committed, last, knownAt: (at) => entries[at - first] ?? appliedAt(at) };
 }
 
+/**
+ * Returns how far along its path a message is. A held message waits near its sender, and moves on in time to arrive
+ * when the trace says.
+ */
 function locateMessage({ pace }: RunAnimation, flight: Flight, { place, ms }: Cursor): MessageAppearance {
   const { from, until, message } = flight;
   const endMs = until === undefined ? Infinity : pace.ms[until];
@@ -228,6 +244,7 @@ function locateMessage({ pace }: RunAnimation, flight: Flight, { place, ms }: Cu
 function collectClerks({ clerks, events }: RunAnimation, place: number): ClerkAppearance[] {
   const appearances = [...clerks].map(([id, operations]): ClerkAppearance => {
     const operation = operations.at(place);
+    // The clerk hasn't started its first operation yet.
     if (operation === undefined) return { id, call: "", result: "", place: -1 };
     const { invoked, returned } = operation;
     const end = returned === undefined ? undefined : events[returned];

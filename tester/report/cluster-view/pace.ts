@@ -15,6 +15,7 @@ const IDLE_SHOWN_MS = 2_000;
 
 /** Screen time is the playback time in milliseconds, at normal speed. */
 export class Pace {
+  /** The screen time of each event, by its index. */
   readonly ms: number[] = [];
   /** The screen times at which something changed, and the screen times at which no message was in flight. */
   private readonly changeTimes: number[] = [0];

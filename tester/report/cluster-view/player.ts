@@ -1,7 +1,9 @@
 /**
  * The playback logic of the cluster view. It moves a cursor through a run's animation: turn by turn, at the animation's
- * pace, or along the key events (the steps of a failure's narrative). A `place` is an index into the run's events. It
- * uses no clock and no DOM.
+ * pace, or along the key events (the steps of a failure's narrative). It uses no clock and no DOM.
+ *
+ * A `place` is an index into the run's events, and a turn is one event at a node together with its effects. Times in
+ * `ms` are screen time (playback time at normal speed), and times in `Us` are the run's simulated time.
  */
 import type { NodeId } from "../../engine/trace/event";
 import type { DiskLog } from "./sprite";
@@ -45,7 +47,12 @@ export class Player {
   skippedUs = 0;
   /** The step at which the key events were paused. If it is undefined, they play from the start. */
   private pausedStep: number | undefined;
+  /** How much longer playback rests at the current key event. It is 0 while the cursor moves toward one. */
   private holdMs = 0;
+  /**
+   * How much longer the heading shows the latest jump. It goes on counting down below 0, which tells `canCatchUp` how
+   * long ago that jump was.
+   */
   private noticeMs = 0;
 
   constructor(
@@ -79,6 +86,10 @@ export class Player {
     this.step = step;
   }
 
+  /**
+   * Returns the index of the next or previous key event, counted from the shown one or else from the cursor. Returns
+   * undefined if there is none.
+   */
   adjacentStep(direction: 1 | -1): number | undefined {
     const { keyEvents, step, cursor } = this;
     const passed = keyEvents.filter(({ place }) => place <= cursor.place).length;
@@ -118,6 +129,7 @@ export class Player {
   pause(): void {
     this.pausedStep = this.mode === "key events" ? this.step : undefined;
     const isOnTheWay = this.mode === "key events" && this.holdMs === 0;
+    // The cursor hasn't reached the key event yet, so its caption doesn't apply.
     if (isOnTheWay) this.step = undefined;
     this.mode = "paused";
     this.skippedUs = 0;
@@ -151,6 +163,10 @@ export class Player {
     return noticeMs <= 0 && animation.flights.at(cursor.place).length === 0;
   }
 
+  /**
+   * Alternates between moving to the current key event and resting there while its caption is read. Pauses after the
+   * last one.
+   */
   private advanceKeyEvents(ms: number): void {
     const step = this.step!;
     const { place, text } = this.keyEvents[step];
@@ -166,7 +182,11 @@ export class Player {
     this.holdMs = Math.min(READING_MS.most, READING_MS.least + READING_MS.perCharacter * text.length);
   }
 
-  /** Moves to just before a step, but no earlier than `earliestMs`. */
+  /**
+   * Makes `step` the current key event, and moves to the start of its lead-in. `earliestMs` is the cursor's screen
+   * time, or 0 when playback starts. During playback the cursor only jumps forward, and only if that saves more than
+   * one message's flight.
+   */
   private approach(step: number, earliestMs: number): void {
     this.step = step;
     const startMs = Math.max(0, this.animation.pace.ms[this.keyEvents[step].place] - LEAD_IN_MS);
@@ -174,6 +194,7 @@ export class Player {
     else if (startMs - earliestMs > FLIGHT_MS) this.jumpTo(startMs);
   }
 
+  /** Moves the cursor, and has the heading say how much simulated time was skipped. */
   private jumpTo(ms: number): void {
     if (ms === this.cursor.ms) return;
     const { events } = this.animation;

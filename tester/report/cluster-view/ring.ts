@@ -40,6 +40,7 @@ export function serverSprite(animation: RunAnimation, server: ServerAppearance, 
   const termLabel = term === undefined ? "" : `${word} ${term}`;
   const fittedTermLabel =
     estimateTextWidth(termLabel, 11) <= 2 * r - 8 ? termLabel : clipText(`${word[0]}${term}`, 11, 1.8 * r);
+  // The role and the note are two lines of text, above the server if `side` is -1 and below it otherwise.
   const near = r + 21;
   const far = r + 35;
   const heading = headingOf(server);
@@ -170,6 +171,7 @@ export function clerkSprite(
   const top = -CLERK_BOX.heightPx / 2;
   const halo = haloClassOf(id, emphasis);
   const name = [animation.name(id), animation.kinds.of(id)].filter(Boolean).join(" ");
+  // The status is empty once the operation has returned, because its result is shown instead.
   const status = call === "" ? "idle" : result === undefined ? "waiting" : result === CRASHED ? result : "";
   const ending = status === "" ? ` = ${result}` : "";
   const innerPx = width - 14;

@@ -66,6 +66,7 @@ const ENTRY_KINDS = new Set(["start", "invoke", "apply"]);
  * earlier events were omitted.
  */
 export class RunAnimation {
+  /** How this protocol's states and messages are read and labeled. */
   readonly picture: Picture;
   readonly events: TraceEvent[] = [];
   readonly pace = new Pace();
@@ -84,12 +85,16 @@ export class RunAnimation {
   hasEntries = false;
   /** Whether any leader's nextIndex is known. */
   hasProgress = false;
-  /** The page's bundle doesn't include the protocols' voting rules, so each server has one vote. */
+  /**
+   * Tracks which servers vote as the membership changes. The page's bundle doesn't include the protocols' voting rules,
+   * so each server has one vote.
+   */
   private voters: Voters | undefined;
   private readonly configurations = new Changes<Configurations | undefined>(undefined);
   readonly tracker = new MessageTracker();
   private readonly flightsByMessage = new Map<DrawnMessage, Flight>();
   private readonly flightsByPlace = new Map<number, Flight>();
+  /** The messages that have been sent, and haven't arrived, been lost or been held back. */
   private readonly travelling = new Set<Flight>();
   private readonly runningTimers: Map<number, AnimatedTimer>[];
 
@@ -112,6 +117,10 @@ export class RunAnimation {
     return new RunAnimation(first.protocol, first.servers).append(events, states);
   }
 
+  /**
+   * Adds events. `states` are readings of the nodes' fields, in order, each with the number `n` of the event after
+   * which it was taken.
+   */
   append(events: readonly TraceEvent[], states: readonly Inspected[] = []): this {
     let next = 0;
     for (const event of events) {
@@ -175,6 +184,7 @@ export class RunAnimation {
     else if (event.kind === "step" && event.owns !== undefined) this.setGroups(this.groups.last, place, event.owns);
     else if ("server" in event && event.server < this.servers) this.recordServerEvent(event, place);
     else if ("server" in event && OPERATION_KINDS.has(event.kind)) this.recordClerkEvent(event, place);
+    // `take` returns whether the event changed how a server looks.
     if (this.states.take(event, inspected) || !ROUTINE_KINDS.has(event.kind)) {
       this.notablePlaces.push(place);
       this.pace.markChange();
@@ -200,6 +210,8 @@ export class RunAnimation {
   /** Assigns the latest event its screen time. `flight` is that event's message, if it has one. */
   private setPace({ kind, atUs }: TraceEvent, flight: Flight | undefined): void {
     const { pace } = this;
+    // An event that ends a flight must wait until the message has crossed the screen. No other event waits for a
+    // message.
     if (flight?.until !== this.last) return pace.add(atUs, ACTION_KINDS.has(kind) ? pace.endMs + ACTION_MS : 0);
     pace.add(atUs, (pace.ms[flight.from] ?? pace.endMs) + FLIGHT_MS);
     if (this.travelling.size === 0 && flight.message.part === "reply") pace.markQuiet();

@@ -130,7 +130,10 @@ export function chooseEmphasis(player: Player): Emphasis | undefined {
   };
 }
 
-/** Returns `Emphasis.overdue` if the run failed to reach agreement, and the player is at that step. */
+/**
+ * If the run failed to reach agreement and the player is at that key event, returns the first index that each late
+ * server didn't apply.
+ */
 function overdueEntries({ animation, keyEvents, shownStep: step }: Player): Map<NodeId, number> | undefined {
   const end = animation.events[animation.last];
   const isAtEnd = step?.kind === "violation";
@@ -139,7 +142,10 @@ function overdueEntries({ animation, keyEvents, shownStep: step }: Player): Map<
   return new Map(late.map((id) => [id, animation.applied.at(id, animation.last).last + 1]));
 }
 
-/** Returns the message that an event sends, or else the message that triggered its turn. */
+/**
+ * Returns the message that an event sends or receives, or else the message that triggered its turn. A violation doesn't
+ * highlight its trigger, unless the violation is a clerk's result (an `ok` event).
+ */
 function findHighlightedMessage(
   animation: RunAnimation,
   place: number,

@@ -66,6 +66,9 @@ export class SvgWriter {
     };
   }
 
+  /**
+   * Returns up to two animations for a track: one that shows and hides it, and one that moves it or runs its countdown.
+   */
   private renderTrackCss({ sprite, poses }: Track, id: number): string[] {
     const at = (picture: number): string => `${Number(((100 * picture) / this.pictures).toFixed(3))}%`;
     const loop = `${(this.pictures * PICTURE_MS) / 1_000}s infinite`;
@@ -106,6 +109,7 @@ function findCorners(poses: readonly [picture: number, pose: Pose][]): [number, 
       const expected = from[axis] + ((next[1][axis] - from[axis]) * (picture - fromPicture)) / (next[0] - fromPicture);
       return Math.abs(expected - value) <= TOLERANCES[axis];
     };
+    // Also keep the poses just before and after pictures in which the sprite is absent.
     if (next === undefined || next[0] !== picture + 1 || poses[i - 1][0] !== picture - 1 || !pose.every(isOnTheWay))
       corners.push(poses[i]);
   }

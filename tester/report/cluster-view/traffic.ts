@@ -1,4 +1,7 @@
-/** Draws the messages in flight in the cluster view, with their labels and an arrow for the highlighted one. */
+/**
+ * Draws the messages in flight in the cluster view, with their labels and an arrow for the highlighted one. A `Flight`
+ * is one message from its sending to its arrival or loss, and a sprite is a keyed group of SVG shapes.
+ */
 import type { NodeId } from "../../engine/trace/event";
 import type { RunAnimation, Flight } from "./run-animation";
 import { boxAround, FreeSpace, type Box } from "./free-space";
@@ -30,6 +33,10 @@ export type NodeSpot = Point & { clearPx: number };
 /** A message's path. Returns the point at a fraction of its length, shifted `asidePx` to the right. */
 type MessagePath = (part: number, asidePx?: number) => Point;
 
+/**
+ * Draws the messages of one picture. `draw` fills three layers of sprites: `routes` (the highlighted message's arrow),
+ * `messages` and `labels`. The labels avoid the sprites in `beneath`.
+ */
 export class Traffic {
   readonly routes: Sprite[] = [];
   readonly messages: Sprite[] = [];
@@ -57,6 +64,7 @@ export class Traffic {
       if (messagePath === undefined) continue;
       const sprite = this.message(appearance, messagePath);
       if (highlighted !== undefined && highlighted !== appearance.flight && !appearance.isHeld)
+        // The class "aside" fades the messages that aren't highlighted.
         sprite.className += " aside";
       this.messages.push(sprite);
       if (highlighted === undefined && this.labels.length < LABELS_MAX && this.shouldLabel(appearance)) {
@@ -77,6 +85,10 @@ export class Traffic {
     return before?.message.from !== flight.message.from || this.animation.descriptionOf(before).label !== label;
   }
 
+  /**
+   * Returns a message's path, bent sideways by `bendPx` in its middle. Returns undefined if either node isn't drawn, or
+   * if both are the same.
+   */
   private pathOf({ message }: Flight, bendPx = 0): MessagePath | undefined {
     const from = this.spots.get(message.from);
     const to = this.spots.get(message.to);
@@ -107,6 +119,7 @@ export class Traffic {
     return toHueClass(animation.states.at(animation.turnEnd(message.sent))[message.from]?.term.value);
   }
 
+  /** Returns the sprite of one message. `part` is the fraction of its path that it has covered. */
   private message({ flight, part, isHeld }: MessageAppearance, messagePath: MessagePath): Sprite {
     const { message, key } = flight;
     const { label, gist } = this.animation.descriptionOf(flight);

@@ -19,12 +19,16 @@ const ORIGINAL_RUN_NOTE = line`  The explanation below is of the original run, w
 /** The highest rating that a diagnosis can get. */
 export const BEST_EVIDENCE = 5;
 
-/** Rates a diagnosis. A proof beats an observation, which beats the bare violation. A code frame breaks a tie. */
+/**
+ * Rates how well a failure is explained, from 0 to `BEST_EVIDENCE`: 4 for a proof or for facts about delayed threads, 2
+ * for other observations or a suspected rule, and 0 for the bare violation. A code frame adds 1.
+ */
 export function rateEvidence(result: ExplainedResult): number {
   if (result.runReport?.failure === undefined) return 0;
   const { run, failure } = result.runReport;
   const found = findCode(result);
   const { source } = chooseBestSentences({ run, failure }, found);
+  // A proof is a rule that was certainly broken, a stack trace in the student's code, or a lock that is never released.
   const isProof = failure.origin?.isCertain || failure.violation.frames.length > 0 || found.isLocked;
   const frameBonus = found.site === undefined ? 0 : 1;
   if (isProof || source === "stalls") return 4 + frameBonus;

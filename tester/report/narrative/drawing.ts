@@ -21,7 +21,13 @@ const SYMBOLS: Partial<Record<TraceEvent["kind"], string>> = {
   applySnapshot: "▤",
 };
 
-/** @param keyEvents a request among these is drawn even if the step doesn't show its arrival */
+/**
+ * Returns the arrows and signs for one step. An action is one input at a node (its `cause`) and what the node did then
+ * (its `effects`).
+ *
+ * @param keyEvents the events that were chosen to explain the run. A request among these is drawn even if the step
+ * doesn't show its arrival.
+ */
 export function buildDrawing(
   run: NarratedRun,
   actions: readonly Action[],
@@ -30,6 +36,7 @@ export function buildDrawing(
   const last = actions.at(-1);
   const win = last && findElectionWin(last);
   const voters = win === undefined || run.isLate(last!.cause) ? [] : findVoters(run, win);
+  // A step that ends in a won election is drawn only as the votes that reach the winner.
   if (voters.length > 0) {
     const arrows = voters.map((from): Arrow => ({ from, to: win!.server, look: "vote" }));
     return { arrows, signs: [{ ...chooseSign(run, last!, keyEvents), after: 0 }] };
@@ -42,6 +49,7 @@ export function buildDrawing(
     drawing.signs.push({ ...chooseSign(run, action, keyEvents), after: drawing.arrows.length });
     if (cause.kind === "noreply") drawing.arrows.push({ from: node, to: cause.to, look: "cut" });
     const messages = effects.filter((each) => each.kind === "send" || each.kind === "answer");
+    // Draw at most one outgoing message: a key request, or a reply whose arrival this step doesn't draw anyway.
     const outgoing = messages.find((each) =>
       each.kind === "send" ? keyEvents.has(each) : !returns.includes(each.call),
     );
@@ -55,11 +63,16 @@ export function buildDrawing(
 /** Returns the arrow of the message that triggers an action, if another node sent one. */
 function incomingArrows(run: NarratedRun, { node, cause }: Action): Arrow[] {
   if (!isArrival(cause) || cause.from === node) return [];
+  // A duplicate counts as late too, so that its arrow points back to where it was sent.
   const isLate = run.isLate(cause) || (cause.kind === "deliver" && run.eventsOfCall("deliver", cause)[0] !== cause);
   const sent = isLate ? run.originOf(cause)?.n : undefined;
   return [{ from: cause.from, to: node, look: cause.kind === "return" ? "reply" : "request", sent }];
 }
 
+/**
+ * Picks the one symbol for an action, in this order: a won election, one of the `SYMBOLS`, the index of an accepted or
+ * applied entry, and a clock for a timer.
+ */
 function chooseSign(run: NarratedRun, action: Action, keyEvents: ReadonlySet<TraceEvent>): Omit<Sign, "after"> {
   const { node, cause, effects } = action;
   const win = findElectionWin(action);

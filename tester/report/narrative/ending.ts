@@ -1,6 +1,9 @@
 /**
  * Writes the end of a counterexample's narrative. After its last step, the tester stops injecting faults and waits for
  * progress; these lines say which servers are healthy then, and what they do until time runs out.
+ *
+ * Such a run ends with an `unmet` event, whose `demand` names the progress that didn't come, and whose `servers` are
+ * the nodes to blame.
  */
 import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
@@ -25,6 +28,7 @@ function findHealthyServers(run: NarratedRun): NodeId[] {
   const links = new Links();
   const faults = run.events.slice(0, run.startOfKills).filter((event) => event.kind === "fault");
   for (const fault of faults) links.apply(fault);
+  // If the network was partitioned, take the first side of the partition.
   const members = faults.find((fault) => fault.verb === "partition")?.sides[0] ?? run.ids;
   return members.filter((id) => {
     const { kind } = run.last(id, "boot", "resume", "crash", "pause") ?? {};
@@ -45,7 +49,10 @@ export function describeHealedCluster(run: NarratedRun): string {
   return `From now on, ${run.names(healthy)} ${state}${links}. ${absent}`.trim();
 }
 
-/** Summarizes the final wait for progress. `check` is the event with which it begins. */
+/**
+ * Summarizes the final wait for progress: who is healthy, who leads, what is pending, and which requests keep repeating
+ * in the second half of the wait. `finalCheck` is the event with which the wait begins.
+ */
 export function summarizeWait(run: NarratedRun, check: TraceEvent): NarrativeLine[] {
   const wait = run.events.slice(check.n);
   const texts = [
@@ -65,6 +72,7 @@ export function summarizeWait(run: NarratedRun, check: TraceEvent): NarrativeLin
 /** If the run failed because a healthy leader stepped down, returns the `state` event in which it did. */
 function findFatalStepDown({ events, states }: NarratedRun): EventOf<"state"> | undefined {
   const end = events.at(-1)!;
+  // The demand "calm" requires that a healthy leader stays leader.
   if (end.kind !== "unmet" || end.demand !== "calm") return undefined;
   const leaderStates = states.filter(({ server }) => server === end.servers[0]);
   return leaderStates.at(-2)?.isLeader && !leaderStates.at(-1)!.isLeader ? leaderStates.at(-1) : undefined;
@@ -97,7 +105,9 @@ function describeRestarts(run: NarratedRun, wait: readonly TraceEvent[]): string
   return servers.length === 0 ? "" : `${run.names(servers)} restart${servers.length > 1 ? "" : "s"}. `;
 }
 
-/** Tells which of the leaders at the start of the wait step down. */
+/**
+ * Says which of the leaders at the start of the wait step down. A step-down that fails the run gets its own line later.
+ */
 function describeResignations(run: NarratedRun, check: TraceEvent): string[] {
   return leadersAtEnd(run.events.slice(0, check.n)).flatMap(({ server }) => {
     const next = run.states.find((state) => state.n > check.n && state.server === server);
@@ -126,6 +136,7 @@ function describePendingWork(run: NarratedRun, wait: readonly TraceEvent[]): str
   return started ? [`${run.name(started.server)} gets a command (${run.numbers.index} ${started.index}).`] : [];
 }
 
+/** Returns a clerk's operation that never returned, preferring that of a clerk whom the failure blames. */
 function findOpenOperation(run: NarratedRun): EventOf<"invoke"> | undefined {
   const invokes = run.events.filter((event) => event.kind === "invoke");
   const open = invokes.filter((invoke) => run.last(invoke.server, "invoke", "ok", "crash") === invoke);
@@ -149,11 +160,13 @@ function repeatedLines(run: NarratedRun, sends: readonly EventOf<"send">[]): Nar
   const answerTo = (send: EventOf<"send">): EventOf<"answer"> | undefined => run.eventsOfCall("answer", send).at(0);
   const isRefused = (send: EventOf<"send">): boolean => run.reply(answerTo(send)).isSuccess === false;
   const kinds = groupBy(sends, (send) => [send.server, send.to, send.method, isRefused(send), !answerTo(send)].join());
+  // A request says more if its receiver is healthy, and then if it is refused or goes to a leader.
   const weightOf = ([send]: EventOf<"send">[]): number =>
     (healthy.includes(send.to) ? 2 : 0) + (isRefused(send) || leaders.includes(send.to) ? 1 : 0);
   const ranked = [...kinds.values()]
     .filter((all) => all.length > 1 && all[0].server !== all[0].to)
     .sort((a, b) => weightOf(b) - weightOf(a) || b.length - a.length);
+  // If a clerk is waiting, an exchange among the servers is worth a line only if it is a refusal.
   const serverExchanges = ranked.find(
     ([send]) => healthy.includes(send.server) && (clerk === undefined || isRefused(send)),
   );

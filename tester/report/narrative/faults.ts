@@ -52,17 +52,24 @@ export class Faults {
       sentences.push(`${run.names(affected)} ${affected.length === 1 ? one : several}`);
     }
     const [before, after] = [from, to].map((n) => this.describeNetwork(n, nodes));
+    // Mention only the sentences about the network that changed. The first of them is the one about links.
     sentences.push(...after.texts.filter((text, i) => text !== before.texts[i]));
     if (sentences.length === 0) return undefined;
     const arrows = after.texts[0] === before.texts[0] ? [] : after.oneWay;
+    // The row shows the time of its last fault. It is "spread" if it also covers faults from over 1 ms earlier.
     const isSpread = this.all.some(({ n, atUs }) => n > from && atUs < last.atUs - 1_000);
     return { n: last.n, atUs: last.atUs, isSpread, text: `${sentences.join(". ")}.`, signs, arrows };
   }
 
+  /**
+   * Returns the net change in a node between the events `from` and `to`. For example, a crash followed by a boot is a
+   * "reboot", and a pause followed by a resume is no change.
+   */
   private nodeChangeOf(node: NodeId, from: number, to: number): keyof typeof NODE_CHANGES | undefined {
     const nodeFaults = this.all.filter((event) => "server" in event && event.server === node && event.n < to);
     const kindBefore = nodeFaults.findLast(({ n }) => n <= from)?.kind;
     const kindAfter = nodeFaults.at(-1)?.kind;
+    // A crash's `cut` is above 0 if the crash interrupted the handling of an event.
     const isCut = Boolean(nodeFaults.findLast((event) => event.kind === "crash")?.cut);
     if (kindAfter === "crash" || kindAfter === "pause")
       return kindAfter === kindBefore ? undefined : kindAfter === "crash" && isCut ? "cutCrash" : kindAfter;
@@ -71,7 +78,10 @@ export class Faults {
     return kindBefore === "pause" ? "resume" : undefined;
   }
 
-  /** Describes the links, the network's quality and its held messages just before event `n`, in a sentence each. */
+  /**
+   * Describes the network just before event `n`. `texts` always has three items: the links, the network's quality, and
+   * its held messages. `oneWay` has an arrow for each link that is cut in one direction only.
+   */
   private describeNetwork(n: number, nodes: readonly NodeId[]): { texts: string[]; oneWay: Arrow[] } {
     const { name } = this.run;
     const faults = this.all.filter((event): event is EventOf<"fault"> => event.kind === "fault" && event.n < n);
@@ -79,6 +89,7 @@ export class Faults {
     for (const fault of faults) links.apply(fault);
     const sides = findConnectedSides(nodes, (a, b) => links.isOpen(a, b) || links.isOpen(b, a));
     const pairs = sides.flatMap((side) => side.flatMap((from) => side.map((to) => ({ from, to }))));
+    // List a link that is cut both ways only once.
     const closed = pairs.filter(({ from, to }) => !links.isOpen(from, to) && (from < to || links.isOpen(to, from)));
     const cuts = closed.map(({ from, to }) => `${name(from)} ${links.isOpen(to, from) ? "→" : "↔"} ${name(to)}`);
     const cutText = cuts.length > LINKS_MAX ? `${cuts.length} links are cut` : `The network cuts ${listed(cuts)}`;

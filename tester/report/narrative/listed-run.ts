@@ -5,6 +5,7 @@ import type { RunOutcome } from "../../run/outcome";
 
 /** Whether the run played a list of steps. The list may come from the run's token, or from a student's own test. */
 export function isStepListRun({ skippedSteps }: RunOutcome): boolean {
+  // Only such a run counts the steps that it skipped, even if the count is 0.
   return skippedSteps !== undefined;
 }
 

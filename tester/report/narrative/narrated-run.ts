@@ -1,6 +1,9 @@
 /**
  * An index of a run's trace for the code that writes its narrative (its account in sentences). It answers what a
  * message says, where it came from, and whether it arrived late.
+ *
+ * An RPC is four events with the same `call` number: `send` and `deliver` for the request, and `answer` and `return`
+ * for the reply. A `state` event records a server's term and whether it leads.
  */
 import { groupBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
@@ -22,6 +25,7 @@ export function isArrival(event: TraceEvent): event is Arrival {
 }
 
 export class NarratedRun extends TraceIndex {
+  /** The protocol's words for a term and an index. */
   readonly numbers: Numbers = pictureOf(this.run.protocol).numbers ?? RAFT_NUMBERS;
   readonly states = this.eventsOf("state");
   private readonly byCall = groupBy(this.events, (event) => ("call" in event ? event.call : undefined));
@@ -48,22 +52,28 @@ export class NarratedRun extends TraceIndex {
     return this.calls.get(call)!.send;
   }
 
+  /** Returns what an RPC's request says, in words. A clerk's request is described by the operation that it serves. */
   request(event: CallEvent): RequestPhrase {
     const send = this.sendOf(event);
     const operation = send.server < this.servers ? undefined : this.eventsOf("invoke", send.server, 0, send.n).at(-1);
     return operation === undefined ? this.phrases.request(send) : { text: describeClientRequest(send, operation) };
   }
 
+  /** Returns what a reply says, or an empty phrase if there was none. */
   reply(answer: EventOf<"answer"> | undefined): ReplyPhrase {
     return answer === undefined ? {} : this.phrases.reply(answer, this.sendOf(answer));
   }
 
-  /** If copies of a request got several replies, the trace doesn't say which of them arrived. */
+  /**
+   * Returns the event that sent a reply. Returns undefined if copies of the request got several replies, because the
+   * trace doesn't say which of them arrived.
+   */
   answerOf(arrival: EventOf<"return">): EventOf<"answer"> | undefined {
     const answers = this.eventsOfCall("answer", arrival).filter(({ n }) => n < arrival.n);
     return answers.length === 1 ? answers[0] : undefined;
   }
 
+  /** Returns the event that sent an arriving request or reply. */
   originOf(arrival: Arrival): TraceEvent | undefined {
     return arrival.kind === "deliver" ? this.sendOf(arrival) : this.answerOf(arrival);
   }
@@ -114,6 +124,7 @@ export class NarratedRun extends TraceIndex {
     const state = this.stateBefore(server, arrival);
     if (state === undefined || !this.groupOf(server).includes(from) || this.isStateAsOf(state, send)) return false;
     const { election, term = this.termAsOf(send) } = this.request(send);
+    // `election === "ask"` marks a request for a vote.
     return state.term > term || (kind === "return" && election === "ask" && state.isLeader);
   }
 

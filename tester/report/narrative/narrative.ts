@@ -2,6 +2,10 @@
  * Writes the narrative of a counterexample (a short list of steps that reproduces a failure): numbered sentences that
  * cover its whole trace, much as the Raft paper explains its Figure 8. Names in this folder call the narrative a
  * "story".
+ *
+ * The trace is cut into actions (one input at a node, and its effects), which are grouped into passages. Each passage
+ * becomes one line. After the counterexample's own steps comes the final check, in which the tester ends all faults and
+ * waits for progress.
  */
 import type { TraceEvent } from "../../engine/trace/event";
 import { FINAL_CHECK } from "../../engine/trace/steps";
@@ -57,12 +61,15 @@ function buildLines(
 ): NarrativeLine[] {
   if (check === undefined) return narrate(run, stepPassages);
   const { kind } = run.events.at(-1)!;
+  // The run got stuck or exceeded a budget during the final check, so the long wait is summarized.
   if (kind === "unmet" || kind === "overrun") return [...narrate(run, stepPassages), ...summarizeWait(run, check)];
   const later = shortenPassages(
     groupIntoPassages(run, collectActions(run, check.n, Infinity)),
     LATER_LINES_MAX,
     mistakeAt,
   );
+  // The empty passage reserves a line number for the sentence about the healed cluster, so that later lines refer to
+  // the right numbers.
   const lines = narrate(run, [...stepPassages, { kind: "plain", actions: [] }, ...later]);
   lines[stepPassages.length].text = describeHealedCluster(run);
   return lines;
@@ -80,6 +87,8 @@ function narrate(run: NarratedRun, passages: readonly Passage[]): NarrativeLine[
 function shortenPassages(passages: readonly Passage[], maxLines: number, mistakeAt?: number): readonly Passage[] {
   if (passages.length <= maxLines) return passages;
   const first = Math.floor(maxLines / 3);
+  // Keep the first third and about the last two thirds of `maxLines`. In between, consecutive passages merge into one
+  // that is "omitted".
   const middle = passages.slice(first, first + 1 - maxLines);
   const faults = middle.filter(isFault).slice(-FAULTS_MAX);
   const retained: Passage[] = [];

@@ -1,6 +1,13 @@
 /**
  * Writes the sentences of a run's narrative, such as "S1 gets S0's request and grants it." Each call turns one passage
  * (a group of related actions, see passages.ts) into the text of one numbered step.
+ *
+ * An action is one input at a node (its `cause`) and what the node did then (its `effects`). Most methods return
+ * clauses without a subject, such as "gets the reply"; an empty array means that there is nothing to say.
+ *
+ * An RPC is four events: `send` and `deliver` for the request, and `answer` and `return` for the reply. A request's
+ * `election` is "ask" for a vote request and "probe" for a pre-vote. `run.numbers` has the protocol's words for a term
+ * and an index.
  */
 import { groupBy } from "../../base/group-by";
 import { abridge } from "../../base/text/abridge";
@@ -67,6 +74,7 @@ export class Narrator {
     return [...this[kind](actions), ...this.describeDelays(actions)].map((sentence) => `${sentence}.`).join(" ");
   }
 
+  /** Writes one sentence for each action. It says "It" if the previous sentence was about the same node. */
   private plain(actions: readonly Action[]): string[] {
     const sentences = actions
       .map((action) => ({
@@ -79,6 +87,7 @@ export class Narrator {
     );
   }
 
+  /** Sums up a whole election in a sentence that names the winner, the term and the voters. */
   private election(actions: readonly Action[]): string[] {
     const { run } = this;
     const { wins, vote } = run.phrases.words;
@@ -93,10 +102,12 @@ export class Narrator {
     ];
   }
 
+  /** Returns the clause that says which log a new leader takes, in a protocol where it has a choice. */
   private describeChoice(win: EventOf<"state">): string[] {
     return [this.run.phrases.choice?.(win, this.run) ?? []].flat();
   }
 
+  /** Sums up a clerk's failed tries to find the leader, grouped by the reply that they got. */
   private search(actions: readonly Action[]): string[] {
     const { run } = this;
     const ends = actions.map(({ cause }) => cause).filter((each) => each.kind === "return" || each.kind === "noreply");
@@ -111,6 +122,9 @@ export class Narrator {
     return [`${run.name(ends[0].server)}${call} tries ${listed([...tries.slice(0, CLAUSES_MAX), ...more])}`];
   }
 
+  /**
+   * Sums up a clerk's operation that went through the log undisturbed. The last action is the clerk getting its reply.
+   */
   private operation(actions: readonly Action[]): string[] {
     const { run } = this;
     const end = actions.at(-1)!;
@@ -173,16 +187,23 @@ export class Narrator {
   }
 
   private describeTesterAction({ kind }: TraceEvent): string {
+    // The only `step` event that becomes an action is one in which the tester slows a server's service.
     if (kind === "step") return "has a slow service for a while";
     if (kind !== "kill") return `gets a call to ${kind}()`;
+    // The tester may cut the links before it kills the servers.
     const isCut = this.run.events[this.run.startOfKills].kind === "fault";
     return isCut ? "is killed, and what it sends is lost" : "is killed";
   }
 
+  /** Returns a phrase such as " from step 4", or "" if no step mentions the event. */
   private stepReference(origin: TraceEvent | undefined): string {
     return this.stepNumbers.has(origin) ? ` from step ${this.stepNumbers.get(origin)}` : "";
   }
 
+  /**
+   * Returns a phrase such as " of term 3" for a call from another term than the receiver's, or "". An election request
+   * needs none, because its text names the term.
+   */
   private termSuffix(arrival: Arrival): string {
     const { term, election } = this.run.request(arrival);
     const isNamed = election !== undefined && arrival.kind === "deliver";
@@ -190,6 +211,7 @@ export class Narrator {
     return term === undefined || isNamed || isCurrent ? "" : ` of ${this.run.numbers.term} ${term}`;
   }
 
+  /** Names an arriving request, and says whether it is a duplicate or late. */
   private request(arrival: EventOf<"deliver">): string {
     const { run } = this;
     const whose = `${run.name(arrival.from)}'s`;
@@ -203,6 +225,7 @@ export class Narrator {
     return `${whose} late ${text}${this.stepReference(run.sendOf(arrival))}${term && ` (a request${term})`}`;
   }
 
+  /** Names an arriving reply. It is just "the reply" if the same step shows it being sent. */
   private reply(arrival: EventOf<"return">): string {
     const { run, stepNumbers } = this;
     const answer = run.answerOf(arrival);
@@ -233,6 +256,7 @@ export class Narrator {
     const isKey = [cause, ...effects].some((event) => this.keyEvents.has(event));
     const one = isKey && !large ? `the command ${formatBriefValue(starts[0].command)}` : `a ${large}command`;
     const what = this.describeVoterChange(cause) ?? (starts.length === 1 ? one : `${starts.length} ${large}commands`);
+    // A call to `start` has no result in the trace, so it is unknown whether the server accepted the command.
     if (results.length < starts.length) return `gets ${what}`;
     const indices = results.filter(({ isLeader }) => isLeader).map(({ index }) => index);
     return indices.length === 0 ? `refuses ${what}` : `gets ${what} (${this.formatIndices(indices)})`;
@@ -265,7 +289,10 @@ export class Narrator {
     return condenseClauses([...clauses, ...stalls.map(({ place }) => `has a ${THREAD} stalled at ${place}`)]);
   }
 
-  /** A request for votes needs no clause, because the start of its election has one. */
+  /**
+   * Whether an effect is a save or a send that was chosen as a key event. A request for votes is left out, because the
+   * start of its election already has a clause.
+   */
   private isKeyOutput(effect: TraceEvent): boolean {
     if (!this.keyEvents.has(effect)) return false;
     return effect.kind === "save" || (effect.kind === "send" && this.run.request(effect).election !== "ask");
@@ -278,7 +305,11 @@ export class Narrator {
     return `sends its ${run.request(effect).text} to ${run.name(effect.to)}${isLost ? " (it is lost)" : ""}`;
   }
 
-  /** Names a command only where two servers disagree, or in a key event. */
+  /**
+   * Returns one clause for all of an action's applies, or none. It usually gives only their indices. It names the
+   * command if the apply is a key event, or if the run ends because another server applied a different command at that
+   * index.
+   */
   private applies({ node, effects }: Action): string[] {
     const { run } = this;
     const own = effects.filter((effect) => effect.kind === "apply");
@@ -299,6 +330,10 @@ export class Narrator {
     ];
   }
 
+  /**
+   * Returns the clause for sending a reply: "grants it", "accepts", "refuses", or else its contents. It names the
+   * request unless that arrived in the same action.
+   */
   private answer(answer: EventOf<"answer">, { cause }: Action): string | [] {
     const { run } = this;
     const request = run.request(answer);
@@ -324,6 +359,10 @@ export class Narrator {
     return answer.atUs - cause.atUs > PROMPT_REPLY_US ? `later ${replies}` : replies;
   }
 
+  /**
+   * Returns the clauses for a change of term or role. There is none if the server merely adopts the term of the request
+   * that it is handling.
+   */
   private state(state: EventOf<"state">, { cause }: Action): string | string[] {
     const { run } = this;
     const term = `${run.numbers.term} ${state.term}`;
@@ -338,6 +377,10 @@ export class Narrator {
     return cause.kind === "deliver" && run.request(cause).term === state.term ? [] : `moves to ${term}`;
   }
 
+  /**
+   * Returns a phrase such as ", but S2 leads that term too" if another server of the group has claimed the same term,
+   * or "".
+   */
   private rivalSuffix({ server, term, n }: EventOf<"state">): string {
     const { run } = this;
     const peers = run.groupOf(server).filter((id) => id !== server);

@@ -36,6 +36,7 @@ function operationsOnKey({ events }: TraceIndex, { n }: Violation): Operation[] 
  */
 export function findConflictingWrites(run: TraceIndex, violation: Violation): Operation[] {
   const all = operationsOnKey(run, violation);
+  // Drop the wrong operation itself.
   all.pop();
   const writes = all.filter(({ invoke }) => isWrite(invoke));
   const findWriteOf = (text: string): Operation | undefined =>

@@ -25,6 +25,10 @@ function capitalize(word: string): string {
   return word[0].toUpperCase() + word.slice(1);
 }
 
+/**
+ * The steps for one choice of events. Events of the same turn share a step, and the steps are in the order of time. A
+ * caller adds events by building a new outline.
+ */
 export class Outline {
   private readonly keyEvents: ReadonlySet<TraceEvent>;
   /** One for each step, in order. `start` begins the step's turn, and `event` is its most important event. */
@@ -46,6 +50,7 @@ export class Outline {
       .map(([start, turnEvents]) => ({ start, event: turnEvents[0], ...this.buildPassage(start, turnEvents, turns) }));
   }
 
+  /** Returns the index of the step that covers an event's turn, or -1. */
   indexOf(event: TraceEvent): number {
     return this.parts.findIndex(({ start }) => start === this.startOfTurn(event));
   }
@@ -65,6 +70,10 @@ export class Outline {
     return !causes.some(isDrawn);
   }
 
+  /**
+   * Writes the steps. A step's text is the caller's override, or else the operation that it completes, or else the
+   * narrator's sentence, or else the description of a quiet turn.
+   */
   steps(): NarrativeStep[] {
     const { run, keyEvents } = this;
     const narrator = new Narrator(run, this.parts, keyEvents);
@@ -78,6 +87,7 @@ export class Outline {
         override ??
         this.describeCompletedOperation(actions) ??
         (narrator.narrate(part) || this.describeQuietTurn(part.start));
+      // Each replica group counts its own terms, so an election names the group after its first word: "S1 (G1) wins".
       const note = part.kind === "election" ? groupNote(run.run.facts.groups ?? [], serverOf(event)) : "";
       const nodes = actions.slice(-1).map(({ node }) => node);
       return {
@@ -99,6 +109,12 @@ export class Outline {
     return turn?.trigger ?? event;
   }
 
+  /**
+   * Returns the actions of the step for the turn that begins with `start`.
+   *
+   * @param turnEvents the chosen events of that turn
+   * @param starts the first events of all turns that get a step
+   */
   private buildPassage(
     start: TraceEvent,
     turnEvents: readonly TraceEvent[],
@@ -116,6 +132,8 @@ export class Outline {
     const win = findElectionWin(action);
     if (win !== undefined && errors.length === 0 && !run.isLate(action.cause) && findVoters(run, win).length > 0)
       return { kind: "election", actions: [action] };
+    // If the turn handles a punctual reply, the step begins with the peer's handling of the request, unless that has a
+    // step of its own.
     const answer = start.kind === "return" && !run.isLate(start) ? run.answerOf(start) : undefined;
     const request = answer && run.eventsOfCall("deliver", answer).findLast(({ n }) => n < answer.n);
     if (request === undefined || starts.has(request)) return { kind: "plain", actions: [action, ...ending] };

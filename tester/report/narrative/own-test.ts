@@ -18,6 +18,8 @@ const COMMENT_WIDTH = 110;
  */
 function deriveSettings(test: Scenario, list: StepList, { seed, stats }: RunOutcome): MySettings {
   const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual } = test;
+  // The list may use faults that the test's own script doesn't, because it may come from an audit (a passing run given
+  // new faults) or a walk (random faults).
   const faults = new Set(faultsOf(test));
   if (test.abilities?.isAudited) faults.add("pause");
   if (test.abilities?.walkEvents && list.steps.some(({ kind }) => kind === "duplicate")) faults.add("duplicate");

@@ -1,7 +1,11 @@
 /**
  * Groups the actions of a counterexample (each is one input at one node, and its effects) into passages. A passage
  * becomes one numbered step of the narrative: a whole election, a clerk's search for the leader, a whole operation, or
- * a plain exchange.
+ * a plain exchange. Only routine actions are summed up, so that anything unusual keeps its own sentence.
+ *
+ * An RPC is four events: `send` and `deliver` for the request, and `answer` and `return` for the reply. A request's
+ * `election` is "ask" for a vote request, "probe" for a pre-vote, and "support" for a request that counts as a granted
+ * vote.
  */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { delayedRequestsOf, isUnprompted, narratedEffects, type Action } from "./actions";
@@ -12,6 +16,10 @@ export interface Passage {
   actions: Action[];
 }
 
+/**
+ * First builds a passage for each action, which may absorb earlier ones. Then joins a clerk's consecutive failed tries,
+ * and joins the start of an operation to what becomes of its request.
+ */
 export function groupIntoPassages(run: NarratedRun, actions: readonly Action[]): Passage[] {
   const passages: Passage[] = [];
   for (const action of actions) passages.push(buildPassageEndingIn(run, action, passages));
@@ -26,14 +34,23 @@ export function groupIntoPassages(run: NarratedRun, actions: readonly Action[]):
   return joined;
 }
 
-/** Whether a passage only begins the operation of the clerk whose request an action is about. */
+/**
+ * Whether a passage is nothing but a clerk starting an operation, and the action belongs to the request that the clerk
+ * sent then.
+ */
 function isCallOf(run: NarratedRun, passage: Passage | undefined, { cause }: Action): boolean {
   if (passage?.actions.length !== 1 || !("call" in cause)) return false;
   const [call] = passage.actions;
   return call.cause.kind === "invoke" && call.effects.includes(run.sendOf(cause));
 }
 
-/** Returns how many passages the operation that ends with `end` takes, if it goes through the log undisturbed, or 0. */
+/**
+ * If `end` completes a clerk's operation that went through the log undisturbed, returns how many of the last `earlier`
+ * passages belong to that operation. Otherwise returns 0.
+ *
+ * Undisturbed means that from the request's arrival on, only it and the server's own calls arrive, none is late,
+ * duplicated or refused, and the server hears from a peer and applies an entry before it replies.
+ */
 function operationLength(run: NarratedRun, end: Action, earlier: readonly Passage[]): number {
   const { cause: reply } = end;
   if (reply.kind !== "return" || !end.effects.some(({ kind }) => kind === "ok")) return 0;
@@ -58,7 +75,10 @@ function operationLength(run: NarratedRun, end: Action, earlier: readonly Passag
   return isLogged && hasPeerReply && actions.every(isRoutine) && effects.every(isExpected) ? earlier.length - first : 0;
 }
 
-/** Returns the passage that ends with an action. It takes its other actions out of `earlier`. */
+/**
+ * Returns the passage that ends with an action, and takes its other actions out of `earlier`. It tries an election,
+ * then a whole operation, then a clerk's failed try, and then a plain exchange.
+ */
 function buildPassageEndingIn(run: NarratedRun, action: Action, earlier: Passage[]): Passage {
   const { cause } = action;
   const win = findElectionWin(action);
@@ -75,6 +95,7 @@ function buildPassageEndingIn(run: NarratedRun, action: Action, earlier: Passage
     return { kind: "operation", actions: [...earlier.splice(-length).flatMap((each) => each.actions), action] };
   const last = earlier.at(-1);
   const isPrompt = (cause.kind === "return" || cause.kind === "noreply") && !run.isLate(cause);
+  // A punctual reply, or a failed call, shares a passage with the delivery of its request.
   const isRequest = ({ cause: other }: Action): boolean =>
     isPrompt && other.kind === "deliver" && other.call === cause.call;
   const actions = [...(isPrompt ? extractActions(earlier, isRequest) : []), action];
@@ -83,7 +104,10 @@ function buildPassageEndingIn(run: NarratedRun, action: Action, earlier: Passage
   return { kind: "plain", actions: isSequel ? [...earlier.pop()!.actions, action] : actions };
 }
 
-/** Whether an action belongs on the line of the one before it. */
+/**
+ * Whether an action belongs on the line of the one before it: the arrival of the reply just sent, one more crash or
+ * kill, or a boot or an error at the same node.
+ */
 function isSequelOf(run: NarratedRun, last: Action, { cause, node }: Action): boolean {
   if (cause.kind === "return") return !run.isLate(cause) && last.effects.includes(run.answerOf(cause)!);
   if (cause.kind === "crash" || cause.kind === "kill") return last.cause.kind === cause.kind;
@@ -113,7 +137,10 @@ export function findElectionWin({ effects }: Action): EventOf<"state"> | undefin
   return effects.filter((effect) => effect.kind === "state").find(({ isLeader }) => isLeader);
 }
 
-/** Whether an action is a routine part of an election. A refusal, a copy, a late message and a stall are not. */
+/**
+ * Whether an action is a routine part of the election that ends in `win`. A refusal, a duplicate, a late message and a
+ * stall (a delayed thread) are not.
+ */
 function isPartOfElection(run: NarratedRun, action: Action, win: EventOf<"state">): boolean {
   const { cause, node, effects } = action;
   if (!run.groupOf(win.server).includes(node) || effects.some(({ kind }) => kind === "stall")) return false;
@@ -125,6 +152,10 @@ function isPartOfElection(run: NarratedRun, action: Action, win: EventOf<"state"
   return leadsToWin(run, cause, effects, win);
 }
 
+/**
+ * Whether a message belongs to an election call of the winning term, or to the winner's pre-vote. The call must not be
+ * refused, be granted to another candidate, or return after the win.
+ */
 function leadsToWin(run: NarratedRun, cause: Arrival, effects: readonly TraceEvent[], win: EventOf<"state">): boolean {
   const { election, term } = run.request(cause);
   const { isSuccess } = run.reply(run.eventsOfCall("answer", cause).at(0));
@@ -151,6 +182,8 @@ export function findVoters(run: NarratedRun, win: EventOf<"state">): NodeId[] {
 function isFailedTry(run: NarratedRun, actions: readonly Action[]): boolean {
   const { cause, node } = actions.at(-1)!;
   if (node < run.servers || (cause.kind !== "return" && cause.kind !== "noreply")) return false;
+  // An answered try has exactly one earlier action, one delivery and one effect (the reply). A lost try has none of
+  // them.
   const expected = cause.kind === "return" ? 1 : 0;
   const counts = [
     actions.length - 1,

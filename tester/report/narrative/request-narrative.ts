@@ -2,6 +2,9 @@
  * Writes the narrative steps that follow a client's failing request through a replicated service: each try at a leader,
  * whether that leader logged it, where it was applied, and how it was answered. A follower's refusal gets no step,
  * because every clerk meets many on its way to the leader.
+ *
+ * A `Try` is one arrival of an operation's request at a server, with the server's reply (`answer`) if it sent one. The
+ * deciding try is the one that the steps are mainly about. A turn is a server's handling of one event (its `trigger`).
  */
 import { groupBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
@@ -41,6 +44,8 @@ export class RequestNarrative {
   ) {
     this.service = new ServiceRun(run.events, run.items);
     this.entries = new RequestEntries(this.service);
+    // `last` is the try that got the wrong reply, or else the last one at a leader. For a get, `write` is the write
+    // that it missed, or saw twice or too early.
     const { operation, last, write } = findFailingRequest(this.service, violation) ?? {};
     const requestSteps = last === undefined ? [] : this.follow(last);
     const lastOfWrite = write && (this.service.decidingTry(write) ?? write.tries.findLast((each) => each.isAtLeader));
@@ -49,11 +54,15 @@ export class RequestNarrative {
       ...(lastOfWrite ? this.follow(lastOfWrite) : []),
       ...requestSteps.slice(1),
     ];
+    // An operation is unserved if it never returned, and the later half of its tries reached no leader.
     const recent = operation?.tries.slice(Math.floor(operation.tries.length / 2));
     this.unserved = operation?.ok || recent?.some(({ isAtLeader }) => isAtLeader) ? undefined : operation;
   }
 
-  /** Whether an event belongs to a request that reached no leader, or is a reply after which its clerk goes on. */
+  /**
+   * Whether an event is part of a clerk's search and isn't worth a step: it belongs to a request that reached no
+   * leader, or is a reply that doesn't end the clerk's operation.
+   */
   isDetour(event: TraceEvent): boolean {
     if (!("call" in event)) return false;
     const operation = this.service.operationOf(event);
@@ -99,6 +108,10 @@ export class RequestNarrative {
     return [...groupBy(applies, ({ index }) => index).values()].map((same) => same.find(hadRequest) ?? same[0]);
   }
 
+  /**
+   * Describes what one turn does with the request, in order: gets it, applies entries, replies, applies more. A
+   * sentence about a missing or lost reply may follow.
+   */
   private describeTurn(turn: Turn, deciding: Try, tries: readonly Try[]): string {
     const request = this.service.describeRequest(deciding);
     const arrived = tries.find(({ arrival }) => arrival === turn.trigger || turn.waited.includes(arrival));
@@ -135,7 +148,13 @@ export class RequestNarrative {
     return [`gets ${what}${number > 1 ? ` (try ${number})` : ""}`, ...logs];
   }
 
-  /** The trace doesn't show which of several entries led to a reply, so this mentions them all. */
+  /**
+   * Names the entries that a turn applied. The trace doesn't show which of several entries led to a reply, so this
+   * mentions them all.
+   *
+   * @param matching those of `applied` that hold the request
+   * @param request the words for the request, such as "it"
+   */
   private describeEntries(
     applied: readonly EventOf<"apply">[],
     matching: readonly EventOf<"apply">[],

@@ -35,8 +35,14 @@ export interface RunNarrative {
 
 /** What an inspected replay and a counterexample add to a run. */
 interface Context {
+  /** The line of the student's code that the report's code frame shows. */
   site?: Site | undefined;
+  /** A counterexample's narrative of its whole run. */
   story?: Narrative | undefined;
+  /**
+   * The sentences that say who is stuck where. `isLocked` is set if the cause is a lock that is never released, or a
+   * reader of applyCh that has stopped.
+   */
   stuck?: readonly string[] | undefined;
   isLocked?: true | undefined;
 }
@@ -82,6 +88,11 @@ function narratePassingRun(run: NarratedRun): RunNarrative {
   return withFaults(run, new Outline(run, [...wins, run.events.at(-1)!]), new Faults(run));
 }
 
+/**
+ * Builds the steps, and then marks the special ones: the cause or suspect, the step in which the code frame's line ran,
+ * and the violation. If two marks fall on one step, the later one overrides the earlier. A failure's `origin` is the
+ * first rule of the protocol that was broken, or may have been.
+ */
 function narrateFailingRun(run: NarratedRun, runReport: RunReport, context: Context): RunNarrative {
   const { site, story } = context;
   const violation = runReport.run.violation!;
@@ -142,12 +153,15 @@ function narrateSelectedEvents(run: NarratedRun, blame: Blame, context: Context)
   let outline = new Outline(run, [end, cause ?? end, code ?? end], texts);
   const faults = new Faults(run);
   let story = withFaults(run, outline, faults);
+  // Events whose turn has a step already may be added beyond `maxSteps`, because they add no step.
   const add = (events: readonly TraceEvent[], maxSteps: number): void => {
     if (story.steps.length >= maxSteps && outline.indexOf(events[0]) < 0) return;
     const longer = new Outline(run, [...outline.events, ...events], texts);
     const longerNarrative = withFaults(run, longer, faults);
     if (countScreenLines(longerNarrative.steps) <= SCREEN.lines) [outline, story] = [longer, longerNarrative];
   };
+  // Unlike `add`, this skips an event that would say nothing new, or that is only part of a clerk's search for the
+  // leader.
   const offer = (event: TraceEvent, maxSteps: number): void => {
     if (story.steps.length < maxSteps && outline.lacks(event) && !request?.isDetour(event)) add([event], maxSteps);
   };
@@ -172,12 +186,14 @@ function collectTextOverrides(
   request: RequestNarrative | undefined,
   { stuck, isLocked }: Context,
 ): Map<number, string | undefined> {
+  // The violation has its own line for each event that it cites as evidence. Use that line without its leading time.
   const texts = new Map(
     (violation.evidenceAt ?? []).map((n, i) => [n, violation.evidence?.[i]?.replace(/^[\d.]+ s +/, "")]),
   );
   // A law about a reply may notice it only at the server's next input, which has nothing to do with it.
   const isUnrelatedEvent = !("server" in end) || (request !== undefined && isTrigger(end));
   texts.set(end.n, isUnrelatedEvent ? violation.what : undefined);
+  // Go from the least important step to the most important one, whose text then wins.
   for (const { turn, text } of request?.steps.toReversed() ?? [])
     for (const { n } of [turn.trigger, ...turn.effects]) texts.set(n, text);
   if (request !== undefined && isLocked && code !== undefined) texts.set(code.n, stuck?.[0]);

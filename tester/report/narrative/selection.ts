@@ -1,6 +1,9 @@
 /**
  * Chooses the events of a failed run that explain the failure, and orders them by importance. run-narrative.ts turns as
  * many as fit on a screen into the numbered steps of the run's narrative.
+ *
+ * The violation says which law (an invariant) failed. The diagnosis has the rules of the protocol that were `broken`,
+ * observed `facts`, and its own list of key events (`story`). An event's `n` is its index in the trace.
  */
 import { groupBy } from "../../base/group-by";
 import { serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
@@ -14,6 +17,7 @@ import type { NarratedRun } from "./narrated-run";
 export interface Blame {
   violation: Violation;
   diagnosis: Diagnosis | undefined;
+  /** The event at which the run failed. It is an `unmet` event if required progress didn't come in time. */
   end: TraceEvent;
   /** The event of the first broken rule, or else the one in the code frame. */
   cause: TraceEvent | undefined;
@@ -49,6 +53,7 @@ export function selectEssentialEvents(run: NarratedRun, blame: Blame): TraceEven
  */
 export function selectFillerEvents(run: NarratedRun, { diagnosis, end, cause = end }: Blame): TraceEvent[] {
   const keyEvents = (diagnosis?.story ?? []).flatMap(({ n }) => run.events[n] ?? []);
+  // Adding `end.n` ranks every event of the cause's server before those of other servers.
   const distance = (event: TraceEvent): number =>
     Math.abs(event.n - cause.n) + (serverOf(event) === serverOf(cause) ? 0 : end.n);
   const progress = run.events.slice(0, cause.n).filter((event) => isProgress(event, serverOf(cause)));
@@ -85,6 +90,7 @@ function contradictedEvents(run: NarratedRun, { violation, end }: Blame): MaybeE
 
 /** Returns the events that the law, the first broken rule and the first fact refer to. */
 function citedEvents(run: NarratedRun, { violation, diagnosis, cause }: Blame): MaybeEvents {
+  // `ranAt` has the events whose source lines show the broken rule, and `at` those behind the fact.
   const { ranAt = [] } = diagnosis?.broken[0] ?? {};
   const { at = [] } = diagnosis?.facts?.[0] ?? {};
   // The diagnosis lists what the blamed server did before, such as its first vote.
@@ -100,7 +106,13 @@ function citedEvents(run: NarratedRun, { violation, diagnosis, cause }: Blame): 
   );
 }
 
-/** Returns what was asked of a stuck cluster, and the last things that the blamed nodes did. */
+/**
+ * Returns the events that explain a lack of progress: what was asked of the cluster, and the last things that the
+ * blamed nodes did. `demand` names the missing progress.
+ *
+ * If it concerns elections, these are each server's last change of state, and its last timer that did nothing.
+ * Otherwise they are a clerk's last call and its outcome, or a follower's last reply, and the last election.
+ */
 function eventsOfStuckRun(run: NarratedRun, { demand, servers }: EventOf<"unmet">): MaybeEvents {
   const nodes = servers.slice(0, EACH_MAX);
   const isElection = demand === "leader" || demand === "same-term" || demand === "calm";

@@ -1,6 +1,9 @@
 /**
  * Formats the summary at the end of a test command's output: the points for each lab part, the tests that were not run,
  * and what to do next.
+ *
+ * A score is "measured" if all the runs that decide its points were played. Otherwise the summary counts tests instead.
+ * A test's `shown` run is the one that its report is about, and a token is the text that replays a run.
  */
 import { counted } from "../../base/text/counted";
 import { formatFixed, joinShown, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
@@ -111,6 +114,7 @@ function hasRunAllTests({ points, pointsRun }: LabScore): boolean {
 /** Suggests the next step: rerun the first failing test, or rehearse and start the next lab part. */
 function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
   const { first, impl } = options;
+  // The report of a `todo` has already said what to write.
   if (first?.verdict === "not-started") return [];
   if (first !== undefined && (suite.scenarios.length === 1 || isBeyond(first, options))) return [];
   if (first !== undefined) {
@@ -140,6 +144,8 @@ function scoredTestsOf({ scenarios }: SuiteResult, options: SummaryOptions): Sce
 
 /** Reports how many tests have no result, and why: `21 not run (the tests were stopped)`. */
 function describeNotRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
+  // `leftOut` counts the tests that were skipped because of an earlier result. A `fault` is a problem on the tester's
+  // side.
   const { scenarios, leftOut = 0, isInterrupted, fault } = suite;
   const scoredTests = scoredTestsOf(suite, options);
   const all = sumBy(scoreLabs(scoredTests), ({ lab }) => options.testCount?.(lab) ?? 0);
@@ -156,7 +162,8 @@ function describeNotRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
 
 function whyLeftOut({ scenarios, problems, hasTakenLong }: SuiteResult): Shown {
   if (problems.length > 0) return line`the code doesn't compile`;
-  // An early failure may follow the test that ended the suite.
+  // Look at the last complete test. An incomplete result, from a failure that was reported early, may come after the
+  // test that ended the suite.
   const last = scenarios.findLast(({ isComplete }) => isComplete);
   if (last !== undefined && isStuck(last)) return line`a server got stuck or used too many resources`;
   return hasTakenLong ? line`the failed runs took too long` : line`you asked to stop at a failure`;
@@ -178,6 +185,7 @@ export function renderSummary(suite: SuiteResult, options: SummaryOptions): Show
   );
   lines.push(...beyondLines(suite, scores, options), ...notExercisedLines(scenarios, width));
   lines.push(...countLines(line`Your scenarios`, scenarios.filter(isOwnResult), paint));
+  // `followUps` counts the extra runs (with added faults) that followed a seed's own run.
   const runs = scenarios.flatMap((each) => each.runs).reduce((sum, { followUps = 0 }) => sum + 1 + followUps, 0);
   const ending = suite.isInterrupted ? ", stopped early" : "";
   const took = line`${counted(runs, "run")} of ${counted(scenarios.length, "test")} in ${formatFixed(wallMs / 1_000, 1)} s${ending}`;

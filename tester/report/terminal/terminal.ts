@@ -1,6 +1,10 @@
 /**
  * Prints the results of a test suite to the terminal as they arrive. By default it shows only the first failure to fix,
  * and fits the whole report on one screen. The caller supplies the explanations, and this module writes no files.
+ *
+ * A part is a lab part, such as 2A, and a lab step is one step of its suggested order of work. A gap is a `todo` call
+ * in the starter code; a test that reaches one is "not-started". A result's `shown` run is the one that its report is
+ * about.
  */
 import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
 import { isHarmless } from "../../run/outcome";
@@ -77,6 +81,7 @@ export class TerminalReport {
   private readonly progressLine: Progress;
   private readonly width: number;
   private readonly height: number;
+  /** Whether the report is in one-screen mode. */
   private readonly isBrief: boolean;
   /** The rows that name the first failure's lab step and test. */
   readonly headlines: Shown[] = [];
@@ -210,13 +215,14 @@ export class TerminalReport {
       this.partsPassed++;
       return this.print(passedCount(passed, paint));
     }
+    // Each paragraph of `below` also needs a blank line above it.
     const rows = this.freeRows() - countRows(below, this.width) - below.length;
     this.paragraph(paragraph(passedTable(passed, rows, paint, this.options.numbers)));
   }
 
   /**
-   * Prints the first failure to fix, if known. A `beyond` test is chosen only if no required test in its lab part
-   * fails.
+   * Prints the first failure to fix, if known. An optional test (one that is `beyond` the student's course) is chosen
+   * only if no required test in its lab part fails.
    */
   private printFirstIfKnown(isPartComplete: boolean): void {
     if (this.first !== undefined) return;
@@ -360,6 +366,7 @@ export class TerminalReport {
     return { impl, paint, smaller: result.smaller, width: this.width, codeContext: buildCodeContext(result) };
   }
 
+  /** Returns how many of `all` rows are left after other output, and after the lines of the lab parts that passed. */
   private freeRows(all = SCREEN_ROWS): number {
     const above = this.partsPassed === 0 ? 0 : this.partsPassed + 1;
     return Math.min(this.height, all - this.options.rowsTaken!()) - above;

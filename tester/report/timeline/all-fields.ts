@@ -12,7 +12,12 @@ export class AllFields {
   /** The text of each field, by server and name. It is "" while the field has no value to show. */
   private readonly servers = new Map<NodeId, Map<string, Changes<string>>>();
 
-  /** @param replicaClass see `TimelineData.replicaClass` */
+  /**
+   * @param states the readings of the servers' fields, each taken after the event with its number `n`. A field's name
+   * starts with its class, as in `Raft.currentTerm`.
+   * @param replicaClass the class of the replica, if the servers run a service. The fields of all other classes are the
+   * service's.
+   */
   constructor(
     events: readonly TraceEvent[],
     states: readonly Inspected[],

@@ -12,6 +12,10 @@ const RPC = /\.call\(/i;
 /** A function with at most this many lines only passes a request on. */
 const WRAPPER_LINES = 5;
 
+/**
+ * Sets the `focus` (the line to scroll to) of one of the sections, each of which has the lines that ran in one
+ * function. The default is the first line of the first section.
+ */
 export function markFocus(sections: readonly CodeSection[], end: MessageEnd, events: readonly TraceEvent[]): void {
   const [section, line] = findFocus(sections, end, events) ?? [sections.at(0), 0];
   if (section !== undefined) section.focus = line;
@@ -34,6 +38,10 @@ function findFocus(
   return handler && [handler, 0];
 }
 
+/**
+ * Finds the line that makes an RPC. If that line is in a short wrapper function, prefers the line that calls the
+ * wrapper.
+ */
 function findCall(sections: readonly CodeSection[]): Position | undefined {
   const call = findLine(sections, (text) => RPC.test(text));
   const wrapper = call && call[0].lines.length <= WRAPPER_LINES ? call[0].name : undefined;

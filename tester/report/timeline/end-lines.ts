@@ -1,6 +1,10 @@
 /**
  * Chooses the source lines that the timeline page shows for one end of a message (its sender or its receiver), with the
- * values that they read. If a line ran several times in a loop, it picks the pass that belongs to this message.
+ * values that they read. A turn is a node's handling of one event, and `site` is the line that the failure's report
+ * marks.
+ *
+ * A line may run several times in a turn, as in a loop that sends a request to each peer. The page then shows the
+ * values of the pass (the iteration) that belongs to this message.
  */
 import type { Site } from "../../explain/locate/site";
 import type { RunLines } from "../../explain/replay/lines-that-ran";
@@ -25,6 +29,10 @@ const POLLED_METHOD = /^getState$/i;
 /** Matches a statement that only prints. */
 const PRINT = /^\s*((console|log|fmt)\.(log|info|warn|error|f?print\w*)|(\w+\.)?(dprint\w*|dlog|debug\w*))\(/i;
 
+/**
+ * Returns the lines that ran in the end's turn, each with its values and a note. The values come from the last
+ * execution within the chosen pass, or else from the turn's last execution.
+ */
 export function collectEndLines(recording: Recording, end: MessageEnd, site: Site | undefined): EndLine[] {
   const run = recording.lines;
   const { turn } = end;
@@ -32,6 +40,7 @@ export function collectEndLines(recording: Recording, end: MessageEnd, site: Sit
   const pass = (isAtSite ? passOfSite(run, end, site) : undefined) ?? passOfRequest(run, end);
   return (isAtSite && !site.listing ? run.linesOf(turn) : linesWithoutOtherEntries(recording, turn)).map((ran) => {
     const { file, line, text, within, part } = ran;
+    // A "continuation" line continues a statement from an earlier line, which shows the statement's values.
     const all = part === "continuation" ? [] : run.executionsOf(turn, ran);
     const inPass = all.filter(([{ position }]) => pass && pass.after < position && position <= pass.until);
     const executions = inPass.length > 0 ? inPass : all;
@@ -44,6 +53,7 @@ export function collectEndLines(recording: Recording, end: MessageEnd, site: Sit
   });
 }
 
+/** Drops print statements (with their continuation lines), the bodies of printing functions, and `getState`. */
 export function withoutClutter(lines: readonly EndLine[]): EndLine[] {
   let isPrint = false;
   return lines.filter(({ text, part, within: { name = "" } }) => {
@@ -52,17 +62,22 @@ export function withoutClutter(lines: readonly EndLine[]): EndLine[] {
   });
 }
 
-/** Returns the recorded steps that led to a request, if the turn sent several and began to wait for each reply. */
+/**
+ * Returns the recorded steps that led to one request. This works only if the code began to wait for a reply once for
+ * each request that the turn sent, so that the nth wait ends the nth pass. Otherwise it returns undefined.
+ */
 function passOfRequest(run: RunLines, { event, turn }: MessageEnd): Pass | undefined {
   const sends = turn.effects.filter(({ kind }) => kind === "send");
   const waits = run.stepsOf(turn).filter(({ probe, result }) => probe.kind === "wait" && result.includes(" reply "));
-  // A caller that waits for the function that sends names the same reply again.
+  // If a function waits for a reply and its caller waits for that function, both waits name the same reply. Keep only
+  // the last of them.
   const lastWaits = waits.filter(({ result }, i) => replyIn(result) !== replyIn(waits.at(i + 1)?.result));
   const i = sends.indexOf(event);
   if (i < 0 || lastWaits.length !== sends.length) return undefined;
   return { after: i === 0 ? -1 : lastWaits[i - 1].position, until: lastWaits[i].position };
 }
 
+/** Returns the third word of a wait's report, which identifies the reply that it waits for. */
 function replyIn(wait: string | undefined): string | undefined {
   return wait?.split(" ")[2];
 }

@@ -11,8 +11,11 @@ import { VALUES_LEFT_OUT, type Listings } from "./timeline-data";
 const REPORTS_MAX = 250_000;
 
 /**
- * Returns a key that is equal for turns that show the same values. Waits and calls show no values, so they are left
- * out. A reading of the clock is shown relative to the turn's time, so a turn that has one gets a unique key.
+ * Returns a key that is equal for turns that show the same values. `ran` encodes the lines that a turn ran, and
+ * `probed` has its probes' reports, one per line.
+ *
+ * Waits and calls show no values, so their reports are removed. A reading of the clock (13 digits) is shown relative to
+ * the turn's time, so a turn that has one gets a unique key.
  */
 function keyOf({ ran, probed, frames, n }: LoggedTurn): string {
   return `${ran} ${frames.join()} ${/ \d{13}/.test(probed) ? n : ""}\n${probed.replace(/^\d+ (\+\d.*)?\n/gm, "")}`;
@@ -28,6 +31,7 @@ export function collectLineValues(
   events: readonly { n: number }[],
   anchors: readonly number[],
 ): Pick<Listings, "values" | "valuesOfEvents"> {
+  // Index 0 is the empty list, for events without values.
   const values: string[][] = [[]];
   const known = new Map<string, number>();
   let spent = 0;

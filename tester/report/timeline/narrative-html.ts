@@ -18,6 +18,7 @@ function renderTime({ atUs, isSpread }: NarrativeRow): string {
 function renderStep(step: NarrativeStep, i: number, { verdict, headline }: TimelineReport): string {
   const { kind, faults } = step;
   const before = faults ? `<div class="faults"><span>${escape(faults.text)}</span>${renderTime(faults)}</div>\n` : "";
+  // `verdict` has the rows that the failing step shows, such as the expected and the actual result.
   const rows = verdict.map(([name, text]) => `<i>${name}</i><span>${escape(text)}</span>`).join("");
   const text = step.text === headline && verdict.length > 0 ? "" : escape(step.text);
   const results = kind === "violation" ? `<span class="results">${rows}</span>` : "";
@@ -46,6 +47,7 @@ function renderOperations({ operations, data: { servers } }: TimelineReport): st
   const ends = bars.flatMap(({ from, until }) => [from.n, until?.n ?? Infinity]).sort((a, b) => a - b);
   const names = clerks.map((clerk, i) => `<b style="grid-area:${i + 1}/1">${nameOf(clerk, servers)}</b>`);
   const items = bars.map(({ clerk, label, from, until, look }) => {
+    // Grid lines count from 1, and the first column has the clerks' names.
     const [first, last] = [from.n, until?.n ?? Infinity].map((n) => ends.indexOf(n) + 2);
     const times = `${formatSeconds(from.atUs)} to ${until ? formatSeconds(until.atUs) : "the end"}`.replace(
       " s to",

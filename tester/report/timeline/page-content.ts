@@ -64,7 +64,10 @@ export interface DrawnRun {
 
 type Heading = Pick<TimelineReport, "headline" | "rule" | "notes" | "verdict">;
 
-/** Divides a failure's text between the top of the page, the notes below the code, and the failing step. */
+/**
+ * Divides a failure's text between the top of the page (`headline` and `rule`), the `notes` below the code, and the
+ * rows of the failing step (`verdict`).
+ */
 function buildHeading({ runReport, codeContext = {}, warnings = [] }: DrawnRun, kinds: ClientKinds): Heading {
   const { run, failure } = runReport;
   if (failure === undefined) {
@@ -74,7 +77,10 @@ function buildHeading({ runReport, codeContext = {}, warnings = [] }: DrawnRun, 
   const { source, sentences } = chooseBestSentences({ run, failure }, codeContext);
   const { origin, violation, layer, storm, often, earlierLab, readAgain } = failure;
   const [first, ...others] = sentences;
+  // `origin` is the first rule of the protocol that was broken, or may have been. It gets a note if it isn't the
+  // headline, and adds something to the violation's message.
   const observed = source !== "rule" && origin?.isNews ? line`At ${origin.at}, ${origin.what}.` : undefined;
+  // The message of a failed demand (required progress) only repeats its title.
   const violationText = run.violation!.law in DEMANDS ? undefined : violation.what;
   const findings = [...others, observed, ...warnings.slice(0, 1).map((each) => clickableLine(each)), violationText];
   const notes = [
@@ -88,6 +94,7 @@ function buildHeading({ runReport, codeContext = {}, warnings = [] }: DrawnRun, 
     describeAudit(run) ?? describeTest(run),
   ];
   const { expected, got, title } = violation;
+  // Two values that differ only in a part that was cut off look equal, so neither is shown.
   const compared = (text: Shown): string => (expected === got ? "" : cutShown(text, RESULT_MAX));
   const verdict = Object.entries({
     Expected: compared(expected),
@@ -168,6 +175,7 @@ export function buildTimelineReport(drawnRun: DrawnRun, eventsMax = EVENTS_MAX):
       stepCode: collectStepCode(recording, steps, site),
       replicaClass: isServiceRun(events) ? replica.className : undefined,
       lanes: story.lanes,
+      // Only a counterexample has a narrative of its whole run.
       isWhole: codeContext.story && true,
       omitted,
     },

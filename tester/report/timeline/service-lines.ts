@@ -1,6 +1,7 @@
 /**
- * Selects the source lines that the timeline page shows for one client request to a replicated service. One turn of a
- * service may apply many entries, so these functions leave out the lines and values that belong to other requests.
+ * Selects the source lines that the timeline page shows for one client request to a replicated service. In one turn (a
+ * node's handling of one event), a service may apply many entries, so these functions leave out the lines and values
+ * that belong to other requests.
  */
 import type { TraceEvent } from "../../engine/trace/event";
 import type { RanLine } from "../../explain/replay/lines-that-ran";
@@ -23,6 +24,7 @@ export function isServiceRun([run]: readonly TraceEvent[]): boolean {
 export function collectRequestLines(run: Recording, event: TraceEvent): EndLine[] | undefined {
   if (!isServiceRun(run.events)) return undefined;
   const steps = RequestSteps.of(run);
+  // A try is one arrival of a request at a server. A reply shows the lines of its whole try.
   const answered = event.kind === "answer" ? steps.service.tryAt(event.n) : undefined;
   const lines = answered === undefined ? steps.listAt(event) : steps.listTry(steps.ofTry(answered));
   if (lines === undefined || lines.length === 0) return undefined;
@@ -33,7 +35,10 @@ export function collectRequestLines(run: Recording, event: TraceEvent): EndLine[
   }));
 }
 
-/** Returns a turn's lines. If the service read entries in it, only the replica's lines are about the step. */
+/**
+ * Returns the lines that ran in a turn. If the service processed log entries in that turn, its own lines are about
+ * other requests, so only the replica's lines are returned.
+ */
 export function linesWithoutOtherEntries(run: Recording, turn: LoggedTurn): RanLine[] {
   const tasks = isServiceRun(run.events) ? RequestSteps.of(run).tasks : undefined;
   const lines = run.lines.linesOf(turn);

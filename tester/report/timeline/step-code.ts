@@ -1,7 +1,10 @@
 /**
  * Collects the code that the timeline page shows for each step of a run's narrative: the lines that ran at the two ends
- * of the step's message (its sender and its receiver), and the values that they read. `site` is the line that the
- * failure's report marks.
+ * of the step's message (its sender and its receiver), and the values that they read.
+ *
+ * `site` is the line that the failure's report marks, and the frame is the code excerpt around it. A turn is a node's
+ * handling of one event. A `MessageEnd` is one turn that took part in the step, and a `CodeEnd` is all of one node's
+ * code, in a section for each function.
  */
 import { shouldThrowHiddenErrors } from "../../base/fault";
 import { groupBy } from "../../base/group-by";
@@ -49,19 +52,27 @@ function codeOfStep(run: Recording, step: NarrativeStep, site: Site | undefined)
   const { lines, events } = run;
   const found = findEnds(run, step);
   const siteTurn = site && lines.turnAt(site.n);
+  // The failure's line must be shown even if its node is at neither end of the message.
   if (siteTurn !== undefined && !found.some(({ turn }) => turn.server === siteTurn.server))
     found.push({ turn: siteTurn, event: events[site!.n] });
   const ends = [...groupBy(found, ({ turn }) => turn.server)]
     .map(([node, nodeEnds]) => codeOnNode(run, nodeEnds, node === siteTurn?.server ? site : undefined))
     .filter(({ sections }) => sections.length > 0);
+  // No code ran in the step itself, so the ends show the last code that ran before it.
   if (lines.turnAt(step.n) === undefined) for (const end of ends) end.when = `earlier, ${end.when}`;
   if (site !== undefined && siteTurn === undefined) return [...ends, ...frameAlone(site)];
   const isAtServer = ({ n }: CodeEnd): boolean => lines.turnAt(n)!.n <= step.n && serverOf(events[n]) < run.servers;
+  // The main end is the one with the frame, or else the last server (not a client) that acted by the time of the step.
   const main = ends.find(({ sections }) => sections[0].isFrame) ?? ends.findLast(isAtServer);
   if (main !== undefined) main.isMain = true;
   return ends;
 }
 
+/**
+ * Returns the code of one node's turns in a step. For a service's request, that is one list of lines that follows the
+ * request. Otherwise it is one list for each turn. If `site` is given, its frame comes first, and replaces the sections
+ * that it already shows.
+ */
 function codeOnNode(run: Recording, ends: readonly MessageEnd[], site: Site | undefined): CodeEnd {
   const last = ends.at(-1)!;
   const times = ends.map(({ turn }) => formatSeconds(turn.atUs));

@@ -1,6 +1,9 @@
 /**
  * Finds where the code of a narrative step ran. A step usually shows a message, and its "ends" are the turns in which
- * that message was sent, handled or answered.
+ * that message was sent, handled or answered. A turn is a node's handling of one event, which is its trigger.
+ *
+ * An RPC is four events with the same `call` number: `send` and `deliver` for the request, and `answer` and `return`
+ * for the reply.
  */
 import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../../explain/replay/logged-turns";
@@ -43,6 +46,7 @@ function findMessage(
   const arrow = arrows.at(-1);
   if (own !== undefined || arrow === undefined) return own;
   const { from, to, isOpen } = arrow;
+  // An open arrow is a message whose arrival the step doesn't show, so look among what the turn sent.
   if (isOpen) return turn.effects.filter((each) => "call" in each).find((each) => "to" in each && each.to === to);
   return events
     .slice(0, n + 1)
@@ -76,8 +80,9 @@ function eventsOfMessage(events: readonly TraceEvent[], message: CallEvent): Tra
 }
 
 /**
- * No code runs when the tester stops waiting. Returns the last arrival of a message to or from one of the step's nodes.
- * Under a service, Raft's own messages come second.
+ * Returns the event whose code to show for a step in which no code ran, such as the tester giving up its wait. It is
+ * the last recorded arrival of a message to or from one of the step's nodes, preferring a message that involves a
+ * client. Failing that, it is the last recorded event at one of those nodes.
  */
 function findLastActivity({ events, lines, servers }: Recording, { n, nodes }: NarrativeStep): TraceEvent | undefined {
   const findRecorded = (matches: (event: TraceEvent) => boolean): TraceEvent | undefined =>

@@ -22,6 +22,8 @@ export function measureFailedWaitUs(events: readonly TraceEvent[]): number | und
   const last = events.at(-1);
   if (last?.kind !== "unmet") return undefined;
   const operations = operationDurationsUs(events).sort((a, b) => a - b);
+  // If the operations were too slow, use their median duration. Here and below, a length of 0 is no scale, so it
+  // becomes undefined.
   if (last.demand === "operation-speed") return operations.at(operations.length >> 1) || undefined;
   if (!TIMEOUTS.includes(last.demand)) return undefined;
   const sinceUs = events.findLast(({ kind }) => kind === "apply" || kind === "fault" || kind === "step")?.atUs ?? 0;

@@ -2,8 +2,13 @@
  * Chooses, plays and judges the audits of a passing run. An audit is an extra run that replays the passing run up to
  * some event and then injects new faults, to expose a bug that the test missed.
  *
- * An audit cuts the power, isolates a bare majority, or plays a chain of stories (scripted sequences of faults). The
- * last kind is a continuation audit. It may include stalls, which are delays of single threads.
+ * An audit crashes all servers (a power cut), isolates a bare majority, or plays a chain of stories (scripted sequences
+ * of faults). The last kind is a continuation audit, and it may include stalls, which are delays of single threads. A
+ * story has goals: the situations that it tries to create.
+ *
+ * A run is identified by its seed and its edits, a list of changes to its schedule. An audit is one more edit at the
+ * end of that list. A failed audit is passed to `Suspicions`, which decides whether it costs points or is only a
+ * warning.
  */
 import { formatToken, type Scenario } from "../../course/scenario";
 import type { ReachedLock } from "../../engine/trace/stalls";
@@ -42,8 +47,8 @@ import { withoutTimers } from "../../engine/trace/timers";
 const SAMPLED_RUNS_PPM = 500_000;
 
 /**
- * The fraction of runs with groups that are audited, with or without a crash. It is lower because an audit replays the
- * run.
+ * The fraction of runs that are audited, in a test with several Raft groups, whether or not the test has crashes. It is
+ * lower because each such audit has to replay the run.
  */
 const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
@@ -60,12 +65,16 @@ interface BaseRun {
 
 /** The audits of one seed of one test. They are a pure function of the submission, the test and the seed. */
 export class Auditor {
+  // The number of audits played so far.
   count = 0;
-  /** The token of an audit or a walk that ended early. */
+  /**
+   * The token (the text that replays a run) of the latest extra run that exceeded a budget and was stopped without a
+   * verdict.
+   */
   unfinished: string | undefined;
   /** The goals of the planned continuation audits that have passed. */
   readonly goals: GoalResult[] = [];
-  /** The locks that its audits with stalls have reached. */
+  /** The student's locks that the audits with stalls have reached. */
   readonly locks: ReachedLock[] = [];
   private readonly rng: Stream;
 
@@ -89,7 +98,10 @@ export class Auditor {
     return (await this.failures(events, edits).next()).value;
   }
 
-  /** Like {@link audit}, but yields every audit that doesn't pass. */
+  /**
+   * Plays the audits of a passing run, and yields every one that doesn't pass. Power cuts and isolations come first,
+   * then the planned chains of stories.
+   */
   async *failures(events: readonly TraceEvent[], edits: readonly Edit[]): AsyncGenerator<Run, undefined> {
     // All tests use the same seeds, so mix in the run's length to get different random choices.
     this.rng.restart(lengthWithoutPrints(events));
@@ -97,6 +109,7 @@ export class Auditor {
       const failed = await this.playAndJudge(audit, { events, edits });
       if (failed !== undefined) yield failed;
     }
+    // A caller that sets `sample` wants only the sampled audits, without the planned chains.
     if (this.sample === undefined) yield* this.playPlan(events, edits);
   }
 
@@ -110,8 +123,11 @@ export class Auditor {
   }
 
   /**
-   * Plays a chain of stories until it reaches its goals or runs out of attempts. After a violation that did no harm, it
-   * tries again even if it has reached them.
+   * Plays a chain of stories from random events, until it reaches its goals or runs out of attempts. Returns the audit
+   * if it fails.
+   *
+   * An attempt may break a law (an invariant) without doing harm. That costs points only if it recurs, so the chain
+   * then uses all its attempts, even if it has reached its goals.
    */
   private async playUntilGoalsReached(chain: Chain, base: BaseRun, rng: Stream): Promise<Run | undefined> {
     const { suspicions } = this.options;
@@ -133,8 +149,9 @@ export class Auditor {
   }
 
   /**
-   * Repeats an audit's continuations on a run whose edits have changed. The edits have shifted the audit's starting
-   * event, so this tries `sample` random starting events.
+   * Retries a continuation audit that used to fail, after the student has changed the code. The change may have shifted
+   * the event numbers, so this plays the same stories from `sample` random events. Every other attempt keeps the
+   * original's random seed (`draw`) and its choice of stalls (`only`).
    */
   async continueLike({ draw, names, only }: ContinuationAudit, base: BaseRun): Promise<Run | undefined> {
     for (let i = 0; i < (this.sample ?? 1); i++) {
@@ -149,6 +166,7 @@ export class Auditor {
   async stall(events: readonly TraceEvent[], edits: readonly Edit[]): Promise<Run | undefined> {
     const { scenario, loaded, seed } = this;
     if (!languageOf(loaded.program)?.hasThreads) return undefined;
+    // A test with a `race` has a single server, and gets one fixed audit instead of the planned chains.
     if (scenario.abilities?.race !== undefined) return this.playWithStalls(planRaceAudit(events), edits);
     const rng = randomnessOf(seed).stream("sequels").restart(lengthWithoutPrints(events), 1);
     for (const chain of selectStallChains(scenario, seed)) {
@@ -163,6 +181,7 @@ export class Auditor {
   private async playWithStalls(audit: ContinuationAudit, baseEdits: readonly Edit[]): Promise<Run | undefined> {
     let first: ContinuationAudit | undefined;
     const fewest = await minimizeStalls(audit, async (tried) => {
+      // Only a power cut reads the base run's events, so none are passed here.
       const played = await this.play(tried, { events: [], edits: baseEdits });
       this.locks.push(...played.cluster.stalls!.locks.values());
       const failing = played.failure && {
@@ -173,6 +192,7 @@ export class Auditor {
       return failing;
     });
     if (fewest === undefined) return undefined;
+    // `charge` replays the audit, and returns its run if the failure costs points.
     const charge = (failing: ContinuationAudit) => this.options.suspicions.charge(printEdits([...baseEdits, failing]));
     // If the reduced audit doesn't count as a failure, try the original: the removed stalls may be those that do the
     // harm.
@@ -189,13 +209,14 @@ export class Auditor {
   }
 
   /**
-   * Decides where audits may cut the power. If a test has no crashes, audits must not fail a program that saves
-   * nothing.
+   * Decides where audits may cut the power. A test without crashes doesn't require a program to save anything, so its
+   * audits must not fail a program for that.
    */
   private powerFails(events: readonly TraceEvent[]): AuditOptions["powerFails"] {
     const { abilities, groups } = this.scenario;
     // A group's audit crashes that group's servers itself, while the other groups keep running.
     if (groups !== undefined) return "nowhere";
+    // A protocol that forgets its state in a crash can't survive the crash of all servers at once.
     if (protocolOf(this.loaded.program.protocol).differences?.forgets !== undefined) return "nowhere";
     if (withoutTimers(events).some(({ kind }) => kind === "crash")) return "anywhere";
     return abilities?.mayCrash ? "when few servers have saved an entry" : "nowhere";
@@ -216,15 +237,18 @@ export class Auditor {
     return played;
   }
 
-  /** Remembers the token of a run that was cut short. */
+  /** If a run exceeded a budget and was stopped without a verdict, remembers its token for a warning. */
   recordIfCutShort({ isCutShort }: Simulation, edits: string): void {
     const { loaded, scenario, seed } = this;
     if (isCutShort) this.unfinished = formatToken(scenario, { protocol: loaded.program.protocol, seed, edits });
   }
 
-  /** Returns the audit's run if it has failed, or else a power cut within it that fails. */
+  /**
+   * Returns the audit's run if it has failed in a way that costs points. If the audit has passed, this may play one
+   * power cut within it, and returns that run if it fails.
+   */
   private async judge(played: Simulation, audit: AnyAudit, base: BaseRun): Promise<Run | undefined> {
-    // The token and the failure must name only the continuations that actually started.
+    // Returns the edits that replay this audit up to event `n`. They name only the stories that had started by then.
     const editsUpTo = (n: number): Edit[] => [
       ...base.edits,
       audit.kind === "continuation" ? withStartedStories(played.trace.events.slice(0, n + 1), audit) : audit,

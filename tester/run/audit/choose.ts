@@ -34,6 +34,7 @@ export function chooseAudits(events: readonly TraceEvent[], options: AuditOption
   const suspicious = SYMPTOMS.flatMap((symptom) => rng.sample(byKind.get(symptom) ?? [], AUDITS_PER_SYMPTOM));
   const kinds = [...byKind.values()];
   const count = kinds.length === 0 ? 0 : Math.max(0, options.sample - suspicious.length);
+  // Pick a kind first and then a moment of that kind, so that rare kinds are audited as often as common ones.
   const sample = new Set(Array.from({ length: count }, () => pickEarlyMoment(rng.pick(kinds), rng)));
   return [...suspicious, ...sample].map((moment) => ({
     kind: isPowerCut(moment, options) ? "powerCut" : "isolation",
@@ -62,7 +63,10 @@ function chooseMajority(
   size: number,
   rng: Stream,
 ): NodeId[] {
+  // The majority is filled with the moment's `included` servers, then with random ones, and with `excluded` last.
   const all = rng.shuffle(Array.from({ length: servers }, (_, id) => id));
+  // For these two kinds, `included` is the requester and then the server that replied. The requester must campaign
+  // first.
   const isOrdered = kind === "voted for a lagging candidate" || kind === "acknowledged without saving";
   const first = isOrdered ? included : all.filter((id) => included.includes(id));
   const members = [...new Set([...first, ...all.filter((id) => id !== excluded), ...all])];

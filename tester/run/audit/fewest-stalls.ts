@@ -1,7 +1,10 @@
 /**
  * Removes the stalls (delays of single threads) that a failing audit doesn't need, so that the report can point to the
- * code where a delay does harm. Such an audit plays in rounds, each with its own stalls. Its `only` lists, by number,
- * the stalls and rounds to play.
+ * code where a delay does harm. An audit is an extra run that injects faults into a replay of a passing run, from event
+ * `n` on.
+ *
+ * An audit with stalls plays in rounds, each with its own stalls. Its `only` lists what to play, by number: 39183 means
+ * that stall of round 3, and 30000 means round 3 without any stall.
  */
 import type { ContinuationAudit } from "../../engine/trace/edit";
 import { isStall, roundOf, roundsOf } from "../../engine/trace/stalls";
@@ -12,7 +15,9 @@ type FailingAudit = ContinuationAudit & { only: readonly number[] };
 /** Plays an audit. Returns undefined if it passes. */
 type Play = (audit: ContinuationAudit) => Promise<FailingAudit | undefined>;
 
-/** The maximum number of rounds for removing chunks, and again for trying without stalls. */
+/**
+ * The budget of rounds to play while removing chunks. The attempt without stalls has a second budget of the same size.
+ */
 const ROUNDS_MAX = 50;
 
 /** Offsets to the audit's starting event. Each gives a different timing, which may bring a failure back. */
@@ -26,6 +31,7 @@ export async function minimizeStalls(audit: ContinuationAudit, play: Play): Prom
   const last = first.only.filter(isStall).at(-1) ?? first.only.at(-1)!;
   const lastRound = first.only.filter((number) => roundOf(number) === roundOf(last));
   const best = await removeChunks((await findFailureAtAnyShift({ ...first, only: lastRound }, play)) ?? first, play);
+  // Stop here if no stall is left, or if the attempt without stalls would exceed its budget.
   if (!best.only.some(isStall) || roundsOf(best.only).length * SHIFTS.length > ROUNDS_MAX) return best;
   // A stall may only have changed the timing for an ordinary bug, so try without any. Such a run blames no particular
   // lines, and gets a full diagnosis.

@@ -24,6 +24,7 @@ export function chooseGroupAudits(events: readonly TraceEvent[], count: number, 
     if (event.kind === "kill") break;
     if (event.kind === "state" && event.isLeader) leaders.add(event.server);
     else if (event.kind === "state" || event.kind === "crash") leaders.delete(event.server);
+    // Clients are numbered after the servers, so this records only the clients' requests.
     if (event.kind === "send" && event.server >= run.servers) methods.set(event.call, event.method);
     const method = event.kind === "answer" && leaders.has(event.server) ? methods.get(event.call) : undefined;
     if (method !== undefined) getOrInsert(answers, method, () => []).push(event as EventOf<"answer">);
@@ -31,8 +32,10 @@ export function chooseGroupAudits(events: readonly TraceEvent[], count: number, 
   return Array.from({ length: answers.size === 0 ? 0 : count }, () => {
     const { n, server } = rng.pick(rng.pick([...answers.values()]));
     const { servers } = groupsIn(run).find((group) => group.servers.includes(server))!;
+    // The leader that replied comes last, so the surviving majority leaves it out if it can.
     const members = [...rng.shuffle(servers.filter((id) => id !== server)), server];
     const { size } = new Majority(servers.length, protocolIn(events).voting);
+    // In a run with groups, an audit of this kind also crashes the group's servers.
     return { kind: "isolation", n, members: members.slice(0, size) };
   });
 }

@@ -53,7 +53,7 @@ interface TracedServer {
   isLeader: boolean;
   /** The highest index that the server has ever applied. */
   applied: number;
-  /** The requests and replies that the server has received. */
+  /** The text of the requests, replies and submitted commands that the server has received. */
   heard: string[];
 }
 
@@ -71,6 +71,7 @@ export function findMoments(events: readonly TraceEvent[], mustSave: boolean): A
   return reader.moments;
 }
 
+/** Reads a trace event by event, tracks which servers hold the latest committed command, and collects the moments. */
 class MomentReader {
   readonly moments: AuditMoment[] = [];
   private readonly servers: TracedServer[];
@@ -83,7 +84,7 @@ class MomentReader {
   /** The highest index that any server has applied so far, and that server's term at the time. */
   private highestApplied = 0;
   private highestTerm = -1;
-  /** The servers that haven't received the command at that index. */
+  /** The servers that still lack the command at index `highestApplied`. */
   private unaware: TracedServer[] = [];
   /** Whether any save so far has contained a command as plain text. */
   private areSavesReadable = false;
@@ -101,6 +102,7 @@ class MomentReader {
 
   read(event: TraceEvent): void {
     const { kind } = event;
+    // An `ok` event means that a client's operation has completed.
     if (kind === "ok") return this.addMoment(event, "answered", [], this.leader());
     const server = this.servers[serverOf(event)] as TracedServer | undefined;
     if (server === undefined) return;
@@ -159,6 +161,8 @@ class MomentReader {
     server.savedAt = event.n;
     if (event.snapshot !== undefined) return this.addMoment(event, "snapshot", [server.id], this.leader());
     const command = this.commands[this.highestApplied];
+    // The previous save had the latest committed command and this one doesn't, although a majority depends on this
+    // server.
     if (this.isNeeded(server) && !contains(event.state, command) && contains(before, command))
       this.addDroppedEntry(server, event);
   }
@@ -192,6 +196,10 @@ class MomentReader {
     else if (isInNewTerm) this.addMoment(event, "new term", [server.id], this.leader());
   }
 
+  /**
+   * Adds a moment when an index is applied for the first time on any server. The majority to keep running is made of
+   * the servers that lack the entry or are behind, because those are the most likely to lose it.
+   */
   private handleApply(server: TracedServer, event: EventOf<"apply" | "applySnapshot">): void {
     const { servers } = this;
     server.applied = Math.max(server.applied, event.index);
@@ -214,7 +222,7 @@ class MomentReader {
 
   /**
    * Returns the servers whose disks lack a command. If saves are unreadable, returns those that haven't saved since the
-   * command was submitted.
+   * command was submitted. Returns undefined if there is no way to tell.
    */
   private disksWithout(command: JsonText): TracedServer[] | undefined {
     const { servers } = this;
@@ -231,6 +239,7 @@ class MomentReader {
     const asker = this.servers[event.to];
     if (asker === undefined || asker === server) return;
     const included = [asker.id, server.id];
+    // A positive reply to a leader is taken as an acknowledgment of entries, and one to any other server as a vote.
     if (asker.isLeader) {
       if (this.isUnsaved(server, this.requests.get(event.call)!))
         this.addMoment(event, "acknowledged without saving", included);

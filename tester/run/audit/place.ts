@@ -61,6 +61,7 @@ function pickStartInGroup(events: readonly TraceEvent[], rng: Stream): AuditPlac
   const openInvocations = new Map<number, EventOf<"invoke">>();
   const places: { n: number; group: number; isOther: boolean }[] = [];
   for (const event of events) {
+    // `runs` is set for a client that isn't an ordinary clerk, such as a shard controller.
     if (event.kind === "boot" && event.runs !== undefined) controllers.add(event.server);
     if (event.kind === "invoke") openInvocations.set(event.server, event);
     if (event.kind !== "send" || !openInvocations.has(event.server)) continue;
@@ -71,7 +72,9 @@ function pickStartInGroup(events: readonly TraceEvent[], rng: Stream): AuditPlac
   }
   const preferred = places.some(({ isOther }) => isOther) ? places.filter(({ isOther }) => isOther) : places;
   if (preferred.length === 0) return undefined;
+  // Take the earlier of two random places, because the run must be replayed up to it.
   const [{ n, group }] = rng.sample(preferred, 2).sort((a, b) => a.n - b.n);
+  // `draw` also encodes the target group, which is `draw` modulo the number of groups.
   return { n, draw: rng.int(1, DRAW_MAX) * groups.length + group };
 }
 

@@ -1,10 +1,14 @@
 /**
- * Decides which audits a lab part plays, and deals them out to its tests. Each audit replays a passing run of its test
- * up to some event, and then plays a chain of stories (scripted sequences of faults and checks).
+ * Decides which audits a lab part (such as 2B) plays, and deals them out to its tests. An audit is an extra run: it
+ * replays a passing run of its test up to some event, and then plays a chain of stories (scripted sequences of faults
+ * and checks). The checks "silence" and "loss" are stories too.
  *
  * Choosing stories at random would leave most of them to luck. The deal depends only on the settings and the lab parts,
  * so a test plays the same audits when it runs alone or has 0 points. Most audits have one fault and one check, so that
- * a failure names its cause. An audit that misses its goals costs nothing.
+ * a failure names its cause. An audit that fails to create the situation it aims for costs nothing.
+ *
+ * A test's `subject` says whether it tests Raft itself or a service on top of it. Its `relatives` are the tests of its
+ * own lab part and those of the earlier parts.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import { faultsOf, type Scenario } from "../../course/scenario";
@@ -23,7 +27,7 @@ export interface PlannedAudit {
   servers: number;
 }
 
-/** A test that may play audits. */
+/** A test that may play audits, called a host in this file. `traits` says what its cluster allows, such as crashes. */
 interface AuditHost {
   test: Scenario;
   traits: TestTraits;
@@ -59,6 +63,7 @@ export function selectChains(test: Scenario, seed: number): Chain[] {
   const { own = [], earlier } = test.relatives?.() ?? {};
   const [first = test] = own;
   const { subject } = traitsOf(test);
+  // The lab part plays its whole list of audits this many times.
   const rounds = test.abilities?.continuationRounds ?? 0;
   const known = getOrInsert(deals, first, () => new Map());
   const key = `${test.role} ${subject} ${rounds}`;
@@ -71,8 +76,9 @@ export function selectChains(test: Scenario, seed: number): Chain[] {
 }
 
 /**
- * Lists the audits of a lab part. It leaves out a story that the part's walks cover. If earlier lab parts suit a story
- * at least as well, this one plays only its first audit, or none of a basic story.
+ * Lists the audits of a lab part. It leaves out a story whose situation the part's walks (extra runs with random
+ * faults) already create. If the tests of earlier lab parts suit a story at least as well, they have already played it.
+ * This part then plays only the story's first audit, or none if the story `isBasic`.
  *
  * @param earlier the tests of earlier lab parts that have played audits about the same subject
  */
@@ -129,8 +135,10 @@ function suitability(story: Story, hosts: readonly AuditHost[]): number {
   );
 }
 
+/** Returns the audits that this seed of a test plays, out of those that were dealt to the test. */
 function selectShare(test: Scenario, seed: number, dealt: Deal, times: number): Chain[] {
   const share = dealt.get(test.name) ?? [];
+  // A test with goals (situations that it creates on purpose) runs few seeds, so each seed plays the whole share.
   if ((test.goals?.length ?? 0) > 0) return share;
   // A test without goals runs many seeds, so each seed plays only a part of the test's share.
   const parts = Math.ceil(share.length / times);
@@ -157,25 +165,26 @@ function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Deal 
     const [host] = findFittingHosts(hosts, audit).sort((a, b) => load(a) - load(b));
     if (host === undefined) continue;
     const chain = audit.chain.filter((name) => fits(storyNamed(name), host.traits));
+    // Leaving out a story may have put two "silence" checks in a row. One is enough.
     shares.get(host.test.name)!.push(chain.filter((name, i) => name !== "silence" || name !== chain[i - 1]));
   }
   return shares;
 }
 
 /**
- * Returns the tests that suit an audit best. A test must allow the first story. It leaves out any later one that it
- * doesn't allow.
+ * Returns the tests that suit an audit best. A test must allow the chain's first story; `dealAudits` drops any later
+ * story that the test doesn't allow. The preferences apply in order, and one that no remaining test meets is skipped.
  */
 function findFittingHosts(hosts: readonly AuditHost[], { chain, servers }: PlannedAudit): AuditHost[] {
   const stories = chain.map(storyNamed);
   const preferences: ((host: AuditHost) => boolean)[] = [
-    // A substitute runs less of the student's code.
+    // A substitute test runs less of the student's code than the test that it stands in for.
     ({ traits }) => !traits.isSubstitute,
     ({ traits }) => stories.every((story) => fits(story, traits)),
     ({ traits }) => traits.restarts || !stories.some(({ needs }) => needs?.includes("survivesCrashes")),
     ({ traits }) => traits.servers === servers,
     ({ traits }) => stories.every(({ prefers }) => prefers === undefined || traits[prefers]),
-    // Two groups are enough to move something, and each further one costs time.
+    // In a sharded service, two groups are enough to move a shard, and each further group costs time.
     ({ test: { groups = [] } }) => groups.filter((group) => group.size >= SERVERS_MIN).length === 2,
   ];
   const allowed = hosts.filter(({ traits }) => fits(stories[0], traits));

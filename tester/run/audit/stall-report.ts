@@ -53,6 +53,7 @@ function isLateRequest(
   control: readonly TraceEvent[],
 ): boolean {
   if (!stall.rpcs?.isNext) return false;
+  // The thread never resumed, so its request was never sent. A network that loses the request has the same effect.
   if (end?.kind !== "unstall") return true;
   const effects =
     splitIntoTurns(events)
@@ -71,7 +72,8 @@ function requestsOf(server: NodeId, events: readonly TraceEvent[]): string[] {
 function describeStall({ stall, end }: StallSpan, events: readonly TraceEvent[]): string {
   const name = nameOf(stall.server, (events[0] as EventOf<"run">).servers);
   const own = events.slice(0, end?.n).filter((event) => "server" in event && event.server === stall.server);
-  // The effects of the stall's own turn may have come before the stall, so count the delay from the server's next turn.
+  // The server's other effects in the event that it was handling may have come before the stall. So count only what it
+  // did from the next event that it handled.
   const next = own.findIndex((event) => event.n > stall.n && isTrigger(event));
   const [before, during] = next < 0 ? [own, []] : [own.slice(0, next), own.slice(next)];
   const changes = [...describeChanges(before, during, events), ...(end?.kind === "crash" ? ["crashed"] : [])];
@@ -85,6 +87,10 @@ function describeStall({ stall, end }: StallSpan, events: readonly TraceEvent[])
   return `${opening}${meantime}${end === undefined ? ` The ${THREAD} was still delayed when the run ended.` : ""}`;
 }
 
+/**
+ * Describes how the server's state changed during the stall. If it didn't change, describes the inputs that the server
+ * received.
+ */
 function describeChanges(before: TraceEvent[], during: TraceEvent[], events: readonly TraceEvent[]): string[] {
   const [stateBefore, stateAfter] = [before, during].map((some) =>
     some.filter((event) => event.kind === "state").at(-1),

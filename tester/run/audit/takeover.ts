@@ -18,7 +18,12 @@ import { playStory, SERVERS_MIN } from "../../stories/story";
 import { lengthWithoutPrints } from "./choose";
 import { withoutTimers } from "../../engine/trace/timers";
 
-/** @param requests returns every request that has been sent to a server */
+/**
+ * Takes over a replayed run and injects the audit's faults. Does nothing if the cluster has no servers that the audit
+ * can target.
+ *
+ * @param requests returns every request that has been sent to a server
+ */
 export async function playAudit(
   cluster: ClusterEngine,
   scenario: Scenario,
@@ -27,15 +32,18 @@ export async function playAudit(
 ): Promise<void> {
   const events = cluster.events!;
   const traits = traitsOf(scenario);
+  // A test with a `race` has a single server, which only gets stalls (delays of single threads).
   const servers = traits.race ? cluster.servers : findTargetServers(cluster, audit);
   if (servers === undefined) return;
   const n = lengthWithoutPrints(events.slice(0, audit.n));
   const context = new StoryContext(cluster, servers, traits, { events, requests, label: `audit_${n}` });
   cluster.become(reliable);
+  // A power cut or an isolation. Each branch reseeds the random choices, so that an added print can't change them.
   if (audit.kind !== "continuation") {
     cluster.rng.restart(n, 0);
     return playBareMajority(context, audit);
   }
+  // Stories need a cluster that survives the loss of a server. The exception is the stalls of a test with a `race`.
   if (servers.length < SERVERS_MIN && !(traits.race && audit.names.every((name) => name === "stalls"))) return;
   cluster.rng.restart(0, audit.draw);
   crashCutOffClients(cluster, events);
@@ -47,7 +55,10 @@ export async function playAudit(
   }
 }
 
-/** Returns the groups that stories can target. An audit's `draw`, modulo their number, selects one. */
+/**
+ * Returns the groups that stories can target: those that run Raft (aren't `isPlain`) on enough servers. An audit's
+ * `draw` (its random seed), modulo their number, selects one.
+ */
 export function replicatedGroups(groups: readonly Group[]): Group[] {
   return groups.filter(({ isPlain, servers }) => !isPlain && servers.length >= SERVERS_MIN);
 }

@@ -19,7 +19,10 @@ type TracePolicy = "never" | "unless passed" | "always";
  * of the run, or a walk, which injects random faults from the start.
  */
 export interface FollowUpPlan {
-  /** With `all`, the other audits and the walks run after an audit has failed, so each family that fails is known. */
+  /**
+   * With `all`, the remaining audits and the walks still run after an audit has failed. A grade needs that, because it
+   * counts each family of faults (crashes, outages, ...) that fails.
+   */
   audits: "until one fails" | "all";
   /** The budget of the walks. A grade's budget starts with the same walks as the quick one. */
   walks: "quick" | "grade";
@@ -41,7 +44,10 @@ export interface RunRequest extends RunName {
   choices?: { within: number; mayCrash: boolean };
   /** Set for a list of steps that the shrinker tries. The reply then has only a brief outcome, and `played`. */
   candidate?: Candidate;
-  /** Requests a failure's `harm` even if the run is no audit or walk, such as the counterexample of one. */
+  /**
+   * Requests a check of whether a violation does real harm (harm.ts). Audits and walks always get it; this extends it
+   * to another run, such as a shrunk copy of one.
+   */
   asExtraRun?: true | undefined;
   /** Requests the run's size. */
   runSize?: true;
@@ -49,7 +55,9 @@ export interface RunRequest extends RunName {
   abstractStates?: true | undefined;
   /** Requests audits and walks if this run passes. If one of them fails, the reply describes that run instead. */
   followUpPlan?: FollowUpPlan | undefined;
-  /** Set if a later request will probably ask for those. The child then holds on to the run (passed-runs.ts). */
+  /**
+   * Set if a later request will probably ask for this run's follow-ups. The child then caches the run (passed-runs.ts).
+   */
   awaitsFollowUps?: true | undefined;
   /** Requests the branch coverage of the run and its follow-ups. */
   branches?: true | undefined;
@@ -135,7 +143,10 @@ export interface PositionReport {
   atUs: number;
   /** The known stack frames in the compiled script, innermost first. Set once the watcher has sampled them. */
   frames?: string[] | undefined;
-  /** Set unless the run is known to be stuck in this event. No server or line is then to blame for a timeout. */
+  /**
+   * Set if the run may still be making progress, as opposed to being stuck in this event. No server or line is then to
+   * blame for a timeout.
+   */
   goesOn?: true | undefined;
 }
 

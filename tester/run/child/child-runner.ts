@@ -23,7 +23,10 @@ import type { BusyNode } from "../busy-node";
 import type { Wait } from "./long-wait";
 import { HangDetector, HANG_REASON } from "../sandbox/hang-detector";
 
-/** The audit or walk that was running when a request ended. `number` starts at 1. */
+/**
+ * A follow-up is an extra run, with injected faults, that the child plays after the requested run has passed. This is
+ * the one that was running when the request ended. `edits` identifies it, and `number` starts at 1.
+ */
 export interface FollowUp {
   edits: string;
   number: number;
@@ -64,8 +67,13 @@ const SILENT_MS_MAX = 3_000;
 /** Each follow-up gets a fresh CPU limit, so their number must be capped too. A normal request has a few dozen. */
 const FOLLOW_UPS_MAX = 10_000;
 
+/** The position to report when no server or line can be blamed. `goesOn` means that the run isn't known to be stuck. */
 const UNKNOWN_POSITION: PositionReport = { server: -1, atUs: 0, goesOn: true };
 
+/**
+ * Why we kill a child. `distrusted`: it sent an invalid message. `hung`: it has stopped using CPU time without
+ * replying.
+ */
 type ChildKillReason = "cpu" | "memory" | "stopped" | "distrusted" | "hung";
 
 export interface ChildRunnerOptions {
@@ -90,6 +98,7 @@ export class ChildRunner {
   private request: RunRequest | undefined;
   private followUp: FollowUp | undefined;
   private onFollowUp: ((edits: string) => void) | undefined;
+  // Resolves the promise of the current request. Undefined while the child is idle.
   private settle: ((ending: ChildEnding) => void) | undefined;
   private stderr = "";
   private location: PositionReport | undefined;
@@ -102,7 +111,9 @@ export class ChildRunner {
   private meter = new Meter();
   /** The current run's CPU time at the last watchdog check. */
   private runMs = 0;
-  /** How often the current run has reported progress. */
+  /**
+   * How often the current run has reported progress. Each report raises its CPU limit, up to `EXTENSIONS_MAX` times.
+   */
   private extensions = 0;
   /** The last nonzero measurement of resident memory. */
   private residentMb = 0;
@@ -110,7 +121,10 @@ export class ChildRunner {
   private hangDetector = new HangDetector();
   private isGone = false;
   private requestedAtMs = 0;
-  /** The child's latest `busy` message about the current run, and that run's CPU time when it arrived. */
+  /**
+   * The child's latest `busy` message (its periodic sign of life) about the current run, and that run's CPU time when
+   * it arrived.
+   */
   private lastBusy: { busy?: BusyNode | undefined; runMs: number } = { runMs: 0 };
 
   constructor(
@@ -123,7 +137,7 @@ export class ChildRunner {
     const launch = buildChildLaunch(runCommand(kit, [mode], confinement.limits), confinement.sandbox);
     this.group = new ProcessGroup(launch, ["ignore", "ignore", "pipe", "pipe", mode === "plain" ? "ignore" : "pipe"]);
     void this.group.ended.then((end) => this.onGone(end));
-    // A process that failed to start has no pipes. `onGone` reports the failure.
+    // A process that failed to start has no pipes. `onExit` reports the failure.
     if (this.group.isStarted) this.listen();
     this.timer = setInterval(() => this.checkLimits(), WATCH_INTERVAL_MS);
     this.timer.unref();
@@ -150,6 +164,7 @@ export class ChildRunner {
   get wait(): Wait | undefined {
     const { request, followUp, lastBusy } = this;
     if (request === undefined) return undefined;
+    // A run with edits is a changed version of the test's own run, such as a replayed follow-up.
     const isExtra = followUp !== undefined || request.edits !== "";
     return {
       lab: request.lab,
@@ -223,7 +238,7 @@ export class ChildRunner {
   }
 
   private send(message: ToChild): void {
-    // A write error means that the child has exited, which `onGone` reports.
+    // A write error means that the child has exited, which `onExit` reports.
     if (this.group.isStarted)
       this.group.pipe<Duplex>(MESSAGE_FD).write(`${JSON.stringify(message)}\n`, () => undefined);
   }
@@ -276,8 +291,11 @@ export class ChildRunner {
     return { kind: isFromOutside(end) ? "killed" : "died", how };
   }
 
+  /** Returns the position to blame for an exceeded limit. Undefined if the child isn't monitored. */
   private position(): PositionReport | undefined {
     if (this.mode === "announced") return this.findStuckPosition();
+    // A run that has reported progress and isn't stuck is merely slow, so its last position is arbitrary. The exception
+    // is a run out of memory with sampled frames, which show the code that allocates.
     const showsAllocation = this.killReason !== "cpu" && this.location?.frames !== undefined;
     return this.extensions > 0 && this.location?.goesOn && !showsAllocation ? UNKNOWN_POSITION : this.location;
   }

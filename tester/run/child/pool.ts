@@ -60,14 +60,18 @@ function requestForEndedRun(request: RunRequest, { followUp }: ChildEnding): Run
 }
 
 /**
- * Whether a request ended in its audit with stalls. That is the last follow-up, so all others have passed. An exceeded
- * limit or a crashed process then proves nothing, since a thread may have been stalled.
+ * Whether a request ended during its audit with stalls (delays of single threads). That is the last follow-up, so all
+ * others have passed. An exceeded limit or a crashed process then proves nothing, since a correct thread may spin while
+ * it waits for a stalled one.
  */
 function wasStalling({ edits }: RunRequest, { followUp }: ChildEnding): boolean {
   return parseEdits(followUp?.edits ?? "").some(hasStalls) && !parseEdits(edits).some(hasStalls);
 }
 
-/** If the request ended during a follow-up run, records that run's number and family in the outcome. */
+/**
+ * If the request ended during a follow-up, records in the outcome that follow-up's number, and the family of faults
+ * (crashes, outages, ...) that it counts against.
+ */
 function withEndedFollowUp({ followUp }: ChildEnding, reply: RunReply): RunReply {
   if (followUp === undefined) return reply;
   const failed = isFailure(reply.outcome) && { failedFamilies: [familyOf(followUp.edits)] };
@@ -88,7 +92,10 @@ export class Pool implements Runner {
   private readonly positions: Positions;
   private readonly idle: ChildRunner[] = [];
   private readonly all = new Set<ChildRunner>();
-  /** The child that holds each run whose audits and walks are still to come, by token. */
+  /**
+   * A child caches a passing run until its follow-ups are requested. This maps the run's token (its unique name) to
+   * that child.
+   */
   private readonly holders = new Map<string, ChildRunner>();
   private siblings: Pool[] = [];
   isClosed = false;
@@ -144,7 +151,13 @@ export class Pool implements Runner {
     this.all.clear();
   }
 
+  /**
+   * Executes a request in the fastest way that is still trusted: in shared realms, or else in fresh ones. A run that
+   * exceeds a limit is repeated in a monitored child.
+   */
   private async execute(request: RunRequest): Promise<RunReply> {
+    // The run will probably exceed a limit too, so go straight to a monitored child. Continue below only if the run
+    // passes and has follow-ups to play.
     if (this.lastWasOverLimit) {
       const first = await this.runMonitored(withoutFollowUps(request));
       if (!request.followUpPlan || !passesCheckedLaws(first.outcome)) return first;
@@ -161,7 +174,10 @@ export class Pool implements Runner {
     return isOverLimit(ending) ? this.repeatAlone(request, ending) : this.resolveEnding(request, ending);
   }
 
-  /** Returns undefined if the request goes wrong in a way that shared realms may have caused. */
+  /**
+   * Returns undefined if the request goes wrong in a way that shared realms may have caused: it gets no reply, or it
+   * exceeds a limit that it doesn't exceed in fresh realms.
+   */
   private async runInSharedRealms(request: RunRequest): Promise<RunReply | undefined> {
     const ending = await this.attempt({ ...request, isShared: true });
     if (isNoReply(ending)) return undefined;
@@ -216,6 +232,7 @@ export class Pool implements Runner {
     }
   }
 
+  /** Sends a request to an idle or new child, preferably the one that has cached its run. */
   private async attempt(request: RunRequest): Promise<ChildEnding> {
     const holder = request.followUpPlan && this.holders.get(tokenOf(request));
     const runner = takeChild(this.idle, holder) ?? this.spare?.take(this.program, holder) ?? this.startChild("plain");
@@ -244,11 +261,11 @@ export class Pool implements Runner {
   }
 
   /**
-   * Executes a run in a fresh, monitored child.
+   * Executes a run in a fresh child that reports its position, so that an endless loop can be located.
    *
-   * @param before the attempt that exceeded a limit, if there was one
-   * @param failed an earlier attempt that got no reply. If it is given and this attempt gets none either, there is no
-   *   retry.
+   * @param overLimitAttempt an earlier attempt that exceeded a limit, if there was one
+   * @param noReplyAttempt an earlier attempt that got no reply. If it is given and this attempt gets none either, there
+   * is no retry.
    */
   private async runMonitored(request: RunRequest, before?: LimitEnding, failed?: NoReply): Promise<RunReply> {
     const { sandbox, limits } = this.confinement;
@@ -264,8 +281,9 @@ export class Pool implements Runner {
     }
     if (failed !== undefined && isNoReply(ending)) return this.blameNoReply(request, failed, ending);
     const reply = await this.resolveEnding(request, ending);
-    // Runs are deterministic, so a violation in the repeated run is real. But one of an unchecked law, or a harmless
-    // one, doesn't explain why the limit was exceeded.
+    // Runs are deterministic, so a violation in the repeated run is real, and it is reported. But if the repeat passes,
+    // or its violation wouldn't have failed the run (it is harmless, or of a law that the original tests don't check),
+    // nothing explains why the limit was exceeded. The verdict is then `unknown`.
     const isExplained = !passesCheckedLaws(reply.outcome) && !isHarmless(reply.outcome);
     if (before === undefined || isExplained) return reply;
     return { outcome: makeUnknownOutcome(before.kind, reply.outcome, language) };

@@ -55,7 +55,10 @@ export function makeUnfinishedOutcome(request: RunRequest, verdict: Verdict): Ru
   return { token: tokenOf(request), lab, scenario, seed, edits, verdict, ...rest };
 }
 
-/** Whether the run failed without finishing: it hit the time or memory limit, or its process crashed. */
+/**
+ * Whether the run failed without finishing: it hit the time or memory limit, or its process crashed. Every finished run
+ * that fails has a trace hash, so an empty one marks these.
+ */
 export function isEndedFromOutside({ verdict, traceHash }: RunOutcome): boolean {
   return verdict === "fail" && traceHash === "";
 }
@@ -85,6 +88,7 @@ function describeExcess(
   const isKnown = location !== undefined && location.server >= 0;
   const who = isKnown ? `S${location.server}` : "A server";
   if (excess !== "cpu") return `${isKnown ? who : "The run"} exceeded the memory limit${placeOf(frames)}.`;
+  // `goesOn` means that the run was still making progress, so no line of code is to blame.
   if (location?.goesOn) {
     if (!isKnown) return `The run took more than ${cpuSeconds} s of CPU time.`;
     return `The run took more than ${cpuSeconds} s of CPU time. ${who} was running when it was stopped.`;

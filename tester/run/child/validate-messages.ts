@@ -161,6 +161,8 @@ export function parseChildMessage(line: string, request: RunRequest): FromChild 
     throw new InvalidMessage("it started an unrequested follow-up run");
   if (data.kind !== "reply") return data;
   const { outcome } = data.reply;
+  // If an extra run (a follow-up) fails after the requested run has passed, the reply describes the extra run, which
+  // has other edits.
   const isFollowUp = request.followUpPlan && outcome.verdict !== "pass" && areValidEdits(outcome.edits);
   const answered = isFollowUp ? { ...request, edits: outcome.edits } : request;
   if (outcome.token !== tokenOf(answered) || !isSameRun(answered, outcome))

@@ -38,7 +38,10 @@ const SCRIPT = "submission.js";
 const { memory, heapMb } = workerData as { memory: SharedArrayBuffer; heapMb: number };
 const watch = new Watch(memory);
 const watchBeganMs = cpuMs();
-/** The event that the last tick saw, and the CPU time at which it was first seen. */
+/**
+ * The event that the last tick saw, and the CPU time at which it was first seen. NaN equals nothing, so the first tick
+ * always sees a new event.
+ */
 let event = { server: NaN, atUs: NaN };
 let eventBeganMs = 0;
 let isSampled = false;
@@ -51,6 +54,7 @@ function tick(): void {
   if (hasMovedOn(event)) {
     event = { server: watch.server, atUs: watch.atUs };
     eventBeganMs = cpuMs();
+    // `goesOn` tells the parent that the run isn't known to be stuck in this event.
     report({ ...event, goesOn: true });
   }
   const residentMb = process.memoryUsage.rss() / 1_048_576;

@@ -6,7 +6,7 @@ import { serverOf, type DemandName, type EventOf, type TraceEvent } from "../../
 import { Trace } from "../../engine/trace/trace";
 import { findStuckClerk } from "./stuck-clerk";
 
-/** The demands that fail by timing out. */
+/** The demands (progress that a scenario requires) that fail by timing out. */
 const TIMEOUT_DEMANDS: readonly DemandName[] = ["leader", "agreement", "operation", "recovery"];
 const FAULTS: readonly TraceEvent["kind"][] = ["fault", "boot", "crash", "pause", "resume", "kill"];
 
@@ -24,7 +24,8 @@ export function findStartOfWait(events: readonly TraceEvent[]): TraceEvent | und
   const clerks =
     end.kind === "unmet" ? end.servers.filter((id) => id >= servers) : (findStuckClerk(events)?.nodes ?? []);
   if (clerks.length > 0) return events.findLast((event) => event.kind === "invoke" && clerks.includes(event.server));
-  // A flood may begin at any time.
+  // The run exceeded a budget without a stuck clerk. Such a flood of events may begin at any time, so it has no known
+  // start.
   if (end.kind === "overrun") return undefined;
   return events.findLast(({ kind }) => kind === "apply" || FAULTS.includes(kind));
 }
@@ -37,6 +38,8 @@ export function truncateStuckTrace({ events }: Trace, maxChars: number): string 
   const start = findStartOfWait(events);
   if (start === undefined) return undefined;
   const { servers } = events[0] as EventOf<"run">;
+  // Ignore the faults of clerks, which are numbered after the servers. The test is negated so that a fault without a
+  // server counts.
   const fault = events.findLast((event) => FAULTS.includes(event.kind) && !(serverOf(event) >= servers));
   const fromUs = Math.max(start.atUs, fault?.atUs ?? 0);
   for (const waitUs of RETAINED_WAITS_US) {

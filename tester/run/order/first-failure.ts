@@ -1,9 +1,12 @@
 /**
  * Picks the failure that a student reads first, long before the suite ends. This affects no test's final result.
  *
- * After the first failure, one worker goes through the other tests' ordinary runs (those without audits or walks), to
- * look for a simpler one. How long it looks is counted in events, so the choice doesn't depend on the machine. A
- * `Tally` tracks one test's runs, and its "twin" tracks only the ordinary ones (run-order.ts).
+ * A `Tally` tracks one test's runs. Its "twin" is a second tally that plays only the ordinary runs, without the audits
+ * and walks (extra runs with injected faults) that follow them. An "early run" is a seed that failed last time, and is
+ * played first (run-order.ts).
+ *
+ * After the first failure, one worker goes through the other tests' ordinary runs, to look for a simpler one. How long
+ * it looks is counted in events, so the choice doesn't depend on the machine.
  *
  * A change to the code may break any lab step (a stage in the student's order of work). So the tests of earlier lab
  * steps always run again, although that delays a repeated failure.
@@ -40,14 +43,21 @@ export interface SearchedSuite {
   report(failure: ScenarioResult): Promise<void>;
 }
 
+/** The first failure in the order of the runs, and the tally that it belongs to. */
 type LeadingFailure = Omit<Candidates, "others"> & { tally: Tally };
 
-/** A twin's run that breaks only unchecked laws still gets its audits and walks, which may fail in a worse way. */
+/**
+ * Whether a result can be the first failure. A twin's run that breaks only laws that the course's original tests don't
+ * check can't be: it still gets its audits and walks, which may fail in a worse way.
+ */
 function isFailed({ isTwin }: Tally, { verdict, shown }: ScenarioResult): boolean {
   return verdict === "fail" && (!isTwin || !isFailedFollowUp(shown!));
 }
 
-/** The choice doesn't depend on the order in which runs finish. */
+/**
+ * Watches the runs as they finish, and reports the first failure. The choice doesn't depend on the order in which they
+ * finish.
+ */
 export class FirstFailure {
   private readonly ending = defer<void>();
   /** Resolves when a failure has been reported, or it is known that none will be. */
@@ -55,7 +65,7 @@ export class FirstFailure {
   isOver = false;
   /** The early runs and the tests that aren't yet known to have no failure, in order. */
   private readonly open: (ScheduledEarlyRun | Tally)[];
-  /** Resolves at the next change to `open`, or to `isOver`. */
+  /** Resolves at the next change to the list above, or to `isOver`. */
   private changed = defer<void>();
   private isChoosing = false;
 
@@ -108,9 +118,14 @@ export class FirstFailure {
     return undefined;
   }
 
+  /**
+   * Returns a finished test's failure, if it has one. Gives up the search if the test reached unwritten code, or stops
+   * the suite.
+   */
   private findLeadInTest(tally: Tally): LeadingFailure | undefined {
     const result = tally.result();
     if (isFailed(tally, result)) return { tally, failure: result, isRepeated: false };
+    // The twin broke only unchecked laws (see `isFailed`), so its test's full result decides later.
     if (tally.isTwin && result.shown !== undefined && isFailedFollowUp(result.shown)) return undefined;
     const isUnwritten = result.verdict === "not-started" && !isFailedFollowUp(result.shown!);
     if (isUnwritten || this.suite.endsAfter(result)) this.end();
@@ -122,6 +137,7 @@ export class FirstFailure {
     const { suite, open } = this;
     if (suite.endsAfter(failure)) return;
     for (const twin of twinsIn(suite.rounds)) {
+      // Skip the tests that are already known to have no failure, the failed test itself, and other lab parts.
       const isOpen = open.includes(leadTally.isTwin ? twin : twin.original!);
       if (!isOpen || twin.scenario === leadTally.scenario || twin.scenario.lab !== failure.lab) continue;
       for (const seed of twin.firstSeeds(AUDITED_QUICK_SEEDS)) {

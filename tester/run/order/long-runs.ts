@@ -19,5 +19,6 @@ function hasWalks({ scenario: { lab, name } }: Tally): boolean {
 export function longTestsBefore(next: Tally, { tallies, isOrdinary, follows }: Round, jobs: number): Tally[] {
   if (isOrdinary || jobs === 1) return [];
   const part = tallies.filter(({ scenario }) => scenario.lab === next.scenario.lab);
+  // `follows` is set if this round comes after the lab part's ordinary runs.
   return part[follows === undefined ? Math.floor(part.length / jobs) : 0] === next ? part.filter(hasWalks) : [];
 }

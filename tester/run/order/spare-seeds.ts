@@ -3,8 +3,11 @@
  * "the scale", the scoring in which a test earns points in proportion to the seeds that pass.
  *
  * With a single seed, the score would depend on the luck of the hidden seeds. So each further one goes where it lowers
- * the score's variance most for its cost. Costs are counted in events, and each decision waits for all earlier runs, so
- * neither the machine nor the number of jobs matters.
+ * the score's variance most for its cost. Costs ("work") are counted in events, and each decision waits for all earlier
+ * runs, so neither the machine nor the number of jobs matters.
+ *
+ * A schedule's `afterFailure` is the test's public seed. It runs only after a hidden seed has failed, in the hope of a
+ * failure that the student can replay.
  */
 import { sumBy } from "../../base/sum";
 import { SEEDS_MAX, type SeedSchedule } from "../../course/tiers";
@@ -40,7 +43,10 @@ export function isOrdinaryFailure(run: RunOutcome): boolean {
   return isFailure(run) && !isFailedFollowUp(run);
 }
 
-/** Whether a test runs no more seeds after this one: the code isn't written yet, or each run would cost seconds. */
+/**
+ * Whether a test runs no more seeds after this one: the code isn't written yet, or each run would cost seconds. An
+ * empty `traceHash` means that the run was killed at a limit or crashed its process.
+ */
 export function shouldEndTest(run: RunOutcome): boolean {
   return isOrdinaryFailure(run) && (run.verdict === "not-started" || run.traceHash === "" || isOutOfControl(run));
 }
@@ -121,6 +127,7 @@ function hasPublicFailure({ schedule, runs }: SampledTest): boolean {
  * @param eventWeight the cost of an event in the program's language
  */
 export function planSeedCounts(tests: readonly SampledTest[], eventWeight: number): number[] {
+  // The mean pass rate of the tests, with one imaginary test at 1/2 so that the rate is never 0 or 1.
   const partPassRate = (sumBy(tests, ({ runs }) => countPasses(runs) / runs.length) + 1 / 2) / (tests.length + 1);
   const plans = tests.map((test) => ({
     seeds: test.runs.length,
@@ -130,6 +137,7 @@ export function planSeedCounts(tests: readonly SampledTest[], eventWeight: numbe
         : varianceOf(test, partPassRate),
     work: sumBy(test.runs, workOf) / test.runs.length,
   }));
+  // First, give each failed test its public seed. Then spend the remaining work on steadying the score.
   let left = EXTRA_WORK_MAX / eventWeight - sumBy(tests, extraWorkOf);
   let needsReplay = !tests.some(hasPublicFailure);
   for (const [i, { schedule, runs }] of tests.entries()) {
@@ -153,6 +161,7 @@ export function selectScoredRuns(
   { spares, afterFailure }: SeedSchedule,
   all: readonly RunOutcome[],
 ): { runs: RunOutcome[]; seeds?: number } {
+  // `spares` is undefined if the schedule has no spare seeds. Every run then counts.
   const runs = all.filter((run) => spares === undefined || run.seed !== afterFailure || !passesCheckedLaws(run));
   return spares !== undefined && runs.some(shouldEndTest) && !runs.every(isOrdinaryFailure)
     ? { runs, seeds: SEEDS_MAX }

@@ -22,14 +22,18 @@ function isCausedByOneTurn(events: readonly TraceEvent[], { n, limit }: EventOf<
 /** If a run ends at a limit, describes the overdue operation that has sent the most requests. */
 export function findStuckClerk(events: readonly TraceEvent[]): { text: string; nodes: number[] } | undefined {
   const end = events.findLast(({ kind }) => kind === "overrun" || kind === "unmet");
+  // An `overrun` is an exceeded budget. An `unmet` is a missed deadline, and only that of an operation concerns a
+  // clerk.
   if (end === undefined || (end.kind === "unmet" && end.demand !== "operation")) return undefined;
   if (end.kind === "overrun" && isCausedByOneTurn(events, end)) return undefined;
-  // A clerk can use up the budgets of a whole run just by waiting.
+  // A clerk can use up a budget for the whole run just by waiting, so a long wait then makes it a suspect. For any
+  // other budget, only its number of requests does.
   const slowUs = end.kind === "overrun" && !RUN_BUDGETS.includes(end.budget) ? Infinity : SLOW_US;
   const { servers } = events[0] as EventOf<"run">;
   const clerkEvents = events.filter((event) => "server" in event).filter(({ server }) => server >= servers);
   const overdue = [...groupBy(clerkEvents, ({ server }) => server).values()].flatMap((own) => {
     const invoke = own.findLast(({ kind }) => kind === "invoke" || kind === "ok" || kind === "crash");
+    // The clerk's last operation has completed, or the clerk has crashed.
     if (invoke?.kind !== "invoke") return [];
     const sends = own.filter((event) => event.kind === "send").filter(({ n }) => n > invoke.n);
     return end.atUs - invoke.atUs > slowUs || sends.length > MANY_REQUESTS ? { invoke, sends } : [];

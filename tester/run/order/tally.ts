@@ -1,9 +1,14 @@
 /**
  * A tally tracks the runs of one test in a suite: it hands out the seeds, collects their outcomes, picks the run to
- * report and computes the result.
+ * report and computes the result. A seed's "position" is its index in the test's list of seeds. A run's "work" is its
+ * cost in events.
  *
- * Under "the scale", where points are proportional to the seeds that pass, a test may get spare seeds to steady its
- * score (spare-seeds.ts).
+ * The list can grow. A test gets a retry if its runs have missed a goal (a situation that it means to create), and its
+ * public seed (`afterFailure`) if a hidden seed has failed. Under "the scale", where points are proportional to the
+ * seeds that pass, it may also get spare seeds to steady its score (spare-seeds.ts).
+ *
+ * A passing run may be followed by audits and walks, which are extra runs with injected faults. A tally's "twin" plays
+ * the same seeds without them, only to find a failure sooner.
  */
 import { defer } from "../../base/deferred";
 import { groupBy } from "../../base/group-by";
@@ -73,6 +78,7 @@ export class Tally {
   readonly ended = this.ending.promise;
   /** Resolves `ended`. */
   end = this.ending.resolve;
+  // Set if the suite has skipped this test's audits and walks, because they could no longer change what it reports.
   isUnaudited: true | undefined;
   private takesSpares: boolean;
   /**
@@ -189,6 +195,7 @@ export class Tally {
     return sumBy(this.countedRuns(), workOf);
   }
 
+  /** The test's runs so far, in the form that `planSeedCounts` needs. */
   get sample(): SampledTest {
     const { scenario, schedule, spares } = this;
     return { points: scenario.points, runs: this.countedRuns(), planned: spares?.planned ?? this.total, schedule };
@@ -234,6 +241,10 @@ export class Tally {
     return this.pendingCount === 0 && this.next > this.last;
   }
 
+  /**
+   * Once all needed runs have finished, appends a further seed if the test needs one, and returns whether it did.
+   * Otherwise it ends the test, unless that still waits for spare seeds.
+   */
   private addSeedOrEnd(): boolean {
     if (!this.isIdle) return false;
     const seed = this.chooseFurtherSeed();
@@ -244,6 +255,7 @@ export class Tally {
 
   private chooseFurtherSeed(): number | undefined {
     const runs = this.countedRuns();
+    // A failure has stopped the test, or a run was canceled.
     if (runs.length < this.seeds.length) return undefined;
     if (this.spares !== undefined) {
       const isNeeded = this.takesSpares && runs.length < this.spares.seeds && this.work < this.spares.work;
@@ -271,6 +283,10 @@ export class Tally {
     return takesSpares ? shouldEndTest(run) : stopsAt !== "nothing" && this.isDecisive(run);
   }
 
+  /**
+   * Whether a run is a failure that matters: any failure if the user chose the seeds, or else one that costs the test
+   * its points.
+   */
   private isDecisive(run: RunOutcome): boolean {
     return this.options.stopsAt === "any failure" ? isFailure(run) : costsTest(run, this.options.rules);
   }
@@ -289,7 +305,10 @@ export class Tally {
     return order === 0 ? position < this.runToShow.position || run.seed === this.schedule.afterFailure : order < 0;
   }
 
-  /** Returns a provisional result from a single run. */
+  /**
+   * Returns a provisional result from a single run. `seedsPlanned: Infinity` tells the score that more runs are to
+   * come.
+   */
   resultOf({ outcome, trace, traceExceeds, beginning, states }: RunReply): ScenarioResult {
     const run = { ...judgeRuns([outcome], 1), shown: outcome, trace, traceExceeds, beginning, states };
     return {
@@ -307,11 +326,12 @@ export class Tally {
     const isComplete = all.length === this.total;
     const { rules, takesSpares } = this.options;
     const { runs, seeds } = takesSpares ? selectScoredRuns(this.schedule, all) : { runs: all };
+    // The public seed is left out of the score if it passes.
     const uncounted = all.length - runs.length;
     const seedsPlanned = seeds ?? this.seeds.length - uncounted;
     const total = this.total - uncounted;
-    // A test that stopped at a failed audit has passed all the seeds that it needs. An estimate counts only the seeds
-    // that ran.
+    // The score is out of all planned seeds only if a run has cost the test its points. A test that stopped at a failed
+    // audit has passed all the seeds that it needs, and an estimate counts only the seeds that ran.
     const isEstimate = rules.safetyCap === "scale" && !takesSpares;
     const needed = !isEstimate && runs.some((run) => costsTest(run, rules)) ? seedsPlanned : total;
     const score = scoreTest({ points: this.scenario.points, runs, seedsPlanned: needed, charged: all }, rules);
@@ -344,6 +364,10 @@ export class Tally {
   }
 }
 
+/**
+ * Whether an audit or a walk failed. `isFailedFollowUp` alone also accepts a test's own run (one without edits) that
+ * broke only laws that the course's original tests don't check.
+ */
 function hasFailedAuditOrWalk(run: RunOutcome): boolean {
   return isFailedFollowUp(run) && (run.edits !== "" || !breaksOnlyUnchecked(run));
 }

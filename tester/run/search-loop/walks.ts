@@ -40,16 +40,20 @@ const COSTS: Readonly<Partial<Record<TraceEvent["kind"], number>>> = { boot: 30,
 /** Saving or sending this many bytes costs as much as an event. */
 const BYTES_PER_COST_UNIT = 2_000;
 
-/** The grader multiplies a test's budget by this number. */
+/** The grade tier multiplies a test's budget by this number. The quick tier, a student's usual command, doesn't. */
 const GRADE_BUDGET_FACTOR = 10;
 
-/** The part of that factor that is set aside for the walks at the ends of the ranges. */
+/** The part of that factor that is set aside for `largestWalks`, which run outside the budget. */
 const FACTOR_RESERVED_FOR_ENDS = 2;
 
-/** The share of the random walks that are large in one dimension, and how often the end of its range may be halved. */
+/**
+ * The share of the random walks that are large in one dimension. Such a walk's size is near the dimension's maximum,
+ * halved up to `HALVINGS_MAX` times.
+ */
 const LARGE_PPM = percent(10);
 const HALVINGS_MAX = 4;
 
+/** The largest `draw`, which is the seed of a walk's random choices. */
 const DRAW_MAX = 999_999;
 
 export type WalkOptions = AuditorOptions & Pick<FollowUpPlan, "walks" | "checksWarnings">;
@@ -78,8 +82,9 @@ function drawExtent(dimension: DimensionName, rng: Stream): Extent {
 }
 
 /**
- * Returns a walk at the end of each range, on the cheapest cluster, since random sizes rarely get there. The quick tier
- * has only those that replace a story, and the slowest links, which cost little.
+ * Returns one walk at the maximum of each dimension, on the cheapest cluster, since random sizes rarely get there. The
+ * quick tier has only the walks that take the place of a story (a scripted audit), and the one with the slowest links,
+ * which costs little.
  */
 function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): EditOf<"walk">[] {
   const quick = ["delay", ...STORIES.flatMap(({ replacedBy = [] }) => replacedBy)];
@@ -120,8 +125,9 @@ function costOf({ trace, cluster }: Simulation): number {
 }
 
 /**
- * Runs walks and audits their suspicious events. Returns the first run that counts, if any, the number of runs,
- * and the token of a walk that ended early.
+ * Plays walks until one fails or the budget is spent. A passing walk is audited: replayed up to each suspicious event,
+ * with new faults from there. Returns the first run that costs points, if any, the number of runs, and the token of a
+ * walk that ended early.
  */
 export async function searchByWalks(
   loaded: Bootable,
@@ -130,6 +136,7 @@ export async function searchByWalks(
   options: WalkOptions,
 ): Promise<{ failed: Run | undefined; runs: number; unfinished: string | undefined }> {
   const { suspicions, walks, checksWarnings } = options;
+  // The 0 means that only suspicious events are audited, and no random ones.
   const auditor = new Auditor(loaded, test, seed, options, 0);
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
   /** The cost of each walk so far, by its edits. */
@@ -159,6 +166,7 @@ export async function searchByWalks(
     for (const edit of largestWalks(test, rng.restart(0, 1), tier)) if (failed === undefined) await playWalk(edit);
   };
   await search(walks);
+  // A walk or an audit broke a law without harm. Play the grade's larger budget, to see whether that would cost points.
   if (failed === undefined && checksWarnings && suspicions.count > 0) await search("grade");
   return { failed, runs: costs.size + auditor.count, unfinished: auditor.unfinished };
 }

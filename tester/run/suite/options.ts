@@ -48,7 +48,10 @@ export interface SuiteGrading {
   base: number;
   /** Returns a scenario's seeds. Overrides `seeds` and `base`. */
   scheduleOf?: (scenario: PlannedScenario) => SeedSchedule;
-  /** The schedule edits for every run, or `""` for none. Passing runs get follow-ups only if this is absent. */
+  /**
+   * The edits (changes to the schedule) for every run, or `""` for none. If this is set at all, passing runs get no
+   * follow-ups: extra runs with injected faults.
+   */
   edits?: string;
   /** Whether to run a scenario's remaining seeds after one fails. */
   keepGoing: boolean;
@@ -98,8 +101,8 @@ interface SuiteDisplay {
   /** Runs to execute first, in this order. */
   early?: readonly EarlyRun[];
   /**
-   * Picks the failure for the listener's `early`, once an early run or a test has failed. With it, ordinary runs come
-   * before audits and walks.
+   * Picks the failure for the listener's `early`, once an early run or a test has failed. With it, the tests' own runs
+   * come before their audits and walks (extra runs with injected faults).
    */
   chooseFirst?: Chooser | undefined;
   /** Called once for each lab part with failures, after its last scenario. */

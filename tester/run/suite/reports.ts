@@ -33,6 +33,7 @@ export class Reports {
   private readonly reported: ScenarioResult[] = [];
   /** Whether tests were left out because the failed runs had taken long. */
   hasTakenLong = false;
+  // The failure that was shown to the student before the suite had reached its test (order/first-failure.ts).
   private earlyFailure: ScenarioResult | undefined;
 
   constructor(
@@ -52,7 +53,12 @@ export class Reports {
     return isComplete || verdict === "fail" ? reported : reported.with(index, early);
   }
 
-  /** @param waitUntilReportable resolves once a test's result may be reported */
+  /**
+   * Reports each test's result in order, and shrinks a failure at the end of each lab part.
+   *
+   * @param tallies one for each test, which collects that test's runs
+   * @param waitUntilReportable resolves once a test's result may be reported
+   */
   async reportAll(tallies: readonly Tally[], waitUntilReportable: (tally: Tally) => Promise<void>): Promise<void> {
     const { program, runner } = this.runnable;
     for (const [i, tally] of tallies.entries()) {
@@ -86,7 +92,10 @@ export class Reports {
     return { failure: failure && (await this.addInspection(failure)), obsolete };
   }
 
-  /** Whether the results so far have capped a lab part's score, or its estimate, so that no audit can change it. */
+  /**
+   * Whether the failures so far already limit a lab part's score, or its estimate, so far that no failed audit (an
+   * extra run with injected faults) could lower it.
+   */
   isCapped(lab: string): boolean {
     const { earlyFailure: early, options } = this;
     const known = [...this.reported, ...(early?.penalizedBy ? [early] : [])];
@@ -111,10 +120,12 @@ export class Reports {
     const { shown, verdict } = result;
     const { inspects, needsOnlyScore } = this.options;
     const isEarly = shown !== undefined && shown.token === this.earlyFailure?.shown?.token;
-    // Without its trace, a run that nobody will see isn't diagnosed either.
+    // The early failure keeps its trace. If only the score is still needed, any other trace is dropped, so that a run
+    // that nobody will see isn't inspected or diagnosed.
     const trace = isEarly ? this.earlyFailure!.trace : needsOnlyScore?.() ? undefined : result.trace;
     const shouldInspect = inspects === "all" || (inspects === "failed" && verdict === "fail");
     if (!shouldInspect || !trace || shown === undefined) return { ...result, trace };
+    // A program that isn't in TypeScript must be built again for the inspection, which takes a while.
     if (verdict === "fail" && languageOf(this.runnable.program) !== undefined) this.listener.rebuilding?.(shown);
     return { ...result, trace, ...(await this.inspector.of(shown)) };
   }

@@ -28,8 +28,9 @@ export class SavedRuns {
   constructor(private remaining: readonly RunName[]) {}
 
   /**
-   * Plays the seeds and the counterexamples. A counterexample doesn't tell which run it came from. So it waits like an
-   * extra run, unless its test breaks the same law in an ordinary run.
+   * Plays the saved ordinary runs (those without edits) and the counterexamples (lists of steps). A counterexample
+   * doesn't tell which run it came from. So its failure is put off like that of an extra run, unless its test breaks
+   * the same law in an ordinary run.
    */
   playOrdinary(runner: Runner, breaksLaw: (run: RunOutcome) => Promise<boolean>): Promise<SavedRunResults> {
     const runs = this.remaining.filter(({ edits }) => edits === "" || findStepList(edits) !== undefined);

@@ -1,8 +1,10 @@
 /**
  * Executes single seeds of a suite's tests. It builds each run's request, and adds up the runs' coverage.
  *
- * A seed may be asked for twice: first by the test's "twin" tally, for the ordinary run alone, and later by the test
- * itself, for the audits and walks that follow it (order/run-order.ts).
+ * A seed has an ordinary run and, if that passes, follow-ups: audits and walks, which are extra runs with injected
+ * faults. A `Tally` tracks one test's seeds, and its "twin" asks for the ordinary runs alone, to find a failure early.
+ * So a seed may be asked for twice: first by the twin, and later by the test itself, for the follow-ups
+ * (order/run-order.ts).
  */
 import { GivenUp } from "../../base/fault";
 import { getOrInsert } from "../../base/get-or-insert";
@@ -36,7 +38,12 @@ export class SeedRuns {
     return getOrInsert(runs, seed, () => this.runOrdinary(tally.original!, seed));
   }
 
-  /** @param tally the twin's original. It shapes the request and counts the time, since it takes over the run. */
+  /**
+   * Plays a seed without its follow-ups, and asks the child process to cache the run for them.
+   *
+   * @param tally the test's own tally, not its twin. It shapes the request and counts the time, since it takes over the
+   * run.
+   */
   private async runOrdinary(tally: Tally, seed: number): Promise<RunReply | undefined> {
     const request = { ...this.buildRequest(tally, seed), followUpPlan: undefined, awaitsFollowUps: true } as const;
     const reply = await this.execute(tally, request);
@@ -44,6 +51,10 @@ export class SeedRuns {
     return reply;
   }
 
+  /**
+   * Plays a seed with its follow-ups. If the twin has played the seed, and there is nothing to follow up, returns the
+   * twin's reply.
+   */
   private async runInFull(tally: Tally, seed: number): Promise<RunReply | undefined> {
     const { lab, name: scenario } = tally.scenario;
     if (this.skipsFollowUps(lab)) tally.isUnaudited = true;
@@ -75,8 +86,9 @@ export class SeedRuns {
   }
 
   /**
-   * Whether audits and walks can be skipped. With proportional scoring ("the scale"), a quick run only needs to know
-   * that some test will lose points, even before its failure is on the screen.
+   * Whether a lab part's audits and walks can be skipped. There are two cases, both in a student's quick command. With
+   * proportional scoring ("the scale"), an ordinary run has already failed and the screen has room for only one
+   * failure. Or a failure has been shown, and no audit could change the score.
    */
   private skipsFollowUps(lab: string): boolean {
     const { options } = this;

@@ -2,6 +2,10 @@
  * Runs a suite: the tests of one command, each on its seeds. A submission compiles to one program for each role (Raft
  * alone, or a service on top of it) and protocol. Each program is compiled and then tested, while its type check is
  * under way.
+ *
+ * This file connects the parts. A `Tally` tracks one test's seeds, `Workers` hand them out in rounds, `SeedRuns`
+ * executes them, `FirstFailure` picks the failure to show first, and `Reports` passes the results to the listener.
+ * `SavedRuns` replays the runs that failed in earlier commands.
  */
 import { defer } from "../../base/deferred";
 import { KitFault, KitGap } from "../../base/fault";
@@ -116,7 +120,8 @@ function createTally(scenario: PlannedScenario, options: RoleJob): Tally {
   const { rules, seeds, base, scheduleOf, keepGoing, notesAbstractStates } = options;
   return new Tally(scenario, scheduleOf?.(scenario) ?? scheduleFor(seeds, base, scenario), {
     rules,
-    // A user who chooses the seeds is looking for a failure, so a failed audit ends the test too.
+    // A user who chooses the seeds, instead of a preset tier, is looking for a failure. So any failure ends the test,
+    // even that of an extra run.
     stopsAt: keepGoing ? "nothing" : seeds.kind === "tier" ? "lost points" : "any failure",
     notesAbstractStates,
     takesSpares: options.takesSpares && scenario.points > 0,
@@ -176,6 +181,7 @@ class RoleSuite {
 
   /** Runs the scenarios. Returns the submission's compile errors, in which case there are no results. */
   async run(): Promise<Problem[]> {
+    // `gated` is a program that has already been compiled and type-checked.
     const { gated, impl, protocol, checker, confinement = UNCONFINED } = this.options;
     this.options.prepare?.(Math.min(totalOf(this.tallies), initialWorkerCount(this.options.jobs, this.rounds)));
     const typecheck =
@@ -197,11 +203,16 @@ class RoleSuite {
     } finally {
       this.isOver = true;
       this.started?.inspector.close();
+      // A runner that the caller supplied stays open, unless the suite was canceled or threw.
       if (!isDone || this.options.runner === undefined) stop();
       this.options.signal?.removeEventListener("abort", stop);
     }
   }
 
+  /**
+   * Compiles the program and starts its runs without waiting for the type check. Nothing is reported until that check
+   * has passed.
+   */
   private async runDuringTypecheck(typecheck: Typecheck | undefined): Promise<Problem[]> {
     const { gated, impl, protocol, signal, environment, confinement = UNCONFINED } = this.options;
     const compiled =
@@ -254,13 +265,20 @@ class RoleSuite {
     return new SavedRuns((this.options.savedRuns ?? []).filter(({ lab }) => isTested(lab)));
   }
 
+  /**
+   * Replays saved runs before the tests start. If the suite picks a first failure, saved extra runs wait until their
+   * lab part's ordinary runs are over (`playSavedRest`).
+   */
   private async playSavedFirst({ savedRuns, reports, runs }: StartedSuite): Promise<SavedRunResults | undefined> {
     if (!this.options.savedRuns?.length) return undefined;
     if (this.options.chooseFirst === undefined) return reports.playSavedRuns((runner) => savedRuns.playRest(runner));
     return reports.playSavedRuns((runner) => savedRuns.playOrdinary(runner, (run) => this.breaksSameLaw(run, runs)));
   }
 
-  /** Whether the test of a saved run also fails in an ordinary run, and the first such run breaks the same law. */
+  /**
+   * Whether the test of a saved run also fails in an ordinary run (one without injected extra faults), and the first
+   * such run breaks the same law. A test's twin is the tally that plays only its ordinary runs.
+   */
   private async breaksSameLaw({ lab, scenario: name, violation }: RunOutcome, runs: SeedRuns): Promise<boolean> {
     const twin = twinsIn(this.rounds).find(({ scenario }) => scenario.lab === lab && scenario.name === name);
     for (const seed of twin?.firstSeeds(AUDITED_QUICK_SEEDS) ?? []) {

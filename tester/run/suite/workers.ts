@@ -29,7 +29,9 @@ type RunQueue = Generator<NextRun, undefined>;
 export interface Work {
   tallies: readonly Tally[];
   rounds: readonly Round[];
+  // The search for the failure that the student sees first.
   first: Pick<FirstFailure, "afterRun" | "ended" | "isOver">;
+  // The cost of an event in the program's language, relative to TypeScript.
   eventWeight: number | undefined;
   /** Executes a seed. Returns undefined if the suite was canceled. */
   run(tally: Tally, seed: number): Promise<RunReply | undefined>;
@@ -72,6 +74,10 @@ export class Workers {
     for (const tally of tallies) tally.end();
   }
 
+  /**
+   * Runs all workers until their queues are empty. A worker that was held back for the type check starts when that
+   * check or another worker ends.
+   */
   private async runRound(
     queueOf: (worker: number) => RunQueue,
     typechecked: Promise<unknown> | undefined,
@@ -139,6 +145,7 @@ export class Workers {
 
   private async runQueue(worker: number, queue: RunQueue): Promise<void> {
     for (let current = queue.next().value; current !== undefined;) {
+      // `original` is set only in a twin. Remember which worker plays the seed, so that it also gets the follow-ups.
       const { original } = current.tally;
       if (original !== undefined)
         getOrInsert(this.playedBy, original, () => [])[original.positionOf(current.seed)] = worker;
@@ -153,6 +160,7 @@ export class Workers {
   /** Records a run's reply. Returns its test's next run, if the test now needs a retry or a spare seed. */
   private finish({ tally, position, early }: NextRun, runReply: RunReply | undefined): NextRun | undefined {
     const needsMore = tally.put(position, runReply);
+    // An early run that passes but misses a goal isn't done yet: its retry takes its place.
     const isRetried = needsMore && runReply?.outcome.verdict === "pass";
     if (early !== undefined && !isRetried) Object.assign(early, { isDone: true, reply: runReply });
     if (runReply === undefined) return undefined;

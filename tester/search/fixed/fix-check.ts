@@ -1,6 +1,10 @@
 /**
  * Checks whether a code change fixed a failure, or only hid it. It plays the failed run, then its counterexample (a
- * short list of steps that reproduces it), and then the lab part on fresh seeds.
+ * short list of steps that reproduces it), and then the lab part on fresh seeds. Each run with the new code is compared
+ * with the original failure, and the check stops early once one settles the answer.
+ *
+ * An audit or a walk is an extra run with injected faults. Its violation is "harmless" if the run gives no wrong result
+ * and doesn't get stuck when it continues. That is only a warning, unless it recurs.
  */
 import { KitFault } from "../../base/fault";
 import { sumBy } from "../../base/sum";
@@ -48,6 +52,7 @@ export interface FixFinding {
 
 export interface NoAnswer {
   answer?: undefined;
+  // `other stalls`: the run passed without the thread delays that its token lists. `not judged`: a run has no verdict.
   why: "passed before" | "no failure seen" | "other stalls" | "not judged" | "stopped" | Doubt;
   /** The run that passed with the old code, that was never seen to fail, that has no verdict, or that is in doubt. */
   run?: RunOutcome;
@@ -85,6 +90,7 @@ export async function checkFix(name: RunName, programs: Programs): Promise<FixFi
   // A failure that only an audit found can reappear only with audits enabled.
   const followUpPlan = parseEdits(name.edits).some(isAudit) ? QUICK_FOLLOW_UPS : undefined;
   const request: RunRequest = { ...name, trace: "unless passed", followUpPlan };
+  // Without the old code, the new code stands in for it.
   const { before = (oldRequest) => programs.after({ ...oldRequest, followUpPlan: undefined, trace: "always" }) } =
     programs;
   const [old, edited] = await Promise.all([before(request), programs.after(request)]);
@@ -142,6 +148,7 @@ class FixCheck {
   private async playFailure(): Promise<Doubt | undefined> {
     const { request, programs } = this;
     const found = findStepList(request.edits) === undefined ? await programs.counterexample() : request;
+    // `found` is either a counterexample or a string that says why there is none.
     if (typeof found === "object") {
       this.counterexample = found;
       const { run } = this.original;
@@ -149,7 +156,8 @@ class FixCheck {
       const asExtraRun = (isExtraRun(run) && run.harm !== "wrong result") || undefined;
       return findDoubt(await this.playSeeds({ ...found, trace: "unless passed", asExtraRun }, programs.before));
     }
-    // A walk's edit selects its faults. Other edits fit only their own seed.
+    // There is no counterexample, so repeat the test. Keep a walk's edit, which selects its faults. Other edits fit
+    // only their own seed.
     const edits = printEdits(filterEdits(parseEdits(request.edits), "walk"));
     const isRare = findDoubt(await this.playSeeds({ ...request, edits }, programs.before)) !== undefined;
     return isRare || found === "not repeated" ? "none found" : undefined;
@@ -192,6 +200,10 @@ function explainReply({ outcome, trace }: RunReply): RunReport {
   return explain({ shown: outcome, trace });
 }
 
+/**
+ * Whether a run settles the answer: it costs points, and either may be the original bug or is a runaway, after which
+ * more runs would be slow.
+ */
 function isDecisive({ run, likeness }: ComparedRun): boolean {
   return costsPoints(run) && (likeness !== "different" || isStuck({ shown: run }));
 }
@@ -201,7 +213,10 @@ function costsPoints(run: RunOutcome): boolean {
   return run.verdict === "fail" && !isHarmless(run);
 }
 
-/** Only a passing run shows that the law holds. A run that ends early may not have gotten far enough to violate it. */
+/**
+ * Draws the answer from all runs with the new code. The first of them is the originally failed run. Only a passing run
+ * shows that the law holds. A run that ends early may not have gotten far enough to violate it.
+ */
 function decideAnswer(failed: RunOutcome, tried: readonly ComparedRun[]): FixFinding | NoAnswer {
   const runs = tried.map(({ run }) => run);
   const facts = { failed, now: runs[0], runs: runs.length };
@@ -213,6 +228,7 @@ function decideAnswer(failed: RunOutcome, tried: readonly ComparedRun[]): FixFin
     const answer = alike === tried[0] && alike.run.edits === failed.edits ? "unchanged" : "masked";
     return { ...facts, answer, shows: counted.run, isSameCause: counted.likeness === "same" };
   }
+  // The original law is still broken, without harm, and some other failure costs points.
   if (alike !== undefined && other !== undefined)
     return { ...facts, answer: "masked", shows: other, isSameCause: false };
   if (other !== undefined) return { ...facts, answer: "broken elsewhere", shows: other };

@@ -109,6 +109,7 @@ class CounterexampleSearch {
   async from(run: FailedRun): Promise<void> {
     const { seed, edits } = this.name;
     const list = findStepList(edits);
+    // A run that is already a list needs no conversion.
     if (list !== undefined) this.begin({ list, seeds: [seed] }, run.events);
     else if (!(await this.tryAsList(run, "effects", [...FIRST_SEEDS, seed]))) await this.shrinkWithExactTimes(run);
     // A failure such as endless split votes also needs unlucky random numbers.
@@ -126,6 +127,7 @@ class CounterexampleSearch {
     }
   }
 
+  /** Rewrites the smallest list so far without exact times, and returns whether that still fails. */
   private async dropTimes(): Promise<boolean> {
     const confirmed = await this.confirmed();
     if (confirmed?.reply === undefined) return false;
@@ -134,7 +136,13 @@ class CounterexampleSearch {
     return this.tryAsList(run, "effects", [...FIRST_SEEDS, outcome.seed]);
   }
 
-  /** Writes a run as a list, and returns whether that fails too. If so, the search goes on from there. */
+  /**
+   * Writes a run as a list, and returns whether that fails too on one of the seeds. If so, the search goes on from
+   * there.
+   *
+   * @param pacing `effects`: a timer step runs until it has the effect that it had in the run. `clock`: every step
+   * keeps its exact time.
+   */
   private async tryAsList(run: FailedRun, pacing: Pacing, seeds: readonly number[]): Promise<boolean> {
     const { events } = run;
     const { lab, scenario, edits } = this.name;
@@ -145,6 +153,7 @@ class CounterexampleSearch {
       for (const seed of seeds) {
         const applied = await this.trials.test(list, seed);
         if (applied === undefined) continue;
+        // `applied` is the list without the steps that were skipped. Prefer it if it fails too.
         this.begin({ list: (await this.trials.test(applied, seed)) ? applied : list, seeds: [seed] }, events);
         return true;
       }
@@ -164,6 +173,8 @@ class CounterexampleSearch {
   /** Returns the smallest list so far that still fails in a full run, if any. */
   async confirmed(): Promise<Counterexample | undefined> {
     if (this.shrinker === undefined) return undefined;
+    // `best` may only seem to fail, because its final check was cut short. `verified` has failed with the whole time
+    // limit.
     for (const { list, seeds } of new Set([this.shrinker.best, this.shrinker.verified])) {
       const reply = await this.trials.confirm(list, seeds[0]);
       if (reply !== undefined)

@@ -19,7 +19,10 @@ export interface FailedRun {
   violation: Pick<Violation, "traffic"> & Partial<Pick<Violation, "law">>;
 }
 
-/** The final checks that can stand for a test's demand. The other demands hold only in the test that makes them. */
+/**
+ * For each demand (progress that a test requires by a deadline), the final checks that can stand for it. The other
+ * demands hold only in the test that makes them.
+ */
 const CHECKS: Readonly<Partial<Record<DemandName, readonly Check["demand"][]>>> = {
   leader: ["progress"],
   agreement: ["progress", "new-work"],
@@ -36,12 +39,19 @@ const ACTIONS: readonly TraceEvent["kind"][] = ["fault", "boot", "crash", "pause
 /** How many messages of that wait a list may include. A server often gets stuck only after the wait has begun. */
 const WAITED_MESSAGES = [30, 0, 300];
 
+/** A gap of this length between two arrivals means that no message is in transit. */
 const QUIET_US = 3_000;
 
-/** The trace doesn't say which of the threads in a segment was stalled, so lists try this many. */
+/**
+ * A stall delays one thread at a place in the code. The trace doesn't say which of the threads that passed there was
+ * stalled, so lists try this many.
+ */
 const THREADS = 4;
 
-/** Whether any list can fail as this run did. */
+/**
+ * Whether any list can fail as this run did. A run that ends in `unmet` has missed a demand, so it needs a final check
+ * that can stand for that demand.
+ */
 export function isListable(run: FailedRun): boolean {
   return run.events.at(-1)!.kind !== "unmet" || finalChecksFor(run).length > 0;
 }
@@ -52,6 +62,10 @@ export function isStuck(events: readonly TraceEvent[]): boolean {
   return last.kind === "unmet" && last.demand !== "traffic" && last.demand !== "state-size";
 }
 
+/**
+ * Yields the lists to try, in order. With the pacing `effects`, timers run until they have their recorded effect. With
+ * `clock`, steps keep their exact times.
+ */
 export function* proposeLists(run: FailedRun, pacing: Pacing): Generator<Step[]> {
   const { events } = run;
   // A run that exceeds a budget is huge, so its shorter lists come first.
@@ -64,7 +78,8 @@ function* listsWithCheck(run: FailedRun, pacing: Pacing): Generator<Step[]> {
   const demands = finalChecksFor(run);
   if (demands.length === 0) return;
   const servers = healthyAtEnd(events);
-  // A walk cuts every link as it kills, and most such mistakes need no earlier step.
+  // The check `silence` kills the servers and requires them to stop. A walk cuts every link as it kills, and most such
+  // mistakes need no earlier step, so try the check alone first.
   if (demands.includes("silence")) {
     const nodes = Array.from({ length: (events[0] as EventOf<"run">).servers }, (_, id) => id);
     yield [{ kind: "check", demand: "silence", nodes, apart: [] }];
@@ -75,16 +90,24 @@ function* listsWithCheck(run: FailedRun, pacing: Pacing): Generator<Step[]> {
         yield [...steps, { kind: "check", demand, ...servers }];
 }
 
+/**
+ * Returns the demands with which a list could end to show this failure. None means that the steps alone must show it,
+ * or that no list can.
+ */
 function finalChecksFor({ events, violation }: FailedRun): readonly Check["demand"][] {
   const last = events.at(-1)!;
   // Only the bounds on an idle cluster's traffic hold after any faults.
   if (violation.traffic?.isIdle) return ["heartbeats"];
   if (violation.law === CHANGES_ARE_MADE) return ["change"];
   if (last.kind === "unmet") return checksFor(last.demand, (events[0] as EventOf<"run">).edits);
+  // A run that exceeded a budget is usually stuck, or holds endless elections.
   if (last.kind === "overrun") return ["progress", "calm"];
   return events.some(({ kind }) => kind === "kill") ? ["silence"] : [];
 }
 
+/**
+ * Returns the final checks for a missed demand. If the failed run had slow links, its check for progress gets them too.
+ */
 function checksFor(demand: DemandName, edits: string): readonly Check["demand"][] {
   const last = findStepList(edits)?.steps.at(-1);
   const isSlow =
@@ -94,6 +117,10 @@ function checksFor(demand: DemandName, edits: string): readonly Check["demand"][
   return isSlow && checks.includes("progress") ? ["slow-links"] : checks;
 }
 
+/**
+ * Yields a recording without and then with its idle steps, which only repeated an earlier message. If it has stalls,
+ * each comes once for every choice of thread.
+ */
 function* variantsOf(recording: Recording): Generator<Step[]> {
   const threads = recording.steps.some(({ kind }) => kind === "stall") ? THREADS : 1;
   for (const steps of [withoutIdleSteps(recording), recording.steps])
@@ -101,7 +128,10 @@ function* variantsOf(recording: Recording): Generator<Step[]> {
       yield steps.map((step) => (step.kind === "stall" ? { ...step, nth } : step));
 }
 
-/** Keeps an idle step only if another step needs its message. */
+/**
+ * Keeps an idle step only if another step needs its message. A step's `step` field is the number, from 1, of the step
+ * that its message comes from.
+ */
 function withoutIdleSteps({ steps, idle }: Recording): Step[] {
   const needed = new Set(steps.filter((step) => !idle.has(step)));
   for (const step of needed) if ("step" in step && step.step > 0) needed.add(steps[step.step - 1]);

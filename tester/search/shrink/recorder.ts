@@ -1,6 +1,10 @@
 /**
  * Converts the events of a run into a list of steps that replays it, as the start of a counterexample. Each turn (a
  * server's handling of one event) becomes a step, such as delivering a message or letting a timer fire.
+ *
+ * A turn has a `trigger`, the input that began it, and `effects`, what the server did. Steps are numbered from 1. A
+ * step names its message by `step`, the number of the step that sent it, and by `nth`, how many such messages came
+ * before it from that step on.
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import { CALL_DEADLINE_MS } from "../../engine/net/calls";
@@ -28,7 +32,9 @@ export interface Recording {
 /** A command that the tester has made up, and its padding. */
 const PLAIN_COMMAND = /^"[\w =-]+ \d+(\.*)"$/;
 
+/** The effects that a `crashWithin` step counts, to place a crash in the middle of a turn. */
 const VISIBLE: readonly TraceEvent["kind"][] = ["send", "save", "answer", "apply", "applySnapshot"];
+/** A turn with only these effects changes nothing that the tester can see, so its steps may stay idle. */
 const ROUTINE: readonly TraceEvent["kind"][] = ["send", "answer", "arm", "disarm", "log"];
 
 /** The time after the last event in which a list that goes by the clock catches up with its run. */
@@ -36,6 +42,7 @@ const SLACK_US = 2_000;
 
 interface RecordedCall extends Pick<MessageStep, "method" | "step" | "nth"> {
   send: EventOf<"send">;
+  // The number of the step that last delivered the request.
   arrivedIn?: number;
   hasFailed?: boolean;
   /** The step of the request whose reply is on its way, and both texts. */
@@ -70,12 +77,17 @@ class Recorder implements Recording {
   /** The latest request on each link, and the text of the latest message that has arrived, for each method. */
   private readonly lastCalls = new Map<string, RecordedCall>();
   private readonly lastTexts = new Map<string, string>();
+  // The delay of each timer, keyed by its server and its number.
   private readonly delaysUs = new Map<string, number>();
   private readonly applied = new Map<NodeId, number[]>();
   private readonly stalls = new Map<number, number>();
   private readonly leaders = new Set<NodeId>();
+  // The servers that aren't paused. Their timers run during a `wait` step.
   private readonly running: Set<NodeId>;
-  /** For each of the service's `otherClients`, the step of its open operation, and its latest step that is over. */
+  /**
+   * For each client that isn't an ordinary clerk, such as a shard controller: the step of its pending operation
+   * (`open`), and the step of its latest finished operation or crash (`over`).
+   */
   private readonly others = new Map<NodeId, { open?: number; over?: number | undefined }>();
   private latest: RecordedTurn | undefined;
   private nowUs = 0;
@@ -88,6 +100,9 @@ class Recorder implements Recording {
     this.running = new Set(Array.from({ length: this.run.servers }, (_, id) => id));
   }
 
+  /**
+   * With the pacing `clock`, adds a `wait` step up to this time, or extends the last one. Otherwise it does nothing.
+   */
   waitUntil(atUs: number): void {
     if (this.pacing !== "clock" || atUs <= this.nowUs) return;
     const nodes = [...this.running].sort((a, b) => a - b);
@@ -97,13 +112,15 @@ class Recorder implements Recording {
     this.nowUs = atUs;
   }
 
+  /** Records an event that belongs to no turn, such as a fault. */
   event(event: TraceEvent): void {
     this.waitUntil(event.atUs);
     if (event.kind === "pause") this.running.delete(event.server);
     if (event.kind === "step" && event.slows !== undefined) this.steps.push({ kind: "slow", node: event.slows });
     if (event.kind === "crash") this.addCrash(event.server);
     if (event.kind !== "fault" || event.verb !== "disconnect") return;
-    // A lab may promise that a controller which is cut off never comes back.
+    // A lab may promise that a controller which is cut off never comes back. Lists have no partitions, so that becomes
+    // a crash.
     const comesBack = (node: NodeId): boolean =>
       this.events.some((each) => each.n > event.n && each.kind === "return" && each.server === node);
     for (const node of event.nodes) if (this.others.has(node) && !comesBack(node)) this.addCrash(node);
@@ -114,12 +131,16 @@ class Recorder implements Recording {
     if (this.others.has(node)) this.others.set(node, { over: number });
   }
 
+  /** Adds the steps of a turn, and notes its effects for later steps to refer to. */
   turn(turn: Turn): void {
     const { server, trigger, effects } = turn;
     const next = this.events.at((effects.at(-1) ?? trigger).n + 1);
+    // The event right after the turn, if it is at the same server. It matters if it is a crash, an exception or an
+    // exceeded budget.
     const end = next !== undefined && "server" in next && next.server === server ? next : undefined;
     if (!this.isImmediate(turn)) this.latest = { server, atUs: trigger.atUs, ...this.addSteps(turn, end) };
     const { steps, number } = this.latest!;
+    // `isCut` means that a crash or the end of the run interrupted the turn, so it may have mattered.
     if (effects.some(({ kind }) => !ROUTINE.includes(kind)) || turn.isCut)
       for (const step of steps) this.idle.delete(step);
     for (const effect of effects) this.effect(effect, number);
@@ -145,6 +166,8 @@ class Recorder implements Recording {
     if (server < this.run.servers) this.running.add(server);
 
     const before = this.steps.length;
+    // `waited` holds the inputs that arrived during a pause. Timers and a node's messages to itself are spontaneous,
+    // and are no inputs.
     const inputs = [trigger, ...waited].filter((input) => !isSpontaneous(input));
     for (const input of inputs) this.input(input);
     if (inputs.length === 0 && this.pacing === "effects") this.addTimer(turn, end);
@@ -155,6 +178,7 @@ class Recorder implements Recording {
   private addPlannedFaults({ server: node, effects }: Turn, end: TraceEvent | undefined): void {
     for (const stall of effects.filter((effect) => effect.kind === "stall"))
       this.stalls.set(stall.stall, this.steps.push({ kind: "stall", node, segment: segmentHash(stall), nth: 0 }));
+    // The crash struck in the middle of the turn, and cut off some of its effects.
     if (end?.kind === "crash" && end.cut > 0)
       this.steps.push({
         kind: "crashWithin",
@@ -173,6 +197,7 @@ class Recorder implements Recording {
     });
     if (step === undefined) return;
     this.steps.push(step);
+    // A leader's timer that sends something is probably just a heartbeat.
     if (step.isLeader && step.until === "send") this.idle.add(step);
   }
 
@@ -227,6 +252,7 @@ class Recorder implements Recording {
       call.arrivedIn = this.steps.length;
     } else if (input.kind === "return") {
       this.addMessage({ kind: "reply", ...atCaller, step: call.answer!.step, nth: 0 }, call.answer!.texts);
+    // A failed call. With exact times, one that reached its deadline fails by itself and needs no step.
     } else if (this.pacing === "effects" || input.atUs < send.atUs + CALL_DEADLINE_MS * 1_000) {
       this.addMessage({ kind: "noreply", ...atCaller, step, nth }, "");
       call.hasFailed = true;
@@ -237,6 +263,7 @@ class Recorder implements Recording {
     const { kind, node, peer, method } = step;
     const key = `${kind} ${node} ${peer} ${method}`;
     this.steps.push(step);
+    // A message between two servers that repeats the previous one is idle.
     if (Math.max(node, peer) < this.run.servers && text === (this.lastTexts.get(key) ?? "")) this.idle.add(step);
     this.lastTexts.set(key, text);
   }
@@ -244,7 +271,7 @@ class Recorder implements Recording {
   private effect(effect: TraceEvent, step: number): void {
     switch (effect.kind) {
       case "send":
-        // An exact copy can count its requests from the start.
+        // With exact times, the list is an exact copy of the run, so it can count its requests from the start (step 0).
         return this.send(effect, this.pacing === "clock" ? 0 : step);
       case "answer": {
         const call = this.calls.get(effect.call)!;

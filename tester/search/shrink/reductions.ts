@@ -12,7 +12,10 @@ const SERVERS_MIN = 3;
 
 const WEIGHTS: Readonly<Partial<Record<Step["kind"], number>>> = { stall: 10, duplicate: 4, wait: 2, start: 2 };
 
-/** Returns how hard a list is to read. Messages count most, and sizes only break ties. */
+/**
+ * Returns how hard a list is to read. Messages count most. The last term grows with the sizes but stays below 1, so
+ * sizes only break ties.
+ */
 export function weightOf({ servers, snapshotBytes, steps }: StepList): number {
   const sizes = snapshotBytes + sumBy(steps, sizeOf);
   return 2 * servers + sumBy(steps, (step) => WEIGHTS[step.kind] ?? (isDelivery(step) ? 3 : 1)) - 1 / (2 + sizes);
@@ -144,7 +147,10 @@ export function dropConsecutive(length: number, stride = length): Reduction {
     });
 }
 
-/** Leaves out one step, and the messages that follow from it. */
+/**
+ * Leaves out one step, and the messages that follow from it. A message step's `step` field is the number, from 1, of
+ * the step that its message comes from.
+ */
 export const exchange: Reduction = (list) =>
   range(list.steps.length)
     .reverse()
@@ -167,6 +173,8 @@ export const joinCommands: Reduction = (list) =>
     if (earlier?.kind !== "commands" || earlier.bytes !== step.bytes) return [];
     return () => {
       const joined = withStep(list, first, { ...earlier, count: earlier.count + step.count });
+      // The moved commands may each cause a request, so the steps that name the earlier step's requests by `nth` shift
+      // by that many.
       const steps = joined.steps.map((each) =>
         "nth" in each && "step" in each && each.step === first + 1 ? { ...each, nth: each.nth + step.count } : each,
       );

@@ -55,6 +55,7 @@ export class Shrinker {
 
   /** Leaves out servers, clerks and stretches of consecutive steps. @throws OutOfBudget */
   async shrinkCoarsely(): Promise<void> {
+    // First try without any steps, since the final check alone may fail.
     await this.apply(dropConsecutive(this.length));
     await this.apply(smallerCluster(this.allowsServers), dropNode, dropKind, dropLink, joinWaits);
     await this.dropHalvingStretches(this.length >> 1, this.length >> 3);
@@ -105,8 +106,8 @@ export class Shrinker {
   }
 
   /**
-   * Applies each reduction. If one ends at a list that only seemed stuck because its check was cut short, it starts
-   * over with a longer limit.
+   * Applies each reduction. To save time, a candidate's final check for progress is cut short, so the result is then
+   * tested with the whole time limit. If it only seemed stuck, the reduction starts over with a longer limit.
    */
   private async apply(...reductions: readonly Reduction[]): Promise<void> {
     for (const reduction of reductions) {
@@ -128,6 +129,10 @@ export class Shrinker {
     }
   }
 
+  /**
+   * Makes a candidate the best list if it is lighter and seems to fail on all seeds. `guess` returns only the steps
+   * that applied, so the list may shrink further.
+   */
   private async tryCandidate(candidate: StepList): Promise<boolean> {
     const { seeds } = this.best;
     if (weightOf(candidate) > weightOf(this.best.list)) return false;

@@ -37,6 +37,7 @@ export async function playBareMajority(context: StoryContext, audit: Omit<Audit,
   if (cluster.groups !== undefined) return cutPowerToGroup(context, members);
   await runOnly(context, members, audit.kind);
   if (members.length === servers.length) return;
+  // Sometimes a second majority follows, made of the servers that were left out, and without the leader if possible.
   if (rng.chance(SOMETIMES))
     await runOnly(context, context.majorityWith(rng.shuffle(context.except(...members)), cluster.claimant(members)));
   cluster.step("audit: all servers are back");
@@ -66,6 +67,7 @@ async function runOnly(
 /** If too few servers still have their logs, they only run for a while. */
 function demandProgress({ cluster, servers, traits, workload }: StoryContext): Promise<void> {
   if (!mustProgress(cluster, servers)) return cluster.waitUpTo(OPERATION_MS, () => false);
+  // A service with a `walk` has operations that are always valid, so a reply is required.
   return workload.demandProgress(traits.walk && true);
 }
 

@@ -15,9 +15,12 @@ import { playStory } from "../story";
 /** Longer than the usual timeouts of handlers. */
 const TIMEOUT_MS = 5_100;
 
-/** Enough for the turns of one instant, and too short for a new timer. */
+/** Long enough for the events of one instant to be handled, and too short for a new timer to fire. */
 const INSTANT_MS = 0.1;
 
+/**
+ * One way of making a leader's waiters give up. A hold keeps the matching messages in the network until it is released.
+ */
 type WayToLeave = Story["play"];
 
 /** Lets a write and a read wait at the leader. Returns a hold of all later requests, so that no retry replaces them. */
@@ -37,7 +40,10 @@ function admitRequests({ cluster }: StoryContext, retries: Hold): Promise<void> 
   return cluster.waitUpTo(INSTANT_MS, () => false);
 }
 
-/** Resumes a server until a handler replies or is stalled. Returns whether the story is worth finishing. */
+/**
+ * Resumes a server until a handler replies or is stalled. Returns false if this is a round with stalls that has stalled
+ * no thread, so that the story isn't worth finishing.
+ */
 async function letWaitersLeave(context: StoryContext, server: NodeId, withinMs: number): Promise<boolean> {
   const { cluster, stallInjector } = context;
   const replies = cluster.capture({ from: server, part: "reply", where: ({ to }) => to >= cluster.size });
@@ -76,7 +82,11 @@ interface Deposal {
   announcements: Hold;
 }
 
-/** Pauses a leader with waiters, and elects another. When it resumes, it learns of the term, but of no commit. */
+/**
+ * Pauses a leader with waiters, and elects another. When it resumes, it learns of the term, but of no commit.
+ *
+ * @param entries whether the waiters' entries reach the other servers
+ */
 async function depose(context: StoryContext, leader: NodeId, entries: "sent" | "lost"): Promise<Deposal> {
   const { cluster, rng } = context;
   const rest = rng.shuffle(context.except(leader));

@@ -7,7 +7,10 @@ import type { WalkState } from "./moves";
 /** A message of this size may be a piece of a snapshot. */
 const PIECE_BYTES = 1_000;
 
-/** Holds the messages to the server or those from it, once it has been sent `count` that may carry what it lacks. */
+/**
+ * Lets the server `behind` miss some entries, and reconnects it. Once it has been sent `count` messages that may carry
+ * what it lacks, this holds either the messages to it or those from it.
+ */
 export async function interruptCatchingUp({ context, late }: WalkState, behind: NodeId, count: number): Promise<void> {
   const { cluster, rng } = context;
   if (context.servers.length < SERVERS_MIN) return;

@@ -45,11 +45,16 @@ export function checkMajority(schedule: WalkState): Promise<void> {
   return check(schedule, context.majorityWith([leader, ...others]));
 }
 
-/** Checks these servers, and usually again after old messages or after one more fault, which finds them at rest. */
+/**
+ * Makes these servers healthy, and demands progress. It usually demands it again after delivering old messages, and
+ * sometimes injects one more fault, which finds the servers at rest, and checks once more. `late` holds the walk's
+ * delayed messages, and `mix` has its random parameters.
+ */
 export async function check(schedule: WalkState, members: readonly NodeId[]): Promise<void> {
   const { context, late, mix, moves } = schedule;
   const { cluster, rng } = context;
   await restoreMajority(schedule, members);
+  // The walks of version 0.7 aren't wide: they demand only progress.
   await (schedule.isWide ? demandRandomRequirements(schedule, COSTLY_CHECK_PPM) : demandProgress(schedule));
   if (rng.chance(USUALLY)) {
     late.release("all");
@@ -130,7 +135,10 @@ async function resume(context: StoryContext, [first, ...rest]: readonly NodeId[]
   await cluster.boot(first, ...rest);
 }
 
-/** Checks a random subset of the requirements. New work comes late, because it may wake a stuck server. */
+/**
+ * Checks a random subset of the requirements in requirements/list.ts. `demand` skips any that doesn't apply to the
+ * test. New work comes late, because it may wake a stuck server.
+ */
 async function demandRandomRequirements(schedule: WalkState, costlyPpm: number): Promise<void> {
   const { context } = schedule;
   const { rng } = context;
@@ -164,12 +172,14 @@ async function demandProgress({ context, mix }: WalkState): Promise<void> {
   // New work would also finish the old work, and hide that the cluster made no progress on it.
   if (rng.chance(EVENLY)) await demand("old-work", context);
   await demand("agreement", context);
+  // The rest applies only to a service, whose clerks must get answers.
   if (!(await demand("answer", context))) return;
   // A server may treat a request differently once it has been idle.
   if (rng.chance(OFTEN)) {
     await context.waitForLeader(cluster.healthy(servers));
     await cluster.sleep(rng.int(1, 4) * HEARTBEAT_MS);
   }
+  // First a read and then, unless the walk only reads, a write.
   for (const readPpm of mix.readPpm === ALL_PPM ? [ALL_PPM] : [ALL_PPM, 0]) {
     await workload.load(1, { ...mix, readPpm });
     await demand("answer", context);

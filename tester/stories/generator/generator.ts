@@ -2,6 +2,9 @@
  * Generates a walk for any protocol, service and language. A walk is an extra run that consists of a short series of
  * random faults and work, with checks of progress among them (docs/internals/search.md#walks). A change to what a walk
  * does needs a new `WALK_VERSION`.
+ *
+ * A walk plays in rounds, and each round injects one fault (a move). Its `mix` holds its random parameters, with
+ * chances in parts per million (ppm). A walk with an `extent` is large in one dimension, such as the length of the log.
  */
 import type { Server } from "../../engine/cluster/server";
 import { reliable, withDelay } from "../../engine/net/profile";
@@ -19,6 +22,7 @@ import { CHANGING_WALK_VERSION, NARROW_WALK_VERSION, STARVING_WALK_VERSION } fro
 import { GROWTHS } from "./dimensions/list";
 import { interruptCatchingUp } from "./catching-up";
 
+/** The largest seed for a step's random choices. */
 const DRAW_MAX = 1_000_000_000;
 
 /** The chance that work is a burst. It is higher while a server is missing, which then has much to catch up on. */
@@ -64,6 +68,7 @@ export async function playWalk(context: StoryContext, walk: EditOf<"walk">): Pro
   else await playRounds(schedule, mix.rounds);
   await maybePlayStep(context, ALL_PPM, () => waitForMessages(schedule));
   await maybePlayStep(context, 2 * RARELY, () => checkMajority(schedule));
+  // End with a check of all servers.
   const leader = context.latestLeader() ?? servers[0];
   await check(schedule, [leader, ...context.except(leader)]);
   cluster.become(reliable);
@@ -85,8 +90,8 @@ export async function endWalk(schedule: WalkState): Promise<void> {
 }
 
 /**
- * Plays a step with this chance, unless an edit omits it. Each has its own number and its own random choices, so
- * omitting one leaves the others as they are.
+ * Plays one step of a walk with this chance, unless an edit in the run's token omits it. Each step has its own number
+ * and its own random choices, so omitting one leaves the others as they are.
  */
 async function maybePlayStep({ cluster, rng }: StoryContext, ppm: number, play: () => unknown): Promise<void> {
   const next = rng.int(1, DRAW_MAX);
@@ -128,6 +133,10 @@ async function playStarved(schedule: WalkState): Promise<void> {
   commands.drop();
 }
 
+/**
+ * Waits for some activity, picks a target server, and injects one fault. It may also give snapshots and work, deliver
+ * old messages, and check progress.
+ */
 async function playRound(schedule: WalkState): Promise<void> {
   const { context, mix, moves, late } = schedule;
   const { cluster, rng, servers } = context;

@@ -84,6 +84,10 @@ export const lateRefusal: Story = {
   },
 };
 
+/**
+ * Whether a held message from no later term reached a server after that server had heard of a later term. In a
+ * delivery, `sender` is the sender's state and `before` is the receiver's state before the message arrived.
+ */
 function hasLateAnswerAfterRefusal(run: RunView): boolean {
   const refusals = run.deliveries.filter(({ sender, before }) => sender.term > before.term);
   return lateDeliveries(run).some(({ to, sender, before, sent, arrived }) => {

@@ -56,9 +56,12 @@ async function reelect(context: StoryContext, first: NodeId): Promise<void> {
   // Clerks that ask as late as possible are still waiting when the leader applies other commands at their indexes.
   const asksLate = cluster.hasService && rng.chance(EVENLY);
   context.split(minority, rest);
+  // Only in an audit with stalls: delay some of the leader's threads until it is elected again, or until the story
+  // ends.
   stallInjector.set(first, "elected", "end");
   if (!asksLate) await workload.offer(first, rng.pick([1, 2, 4, 4]));
   await cluster.sleep(rng.pick([2 * ROUND_TRIP_MS, HEARTBEAT_MS]));
+  // A round with stalls that has delayed no thread is pointless.
   if (!stallInjector.remove()) return;
   const { next, nextMajority } = await replaceLeader(context, minority, rest);
   // If clerks ask late, the next leader must commit nothing, so that the first one applies nothing before it leads

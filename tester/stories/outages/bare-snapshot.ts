@@ -34,6 +34,7 @@ async function commitTail(context: StoryContext, leader: NodeId, follower: NodeI
   const { cluster } = context;
   const server = cluster.server(leader);
   await context.commit(leader, 2);
+  // A snapshot is due at exactly this index and would cover the entries, so commit two more.
   if (server.applied % (context.traits.snapshotEvery ?? Infinity) === 0) await context.commit(leader, 2);
   await context.untilCaughtUp([follower], leader, 2 * HEARTBEAT_MS);
   return server.applied;

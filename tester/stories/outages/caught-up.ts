@@ -19,6 +19,7 @@ import {
   type Story,
 } from "../kit";
 
+/** The stories that follow this one in an audit: old client requests arrive again, and then progress is demanded. */
 const OLD_REQUESTS = ["old-requests", "silence"];
 
 /** A server catches up without any new command, and then starts an election. */
@@ -101,6 +102,7 @@ async function sendBurst(context: StoryContext, leader: NodeId): Promise<void> {
   if (await workload.offer(leader, MANY_ENTRIES)) {
     const last = past.events.filter((event) => event.kind === "start").at(-1)?.command ?? "";
     await cluster.sleep(rng.pick([1, 3]) * HEARTBEAT_MS);
+    // The leader hasn't sent its last command yet, so it is waiting for replies to its first batches.
     if (losesReplies && !sent.seen.some(({ text }) => text.includes(last))) await loseReplies(context, leader, sent);
   }
   sent.close();

@@ -41,12 +41,14 @@ export const untimelySnapshot: Story = {
     const server = cluster.server(leader);
     const isStalled = (): boolean => cluster.stalls!.servers.length > 0;
     cluster.crashWithin(leader, afterSnapshot(server.disk.snapshot));
+    // Only in an audit with stalls: also delay one of the service's threads, which may be the one that takes the
+    // snapshot.
     stallInjector.setInService(leader);
     for (let i = 0; i < MANY_ENTRIES / 2 && server.isUp && server.isLeader && !isStalled(); i++)
       await commitPair(context, leader);
     if (isStalled()) await context.commit(leader, 1);
     stallInjector.remove();
-    // Otherwise, a later snapshot would make the stalled one obsolete.
+    // Release the delayed threads in order. Otherwise, a later snapshot would make the delayed one obsolete.
     stallInjector.release("earliest first");
     await cluster.waitUpTo(HEARTBEAT_MS, () => !server.isUp);
     cluster.callOffCrashes();

@@ -57,6 +57,8 @@ export async function demandChange(context: StoryContext): Promise<boolean> {
   await demands.agree(past.label);
   const members = mustProgress(cluster, servers) ?? [];
   const leader = cluster.claimant(voters.committed.votersAmong(members));
+  // A leader may refuse a change if it was elected only during that agreement, or if an earlier change is still
+  // uncommitted.
   if (leader === undefined || cluster.server(leader).term !== terms[leader] || voters.open.length > 0) return false;
   const change = drawSafeChange(context, members, leader);
   if (change === undefined) return false;
@@ -65,6 +67,7 @@ export async function demandChange(context: StoryContext): Promise<boolean> {
     await regroup(cluster);
     return true;
   }
+  // The leader lost its term before the deadline, so it isn't to blame.
   if (cluster.nowMs < endsAtMs) return false;
   const expected = `${cluster.name(leader)} to accept the voters ${cluster.name(...change)} within ${CHANGE_WITHIN_MS} ms`;
   cluster.unmet("own", [leader], expected, demands.standing([leader]), { law: CHANGES_ARE_MADE });

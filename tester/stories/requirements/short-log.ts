@@ -9,11 +9,17 @@ import type { NodeId, StoryContext } from "../kit";
 /** This many writes make any log too long. */
 const WRITES_MAX = 200;
 
+/**
+ * Returns the most bytes of Raft state that an idle server may have saved. `snapshotEvery` is set if the tester takes
+ * the snapshots, and otherwise a service takes them at `maxRaftState`. `cluster.taken` lists the commands that leaders
+ * have accepted.
+ */
 function limitOf({ traits: { snapshotEvery, maxRaftState }, cluster }: StoryContext): IdleLimit {
   if (snapshotEvery === undefined) return serviceStateLimit(maxRaftState);
   const applied = Math.min(...cluster.healthy()!.map((id) => cluster.server(id).applied));
   const recent = cluster.taken.filter(({ index }) => index > applied - 2 * snapshotEvery);
-  // In Paxos, an old leader keeps each undecided entry until its slot gets another command.
+  // In Paxos (a protocol with `ownTerms`), an old leader keeps each undecided entry until its slot gets another
+  // command.
   const undecided = cluster.differences.ownTerms === undefined ? [] : recent.filter(({ index }) => index > applied);
   const largest = Math.max(0, ...recent.map(({ command }) => utf8Bytes(JSON.stringify(command))));
   return logStateLimit(snapshotEvery, largest, undecided.length);

@@ -1,6 +1,10 @@
 /**
  * Stories (scripted sequences of faults) that look for races in replication. Each stalls (delays) some of a server's
  * threads while they handle a command, and then causes the event that ends those stalls, such as a later commit.
+ *
+ * `stallInjector.set(server, ...events)` starts stalling, and each stalled thread waits for a random one of the events.
+ * An event that is listed twice is twice as likely. `remove` stops stalling further threads, and returns false if none
+ * is stalled. A story's `stalls` is its number of rounds for each kind of test.
  */
 import {
   HEARTBEAT_MS,
@@ -35,8 +39,8 @@ export const traffic: Story = {
 };
 
 /**
- * Stalls a command in its next untried segments, until a second one is committed and a service's handlers have timed
- * out.
+ * Stalls the threads that handle one command, each at the first place in its code that no earlier round has tried. They
+ * stay stalled until a second command is committed and a service's handlers have timed out.
  */
 async function overtake(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
   const { cluster, rng, stallInjector } = context;

@@ -40,10 +40,15 @@ export const stallSnapshots: Story = {
   },
 };
 
+/** Repeats a story until a round finds no new place in the code at which to stall a thread. */
 function sweep(context: StoryContext, play: Story["play"]): Promise<void> {
   return context.stallInjector.playRounds("exhaustive", () => playStory(context, { play }));
 }
 
+/**
+ * Commits one ordinary command, and excludes the code that it runs from stalls, so that the stalls go to the code for
+ * snapshots.
+ */
 async function spareUsual(context: StoryContext, leader: NodeId): Promise<void> {
   context.stallInjector.spareUsual(leader);
   await context.commit(leader, 1);

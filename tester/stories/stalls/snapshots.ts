@@ -1,6 +1,10 @@
 /**
  * Stories (scripted sequences of faults) that look for races around snapshots. Each stalls (delays) some of a server's
  * threads, and then causes the event that ends those stalls, such as a newer snapshot.
+ *
+ * `stallInjector.set(server, ...events)` starts stalling, and each stalled thread waits for a random one of the events.
+ * An event that is listed twice is twice as likely. `remove` stops stalling further threads, and returns false if none
+ * is stalled. A story's `stalls` is its number of rounds for each kind of test.
  */
 import { leaveBehind, extendLog } from "../log-steps";
 import {

@@ -31,6 +31,7 @@ async function demandReplies({ cluster, past, workload }: StoryContext, firstEve
   const round = past.events.slice(firstEventNumber);
   for (const request of findUnansweredRequests(round, (invoke) => workload.isOwed?.(invoke) === true)) {
     const { to, call, server: clerk } = request;
+    // The wait is over once the handler replies, or its server changes its term or role, or crashes.
     const isSettling = (event: TraceEvent): boolean =>
       event.kind === "answer"
         ? event.call === call
@@ -54,6 +55,7 @@ function findUnansweredRequests(
   events: readonly TraceEvent[],
   isRequired: (invoke: EventOf<"invoke">) => boolean,
 ): EventOf<"send">[] {
+  // For each clerk with a required operation in progress, its latest request, or undefined before the first.
   const latest = new Map<NodeId, EventOf<"send"> | undefined>();
   const delivered = new Set<number>();
   const found: EventOf<"send">[] = [];

@@ -14,7 +14,10 @@ import type { Json } from "../../engine/trace/json-value";
 import { argumentsOf } from "../../engine/trace/operations";
 
 export class ListedClients {
-  /** By their numbers in the list, which stay the same if another client is left out. */
+  /**
+   * The clients, by their numbers in the list, which stay the same if another client is left out. `client` names the
+   * class of one that isn't an ordinary clerk, and `askedIn` is the step of its latest operation.
+   */
   private readonly all = new Map<NodeId, { clerk: Clerk; client: string | undefined; askedIn?: number }>();
   /** For each step that an operation may depend on, a function that says whether it is over. */
   private readonly isStepOver = new Map<number, () => boolean>();
@@ -52,11 +55,13 @@ export class ListedClients {
   }
 
   /**
-   * A clerk needs a controller to have set up the groups. A controller's arguments may build on any change that
-   * began before the steps `after`, so they are valid only if those changes have returned.
+   * Whether an operation is valid in a service with groups. A clerk (`client` is undefined) needs a controller to have
+   * set up the groups. A controller's arguments may build on any change that began before the steps `after`, so they
+   * are valid only if those changes have returned.
    */
   private fitsControllers(client: string | undefined, args: readonly Json[], after: readonly number[]): boolean {
     if (client === undefined) return after.length > 0 || this.service!.otherClients === undefined;
+    // The controllers' pending operations that have arguments. One without arguments is taken to change nothing.
     const changes = [...this.all.values()].filter(
       (each) => each.client !== undefined && each.clerk.open !== undefined && argumentsOf(each.clerk.open).length > 0,
     );

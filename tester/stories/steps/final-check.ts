@@ -81,6 +81,10 @@ async function demandNewWork({ workload }: StoryContext): Promise<true> {
   return true;
 }
 
+/**
+ * The demand of each kind of check. Each returns false if the test doesn't allow it. `isWide` means that the lab part's
+ * walks (runs with random faults) have slow links and check all its requirements, so a list may too.
+ */
 const FINAL_CHECKS: Record<Check["demand"], (context: StoryContext, rules: StepRules) => Promise<boolean>> = {
   progress: demandAllWork,
   "new-work": demandNewWork,

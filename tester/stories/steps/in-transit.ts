@@ -10,7 +10,7 @@ import type { MessageStep } from "../../engine/trace/steps";
 
 export interface MessageEntry {
   readonly message: Message;
-  /** See {@link MessageStep.step}. */
+  /** The number of the step that sent this request. For a reply, it is the step in which its request arrived. */
   step: number;
   /** The latest step that delivered it. */
   arrivedIn?: number;
@@ -51,7 +51,10 @@ export class InTransit {
     if (request !== undefined) request.step = step;
   }
 
-  /** Returns the message that a step names, or else the latest one that fits, and the reference that names it. */
+  /**
+   * Returns the message that a step names, or else the latest one that fits, and the reference that names it. A request
+   * is named as the `nth` on its link from step number `step` on, and a reply as the `nth` with exactly that `step`.
+   */
   find(requested: MessageStep): { entry: MessageEntry; step: number; nth: number } | undefined {
     const all = this.links.get(keyOf(requested)) ?? [];
     const from = (first: number): MessageEntry[] =>

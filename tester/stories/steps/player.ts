@@ -28,6 +28,7 @@ const LENGTH_MAX_US = 600_000_000;
 /** The least time between two restarts of a server. Faster ones would exceed its budget of terms. */
 const RESTARTS_APART_US = 25_000;
 
+/** The least time for which a timer step runs if it is the last step of its list. */
 const LAST_TIMER_MS = 3_000;
 
 /** A step at a node that exists. */
@@ -62,6 +63,7 @@ export class Player {
 
   async play(): Promise<void> {
     const { cluster, playback } = this;
+    // From here on, the network delivers nothing by itself.
     cluster.takeOver((sent) => this.inTransit.keep(sent, this.number));
     for (const step of playback.list.steps) {
       this.number = playback.begin(step);
@@ -69,6 +71,7 @@ export class Player {
       if (step.kind === "check" || playback.isHopeless) break;
     }
     await this.timers.finishRound();
+    // A stall (a delay of one thread) whose thread never came counts as skipped.
     for (const number of this.stalls?.awaited.keys() ?? []) playback.skip(number);
   }
 
@@ -84,7 +87,9 @@ export class Player {
     }
     const id = this.clients.idOf(step.node);
     if (id === undefined) return false;
+    // Incarnation 0 means that the node has yet to boot for the first time.
     if (this.host.process(id).incarnation === 0) await this.untilBooted([id]);
+    // A restart needs a node that is down, and every other step needs one that is up.
     if (cluster.isUp(id) === (step.kind === "restart") || !(await this.playAtNode(step, id))) return false;
     await timers.pass(0);
     return true;
@@ -145,7 +150,10 @@ export class Player {
     }
   }
 
-  /** Gives a node an input, unless a planned crash strikes while it catches up. */
+  /**
+   * Waits until a node can take an input, no earlier than `fromUs`, and then gives it. A paused node first handles what
+   * it has missed. If a planned crash strikes meanwhile, it gets no input.
+   */
   private async giveInput(id: NodeId, give: () => unknown, fromUs?: number): Promise<true> {
     await this.timers.prepare(id, fromUs);
     if (this.cluster.isUp(id)) await give();
@@ -157,6 +165,7 @@ export class Player {
     const peer = this.clients.idOf(step.peer);
     if (peer === undefined) return false;
     if (this.host.process(peer).incarnation === 0) await this.untilBooted([peer]);
+    // The peer's overdue timers may be about to send this very message, so let them fire first.
     if (this.timers.resumed === peer) await this.timers.finishRound();
     const found = inTransit.find({ ...step, node, peer });
     if (found === undefined) return false;
@@ -165,6 +174,7 @@ export class Player {
     this.playback.correct({ ...step, ...reference });
     if (step.kind !== "noreply")
       return this.giveInput(node, () => inTransit.deliver(entry, this.number), sentAtUs + reliable.minUs);
+    // A `noreply` step makes a call fail. If its handler is still at work, that has to wait until the call's deadline.
     const afterUs = inTransit.mayFail(call) ? reliable.minUs : CALL_DEADLINE_MS * 1_000;
     return this.giveInput(node, () => inTransit.fail(call), sentAtUs + afterUs);
   }
@@ -179,12 +189,16 @@ export class Player {
     if (isLeader !== step.isLeader && !timers.hasDone(step)) return false;
     await timers.run([node], withinMs * 1_000, () => timers.hasDone(step) || !cluster.isUp(node));
     if (!timers.hasDone(step) && cluster.isUp(node) && !isLast) this.playback.ineffectiveTimerSteps.push(step);
+    // The timer may have fired during an earlier step. Later steps look for its requests under this step's number.
     for (const event of timers.claim(step))
       if (event.kind === "send") this.inTransit.reassignRequestToStep(event.call, this.number);
     return true;
   }
 
-  /** It doesn't wait for a `start` that blocks, because only later steps can free it. */
+  /**
+   * Submits `count` commands to a server. It doesn't wait for a `start` that blocks, because only later steps can free
+   * it.
+   */
   private start(id: NodeId, count: number, command: () => unknown): Promise<boolean> | boolean {
     const { cluster } = this;
     const isFree = (): boolean => cluster.server(id).starting === undefined;
@@ -197,6 +211,10 @@ export class Player {
     });
   }
 
+  /**
+   * Gives a server a snapshot that lacks its last `behind` applied entries. Without `hasContinuations`, the course
+   * requires no out-of-date snapshot, so it always covers all of them.
+   */
   private snapshot({ node, behind }: StepOf<"snapshot">): Promise<boolean> | boolean {
     const { cluster, rules } = this;
     const { commands, restored } = cluster.server(node);
@@ -222,6 +240,10 @@ export class Player {
     return true;
   }
 
+  /**
+   * Plays the final check: ends the faults among the listed servers, lets the network and the timers run freely again,
+   * and demands progress.
+   */
   private async check(listed: StepOf<"check">): Promise<boolean> {
     const { cluster, rules, playback } = this;
     const nodes = cluster.servers.filter((id) => listed.nodes.includes(id));

@@ -14,7 +14,10 @@ import { isTrigger } from "../../engine/trace/turns";
 export class Timers {
   /** The server that has resumed, and has yet to run its overdue timers. */
   resumed: NodeId | undefined;
-  /** The effects of the turns that each node has taken by itself since its last input, if no step has claimed them. */
+  /**
+   * For each node, the effects of each turn (its handling of one event) that it has taken by itself, as when a timer
+   * fires, since its last input. A timer step claims the turns up to the effect that it waits for.
+   */
   private readonly unclaimed = new Map<NodeId, TraceEvent[][]>();
   private scannedCount = 0;
 
@@ -27,6 +30,7 @@ export class Timers {
     this.allowOnly([]);
   }
 
+  /** Lets the timers of these nodes fire. Every other pausable server is paused when its next timer comes due. */
   allowOnly(nodes: readonly NodeId[]): void {
     for (const id of this.pausable) this.host.servers[id].pausesAtTimer = !nodes.includes(id);
   }
@@ -78,6 +82,10 @@ export class Timers {
     return this.unclaimed.get(step.node)?.splice(0, count).flat() ?? [];
   }
 
+  /**
+   * Returns how many of the node's unclaimed turns it takes to reach the effect that a step waits for, or 0 if that
+   * hasn't happened.
+   */
   private turnsUpTo(step: TimerStep): number {
     const events = this.cluster.events!;
     for (; this.scannedCount < events.length; this.scannedCount++) this.trackEvent(events[this.scannedCount]);
@@ -89,6 +97,7 @@ export class Timers {
     const turns = getOrInsert(this.unclaimed, serverOf(event), () => []);
     if (effectOf(event) !== undefined) turns.at(-1)?.push(event);
     if (!isTrigger(event)) return;
+    // An input discards the unclaimed turns. A timer begins a new turn, unless the last one is still empty.
     if (!isSpontaneous(event)) turns.length = 0;
     else if (turns.at(-1)?.length !== 0) turns.push([]);
   }

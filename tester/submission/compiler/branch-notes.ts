@@ -82,7 +82,11 @@ export class BranchNotes {
   /** The ancestors of the current node. */
   private readonly path: AnyNode[] = [];
 
-  /** @param tree must be parsed with locations */
+  /**
+   * @param tree must be parsed with locations
+   * @param name the prefix of the inserted variables
+   * @param positions maps places in the script back to the submission's files
+   */
   constructor(
     tree: Node,
     private readonly name: string,
@@ -91,7 +95,14 @@ export class BranchNotes {
     this.visit(tree as AnyNode, undefined, false);
   }
 
-  /** @returns the branch that contains the code after the node */
+  /**
+   * Records the branches in a node and below it.
+   *
+   * @param within the number of the branch that contains the node
+   * @param isInQuote whether V8 may quote this code in an error message, as in `a.b is not a function`. A note there
+   * would change the message, so such code gets none.
+   * @returns the branch that contains the code after the node
+   */
   private visit(node: AnyNode, within: number | undefined, isInQuote: boolean): number | undefined {
     if (isExportList(node)) return within;
     this.holders.set(node, within);
@@ -101,6 +112,7 @@ export class BranchNotes {
     this.path.push(node);
     this.visitChildren(node, within, isInQuote);
     this.path.pop();
+    // A `return` or an `await` in a nested function doesn't leave the outer one.
     if (node.type.includes("Function")) this.exits = exits;
     return node.type === "IfStatement" && !node.alternate ? this.addElse(node, within) : within;
   }
@@ -110,11 +122,13 @@ export class BranchNotes {
     let current = within;
     for (const [field, child] of children) {
       const kind = branchKindAt(node, field, child);
+      // V8 quotes neither a function's body nor a call's arguments, so those may have notes again.
       const isInner = kind !== "function" && field !== "arguments" && (isInQuote || isQuoted(node, field));
       const own = kind === undefined || isInner ? undefined : this.add(kind, node, child, within, field);
       if (own !== undefined) this.note(child, own);
       const { exits } = this;
       const after = this.visit(child, own ?? current, isInner);
+      // After `if (x) return;`, the remaining statements belong to that `if`'s implicit `else`.
       if (own === undefined && isGuard(child)) current = after;
       else if (isInList(node, field))
         current = this.addRest(child, current, this.exits > exits, child === children.at(-1)![1]);
@@ -125,6 +139,7 @@ export class BranchNotes {
     return this.positions.exactly(loc!.start.line, loc!.start.column + 1);
   }
 
+  /** Adds a node's source line to its branch: to `lines` if a statement starts there, and otherwise to `moreLines`. */
   private addLine(node: Node, branch: Branch): void {
     const origin = /^(Block|Empty)Statement$/.test(node.type) ? undefined : this.originOf(node);
     const { file, lines } = branch;
@@ -133,7 +148,12 @@ export class BranchNotes {
     else if (branch.moreLines?.at(-1) !== origin.line) (branch.moreLines ??= []).push(origin.line);
   }
 
-  /** Adds a branch and returns its number, or undefined for code that isn't the submission's own. */
+  /**
+   * Adds a branch and returns its number, or undefined for code that isn't the submission's own.
+   *
+   * @param decision the node that decides whether the branch runs, such as an `if`
+   * @param code the code of the branch, which is in `field` of `decision`
+   */
   private add(
     kind: Branch["kind"],
     decision: AnyNode,
@@ -147,6 +167,7 @@ export class BranchNotes {
     const lines = kind === "function" && !(decision as FunctionNode).expression ? [line] : [];
     const name = kind === "function" ? (nameIn(this.path.at(-2)!) ?? nameIn(decision)) : undefined;
     const isTrue = kind === "rest" ? undefined : outcomeAt(decision, field);
+    // The offset at which the condition ends identifies it. The probe of that condition has the same id (probes.ts).
     const test = isTrue === undefined ? undefined : { id: (decision as IfStatement).test.end, isTrue };
     return this.branches.push({ kind, name, file: origin.file, line, decidedAt: origin.line, lines, within, test }) - 1;
   }
@@ -178,6 +199,7 @@ export class BranchNotes {
     return number;
   }
 
+  /** Inserts a branch's note at the start of its code, and wraps the code in braces or parentheses if needed. */
   private note(code: AnyNode, number: number): void {
     const note = this.noteCode(number);
     if (code.type === "BlockStatement") return this.insertAt(code.start + 1, `${note};`, code);
@@ -187,6 +209,7 @@ export class BranchNotes {
     this.insertAt(code.end, isStatement ? "}" : ")", code);
   }
 
+  /** Returns the note, such as `$steps7++||$stepsRan(7)`. It calls the hook only while the variable is 0 or NaN. */
   private noteCode(number: number): string {
     return `${this.name}${number}++||${this.name}Ran(${number})`;
   }

@@ -1,4 +1,11 @@
-/** Compiles a submission's folder into one script that a realm (a server's isolated context) can run. */
+/**
+ * Compiles a submission's folder into one script that a realm (a server's isolated context) can run. esbuild bundles
+ * the modules, with a plugin that allows only some imports, and instrument.ts then adds counters and probes.
+ *
+ * The `role` says what to load: "raft" for the replica alone, or else the description of a service's server and client
+ * classes. A substitute file is the course's own code, which the grader has put in place of the student's, and whose
+ * source must stay secret.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build, type BuildFailure, type Message, type OnLoadArgs, type OnResolveArgs, type Plugin } from "esbuild";
@@ -38,6 +45,10 @@ export type { Compiled } from "./problem";
 
 type CompiledScript = Pick<Program, "script" | "map" | "inspected" | "branches" | "probes">;
 
+/**
+ * The esbuild namespaces: the kit's API, the generated entry module, the facades of substitute files (wrappers that
+ * expose only public members), and Node's modules. The submission's files are in `OWN`.
+ */
 const API = "raftlab";
 const ENTRY = "raftlab-entry";
 const FACADE = "raftlab-facade";
@@ -72,6 +83,9 @@ function buildScript(
     quotableFiles,
     isSecret,
   );
+  // `name` is the counter of operations, and the prefix of the hooks that the loader passes in: `Over` (the count
+  // passed its limit), `Ran` (a branch ran), `From` (the initial value of each branch's variable), `Probe`, `Caught` (a
+  // `try` saw an error) and `TopLevel` (collects the values that servers may share).
   const notes = branches.map((_, number) => `var ${name}${number}=${name}From;`).join("");
   const before = `"use strict";{let ${name}=0;${isSecret ? HIDE_FUNCTIONS : ""}globalThis[Symbol.for("raftlab.load")]((${name}Over,${name}Ran,${name}From,${name}Probe,${name}Caught,${name}TopLevel) => {${notes}`;
   const after = `return ${EXPORTS_NAME};},${JSON.stringify(replica)},(steps) => {${name}=steps;},${JSON.stringify(service)},${isStateless});}`;
@@ -98,7 +112,10 @@ const REPLICA_FILES: readonly string[] = ["raft.ts", "replica.ts"];
 
 const USE_A_STATEMENT = "use an import statement at the top of the file";
 
-/** The module of a missing optional class is empty. */
+/**
+ * Returns the source of the entry module, which exports each file that the role needs. The module of a missing optional
+ * class is empty.
+ */
 function entryCode(role: RoleInterface, { file }: ReplicaClass, sources: Sources): string {
   if (role === "raft") return `export * as replica from "./${file}";`;
   return [...serversOf(role), ...clientsOf(role)]
@@ -132,6 +149,7 @@ function allowList(sources: Sources, entry: string, files: Map<string, string>, 
     if (own === undefined) return refusal(`imports "${path}", which is outside the submission; ${IMPORT_RULE}`);
     const file = sources.resolveImport(own, "code");
     if (file === undefined) return refusal(`imports "${path}", which ${whyNoCode(own, sources)}`);
+    // An import of a substitute file gets its facade. Only the facade itself imports the real file.
     return { path: file, namespace: namespace !== FACADE && facadeFor(file) !== undefined ? FACADE : OWN };
   };
 
@@ -286,7 +304,10 @@ export async function compile(
     const service = role === "raft" ? undefined : { ...role, languages: undefined };
     const map = outputs.find(({ path }) => path.endsWith(".map"))!.text;
     const isSecret = [...files.values()].some(isSubstitute);
+    // In a bug hunt, the student must find a planted bug unaided, so reports may not quote the code or show all its
+    // fields.
     const isHunt = sources.findByName(HUNT_FILE) !== undefined || undefined;
+    // The sources that a failure's report may quote. The starter's given files aren't the student's work.
     const texts = Object.fromEntries(
       [...files].filter(([, text]) => !isHunt && !isSubstitute(text) && !isGivenFile(text)),
     );

@@ -1,7 +1,8 @@
 /**
  * Instruments a compiled script to report its reads, writes, calls, conditions and waits to
  * inside/inspection/probes.ts. Each probe wraps an expression in a call that returns the expression's value, so nothing
- * is evaluated twice or out of order.
+ * is evaluated twice or out of order. For example, a read of `args.term` becomes `$stepsProbe.read(7,(args.term))`,
+ * where 7 is the probe's index in `probes`.
  *
  * The probes need a second copy of the script. V8's debugger would need none, but browsers don't offer it.
  */
@@ -37,11 +38,15 @@ function isCondition({ type }: AnyNode, field: string): boolean {
 export class Probes {
   readonly probes: Probe[] = [];
   readonly insertions: Insertion[] = [];
-  /** The object whose field a key sets: `this` in a class, and `state` in `{ ...state, term }`. */
+  /**
+   * Maps a property's key to the source text of the object that it sets: `this` for a class field, and `state` for
+   * `term` in `{ ...state, term }`.
+   */
   private readonly owners = new Map<Node, string>();
 
   /**
    * @param tree must be parsed with locations
+   * @param name the prefix of the inserted names
    * @param files the files to instrument
    * @param holders for each syntax node, the number of the branch that contains it
    */
@@ -90,6 +95,8 @@ export class Probes {
   private probeCall(node: AnyNode, field: string, child: AnyNode): void {
     if (node.type === "CallExpression" && child === node.arguments.at(-1) && child.type !== "SpreadElement")
       this.wrap("call", child, node.callee, "step");
+    // A call with no argument to wrap, as in `f()` or `f(...args)`, reports just before it instead. Nothing is inserted
+    // within a chain such as `a?.f().b`.
     const call = child.type === "ChainExpression" ? child.expression : child;
     if (call.type !== "CallExpression" || node.type === "ChainExpression" || field === "object") return;
     const isPlain = call.arguments.length > 0 && call.arguments.at(-1)!.type !== "SpreadElement";
@@ -97,6 +104,7 @@ export class Probes {
     if (number !== undefined) this.surround(child, `(${this.name}Probe.step(${number}),`, ")");
   }
 
+  /** Adds every probe that applies to one child of a node. `field` is the property of `node` that holds the child. */
   private probe(node: AnyNode, field: string, child: AnyNode): void {
     if (node.type === "AwaitExpression") this.wrap("wait", child, child, "wait", `${this.name}Probe.mark(),`);
     if (isCondition(node, field) && child.type !== "Literal") this.wrap("test", child, child, "test");
@@ -106,6 +114,10 @@ export class Probes {
     this.probeCall(node, field, child);
   }
 
+  /**
+   * Expands `{ term }` to `{ term: … }`, with a probe for the read and one for the field. `__proto__` is left alone,
+   * because it means something else once expanded.
+   */
   private readShorthand(value: Node): void {
     const numbers = this.sourceText(value) === "__proto__" ? [] : [this.add("field", value), this.add("read", value)];
     if (numbers[1] === undefined) return;
@@ -113,7 +125,12 @@ export class Probes {
     this.insertions.push({ from: value.end, to: value.end, text, opensAt: value.start });
   }
 
-  /** Passes the value of `node` through a function of the realm. `named` gives the probe its place and its text. */
+  /**
+   * Adds a probe, and wraps `node` in a call that reports its value.
+   *
+   * @param named the node that gives the probe its position and its text, such as the target of an assignment
+   * @param reporter the method of the realm's `Probe` object to call
+   */
   private wrap(kind: Probe["kind"], node: Node, named: Node, reporter = "write", extraArguments = ""): void {
     const number = this.add(kind, named, node);
     if (number !== undefined) this.surround(node, `${this.name}Probe.${reporter}(${number},${extraArguments}(`, "))");

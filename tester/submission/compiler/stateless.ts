@@ -59,6 +59,8 @@ function mayChange(code: AnyNode, { declared }: TopLevel): boolean {
   uses.visit(code);
   return (
     [...uses.written].some((name) => name === EXPORTS_NAME || declared.has(name)) ||
+    // A table (an enum, or a flat object or array) that is passed on, or has a method called on it, could be modified
+    // there.
     [...uses.passed].some((name) => declared.get(name)?.kind === "table") ||
     // A frozen prototype refuses `this.tick = this.tick.bind(this)`.
     [...uses.methods].some((name) => uses.writtenProperties.has(name))

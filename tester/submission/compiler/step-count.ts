@@ -64,6 +64,8 @@ class StepCounter {
     const put = (from: number, to: number, text: string): void =>
       void this.insertions.push({ from, to, text, opensAt: start });
     if (type === "BlockStatement") return put(start + 1, start + 1, code);
+    // A body without braces needs them. The `{` goes at the end of the previous line, or replaces the space before the
+    // body, so that the body keeps its column.
     const lineStart = this.script.lastIndexOf("\n", start) + 1;
     const isFirstOnLine = this.script.slice(lineStart, start).trim() === "";
     const from = isFirstOnLine ? lineStart - 1 : start - 1;

@@ -1,4 +1,7 @@
-/** Lists the classes that a submission must export for each role. */
+/**
+ * Lists the classes that a submission must export for each role. A role is either "raft", which needs only the
+ * replica's class, or the description of a service, which needs its servers and clients.
+ */
 import { clientsOf, serversOf, type ReplicaClass, type RoleInterface } from "../../engine/runtime/entries";
 import { REPLICA_METHODS } from "../../engine/trace/replica-methods";
 
@@ -20,6 +23,7 @@ export function listRequiredExports(role: RoleInterface, { file, className }: Re
   return [
     ...serversOf(role).map(([, each]) => ({
       ...each,
+      // A plain server is one without a replica.
       type: each.isPlain ? "PlainServer" : "Server",
       newType: `${constructorPrefix}Server`,
     })),

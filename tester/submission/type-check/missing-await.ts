@@ -22,6 +22,7 @@ function findEnclosingNode(node: ts.Node, start: number, end: number): ts.Node {
   return inner === undefined ? node : findEnclosingNode(inner, start, end);
 }
 
+/** Whether the missing property exists on the promise's result, as in `peer.call(…).term`. */
 function resultHasProperty(checker: ts.TypeChecker, name: ts.Node): boolean {
   const { parent } = name;
   if (!ts.isPropertyAccessExpression(parent) && !ts.isBindingElement(parent)) return false;
@@ -32,6 +33,7 @@ function resultHasProperty(checker: ts.TypeChecker, name: ts.Node): boolean {
   return cases.some((each) => checker.getApparentType(each).getProperty(name.getText()) !== undefined);
 }
 
+/** Whether the value that tsc marked would have the expected type once it is awaited. */
 function resultFits(checker: ts.TypeChecker, marked: ts.Node): boolean {
   const value = assignedValue(marked);
   if (value === undefined || !ts.isExpression(value)) return false;

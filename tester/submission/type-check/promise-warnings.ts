@@ -56,6 +56,7 @@ class PromiseFinder {
       this.add(callback, ALWAYS_TRUE);
   }
 
+  /** Warns about a sleep that isn't awaited, whether it is written in place or inside a helper such as `sleep(10)`. */
   private checkStatement(expression: ts.Expression): void {
     const pause = ts.isCallExpression(expression) ? this.soleExpressionOf(expression) : expression;
     const isSleep = pause !== undefined && (isPause(pause) || this.isNodeTimer(pause));

@@ -47,6 +47,7 @@ export function optionsFor(kit: string): ts.CompilerOptions {
 class ContractChecker {
   readonly problems: Problem[] = [];
   private readonly checker: ts.TypeChecker;
+  /** The required types by name, such as `Replica` for an instance and `NewReplica` for its constructor. */
   private readonly required: Map<string, ts.Type>;
 
   constructor(
@@ -85,6 +86,7 @@ class ContractChecker {
     const { file, className, type } = required;
     if (type === "Replica") this.checkProtocol(owner, instance, file);
     for (const expected of this.required.get(type)!.getProperties()) {
+      // In the `Server` interface, `replica` is a placeholder for the field that the protocol names, such as `raft`.
       const name = type === "Server" && expected.name === "replica" ? this.replica.field : expected.name;
       const found = this.checker.getPropertyOfType(instance, name);
       if (found !== undefined) this.checkMember(found, expected, required);
@@ -97,6 +99,7 @@ class ContractChecker {
 
   /** Reports a class that implements a different protocol. It may be a correct solution, but not for this lab. */
   private checkProtocol(owner: ts.Symbol, instance: ts.Type, file: string): void {
+    // `handlers` are this protocol's usual RPC handlers, and `others` has those of each other protocol, by its title.
     const { className, handlers, others } = this.replica;
     const has = (name: string): boolean => this.checker.getPropertyOfType(instance, name) !== undefined;
     if (handlers.some(has)) return;
@@ -121,6 +124,7 @@ class ContractChecker {
     const type = this.typeOf(found);
     const expectedType = this.checker.getNonNullableType(this.typeOf(expected));
     if (this.checker.isTypeAssignableTo(type, expectedType)) return;
+    // If a server's replica has the wrong type, report which of its members are wrong.
     if (expected.name === "replica") this.checkMembers(found, type, { ...this.replica, type: "Replica", file });
     else this.add(found, file, `${member} must be ${this.formatType(expectedType)}, but is ${this.formatType(type)}`);
   }
@@ -247,14 +251,18 @@ export function findTypeErrors(
   const host = createRestrictedHost(options, sources, kit, interfacesSource(role));
   const check = (more: readonly string[] = []): TypeErrors =>
     collectErrors(ts.createProgram([...roots, ...more], options, host), sources, role, replica, requiredClassesFile);
+  // Ambient files declare global types without being imported, so they must be added as roots.
   const found = check(sources.files.filter(isAmbient).map(({ name }) => OWN_FOLDER + name));
   if (problemsIn(found).length === 0) return found;
+  // A program that was valid under an earlier version of the kit must stay valid, so retry with that version's
+  // declarations.
   for (const { mayHelp, declare } of EARLIER_DECLARATIONS) {
     if (!mayHelp(problemsIn(found), sources.files)) continue;
     changeDeclarations(host, declare);
     const earlier = check();
     if (problemsIn(earlier).length === 0) return earlier;
   }
+  // If the errors come from untyped JavaScript, replace them with one message that says so.
   const javaScript = withJavaScriptFirst(found.diagnostics, sources.files);
   return javaScript === undefined ? found : { diagnostics: javaScript, contract: [], warnings: [] };
 }
@@ -263,6 +271,7 @@ function problemsIn({ diagnostics, contract }: TypeErrors): Problem[] {
   return [...diagnostics, ...contract];
 }
 
+/** Returns the name that a required file has in the submission, which may differ in case. */
 function restoreSpelling(file: string, sources: Sources): string {
   return sources.findByName(file)?.name ?? file;
 }

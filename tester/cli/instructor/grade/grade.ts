@@ -23,6 +23,7 @@ export async function grade(folder: string | undefined, rawOptions: RawGradeOpti
     verify: rawOptions.verify === undefined ? undefined : parseCountOption(rawOptions.verify, "verify"),
     env: process.env,
   };
+  // Without submissions, the command only applies adjustments.csv to the grades that are already in `--out`.
   if (folder === undefined) return adjustClass(options, printer);
   return (await gradeClass(folder, { ...options, ...parseResources(rawOptions) }, printer, interruptSignal())).exitCode;
 }

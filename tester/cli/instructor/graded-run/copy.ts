@@ -30,8 +30,9 @@ function listCopyFolders(folder: string): string[] {
 }
 
 /**
- * Hashes the whole folder first, since an older kit may have taken other files. The second hash skips an editor's
- * leftovers.
+ * Whether the files in `copy` have the hash that the grade recorded. It first hashes the whole folder, because an older
+ * kit may have selected other files than this one would. If that fails, it hashes only the files that the grader would
+ * select, which ignores leftovers such as an editor's backups.
  */
 function isIntact(copy: string, { submissionHash, labs }: Grade): boolean {
   if (describeMismatch(copy, submissionHash) === undefined) return true;
@@ -43,6 +44,8 @@ function isIntact(copy: string, { submissionHash, labs }: Grade): boolean {
 export function findGradedCopy(folder: string, grade: Grade): Copy {
   if (grade.isAbsent) throw new UsageError("This student submitted nothing, so there are no graded files.");
   const pendingReason = whyOpen(grade);
+  // The submission awaits a decision by the instructor, and the hash of an empty list shows that no files were taken
+  // from it.
   if (pendingReason !== undefined && grade.submissionHash === hashOf([]))
     throw new UsageError(
       `${showName(grade.submission)} has no grade yet, so there are no graded files. ${pendingReason}`,

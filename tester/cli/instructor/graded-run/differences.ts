@@ -30,7 +30,8 @@ export function describeDifferences(
   const settingsMessage = `These settings in ${SETTINGS_FILE} have changed since the grading: ${settings}. To get the graded run, restore them from provenance.settings in grades.json.`;
   const codeMessages = settings === "" ? codeDifference(recorded.kit, current.kit, labs) : [settingsMessage];
   const isSameVersion = recorded.kit.version === current.kit.version;
-  // The hashes cover the version's code and the settings, so they add nothing if either differs.
+  // The code hashes also change with the version and with the settings. So a different hash is reported only if both
+  // are the same. Changed settings are always reported.
   return [...versionDifferences(recorded.kit, current.kit), ...(isSameVersion || settings !== "" ? codeMessages : [])];
 }
 
@@ -48,6 +49,10 @@ function versionDifferences(recorded: GraderKit, current: GraderKit): string[] {
     );
 }
 
+/**
+ * Returns a message if the code of these lab parts has changed. It compares each part's own hash, or the hash of the
+ * whole kit if the grading recorded none for the parts.
+ */
 function codeDifference(recorded: GraderKit, current: GraderKit, labs: readonly string[]): string[] {
   const changed = labs.filter(
     (lab) => recorded.labs?.[lab] !== undefined && recorded.labs[lab] !== current.labs?.[lab],
@@ -66,7 +71,7 @@ function changedSettings(recorded: unknown, current: unknown): string[] {
   );
 }
 
-/** Drops the sentence that explains each bound. */
+/** Drops the `because` fields, which only explain a limit in words and can't change a run. */
 function withoutReasons(settings: unknown): Record<string, unknown> {
   const text = JSON.stringify(settings ?? {}, (key, value: unknown) => (key === "because" ? undefined : value));
   return JSON.parse(text) as Record<string, unknown>;

@@ -50,6 +50,7 @@ export async function useGradedRun(command: Command): Promise<void> {
     throw new UsageError("With --grades, add the token of a run, such as 2a/initial-election/7.");
   if (command.getOptionValueSource("impl") === "cli")
     printMessages(["--grades chooses the files, so --impl is ignored."]);
+  // Without readable grades, carry on with an empty list: the submission's files may still be there.
   const file = readableGrades(folder) ?? { format: "raftlab/grades/1", grades: [] };
   const { grades, provenance } = file;
   const name = findSubmissionName(typedName, buildClassList(file, submissionsOfOtherShards(file)));
@@ -93,6 +94,10 @@ function testsNamedBy(command: Command): TestName[] {
   }
 }
 
+/**
+ * Returns warnings about how this machine's kit, settings and tools differ from those that the grading recorded, and
+ * about files that hold the course's replica.
+ */
 async function notesOnConditions(recorded: Provenance | undefined, impl: string, labs: string[]): Promise<string[]> {
   const files = readSubmittedFiles(impl);
   const language = languageOfFiles(files);
@@ -106,7 +111,10 @@ async function notesOnConditions(recorded: Provenance | undefined, impl: string,
   ];
 }
 
-/** Selects the student's dialect, unless the command names a protocol or can't take one. */
+/**
+ * Selects the dialect (a variant of Raft assigned to the student) in which the submission was graded, by prefixing the
+ * token or by setting `--protocol`. If the command names another protocol or can't take one, it only prints a warning.
+ */
 function useDialect(command: Command, dialect: string | undefined, labs: readonly string[]): void {
   if (dialect === undefined || !labs.every((lab) => isLab(lab) && protocolOfLab(lab) === defaultProtocol())) return;
   const token = String(command.processedArgs[0]);
@@ -121,7 +129,10 @@ function useDialect(command: Command, dialect: string | undefined, labs: readonl
     ]);
 }
 
-/** A disagreement goes to standard output, beside the verdict, unless that output is data. */
+/**
+ * Returns the callback that a command calls with its results, and that warns if they disagree with the grade. The
+ * warning goes to standard output, beside the verdict, except for `export`, whose output is data.
+ */
 function createGradeComparer(command: Command, grade: Grade): SubmissionOptions["compareWithGrade"] {
   const write = command.name() === "export" ? sayToStderr : say;
   return (tests) => {
@@ -137,6 +148,7 @@ function createGradeComparer(command: Command, grade: Grade): SubmissionOptions[
  */
 function findSubmissionName(name: string, list: ClassList): string {
   const match = list.resolveName(name);
+  // An `objection` says why the name doesn't identify one student. An unknown name may still be the name of a folder.
   if ("objection" in match && match.isUnknown) return name;
   if ("objection" in match) throw new UsageError(`"${name}" ${match.objection}.`);
   const names = match.entries.map(({ submission }) => submission);

@@ -34,10 +34,12 @@ export function describeRecordedResults(grade: Grade, names: readonly TestName[]
   ];
 }
 
+/** Whether `token` is that of a counterexample (a shrunk failing run) that the grade shows to the student. */
 export function isCounterexample(grade: Grade, token: unknown): boolean {
   return testsOf(grade).some(({ failure }) => failure?.counterexample && failure.counterexample.token === token);
 }
 
+/** Whether the grade says anything about this test: either its result, or why its whole lab part wasn't graded. */
 function isRecorded(grade: Grade, name: TestName): boolean {
   const isUntested = grade.labs.some(({ lab, status }) => lab === name.lab && status !== "graded");
   return isUntested || testIn(grade, name) !== undefined;
@@ -72,16 +74,20 @@ export function describeDisagreement(grade: Grade, runs: readonly RunVerdict[]):
   const name = runs.length === 0 ? undefined : parseToken(runs[0].token);
   if (name === undefined || !isRecorded(grade, name)) return undefined;
   const test = testIn(grade, name);
+  // The test passed in the grading, so any failure that would cost points is a disagreement.
   if (test?.verdict === "pass")
     return runs.some((run) => isFailure(run) && !isHarmless(run))
       ? `This result differs from the grade. In the grading, ${name.lab}/${name.scenario} passed on all its seeds.`
       : undefined;
+  // From here on, the test didn't pass in the grading. Case 1: the grade's counterexample passes here.
   const counterexampleToken = test?.failure?.counterexample?.token;
   if (runs.some(({ token, verdict }) => token === counterexampleToken && verdict === "pass"))
     return "This result differs from the grade. In the grading, this counterexample failed.";
+  // Case 2: the grade's failing run passes here, or breaks a different law (invariant).
   const same = runs.find(({ token }) => token === test?.failure?.token);
   if (same !== undefined && same.violation?.law !== test!.failure!.violation.law)
     return `This result differs from the grade, although the token is the same. ${describeRecordedResult(grade, name)} The student's report page has its message.`;
+  // Case 3: other runs all passed, which the instructor could mistake for the graded result.
   const hasPassed = runs.every(({ verdict }) => verdict === "pass");
   return hasPassed ? `This pass is not the graded result. ${describeRecordedResult(grade, name)}` : undefined;
 }

@@ -123,6 +123,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   if (format === "test") return exportTest(token, options);
   const suite = isLiveRecord(token) ? loadRecordAsSuite(token, options.impl) : await simulatedRun(token, options);
   options.compareWithGrade?.(suite.scenarios);
+  // `shown` is the outcome of the run, and `states` has the servers' fields over time, for the animation.
   const { shown, trace, states } = suite.scenarios[0] ?? {};
   if (shown === undefined || trace === undefined) return reportNoTrace(suite);
   const text =

@@ -32,6 +32,8 @@ export async function findCounterexample(
 ): Promise<CounterexampleSearch> {
   const bar = createProgress(process.stderr, "seconds of the budget");
   const work = shrinkBudget(seconds * WORK_PER_SECOND);
+  // The budget is counted in simulated work, so that all machines get the same result. This second one only measures
+  // the CPU time.
   const time = SearchBudget.ofCpuTime(Infinity, cpuMs);
   const progress = (): void => bar.update(Math.round(work.spent / WORK_PER_SECOND), seconds);
   const shrunk = await shrinkRun(name, { run, budgets: [work, time], progress, signal }).finally(() => bar.clear());

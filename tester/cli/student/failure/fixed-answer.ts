@@ -1,6 +1,11 @@
 /**
  * The messages of `raftlab fixed`, which compares the code before and after the student edited it, to say whether a
  * failure is really fixed or only masked.
+ *
+ * Three runs matter here. `failed` is the original failure, with the old code. `now` is the same run with the new code.
+ * `shows` is a run, if any, that fails with the new code. A law is an invariant that the tester checks. A
+ * counterexample is a shrunk failure, whose token holds a list of steps in its `edits`. A harmless run breaks a law,
+ * but only gives a warning.
  */
 import { counted } from "../../../base/text/counted";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
@@ -25,6 +30,7 @@ function nameOtherRun(run: RunOutcome, failed: RunOutcome): Shown {
   return run.edits === failed.edits ? line`with seed ${run.seed} it` : line`its counterexample`;
 }
 
+/** The reasons why passing runs may still not prove that the bug is fixed. */
 const DOUBTS: Readonly<Record<Doubt, Shown>> = {
   "steps skipped": line`But some steps of the counterexample no longer apply, so your code may not have reached the situation in which it failed. A real fix often has this effect, because the later steps depended on the mistake. So does an edit that only avoids the situation.`,
   "by luck": line`But your old code also passes the counterexample with most seeds, so a change of timing may be enough to pass it.`,
@@ -41,10 +47,12 @@ function doubtText(run: RunOutcome, doubt: Doubt, now?: RunOutcome): Shown {
   ]);
 }
 
+/** The message for a token whose stalls (injected delays of one thread) didn't happen in the replay. */
 export function describeMissedStalls(token: string): Shown {
   return line`No result: ${shownLine(token)} lists delays that didn't happen, so this isn't the run that failed. Your code has changed, or the token is from an older tester. Run the test again.`;
 }
 
+/** Explains why the command has no verdict. `run` is the run that prevents one, and is absent after Ctrl-C. */
 export function whyNoAnswer({ run, now, why }: NoAnswer): Shown {
   if (run === undefined) return line`No result: you stopped the command.`;
   if (why === "steps skipped" || why === "by luck" || why === "none found") return doubtText(run, why, now);
@@ -60,8 +68,14 @@ export function whyNoAnswer({ run, now, why }: NoAnswer): Shown {
   return line`No result: ${token} has no verdict with the new code. ${reason}`;
 }
 
+/**
+ * Formats the verdict: a heading, an explanation, and a command that replays a run that still breaks a law.
+ *
+ * @param isSameCode whether the program is identical to the one that failed
+ */
 export function renderAnswer(found: FixFinding, impl: string, isSameCode: boolean, width = Infinity): Shown {
   const { answer, shows, isSameCause } = found;
+  // "Masked" claims that the old bug is still there, so it is said only if the other run provably has the same cause.
   const head = answer === "masked" && !isSameCause ? line`Still failing.` : line`${HEADINGS[answer]}`;
   const lines = [head, wrapHanging(line`  ${explainAnswer(found)}`, width, 2)];
   if (isSameCode) lines.push(line`  The code is the same as when it failed.`);
@@ -84,6 +98,7 @@ const HEADINGS = {
 function describeOtherFailure(run: RunOutcome, failed: RunOutcome): Record<"how" | "difference", Shown> {
   if (run.violation?.law !== failed.violation?.law)
     return { how: line`breaks another law`, difference: line`${titleIn(run)}. No run had the original failure` };
+  // The law is the same, but the student's code raised an error of its own, so quote that error.
   if (isOwnError(run)) {
     const what = shownLine(run.violation!.what.replace(/\.$/, ""));
     return { how: line`fails with another error`, difference: line`${what}. No run had the original error` };
@@ -93,6 +108,7 @@ function describeOtherFailure(run: RunOutcome, failed: RunOutcome): Record<"how"
 
 function explainAnswer({ answer, failed, now, shows, isSameCause, runs, counterexample }: FixFinding): Shown {
   const token = subjectOf(failed);
+  // If `now` has other edits, the original run passed, and an extra run that adds faults to it failed in its place.
   const isPassing = now.verdict === "pass" || now.edits !== failed.edits;
   const how = isHarmless(now) ? line`only gives a warning` : describeOtherFailure(now, failed).how;
   const state = isPassing ? line`${token} passes now` : line`${token} ${how} now`;

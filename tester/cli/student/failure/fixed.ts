@@ -37,6 +37,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   const jobs = chooseJobs(options.jobs);
   const saved = loadSavedFailure(impl, token);
   const width = widthOfOutput();
+  // `gate` compiles and type-checks the current code.
   const gated = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
   if ("problems" in gated) {
     say(renderProblems(gated.problems, impl, paintOfOutput(), width));
@@ -58,6 +59,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     sayWrapped(whyNoAnswer(found));
     return found.run?.verdict === "not-started" ? EXIT["not-started"] : EXIT.unknown;
   }
+  // `shows` is a run that fails with the new code.
   if (found.shows !== undefined) {
     saveLongToken(found.shows.token, failuresFolder());
     // The run that still fails is the next one to fix. An unchanged failure keeps its saved code, and its smaller run.

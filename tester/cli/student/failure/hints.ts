@@ -1,4 +1,11 @@
-/** Works out the hints for a failure. Each one says something that the failure's report doesn't. */
+/**
+ * Works out the hints for a failure. Each one says something that the failure's report doesn't: first a hint from the
+ * lab's README, then which fields to look at, and then the lines that last changed them.
+ *
+ * A run fails by violating a law, an invariant such as "one leader per term". Its diagnosis lists the rules of the
+ * protocol that were broken on the way, such as "one vote per term". `failure.origin` is the event at which the mistake
+ * first shows, and `isCertain` means that it is proven.
+ */
 import { joinShown, line, shownLine, type Shown } from "../../../base/text/shown";
 import { nameOf, formatSeconds, type TraceEvent } from "../../../engine/trace/event";
 import { changedField, pathOf } from "../../../explain/replay/names";
@@ -13,6 +20,10 @@ import { protocolIn } from "../../../protocols/protocols";
 import { findReadmeHint } from "../../../report/readme-hint";
 import { fieldsOf } from "./hinted-fields";
 
+/**
+ * `states` has the servers' recorded fields. `code` has the student's source and its probes, the instrumented
+ * expressions that report their values.
+ */
 type HintInputs = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
 
 export interface Hints {
@@ -24,7 +35,7 @@ export interface Hints {
   hints: Shown[][];
 }
 
-/** A line that changes a field, and the start of the last turn in which it ran. */
+/** A line that changes a field, and the start of the last turn (a server's handling of one event) in which it ran. */
 type FieldChange = RanLine & Pick<TraceEvent, "n" | "atUs">;
 
 /** The fields that matter to a failure, on one server and up to one event. */
@@ -59,7 +70,7 @@ function* generateHints(result: HintInputs): Generator<Shown[]> {
   const { run, diagnosis, failure } = runReport;
   const { events } = traceOf(run, trace);
   // A README's hint points to one specific mistake, so it needs an event that shows that mistake. A mere observation
-  // could have many causes.
+  // could have many causes. `readAgain` names the README's section, or is "" if there is none.
   const isSupported = failure?.origin !== undefined && diagnosis.readAgain !== "";
   const readmeText = isSupported ? findReadmeHint(diagnosis.broken[0].rule, protocolIn(events).name) : undefined;
   if (readmeText !== undefined) yield [readmeText];
@@ -76,6 +87,10 @@ function usesPaperNames({ code }: HintInputs, fields: readonly string[]): boolea
   return fields.every((field) => names.has(field.toLowerCase()));
 }
 
+/**
+ * Yields up to two hints: the fields to look at, and the lines that last changed them. Each is skipped if the failure's
+ * report already shows as much.
+ */
 function* fieldHints(result: HintInputs, subject: HintSubject, codeContext: CodeContext): Generator<Shown[]> {
   const { fields, n } = subject;
   const report = renderFailure(result.runReport!, { impl: "", paint: createPaint(false), codeContext });
@@ -102,6 +117,7 @@ function findLastChanges(
   const changes = new Map<string, FieldChange>();
   for (const event of events.slice(0, n + 1)) {
     const turn = run.turnAt(event.n);
+    // Visit each turn of this server once, at the event that starts it.
     if (turn?.trigger !== event || turn.server !== server) continue;
     const writes = run.stepsOf(turn).filter(({ probe }) => fields.includes(changedField(probe) ?? ""));
     for (const ran of run.linesOf(turn))

@@ -51,6 +51,8 @@ export async function renumberAudits(
   const all = parseEdits(edits);
   const moved: Edit[] = all.filter((edit) => !isAudit(edit));
   for (const audit of all.filter(isAudit).sort((a, b) => a.n - b.n)) {
+    // Leaving out printed lines, the audit starts at the k-th event of the old run. Use the number of the k-th event of
+    // the new run, if that happens at the same time.
     const before = withoutLogs(trace).filter(({ n }) => n <= audit.n);
     const now = withoutLogs(await traceWith(printEdits(moved))).at(before.length - 1);
     moved.push({ ...audit, n: now !== undefined && now.atUs === before.at(-1)?.atUs ? now.n : audit.n });

@@ -65,7 +65,10 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   return exitCode;
 }
 
-/** Unlike a walk's token, that of an audit doesn't say which version made it. */
+/**
+ * For a passing replay of an audit, an extra run that replays a passing run and then injects faults. Its token doesn't
+ * say which version of raftlab made it, so an old token may name a different run.
+ */
 const OLD_AUDIT_TOKEN_NOTE = shown(
   "If this token comes from raftlab 0.5 or earlier, it named a different run. Replay it with the version that made it.",
 );
@@ -73,11 +76,13 @@ const OLD_AUDIT_TOKEN_NOTE = shown(
 /** Returns the exit code. */
 function printResult(suite: Rerun, { verbose }: ReplayOptions): number {
   const { shown: run, trace } = suite.scenarios[0] ?? {};
+  // The token lists stalls (injected delays of one thread) that didn't happen, so this pass isn't the run that failed.
   if (run !== undefined && passesWithoutItsStalls(run, trace)) {
     sayWrapped(describeMissedStalls(run.token));
     return EXIT.unknown;
   }
   printRuns(suite, verbose);
+  // A "continuation" edit is an audit that plays scripted sequences of faults.
   if (run?.verdict === "pass" && filterEdits(parseEdits(run.edits), "continuation").length > 0)
     sayWrapped(OLD_AUDIT_TOKEN_NOTE);
   return exitCodeOf(suite);

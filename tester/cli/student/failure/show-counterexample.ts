@@ -82,6 +82,7 @@ async function originalIfBetter(
 export function describeCounterexampleSize({ counterexample, isComplete, isInterrupted }: CounterexampleSearch): Shown {
   const { reply, messages, list } = counterexample!;
   const size = line`${counted(reply.runSize!.servers, "server")} and ${counted(messages, "message")}`;
+  // A final "check" step ends the faults, and then requires the cluster to make progress.
   const until = list.steps.at(-1)?.kind === "check" ? " before the faults end" : "";
   const why = isInterrupted ? "The search was interrupted" : "The budget ran out";
   return line`This counterexample has ${size}${until}.${isComplete ? "" : line` ${why}, so there may be a shorter one.`}`;

@@ -37,6 +37,8 @@ export async function runWithVariables(
   if (before === undefined) return plain;
   const run = (edits: string, inspectMode?: typeof inspects): Promise<SuiteResult> =>
     rerunInChild({ ...chosen, run: { ...chosen.run, edits } }, impl, inspectMode, variables);
+  // A token may name an event by number, and printed lines count as events. So with more logging, those numbers must be
+  // adjusted.
   const edits = await renumberAudits(chosen.run.edits, trace, async (each) => (await run(each)).scenarios[0]?.trace);
   const suite = await run(edits, inspects);
   const after = suite.scenarios[0]?.shown;

@@ -43,6 +43,10 @@ export async function showStop(trial: Shown, suite: SuiteResult, setup: TrialSet
   printRuns({ ...suite, scenarios: suite.scenarios.filter(({ verdict }) => verdict !== "pass") });
 }
 
+/**
+ * Saves the failure for later commands, searches for a counterexample (a shorter run that fails in the same way), and
+ * prints a report that fits on one screen. `failure.shown` is the run that failed.
+ */
 async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSetup): Promise<void> {
   const { impl, program, signal } = setup;
   const { token } = failure.shown!;
@@ -55,8 +59,8 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   say(paintOfOutput().bad(heading));
   if (signal.aborted) return say(briefReplayLine(token, impl, width));
   const { result, ending } = await explainFailure(failure, setup);
-  // The explained run was replayed on its own, so it doesn't know that several extra runs broke the same law. Add that
-  // note from the original failure.
+  // A violation that is harmless once costs points if several extra runs (runs with added faults) repeat it. The
+  // explained run was replayed on its own and doesn't know of the others, so add that note from the original failure.
   if (failure.shown!.harm === "repeated" && result.shown!.harm !== "repeated")
     ending.unshift(describeHarm(failure.shown!)!);
   const problems = signal.aborted ? [] : await typeWarnings(failure.lab, setup);

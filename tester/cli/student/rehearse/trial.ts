@@ -61,5 +61,6 @@ export async function runTrial(plan: LabPlan, setup: TrialSetup, mayShare = true
   };
   const suite = await runSuite(options, { progress: (done, total) => progress.update(done, total) });
   progress.clear();
+  // `isMixed` means that some runs had already used shared realms when the program turned out to need fresh ones.
   return runner.isMixed ? runTrial(plan, setup, false) : suite;
 }

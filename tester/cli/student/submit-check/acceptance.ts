@@ -83,9 +83,11 @@ export async function checkAcceptance(
   const byProgram = problem === undefined ? await problemsByProgram(files, labs.map(partOf)) : undefined;
   const parts = labs.map((lab) => {
     const found = byProgram?.get(programKeyOf(partOf(lab)));
+    // A program that compiles may still be unusable for this lab part. This is the reason, if so.
     const gap =
       found?.program &&
       (whyProtocolIsUngradable(protocolOverrideFor(lab, submission)) ?? whyUntestableInLab(found.program, lab));
+    // Report that reason, or else the program's errors. If nothing was compiled, report why the files were refused.
     const problems = (gap === undefined ? found?.problems : undefined) ?? [{ text: gap ?? problem! }];
     return { lab, isGradable: problems.length === 0, problems, gaps: gaps.filter((gap) => gap.lab === lab) };
   });
@@ -98,6 +100,7 @@ export async function checkAcceptance(
   return { submission, parts, warnings: [...ambiguityWarnings(submission), ...codeWarnings] };
 }
 
+/** `doubt` is set if it is unclear which of the submitted files the student meant. */
 function ambiguityWarnings({ doubt }: Submission): Problem[] {
   if (doubt === undefined) return [];
   const advice = "Submit only the files that you want graded, or your grade may be delayed.";

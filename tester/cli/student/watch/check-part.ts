@@ -16,7 +16,11 @@ import { widthOfOutput } from "../../say";
 import { buildSuiteOptions, type TestOptions } from "../test";
 import { saveCoverage } from "../../saved-coverage";
 
-/** A part is `undecided` if its code doesn't compile, if a run has no verdict, or if the check was aborted. */
+/**
+ * A part is `unfinished` if a test failed or reached a `todo`: `first` is the result to work on, and `headlines` are
+ * the report's opening lines about it. It is `undecided` if its code doesn't compile, if a run has no verdict, or if
+ * the check was aborted.
+ */
 export type PartStatus =
   | { kind: "passed"; warnings: Shown[] }
   | { kind: "unfinished"; first: ExplainedResult; headlines: readonly Shown[] }
@@ -26,7 +30,10 @@ export interface CheckContext {
   options: TestOptions;
   warm: WarmProcesses;
   signal: AbortSignal;
-  /** Receives each suite, which may outlast its check. */
+  /**
+   * Collects the promise of each suite. A suite may still be running after its check has returned, so the caller awaits
+   * these.
+   */
   suites: Promise<unknown>[];
 }
 
@@ -38,9 +45,13 @@ export function testsOfSteps(tests: readonly ListedScenario[]): ListedScenario[]
   return tests.filter((test) => labStepOfTest(test) !== AFTER_STEPS);
 }
 
-/** Makes only the tests' own runs, without extra runs (audits and walks). That is much faster than the final check. */
+/**
+ * Makes only the tests' own runs. It leaves out the extra runs, which add faults to a passing run (audits) or inject
+ * random ones from the start (walks). That is much faster than the final check.
+ */
 export function checkOwnRuns(tests: readonly ListedScenario[], context: CheckContext): Promise<PartStatus> {
   const suite = buildSuiteOptions(sortByOrderOfWork(tests), context.options);
+  // Passing runs get extra runs only if `edits` is undefined, so "" turns those off.
   return check({ ...suite, edits: "", savedRuns: [], startsWithLastFailure: false }, context);
 }
 
@@ -49,11 +60,15 @@ export function checkAll(tests: readonly ListedScenario[], context: CheckContext
   return check(buildSuiteOptions(tests, context.options), context);
 }
 
+/** Marks a pass as provisional, because its extra runs weren't made. */
 function withoutAudits(result: ScenarioResult): ScenarioResult {
   return result.verdict === "pass" ? { ...result, lacks: "audits" } : result;
 }
 
-/** After a failure, the suite goes on silently. That keeps its processes warm, and `raftlab progress` up to date. */
+/**
+ * Runs the suite, and resolves as soon as a failure has been printed, or else when the suite ends. After a failure, the
+ * suite goes on silently. That keeps its processes warm, and `raftlab progress` up to date.
+ */
 function check(
   suiteOptions: StudentSuite & { protocol: string },
   { warm, signal, suites }: CheckContext,
@@ -75,6 +90,7 @@ function check(
     (suite): PartStatus => {
       report.abandon();
       if (signal.aborted) return { kind: "undecided" };
+      // `edits` is undefined for the final check, and "" for the fast check without extra runs.
       const known =
         suiteOptions.edits === undefined ? suite : { ...suite, scenarios: suite.scenarios.map(withoutAudits) };
       saveLatestResults(known);

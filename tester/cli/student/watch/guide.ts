@@ -1,6 +1,9 @@
 /**
  * `make watch`: guides a student through the labs. It tracks the current lab part and lab step (a stage in the
  * suggested order of work), tests them after each save, and shows one failure at a time.
+ *
+ * A round has up to three stages: a fast check of the lab steps' tests, a final check of all the part's tests with
+ * added faults, and a recheck of earlier parts if the code has changed since they passed.
  */
 import { line, type Shown } from "../../../base/text/shown";
 import { AFTER_STEPS } from "../../../course/order-of-work";
@@ -31,7 +34,10 @@ import type { ExplainedResult } from "../../../explain/explain";
 class Guide {
   private readonly session: Session;
   private part: WatchedPart;
-  /** The part whose steps all passed last time. The final check covers them, so it runs alone. */
+  /**
+   * The part whose lab steps all passed in the last round. Its next round skips the fast check, since the final check
+   * covers those tests too.
+   */
   private inFinalCheck: WatchedPart | undefined;
   /** What the keys do now. There are none while tests run. */
   private actions: Action[] = [];
@@ -70,7 +76,10 @@ class Guide {
     else this.session.press(key, () => this.test());
   }
 
-  /** A failure is laid out for the screen's size, so it is shown anew. That isn't worth losing a search or a round. */
+  /**
+   * A failure is laid out for the screen's size, so a resize reruns the tests to show it again. It doesn't interrupt a
+   * round or an action, such as a search.
+   */
   resize(): void {
     if (!this.isActing && this.standing?.kind === "unfinished") this.test();
   }
@@ -91,6 +100,7 @@ class Guide {
     return Promise.resolve();
   }
 
+  /** Replaces the running task with this one, and then shows the available keys. */
   private start(task: (signal: AbortSignal) => Promise<void>): void {
     this.session.start(async (signal) => {
       await task(signal).catch(explain);
@@ -127,6 +137,7 @@ class Guide {
     if (context.signal.aborted) return "undecided";
     this.standing = standing;
     if (standing.kind === "unfinished") {
+      // `AFTER_STEPS` means that the failed run belongs to no lab step, only to the final check.
       this.inFinalCheck = labStepOfRun(standing.first.shown!) === AFTER_STEPS ? this.part : undefined;
       this.actions = actionsFor(standing.first, programOf(this.part, this.options).impl);
       if (this.canSkip(standing.first)) this.actions.push(...this.nextPartActions(line`skip this part`));
@@ -159,7 +170,7 @@ class Guide {
     return checkAll(part.tests, context);
   }
 
-  /** If the student's new work has broken an earlier part, goes back to that part and returns its standing. */
+  /** If the student's new work has broken an earlier part, goes back to that part and returns its status. */
   private async recheckEarlier(context: CheckContext): Promise<PartStatus | undefined> {
     for (const part of await partsToRecheck(this.part.lab, this.parts, this.options)) {
       showTesting(part.lab, this.options.impl, line` again, because your code has changed`);
@@ -170,7 +181,10 @@ class Guide {
     return undefined;
   }
 
-  /** The student's course may leave out a part that the next one doesn't need. */
+  /**
+   * Whether to offer skipping this part: the student hasn't begun its first lab step, and the next part doesn't need
+   * it. The student's course may leave such a part out.
+   */
   private canSkip({ verdict, shown: run }: ExplainedResult): boolean {
     const isUntouched = verdict === "not-started" && labStepOfRun(run!) === 0;
     return isUntouched && this.next !== undefined && !isBuiltOn(this.next.lab, this.part.lab, this.options);
@@ -189,6 +203,7 @@ class Guide {
 
   /** A rehearsal saves its failure, so the next round shows it with the usual keys. */
   private async rehearse(signal: AbortSignal): Promise<void> {
+    // A rehearsal switches to the set of tests that the grader counts, so restore the current one afterward.
     const scope = currentScope();
     const exitCode = await rehearseUntil(() => signal, [this.part.lab], this.options).finally(() => useScope(scope));
     if (exitCode === EXIT.fail && !signal.aborted)

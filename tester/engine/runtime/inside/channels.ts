@@ -1,6 +1,8 @@
 /**
- * Watches the ApplyChannel on which the replica delivers entries to a service. A program may use other channels as it
- * likes, for example to pass each entry on to a waiting handler.
+ * Watches the ApplyChannel on which a service's replica delivers entries, and reports those entries to the tester. The
+ * service's own code creates both the channel and the replica, and may use other channels too, for example to pass each
+ * entry on to a waiting handler. So this file has to work out which channel is the replica's: it is the one passed as
+ * the fourth argument (`applyCh`) of the replica's constructor.
  */
 import { onApply } from "./apply";
 import { defineProperty, getPrototypeOf, put, realm, weakAdd, weakHas } from "./builtins";
@@ -21,10 +23,12 @@ export function watchChannels(): void {
   define(ON_APPLY, onSend);
 }
 
+/** Makes the service slow: it gets no entries from the channel for the next `leftUs`. */
 export function slowDown(leftUs: number): void {
   node.slowUntilUs = currentTimeUs() + leftUs;
 }
 
+/** Called for each new ApplyChannel. */
 function onChannel(channel: object): void {
   weakAdd(node.channels, channel);
 }
@@ -50,10 +54,15 @@ export function findChannelOf(replica: object): void {
   }
 }
 
-/** Returns how long the channel's reader must wait, in ms. */
+/**
+ * Called for each message that is sent on any ApplyChannel. Reports the message if the channel is the replica's.
+ * Returns how long the channel's reader must wait for it, in ms, which is positive only while the service is slowed
+ * down.
+ */
 function onSend(msg: unknown, channel: object): number {
   if (!node.reportsChannels || (node.replica === undefined && node.constructed.length === 0)) return 0;
-  // If the replica got a wrapper, an entry still reaches its channel before the service can pass it on.
+  // The replica may have been given a wrapper instead of a channel, so that no channel is known yet. Then take the
+  // first one that is used: an entry reaches the replica's channel before the service can pass it on to another.
   node.applyChannel ??= channel;
   if (channel !== node.applyChannel) return 0;
   onApply(msg);

@@ -34,6 +34,7 @@ function findOutermostPlace(): RunningCode {
   const { overrun } = node;
   let found = overrun.latest!;
   for (let place = overrun.latest; place !== undefined; place = place.before) {
+    // A loop or function that ran no step in the second half of the observation has ended, so it isn't the endless one.
     const hasFinished = place.last < WATCHED_STEPS / 2;
     const isOuter = place.depth < found.depth || (place.depth === found.depth && place.number < found.number);
     if (!hasFinished && isOuter) found = place;
@@ -58,5 +59,6 @@ function observeStep(number: number, header: string): void {
   if (overrun.steps < WATCHED_STEPS) return;
   endSteps();
   const { header: loop, frames } = findOutermostPlace();
+  // A loop that reads the clock is probably waiting for the time to change, which never happens during an event.
   reportEndless(clockReadings() > overrun.readingsBefore ? "busy-wait" : "endless", loop, frames);
 }

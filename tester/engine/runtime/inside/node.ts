@@ -44,7 +44,10 @@ export interface Timer {
   frames: string;
 }
 
-/** A loop or a function that was still running after the step limit was exceeded. */
+/**
+ * A loop or a function that was still running after an event exceeded its limit on steps, which here are loop
+ * iterations and calls.
+ */
 export interface RunningCode {
   /** The number of this loop or function in the script. It is lower than the numbers of those nested inside it. */
   number: number;
@@ -112,7 +115,10 @@ export class NodeState {
   hasThrown = false;
 
   // Used by steps.ts.
-  /** Whether every further step throws. */
+  /**
+   * Whether the node has been reported as stuck in an endless loop. Every further counted operation (a loop iteration
+   * or a call) then throws.
+   */
   isStopped = false;
   notesBranches = true;
   /** Each branch that has run, followed by the time of its first run. */

@@ -17,6 +17,7 @@ import { emit } from "./outbox";
 import { misuse, show, reportError, reportNoHandler } from "./thrown";
 import { node, type MethodParts } from "./node";
 
+/** The name of the replica's class, such as `Raft`. */
 let className = "";
 let serverNames: readonly string[] = [];
 

@@ -41,6 +41,7 @@ export function noteBranch(branch: number, atUs: number): void {
   node.ran += "," + branch;
 }
 
+/** Returns the branches that ran while the node handled the latest event, such as `,7,9`, and starts a new list. */
 export function takeRan(): string {
   const taken = node.ran;
   node.ran = "";

@@ -1,4 +1,10 @@
-/** Creates the submission's objects in this realm, and calls their methods on behalf of the tester. */
+/**
+ * Creates the submission's objects (a replica, a service's server or a clerk) in this realm, the isolated context in
+ * which they run. Then calls their methods on behalf of the tester, checks the results, and emits them as effects.
+ *
+ * The submission may have patched built-ins, so this file reads optional fields with `own` and writes with `put`
+ * (builtins.ts). A violation is a breach of the required interface, such as a missing method, and it fails the run.
+ */
 import { REPLICA_METHODS, type CalledMethod, type MethodParameter } from "../../trace/replica-methods";
 import type { ReplicaClass, ServerClass, ServiceInterface } from "../entries";
 import type { Boot } from "../mailbox";
@@ -50,8 +56,9 @@ type Load = (
 ) => SubmissionExports;
 
 let load: Load | undefined;
-/** `demand` lists the methods that the replica must have. `field` is where the service's server stores the replica. */
+/** The class and the methods that the replica must have. */
 let demand: RequiredClass;
+/** The name of the field in which a service's server stores its replica. */
 let field: string;
 /** Undefined if the replica runs without a service. */
 let service: ServiceInterface | undefined;
@@ -130,6 +137,7 @@ function newServer(exports: SubmissionExports, boot: Boot): void {
           group.name,
           createConnect(boot.servers),
         );
+  // A plain server has no replica, so there is nothing more to check.
   if (!node.reportsChannels) return put(node.targets, className, instance);
   requireMethods(instance, required);
   const inner = (instance as Record<string, unknown>)[field];
@@ -165,13 +173,19 @@ function noteBranchNow(branch: number): void {
 
 const NOTES_NO_BRANCH = 1;
 
-/** A branch reports whenever its counter is 0 or NaN (compiler/branch-notes.ts): always, once or never. */
+/**
+ * Returns the initial value of the variable that the compiler gives each branch (compiler/branch-notes.ts). It decides
+ * when the branch reports that it ran: with NaN every time, with 0 only the first time, and with 1 never.
+ */
 function firstBranchCount(): number {
   if (node.isInspected) return NaN;
   return node.notesBranches ? 0 : NOTES_NO_BRANCH;
 }
 
-/** Runs the modules of a frozen context once, if they hold no state. That runs none of the submission's own code. */
+/**
+ * In a frozen context that many nodes share, runs the submission's modules once for all of them, if the modules hold no
+ * state. Loading such modules runs none of the submission's own code.
+ */
 export function installSharedModules(): void {
   if (!isStateless) return;
   const topLevel: unknown[] = [];
@@ -184,7 +198,10 @@ export function installSharedModules(): void {
   }
 }
 
-/** A boot that notes branches runs the modules itself, because the branches' counters are variables in them. */
+/**
+ * Returns the submission's exports for this boot. A boot that records its branches can't use the shared exports,
+ * because the branches' counters are variables in the modules.
+ */
 function loadModulesForBoot(): SubmissionExports {
   const firstCount = firstBranchCount();
   if (sharedExports !== undefined && firstCount === NOTES_NO_BRANCH) return sharedExports;

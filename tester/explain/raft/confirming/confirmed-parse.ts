@@ -25,6 +25,7 @@ type EncodedField =
 
 export class ConfirmedParse extends TraceIndex {
   readonly unconfirmed = new Set<EncodedField>();
+  /** The saved states, as text, that a server wrote from its first snapshot on. */
   private readonly compacted: ReadonlySet<string>;
 
   /** What we read before any confirmation. Detectors use `read`, `requestOf` and `replyOf` instead. */
@@ -80,6 +81,7 @@ export class ConfirmedParse extends TraceIndex {
     if (request === undefined) return undefined;
     if (request.kind === "vote") return unconfirmed.has("lastLogIndex") ? { ...request, log: undefined } : request;
     if (request.kind === "install") return unconfirmed.has("lastIncludedIndex") ? undefined : request;
+    // Without a trusted position, report a heartbeat that may carry unreadable entries (`isLoaded`).
     if (request.kind === "append" && unconfirmed.has("prevLogIndex"))
       return { kind: "heartbeat", term: request.term, isLoaded: true };
     return unconfirmed.has("leaderCommit") ? { ...request, leaderCommit: undefined } : request;

@@ -26,7 +26,10 @@ export function withoutHarmlessRepeats(
   return found.filter((each) => !isHarmlessRepeat(each) || confirmed.has(each.rule));
 }
 
-/** Returns, for each server, the event in which the newest command that it has applied first appeared. */
+/**
+ * Returns, for each server, the event up to which it counts as healthy: the first appearance of the newest command that
+ * it has applied. Whatever the server did before then didn't stop it from applying new commands.
+ */
 function lastHealthyEvents(events: readonly TraceEvent[]): Map<NodeId, number> {
   const appeared = new Map<string, number>();
   const last = new Map<NodeId, number>();

@@ -1,6 +1,10 @@
 /**
  * Tests whether we inferred the index fields of a student's Raft requests correctly, by comparing the values that we
  * read with what their senders and receivers do. The diagnosis ignores a field that fails these checks (check.ts).
+ *
+ * `check(situation, isFit)` records one comparison. `evidence` holds what the tester saw for itself, whatever the
+ * student's formats: the terms, the applied commands and the snapshots. The maps of checks are keyed so that a repeated
+ * message counts only once.
  */
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { endOf, type AppendRequest, type LogEnd } from "../message";
@@ -9,7 +13,8 @@ import { lastIndex, type SavedState } from "../saved-state";
 import { check, type Check } from "./check";
 
 /**
- * Accepted entries should be at the indices where they are applied, and a log with no entries should end at index 0.
+ * Checks our reading of prevLogIndex. Accepted entries should be at the indices where they are applied, and a log with
+ * no entries should end at index 0.
  */
 export function prevIndexChecks(parsed: ParsedRun): Check[] {
   const checks = new Map<string, Check>();
@@ -42,8 +47,11 @@ export function commitChecks({ events, messages, evidence }: ParsedRun): Check[]
     isEmpty &&= request.kind === "heartbeat" ? !request.isLoaded : request.entries.length + request.prevLogTerm === 0;
     if (typeof leaderCommit !== "number") continue;
     if (isEmpty && checks.size === 0) checks.set("", check("empty log", leaderCommit === 0));
+    // `applied` is a range, and this is its upper end: the most that the sender may have applied when it built the
+    // request.
     const [, applied] = evidence.at(send.n).applied;
-    // One fit is enough, because a leader may tell a slow follower less.
+    // One fit for each key is enough, because a leader may tell a slow follower a lower commit index. A value that is
+    // more than 1 too low says nothing about the encoding, so it is skipped.
     const key = `${term} ${applied}`;
     if (applies.has(`${send.to} ${applied}`) && leaderCommit >= applied - 1 && checks.get(key)?.result !== "fits")
       checks.set(key, check("entries", leaderCommit >= applied));

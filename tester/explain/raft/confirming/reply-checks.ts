@@ -11,9 +11,9 @@ import { check, type Check } from "./check";
 import { scalarsIn } from "../parsing/json";
 
 /**
- * After a success, a leader shouldn't go back before the request's prevLogIndex. If it does, the flag means something
- * else to it, such as "your term is current", and another field reports the mismatch. So the situation is the set of
- * fields in use.
+ * Checks our reading of `success`. After a success, a leader's next request shouldn't go back before that request's
+ * prevLogIndex. If it does, the flag means something else to it, such as "your term is current", and another field
+ * reports the mismatch. So the checks are grouped by which fields of the reply are set.
  */
 export function successChecks({ events, messages, replies }: ParsedRun): Check[] {
   const answers = new Map<number, EventOf<"answer">>();
@@ -39,13 +39,15 @@ export function successChecks({ events, messages, replies }: ParsedRun): Check[]
   return checks;
 }
 
+/** Returns the paths of a reply's fields that are true or positive, joined by commas. */
 function fieldsInUse(reply: string): string {
   return [...scalarsIn(parseJson(reply))].flatMap(([path, value]) => (Number(value) > 0 ? path : [])).join();
 }
 
 /**
- * A vote should be in the voter's saved state. A program may be correct without saving it, for example if it votes only
- * as it enters a term. A second vote in one term shows that this program isn't.
+ * Checks our reading of `votedFor`. A vote should be in the voter's saved state. A program may be correct without
+ * saving it, for example if it votes only as it enters a term. A second vote in one term shows that the program really
+ * lost its vote, which confirms our reading ("acted on").
  */
 export function savedVoteChecks(parsed: ParsedRun): Check[] {
   const states = new Map<NodeId, string>();

@@ -2,6 +2,10 @@
  * Tests whether we inferred the format of a student's compacted log correctly. It compares the start of each saved log,
  * as we read it, with the snapshot beside it and with what a restart recovers. The diagnosis ignores such logs if they
  * fail these checks (check.ts).
+ *
+ * A saved state's `base` is the last index that its snapshot covers, as we read it. `evidence` holds what the tester
+ * saw for itself, whatever the student's formats. A check that "differs" becomes "recovered" if the program still finds
+ * the right value, so we misread it, or "acted on" if the program uses the wrong value too, so the mistake is its own.
  */
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
@@ -13,6 +17,7 @@ import type { Check } from "./check";
  * Returns the checks, and the saved states to which they apply: those that a server saves from its first snapshot on.
  */
 export function compactionChecks(parsed: ParsedRun): { checks: Check[]; states: Set<string> } {
+  // A run without snapshots has nothing to check.
   const events = parsed.evidence.isBeforeSnapshots(parsed.events.length) ? [] : parsed.events;
   const byServer = groupBy(events, (event) => ("server" in event ? event.server : undefined));
   const disks = [...byServer.values()].map((own) => new DiskHistory(own, parsed));
@@ -30,7 +35,10 @@ class DiskHistory {
   /** The index of the last snapshot that the service made, or that a leader sent. */
   private lastSnapshotIndex: number | undefined;
   private applied = 0;
-  /** Which of the numbers that we don't read are in use: they are neither 0 nor the start of the log. */
+  /**
+   * For each saved number whose meaning we don't know, whether it is in use, which means neither 0 nor `base`. For
+   * example, `false,true`. A number in use may hold the real start of the log.
+   */
   private extras = "";
 
   constructor(
@@ -83,6 +91,8 @@ class DiskHistory {
     const isChanged = isNew || moved > 0 || (moved === 0 && extras !== this.extras);
     this.extras = extras;
     if (!isChanged) return;
+    // Programs may encode the log differently with a new snapshot, with a snapshot that they haven't applied yet, or
+    // with other numbers in use. Each combination is judged separately.
     const situation = [isNew, this.snapshotEnds.some((end) => end <= this.applied), extras].join();
     this.checks.push({ situation, result: this.resultOf(current, previous, numbers) });
   }

@@ -1,7 +1,7 @@
 /**
  * The base class of the detectors, which read a Raft run's trace and report each rule that a server breaks. They see
- * the run one turn at a time, a turn being a server's handling of one event. A `Scene` holds that turn, with what is
- * known of the server `before` it and `now`.
+ * the run one turn at a time, a turn being a server's handling of one event. A `Scene` holds that turn, the server's
+ * current state, and its state `before` the turn.
  */
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
@@ -24,8 +24,9 @@ export function answerOf(answer: EventOf<"answer">, { world }: Scene): Answered 
 }
 
 /**
- * Watches a run for violations of one rule, or of a few rules that need the same state. The `on…` hooks run before
- * their effect is applied to `scene.now`. docs/internals/diagnosis.md shows how to add a detector.
+ * Watches a run for violations of one rule, or of a few rules that need the same state. For each turn, `begin` runs
+ * first, then an `on…` hook for each effect, and then `end`. `close` runs once, after the last turn. An `on…` hook sees
+ * the server's state from just before its effect. docs/internals/diagnosis.md shows how to add a detector.
  */
 export abstract class Detector implements Observer {
   constructor(protected readonly findings: RaftFindings) {}
@@ -36,7 +37,9 @@ export abstract class Detector implements Observer {
   protected onSend?(send: EventOf<"send">, scene: Scene): void;
   /** Called for a reply to one of Raft's requests, unless that is a pre-vote request. */
   protected onAnswer?(answered: Answered, scene: Scene): void;
-  /** Called for a save that can be parsed, as `saved`. The save before it is `scene.now.disk`. */
+  /**
+   * Called for a save that can be parsed, as `saved`. The server's `disk` in the scene still holds the save before it.
+   */
   protected onSave?(save: EventOf<"save">, saved: SavedState, scene: Scene): void;
   protected onState?(state: EventOf<"state">, scene: Scene): void;
   protected onApply?(apply: EventOf<"apply">, scene: Scene): void;
@@ -65,6 +68,7 @@ export abstract class Detector implements Observer {
     return this.findings.name(node);
   }
 
+  /** Reports that an event's server broke a rule. The text continues a sentence that starts with the server's name. */
   protected blame(...finding: Parameters<RaftFindings["blame"]>): void {
     this.findings.blame(...finding);
   }

@@ -19,6 +19,11 @@ const TIMEOUT_MIN_US = 150_000;
 /** Intervals that differ by at most this much count as equal, because timers fire up to a millisecond late. */
 const SAME_US = 2_000;
 
+/**
+ * Collects the facts, the most telling first. `ending` is a view of the run up to its failure: `rpcs` are the calls
+ * between servers, `up` are the running servers, and "recent" means the last 2 s. `fact(kind, text, nodes)` returns a
+ * list of one fact. In the trace, a timer is set by "arm", cleared by "disarm" and expires in "fire".
+ */
 export function electionFacts(end: Ending): Fact[] {
   if (end.rpcs.length === 0) return describeNoCandidate(end);
   const voteCalls = end.rpcs.filter(({ request }) => request?.kind === "vote");
@@ -156,6 +161,8 @@ function findSequentialRequests(end: Ending, recent: readonly ObservedCall[]): F
 /** Finds a server whose election timeout should have expired long ago, but that hasn't started an election. */
 function findSilence(end: Ending, server: ObservedNode): Fact[] {
   const { id, term, led, candidateTerms } = server;
+  // These events excuse a server from starting an election: its own requests, a current leader's requests, and the vote
+  // requests that it didn't refuse.
   const reasons = end.rpcs.flatMap(({ send, request, delivery, isByLeader, reply }): TraceEvent[] => {
     if (send.server === id) return [send];
     if (send.to !== id || delivery === undefined) return [];

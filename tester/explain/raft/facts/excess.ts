@@ -14,7 +14,10 @@ import { describeRefusals } from "./refusals";
 import { confirmedBy } from "./replication";
 import { entriesText } from "../entries-text";
 
-/** Returns the calls on the link that the failed count names, or all calls if it names none. */
+/**
+ * Returns the calls that count toward the exceeded limit: those on one link if the violation names a link, or else all
+ * calls between servers.
+ */
 function countedCalls(end: Ending): readonly ObservedCall[] {
   const link = end.violation.traffic?.link;
   if (link === undefined) return end.rpcs;
@@ -37,7 +40,10 @@ export function trafficFacts(end: Ending): Fact[] {
   return [...fact("traffic", text, [server], { at: [busiest.at(-1)!.send.n] }), ...refused];
 }
 
-/** Counts the calls of each kind, the most telling kind first. */
+/**
+ * Counts the calls that failed, were empty or were needless repeats, the most telling kind first. Each count comes with
+ * the words that complete "12 of them …".
+ */
 function countByKind(calls: readonly ObservedCall[]): [count: number, what: string][] {
   const returnedUs = (call: ObservedCall): number => (call.isReturned ? call.answer!.atUs : Infinity);
   const confirmations = calls.filter((call) => confirmedBy(call) > 0);

@@ -17,10 +17,18 @@ import { lostLeaderFacts } from "./lost-leaders";
 import { findVoterMismatch } from "./other-voters";
 import { replicationFacts, findSilentLeader } from "./replication";
 
+/**
+ * Returns the facts of one kind, or none. An `Ending` is a view of the run up to its failure: `rpcs` are the calls
+ * between servers, `up` are the running servers, and "recent" means the last 2 s.
+ */
 type FactFinder = (end: Ending) => Fact[];
 
 const PROGRESS_FINDERS: readonly FactFinder[] = [describeUnsettled, replicationFacts];
 
+/**
+ * The finders for each law (an invariant) or demand (progress required in time), in the order in which the report lists
+ * their facts.
+ */
 const FINDERS_BY_LAW: Readonly<Partial<Record<string, readonly FactFinder[]>>> = {
   leader: [findShortTimeouts, lostLeaderFacts, electionFacts],
   calm: [findShortTimeouts, lostLeaderFacts],
@@ -87,6 +95,10 @@ function describeUnsettled(end: Ending): Fact[] {
     : electionFacts(end);
 }
 
+/**
+ * Describes the traffic of a run that exceeded a budget, but only if recent requests number over a quarter of the
+ * limit, so that they may be the cause.
+ */
 function overrunFacts(end: Ending): Fact[] {
   const overrun = end.events[end.violation.n];
   return overrun?.kind === "overrun" && end.rpcs.filter(({ send }) => end.isRecent(send)).length > overrun.limit / 4

@@ -12,6 +12,11 @@ const GAP_US = 150_000;
 
 type State = EventOf<"state">;
 
+/**
+ * Returns a fact about the latest of the last few leaderships whose end no fault explains. `won` and `lost` are the
+ * events in which getState showed the start and the end of that leadership. `ending` is a view of the run up to its
+ * failure.
+ */
 export function lostLeaderFacts(end: Ending): Fact[] {
   const states = end.eventsOf("state");
   const elections = states.filter(({ isLeader }) => isLeader);
@@ -27,6 +32,10 @@ export function lostLeaderFacts(end: Ending): Fact[] {
   return [];
 }
 
+/**
+ * Whether a fault hit the leader, the server that ended its leadership, or a message between them, which was lost or
+ * held back. If the leader stepped down by itself, any of its messages counts.
+ */
 function isExplainedByFault({ world }: Ending, won: State, lost: State): boolean {
   const isAffectedPeer = (id: NodeId): boolean => id === lost.server || lost.server === won.server;
   return world.events.slice(won.n, lost.n).some((event) => {
@@ -43,6 +52,7 @@ function isExplainedByFault({ world }: Ending, won: State, lost: State): boolean
 function describeStepDown(end: Ending, won: State, lost: State, { trigger }: Turn): Fact[] {
   const call = "call" in trigger ? end.world.calls.get(trigger.call) : undefined;
   const term = termOfTrigger(trigger, call);
+  // A leader rightly steps down for a message with a higher term, and an unreadable term may be higher.
   if (lost.term > won.term && trigger.kind !== "fire" && (term ?? Infinity) > won.term) return [];
   const stopped = `${end.name(won.server)} stopped leading term ${won.term} after ${ms(lost.atUs - won.atUs)}`;
   const entered = lost.term > won.term ? `, and entered term ${lost.term}` : "";

@@ -24,12 +24,20 @@ interface Member {
   sent: readonly ObservedCall[];
 }
 
-/** A check returns what a server did that its voters don't explain, as the words that follow "But it". */
+/**
+ * The check for each violated law. A check returns what a server did that its voters don't explain, as the words that
+ * follow "But it". `Majority.isMadeBy` says whether some servers are a majority of those voters.
+ */
 const CHECKS = new Map([
   ["elected-by-a-majority", checkWin],
   ["committed-by-a-majority", checkCommit],
 ]);
 
+/**
+ * Returns at most one fact. If the run is stuck, it checks every reachable server, leaders first. Otherwise it checks
+ * only the server that violated the law. `ending` is a view of the run up to its failure, in which "recent" means the
+ * last 2 s.
+ */
 export function findVoterMismatch(end: Ending): Fact[] {
   const { world, events, violation } = end;
   if (!world.voters.haveChanged) return [];
@@ -40,6 +48,8 @@ export function findVoterMismatch(end: Ending): Fact[] {
     const { id, savedLog, incarnation } = server;
     if (savedLog === undefined || savedLog.entries.some(({ command }) => command === undefined)) continue;
     const logged = savedLog.entries.map(({ command }) => parseVoterChange(command!)).findLast(Boolean);
+    // Without a change in the log, the voters are those that were committed when the snapshot ended, or the initial
+    // ones.
     const savedVoters = logged
       ? new Majority(logged)
       : world.voters.history.findLast(({ index }) => index <= savedLog.base)!.majority;
@@ -55,6 +65,10 @@ export function findVoterMismatch(end: Ending): Fact[] {
   return [];
 }
 
+/**
+ * Checks a stable leader for two things: it sends nothing to one of its voters, or it doesn't apply an entry of its
+ * term that a majority of its voters confirmed.
+ */
 function checkStuckLeader(end: Ending, member: Member): string | undefined {
   const { server, savedVoters, sent } = member;
   if (end.isRecent(end.last(server.id, "state")!)) return undefined;

@@ -11,7 +11,13 @@ import { REPEATS_MIN, fact, IN_LAST_2_S, type Ending } from "./ending";
 
 type Refused = ObservedCall & { request: AppendRequest };
 
-/** @param link a follower, and the RPCs that its leader sent it */
+/**
+ * Returns a fact if the follower rejected several requests in the last 2 s. The three cases are: it replied with
+ * another term, the leader is still moving prevLogIndex, or the leader is stuck at one prevLogIndex. The fact's
+ * `subcase` decides which code the report shows.
+ *
+ * @param link a follower, and the RPCs that its leader sent it
+ */
 export function describeRefusals(end: Ending, link: { follower: ObservedNode; sent: readonly ObservedCall[] }): Fact[] {
   const { follower, sent } = link;
   const refused = sent.filter(
@@ -41,6 +47,7 @@ export function describeRefusals(end: Ending, link: { follower: ObservedNode; se
     );
   const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${describePrevious(request)}`;
   const { text, subcase } = describeOwnEntry(end, follower, request);
+  // A number in the reply may tell the leader where to retry. One above prevLogIndex can't make the leader back up.
   const hints = Object.entries(parseFields(answer!.reply)).filter(([name]) => !/term/i.test(name));
   const isSameHint = hints.some(([, value]) => typeof value === "number" && value > prev);
   return fact("refusals", `${count}, ${where}${text}`, nodes, {
@@ -49,6 +56,10 @@ export function describeRefusals(end: Ending, link: { follower: ObservedNode; se
   });
 }
 
+/**
+ * Returns a sentence, starting with ". ", on what the follower has at prevLogIndex. Without a saved log, it uses what
+ * the follower has confirmed. A saved log's `base` is the last index of its snapshot.
+ */
 function describeOwnEntry(
   end: Ending,
   follower: ObservedNode,

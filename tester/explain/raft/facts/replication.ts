@@ -44,6 +44,12 @@ export function replicationFacts(end: Ending): Fact[] {
   );
 }
 
+/**
+ * Looks at the stages in the order in which a command passes them, because a command that is stuck early also misses
+ * every later stage. It says nothing unless a leader has been stable for the last 2 s, which is what "recent" means in
+ * this file. `ending` is a view of the run up to its failure: `rpcs` are the calls between servers, and `up` are the
+ * running servers.
+ */
 function findStuckStage(end: Ending): Fact[] {
   const leader = newestLeader(end);
   if (leader === undefined || end.isRecent(end.last(leader.id, "state")!)) return [];
@@ -58,6 +64,7 @@ function findStuckStage(end: Ending): Fact[] {
   const refused = first(describeRefusals);
   const orElse = (facts: Fact[]): Fact[] =>
     facts.length > 0 ? facts : describeWaitingServer(end, leader, relevantLinks);
+  // The later stages depend on what the followers confirmed.
   if (!end.world.canReadAppendReplies) return orElse([...startRefusals, ...silences]);
   const sending = [...startRefusals, ...silences, ...refused, ...first(findRepeatedSnapshot)];
   const stuck = [...findUnsentCommand(end, leader, relevantLinks), ...findUnappliedEntry(end, leader, links)];
@@ -181,6 +188,7 @@ function findUnappliedEntry(end: Ending, leader: ObservedNode, links: readonly F
   );
   const sent = links.flatMap((link) => link.sent);
   const started = acceptedBy(end, leader);
+  // `isMadeBy` says whether some servers are a majority of every membership that may be in force.
   const { possible } = end.world.voters;
   const holdersOf = (at: number): ObservedNode[] =>
     links.filter((_, i) => confirmedIndices[i] >= at).map(({ follower }) => follower);
@@ -229,6 +237,7 @@ function findUnofferedEntries(end: Ending, { leader, follower, sent, recent }: F
   const due = since === undefined ? applied : since.index - 1;
   if (appliedBy(follower) >= due) return [];
   const sentenceStart = `${from} has applied up to index ${applied}, but`;
+  // A request that may carry unreadable entries gives NaN, which suppresses the fact.
   const offered = highest(
     recent,
     ({ request }) => endOf(request) ?? (request?.kind === "heartbeat" && !request.isLoaded ? 0 : NaN),
@@ -297,6 +306,7 @@ export function confirmedBy({ request, reply }: ObservedCall): number {
   return request?.kind === "append" && reply?.isSuccess === true ? endOf(request)! : 0;
 }
 
+/** Returns a request's leaderCommit. It is 0 if the request carries none, and NaN if it can't be read. */
 function commitIn({ request }: ObservedCall): number {
   if (request === undefined) return NaN;
   if (request.kind === "append") return request.leaderCommit === undefined ? NaN : (request.leaderCommit ?? 0);

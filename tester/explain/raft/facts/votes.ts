@@ -10,8 +10,14 @@ import { logEnd } from "../saved-state";
 import type { ObservedCall } from "../observed-node";
 import { REPEATS_MIN, fact, IN_LAST_2_S, type Ending } from "./ending";
 
+/**
+ * Returns the most specific explanation that fits, and a count of the votes. `ending` is a view of the run up to its
+ * failure, in which "recent" means the last 2 s. A call has a `delivery` once its request arrived, an `answer` once the
+ * reply was sent, and `isReturned` once the reply arrived.
+ */
 export function voteFacts(end: Ending, voteCalls: readonly ObservedCall[]): Fact[] {
   const delivered = voteCalls.filter(({ delivery }) => delivery !== undefined && end.isRecent(delivery.at));
+  // No request got a reply. That proves nothing if the program sends its replies as separate messages (`isOneWay`).
   if (delivered.length >= REPEATS_MIN && !end.world.isOneWay && delivered.every(({ answer }) => answer === undefined)) {
     const { send, delivery } = delivered[0];
     const text = `${describeCandidate(end, delivered[0])}. Servers received ${delivered.length} vote requests ${IN_LAST_2_S} and replied to none`;
@@ -95,6 +101,7 @@ function byTerm(calls: readonly ObservedCall[]): ObservedCall[][] {
 /** Reports that candidates collided in all recent terms. */
 function findSplitVotes(end: Ending, voteCalls: readonly ObservedCall[]): Fact[] {
   const real = voteCalls.filter(({ mayBePreVote }) => !mayBePreVote);
+  // Skip the first and the last term, whose requests may lie partly outside the recent period.
   const terms = byTerm(real.filter(({ send }) => end.isRecent(send))).slice(1, -1);
   if (terms.length < 2 || !terms.every(isCollision)) return [];
   const last = terms.at(-1)!.at(-1)!;
@@ -103,6 +110,10 @@ function findSplitVotes(end: Ending, voteCalls: readonly ObservedCall[]): Fact[]
   return fact("split-votes", text, [last.send.server]);
 }
 
+/**
+ * Whether a voter refused a request whose term was new to it. It can't have voted in that term yet, so only its log can
+ * justify the refusal.
+ */
 function isRefusalOfNewTerm({ request, reply, delivery }: ObservedCall): boolean {
   return reply?.isSuccess === false && delivery!.before.term < request!.term;
 }

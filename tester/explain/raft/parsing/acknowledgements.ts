@@ -28,9 +28,12 @@ interface PossibleAcknowledgement {
 }
 
 /**
- * Returns the trace with acknowledgments turned into replies. Each replaces the empty reply to the last request that
- * ends at the acknowledged index. A form of message counts as an acknowledgment if one of its fields usually equals a
- * request's last index, and leaders commit up to that index when they receive the message.
+ * Returns the trace with acknowledgments turned into replies, or the same array if there are none. Each replaces the
+ * empty reply to the last request that ends at the acknowledged index. A form of message counts as an acknowledgment if
+ * one of its fields usually equals a request's last index, and leaders commit up to that index when they receive the
+ * message.
+ *
+ * @param evidence what the tester saw for itself, such as each server's term at each event
  */
 export function withAcknowledgements(
   events: readonly TraceEvent[],
@@ -56,6 +59,10 @@ export function withAcknowledgements(
   return answered.size === 0 ? events : rewriteAsReplies(events, answered, (call) => messages.formOf(call)!);
 }
 
+/**
+ * Finds the possible acknowledgments, by call number: messages that aren't Raft requests, and that a follower sends to
+ * a leader of its own term while it has unanswered entries from that leader.
+ */
 function findCandidates(
   events: readonly TraceEvent[],
   servers: number,

@@ -36,11 +36,12 @@ function fieldsOf(item: unknown): [name: string, value: unknown][] {
 
 /**
  * Infers the layout of entries from lists that may contain some. Returns undefined if no item has both a term and a
- * command.
+ * command. `evidence` knows the commands that were passed to `start` or applied, with their indices and terms.
  */
 export function inferEntryShape(lists: readonly List[], evidence: Evidence): EntryShape | undefined {
   const items = lists.flatMap((list) => list.items.map(([, item]) => item));
   if (items.length === 0) return { command: "command", term: "term" };
+  // Look for known commands as they are, and then as JSON inside a string.
   const plain = findProvenItems(items, evidence, (value) => value);
   const proven = plain.length > 0 ? plain : findProvenItems(items, evidence, decodeJson);
   const names = new Set(items.flatMap((item) => fieldsOf(item).map(([name]) => name)));
@@ -68,6 +69,7 @@ function inferTermField(
       const term = index === undefined ? undefined : evidence.termOf(value, index);
       return term === undefined ? [] : [valueAt(item, name) === term];
     });
+    // A field is the term if most of its values equal the known terms. If no term is known, its name decides.
     return matches.length === 0 ? TERM.test(name) : matches.filter(Boolean).length >= MIN_SHARE * matches.length;
   };
   const sole = others.length === 1 && proven.length === 0 ? others[0] : undefined;

@@ -20,7 +20,7 @@ export const MIN_SHARE = 0.8;
  */
 const COMMAND_LENGTH_MIN = 4;
 
-/** The state of a server in the turn in which it sent or saved something. */
+/** The state of a server in the turn (its handling of one event) in which it sent or saved something. */
 interface TurnContext {
   /** The term and the role at the end of the turn. */
   term?: number | undefined;
@@ -43,6 +43,7 @@ export class Evidence {
   /** All commands passed to `start`, however short. */
   private readonly started = new Set<string>();
   private readonly indices = new Map<string, Set<number>>();
+  /** The term of each command that a leader accepted, keyed by `index command`. */
   private readonly terms = new Map<string, number>();
   private readonly termsOfIndices = new Map<number, Set<number>>();
   /** The last index of each snapshot. */
@@ -101,6 +102,7 @@ export class Evidence {
     this.termsOfIndices.set(index, (this.termsOfIndices.get(index) ?? new Set()).add(term));
   }
 
+  /** Records a `TurnContext` for every effect of every turn, by event number. */
   private learnTurns(turns: readonly Turn[]): void {
     const states = new Map<NodeId, { term: number; isLeader: boolean }>();
     const applied = new Map<NodeId, number>();
@@ -152,8 +154,8 @@ export class Evidence {
   }
 
   /**
-   * Whether the run shows any of these entries at its place after index `before`. Undefined if it shows none of them
-   * anywhere.
+   * Checks entries that are said to follow index `before`. Returns true if the run shows any of their commands at the
+   * index that this implies, false if it shows them only at other indices, and undefined if it shows none of them.
    */
   isPlacedAfter(before: number, entries: readonly ObservedEntry[]): boolean | undefined {
     let isPlaced: false | undefined;

@@ -1,3 +1,7 @@
+/**
+ * Translates the server IDs in a student's Raft messages and saved votes to the tester's node numbers, for the
+ * diagnosis.
+ */
 import { groupBy } from "../../../base/group-by";
 import type { NodeId } from "../../../engine/trace/event";
 import { mostCommon } from "./json";

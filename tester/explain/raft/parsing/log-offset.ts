@@ -2,6 +2,10 @@
  * Part of parsing a student's saved Raft state for the diagnosis. It infers the log index of each item in a saved log,
  * from the indices that the run shows for its commands. For example, the item at position 0 may be a dummy entry, index
  * 1, or the entry after `lastIncludedIndex`.
+ *
+ * A shift is the number to add to an item's position to get its log index. `root` is a parsed save, and a path names a
+ * field in it. A keyed log is an object or a map with explicit positions, rather than an array. A sentinel is a dummy
+ * first entry. `evidence` knows the true indices of commands and snapshots.
  */
 import type { NodeId } from "../../../engine/trace/event";
 import { commandOf, parseEntry, inferShift, type EntryShape } from "./entries";
@@ -29,15 +33,16 @@ export interface SaveSample {
 
 /**
  * How to convert an item's position to its log index: position + `add` + the number at `path`, if there is a path. A
- * state without that number was saved before the first snapshot, so its items have the index position + `whole`.
+ * state without that number was saved before the first snapshot, so its items use the shift of an uncompacted log,
+ * which is the third field.
  */
 export interface IndexOffset {
   path?: string;
   add: number;
   whole: number;
   /**
-   * Set if the log has a dummy first item only before its first compaction, or only after it. `whole` then also applies
-   * while the number at `path` is 0.
+   * Set if the log has a dummy first item only before its first compaction, or only after it. The shift of an
+   * uncompacted log then also applies while the number at `path` is 0.
    */
   changesNumbering?: true;
 }
@@ -76,6 +81,7 @@ export interface Misplaced {
 
 /** Infers the mapping from positions in a saved log to log indices. */
 export class IndexMapper {
+  /** The log of each sampled save. `shift` is the one that its known commands show, or undefined if it has none. */
   private readonly logs: { sample: SaveSample; list: List; shift: number | undefined }[];
 
   constructor(
@@ -90,7 +96,9 @@ export class IndexMapper {
     });
   }
 
-  /** Returns the number to add to a position before the first snapshot, or undefined if the saves disagree. */
+  /**
+   * Returns the log index of position 0 before the first snapshot, usually 0 or 1, or undefined if the saves disagree.
+   */
   first(): number | undefined {
     const early = this.logs.filter(({ sample }) => this.evidence.isBeforeSnapshots(sample.n));
     const shifts = early.flatMap(({ shift }) => (shift === undefined ? [] : [shift]));
@@ -108,6 +116,7 @@ export class IndexMapper {
     const isKeyed = this.logs.every(({ list }) => list.isKeyed);
     const hasSnapshot = ({ sample }: (typeof this.logs)[0]): boolean =>
       this.evidence.hasSnapshot(sample.server, sample.n);
+    // A keyed log keeps its positions when it is compacted, and without snapshots nothing moves.
     if (isKeyed || !this.logs.some(hasSnapshot)) return { add, whole: add };
     const proven = this.logs.filter(({ shift }) => shift !== undefined);
     const moved = proven.filter(({ shift }) => shift !== add);
@@ -117,10 +126,12 @@ export class IndexMapper {
     const named = usual ?? paths.find((path) => this.tracksSnapshotIndex(path));
     if (named !== undefined && this.changesNumbering(named, add))
       return { path: named, add: 1 - add, whole: add, changesNumbering: true };
+    // Otherwise, look for a saved number that differs from the shift by a constant, and prefer one with the usual name.
     const fitting =
       moved.length === 0 ? [] : paths.flatMap((path) => (isTerm(path) ? [] : (this.fitOf(path, proven) ?? [])));
     const best = fitting.find(({ path }) => path === usual) ?? fitting.sort((a, b) => b.share - a.share)[0];
     if (best !== undefined) return { path: best.path, add: best.add, whole: add };
+    // Otherwise, the entries may store their own indices, so that the first entry says where the log starts.
     const own = this.logs.every(({ list }) => list.items.length > 0) ? this.findIndexField() : undefined;
     if (own !== undefined) return { path: FIRST_ITEM_PREFIX + own, add: 0, whole: add };
     const isUncompacted = moved.length === 0 && proven.some(hasSnapshot);
@@ -177,7 +188,7 @@ export class IndexMapper {
     const { snapshots } = this.evidence;
     const unambiguousStarts = this.logs.flatMap(({ sample, list }) => {
       const first = list.isKeyed ? 0 : shiftIn(sample.root, list, place);
-      // If snapshots end at both `first` and `first - 1`, a log with entries fits either layout.
+      // If one snapshot ends at this index and another just before it, a log with entries fits either layout.
       const isAmbiguous = list.items.length > 0 && snapshots.has(first) && snapshots.has(first - 1);
       return first > 0 && !isAmbiguous ? first : [];
     });

@@ -65,5 +65,6 @@ function findKindPaths(
     }
     return isChanged || (values.size > 1 && KIND_FIELD_NAME.test(nameAt(path)));
   });
+  // Keep the first such field, and any others that are named like a kind.
   return changing.filter((path) => !isData(path)).filter((path, i) => i === 0 || KIND_FIELD_NAME.test(nameAt(path)));
 }

@@ -44,6 +44,7 @@ export class Messages {
     }
     const readers = [...byForm].map(([form, own]) => [form, new RequestReader(form, own, evidence)] as const);
     for (const [form, reader] of readers) this.learn(form, reader.shape());
+    // Try the unidentified forms again, with the name that the term has in the other forms.
     const known = [...this.shapes.values()].map(({ term }) => nameAt(term))[0] ?? commonTermName(readers);
     for (const [form, reader] of readers) if (!this.shapes.has(form)) this.learn(form, reader.shape(known));
     this.shift = this.inferIndexShift(readers);
@@ -73,13 +74,16 @@ export class Messages {
       this.evidence.firstCommandAt,
       ...own.map(({ reader, shape }) => reader.firstEntryAt(shape)),
     );
+    // Before any entry exists, every request describes an empty log. `end` is the index that a form uses for that, such
+    // as 0 or -1.
     const ends = own.map(({ reader, shape }) => ({ shape, end: reader.emptyEndBefore(filledAt, shape) }));
     const known = ends.filter(({ end }) => end !== undefined);
     const leading = known.filter(({ shape }) => shape.kind !== "vote");
     // Prefer the evidence from empty logs, which end at index 0 even if a buggy program misnumbers its entries.
     const ofEmptyLogs = (leading.length > 0 ? leading : known).map(({ end }) => end!);
     const impliedShift = ofEmptyLogs.length > 0 ? 0 - Math.min(...ofEmptyLogs) : (proven[0] ?? 0);
-    // Indices often start at 0. Accept a first index above 1 only if all messages agree on it.
+    // A negative shift would mean that the first index is above 1. That is unusual, so accept it only if all forms
+    // agree on it.
     const shift = impliedShift < 0 && known.some(({ end }) => end! + impliedShift !== 0) ? 0 : impliedShift;
     // If candidates count differently from leaders, we can't tell whether that is a bug, so we don't read their log
     // positions.
@@ -149,6 +153,10 @@ export class Messages {
     }
   }
 
+  /**
+   * Reads an AppendEntries. If its position or its entries can't be read, it becomes a "heartbeat" with `isLoaded` set
+   * if it may carry data.
+   */
   private readAppend(root: unknown, shape: RequestShape, term: number): RaftRequest {
     const position = this.positionIn(root, shape);
     const { entries: path, entry } = shape;
@@ -184,6 +192,7 @@ export class Messages {
     return shift ? `${value} (sent as ${value - shift})` : `${value}`;
   }
 
+  /** Returns a request's commit index, null if only other forms carry one, or undefined if it can't be read. */
   private commitIn(root: unknown, { commit, commitShift = 0 }: RequestShape): number | null | undefined {
     // This form has no commit index. Unless another form has one, assume that we just failed to find the field.
     if (commit === null) return this.hasCommitField ? null : undefined;

@@ -44,8 +44,9 @@ export function withOneWayReplies(events: readonly TraceEvent[], servers: number
 }
 
 /**
- * Returns the trace with each call in `answered` turned into the reply to its request. If a request form gets one-way
- * replies, the empty replies to all requests of that form are replaced with no-op events.
+ * Returns the trace with one-way replies turned into ordinary ones. `requestByReply` maps the call number of each such
+ * reply to that of its request. If a request form gets one-way replies, the empty replies to all requests of that form
+ * are replaced with no-op events.
  */
 export function rewriteAsReplies(
   events: readonly TraceEvent[],
@@ -80,6 +81,7 @@ function findOneWayReplies(
   const answering = new Set(answers.map(({ send }) => send.call));
   /** The forms that were sent unprompted at least once, such as requests. */
   const unpromptedForms = new Set(sends.filter(({ call }) => !answering.has(call)).map(({ call }) => formOf(call)));
+  // A reply is a form that is only ever sent in response, to a form that can be sent unprompted.
   const open = answers
     .filter(({ send }) => !unpromptedForms.has(formOf(send.call)))
     .map(({ send, asked }) => ({ send, asked: asked.filter(({ call }) => unpromptedForms.has(formOf(call))) }));
@@ -141,6 +143,10 @@ function possibleRepliesOf({ trigger, waited, effects }: Turn): PossibleReply[] 
   });
 }
 
+/**
+ * Rewrites one event. The "send" and "deliver" of a one-way reply become the "answer" and "return" of its request.
+ * `empty` holds the calls whose own empty replies are dropped.
+ */
 function translateEvent(
   event: TraceEvent,
   answered: ReadonlyMap<number, number>,

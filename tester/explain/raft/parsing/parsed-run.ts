@@ -18,7 +18,9 @@ export interface ParsedRun {
   events: readonly TraceEvent[];
   /** Whether replies are sent as separate messages. */
   isOneWay: boolean;
+  /** The trace, with each server's events grouped into turns. A turn is its handling of one event. */
   items: readonly (Turn | TraceEvent)[];
+  /** What the tester saw for itself, whatever the student's formats: terms, commands and snapshots. */
   evidence: Evidence;
   savesNothing: boolean;
   savedStates: SavedStates;
@@ -44,6 +46,8 @@ function parse(trace: readonly TraceEvent[], servers: number): ParsedRun {
   const events = withOneWayReplies(numbered, servers);
   const parsed = inferFormats(events, servers);
   const acknowledged = withAcknowledgements(events, servers, parsed.messages, parsed.evidence);
+  // Each rewriting step returns the same array if it changes nothing, so a different array means that some replies were
+  // separate messages.
   const isOneWay = acknowledged !== numbered;
   return { ...(acknowledged === events ? parsed : inferFormats(acknowledged, servers)), isOneWay };
 }

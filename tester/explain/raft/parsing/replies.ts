@@ -2,6 +2,10 @@
  * Parses a Raft reply's term and its verdict (yes or no), whatever the student's program calls these fields, for the
  * diagnosis. It infers one layout for the replies to each form of request (its method, plus its kind if the method
  * carries several).
+ *
+ * A verdict may be a flag (`{ ok: true }`), a word (`{ result: "stale" }`), the ID of the server that got the vote, or
+ * the index that the follower has reached. A path names a field of the parsed reply, and `MIN_SHARE` is the fraction of
+ * replies that an inference must explain.
  */
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
@@ -49,6 +53,7 @@ interface ObservedReply {
   call: number;
   server: NodeId;
   scalars: Scalars;
+  /** The verdict that the servers' later behavior proves, or undefined if nothing proves it. */
   isYes: boolean | undefined;
   /** The term of the server that replied. */
   term: number | undefined;
@@ -95,10 +100,15 @@ export class Replies {
     }
   }
 
+  /**
+   * Parses one reply. The verdict comes from the verdict field, or else from the ID that was voted for, or else from
+   * the reported index.
+   */
   read({ call, reply }: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
     const scalars = this.scalarsOf(reply);
     const shape = this.shapes.get(this.requests.formOf(call) ?? "") ?? {};
     const paths = [...scalars.keys()];
+    // In a tuple such as `[3, true]`, the term is assumed to come first.
     const termPath = findPathByName(paths, FIELD_NAMES.term) ?? shape.term ?? (paths[0] === "0" ? "0" : undefined);
     const term = termPath === undefined ? undefined : scalars.get(termPath);
     const request = this.requests.requestOf(call);
@@ -240,6 +250,10 @@ function fits({ verdict }: ReplyShape, all: readonly ObservedReply[]): boolean {
   );
 }
 
+/**
+ * Infers the layout of the replies to one form of request. The term is the field that most often equals the replier's
+ * real term. The verdict is the other field that best agrees with the proven verdicts.
+ */
 function inferShape(all: readonly ObservedReply[]): ReplyShape {
   const paths = pathsIn(all);
   const known = all.filter((each) => each.term !== undefined);
@@ -298,6 +312,10 @@ function mayBeServerId(path: string, all: readonly ObservedReply[]): boolean {
   return isId(pairs) && pairs.every(([, name]) => typeof name !== "boolean");
 }
 
+/**
+ * A candidate for the verdict. `explained` counts the proven verdicts that it agrees with, and `yesses` counts the
+ * replies that it reads as yes.
+ */
 type VerdictField = NonNullable<ReplyShape["verdict"]> & { explained: number; yesses: number };
 
 /** Infers what the values at a path mean. Returns undefined if they don't distinguish yes from no. */
@@ -324,6 +342,7 @@ function inferVerdictAt(path: string, all: readonly ObservedReply[]): VerdictFie
   const noes = [...counts.keys()].filter((value) => !values.has(value) && (isBinary || REFUSAL_WORD.test(value)));
   for (const value of noes) values.set(value, false);
   const isProven = [...values.values()].includes(false);
+  // If no value is known to mean no, accept only words and `true`. A number that is always 1 could be anything.
   if (!isProven && ![...counts.keys()].every((value) => value.startsWith('"') || value === "true")) return undefined;
   const yesses = sumBy([...counts], ([value, { length }]) => (values.get(value) === true ? length : 0));
   return { path, values, explained, yesses };

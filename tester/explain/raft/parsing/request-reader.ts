@@ -2,6 +2,10 @@
  * Infers the layout of one form of request in a student's Raft: which of Raft's requests it is, and where its fields
  * are. A form is a method, plus the kind if the method carries several. The diagnosis needs this because students name
  * their own methods and fields.
+ *
+ * A path, such as `last.index`, names a field of a request's parsed JSON (`root`). `evidence` holds what the tester saw
+ * for itself: `evidence.at(n)` is the sender's real term and role at event `n`, and `MIN_SHARE` is the fraction of
+ * samples that must agree with it.
  */
 import type { EventOf } from "../../../engine/trace/event";
 import type { RaftRequest } from "../message";
@@ -109,7 +113,9 @@ export function findPathByName(paths: readonly string[], names: readonly RegExp[
  */
 export class RequestReader {
   private readonly samples: readonly RequestSample[];
+  /** The paths of all fields outside lists. */
   private readonly scalars: readonly string[];
+  /** The paths that hold an integer in every sample that has them. */
   private readonly integers: readonly string[];
   private knownTerm: string | undefined;
 
@@ -139,6 +145,8 @@ export class RequestReader {
     if (this.hasVerdict() || PRE_VOTE_METHOD.test(this.name)) return undefined;
     const term = this.termPath();
     if (term === undefined) return undefined;
+    // The order matters, because a form may fit several shapes: a snapshot's lastIncludedIndex is named like a vote's
+    // lastLogIndex, and any leader's message passes as a heartbeat.
     const shape = this.snapshot(term) ?? this.append(term) ?? this.vote(term) ?? this.heartbeat(term);
     return shape && this.isSupported(shape) ? shape : undefined;
   }

@@ -1,6 +1,10 @@
 /**
  * Parses the states that a student's Raft servers save, for the diagnosis. The format is the student's own, so this
  * file infers from a sample of the run's saves which fields hold the term, the vote, the log and the snapshot's index.
+ *
+ * A path, such as `log.base`, names a field of a parsed save (`root`). `evidence` holds what the tester saw for itself:
+ * each server's real term, and the indices of commands and snapshots. A log's `base` is the last index that its
+ * snapshot covers.
  */
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
@@ -56,9 +60,14 @@ interface SaveShape {
 interface LogShape {
   path: string;
   entry: EntryShape;
+  /**
+   * How to convert an item's position in the list to its log index. Its `path` is the saved number that says where a
+   * compacted log starts.
+   */
   place: IndexOffset;
   /** Whether the first item is a dummy entry, either for index 0 or for the last index that a snapshot covers. */
   hasSentinel: boolean;
+  /** The path of the term of the snapshot's last entry. */
   baseTerm: string | undefined;
 }
 
@@ -179,6 +188,7 @@ export class SavedStates {
   private readonly shape: SaveShape | undefined;
   /** Whether we found the term and the log, but can't tell which indices the entries have. */
   readonly isUnplaced: boolean;
+  /** If the saves can't be read: a log whose first command contradicts the snapshot index saved with it. */
   readonly misplaced: Misplaced | undefined;
   private ids: Ids | undefined;
 
@@ -191,6 +201,8 @@ export class SavedStates {
     const isFound = term !== undefined && (log !== undefined || !evidence.hasCommands);
     const rows = log === undefined ? [] : samples.flatMap(({ root }) => parseLog(root, log) ?? []);
     const placed = rows.map(({ base, entries }) => ({ first: base + 1, entries }));
+    // If no saved number tracks the log's start, check only the early saves, because the later ones may be compacted or
+    // misplaced by a bug.
     const checkedRows = log?.place.path === undefined ? placed.slice(0, EARLY_SAVES) : placed;
     if (isFound && isSupported(checkedRows, evidence) && isPossible(samples, log, evidence))
       this.shape = inferSaveShape(samples, term, log);
@@ -263,6 +275,7 @@ export class SavedStates {
     );
   }
 
+  /** Returns the saved vote, null for no vote, or undefined if it can't be read. */
   private voteIn(root: unknown): NodeId | null | undefined {
     const { term, vote, log } = this.shape!;
     if (vote === UNKNOWN) return undefined;

@@ -1,7 +1,8 @@
 package codec
 
 // This file decodes the JSON that encode.go writes. It behaves like encoding/gob, including its errors and its habit of
-// leaving a field unchanged if the value that was sent is zero.
+// leaving a field unchanged if the value that was sent is zero. A plan (types.go) is the cached description of a Go
+// type. A shape (shape.go) is the sender's type as text, such as []{Term int}.
 
 import (
 	"encoding"
@@ -31,6 +32,7 @@ func Decode(json, shape string, target reflect.Value) (err error) {
 	if shape != "" {
 		p.checkFit(shape)
 	}
+	// Like gob, refuse a top-level struct if the data has fields and the target has none of them.
 	if inner := p.target(); inner.kind != reflect.Struct || inner.hasCustomCodec {
 		p.decode(&scanner{json}, target)
 	} else if count, matched := inner.decodeStruct(&scanner{json}, allocated(target)); count > 0 && matched == 0 && inner.typ.NumField() > 0 {
@@ -68,6 +70,8 @@ func (p *plan) decode(s *scanner, v reflect.Value) {
 	case reflect.Interface:
 		decodeDynamic(s, v)
 	default:
+		// A number or a bool. It is quoted if JSON can't express it, such as NaN, or if it is an int that stands for
+		// one of the tester's string commands (numbers.go).
 		word := ""
 		if s.next() == '"' && (v.CanFloat() || v.CanComplex()) {
 			word = s.text()
@@ -80,6 +84,7 @@ func (p *plan) decode(s *scanner, v reflect.Value) {
 	}
 }
 
+// decodeWord stores a number or a bool, given as text. It fails if the value doesn't fit v.
 func decodeWord(word string, v reflect.Value) {
 	switch {
 	case v.CanInt():
@@ -127,6 +132,8 @@ func (p *plan) decodeStruct(s *scanner, v reflect.Value) (count, matched int) {
 	return p.decodeFields(s, v)
 }
 
+// decodeFields reads the rest of a JSON object. It returns the number of fields in the data, and how many of them the
+// struct has.
 func (p *plan) decodeFields(s *scanner, v reflect.Value) (count, matched int) {
 	for ; s.more('}'); count++ {
 		if each, value := p.fieldAt(s, count, v); each != nil {
@@ -158,6 +165,8 @@ func (p *plan) fieldAt(s *scanner, position int, v reflect.Value) (*field, refle
 	return &field{name: name, plan: planOf(found.Type)}, value
 }
 
+// decodeField leaves a field unchanged if gob would have omitted its value. It warns if a number, a bool or a string
+// thus keeps a value other than zero, which is a common bug.
 func (p *plan) decodeField(s *scanner, each *field, v reflect.Value) {
 	if !each.plan.target().takeOmitted(s) {
 		each.plan.decode(s, v)
@@ -214,6 +223,7 @@ func (p *plan) decodeMap(s *scanner, v reflect.Value) {
 	if s.take("null") {
 		return
 	}
+	// A map with string or integer keys is a JSON object. Any other map is a list of [key, value] pairs.
 	hasNames, brackets := s.next() == '{', "[]"
 	if hasNames {
 		brackets = "{}"
@@ -247,6 +257,8 @@ func (p *plan) decodePair(s *scanner, key, value reflect.Value) {
 	s.expect(']')
 }
 
+// decodeDynamic decodes into an interface. The data is null, a string, an int, or an object whose "$type" names a
+// registered type. Each decoded type is marked as seen in an interface (see WasHeld).
 func decodeDynamic(s *scanner, v reflect.Value) {
 	var held reflect.Value
 	switch {
@@ -267,6 +279,8 @@ func decodeDynamic(s *scanner, v reflect.Value) {
 	v.Set(held)
 }
 
+// decodeNamed reads the rest of {"$type":"T",...}. A struct's fields follow the name directly, and any other value is
+// under "$value".
 func decodeNamed(s *scanner) reflect.Value {
 	held := reflect.New(typeNamed(s.text())).Elem()
 	p := planOf(held.Type()).target()

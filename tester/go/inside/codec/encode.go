@@ -1,7 +1,7 @@
 package codec
 
 // This file encodes Go values as JSON, with the rules and the errors of encoding/gob. A submission's RPCs and saves go
-// through it, so that the tester can read them in a trace.
+// through it, so that the tester can read them in a trace. A plan (types.go) is the cached description of a Go type.
 
 import (
 	"bytes"
@@ -25,6 +25,7 @@ func Encode(out []byte, value reflect.Value) (_ []byte, err error) {
 		panic("gob: cannot encode nil pointer of type " + value.Type().String())
 	}
 	p := planOf(value.Type())
+	// Called for its check: it fails if gob can't encode the type.
 	p.shapeOf()
 	if !value.CanAddr() {
 		p.checkCopy()
@@ -103,6 +104,7 @@ func encodeInt(out []byte, number int64) []byte {
 	if 0 <= number && number < 10 {
 		return append(out, byte('0'+number))
 	}
+	// This int may stand for one of the tester's string commands (numbers.go).
 	if NumbersCommands {
 		if text, is := numbered[number]; is {
 			return encodeString(out, text)
@@ -153,6 +155,7 @@ func (p *plan) encodeFields(out []byte, at unsafe.Pointer) []byte {
 			out = append(out, ',')
 		}
 		out = append(out, each.label...)
+		// Gob omits a zero field without calling its custom encoder, and null stands for that.
 		if own := each.plan; own.hasCustomCodec && !own.needsAddress && reflect.NewAt(own.typ, unsafe.Add(at, each.offset)).Elem().IsZero() {
 			out = append(out, "null"...)
 		} else {
@@ -183,6 +186,7 @@ func (p *plan) encodeList(out []byte, first unsafe.Pointer, length int) []byte {
 	return append(out, ']')
 }
 
+// encodeElement encodes an element of a list or a map. Unlike a field, it must not be a nil pointer.
 func (p *plan) encodeElement(out []byte, at unsafe.Pointer) []byte {
 	for ; p.kind == reflect.Pointer; p = p.elem {
 		if at = *(*unsafe.Pointer)(at); at == nil && p.elem.hasCustomCodec {
@@ -267,6 +271,8 @@ func encodeDynamic(out []byte, value any) []byte {
 	return append(out, '}')
 }
 
+// encodeHeld appends what follows {"$type":"T" for a value inside an interface: a struct's fields, or else "$value" and
+// the value.
 func (p *plan) encodeHeld(out []byte, at unsafe.Pointer) []byte {
 	switch {
 	case p.kind == reflect.Struct && !p.hasCustomCodec:

@@ -40,10 +40,12 @@ func BytesOf(text string) []byte {
 	return []byte(unmarked(text))
 }
 
+// isObject reports whether text has the form that TextOf gives to the output of labgob.
 func isObject(text string) bool {
 	return strings.HasPrefix(text, `{"`) && strings.HasSuffix(text, objectEnd)
 }
 
+// plain returns the bytes as they are, or in base64 if they aren't valid UTF-8 or would look like base64 themselves.
 func plain(bytes string) string {
 	if strings.HasPrefix(bytes, marker) || !utf8.ValidString(bytes) {
 		return marked(bytes)

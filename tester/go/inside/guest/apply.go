@@ -25,6 +25,8 @@ type applyMsg struct {
 // reader maps each standard field name to its index path in the submission's type, which may include embedded structs.
 type reader map[string][]int
 
+// readerOf guesses the role of each field of the submission's message type from its name and type. If several fields
+// fit a role, the one with the standard name wins, and otherwise the first.
 func readerOf(typ reflect.Type) reader {
 	positions := reader{}
 	for _, each := range reflect.VisibleFields(typ) {
@@ -60,6 +62,8 @@ func (r reader) hasSnapshots() bool {
 	return r["SnapshotValid"] != nil
 }
 
+// read converts a message. If its type has no CommandValid, it is a command. If its type has no SnapshotValid, it is a
+// snapshot unless it is a command.
 func (r reader) read(message reflect.Value) (m applyMsg) {
 	field := func(name string, missing any) reflect.Value {
 		if position := r[name]; position != nil {
@@ -90,8 +94,11 @@ var applied, restored int
 // hasAppliedZero is true once Raft has sent the placeholder at index 0 of its log.
 var hasAppliedZero bool
 
+// reportCommand tells the tester that a command was applied, or that the message's index is invalid.
 func reportCommand(m applyMsg) {
-	// The courses' testers accept the placeholder, except when they take snapshots in 2023 and later.
+	// Some Rafts apply the placeholder entry at index 0 once. The courses' testers accept that, except when the tester
+	// itself takes snapshots, in 2023 and later. So it is tolerated in a run without snapshots (no hasLimit), under a
+	// student's service (isWatching), and in the editions with CondInstallSnapshot.
 	_, isBefore2023 := installer()
 	if m.index == 0 && applied == 0 && !hasAppliedZero && (!hasLimit || isWatching || isBefore2023) {
 		hasAppliedZero = true

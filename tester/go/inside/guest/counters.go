@@ -33,7 +33,8 @@ type counterField struct {
 var (
 	globals       []global
 	counterFields []counterField
-	// True once this node takes ids that Predecessors doesn't make unique.
+	// True once Spread has run. From then on, this node takes ids that Predecessors (predecessors.go) doesn't make
+	// unique.
 	isSpread bool
 	// The start of this boot's range, or 0 if no counter has moved.
 	rangeStart float64
@@ -41,6 +42,7 @@ var (
 
 // Global registers a variable that is a counter, or may contain one. It ignores those that are created after the initialization.
 func Global(pointer any, isCounter bool) {
+	// No event has been handled yet, so the program is still being initialized.
 	if events == 0 {
 		globals = append(globals, global{pointer, isCounter})
 	}

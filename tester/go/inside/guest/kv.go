@@ -24,6 +24,9 @@ var (
 	hasLimit bool
 )
 
+// makeClerk creates the clerk with the number client. It first repeats the constructors of the earlier clerks, and then
+// shifts the global counters to the range of this boot, whose number is serial. Both keep ids unique (predecessors.go
+// and counters.go).
 func makeClerk(servers, client, serial int) {
 	counters := FindCounters()
 	Predecessors(client, func(int) { NewClerk(labrpc.Ends(servers)) })
@@ -31,6 +34,8 @@ func makeClerk(servers, client, serial int) {
 	counters.Spread(serial)
 }
 
+// operate runs one operation once the clerk's constructor has returned, and reports the result under the operation's
+// number.
 func operate(number int, op, key, value string) {
 	<-ready
 	switch op {
@@ -47,6 +52,7 @@ func operate(number int, op, key, value string) {
 
 // KVServer registers a Lab 3 server and its Raft as RPC receivers.
 func KVServer(made any) any {
+	// isWatching shows that Raft's constructor has run (relay.go).
 	if found := raftIn(reflect.Indirect(reflect.ValueOf(made))); found != nil && isWatching {
 		registerRaft(found)
 	} else {

@@ -65,6 +65,8 @@ func Poll(loop *Loop) {
 	}
 }
 
+// count records one iteration. Once the loop reaches its limit for this event, it is treated as waiting, and sleeps
+// until the next event or a short timeout.
 func (loop *Loop) count(limit int) {
 	Turn()
 	if loop.event != events {
@@ -82,6 +84,7 @@ func (loop *Loop) count(limit int) {
 	}
 	loop.hasWaited = true
 	preempted()
+	// Start the count just below the limit, so that the loop sleeps again after spinsLater iterations.
 	loop.event, loop.turns = events, spinsAtFirst-spinsLater
 }
 
@@ -100,6 +103,7 @@ func preempted() {
 	}
 }
 
+// wakeSpinners begins a new event: it resets the count of iterations, and wakes the waiting loops.
 func wakeSpinners() {
 	events, turns = events+1, 0
 	if nextEvent != nil {

@@ -49,6 +49,7 @@ func peek() {
 		}
 		isDone = true
 	}()
+	// This returns once the call has finished or is blocked on something else.
 	host.Idle()
 	if restore(); !isDone {
 		locks = nil

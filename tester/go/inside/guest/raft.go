@@ -36,9 +36,13 @@ var (
 	getStateRequests = make(chan struct{}, 1)
 )
 
+// registerRaft makes a new Raft known to the tester: it offers the Raft's RPC handlers, reports its memory layout,
+// finds its locks, and starts the goroutine that calls GetState on request.
 func registerRaft(made any) {
 	ownRaft = made
 	raft, _ = as[peer](made)
+	// For a skeleton with other method names, the build wraps the Raft in an adapter. The handlers and the locks are in
+	// the wrapped value.
 	if adapter, is := made.(interface{ RaftlabAdapts() any }); is {
 		made = adapter.RaftlabAdapts()
 	}
@@ -57,7 +61,8 @@ func registerRaft(made any) {
 			} else if term < 0 {
 				host.Tell(host.Breach, "GetState's term must be at least 0, but is "+strconv.Itoa(term))
 			}
-			// If the call was blocked, a peek may have seen a later term in the meantime.
+			// If the call was blocked, a peek, which calls GetState with the locks released (peek.go), may have seen a
+			// later term in the meantime.
 			if latest == before || term >= latest.term {
 				latest = state{term, isLeader}
 			}
@@ -71,10 +76,12 @@ func registerRaft(made any) {
 // timer may fire during a call. If that causes effects, the result may be stale, and GetState is called again.
 const getStateCallsMax = 4
 
-// reportState calls GetState after an event, and reports the result if it has changed.
+// reportState calls GetState after an event, and reports the result if it has changed. The argument is true if the
+// event ended a stall (an injected delay of a goroutine) while a call to GetState was pending.
 func reportState(mayBeReleased bool) {
 	if mayBeReleased && pendingGetState == 0 {
-		// The laws must see the result of a stalled call. It may be outdated, so this timer causes another event and another call.
+		// The stalled call has just returned, and the tester's invariants must see its result. That result may be
+		// outdated, so this timer causes another event and another call.
 		time.AfterFunc(time.Millisecond, func() {})
 		host.Idle()
 	} else {
@@ -86,6 +93,8 @@ func reportState(mayBeReleased bool) {
 	}
 }
 
+// askForState calls GetState until a call passes without any effect, such as a message or a save. If a call blocks, it
+// tries a peek instead.
 func askForState() {
 	for tries, emitted := 0, -1; pendingGetState == 0 && emitted != host.Emitted && tries < getStateCallsMax; tries++ {
 		emitted, pendingGetState = host.Emitted, begin()
@@ -146,12 +155,14 @@ func argumentsFor(function reflect.Value, texts []string) (args []reflect.Value,
 // The course's commands are ints and strings. Any other JSON value is passed as a string with this prefix.
 const otherJSON = "json:"
 
+// commandOf converts the JSON of one of the tester's commands to the value that Start gets. jsonOf is its inverse.
 func commandOf(json string) any {
 	var command any
 	if codec.Decode(json, "", reflect.ValueOf(&command)) != nil || command == nil {
 		return otherJSON + json
 	}
-	// In a field of type int, the codec would take an empty string for a zero.
+	// A string also gets the prefix if jsonOf couldn't restore it otherwise. That includes the empty string for a Raft
+	// whose commands are ints, because the codec would take it for a zero.
 	text, is := codec.Unnumbered(command).(string)
 	if is && (strings.HasPrefix(text, otherJSON) || jsonOf(text) != json || text == "" && codec.NumbersCommands) {
 		return otherJSON + json
@@ -161,6 +172,7 @@ func commandOf(json string) any {
 
 func jsonOf(command any) string {
 	command = codec.Unnumbered(command)
+	// Only a bare Raft, with no service on top, has commands that come from commandOf.
 	if text, is := command.(string); is && NewClerk == nil && Ask == nil && strings.HasPrefix(text, otherJSON) {
 		return text[len(otherJSON):]
 	}

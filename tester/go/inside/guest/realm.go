@@ -87,9 +87,9 @@ func Expect(values []any) {
 	}
 }
 
-// step handles one event, and runs until every goroutine is blocked.
+// step handles one event, and runs until every goroutine is blocked. The meaning of a, b and c depends on the kind. If
+// withStalls is set, the host may delay goroutines at their scheduling points (stalls.go).
 // It returns the number of the tester's oldest pending call, or 0.
-//
 //go:wasmexport step
 func step(kind int32, a, b, c float64, withStalls bool) int32 {
 	if isGone {
@@ -109,9 +109,12 @@ func step(kind int32, a, b, c float64, withStalls bool) int32 {
 	return pending[0]
 }
 
+// handle starts the work of one event. It reads the event's string arguments with host.Text.
 func handle(kind int32, a, b, c int) {
 	switch kind {
 	case bootServer:
+		// Here a is the number of servers, b this server's index, and c the Limit of Boot. The serial numbers this boot
+		// within the run, and selects its range of ids (counters.go).
 		disk.bootState, disk.bootSnapshot, hasLimit = host.Text(0), host.Text(1), c > 0
 		serial, _ := strconv.Atoi(host.Text(2))
 		FindCounters().Spread(serial)

@@ -66,6 +66,8 @@ func installer() (condInstaller, bool) {
 	return asked, is && !Skeleton.InstallsAtOnce
 }
 
+// receive handles one message from applyCh. The service takes a snapshot at each multiple of every, or never if that is
+// 0.
 func receive(m applyMsg, every int) {
 	if m.isSnapshot && len(m.snapshot) > 0 {
 		install(m)
@@ -81,6 +83,8 @@ func receive(m applyMsg, every int) {
 		return
 	}
 	reportCommand(m)
+	// A snapshot may be due, and the host supplies its contents. Wait for it, so that Snapshot is called before the
+	// next message is read.
 	if wasSlow := waitIfSlow(); every > 0 && (wasSlow || m.index%every == 0) {
 		select {
 		case due := <-dueSnapshots:
@@ -90,6 +94,8 @@ func receive(m applyMsg, every int) {
 	}
 }
 
+// install handles a snapshot from applyCh. In the editions with CondInstallSnapshot, it first asks Raft, which may
+// refuse.
 func install(m applyMsg) {
 	if m.snapshotIndex < 1 {
 		host.Tell(host.Misuse, "this server sends a snapshot whose SnapshotIndex is "+strconv.Itoa(m.snapshotIndex)+", but the log starts at index 1")

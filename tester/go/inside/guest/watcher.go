@@ -21,11 +21,14 @@ type watcher struct {
 	skipped map[int]bool
 }
 
+// watch classifies one message, and reports it if it is new. The global applied is the highest index applied so far,
+// and restored is the highest that a snapshot has covered (apply.go).
 func (w *watcher) watch(message reflect.Value) {
 	m := w.fields.read(message)
 	switch {
 	case isCommand(m, message):
 		w.command(m)
+	// A snapshot that states its index.
 	case (m.isSnapshot || len(m.snapshot) > 0) && m.snapshotIndex > 0:
 		w.isRolledBack = w.isRolledBack || m.snapshotIndex < applied
 		if m.snapshotIndex > applied {
@@ -34,17 +37,22 @@ func (w *watcher) watch(message reflect.Value) {
 		if !w.fields.hasSnapshots() {
 			w.possibleSnapshot = &m
 		}
+	// An empty message with an index, and no sign of a snapshot: probably a leader's no-op.
 	case m.command == nil && m.index > 0 && !hasSnapshotMark(message, true) && (w.fields.hasSnapshots() || disk.reportedSnapshot == ""):
 		w.skipped[m.index] = true
+	// Any other message may be a snapshot in the student's own format, if the service takes snapshots at all.
 	case hasLimit:
 		w.possibleSnapshot = &m
 	}
 }
 
+// command reports a command. It first explains any gap before the command's index, as a snapshot, as no-ops, or both.
 func (w *watcher) command(m applyMsg) {
+	// Ignore an entry that a snapshot covers, or that is repeated after a stale snapshot.
 	if 0 < m.index && (m.index <= restored || m.index <= applied && w.isRepeating()) {
 		return
 	}
+	// The index at which the no-ops directly before this command begin.
 	first := m.index
 	for first-1 > applied && w.skipped[first-1] {
 		first--
@@ -77,6 +85,7 @@ func (w *watcher) snapshot() []byte {
 
 // isCommand reports whether a message is a command. It excludes snapshots that have CommandValid set.
 func isCommand(m applyMsg, message reflect.Value) bool {
+	// The flags can be trusted, unless they say "command" in a service that takes snapshots.
 	if m.isSnapshot || !m.isCommand || !hasLimit {
 		return m.isCommand && !m.isSnapshot
 	}
@@ -95,6 +104,7 @@ func isCommand(m applyMsg, message reflect.Value) bool {
 	return true
 }
 
+// isSaved reports whether a supposed command has the same bytes as the snapshot on disk.
 func isSaved(command reflect.Value) bool {
 	return command.Kind() == reflect.Slice && command.Len() > 0 && string(command.Bytes()) == disk.reportedSnapshot
 }

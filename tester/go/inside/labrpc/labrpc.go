@@ -60,10 +60,13 @@ func (e *ClientEnd) Call(method string, args any, reply any) bool {
 	return e.call("", 0, method, args, reply)
 }
 
-// call takes the position of the Call in the submission, if it is known.
+// call implements Call. It also takes the position of the Call in the submission, or an empty file if that isn't known.
 func (e *ClientEnd) call(file string, line int, method string, args any, reply any) bool {
+	// This blocks forever if the endpoint belongs to a throwaway copy of a client (rehearsal.go).
 	e.rehearsal.Admit(method)
 	request := encoded(reflect.ValueOf(args))
+	// If the lab has its own name for this RPC, the trace uses the lab's names for the method and its fields
+	// (names.go).
 	method, isListed := toLab(method, e.to)
 	if isListed {
 		request = translated(request, reflect.TypeOf(args), submission)

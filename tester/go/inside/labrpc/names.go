@@ -14,6 +14,7 @@ import (
 // Pairs maps the submission's names to the lab's names for the same things.
 type Pairs [][2]string
 
+// The two sides of a pair, as indexes into it.
 const submission, lab = 0, 1
 
 func (pairs Pairs) other(side int, name string) (string, bool) {

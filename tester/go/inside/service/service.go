@@ -57,6 +57,8 @@ func Run(constructors []Constructor, serverArguments func(Node) []any) {
 		case construct == nil:
 			host.Tell(host.Breach, "this test needs a package that is missing, or that doesn't compile")
 		case Self.Me >= 0:
+			// In the course, these servers would take ids from the same global counters, so give this boot its own
+			// range.
 			if ServersShareGlobals && !Self.Groups[Self.Group].IsPlain {
 				guest.FindCounters().Spread(Self.Serial)
 			}
@@ -78,6 +80,8 @@ func constructorOf(class string, all []Constructor) any {
 	return nil
 }
 
+// makeClient creates this client. To keep ids unique that come from globals, it first repeats the constructors of the
+// earlier clients, and afterward shifts the global counters to this boot's own range.
 func makeClient(all []Constructor) {
 	counters := guest.FindCounters()
 	guest.Predecessors(len(Self.Earlier), func(i int) { Call(constructorOf(Self.Earlier[i], all)) })
@@ -123,6 +127,7 @@ func Call(function any, values ...any) any {
 	return nil
 }
 
+// take returns the first value that fits a type, and removes it from values. If none fits, it returns the zero value.
 func take(values []any, typ reflect.Type) reflect.Value {
 	for i, value := range values {
 		if value != nil && reflect.TypeOf(value).AssignableTo(typ) {

@@ -70,6 +70,7 @@ func RaftlabNameOf(server string) string {
 
 var raftlabPlaces map[string][2]int
 
+// raftlabPlaceOf is the inverse of ServerName. The group is -1 if the name has another form.
 func raftlabPlaceOf(name string) (group, server int) {
 	if raftlabPlaces == nil {
 		raftlabPlaces = map[string][2]int{}

@@ -47,6 +47,7 @@ function parseRedisUrl(url: string): URL {
   // A #, / or ? in a password ends the host early, so the start of the password would be parsed as the host.
   const isCut = [parsed.pathname, parsed.hash, ...others.flat()].some((part) => part.includes("@"));
   if (isCut || parsed.hostname === "") throw new UsageError(BAD_ADDRESS_MESSAGE);
+  // The call only checks the user name: it throws if the encoding is invalid.
   decodeUrlPart(parsed.username);
   return parsed;
 }

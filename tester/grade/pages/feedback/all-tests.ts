@@ -40,6 +40,7 @@ function testRow(lab: LabGrade, test: TestGrade): string {
 
 /** Says why the tests have different numbers of seeds, if the grader ran additional (spare) seeds after a failure. */
 function whySeedsDiffer(tests: readonly TestGrade[]): string | undefined {
+  // Only a test that may run spare seeds has `seedsMax` equal to SEEDS_MAX.
   if (!tests.some(({ verdict, seedsMax }) => verdict === "fail" && seedsMax === SEEDS_MAX)) return undefined;
   return "Each test earns the share of its seeds that pass. After a failure, the grader tries more seeds where the points are least certain.";
 }
@@ -50,7 +51,10 @@ function whyPointsStay(test: TestGrade): string {
     : "only an extra run failed";
 }
 
-/** A test stops at the first failing seed, unless each seed earns a share of the points. */
+/**
+ * Describes how a test's seeds did, such as `all 20 passed` or `stopped at seed 3 of 20`. A test stops at the first
+ * failing seed, unless each seed earns a share of the points.
+ */
 export function seedsInWords(test: TestGrade): string {
   const { verdict, earned, seedsRun, seedsPassed, seedsPlanned } = test;
   if (isMasked(test)) return "not shown";

@@ -1,6 +1,10 @@
 /**
  * Renders the explanation of a group of failed tests with one cause, for the student's page: one run in full, and how
  * to replay the others.
+ *
+ * An excerpt is the diagnosis from replaying a run: a headline, the broken rule and the lines of code (the frame). A
+ * counterexample is a short run with a public seed that fails in the same way. An extra run adds faults after a test's
+ * own run has passed. `isolate` escapes a text for HTML.
  */
 import { formatSeconds } from "../../../engine/trace/event";
 import { renderFrame } from "../../../report/html-frame";

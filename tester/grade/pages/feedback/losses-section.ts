@@ -1,4 +1,8 @@
-/** The cards of a student's page: one for each mistake, with its cost, and one for the warnings that cost nothing. */
+/**
+ * The cards of a student's page: one for each mistake, with its cost, and one for the warnings that cost nothing. Each
+ * mistake is a `Loss`: either the failed tests that have one cause, or the lab parts that weren't tested for one
+ * reason.
+ */
 import { counted } from "../../../base/text/counted";
 import { escape, escapeLines, isolate } from "../../../report/markup";
 import { problemLine } from "../../../report/problems";
@@ -32,6 +36,7 @@ export function lossCards(
     return { ...explained, loss, name: `${explained.isDiagnosed ? "Mistake" : "Failure"} ${i + 1}` };
   });
   const linksTo: LinksTo = (lab, tests) => {
+    // Without tests, look once for the card about the whole lab part.
     const own = (tests ?? [undefined]).flatMap((test) => cards.find(({ loss }) => isAbout(loss, lab, test)) ?? []);
     return [...new Set(own)].map(({ anchor, name }) => `<a href="#${escape(anchor)}">${name}</a>`).join(", ");
   };

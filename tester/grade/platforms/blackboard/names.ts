@@ -48,8 +48,12 @@ function filterBlackboardNames(all: readonly BlackboardName[]): BlackboardName[]
     if (word === "attempt") return true;
     const own = byOwner.get(owner)!;
     const words = distinct(own, "word");
+    // Not Blackboard's: the owner must be an assignment and a login, and the word can't be a number. One owner's names
+    // may differ in the word only if one of those words is common.
     if (!owner.includes("_") || !/\D/.test(word) || (words.length > 1 && !words.some(isCommon))) return false;
+    // A receipt, or the assignment's name that the owners share, shows that the name is Blackboard's.
     if (own.some(({ isReceipt }) => isReceipt) || owner.startsWith(`${assignment}_`)) return true;
+    // Otherwise accept a common word, or the only owner's, unless the name has another platform's form.
     return (owners.length === 1 || isCommon(word)) && !OTHER_PLATFORM_NAME.test(attempt);
   });
 }

@@ -35,6 +35,7 @@ function feedbackPaths(recipients: readonly Recipient[]): (string | undefined)[]
   return recipients.map(({ name, upload, matchedBy }) => {
     const { attempt, author = "", file } = upload ?? {};
     if (attempt === undefined || matchedBy === "teammate") return undefined;
+    // The upload has another student's name, so Brightspace would give the page to that student.
     if (!isSameName(author, name) && recipients.some((other) => isSameName(author, other.name))) return undefined;
     return file === "" ? `${withoutArchiveEnding(attempt)}/feedback.html` : `${attempt} - feedback.html`;
   });

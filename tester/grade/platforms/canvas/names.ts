@@ -74,7 +74,11 @@ function studentsIn({ order, file }: Upload, classmates: Classmates): object[] {
   return [...[String(order), ...stem.split(/[-_. ]/)].flatMap(classmates.byHandle), ...classmates.lookUp(stem)];
 }
 
-/** Whether the uploads that Canvas's pattern gives to one user look like those of a class instead. */
+/**
+ * Whether the uploads that Canvas's pattern gives to one user look like those of a class instead. For example, the
+ * pattern reads `lab_2_7001_ada.zip` and `lab_2_7002_bob.zip` as two uploads by the user `lab_2`. The class list
+ * decides if it can. Otherwise the user's name and the number of different archive names do.
+ */
 function isWholeClass(uploads: readonly Upload[], classmates: Classmates | undefined): boolean {
   const [{ owner }] = uploads;
   if (classmates !== undefined) {

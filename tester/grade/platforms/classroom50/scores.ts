@@ -43,6 +43,8 @@ export function scoresAsRoster(table: PlatformTable): TableSheet | undefined {
       login,
       isFirst: i === 0,
       repository,
+      // Students with the same `work` are a team. It is the repository and the time, or else the push, or else the row
+      // itself.
       work: repository ? `${repository} ${timeMs}` : push || row,
       timeMs,
     }));

@@ -24,10 +24,16 @@ export function findParticipantColumn(table: PlatformTable): Column {
   return ids.find(({ name }) => IDENTIFIER.test(name) || keyOf(name) === "id") ?? table.columns[0];
 }
 
+/**
+ * Whether a table is Moodle's grading worksheet. A column's `meaning` is what the kit recognizes its header as, and
+ * "most" is the maximum grade.
+ */
 export function isWorksheet(table: PlatformTable): boolean {
   const { name, meaning } = findParticipantColumn(table);
   const has = (...meanings: Meaning[]): boolean => meanings.some((each) => table.columnsOf(each).length > 0);
+  // The identifier's header is in a language that the kit doesn't know, so rely on the two "last modified" columns.
   if (meaning === undefined) return hasWorksheetTimes(table) && (has("grade", "status") || !has("name", "login"));
+  // GitHub Classroom's roster also has a column named "identifier".
   if (table.columns.some((each) => keyOf(each.name).includes("github"))) return false;
   if (WORKSHEET_START.test(table.columns.map((each) => keyOf(each.name)).join())) return true;
   if (IDENTIFIER.test(name) && has("status", "grade")) return true;

@@ -19,6 +19,10 @@ const WORDS_FOR_NO = new Set(
 /** The maximum, a marking state and whether the grade can be changed follow the grade. */
 const COLUMNS_AFTER_GRADE = 3;
 
+/**
+ * Finds the worksheet's special columns: by their English names if possible, and otherwise by their position and
+ * contents.
+ */
 class Worksheet {
   readonly maximum: Column | undefined;
   /** Takes the place of the maximum if the assignment is graded on a scale, such as "Fail" and "Pass". */

@@ -24,6 +24,10 @@ const ASSIGNMENT_NAME =
 
 const LAB_HEADER = /^(lab|labpart|part|assignment|homework|project|exercise|task)(name|title)?$/;
 
+/**
+ * Finds the lab parts that a column's name mentions. A column's meaning is what it holds, such as "team" or
+ * "extension".
+ */
 export class LabNames {
   private readonly pattern: RegExp;
 
@@ -81,6 +85,8 @@ export class LabNames {
     const own = table.columns.filter((column) => this.meaningOf(column) === meaning && this.isFor(column, lab));
     const exact = own.filter((column) => this.namedBy(column).includes(keyOf(lab)));
     const general = table.columnsOf(meaning).filter((column) => !this.namesAssignment(column));
+    // Two columns such as `Team (old)` and `Team (new)` name no lab part, so nothing says which counts. They must
+    // agree.
     const [labelled, ...others] = general.filter(({ name }) => remarkIn(name) !== "");
     for (const other of others.filter(({ name }) => lookUpColumnName(name) === lookUpColumnName(labelled.name)))
       checkSame(table, [labelled], [other], `name the lab part in each, as in "${meaning} (2A)"`);

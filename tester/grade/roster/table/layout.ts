@@ -24,6 +24,7 @@ export function checkLayout(table: Layout, shifted?: Map<number, RowError>): voi
   checkTitles(table);
   // Only CSV has separators and quotation marks to get wrong.
   if (table.sheet.name !== undefined) return;
+  // Without a map to collect the errors in, the first one is thrown.
   for (const [row, error] of findShiftedRows(table)) if (!shifted?.set(row.number, error)) throw error;
   for (const row of table.rows) checkQuotes(table, row);
 }
@@ -71,6 +72,7 @@ function* findShiftedRows({ sheet, columns, rows }: Layout): Generator<[Row, Row
       const advice = `put quotes around any cell that contains ${JSON.stringify(separator)}, or give the column a name`;
       yield [row, new RowError(`row ${row.number} has more cells than the header (${counts}): ${advice}`)];
     }
+    // A row that was read as a single cell may use another separator than the header does.
     const other = [",", ";", "\t"].find((each) => texts[0].split(each).length >= width);
     if (width > 1 && texts.length === 1 && !row.cells[0].quoted && other !== undefined) {
       const separators = `${JSON.stringify(other)}, but the header uses ${JSON.stringify(separator)}`;

@@ -1,4 +1,10 @@
-/** Reads a roster's extensions and submission times. An unreadable cell is an error, and never counts as empty. */
+/**
+ * Reads a roster's extensions and submission times. An unreadable cell is an error, and never counts as empty.
+ *
+ * A student can get more time in three ways: a column of extensions, an extension in the platform's status text, or her
+ * own date in a column of deadlines. A column may be for one lab part, as in `Extension (2A)`, and then overrides a
+ * general one.
+ */
 import { SystemZone, type DateTime } from "luxon";
 import { few } from "../../../base/text/few";
 import { extendDeadline, latenessOf } from "../../time/deadline";
@@ -218,7 +224,9 @@ export class RosterTimes {
     read: (column: TimeColumn) => T,
   ): T | undefined {
     const values = labs.map(({ columns }) => this.valueIn(row, columns, read));
+    // An extension of "0 days" or "0 hours" is the same as none.
     const [first, ...others] = values.map((value) => (/^0 /.test(String(value)) ? undefined : value));
+    // The index of the first lab part whose value differs, or 0 if they all agree.
     const other = others.findIndex((value) => value !== first) + 1;
     if (other === 0) return values.at(0);
     const [one, another] = [labs[0], labs[other]].map(
@@ -297,6 +305,8 @@ export class RosterTimes {
     const { moment, hasTime } = this.timeIn(row, times, "is not a time such as 2026-12-07 23:59");
     const daysLate = (at: DateTime): number | undefined =>
       latenessOf({ submittedAtMs: at.toMillis(), extension }, { ...this.options, percentADay: 0 })?.days;
+    // A date without a time of day is acceptable if the start and the end of that day are equally late. It then counts
+    // as noon.
     if (!hasTime && daysLate(moment.plus({ minutes: 1 })) !== daysLate(moment.set({ hour: 23, minute: 59 })))
       throw this.table.errorAt(row, times.column, "has no time of day, and the late days depend on it: add the time");
     return (hasTime ? moment : moment.set({ hour: 12 })).toMillis();

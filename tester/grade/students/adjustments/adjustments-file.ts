@@ -36,6 +36,11 @@ const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)(?: ?(?:pts?\.?|points
 /** Matches what a TA types where nothing changes. */
 const NO_AMOUNT = /^([-−–—]*|n\/a)$/i;
 
+/**
+ * Parses the table. Each row names a student or a submission, which `ClassList` resolves, and has an amount and a
+ * reason. An amount is a value in the column "add" or "total". A row that can't be used goes into `problems`, and the
+ * other rows still count.
+ */
 export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
   readonly problems: RowProblem[] = [];
@@ -136,7 +141,10 @@ export class AdjustmentsTable {
     }
   }
 
-  /** Returns the list that a row adds to: its submission's, or that of the team member whom it names. */
+  /**
+   * Returns the list of adjustments that a row adds to. A row that names one member of a team goes into that member's
+   * own list, which `addTeamRows` merges later. Any other row goes into its submission's list.
+   */
   private listFor(row: Row, submission: string): Adjustment[] {
     const filled = this.whoColumns.filter((column) => this.table.peek(row, column) !== "");
     const members = filled.map((column) => this.list.memberNamed(this.table.peek(row, column), kindOf(column)));
@@ -166,9 +174,10 @@ export class AdjustmentsTable {
   }
 
   /**
-   * Returns the row's filled amounts with the plainest headers, so that "Total (before)" is ignored beside "add".
+   * Returns the columns that hold the row's amount. Headers that are just "add" or "total" come first, so that "Total
+   * (before)" is ignored beside "add".
    *
-   * @throws TableError if such a header has another unit than points, or any other remark
+   * @throws TableError if the chosen header has another unit than points, or any other remark
    */
   private amountsIn(row: Row): Column[] {
     const typed = this.amounts.filter((column) => !NO_AMOUNT.test(this.table.text(row, column)));
@@ -251,7 +260,10 @@ export class AdjustmentsTable {
     throw new RowError(`cell ${columnLetters(index)}${row.number} (${inQuotes(name)}) is empty: ${advice}`);
   }
 
-  /** Returns undefined if the row's student isn't in the class. */
+  /**
+   * Returns the submission that a row means. All of its filled name columns must agree. Returns undefined if the row's
+   * student isn't in the class. @throws RowError
+   */
   private submissionIn(row: Row): string | undefined {
     const filled = this.findFilled(row, this.whoColumns, "enter the student or the submission");
     const lookUp = (column: Column): NameLookup => this.list.resolveName(this.table.text(row, column), kindOf(column));
@@ -299,10 +311,12 @@ function kindOfAmount({ name }: Column): Adjustment["kind"] {
   return keyOf(name).startsWith("add") ? "add" : "total";
 }
 
+/** Whether the header is exactly "add" or "total". */
 function isPlainAmount({ name }: Column): boolean {
   return /^(add|total)$/.test(keyOf(name));
 }
 
+/** Whether the header is "add" or "total", with at most the unit "points". */
 function holdsPoints({ name }: Column): boolean {
   return !/[%‰×]/.test(name.normalize("NFKC")) && /^(add|total)(points|pts)?$/.test(keyOf(name));
 }

@@ -96,7 +96,10 @@ export class ClassList {
     return this.entriesWith(keys).map(({ submission }) => submission);
   }
 
-  /** Returns the student whom a text names, if she shares her submission. It may be named after her. */
+  /**
+   * Returns the student whom a text names, if she shares her submission with a team. She is a newcomer if a teammate's
+   * last grade was for this submission, but hers wasn't.
+   */
   memberNamed(text: string, kind: NameKind): { key: string; isNewcomer: boolean } | undefined {
     const lookup = this.resolveName(text, kind);
     const [student] = kind === "submission" ? [] : this.directory.lookUp(text);
@@ -133,12 +136,18 @@ export class ClassList {
       : this.resolveStudent(namedStudents[0], namedEntries, kind);
   }
 
-  /** @param namedEntries the submissions that have the same name as the student */
+  /**
+   * Resolves a text that names exactly one student, and perhaps also a submission.
+   *
+   * @param namedEntries the submissions that have the same name as the student
+   */
   private resolveStudent(student: KnownStudent, namedEntries: readonly ClassEntry[], kind: NameKind): NameLookup {
     const own = this.entriesOf(student);
     const isOutside = own.length === 0 && this.others.includes(student);
+    // The submission of that name is her own, or she isn't in the class, so the text can only mean that submission.
     if (namedEntries.length === 1 && (own.includes(namedEntries[0]) || isOutside))
       return { entries: namedEntries, isByStudent: false };
+    // The text is both her name and the name of somebody else's submission, and the column doesn't say which is meant.
     if (namedEntries.length === 1 && kind === "either") {
       const owners = fullLabelsOf(namedEntries[0].students) || "nobody";
       const objection = `is ${fullLabelsOf([student])}, but the submission of that name belongs to ${owners}`;
@@ -153,7 +162,10 @@ export class ClassList {
       : { objection: "submitted nothing" };
   }
 
-  /** Looks for a file of the download, then for a team, and then for the students whom the text used to fit. */
+  /**
+   * Resolves a text that names no current student. It tries the name of a file in the download, then a team's name, and
+   * then the students whom the text matched in an earlier grading.
+   */
   private resolveOtherName(text: string): NameLookup {
     const submission = this.ledger.find(({ entry }) => entry === text)?.submission;
     const members = isNoTeam(text) ? [] : this.directory.team(text);

@@ -181,7 +181,8 @@ export function collectAdjustments(
   if (replaced.length > 0)
     warning(listener).note(`The table replaces another folder's adjustments for ${quotedList(replaced)}.`);
   const fitted = new Map([...(memory.fitted ?? []), ...words]);
-  // A withheld submission keeps the adjustments that it had, so that nothing else about it changes.
+  // A row that can't be used withholds its submission's total. That submission keeps the adjustments of its last grade,
+  // so that nothing else about it changes.
   const last = [...adjustmentsOf(before?.grades ?? [])].filter(([name]) =>
     problems.some(({ submissions }) => submissions.includes(name)),
   );

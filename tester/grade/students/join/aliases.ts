@@ -16,14 +16,18 @@ const FULL_NAME = /^[^\d@]+[\s,][^\d@]+$/;
  */
 export function schoolIdentityOf(person: Person): Person | undefined {
   const { id, github } = person;
+  // Drop the GitHub username from the logins, but only once. A second copy comes from another column, so it is the
+  // school's login too.
   const logins = person.logins.filter((each, i, all) => each !== github || all.indexOf(each) !== i);
   const login = logins.at(0) ?? "";
   const ids = person.ids.filter((each) => each !== id);
+  // The id column holds a full name, such as `Lovelace, Ada`, so treat it as the name.
   if (FULL_NAME.test(id) && (github !== undefined || person.name === ""))
     return { ...person, name: id, id: "", ids, login, logins, handles: [...ids, ...logins] };
   if (github === undefined) return person;
   const handles = person.handles.filter((each) => each !== github || each === id || logins.includes(each));
   if (handles.length === 0 && person.name === "") return undefined;
+  // Without any other login, an id that has letters is taken for the school's login.
   const isLogin = login === "" && /\p{L}/u.test(id);
   return { ...person, handles, ...(isLogin ? { id: "", login: id, logins: [id] } : { login, logins }) };
 }

@@ -81,6 +81,7 @@ export function withStudentTable(file: GradesFile, roster: readonly Person[] = [
   const keys = new Set<string>();
   const rows = [...groupBy(listed, ({ student }) => textOf(student)).values()].map((own): StudentRow => {
     const [{ student }] = own;
+    // A duplicate key is left empty, so that `withKeys` assigns a unique one.
     const key = keys.has(studentKey(student)) ? "" : studentKey(student);
     keys.add(key);
     const submissions = own.flatMap(({ grade }) => (grade && !grade.isAbsent ? attemptOf(grade, "earlier") : []));

@@ -72,8 +72,12 @@ function describeUnpaired({ doubts, rightOf }: Pairs<Person, GradebookEntry>): s
 }
 
 /**
- * Pairs the roster's rows with the gradebook's. An id or a login comes first, then what the instructor says or the
- * folder knew for certain, and a guess last.
+ * Pairs the roster's rows (left) with the gradebook's (right), in passes from the most to the least certain:
+ *
+ * 1. The school's ids and logins, and then GitHub usernames that both tables agree on.
+ * 2. The instructor's --match options, and the pairs that an earlier grading was certain of.
+ * 3. Guesses, such as the same name.
+ * 4. GitHub usernames that are treated as logins.
  */
 function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, GradebookEntry> {
   const { roster = [], entries = [], stored } = sources;
@@ -101,6 +105,8 @@ function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, Gra
     }
   }
   pairs.add(RULES.guessed, ...school);
+  // `schoolIdentityOf` returns the same object if it has nothing to change. If that holds for everyone, there are no
+  // GitHub usernames left to try.
   if (![...roster, ...entries.map(({ compared }) => compared)].some((each) => schoolIdentityOf(each) !== each))
     return pairs;
   const isTrusted = makeUsernameCheck(sources);
@@ -111,7 +117,8 @@ function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, Gra
     [roster, lastResortOf],
     [entries, ({ compared }) => lastResortOf(compared)],
   );
-  // If nothing else joins the tables, the course uses GitHub usernames as its logins.
+  // A pair from the last pass is marked as a guess if other passes paired some students. If none did, the course uses
+  // GitHub usernames as its logins, and the pairs stand as they are.
   if (unpairedStudents.length < roster.length) markUsernameGuesses(pairs, unpairedStudents);
   return pairs;
 }
@@ -171,7 +178,10 @@ export function pairRows(now: readonly StudentRow[], before: readonly StudentRow
   return pairs;
 }
 
-/** Gives each student her key, her former logins, her submissions and what was published. */
+/**
+ * Matches the current rows with those of the folder's stored table, and gives each student her key, her former logins,
+ * her submissions and her published points. A stored row that matches nobody stays, as a student whom no table lists.
+ */
 function withHistory(current: readonly StudentRow[], { roster, stored }: Sources): StudentRow[] {
   const pairs = pairRows(current, stored);
   // The earlier table may have had one student as two rows, one from the roster and one from the gradebook.

@@ -14,10 +14,11 @@ function isOnlyIn(table: "roster" | "gradebook"): (student: ClassMember) => bool
 }
 
 /**
- * Links a student whom only the gradebook lists to one whom only the roster lists, if a match gives the first a
- * submission of the second, and their names allow it.
+ * Links a student whom only the gradebook lists to one whom only the roster lists, if a --match gives the first a
+ * submission that otherwise would be the second's, and their names allow it. A link is made only if exactly one student
+ * of the roster fits.
  *
- * @param namesFit decides that if there is only one student on each side
+ * @param namesFit compares the names if there is only one student on each side
  */
 export function inferLinks(
   submissions: readonly (AuthorInfo & { name: string })[],

@@ -20,6 +20,7 @@ type PairCheck = (one: Person, other: Person) => boolean;
 /** A value that more people share is a placeholder. */
 const HOLDERS_MAX = 50;
 
+/** Returns a rule that matches the people who share one of these values, such as an id, and whom `fits` accepts. */
 function byValue(valuesOf: (person: Person) => readonly string[], fits: PairCheck = () => true): Rule {
   return (others) => {
     const values = others.flatMap((other) => valuesOf(other).map((value) => ({ value, other })));
@@ -31,6 +32,10 @@ function byValue(valuesOf: (person: Person) => readonly string[], fits: PairChec
   };
 }
 
+/**
+ * Returns a rule that uses `findSameStudent`, which compares ids, logins and names, and takes only the matches that
+ * `accepts` allows.
+ */
 function byLikeness(accepts: (match: Match<Person>) => boolean): Rule {
   return (others) => {
     const directory = new Directory(others);
@@ -77,12 +82,17 @@ function isStillSamePerson(one: Person, other: Person): boolean {
   const ids = compare(idsOf(one), idsOf(other));
   const logins = compare(loginsOf(one), loginsOf(other));
   const namesFit = compare(wordsOf(one.name), wordsOf(other.name)) !== "different";
+  // The same login is enough, unless both the id and the name have changed.
   if (logins === "same") return ids !== "different" || namesFit;
+  // Neither the login nor the id is the same. That is acceptable only if neither can be compared.
   if (ids !== "same") return ids === "unknown" && logins === "unknown";
   if (isSameName(one.name, other.name)) return true;
+  // The id is the same, and the name has changed only in part. If the login has changed too, the id must be too long to
+  // be a row's number.
   return namesFit && (logins === "unknown" || one.ids.some(({ length }) => length >= LASTING_ID_LENGTH));
 }
 
+/** Restricts a rule for comparing two versions of one table: a match counts only if it is still the same person. */
 function overTime(rule: Rule): Rule {
   return (others) => {
     const find = rule(others);
@@ -127,6 +137,10 @@ export class Pairs<Left, Right> {
     this.leftOf.set(right, left);
   }
 
+  /**
+   * Applies the rules in order to the items that are still unpaired. A pair is made only if the left item matches
+   * exactly one right item, and no other left item matches that one.
+   */
   add(rules: readonly Rule[], left: Side<Left>, right: Side<Right>): this {
     for (const rule of rules) {
       const others = unpairedOf(right, this.leftOf);

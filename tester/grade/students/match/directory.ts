@@ -153,7 +153,10 @@ export class Directory<T extends KnownStudent> {
     return [person.login, ...handlesOf(person), person.name].find(isUnique);
   }
 
-  /** If only one table lists a student, returns those whom only the other lists, with her GitHub username as login. */
+  /**
+   * Returns the rows that may be this same student in the other table (roster or gradebook). This applies if only one
+   * table lists her: it finds the people whom only the other table lists, and whose login is her GitHub username.
+   */
   twinsOf({ github = "", listedBy: own = [] }: T): readonly T[] {
     const holders = own.length === 1 ? new Set([...this.byHandle(github), ...this.byMailbox(github)]) : [];
     return [...holders].filter(({ listedBy = [] }) => listedBy.length === 1 && listedBy[0] !== own[0]);

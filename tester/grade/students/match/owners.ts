@@ -2,6 +2,11 @@
  * Finds the students who own a submission, from its name, such as `lovelaceada_12345` or `raft-labs-ada`. Only an id or
  * a login is certain. Anything else is a guess, which gives the grade but is reported, or a doubt, which gives no grade
  * until the instructor confirms it.
+ *
+ * A match has `owners`, who get the grade, and `candidates`, who don't yet. `exactMatch`, `guessedMatch` and `doubt`
+ * return undefined for an empty list, so the rules are chained with `??`. A handle is any id, login or email address. A
+ * user number is a platform's permanent number for a student, as in Canvas. A participant number holds for one
+ * assignment only, as in Moodle.
  */
 import { groupBy } from "../../../base/group-by";
 import { isAssignmentName, TEAM_SEPARATOR } from "../../submission-names";
@@ -52,7 +57,10 @@ export function matchSubmission<T extends KnownStudent>(
   return all.find(({ owners }) => owners.length > 0) ?? match;
 }
 
-/** Returns a doubt if an owner may have another row. A published grade stands if that row has another name. */
+/**
+ * Returns a doubt if an owner may be listed twice: once in the roster and once in the gradebook, in rows that only a
+ * GitHub username connects. If she already has a published grade, a row with a different name raises no doubt.
+ */
 function doubtAboutRows<T extends KnownStudent>(directory: Directory<T>, { owners }: Match<T>): Match<T> | undefined {
   const candidates = owners.flatMap((owner) => {
     const twins = directory
@@ -94,8 +102,9 @@ export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>,
 }
 
 /**
- * Returns the names in a download that may be teams' names. Numbers and words are judged separately: if some name of
- * that form can only be a student's, and none can only be a team's, then none counts as a team's.
+ * Returns the submissions' names that may refer to a team. This matters if a text such as `4` is both a team's name and
+ * a student's id. Numbers and words are judged separately: if some name of that form can only be a student's, and none
+ * can only be a team's, then none counts as a team's.
  */
 export function possibleTeamsAmong(directory: Directory<KnownStudent>, names: readonly string[]): Set<string> {
   const readings = names.map((name) => {
@@ -261,6 +270,8 @@ class OwnerFinder<T extends KnownStudent> {
     const hasUserNumber = this.hasUserNumber(submission);
     const isUserId = hasUserNumber && directory.hasUserNumbers;
     const numbered = isUserId ? directory.byUserNumber(number) : directory.byHandle(number);
+    // The cases, from the most certain: a known user number; a number and a name that agree, or a team's name; the
+    // name, unless the number rules that student out; and the number alone.
     if (isUserId && numbered.length === 1) return this.byUser(numbered[0], name);
     const both = numbered.filter((person) => isSameName(name, person.name));
     const certain = (both.length === 1 ? exactMatch(both) : undefined) ?? this.byTeam(name);

@@ -45,6 +45,10 @@ export function findIdLoginConflict<T extends KnownStudent>(
   return doubt([...withLogin, ...withId], "its id and its login belong to different students");
 }
 
+/**
+ * Matches by login, or else by id, and checks the result against the name. It returns a doubt if the login and the id
+ * point to different students, and undefined if neither finds anyone.
+ */
 function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
   const { name, id, login, logins = [], participant } = student;
   const isNamesake = (person: T): boolean => isSameName(name, person.name);
@@ -82,6 +86,10 @@ function confirmByName<T extends KnownStudent>(
   return guessedMatch([person], `the ${what} is the same, although the name differs`);
 }
 
+/**
+ * Guesses when no id or login matches: first by the part of an email address before the `@`, then by name. A person
+ * whose id or login conflicts is only a candidate.
+ */
 function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
   const { name, login } = student;
   const namesakes = directory.byName(name);

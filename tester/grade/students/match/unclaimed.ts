@@ -50,10 +50,14 @@ export function findUnclaimed(all: readonly HandedIn[], roster: Enrollment | und
         .some((own) => areOfTwoAccounts(each, own) && teams.ownershipOf(own).authors.includes(student));
     const authors = matchSubmission(roster.directory, each.name, each).candidates.filter(isPossible);
     const sharing = new Set(authors.flatMap((author) => teams.withTeammates([author])));
+    // If the platform's manifest lacks this folder and nothing identifies its author, any student without a submission
+    // may have made it.
     const possible = isUnlisted(each) && owners.length === 0 ? absent : [...sharing];
     if (possible.length === 0) continue;
     const reason = describeOwnerDoubt(each.name, possible);
     for (const student of possible) addClaim(found, student, each.name, reason);
+    // A submission with a known owner is still graded. Otherwise it waits, and so do the other submissions of its
+    // possible authors, because it may replace them.
     if (owners.length > 0) continue;
     for (const { name } of [each, ...possible.flatMap((student) => owned.get(student)!)])
       found.submissions.set(name, reason);

@@ -33,6 +33,10 @@ export function mergeTables(shards: readonly GradesFile[], own: readonly Student
   return rows.length === 0 ? undefined : rows;
 }
 
+/**
+ * Merges two tables of students. `combine` merges the two rows of a student who is in both, and `keep` chooses which
+ * rows to add of those that only `others` has.
+ */
 export function combineRows(
   rows: readonly StudentRow[],
   others: readonly StudentRow[],

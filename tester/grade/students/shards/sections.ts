@@ -21,7 +21,10 @@ function rosterOf({ students = [] }: ShardGrades): StudentRow[] {
   return students.filter(({ listedBy }) => listedBy.includes("roster"));
 }
 
-/** Whether each folder's roster has students of its own. */
+/**
+ * Whether the folders are separate sections instead of shards of one class: each one's roster has a student whom no
+ * other roster lists.
+ */
 export function areSections(shares: readonly ShardGrades[]): boolean {
   if (shares.length < 2 || shares.some((each) => !each.ledger || each.provenance?.shard || isConverted(each)))
     return false;
@@ -85,7 +88,10 @@ function findTutorialGroups(section: ShardGrades): string[] {
   return [...groups].filter(([, rows]) => new Set(rows.map(filesOf)).size > 1).map(([name]) => name);
 }
 
-/** Each section has graded without the other members, whose submissions, times and extensions count for all. */
+/**
+ * Refuses a team whose members are on several rosters. Each section would have graded it without the other members,
+ * whose submissions, times and extensions count for the whole team. A tutorial group may span sections.
+ */
 function checkTeams(sections: readonly ShardGrades[]): void {
   const all = sections.flatMap((section) => rosterOf(section).map((row) => ({ section, row, team: row.roster!.team })));
   const tutorials = new Set(sections.flatMap(findTutorialGroups));

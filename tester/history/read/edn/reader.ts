@@ -145,6 +145,7 @@ export class EdnReader {
     }
   }
 
+  /** Reads what follows a `#`: a set, a discarded value, a symbolic value such as `##Inf`, or a tag. */
   private dispatch(): Value | ReadFault | undefined {
     const char = this.text[++this.at];
     if (char === "{") {
@@ -161,6 +162,7 @@ export class EdnReader {
     return tag === "" ? "malformed" : this.push("tag", "", tag);
   }
 
+  /** Skips white space, commas (0x2c), and comments, which start with a semicolon (0x3b). */
   private skipBlank(): void {
     const { text } = this;
     for (; this.at < text.length; this.at++) {
@@ -227,6 +229,10 @@ function escapeAt(text: string, at: number): { decoded: string; end: number } | 
   return "malformed";
 }
 
+/**
+ * Builds the value of a closed collection. Returns undefined if a set or a map has duplicates, or a map has a key
+ * without a value.
+ */
 function collect({ kind, items }: OpenConstruct): Value | undefined {
   if (kind === "sequence") return { kind, items };
   if (kind === "set") {

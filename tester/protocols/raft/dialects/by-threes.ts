@@ -6,8 +6,9 @@ import { dialect } from "./dialect";
 const STEP = 3;
 
 /**
- * Checks that every term is a multiple of three, and that no multiple is skipped. A crash during a turn can hide a term
- * from the tester, so skipped multiples are allowed after such a crash.
+ * Checks that every term is a multiple of three, and that no multiple is skipped. A server that crashes partway through
+ * an event (`cut > 0`) may have entered a term that the tester never sees, so skipped multiples are allowed after such
+ * a crash.
  */
 const termsGrowByThree: Law = {
   name: "terms-grow-by-three",

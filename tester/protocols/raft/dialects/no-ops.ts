@@ -19,8 +19,9 @@ class FirstCommands {
   private readonly lastSubmitted = new Map<NodeId, JsonText>();
   private readonly termsWithCommands = new Set<number>();
   /**
-   * Maps `index command` to the term in which that command came first, or to undefined if it followed another in any
-   * term.
+   * Maps a key such as `5 "x"` (an index and a command) to the term in which that command was the leader's first. A
+   * retry can put the same command at the same index in several terms. If it wasn't the first in one of them, the value
+   * is undefined.
    */
   private readonly firstInTerm = new Map<string, number | undefined>();
 

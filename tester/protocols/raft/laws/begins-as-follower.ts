@@ -43,6 +43,8 @@ export const beginsAsFollower: Law = {
       const { server, term, atUs } = event;
       const incarnation = incarnations.get(server)!;
       const reign = reigns.get(`${server} ${term}`);
+      // This is the server's first reign in this term, or an earlier one that nobody can know of. A reign that needed
+      // other servers' votes is known to them from the start.
       if (!reign?.isRevealed) {
         current[server] = { incarnation, atUs, isRevealed: !majority.isMadeBy([server]) };
         reigns.set(`${server} ${term}`, current[server]);
@@ -55,7 +57,9 @@ export const beginsAsFollower: Law = {
         what: `${name} leads term ${term} again after a restart.`,
         expected: `a later term than ${term}, which ${name} led before its crash`,
         got: `term ${term}, which it had led since ${formatSeconds(reign.atUs)}`,
-        // A server that wins the same term twice hasn't just saved its role. It forgets its term, or never raises it.
+        // A server that reports leadership right after its boot has only saved its role, which is a milder case (a
+        // clause) that a course may choose not to check. One that wins the same term twice forgets its term, or never
+        // raises it.
         ...(isFirstState && { clause: "saved-role" }),
       };
     };

@@ -1,6 +1,8 @@
 /**
  * The law that a leader needs the votes of a majority. The tester can't read a submission's messages, so it checks who
- * the leader can have heard from since it entered its term (laws/happened-before.ts).
+ * the leader can have heard from since it entered its term (laws/happened-before.ts). An epoch is a server's logical
+ * time, and `listReached(a, b, epoch)` returns the servers that, as far as `a` can know, have heard from `b` since that
+ * epoch. A turn is a server's handling of one input.
  *
  * A candidate must raise its term before it asks for votes. Raising it afterward is safe, but the tester can't tell
  * that from a server that makes itself leader. A candidate that asks itself by message counts as a voter, since it may
@@ -35,6 +37,7 @@ function describeRequiredVotes(electorate: Configurations, run: Naming): { text:
   };
 }
 
+/** How one server entered one term. */
 interface TermArrival {
   server: NodeId;
   epoch: number;
@@ -77,6 +80,7 @@ class TermArrivals {
     if (arrival !== undefined) arrival.isSilent = false;
   }
 
+  /** Records how a server entered the term that it reports, unless that is already known. */
   see(server: NodeId, { term, epoch }: TermEntry): void {
     const isHidden = this.restarted.delete(server);
     if (isHidden) this.forgetAfter(server, term);
@@ -91,14 +95,18 @@ class TermArrivals {
   }
 
   /**
-   * A candidate that crashes before it saves its term or sends a request may vote for another server in that term
-   * later.
+   * Called when a restarted server reports `savedTerm`. It has lost any later term that it had entered, and may still
+   * vote for another server in such a term, so those arrivals stop counting as silent.
    */
   private forgetAfter(server: NodeId, savedTerm: number): void {
     for (const [term, arrivals] of this.byTerm)
       for (const arrival of arrivals) if (term > savedTerm && arrival.server === server) arrival.isSilent = false;
   }
 
+  /**
+   * Whether the server counts as a possible voter in this term. It doesn't if it entered the term silently: on its own,
+   * and without asking for votes.
+   */
   canVote(server: NodeId, term: number): boolean {
     return !this.byTerm.get(term)?.some((each) => each.server === server && each.isSilent);
   }
@@ -155,7 +163,10 @@ export const electedByAMajority: Law = {
       if (!isLeader) return undefined;
       const voters = before.listReached(server, server, termEntries.get(server)!.epoch).filter((id) => id !== server);
       const { electorate } = termEntries.get(server)!;
+      // The first check: a majority must have heard from the leader and answered since it entered the term.
       if (!electorate.mayBeMadeBy([server, ...voters])) return tooFewVoters(event, voters, electorate, run);
+      // The second check, which counts only at the end of the run: those servers must also have taken part in an
+      // election.
       const eligibleVoters = voters.filter((id) => arrivals.canVote(id, term));
       if (electorate.mayBeMadeBy([server, ...eligibleVoters])) elected.add(term);
       else unelected.set(term, termEnteredWithoutElection(event, electorate, run));
@@ -164,6 +175,10 @@ export const electedByAMajority: Law = {
   },
 };
 
+/**
+ * Decides at the end of the run whether the terms without an election are a violation: if there are several and they
+ * outnumber the others, or if the run's first term is one of them and is above 1.
+ */
 function findMissingElection(
   unelected: ReadonlyMap<number, ViolationDetails>,
   elected: ReadonlySet<number>,

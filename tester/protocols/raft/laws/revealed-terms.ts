@@ -12,7 +12,7 @@ interface RevealingReply {
   call: number;
   atUs: number;
   reply: string;
-  /** The term that the server reported at the end of the turn in which it replied. */
+  /** The term that the server reported after it handled the request, or NaN if that is unknown. */
   shown: number;
 }
 
@@ -37,7 +37,8 @@ export class RevealedTerms {
       this.reportedTerms.set(event.server, event.term);
       for (const answer of this.repliesInTurn(event)) answer.shown = event.term;
     }
-    // The term at the end of the turn is unknown, so use NaN, which matches no number in a reply.
+    // The server crashed partway through an event, before it could report its term. So use NaN, which matches no number
+    // in a reply.
     if (kind === "crash" && event.cut > 0) for (const answer of this.repliesInTurn(event)) answer.shown = NaN;
   }
 
@@ -71,6 +72,7 @@ export class RevealedTerms {
     return this.answers.slice(begin).filter((answer) => answer.server === server);
   }
 
+  /** Returns each number in a reply, with its path under the RPC's method, such as `["Raft.requestVote.term", 3]`. */
   private numbersOf({ call, reply }: RevealingReply): [field: string, number: number][] {
     return collectNumbers(JSON.parse(reply), this.methods[call]!);
   }

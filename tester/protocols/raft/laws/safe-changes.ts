@@ -54,6 +54,7 @@ class Reign {
     return `that differs from ${this.possible.text(this.run)} by more than one server`;
   }
 
+  /** Whether the leader can know that a majority has heard from it since it accepted this command. */
   private mayBeCommitted({ epoch }: Accepted): boolean {
     const reached = this.before.listReached(this.state.server, this.state.server, epoch);
     return this.possible.mayBeMadeBy(reached);
@@ -65,6 +66,7 @@ function distance(a: Configuration, b: Configuration): number {
   return 2 * new Set([...a, ...b]).size - a.length - b.length;
 }
 
+/** Reports a server that applies a change of voters that no leader accepted. */
 function checkRefusedChange(
   event: EventOf<"apply">,
   voters: Voters,

@@ -1,7 +1,9 @@
 /**
  * The cluster view, a browser widget that plays a run as an animation: a caption, the picture of the servers and their
- * messages, the controls and a legend. A `place` is an index into the run's events. A page that uses the widget must
- * import cluster-view.css.
+ * messages, the controls and a legend. A `place` is an index into the run's events. A turn is one event at a node
+ * together with its effects, and the key events are the steps of a failure's narrative.
+ *
+ * A page that uses the widget must import cluster-view.css.
  */
 import { element } from "../../element";
 import type { RunAnimation } from "../run-animation";
@@ -101,6 +103,7 @@ export class ClusterViewer {
     );
   }
 
+  /** Moves the cursor at the page's request, without calling `onMove`. */
   goTo(place: number): void {
     this.place = place;
     this.player.goTo(this.place);
@@ -143,6 +146,7 @@ export class ClusterViewer {
     if (step !== undefined) this.goToStep(step);
   }
 
+  /** Moves the cursor at the user's request, and calls `onMove`. */
   seek(place: number): void {
     this.player.goTo(place);
     this.handleMove(place);

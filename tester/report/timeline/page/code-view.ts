@@ -20,8 +20,11 @@ export class CodeView {
   }
 
   /**
-   * Shows the lines of the event at `place`. It scrolls to the failure's line if that ran, or else to the first line
-   * that ran.
+   * Shows the lines of the event at index `place`. It scrolls to the failure's line (the `site`) if that ran, or else
+   * to the first line that ran.
+   *
+   * @param when the words for the event, such as its time and node
+   * @param isAtSite whether this is the event in which the failure's line ran
    */
   show(place: number, when: string, isAtSite: boolean): void {
     const { lines, lists, ofEvents, values, valuesOfEvents, site } = this.listings;

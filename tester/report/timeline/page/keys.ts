@@ -1,4 +1,7 @@
-/** The keyboard shortcuts of the timeline page. */
+/**
+ * The keyboard shortcuts of the timeline page. The full timeline has a lane for each node, and a row for each turn (a
+ * node's handling of one event). A `place` is an index into the run's events.
+ */
 import { nodeOf } from "../../../engine/trace/turns";
 import { find } from "../../element";
 import type { ClusterViewer } from "../../cluster-view/page/cluster-view";

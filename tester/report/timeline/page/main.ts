@@ -1,6 +1,8 @@
 /**
  * The script of the timeline page, on which a student explores a run. It unpacks the run, draws it, and handles the
- * mouse and the keyboard. A `place` is an index into the run's events.
+ * mouse and the keyboard. A `place` is an index into the run's events, and a turn (a node's handling of one event) is
+ * one row. The tab "story" has the narrative's steps, and the tab "lines" has the full timeline. html.ts writes the
+ * elements that `find` looks up.
  *
  * A run can have 50,000 events, of which about fifty are in view. The timeline is a canvas, so the number of elements
  * doesn't grow with the run. Reconsider that if readers need a screen reader for the picture itself.
@@ -143,7 +145,10 @@ class Timeline {
     this.redraw();
   }
 
-  /** Unfolds the fold at a point of the canvas, or else selects what is there. */
+  /**
+   * If the point of the canvas is in a fold (repeating rows that are collapsed into one), unfolds it. Otherwise selects
+   * what is there.
+   */
   private clickAt(x: number, y: number): void {
     const { run, view } = this;
     const fold = view.foldsInView().find((each) => view.extentOf(each)[0] <= y && y <= view.extentOf(each)[1]);
@@ -170,6 +175,7 @@ class Timeline {
     const { run, choice, cluster } = this;
     const { place } = choice;
     const tab = this.tabs.current;
+    // "said" is the live region that a screen reader announces.
     if (cluster.player.mode === "paused") find("said").textContent = this.detail.describeAloud(place);
     if (tab === "story" || tab === "report") this.story.show(cluster.player.step, place);
     else if (tab === "lines") this.detail.show(choice);
@@ -223,6 +229,7 @@ class Timeline {
     this.resizeScrollArea();
   }
 
+  /** Switches between equal rows and time drawn to scale. */
   setAxis(): void {
     this.view.setAxis(this.view.axis === "rows" ? "time" : "rows");
     find("axis").setAttribute("aria-pressed", String(this.view.axis === "time"));
@@ -309,6 +316,7 @@ class Timeline {
     canvas.style.height = `${clientHeight}px`;
     canvas.width = clientWidth * devicePixelRatio;
     canvas.height = clientHeight * devicePixelRatio;
+    // Zooming by 1 only keeps the scale within the limits for the new size.
     view.zoom(1);
     this.heads.show();
     // Hide lanes automatically only when the page opens. After that, the user controls them.

@@ -1,6 +1,7 @@
 /**
  * Renders the timeline page's card that shows the cluster at the selected step of the narrative: who can reach whom,
- * and a row for each server's state and log.
+ * and a row for each server's state and log. A `Moment` is the state of all nodes at one event, and `place` is that
+ * event's index.
  */
 import { brief } from "../../../engine/trace/brief";
 import { formatSeconds, type NodeId } from "../../../engine/trace/event";
@@ -25,6 +26,10 @@ const COMMAND_MAX = 14;
 const SNAPSHOT = '<span class="entry on term0" title="in a snapshot">▤</span>';
 const RING = { radius: 72, node: 18 };
 
+/**
+ * Draws the nodes in a circle, with a line for each link that works. Nodes that can reach each other are placed side by
+ * side, and the `blamed` ones get a halo.
+ */
 function renderRing(
   { animation }: PageRun,
   { servers, isOpen }: Moment,
@@ -39,6 +44,7 @@ function renderRing(
   const links = order.flatMap((from) =>
     order.map((to) => {
       const isBoth = isOpen(to, from);
+      // Skip cut links, the second direction of a link that works both ways, and links between two clients.
       if (!isOpen(from, to) || (isBoth && from >= to) || Math.min(from, to) >= servers.length) return "";
       const [x1, y1] = positionOf(from);
       const [x2, y2] = positionOf(to);
@@ -57,7 +63,11 @@ function renderRing(
   return `<svg viewBox="-96 -96 192 192" role="img" aria-label="The links that work">${[...links, ...discs].join("")}</svg>`;
 }
 
-/** Returns the indices to show, and the one whose commands are shown: that of the step or the failure, or the last. */
+/**
+ * Returns the log indices to show, and the `focus`, the one whose commands are shown. The focus is the first log index
+ * named by the run's last event, the selected event or a step (latest first). Failing that, it is the end of the blamed
+ * server's log, or of the longest log.
+ */
 function chooseColumns(
   { events, data }: PageRun,
   servers: readonly ServerAppearance[],
@@ -80,6 +90,10 @@ function summarizeCommand(command: string): string {
   return brief(/^[[{]/.test(command) ? words.join(" ") : command.replaceAll('"', ""), COMMAND_MAX);
 }
 
+/**
+ * Renders one log entry as its term. A change of voters always shows its members, and any other command is shown only
+ * if `isFocus`.
+ */
 function renderCell({ servers }: PageRun, log: LogRow, index: number, isFocus: boolean): string {
   if (index <= log.snapshot) return SNAPSHOT;
   if (index > log.last) return "";

@@ -64,7 +64,8 @@ export class NarrativeView {
     if (step !== undefined) this.code.show(step);
     const row = step === undefined ? undefined : this.inputs[step].parentElement!;
     if (row === undefined) return;
-    // Scroll only the list. The failing step stays at its bottom, and covers what is there.
+    // Scroll only the list, and not the page. The failing step sticks to the bottom of the list and covers the rows
+    // behind it, so other rows must be scrolled above it.
     const covered =
       selectedStep!.kind === "violation" ? 0 : (list.querySelector<HTMLElement>(".violation")?.offsetHeight ?? 0);
     const lowest =
@@ -85,11 +86,16 @@ export class NarrativeView {
   private momentAt(place: number): Moment {
     const { animation, data } = this.run;
     const moment = computeMoment(animation, { place, ms: animation.pace.ms[place] });
-    // A counterexample pauses every server that isn't acting.
+    // A counterexample (`isWhole`) pauses every server that isn't acting, so its pauses aren't worth showing.
     if (data.isWhole) for (const server of moment.servers) server.isPaused = false;
     return moment;
   }
 
+  /**
+   * Adds a slice of the sequence diagram to each row of the list. The rows are the steps, each preceded by a row for
+   * its faults if it has any. Each slice starts from the servers' states and the late messages with which the slice
+   * above it ended.
+   */
   private drawLanes(): void {
     const { run, list } = this;
     const { steps, lanes } = run.data;

@@ -1,6 +1,7 @@
 /**
  * Paints the full timeline on its canvas: a lane for each node that shows its role and term over time, then the
- * operations, messages and notes on top.
+ * operations, messages and notes on top. Each row is a turn (a node's handling of one event), and `view.y` gives a
+ * turn's position.
  */
 import type { NodeId } from "../../../engine/trace/event";
 import type { Palette } from "../../cluster-view/colours";
@@ -73,6 +74,10 @@ export class Painter {
     pen.fillRect(0, y - half, 4, 2 * half);
   }
 
+  /**
+   * Draws a client's lane as a line, and a server's as a band for each period in view in which its state doesn't
+   * change.
+   */
   private drawLane(node: NodeId): void {
     const { view, run } = this;
     const x = view.x(node)!;
@@ -86,6 +91,7 @@ export class Painter {
     for (; spans.places[i] <= run.turns[last].last; i++) {
       const next = spans.places.at(i + 1);
       const until = next === undefined ? view.y(run.turns.length - 1) + 8 : view.y(run.turnOf[next]);
+      // A period of less than half a pixel is merged into the next one.
       if (until - y < 0.5 && next !== undefined) continue;
       this.drawBand(x, y, Math.min(until, view.heightPx + 20), spans.values[i]);
       y = until;
@@ -108,6 +114,7 @@ export class Painter {
     }
     if (!state.isUp) {
       pen.fillStyle = this.hatching();
+      // A server without a term hasn't started yet, so it isn't drawn as down.
       if (state.term.value !== undefined) pen.fillRect(x - half, from, 2 * half, to - from);
       return;
     }
@@ -148,6 +155,10 @@ export class Painter {
     return this.hatch ?? colours.shade;
   }
 
+  /**
+   * Draws a clerk's operation as a bar on its lane. A stall (a delayed thread) has a `column`, and is drawn beside the
+   * lane. The bar is dashed if it never ends.
+   */
   private operation({ node, fromTurn, toTurn, isOpen, column }: TimelineSpan): void {
     const { view } = this;
     const x = view.x(node);

@@ -49,10 +49,12 @@ export class PageRun {
   readonly events: readonly TraceEvent[];
   readonly servers: number;
   readonly turns: readonly Span[];
+  /** For each event index, the index of its turn in `turns`. */
   readonly turnOf: Int32Array;
   readonly describer: EventDescriber;
   readonly animation: RunAnimation;
   readonly fields: AllFields;
+  /** The clerks' operations, followed by the stalls (delays of one thread). */
   readonly operations: readonly TimelineSpan[];
   /** The servers, followed by the clerks. */
   readonly nodes: readonly NodeId[];

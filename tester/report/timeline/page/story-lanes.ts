@@ -58,9 +58,15 @@ function lane(server: ServerAppearance | undefined, x: number, from: number, to:
   return classNames.map((look) => (look ? line(look, x, from, x, to) : "")).join("");
 }
 
+/**
+ * Returns the SVG for one row. From back to front, it has the nodes' lanes, the late messages that are under way, the
+ * arrows, the signs (symbols on a lane), and the mark of the cause or the failure.
+ */
 export function renderLanes(lanes: readonly NodeId[], row: LaneRow): string {
   const { arrows, before, after, waiting, mark } = row;
   const x = (node: NodeId): number => (100 * (lanes.indexOf(node) + 0.5)) / lanes.length;
+  // Arrows normally descend one after the other, and `y(count)` is the height after that many of them. Votes and cut
+  // links are all drawn level, in the middle of the row.
   const isFlat = arrows.every(({ look }) => look === "vote" || look === "cut");
   const y = (count: number): number => (isFlat ? 50 : TOP + ((BOTTOM - TOP) * count) / arrows.length);
   const lastOf = (node: NodeId): Sign | undefined => row.signs.findLast((sign) => sign.node === node);
@@ -69,10 +75,13 @@ export function renderLanes(lanes: readonly NodeId[], row: LaneRow): string {
   const arrow = ({ from, to, look, sent, isOpen }: Arrow, i: number): string => {
     const sign = row.signs.find((each) => each.node === to && (isFlat || each.after === i + 1));
     const isMarked = marks.includes(to) && sign === lastOf(to);
+    // `gap` picks the arrowhead that stops short of the receiver's sign: 0 for no sign, 1 for a narrow one, and 2 for a
+    // wide one.
     const gap = isOpen || sign === undefined ? 0 : Math.min(2, isMarked ? 1 : sign.text.length);
     const end =
       isOpen || look === "cut" ? x(to) - (Math.sign(to - from) * 100 * STOP_SHORT_FRACTION) / lanes.length : x(to);
-    // Dashed lines on top of each other would look solid.
+    // A vote from further away on the same side covers this one's line. Dashed lines on top of each other would look
+    // solid, so draw only the longest.
     const isCovered = look === "vote" && arrows.some((other) => (other.from - from) * (from - to) > 0);
     const path = isCovered
       ? ""
@@ -90,6 +99,7 @@ export function renderLanes(lanes: readonly NodeId[], row: LaneRow): string {
     ...waiting[0].map((node) => beside(node, 0, waiting[1].includes(node) ? 50 : TOP)),
     ...waiting[1].map((node) => beside(node, 50, 100)),
     ...arrows.map(arrow),
+    // The mark replaces its node's last sign.
     ...row.signs
       .filter((sign) => !marks.includes(sign.node) || sign !== lastOf(sign.node))
       .map(({ node, look, text, term, after }) => at(node, badge(look, text, term), y(after))),

@@ -105,6 +105,10 @@ export class View {
     return Math.min(this.run.turns.length - 1, lowerBound(this.rows.at, (contentY - EDGE_PX) / this.scale));
   }
 
+  /**
+   * Multiplies the scale, within limits. It can shrink until the whole run fits in the view, and grow until it reaches
+   * the axis's maximum or the browser's limit on height.
+   */
   zoom(factor: number): void {
     const scale = this.scale * factor;
     const least = Math.max(1e-6, (this.heightPx - 2 * EDGE_PX) / this.rows.end);
@@ -254,6 +258,7 @@ export class View {
     return false;
   }
 
+  /** Whether the event at index `place` passes the filter, either through its message or by itself. */
   private matches(place: number): boolean {
     const { filter, run } = this;
     const event = run.events[place];

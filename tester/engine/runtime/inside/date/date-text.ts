@@ -30,6 +30,7 @@ class DateReader {
   timeMs = 0;
   hour = 0;
   timeParts = 0;
+  /** 0 after "am", 12 after "pm", and -1 if there was neither. */
   halfDayHours = -1;
   zoneSign = 1;
   zoneHours = -1;
@@ -81,6 +82,7 @@ const DIGITS = /^\d+/;
 const numberOf = (digits = "0"): number => NumberBuiltin(digits);
 const fractionMs = (digits = ""): number => NumberBuiltin(slice(digits + "000", 0, 3));
 
+/** Reads an ISO 8601 date, and its time, if the text starts with one. Anything that remains is left for `readToken`. */
 function readIso(reader: DateReader): void {
   const day = reader.take(ISO_DAY);
   if (day === null) return;
@@ -95,6 +97,11 @@ function readIso(reader: DateReader): void {
   reader.setZone(time[5], numberOf(time[6]), numberOf(time[7]));
 }
 
+/**
+ * Places a number that has just been read. The cases, in order: a part of the time before a colon ("10:"), a part
+ * before a fraction ("30.5"), the minutes of a zone ("+01:30"), the last part of the time, and otherwise a part of the
+ * calendar date.
+ */
 function readNumber(reader: DateReader, n: number): void {
   reader.hasNumber = true;
   if (reader.skip(":")) {
@@ -131,12 +138,15 @@ function readWord(reader: DateReader, word: string): void {
     reader.namedMonth = month / 4 + 1;
     reader.skip("-");
   } else if (zone !== null && reader.hasNumber) {
+    // UTC has offset 0. The US zones EST, CST, MST and PST are 5 to 8 hours behind it, and one hour less in daylight
+    // time.
     reader.setZone("-", zone[1] === undefined ? 0 : indexOf("ecmp", zone[1]) + (zone[2] === "s" ? 5 : 4), 0);
   } else if (reader.hasNumber || regExpExec(DIGITS, reader.rest) !== null) {
     reader.isValid = false;
   }
 }
 
+/** Reads a zone offset after its sign, such as "+1", "+0130" or the hours of "+01:30". */
 function readOffset(reader: DateReader, sign: string): void {
   const digits = reader.take(DIGITS)?.[0] ?? "";
   const n = numberOf(digits);

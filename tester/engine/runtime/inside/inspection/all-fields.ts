@@ -1,6 +1,6 @@
 /**
- * Reports all fields of a server as text, with the contents of collections and objects. It never runs the submission's
- * code.
+ * Reports all fields of a server as text, with the contents of collections and objects, for the visualization of a run.
+ * It never runs the submission's code, such as a getter or a proxy trap, so inspection doesn't change the run.
  */
 import { captureGetter, getPrototypeOf, isArray, keys, ObjectPrototype } from "../builtins";
 import { mapGet, mapSet, slice, stringify, uncurry, weakAdd, weakHas } from "../builtins";

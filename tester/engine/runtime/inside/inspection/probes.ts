@@ -1,6 +1,8 @@
 /**
- * Collects what a submission's probes report during one turn. A probe is a call that compiler/probes.ts wraps around an
- * expression, so that a failure report can show the values that the code saw. `Inspected.probed` describes the result.
+ * Collects what a submission's probes report during one turn (the handling of one event). A probe is a call that
+ * compiler/probes.ts wraps around an expression, so that a failure report can show the values that the code saw. The
+ * result has one line for each evaluation: the probe's number, and then the value's text, or "+id" and "-id" for the
+ * start and end of an `await`. `Inspected.probed` has the details.
  */
 import { bare, follow, inherits, keys, PromiseBuiltin } from "../builtins";
 import { isProxy } from "./replica";
@@ -15,7 +17,10 @@ const PromisePrototype = PromiseBuiltin.prototype;
 
 let reported = "";
 let counts = bare<number>();
-/** The probes that have exceeded their limit in this turn, and the last evaluation of each. */
+/**
+ * A probe reports only its first `PROBE_REPORTS_MAX` evaluations in a turn, and its last one. This holds the last
+ * evaluation so far of each probe that has exceeded the limit.
+ */
 let overLimit = bare<{ order: number; value: unknown }>();
 let lastOrder = 0;
 let lastWait = 0;
@@ -68,12 +73,15 @@ export const probe = {
     recordValue(number, value);
     return value;
   },
-  /** Formatting an object takes long, and the read that produced it has already done so. */
+  /**
+   * Reports an assigned value, but not the text of an object: formatting one is slow, and the read that produced it has
+   * already done so. Any function is formatted as "", so `recordValue` is passed as a stand-in for "no value".
+   */
   write(number: number, value: unknown): unknown {
     recordValue(number, typeof value === "object" && value !== null ? recordValue : value);
     return value;
   },
-  /** Reports only that the probe was passed. */
+  /** Reports only that the probe was passed. As in `write`, `recordValue` stands in for "no value". */
   step(number: number, value?: unknown): unknown {
     recordValue(number, recordValue);
     return value;
@@ -83,7 +91,10 @@ export const probe = {
     return value;
   },
   mark: markEffects,
-  /** `mark` is the position in the outbox before the operand was evaluated. */
+  /**
+   * Reports the start of an `await`, and later its end. `mark` is the number of effects that the turn had caused before
+   * the operand was evaluated.
+   */
   wait(number: number, mark: number, value: unknown): unknown {
     if (lastWait - lastWaitBeforeTurn >= WAITS_MAX || !isPromise(value)) return value;
     const id = ++lastWait;
@@ -94,6 +105,7 @@ export const probe = {
   },
 };
 
+/** Returns the lines that were reported in this turn, and resets the state for the next turn. */
 export function takeProbed(): string {
   reportOverLimit();
   const taken = reported;

@@ -33,7 +33,7 @@ class AcknowledgedIndices {
 }
 
 export class Acknowledgements {
-  /** The entries that followers received and accepted. */
+  /** How far each follower has accepted the entries that the leader sent it. */
   readonly confirmed = new AcknowledgedIndices();
   /** Like `confirmed`, but also counts entries that a follower claims to have although the leader never sent them. */
   readonly claimed = new AcknowledgedIndices();
@@ -78,6 +78,7 @@ export interface Claim {
   sent: number;
 }
 
+/** Finds the replies that reached their leader and claim a higher index than their request covered. */
 export function findClaims(world: World): Claim[] {
   const returned = new Map<number, number>();
   for (const event of world.events) if (event.kind === "return") returned.set(event.call, event.n);

@@ -10,6 +10,12 @@ import { CommitKnowledge } from "./commit-knowledge";
 import type { LeaderCommits } from "./leader-commits";
 import type { RaftFindings } from "../../rule";
 
+/**
+ * Sees the run one turn at a time, a turn being a server's handling of one event. `node` is that server's current
+ * state, and `before` is its state when the turn began. `node.booted` is the saved state that it booted with, whose
+ * `base` is the last index of its snapshot. `turn.waited` lists the events that queued up during a pause. A finding's
+ * `ranAt` lists the events whose code the report shows.
+ */
 export class AppliedEntries extends Detector {
   private readonly knowledge = new Map<NodeId, CommitKnowledge>();
   /** The event in which each server last applied an entry or a snapshot. */
@@ -59,8 +65,9 @@ export class AppliedEntries extends Detector {
   }
 
   /**
-   * A server may apply an entry long after it commits it, and change its role in between. So this checks the rule of
-   * the role in which it committed, and none if either role may have.
+   * Checks an entry that a server applies beyond what it is known to have committed. A server may apply an entry long
+   * after it commits it, and change its role in between. So this checks the rule of the role in which it committed, and
+   * checks nothing if it may have committed in either role.
    */
   private checkCommit(apply: EventOf<"apply">, scene: Scene, commitKnowledge: CommitKnowledge): void {
     const { now, before, turn, world } = scene;
@@ -70,11 +77,14 @@ export class AppliedEntries extends Detector {
       const mayHaveCommittedAsFollower = apply.index <= announced && turn.trigger.kind !== "return";
       return mayHaveCommittedAsFollower ? undefined : this.leaders.check(apply, scene, term);
     }
+    // A former leader applies an entry from its own log. If it has followed no later leader, it must have committed the
+    // entry as leader. Otherwise, judge it as a follower only if a leader's message may have prompted the apply.
     if (lastLeadership !== undefined && apply.index <= lastLeadership.end) {
       const hasFollowed = commitKnowledge.term > lastLeadership.term;
       if (!hasFollowed) return this.leaders.check(apply, scene, lastLeadership.term);
       if (apply.index > announced && scene.received?.kind !== "append") return;
     }
+    // After a message that we can't read, we don't know what the follower was told.
     if (world.canRead.append && !now.hasUnread) this.checkFollower(apply, scene, commitKnowledge);
   }
 
@@ -116,6 +126,7 @@ export class AppliedEntries extends Detector {
         ranAt: [apply.n, now.bootAt],
       });
     }
+    // A stale leader's request prompted this apply, so what the current leader sent doesn't explain it.
     if (received?.kind === "append" && received.term < now.term) return;
     if (commitKnowledge.lacking !== undefined) return this.reportMismatch(apply, commitKnowledge.lacking, scene);
     const reason =

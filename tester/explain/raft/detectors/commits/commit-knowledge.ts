@@ -40,6 +40,7 @@ export class CommitKnowledge {
     this.commit = Math.max(this.commit, index);
   }
 
+  /** Records that the server leads. If no save shows its log, the log may end anywhere. */
   recordLeadership({ term, savedLog }: ObservedNode): void {
     this.lastLeadership = { term, end: savedLog === undefined ? Infinity : lastIndex(savedLog) };
   }
@@ -63,6 +64,7 @@ export class CommitKnowledge {
     }
     this.lacking = undefined;
     if (request.kind === "heartbeat") return this.recordLeaderCommit(request.leaderCommit);
+    // The disk can show a mismatch only if it is settled, which means that the log in memory has no unsaved changes.
     if (!isMerged && isSettled(now, send.call) && this.lacksPrevious(now.disk, request)) {
       this.lacking = { index: request.prevLogIndex, from: send.server };
       return;
@@ -71,6 +73,10 @@ export class CommitKnowledge {
     this.recordLeaderCommit(request.leaderCommit);
   }
 
+  /**
+   * Applies Figure 2's rule for a follower's commit index. `null` means that this kind of message carries no commit
+   * index.
+   */
   private recordLeaderCommit(leaderCommit: number | null = 0): void {
     if (leaderCommit !== null) {
       this.hasHeardCommit ||= leaderCommit > 0;

@@ -23,6 +23,12 @@ interface EarlyCommit {
   commits: string;
 }
 
+/**
+ * `node` is the leader's current state, and its `savedLog` is undefined if no readable save shows its log. Its
+ * `reportedLog`, which holds what its own messages revealed, is used instead. `voters.ever` covers every membership
+ * that the run has had so far, and `fewest` is the smallest majority of any of them, so a change of voters never causes
+ * a false finding.
+ */
 export class LeaderCommits extends Detector {
   readonly acknowledgements = new Acknowledgements();
   /** The event in which each server last became leader. */
@@ -33,7 +39,10 @@ export class LeaderCommits extends Detector {
     if (isLeader) this.electedAt.set(server, n);
   }
 
-  /** Returns the highest index that a server may commit, given the acknowledgments that it has received, or 0. */
+  /**
+   * Returns the highest index that a server may commit, given the acknowledgments that it has received. Returns 0 if
+   * the entry at that index is too old to commit by counting replicas (see `checkTerm`).
+   */
   committable({ id, term, savedLog: disk, reportedLog }: ObservedNode, world: World): number {
     const index = world.majorityIndexWith(this.acknowledgements.confirmed.indices(id, term));
     if (disk === undefined) return (reportedLog.reportedTermAt(index) ?? term) < term - 1 ? 0 : index;
@@ -44,18 +53,21 @@ export class LeaderCommits extends Detector {
   check(apply: EventOf<"apply">, scene: Scene, term: number): void {
     const { now, world } = scene;
     const isVisible = (world.canReadAppendReplies && world.canRead.append) || world.servers === 1;
+    // Replies that we can't read may be acknowledgments, so they would make any count too low.
     if (!isVisible || now.unreadAsLeader === term) return;
     const { confirmed, claimed } = this.acknowledgements;
     const indices = confirmed.indices(now.id, term);
     const { fewest } = world.voters.ever;
     const byMajority = fewest === 1 ? Infinity : world.majorityIndexWith(indices);
     if (byMajority >= apply.index) {
+      // If the followers alone are no majority, the leader counted its own copy.
       if ((indices[fewest - 1] ?? 0) < apply.index) this.checkOwnCopy(apply, now, world);
       // Also count what followers claim to have. The leader may believe them, and a claim may cover an entry from its
       // term.
       const counted = Math.max(byMajority, world.majorityIndexWith(claimed.indices(now.id, term)));
       return this.checkTerm(apply, now, counted, term);
     }
+    // Too few followers confirmed the index. Either some claimed more than they were sent, or the leader miscounted.
     const holders = confirmed.holders(now.id, term, apply.index);
     const sentenceStart = this.describeApply(apply, now, term);
     const early = { apply, term, holders, commits: sentenceStart };

@@ -18,10 +18,16 @@ export class CandidateLog extends Detector {
     const key = `${now.id} ${call?.request.term}`;
     if (call?.request.log === undefined || this.elections.has(key)) return;
     this.elections.add(key);
+    // Check only a turn that ran to completion, and in which the candidate entered the request's term.
     if (!turn.isCut && now.term === call.request.term && before.term < now.term)
       this.check(call, call.request.log, scene);
   }
 
+  /**
+   * Compares the end of the log that a candidate reports with the end that we know. We know it from the candidate's
+   * saved log or, without one, from the entries that it has sent or confirmed (`reportedLog`). That is only a lower
+   * bound, so a longer log is a mistake only if the candidate can't have its last entry.
+   */
   private check({ send, request: { term } }: VoteCall, end: LogEnd, { now, before, world }: Scene): void {
     const own = knownLogEnd(now);
     const asks = `asks for votes in term ${term} with a log that ends at index ${describePosition(end)}`;
@@ -39,6 +45,7 @@ export class CandidateLog extends Detector {
     } else if (isBehind(end, own))
       blame(what, [send.n, (isSaved ? now.save?.n : now.reportedLog.lastGrowthAt) ?? send.n]);
     else if (isInvented(now, end, world)) blame(`${what}, and no server has sent it that entry`);
+    // The candidate has contradicted its earlier messages, so they no longer show its log.
     if (!isSaved) now.reportedLog.forget();
   }
 }

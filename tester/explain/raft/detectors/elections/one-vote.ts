@@ -15,6 +15,11 @@ interface Vote {
   n: number;
 }
 
+/**
+ * `node` is the current state of the server whose event is being examined. Its `incarnation` counts its boots, `disk`
+ * is its last save, and `booted` is the saved state that it booted with. A finding's `ranAt` lists the events whose
+ * code the report shows.
+ */
 export class OneVote extends Detector {
   /** Each server's first vote in each term, keyed by `server term`. */
   private readonly votes = new Map<string, Vote>();
@@ -25,6 +30,7 @@ export class OneVote extends Detector {
     return this.votes.get(`${server} ${term}`);
   }
 
+  /** Detects a save that drops the vote although the term stays the same. */
   protected override onSave(save: EventOf<"save">, next: SavedState, { now, turn }: Scene): void {
     const { disk } = now;
 
@@ -45,6 +51,7 @@ export class OneVote extends Detector {
   protected override onAnswer({ answer, call, request, isSuccess }: Answered, { now }: Scene): void {
     if (request.kind !== "vote" || isSuccess !== true || call.delivery?.incarnation !== now.incarnation) return;
     const { term, candidate } = request;
+    // Granting a request from an old term breaks another rule, which lower-term.ts checks.
     if (call.delivery.before.term > term) return;
     const first = this.voteOf(now.id, term);
     if (first === undefined) {
@@ -66,6 +73,10 @@ export class OneVote extends Detector {
     this.votes.set(`${now.id} ${call.request.term}`, vote);
   }
 
+  /**
+   * Reports a second vote in one term. If the server restarted in between, its disk decides which rule it broke: it
+   * never saved the first vote, cleared it, or didn't restore it.
+   */
   private reportSecondVote(
     answer: EventOf<"answer">,
     { term, candidate }: VoteRequest,

@@ -12,6 +12,7 @@ const WAIT_MAX_US = 1_000_000;
 
 export class SilentHandlers extends Detector {
   override close(world: World): void {
+    // The program sends its replies as separate messages, so its handlers needn't return anything.
     if (world.isOneWay) return;
     const sent = new Set([...world.calls.values()].map(({ send }) => sendKey(send.server, send.to, send.atUs)));
     const voteCalls = [...world.calls.values()].filter(({ request, delivery }) => request?.kind === "vote" && delivery);

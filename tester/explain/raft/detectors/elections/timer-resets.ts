@@ -27,6 +27,8 @@ export class TimerResets extends Detector {
 
   override end({ turn, now, before, call, received, world }: Scene): void {
     const { trigger } = turn;
+    // Check only a turn that handles a real request and that ran to completion (`isCut` means that it didn't). `before`
+    // is the server's state before the request.
     if (turn.isCut || received === undefined || call!.mayBePreVote) return;
     if (before.isLeader || !resetsTimer(turn, call!.send.call)) return;
     const { term, kind } = received;
@@ -53,7 +55,8 @@ export class TimerResets extends Detector {
 }
 
 /**
- * Whether this call reset the timer. False if the turn also replies to another call, which may have caused the reset.
+ * Whether this call reset the timer: the turn cleared a timer ("disarm") and set a long one ("arm"). False if the turn
+ * also replies to another call, which may have caused the reset.
  */
 function resetsTimer({ effects }: Turn, call: number): boolean {
   return (

@@ -16,6 +16,8 @@ export class VoteByLog extends Detector {
   }
 
   protected override onAnswer({ answer, call, request, isSuccess }: Answered, { now, turn }: Scene): void {
+    // Check only a granted vote, and only if no other request arrived before the reply, because that may have changed
+    // the log.
     if (request.kind !== "vote" || isSuccess !== true || !isAnsweredAlone(call, now)) return;
     const { log: end, term, candidate } = request;
     const { before } = call.delivery!;
@@ -23,8 +25,10 @@ export class VoteByLog extends Detector {
     const first = this.votes.voteOf(now.id, term);
     if (before.term > term || (first?.candidate === candidate && first.n < answer.n)) return;
     const own = knownLogEnd(now);
+    // After a pause, one turn handles all queued requests, and the log in between is unknown.
     const isAlone = turn.waited.filter(({ kind }) => kind === "deliver").length <= 1;
     if (end === undefined || own === undefined || !isAlone || !isBehind(end, own)) return;
+    // The candidate must also have been behind the log that was saved when its request arrived.
     if (own.how === "saved" && (before.disk === undefined || !isBehind(end, logEnd(before.disk)))) return;
     this.blame(
       "vote-for-up-to-date-logs",

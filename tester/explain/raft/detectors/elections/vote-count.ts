@@ -26,6 +26,13 @@ const BECOME_LEADER_US = 100_000;
  */
 const PROMPT_REPLY_US = 50_000;
 
+/**
+ * Sees the run one turn at a time, a turn being a server's handling of one event. `node` is that server's current
+ * state, `before` is its state when the turn began, and `node.led` holds the terms that it has led. A "return" event is
+ * the arrival of a reply. A turn that `isCut` ended early, so it proves nothing. `voters.ever` covers every membership
+ * so far: `areTooFew` holds only if the votes are a majority of none, and `isMadeBy` only if they are a majority of
+ * all.
+ */
 export class VoteCount extends Detector {
   /**
    * Maps `candidate incarnation term` to its possible voters. A voter's value is true if the candidate certainly knows
@@ -52,6 +59,7 @@ export class VoteCount extends Detector {
     if (votedFor === server) this.savedOwnVote.set(server, term);
   }
 
+  /** Checks that a new leader may have had a majority. Every reply that isn't a clear refusal counts as a vote. */
   protected override onState(state: EventOf<"state">, scene: Scene): void {
     const { now, world, turn, before } = scene;
     if (state.term > before.term) this.electionStartedAt.set(now.id, state.n);
@@ -61,7 +69,8 @@ export class VoteCount extends Detector {
     const { ever } = world.voters;
     const isElected = !ever.areTooFew(voters);
     if (isElected && ever.areTooFew(voters.filter((id) => id !== now.id))) this.checkOwnVoteSaved(state, now);
-    // Don't report a server that was already leader: staying leader in a new term breaks a different rule.
+    // Don't report a server that received an unreadable message in this term, which may have been a vote. Nor one that
+    // was already leader: staying leader in a new term breaks a different rule.
     const isExcused = now.unreadCandidacy === state.term || before.isLeader;
     if (!isElected && !isExcused) this.reportTooFewVotes(state, voters.length, scene);
   }
@@ -88,6 +97,10 @@ export class VoteCount extends Detector {
     return getOrInsert(this.voters, key, () => new Map([[id, true]]));
   }
 
+  /**
+   * Reports a candidate that certainly had a majority, but still doesn't lead `BECOME_LEADER_US` later. A new term or a
+   * restart in the meantime excuses it.
+   */
   private checkBecomesLeader(now: ObservedNode, atUs: number, world: World): void {
     const last = this.elected.get(now.id);
     if (last === undefined) return;

@@ -16,6 +16,12 @@ interface Success extends Answered<AppendRequest> {
   logAfter: SavedState;
 }
 
+/**
+ * When a follower's disk contradicts its success, the follower either has the entry in memory and didn't save it, or
+ * never stored it. These break different rules. `world.memory` has the server's real fields if a replay recorded them,
+ * and its answers are undefined otherwise. `node` is the follower's current state, and a log's `base` is the last index
+ * of its snapshot.
+ */
 export class AppendSuccess extends Detector {
   /** Servers whose disk is known to lag behind. Their log in memory is unknown until they save it. */
   readonly lagging = new Set<NodeId>();
@@ -26,9 +32,11 @@ export class AppendSuccess extends Detector {
 
   protected override onAnswer({ answer, call, request, isSuccess }: Answered, scene: Scene): void {
     const { now } = scene;
+    // Check only a successful AppendEntries, and only if no other request arrived before the reply.
     if (this.lagging.has(now.id) || request.kind !== "append" || isSuccess !== true || !isAnsweredAlone(call, now))
       return;
     const { before, isMerged } = call.delivery!;
+    // Skip a request that queued up during a pause (`isMerged`), an unreadable disk, and a request from an old term.
     if (isMerged || before.disk === undefined || now.savedLog === undefined || before.term > request.term) return;
     const success = { call, request, answer, logBefore: before.disk, logAfter: now.savedLog };
     if (lacksPrevious(success)) return this.reportLackingPrevious(success, scene);
@@ -87,6 +95,7 @@ export class AppendSuccess extends Detector {
       firstEffectOf(turn, "save") !== undefined &&
       (logBefore.term === logAfter.term || lastIndex(logBefore) !== lastIndex(logAfter));
     if (isStored !== false) this.lagging.add(now.id);
+    // If nothing shows whether the entry was in memory, assume that it was, unless this turn saved the log without it.
     if (isStored ?? !isLogSaved)
       return this.blame("saved-before-answered", success.answer, text, about(success, index));
     const isOldEntryRetained = own !== undefined && own === termOfEntry(logBefore, index) && isStored === false;

@@ -1,6 +1,6 @@
 /**
- * Checks that a follower truncates its log only on a conflict (Raft §5.3), for truncations that are saved in a later
- * turn.
+ * Checks that a follower truncates its log only on a conflict (Raft §5.3). This covers a program that saves some time
+ * after it handles an AppendEntries, so that the shorter log shows only in a later save.
  */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type AppendRequest } from "../../message";
@@ -11,8 +11,8 @@ import { Detector } from "../detector";
 
 export class LateCuts extends Detector {
   /**
-   * The AppendEntries that each server received since its last save. Undefined if another message may have changed its
-   * log.
+   * The AppendEntries that each server received since its last save. A server without a key has received none. The
+   * value undefined means that another message may have changed its log, so its next save proves nothing.
    */
   private readonly appends = new Map<NodeId, ObservedCall[] | undefined>();
 
@@ -21,6 +21,7 @@ export class LateCuts extends Detector {
     if (turn.trigger.kind !== "deliver") return;
     const request = call?.request;
     const appendsSinceSave = this.appends.has(now.id) ? this.appends.get(now.id) : [];
+    // These requests can't change the log. A heartbeat that `isLoaded` may carry entries that we can't read.
     const isHarmless = request?.kind === "vote" || (request?.kind === "heartbeat" && !request.isLoaded);
     if (request?.kind === "append") appendsSinceSave?.push(call!);
     this.appends.set(now.id, request?.kind === "append" || isHarmless ? appendsSinceSave : undefined);
@@ -32,8 +33,10 @@ export class LateCuts extends Detector {
     const logBefore = now.disk;
     if (appendsSinceSave === undefined || logBefore === undefined) return;
     const end = lastIndex(logAfter);
+    // Continue only if the log got shorter, with the same snapshot and in the server's current term.
     if (logAfter.base !== logBefore.base || end >= lastIndex(logBefore) || now.term !== logAfter.term) return;
     if (!appendsSinceSave.every(({ request }) => matchesLog(request as AppendRequest, logBefore))) return;
+    // No request conflicted with the log. Blame one whose entries end exactly where the log now ends.
     const call = appendsSinceSave.find(
       ({ request }) => endOf(request) === end && (request as AppendRequest).entries.length > 0,
     );

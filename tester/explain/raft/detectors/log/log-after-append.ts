@@ -18,6 +18,10 @@ export class LogAfterAppend extends Detector {
     super(findings);
   }
 
+  /**
+   * Compares the saved log before and after a turn that handled an AppendEntries. The saves show the request's effect
+   * only if the disk matched the log in memory both times, so the guards skip a server with unsaved changes.
+   */
   override end(scene: Scene): void {
     const { turn, now, before, world } = scene;
     const append = answeredAppendIn(scene);
@@ -32,6 +36,7 @@ export class LogAfterAppend extends Detector {
       this.checkLength(append, logBefore, logAfter);
   }
 
+  /** Reports a rejection after which the log has a new entry with the term of one of the rejected entries. */
   private checkRefusal(append: Answered<AppendRequest>, logBefore: SavedState, logAfter: SavedState): void {
     const { prevLogIndex: prev, entries, term } = append.request;
     const changed = logAfter.entries.findIndex((entry, i) => {
@@ -47,6 +52,10 @@ export class LogAfterAppend extends Detector {
     this.blame("refusal-changes-nothing", append.answer, text, about(append, prev + 1));
   }
 
+  /**
+   * Checks the length of the log after a success. The three mistakes are: old entries stay after a conflict, the log
+   * grows beyond what was sent, and entries are removed without a conflict.
+   */
   private checkLength(append: Answered<AppendRequest>, logBefore: SavedState, logAfter: SavedState): void {
     const { prevLogIndex: prev, entries } = append.request;
     const end = prev + entries.length;

@@ -7,6 +7,11 @@ import { about } from "./append-success";
 import { answeredAppendIn } from "./log-after-append";
 
 export class RemovedEntries extends Detector {
+  /**
+   * Compares the log in memory, which is known only in a replay that recorded the server's fields, before and after an
+   * AppendEntries. The request must be the only possible cause: no events queued up during a pause (`turn.waited`), and
+   * no earlier request is unanswered (`isAlone`).
+   */
   override end(scene: Scene): void {
     const { turn, world } = scene;
     const append = turn.waited.length === 0 ? answeredAppendIn(scene) : undefined;

@@ -1,5 +1,6 @@
 /**
- * Checks the log rules (Raft §5.3) when no readable save shows a server's log, using the entries that it has confirmed.
+ * Checks the log rules (Raft §5.3) when no readable save shows a server's log. It uses the server's `reportedLog`
+ * instead: the entries that the server has sent as leader or confirmed as follower.
  */
 import { isOfTurn, type ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
@@ -11,7 +12,8 @@ export class ReportedLogs extends Detector {
   protected override onAnswer({ answer, call, request, isSuccess, term }: Answered, { now, turn, world }: Scene): void {
     if (now.savedLog !== undefined || request.kind !== "append" || !isOfTurn(turn, answer)) return;
     const append = { call, request, answer };
-    // Both findings infer that the server lacks the previous entry.
+    // Both checks conclude that the server lacks the previous entry. Skip them if a replay shows that entry in its
+    // memory.
     if (world.memory.before(call.delivery!.at).log?.has(previousOf(request)) === true) return;
     if (isSuccess === true && call.delivery!.before.term <= request.term) this.checkSuccess(append, now);
     if (isSuccess === false && term === request.term) this.checkRefusal(append, now);
@@ -23,6 +25,7 @@ export class ReportedLogs extends Detector {
     // A negative index names no entry, so there is nothing to check.
     if (prev < 0) return;
     const ownTerm = reportedLog.reportedTermAt(prev);
+    // An unknown term proves that the entry is missing only if the whole log is known.
     if (reportedLog.end === undefined || ownTerm === prevLogTerm || (ownTerm === undefined && !reportedLog.isWhole))
       return;
     const knownEntries =
@@ -39,6 +42,7 @@ export class ReportedLogs extends Detector {
    */
   private checkRefusal(append: Answered<AppendRequest>, { reportedLog }: ObservedNode): void {
     const { prevLogIndex: prev, prevLogTerm } = append.request;
+    // `short` is an accepted AppendEntries that ended before the end of the log.
     const { short } = reportedLog;
     if (reportedLog.reportedTermAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
     const text = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.answer.to)}'s AppendEntries after index ${prev}`;

@@ -23,6 +23,7 @@ export class SentEntries extends Detector {
     if (request?.kind !== "append" || !now.isLeader || now.term !== request.term) return;
     const saved = disk?.term === request.term ? disk : undefined;
     const { prevLogIndex: prev, prevLogTerm, entries, term } = request;
+    // The request also describes the previous entry, by its term alone, so check that first.
     for (const [i, sent] of [{ term: prevLogTerm }, ...entries].entries()) {
       const index = prev + i;
       const own = saved && savedEntry(saved, index);

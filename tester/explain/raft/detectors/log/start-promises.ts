@@ -54,6 +54,9 @@ export class StartPromises extends Detector {
     this.promises.set(started.server, unsavedStarts.set(trigger.command, started));
   }
 
+  /**
+   * Reports a `start` that refuses a command but appends it anyway. A turn that ended early (`isCut`) proves nothing.
+   */
   private checkRefusedStart(start: EventOf<"start">, { turn, now, before }: Scene): void {
     if (turn.isCut || before.disk === undefined || now.disk === undefined) return;
     const index = lastIndex(now.disk);

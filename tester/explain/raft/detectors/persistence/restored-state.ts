@@ -6,6 +6,8 @@ import { Detector } from "../detector";
 
 export class RestoredState extends Detector {
   override end({ now, turn }: Scene): void {
+    // `booted` is the saved state that the server booted with, if it can be read. `isCut` means that the boot didn't
+    // finish.
     if (turn.trigger.kind !== "boot" || turn.isCut || now.booted === undefined) return;
     const { term } = now.booted;
     if (now.term >= term) return;
@@ -21,6 +23,8 @@ export class RestoredState extends Detector {
   protected override onSave(save: EventOf<"save">, savedNow: SavedState, { now }: Scene): void {
     if (now.incarnation === 1 || now.hasSaved) return;
     const savedAtBoot = now.booted;
+    // The log may rightly differ if it has a new snapshot, or if a leader's request since the boot may have truncated
+    // it.
     if (savedAtBoot === undefined || savedNow.base !== savedAtBoot.base || now.intactUpTo < lastIndex(savedAtBoot))
       return;
     const ranAt = [now.bootAt, save.n];

@@ -45,6 +45,8 @@ export class SavedBeforeAnswered extends Detector {
     const disk = now.disk!;
     const index = request.lastIncludedIndex;
     const isOld = (call.delivery?.before.term ?? 0) > request.term;
+    // Nothing needs saving if the request is from an old term, the saved log already reaches the index, or the server
+    // hasn't applied the snapshot.
     if (isOld || lastIndex(disk) >= index || now.applied < index) return;
     this.blame(
       "saved-before-answered",

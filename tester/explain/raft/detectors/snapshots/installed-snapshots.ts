@@ -25,6 +25,10 @@ export class InstalledSnapshots extends Detector {
     );
   }
 
+  /**
+   * Compares the saved log before and after a turn that handled a current InstallSnapshot and ran to completion (not
+   * `isCut`). A log's `base` and `baseTerm` are the index and term of the last entry that its snapshot covers.
+   */
   override end({ now, before, call, received, turn }: Scene): void {
     if (turn.isCut || received?.kind !== "install") return;
     const logBefore = before.disk;
@@ -40,6 +44,7 @@ export class InstalledSnapshots extends Detector {
     const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
     // The server has applied entries that its disk lacks, so its saved log doesn't show what it had in memory.
     if (lastIndex(logBefore) < applied && applied > index) return;
+    // Continue only if this turn installed this snapshot.
     if (logAfter.base === logBefore.base || logAfter.base !== index) return;
     if (logAfter.baseTerm !== term) {
       this.blame(

@@ -10,7 +10,10 @@ import { Detector } from "../detector";
 import { entriesText } from "../../entries-text";
 
 export class LogCuts extends Detector {
-  /** Checks a save whose log starts at a later index than the previous save's log. */
+  /**
+   * Checks a save whose log starts at a later index than the previous save's log. A log's `base` and `baseTerm` are the
+   * index and term of the last entry that its snapshot covers.
+   */
   check(save: EventOf<"save">, logBefore: SavedState, logAfter: SavedState, scene: Scene): void {
     if (isOwnSnapshot(scene, logBefore)) this.checkOwnCompaction(save, logBefore, logAfter);
     else if (isInstalledInPause(scene, logBefore, logAfter) && lastIndex(logAfter) < lastIndex(logBefore)) {
@@ -51,7 +54,11 @@ function isPrefix(prefix: readonly ObservedEntry[], log: readonly ObservedEntry[
   return prefix.every(({ term, command }, i) => log[i]?.term === term && log[i].command === command);
 }
 
-/** Whether only the server's own snapshot can have shortened the log in this turn. */
+/**
+ * Whether only the server's own snapshot can have shortened the log in this turn. That is not so if the log in memory
+ * has unsaved changes, or if the turn handled a reply, events that queued up during a pause (`waited`), or a request
+ * that may remove entries.
+ */
 function isOwnSnapshot({ turn: { trigger, waited }, now, call }: Scene, logBefore: SavedState): boolean {
   if (trigger.kind === "return" || waited.length > 0) return false;
   if (trigger.kind !== "deliver") return isSettled(now);

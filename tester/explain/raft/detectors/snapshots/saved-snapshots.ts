@@ -15,6 +15,12 @@ export class SavedSnapshots extends Detector {
     this.applied.set(`${server} ${command}`, index);
   }
 
+  /**
+   * Compares a save's `base`, the index after which its log starts, with the previous base and with the snapshot.
+   * `world.snapshotEnds` maps each snapshot that a service made to its last index. The cases are, in order: the log was
+   * compacted without a snapshot, the snapshot is ahead of the base, and then a base that went back, went forward or
+   * stayed.
+   */
   protected override onSave(save: EventOf<"save">, logAfter: SavedState, scene: Scene): void {
     const { now, world } = scene;
     const logBefore = now.disk;

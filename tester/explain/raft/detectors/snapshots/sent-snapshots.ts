@@ -36,6 +36,11 @@ export class SentSnapshots extends Detector {
     );
   }
 
+  /**
+   * Reports a saved snapshot that is sent with another index than it was saved with. `texts` are the strings in the
+   * request, one of which is the snapshot. `snapshotEnds` maps each snapshot that a service made to its true last
+   * index.
+   */
   private checkIndex(
     send: EventOf<"send">,
     { texts, lastIncludedIndex: sentIndex }: InstallRequest,

@@ -19,6 +19,11 @@ interface HigherTermReply {
   what: string;
 }
 
+/**
+ * Sees the run one turn at a time, a turn being a server's handling of one event. `node` is that server's current
+ * state, and `before` is its state when the turn began. A turn's trigger is "deliver" if a request arrived, and
+ * "return" if a reply did. A turn that `isCut` ended early, so it proves nothing.
+ */
 export class HigherTerm extends Detector {
   /**
    * A key `server sender term` for each request received. A leader's requests count too, because a server may save the
@@ -47,11 +52,14 @@ export class HigherTerm extends Detector {
     this.asked.add(`${now.id} ${request.kind === "vote" ? request.candidate : call!.send.server} ${request.term}`);
   }
 
+  /** Notes a save that enters a new term with a vote that nobody asked for, such as the previous term's vote. */
   protected override onSave(save: EventOf<"save">, savedAfter: SavedState, scene: Scene): void {
     const { now, world } = scene;
     const savedBefore = now.disk;
     if (savedBefore === undefined || !world.canRead.vote || savedAfter.term <= savedBefore.term) return;
     const { term, votedFor } = savedAfter;
+    // A new vote may answer a message that we can't read. `unreadCandidacy` is -1 if the server has had no such
+    // message.
     if (typeof votedFor !== "number" || (votedFor !== savedBefore.votedFor && now.unreadCandidacy >= 0)) return;
     if ((votedFor === now.id && mayBeCandidate(scene, term)) || this.asked.has(`${now.id} ${votedFor} ${term}`)) return;
     const what = `enters term ${term} and saves a vote for ${this.name(votedFor)}, which hasn't asked for one in that term${votedFor === savedBefore.votedFor ? `. It had the same vote in term ${savedBefore.term}` : ""}`;
@@ -59,6 +67,10 @@ export class HigherTerm extends Detector {
     if (!isFromLeader) this.unrequestedVotes.set(now.id, { at: save, term, votedFor, what });
   }
 
+  /**
+   * Reports the unrequested vote once it does harm: the server refuses a candidate of that term whose log isn't behind
+   * its own.
+   */
   protected override onAnswer({ request, isSuccess }: Answered, { now }: Scene): void {
     const vote = this.unrequestedVotes.get(now.id);
     const own = knownLogEnd(now);
@@ -85,6 +97,7 @@ export class HigherTerm extends Detector {
     const answer = firstEffectOf(turn, "answer");
     if (answer === undefined || term <= before.term || now.term >= term) return;
     const isAccepted = world.replyOf(answer).isSuccess === true;
+    // A server may refuse a vote without adopting its term, for example while it still hears from a leader.
     if (!isAccepted && kind !== "append") return;
     this.blame(
       "higher-term-adopted",
@@ -108,6 +121,9 @@ export class HigherTerm extends Detector {
     this.replies.set(now.id, { at: turn.trigger, incarnation: now.incarnation, term, what });
   }
 
+  /**
+   * Reports the recorded reply if time has advanced and the same incarnation of the server is still in the old term.
+   */
   private checkRecordedReply(now: ObservedNode, atUs: number): void {
     const last = this.replies.get(now.id);
     if (last === undefined || last.at.atUs >= atUs) return;

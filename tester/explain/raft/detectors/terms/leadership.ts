@@ -10,6 +10,7 @@ export class Leadership extends Detector {
 
   override end(scene: Scene): void {
     const { turn, now, before } = scene;
+    // A turn (a server's handling of one event) that ended early doesn't show the server's final role.
     if (turn.isCut) return;
     if (!before.isLeader) this.checkSends(scene);
     else if (now.term > before.term) this.checkNewTerm(scene);

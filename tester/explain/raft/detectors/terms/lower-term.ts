@@ -18,6 +18,10 @@ export class LowerTerm extends Detector {
     );
   }
 
+  /**
+   * Detects a leader that steps down, without a new term, in a turn that handled only requests from lower terms.
+   * `before` is its state when the turn began, and a turn that `isCut` ended early.
+   */
   override end({ turn, now, before, call, world }: Scene): void {
     const { trigger, waited } = turn;
     const { term } = before;

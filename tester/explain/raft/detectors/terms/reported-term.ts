@@ -25,6 +25,8 @@ export class ReportedTerm extends Detector {
 
   override end(scene: Scene): void {
     const { turn, now, before } = scene;
+    // The reported term is reliable only after a turn that ran to completion, and that handled a single event rather
+    // than those queued during a pause.
     if (turn.isCut || turn.waited.length > 0) return;
     if (now.isLeader) this.checkLeader(scene);
     if (turn.trigger.kind === "fire" && now.term > before.term) this.checkCandidate(scene);

@@ -24,6 +24,8 @@ export class TermsGrow extends Detector {
       if (highestState === undefined || highestState.term <= term || !hasReachedOthersSince(highestState, world))
         return;
       const what = `was in term ${highestState.term} before its crash, but is in term ${term} after its restart`;
+      // If the term was saved, the report shows the code of the restart, and otherwise the code that entered the term.
+      // An unreadable disk (no `booted`) counts as saved if the server ever saved.
       const isSaved = now.booted === undefined ? (now.save?.n ?? 0) > 0 : now.booted.term >= highestState.term;
       const more = isSaved
         ? { ranAt: [state.n, highestState.n] }

@@ -49,10 +49,13 @@ func (f *flow) numberAndBound(expr *ast.BinaryExpr) (number, bound ast.Expr) {
 	return nil, nil
 }
 
+// isBound reports whether an expression is a limit that doesn't depend on a counter's shift: a constant, a length, or
+// arithmetic on those.
 func (f *flow) isBound(expr ast.Expr) bool {
 	switch expr := ast.Unparen(expr).(type) {
 	case *ast.BinaryExpr:
-		// In a shift, the conversion would change the type of an untyped constant.
+		// The operators << and >> are excluded, because converting their result would change the type of an untyped
+		// constant in them.
 		return f.Types[expr].Value != nil || expr.Op != token.SHL && expr.Op != token.SHR && f.isBound(expr.X) && f.isBound(expr.Y)
 	case *ast.CallExpr:
 		if f.callsBuiltin(expr, "len", "cap") || f.isConversion(expr) && f.isBound(expr.Args[0]) {
@@ -82,6 +85,7 @@ func (f *flow) sizes() map[types.Object]bool {
 		used = append(used, f.sizesIn(node)...)
 	}
 	return f.origins(func(expr ast.Expr) []ast.Expr {
+		// A size doesn't grow with the operands of % or &, as in servers[n%3], so the search stops there.
 		if binary, is := expr.(*ast.BinaryExpr); is && binary.Op != token.REM && binary.Op != token.AND {
 			return []ast.Expr{binary.X, binary.Y}
 		}
@@ -104,11 +108,13 @@ func (f *flow) sizesIn(node ast.Node) []ast.Expr {
 	case *ast.RangeStmt:
 		return []ast.Expr{node.X}
 	case *ast.SwitchStmt:
+		// A switch compares its tag with its cases, and compareCounts doesn't rewrite those comparisons.
 		hasBound := func(clause ast.Stmt) bool { return slices.ContainsFunc(clause.(*ast.CaseClause).List, f.isBound) }
 		if slices.ContainsFunc(node.Body.List, hasBound) {
 			return []ast.Expr{node.Tag}
 		}
 	case *ast.ForStmt:
+		// In a loop such as for i := 0; i < n; i++, a shift of n would change the number of iterations.
 		if test, is := node.Cond.(*ast.BinaryExpr); is && node.Post != nil && (test.Op == token.LSS || test.Op == token.LEQ) {
 			return []ast.Expr{node.Cond}
 		}
@@ -123,6 +129,8 @@ func (f *flow) sizesIn(node ast.Node) []ast.Expr {
 	return nil
 }
 
+// sizesInCall is sizesIn for a call. It returns the arguments of make and of package time, or a CompareAndSwap that
+// expects a fixed value, which a shifted counter wouldn't have.
 func (f *flow) sizesInCall(call *ast.CallExpr) []ast.Expr {
 	if f.callsBuiltin(call, "make") || packageOf(f.object(call.Fun)) == "time" {
 		return call.Args

@@ -14,15 +14,21 @@ import (
 	"adapter/syntax"
 )
 
-// Branch is a part of the code that may or may not run. tester/engine/realm/program.ts documents the fields.
+// Branch is a part of the code that may or may not run. Its Kind is "function", "block" (the body of an if, an else, a
+// loop or a case), "no else" (the missing else of an if), or "rest" (the code after a statement that may leave or
+// wait).
 type Branch struct {
 	Place
 	Kind      string `json:"kind"`
 	Name      string `json:"name,omitempty"`
+	// The line of the statement that decides whether the branch runs.
 	DecidedAt int    `json:"decidedAt"`
+	// The lines on which the branch's own statements start.
 	Lines     []int  `json:"lines"`
+	// Its other lines, such as the continuation of a long statement.
 	MoreLines []int  `json:"moreLines,omitempty"`
 	Test      *Test  `json:"test,omitempty"`
+	// The number of the enclosing branch.
 	Within    *int   `json:"within,omitempty"`
 
 	number int
@@ -68,6 +74,7 @@ func (p *program) addNotes(names []string) Notes {
 	return n.Notes
 }
 
+// declaration instruments a top-level declaration. It skips the persister's methods, which are the course's code.
 func (n *instrumenter) declaration(decl ast.Decl) {
 	function, is := decl.(*ast.FuncDecl)
 	if !is {
@@ -92,6 +99,7 @@ func lineOf(at token.Pos) int {
 	return syntax.At(at).Line
 }
 
+// add records a new branch that starts at code, inside the branch within. The node decision determines whether it runs.
 func (n *instrumenter) add(kind string, decision, code ast.Node, within *Branch) *Branch {
 	branch := &Branch{Place: Place{n.file.Name, lineOf(code.Pos())}, Kind: kind, DecidedAt: lineOf(decision.Pos()), Lines: []int{}}
 	if within != nil {
@@ -175,6 +183,8 @@ func (n *instrumenter) statement(statement ast.Stmt, within *Branch) *Branch {
 	return nil
 }
 
+// decision instruments an if statement, and adds an else if it has none. If its body ends by leaving, the result is the
+// branch of that added else. Otherwise it is nil.
 func (n *instrumenter) decision(statement *ast.IfStmt, within *Branch) (rest *Branch) {
 	n.header(within, statement.Init, statement.Cond)
 	n.block(statement.Body, n.add("block", statement, statement.Body, within).when(statement.Cond, true))
@@ -213,6 +223,7 @@ func colonOf(clause ast.Stmt) token.Pos {
 	return clause.(*ast.CommClause).Colon
 }
 
+// header instruments the parts of a statement that precede its block. Any of them may be nil.
 func (n *instrumenter) header(within *Branch, parts ...ast.Node) {
 	for _, part := range parts {
 		if part != nil {
@@ -251,6 +262,8 @@ func isA[Wanted ast.Node, Node ast.Node](node Node) bool {
 	return is
 }
 
+// isSimple reports whether a statement has no block of its own and isn't a jump, so that the code after it runs when it
+// has finished.
 func isSimple(statement ast.Stmt) bool {
 	switch statement.(type) {
 	case *ast.ExprStmt, *ast.AssignStmt, *ast.DeclStmt, *ast.SendStmt:
@@ -268,7 +281,8 @@ func (n *instrumenter) leaves(node ast.Node) bool {
 	return isA[*ast.ReturnStmt](node) || isA[*ast.BranchStmt](node)
 }
 
-// mayInterrupt reports whether the code after a statement may run in a later turn, or not at all.
+// mayInterrupt reports whether the code after a statement may run in a later event of the simulation, because the
+// statement waits, or may not run at all.
 func (n *instrumenter) mayInterrupt(statement ast.Stmt) (may bool) {
 	inspectOwn(statement, func(node ast.Node) { may = may || n.leaves(node) })
 	return may || !isA[*ast.GoStmt](statement) && !isA[*ast.DeferStmt](statement) && n.mayWait(statement)

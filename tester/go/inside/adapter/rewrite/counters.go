@@ -22,12 +22,15 @@ func (p *program) announceCounters() {
 	f := p.flow()
 	sizes, captured := f.sizes(), p.captured()
 	isCounter := func(variable types.Object) bool {
+		// Apart from resets to a constant, all changes must go in the same direction.
 		moves := f.movements(variable) &^ reset
 		return (moves == up || moves == down) && !sizes[f.root(variable)] && !isDuration(variable)
 	}
+	// A counter that outlives a call may be shifted, so its comparisons must undo the shift (bounds.go).
 	f.compareCounts(func(variable types.Object) bool {
 		return (isGlobal(variable) || isField(variable) || captured[variable]) && isCounter(variable)
 	})
+	// A counter that is reset loses its shift, so its ids may repeat, and it needs a warning (sources.go).
 	f.announceOtherIDSources(func(variable types.Object) bool { return isCounter(variable) && f.movements(variable)&reset == 0 })
 	for file, structure := range all[*ast.StructType](p) {
 		if typ, is := p.TypeOf(structure).(*types.Struct); is {
@@ -50,7 +53,8 @@ func isDuration(variable types.Object) bool {
 	return name != nil && name.Type().String() == "time.Duration"
 }
 
-// announceFields identifies a struct by the names of its fields, because it may have no name itself.
+// announceFields tells the realm which fields of a struct are counters. It identifies the struct by the names of its
+// fields, because it may have no name itself.
 func announceFields(file *File, structure *types.Struct, isCounter func(types.Object) bool) {
 	var names []string
 	for field := range structure.Fields() {
@@ -106,7 +110,9 @@ type movement int
 const (
 	up movement = 1 << iota
 	down
+	// The variable is set to a constant.
 	reset
+	// The value may be anything, so it counts as moving both ways.
 	unrelated = up | down
 )
 
@@ -125,6 +131,8 @@ func (f *flow) movements(variable types.Object) (moves movement) {
 	return moves
 }
 
+// movementOf returns how a value differs from the variable from. For example, from+1 moves up. The set seen stops
+// cycles of assignments.
 func (f *flow) movementOf(value ast.Expr, from types.Object, seen map[ast.Expr]bool) (moves movement) {
 	if value = ast.Unparen(value); seen[value] || f.root(f.variable(value)) == from {
 		return 0

@@ -23,6 +23,8 @@ type edit struct {
 }
 
 const (
+	// The ranks, in the order in which insertions at one position appear: the end of what precedes the position comes
+	// first, and the start of what follows it comes last.
 	closing = iota
 	first
 	plain
@@ -62,6 +64,7 @@ func (f *File) follow(statement ast.Stmt, text string) {
 	f.insertAs(following, statement.End(), text)
 }
 
+// wrap inserts text before and after a node. If several wrapped nodes start at one position, the largest is outermost.
 func (f *File) wrap(node ast.Node, before, after string) {
 	f.edits = append(f.edits, edit{node.Pos(), node.Pos(), before, opening, int(node.End() - node.Pos())})
 	f.close(node, after)

@@ -10,8 +10,7 @@ import (
 	"strings"
 )
 
-// flow records where the value of each variable comes from, regardless of the order of statements. A struct's field counts as one
-// variable for all values of the struct, and a pointer as the same variable as its target.
+// flow analyzes the submission. It treats assignments, struct literals, arguments and atomic stores as writes.
 type flow struct {
 	*program
 	// A union-find forest of the variables that share their memory.
@@ -46,6 +45,7 @@ func (p *program) flow() *flow {
 	return f
 }
 
+// add records a write. If the value is a pointer, it records instead that both variables share their memory.
 func (f *flow) add(variable types.Object, w write) {
 	if variable = f.root(variable); variable == nil {
 		return
@@ -92,12 +92,14 @@ func isPointer(typ types.Type) bool {
 	return is
 }
 
+// join makes two variables aliases of each other, and merges their writes.
 func (f *flow) join(a, b types.Object) {
 	if a, b = f.root(a), f.root(b); a != b && b != nil {
 		f.aliases[a], f.writes[b] = b, append(f.writes[b], f.writes[a]...)
 	}
 }
 
+// root returns the variable that represents a variable and all its aliases.
 func (f *flow) root(variable types.Object) types.Object {
 	for f.aliases[variable] != nil {
 		variable = f.aliases[variable]

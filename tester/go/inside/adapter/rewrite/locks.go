@@ -31,6 +31,7 @@ func (p *program) namedLocks(files []*File) map[ast.Node]string {
 			}
 		}
 	}
+	// Some mention of a locking method isn't a plain call that can be followed, such as a TryLock or a method value.
 	if len(locks) != count {
 		return nil
 	}

@@ -72,10 +72,13 @@ func (p *program) kindOf(loop *ast.ForStmt, observes func(ast.Node) bool) string
 	}
 	hasCounter, isObserving := isTested(loop.Post), observes(loop.Body)
 	switch {
+	// For example, for time.Since(start) < timeout.
 	case observes(loop.Cond):
 		return polls
+	// For example, for i := 0; i < n; i++ with a body that only computes.
 	case hasCounter && !isObserving:
 		return counted
+	// The loop advances a variable of its condition, or sees nothing that it could be waiting for.
 	case hasCounter || !isObserving || slices.ContainsFunc(steppedTargets(loop.Body), isTested):
 		return computes
 	}

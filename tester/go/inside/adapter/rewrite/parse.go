@@ -21,6 +21,7 @@ const (
 
 // parse reads all files, redirects their imports, and fits the kit's replacements for the course's files into the packages.
 func parse(packages []*Package) {
+	// The names that the submission or the generated main package mentions.
 	used := map[string]bool{}
 	for _, pkg := range packages {
 		for _, file := range pkg.Files {

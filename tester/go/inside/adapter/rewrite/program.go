@@ -28,6 +28,8 @@ type program struct {
 	errors map[token.Pos]bool
 }
 
+// check type-checks the packages, and records their errors instead of failing. The string compiled is the compiler's
+// import configuration.
 func check(packages []*Package, compiled string) *program {
 	p := &program{packages: packages, library: library(compiled), functions: map[string][]*ast.FuncDecl{}}
 	p.Types = map[ast.Expr]types.TypeAndValue{}
@@ -148,6 +150,7 @@ func (p *program) reaching(matches func(ast.Node) bool) func(ast.Node) bool {
 		}
 		return false
 	}
+	// Repeat until a pass finds no further function that reaches a match.
 	for count := -1; count < len(known); {
 		count = len(known)
 		for _, function := range all[*ast.FuncDecl](p) {

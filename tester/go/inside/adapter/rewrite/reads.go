@@ -41,6 +41,7 @@ func (n *instrumenter) addProbe(kind string, node ast.Node, shape *Shape) int {
 	return len(n.Probes) - 1
 }
 
+// report wraps an expression in a probe, unless the tester can't read values of its type (shapes.go).
 func (n *instrumenter) report(kind string, expr ast.Expr) {
 	if shape := shapeOf(n.TypeOf(expr)); shape != nil {
 		n.file.wrap(expr, fmt.Sprintf("raftlabProbe.Read(%d,", n.addProbe(kind, expr, shape)), ")")
@@ -103,6 +104,8 @@ func (n *instrumenter) readsInHeader(statement ast.Stmt) {
 	}
 }
 
+// test instruments a condition, so that it reports its result and the values that it reads. It skips a missing or
+// constant condition.
 func (n *instrumenter) test(condition ast.Expr) {
 	if condition != nil && n.Types[condition].Value == nil {
 		n.report("test", condition)
@@ -124,6 +127,8 @@ func (n *instrumenter) values(all ...ast.Expr) {
 	}
 }
 
+// isRead reports whether an expression fetches a value that is worth reporting: a variable, a field, an element, the
+// result of a call, or a received message.
 func (n *instrumenter) isRead(expr ast.Expr) bool {
 	switch expr := expr.(type) {
 	case *ast.Ident:

@@ -54,7 +54,9 @@ type Answer struct {
 	// The new text of each file, by name. A file that the build doesn't need is absent.
 	Texts   map[string]string `json:"texts"`
 	Loops   []Place           `json:"loops"`
+	// The uses of names that the installed standard library lacks.
 	Unknown []Unknown         `json:"unknown"`
+	// The scheduling points, at which the tester may stall a goroutine.
 	Points  []Point           `json:"points"`
 	// The lines on which code that was written for the course's tester has a compile error that is the student's, not
 	// the kit's.
@@ -73,6 +75,7 @@ func Program(request Request) Answer {
 	p := load(request, nil)
 	texts, mistakes := p.withoutTestCode(request.TesterNames)
 	answer := Answer{map[string]string{}, []Place{}, []Unknown{}, []Point{}, mistakes, Notes{}}
+	// Code that needs the course's tester was removed, so the rest is parsed and checked again.
 	if len(texts) > 0 {
 		p = load(request, texts)
 	}

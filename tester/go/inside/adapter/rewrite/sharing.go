@@ -67,6 +67,7 @@ func (s *sharing) recordSharedWrites(tree ast.Node, isShared func(root types.Obj
 	}
 }
 
+// recordLockWrapper records a function as a wrapper if it only locks or only unlocks.
 func (s *sharing) recordLockWrapper(function *ast.FuncDecl) {
 	var kinds []string
 	for call := range syntax.All[*ast.CallExpr](function) {
@@ -96,6 +97,8 @@ func (s *sharing) locking(call *ast.CallExpr) (kind, lock string) {
 // use returns the kind and the subject of a statement's scheduling point, or "". It ignores the statement's inner blocks.
 func (s *sharing) use(file *File, statement ast.Stmt) (kind, subject string) {
 	ast.Inspect(statement, func(node ast.Node) bool {
+		// The first use wins, except that a plain access to shared state yields to a lock, a channel operation or a
+		// call.
 		if found, name := s.useAt(file, node); found != "" && (kind == "" || kind == "access" && found != kind) {
 			kind, subject = found, name
 		}
@@ -134,6 +137,7 @@ func (s *sharing) useInCall(file *File, call *ast.CallExpr) (kind, subject strin
 	switch kind, lock := s.locking(call); {
 	case kind != "" || callee == nil:
 		return kind, lock
+	// An RPC, or a service's call to its Raft.
 	case callee.Name() == "Call", !file.pkg.IsRaft && slices.Contains(raftMethods, callee.Name()):
 		return "call", name
 	case callee == types.Universe.Lookup("close"), sharingCalls.MatchString(s.fullName(call.Fun)):

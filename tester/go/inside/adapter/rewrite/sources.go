@@ -35,6 +35,8 @@ func (f *flow) announceOtherIDSources(isUnique func(types.Object) bool) {
 	}
 }
 
+// findOtherIDSources returns the globals that may give the same ids on two servers or clients. A variable advances if
+// it can yield a series of values, and repeats if it advances and no shift makes it unique.
 func (f *flow) findOtherIDSources(isUnique func(types.Object) bool) map[types.Object]bool {
 	advancing, written, captured := f.advancing(), f.writtenAfterStart(), f.captured()
 	advances := func(variable types.Object) bool { return advancing[f.root(variable)] }
@@ -49,8 +51,11 @@ func (f *flow) findOtherIDSources(isUnique func(types.Object) bool) map[types.Ob
 			continue
 		}
 		_, isFunction := global.Type().Underlying().(*types.Signature)
-		// The realm finds only the counters that exist when the program starts.
+		// The realm, which is the kit's runtime in each server or client, shifts only the counters that exist when the
+		// program starts. It misses those behind a pointer that is set later.
 		isLate := isPointer(global.Type()) && written[global]
+		// The four cases: the global itself repeats; it is a late pointer to something that advances; it contains a
+		// field that repeats; or it holds a closure whose captured variable repeats.
 		found[global] = repeats(global) || isLate && (advances(global) || containsField(global.Type(), advances, advances, nil)) ||
 			containsField(global.Type(), repeats, advances, nil) ||
 			isFunction && slices.ContainsFunc(f.values(global), func(value ast.Expr) bool { return isRepeatingClosure(value) })
@@ -59,7 +64,8 @@ func (f *flow) findOtherIDSources(isUnique func(types.Object) bool) map[types.Ob
 }
 
 // containsField reports whether a type contains a field that passes a test. The realm's search for counters doesn't
-// enter the elements of a collection or the results of a function, so the second test, hidden, applies there.
+// enter the elements of a collection or the results of a function, so the second test, hidden, applies there. The list
+// outer holds the enclosing types, to stop at a recursive one.
 func containsField(typ types.Type, test, hidden func(types.Object) bool, outer []types.Type) bool {
 	if name := typeName(typ); name != nil && !isSubmitted(name) || slices.Contains(outer, typ) {
 		return false

@@ -50,6 +50,8 @@ func (p *program) markPoints(substitute []string) []Point {
 	return m.points
 }
 
+// mark inserts the points of one node: at the start of a goroutine's function, after each receive of a range over a
+// channel, or at the statements of a block.
 func (m *marker) mark(node ast.Node) {
 	switch node := node.(type) {
 	case *ast.FuncDecl:
@@ -89,6 +91,7 @@ func (m *marker) markEach(statements []ast.Stmt) {
 		switch statement := statement.(type) {
 		case *ast.CaseClause, *ast.CommClause:
 		case *ast.DeferStmt:
+			// Deferred calls run in reverse order, so this point is passed just after the deferred unlock.
 			if kind, lock := m.locking(statement.Call); kind == "unlock" {
 				m.file.insert(at, "defer "+m.pass(at, "return", lock)+";")
 			}
@@ -116,6 +119,8 @@ func (m *marker) awaited(statement ast.Stmt) ast.Expr {
 	return nil
 }
 
+// markWait gives c.Wait() two points, one before the wait and one at waking. For the second, the call becomes
+// raftlabWait(7,&c).
 func (m *marker) markWait(statement ast.Stmt, cond ast.Expr) {
 	at, name, address := statement.Pos(), types.ExprString(cond), "&"
 	if isPointer(m.underlying(cond)) {

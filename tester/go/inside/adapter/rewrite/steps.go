@@ -27,12 +27,15 @@ func (n *instrumenter) beforeOperand(operand ast.Expr) func(string, ast.Node) {
 	}
 }
 
+// stepsIn finds the recorded steps in root, which is a part of statement. It calls before with the kind and the node of
+// each step that must report before it happens.
 func (n *instrumenter) stepsIn(statement ast.Stmt, root ast.Node, before func(string, ast.Node)) {
 	ast.Inspect(root, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.BlockStmt:
 			return false
 		case *ast.IfStmt:
+			// An inner if is an else if, which is instrumented as a statement of its own.
 			return node == unlabeled(statement)
 		case *ast.BinaryExpr:
 			if node.Op == token.LAND || node.Op == token.LOR {

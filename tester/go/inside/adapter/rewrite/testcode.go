@@ -26,6 +26,7 @@ type references struct {
 	*program
 	// In source order.
 	units       []unit
+	// The unit that declares each object.
 	declaring   map[types.Object]ast.Node
 	testerNames []string
 	// The units that use the tester, directly or through other units.
@@ -126,6 +127,8 @@ func (r *references) targets(name *ast.Ident) []ast.Node {
 	return found
 }
 
+// needsTester reports whether a name is an import of the course's tester, an undefined name that the tester would
+// declare, or a reference to a unit that uses the tester.
 func (r *references) needsTester(name *ast.Ident) bool {
 	if imported, is := r.Uses[name].(*types.PkgName); is {
 		return slices.Contains(r.testerNames, imported.Imported().Path())
@@ -139,12 +142,15 @@ func (r *references) needsTester(name *ast.Ident) bool {
 	return slices.ContainsFunc(r.targets(name), func(node ast.Node) bool { return r.dependent[node] })
 }
 
-// needed returns the units that must stay. If one of them is dependent, the compiler reports the name that it lacks.
+// needed returns the units that must stay. If one of them uses the course's tester, the compiler reports the name that
+// it lacks.
 func (r *references) needed() map[ast.Node]bool {
 	needed, used := map[ast.Node]bool{}, map[ast.Node]bool{}
 	r.grow(needed, func(each unit) bool {
 		function, isFunction := each.node.(*ast.FuncDecl)
 		isImplicit := isFunction && r.isCalledImplicitly(function, used)
+		// Drop a student's unit that uses the tester, unless a needed unit refers to it, it may be called implicitly,
+		// or it has an error of its own.
 		if r.dependent[each.node] && each.file.Origin == submitted && !used[each.node] && !isImplicit && !r.recordMistakes(each) {
 			return false
 		}

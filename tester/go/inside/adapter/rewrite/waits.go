@@ -36,6 +36,7 @@ func (n *instrumenter) waitsFor(node ast.Node) string {
 	case *ast.RangeStmt:
 		_, isOnChannel = n.underlying(node.X).(*types.Chan)
 	case *ast.SelectStmt:
+		// A select with a default case never waits.
 		isOnChannel = !slices.ContainsFunc(node.Body.List, func(clause ast.Stmt) bool { return clause.(*ast.CommClause).Comm == nil })
 	}
 	if isOnChannel {
@@ -76,6 +77,7 @@ func (n *instrumenter) statementWait(whole ast.Stmt) {
 			n.rangeWait(whole, statement)
 		}
 	case *ast.IfStmt:
+		// In if v, ok := <-ch; ok, no statement can follow the receive, so the condition reports the end of the wait.
 		if operation := n.operationIn(statement.Init); operation != nil {
 			number := n.addWait(operation)
 			n.file.insert(statement.Pos(), waitNote(number))
@@ -156,6 +158,7 @@ func (n *instrumenter) rangeWait(whole ast.Stmt, loop *ast.RangeStmt) {
 // continuesOf returns the continue statements that belong to a loop, which may have a label.
 func continuesOf(loop ast.Stmt, body *ast.BlockStmt) (found []*ast.BranchStmt) {
 	labeled, hasLabel := loop.(*ast.LabeledStmt)
+	// The end of the inner loops seen so far. A continue without a label before that position belongs to one of them.
 	var innerEnd token.Pos
 	inspectOwn(body, func(node ast.Node) {
 		if isA[*ast.ForStmt](node) || isA[*ast.RangeStmt](node) {
